@@ -22,7 +22,7 @@ const pages = readdirSync(client).filter(file => file.endsWith('.html'))
  * Phaser tests its build flags with `typeof NAME`. An undefined flag counts as enabled, because the string 'undefined'
  * is truthy.
  */
-const phaserParts: Record<string, boolean> = {
+const PHASER_FEATURE_FLAGS: Record<string, boolean> = {
   WEBGL_RENDERER: true,
   CANVAS_RENDERER: true,
   WEBGL_DEBUG: false,
@@ -35,7 +35,7 @@ const phaserParts: Record<string, boolean> = {
  * Modules that Phaser looks up only when they are used for drawing: filters, noise, tile maps, lights, and dynamic or
  * file-based textures. The stage uses none of them.
  */
-const phaserUnused = new RegExp(
+const UNUSED_PHASER_MODULES = new RegExp(
   `phaser/src/(${[
     'filters/',
     'textures/(DynamicTexture\\.js|parsers/(?!index|Canvas|Image))',
@@ -48,15 +48,17 @@ const phaserUnused = new RegExp(
  * Replaces Phaser's build flags with constants, so that the bundler can drop dead branches, and stubs out the unused
  * modules.
  */
-function choosePhaserParts(): Plugin {
+function trimPhaser(): Plugin {
   return {
     name: 'choose-phaser-parts',
     transform: {
       filter: { id: /[\\/]phaser[\\/]src[\\/]/ },
       handler: (code, id) =>
-        phaserUnused.test(id.replaceAll('\\', '/'))
+        UNUSED_PHASER_MODULES.test(id.replaceAll('\\', '/'))
           ? 'module.exports = null'
-          : code.replace(/typeof ([A-Z0-9_]+)\b(?! *=)/g, (all, name: string) => String(phaserParts[name] ?? all)),
+          : code.replace(/typeof ([A-Z0-9_]+)\b(?! *=)/g, (match, name: string) =>
+              String(PHASER_FEATURE_FLAGS[name] ?? match),
+            ),
     },
   }
 }
@@ -76,7 +78,7 @@ function withoutSdkStorage(): Plugin {
 }
 
 /** Smaller files do not benefit from compression. */
-const gzipBytesMin = 1_024
+const GZIP_BYTES_MIN = 1_024
 
 /**
  * Writes a gzipped copy of each text asset for the server to send. Browsers accept nothing better than gzip over plain
@@ -90,7 +92,7 @@ function compressAssets(): Plugin {
       for (const name of Object.keys(bundle)) {
         if (!/\.(js|css|svg)$/.test(name) || dir === undefined) continue
         const text = readFileSync(join(dir, name))
-        if (text.length >= gzipBytesMin) writeFileSync(join(dir, `${name}.gz`), gzipSync(text, { level: 9 }))
+        if (text.length >= GZIP_BYTES_MIN) writeFileSync(join(dir, `${name}.gz`), gzipSync(text, { level: 9 }))
       }
     },
   }
@@ -100,7 +102,7 @@ function compressAssets(): Plugin {
  * Texts for a page whose scripts do not run, in each language: first for disabled JavaScript, then for scripts that
  * fail to load. No text catalogue is available at that point.
  */
-const notRunning = {
+const FALLBACK_TEXTS = {
   en: [
     'Netsplit is a game that runs in the page: it needs JavaScript. Switch it on, or take another browser.',
     'If nothing else appears here, the files of this page do not arrive, or this browser is too old for Netsplit. Load the page anew, then ask your instructor: a proxy before the server may be set up wrongly.',
@@ -116,9 +118,9 @@ const notRunning = {
  * them only after a delay.
  */
 function injectFallbackTexts(): Plugin {
-  const renderParagraphs = (which: 0 | 1): string =>
-    Object.entries(notRunning)
-      .map(([lang, sentences]) => `<p lang="${lang}">${sentences[which]}</p>`)
+  const renderParagraphs = (index: 0 | 1): string =>
+    Object.entries(FALLBACK_TEXTS)
+      .map(([lang, sentences]) => `<p lang="${lang}">${sentences[index]}</p>`)
       .join('')
   return {
     name: 'say-what-is-missing',
@@ -131,7 +133,7 @@ function injectFallbackTexts(): Plugin {
 }
 
 /** Inserts `client/boot` before each page's own script. It is built separately, for browsers without module support. */
-function bootFirst(): Plugin {
+function injectBootScript(): Plugin {
   let src: string | null = null
   return {
     name: 'boot-first',
@@ -166,8 +168,8 @@ const postcss: CSSOptions['postcss'] = {
       postcssPlugin: 'twins-without-has',
       OnceExit(root, { atRule }) {
         root.walkRules(/:has\(/, rule => {
-          const twin = rule.clone({ selector: replaceHasSelectors(rule.selector) })
-          rule.after(atRule({ name: 'supports', params: 'not selector(:has(a))' }).append(twin))
+          const fallback = rule.clone({ selector: replaceHasSelectors(rule.selector) })
+          rule.after(atRule({ name: 'supports', params: 'not selector(:has(a))' }).append(fallback))
         })
       },
     },
@@ -178,28 +180,29 @@ const postcss: CSSOptions['postcss'] = {
  * The first page that a student loads. Default code splitting would divide its 50 KB into a dozen chunks, each with its
  * own round trip.
  */
-const firstPage = join(client, 'pages/join/main.tsx')
+const joinPageEntry = join(client, 'pages/join/main.tsx')
 
 /**
  * The next page that a student loads. Only its `shared/` modules are grouped, because a page's own modules await their
  * text catalogues.
  */
-const secondPage = join(client, 'pages/play/main.tsx')
+const playPageEntry = join(client, 'pages/play/main.tsx')
 const isShared = (id: string): boolean => id.startsWith(fileURLToPath(new URL('./shared/', import.meta.url)))
 
 /**
  * The index files of invariants and components have no side effects, so importing one export need not load the rest.
  */
-const isList = (id: string): boolean => /[\\/](shared[\\/]invariants|client[\\/]components)[\\/]index\.ts$/.test(id)
+const isBarrelFile = (id: string): boolean =>
+  /[\\/](shared[\\/]invariants|client[\\/]components)[\\/]index\.ts$/.test(id)
 
-type Importers = (id: string) => { importers: readonly string[] } | null
+type GetModuleInfo = (id: string) => { importers: readonly string[] } | null
 
 /** Whether `from` statically imports the module `id`, directly or transitively. */
-function isNeededBy(from: string, id: string, infoOf: Importers, seen = new Set<string>()): boolean {
+function isImportedBy(from: string, id: string, getModuleInfo: GetModuleInfo, visited = new Set<string>()): boolean {
   if (id === from) return true
-  if (seen.has(id)) return false
-  seen.add(id)
-  return (infoOf(id)?.importers ?? []).some(importer => isNeededBy(from, importer, infoOf, seen))
+  if (visited.has(id)) return false
+  visited.add(id)
+  return (getModuleInfo(id)?.importers ?? []).some(importer => isImportedBy(from, importer, getModuleInfo, visited))
 }
 
 /**
@@ -229,12 +232,12 @@ export default defineConfig(({ command }) => ({
   base: './',
   appType: 'mpa',
   plugins: [
-    choosePhaserParts(),
+    trimPhaser(),
     withoutSdkStorage(),
     prettyPaths(),
     compressAssets(),
     injectFallbackTexts(),
-    bootFirst(),
+    injectBootScript(),
   ],
   css: { postcss },
   resolve: {
@@ -270,19 +273,22 @@ export default defineConfig(({ command }) => ({
       // Suppresses the plugin timing warning, which a first start on a busy machine would print.
       checks: { bundlerTimings: false },
       input: pages.map(page => join(client, page)),
-      treeshake: { moduleSideEffects: id => (isList(id) ? false : undefined) },
+      treeshake: { moduleSideEffects: id => (isBarrelFile(id) ? false : undefined) },
       output: {
         codeSplitting: {
           groups: [
             {
               debugName: 'first',
-              name: (id, context) => (isNeededBy(firstPage, id, one => context.getModuleInfo(one)) ? 'first' : null),
+              name: (id, context) =>
+                isImportedBy(joinPageEntry, id, moduleId => context.getModuleInfo(moduleId)) ? 'first' : null,
               minShareCount: 2,
             },
             {
               debugName: 'second',
               name: (id, context) =>
-                isShared(id) && isNeededBy(secondPage, id, one => context.getModuleInfo(one)) ? 'second' : null,
+                isShared(id) && isImportedBy(playPageEntry, id, moduleId => context.getModuleInfo(moduleId))
+                  ? 'second'
+                  : null,
             },
           ],
         },

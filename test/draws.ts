@@ -2,22 +2,22 @@
  * Returns the number of random samples for a test. The `npm test` count is enough to catch every bug planted for the
  * test, with a margin. `npm run soak` runs the same tests with the larger count.
  */
-export const draws = (count: { test: number; soak: number }): number =>
+export const sampleSize = (count: { test: number; soak: number }): number =>
   import.meta.env.MODE === 'soak' ? count.soak : count.test
 
 /** Returns the first `count` cases in `npm test` and all of them in `npm run soak`. List the hardest cases first. */
-export const firstOf = <T>(cases: readonly T[], count: number): T[] =>
-  cases.slice(0, draws({ test: count, soak: cases.length }))
+export const sampleCases = <T>(cases: readonly T[], count: number): T[] =>
+  cases.slice(0, sampleSize({ test: count, soak: cases.length }))
 
 /** Returns seeds 1 to `count`, preceded by `regressionSeeds`, which exposed a bug that few other seeds did. */
-export const seedsTo = (count: number, hard: readonly number[] = []): number[] => [
-  ...hard,
-  ...Array.from({ length: count }, (_, at) => at + 1),
+export const seedsUpTo = (count: number, regressionSeeds: readonly number[] = []): number[] => [
+  ...regressionSeeds,
+  ...Array.from({ length: count }, (_, index) => index + 1),
 ]
 
 /**
  * Returns fast-check parameters: a fixed seed in `npm test`, so that failures reproduce, and a random one in `npm run
  * soak`, which prints the seed on failure.
  */
-export const runs = (count: { test: number; soak: number }): { numRuns: number; seed?: number } =>
+export const propertyRuns = (count: { test: number; soak: number }): { numRuns: number; seed?: number } =>
   import.meta.env.MODE === 'soak' ? { numRuns: count.soak } : { numRuns: count.test, seed: 1 }

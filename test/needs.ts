@@ -12,7 +12,7 @@ export type Program = keyof typeof browsers | 'bun' | 'postgres' | 'soffice' | '
  * Returns true when this machine lacks the program, for `test.skipIf(isMissing('firefox'))`. Only the integration tier
  * and the soak may skip tests: see vitest.config.ts.
  */
-export function needs(program: Program): boolean {
+export function isMissing(program: Program): boolean {
   switch (program) {
     case 'chromium':
     case 'headless':

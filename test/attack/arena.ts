@@ -1,78 +1,86 @@
 import type { Attack } from './attack.ts'
-import { Others } from './others.ts'
+import { Bystanders } from './others.ts'
 import type { BystanderStats } from './others.ts'
-import { Victim } from './victim.ts'
+import { TargetServer } from './victim.ts'
 
 /** The result of an attack. */
-export interface Outcome {
-  held: boolean
-  happened: string
+export interface AttackOutcome {
+  isBlocked: boolean
+  summary: string
   /** Statistics of the class that played during the attack. */
-  others: BystanderStats
+  bystanders: BystanderStats
 }
 
 /**
  * Longest acceptable response time for the bystanders. A page drops its connection after a little over twice as long.
  */
-const WAIT_MS_MAX = 2_500
+const BYSTANDER_LATENCY_MS_MAX = 2_500
 
 /** A server with a bystander class, against which attacks run one at a time. */
-export class Arena {
-  #victim: Victim
-  #others: Others
-  private constructor(victim: Victim, others: Others) {
-    this.#victim = victim
-    this.#others = others
+export class AttackHarness {
+  #target: TargetServer
+  #bystanders: Bystanders
+  private constructor(target: TargetServer, bystanders: Bystanders) {
+    this.#target = target
+    this.#bystanders = bystanders
   }
 
-  static async open(): Promise<Arena> {
-    const victim = await Victim.start()
-    return new Arena(victim, await Others.join(victim.url))
+  static async open(): Promise<AttackHarness> {
+    const target = await TargetServer.start()
+    return new AttackHarness(target, await Bystanders.join(target.url))
   }
 
   /**
    * Runs an attack. It counts as blocked only if it throws nothing, the server still responds, and the bystanders are
    * unaffected. An error in the attack becomes the outcome's `summary`.
    */
-  async face(attack: Attack, frames: number): Promise<Outcome> {
-    const more: Victim[] = []
-    const another = async (folder?: string, heapMb?: number): Promise<Victim> => {
-      const one = await Victim.start(folder, heapMb)
-      more.push(one)
-      return one
+  async run(attack: Attack, frames: number): Promise<AttackOutcome> {
+    const extraServers: TargetServer[] = []
+    const startServer = async (folder?: string, heapMb?: number): Promise<TargetServer> => {
+      const server = await TargetServer.start(folder, heapMb)
+      extraServers.push(server)
+      return server
     }
     try {
-      await this.#others.collectStats()
-      let happened = ''
-      let held = true
+      await this.#bystanders.collectStats()
+      let summary = ''
+      let isBlocked = true
       try {
-        happened = await attack.run({ victim: this.#victim, another, frames })
-        await this.#victim.health()
+        summary = await attack.run({ target: this.#target, startServer, frames })
+        await this.#target.health()
       } catch (error) {
-        held = false
-        happened = error instanceof Error ? error.message : String(error)
+        isBlocked = false
+        summary = error instanceof Error ? error.message : String(error)
       }
-      const others = await this.#others.collectStats()
-      if (held && others.lost > 0)
-        return { held: false, happened: `${others.lost} pages of another class lost their line`, others }
-      if (held && others.waitedMs > WAIT_MS_MAX)
-        return { held: false, happened: `another class waited ${others.waitedMs.toFixed(0)} ms for an answer`, others }
-      if (!held) await this.#renew()
-      return { held, happened, others }
+      const bystanders = await this.#bystanders.collectStats()
+      if (isBlocked && bystanders.disconnected > 0)
+        return {
+          isBlocked: false,
+          summary: `${bystanders.disconnected} pages of another class lost their line`,
+          bystanders,
+        }
+      if (isBlocked && bystanders.latencyMsMax > BYSTANDER_LATENCY_MS_MAX)
+        return {
+          isBlocked: false,
+          summary: `another class waited ${bystanders.latencyMsMax.toFixed(0)} ms for an answer`,
+          bystanders,
+        }
+      if (!isBlocked) await this.#restart()
+      return { isBlocked, summary, bystanders }
     } finally {
-      for (const one of more) await one.stop()
+      for (const server of extraServers) await server.stop()
     }
   }
 
   /** Replaces the server, whose state is unknown after a successful attack. */
-  async #renew(): Promise<void> {
+  async #restart(): Promise<void> {
     await this.close()
-    this.#victim = await Victim.start()
-    this.#others = await Others.join(this.#victim.url)
+    this.#target = await TargetServer.start()
+    this.#bystanders = await Bystanders.join(this.#target.url)
   }
 
   async close(): Promise<void> {
-    this.#others.leave()
-    await this.#victim.stop()
+    this.#bystanders.leave()
+    await this.#target.stop()
   }
 }

@@ -1,40 +1,40 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { needs } from '../needs.ts'
-import { Arena } from './arena.ts'
-import { foiled } from './attack.ts'
+import { isMissing } from '../needs.ts'
+import { AttackHarness } from './arena.ts'
+import { assertBlocked } from './attack.ts'
 import type { Attack } from './attack.ts'
 import { attacks } from './index.ts'
 
 /** Runs the attacks of `npm run attack`, except the long ones. This is the number of fuzzed frames. */
 const FRAMES = 6_000
 
-let arena: Arena
+let harness: AttackHarness
 beforeAll(async () => {
-  arena = await Arena.open()
+  harness = await AttackHarness.open()
 })
-afterAll(() => arena.close())
+afterAll(() => harness.close())
 
 describe('the server blocks each attack', () => {
   for (const [name, attack] of Object.entries(attacks)) {
-    if (attack.long !== true)
-      test.skipIf(attack.browser === true && needs('chromium'))(`${name}: ${attack.tried}`, async () => {
-        const { held, happened } = await arena.face(attack, FRAMES)
-        expect({ held, happened }).toEqual({ held: true, happened })
+    if (attack.isSlow !== true)
+      test.skipIf(attack.needsBrowser === true && isMissing('chromium'))(`${name}: ${attack.description}`, async () => {
+        const { isBlocked, summary } = await harness.run(attack, FRAMES)
+        expect({ held: isBlocked, happened: summary }).toEqual({ held: true, happened: summary })
       })
   }
 })
 
 test('the harness distinguishes a successful attack from a blocked one', async () => {
-  const planted = (run: Attack['run']): Attack => ({ tried: 'planted', run })
-  const open = planted(async ({ victim: { url } }) => {
-    foiled((await fetch(`${url}/healthz`)).status === 404, 'the door is open')
+  const stubAttack = (run: Attack['run']): Attack => ({ description: 'planted', run })
+  const successfulAttack = stubAttack(async ({ target: { url } }) => {
+    assertBlocked((await fetch(`${url}/healthz`)).status === 404, 'the door is open')
     return 'the door is shut'
   })
-  expect(await arena.face(open, 1)).toMatchObject({ held: false, happened: 'the door is open' })
+  expect(await harness.run(successfulAttack, 1)).toMatchObject({ isBlocked: false, summary: 'the door is open' })
   expect(
-    await arena.face(
-      planted(async () => 'nothing'),
+    await harness.run(
+      stubAttack(async () => 'nothing'),
       1,
     ),
-  ).toMatchObject({ held: true, happened: 'nothing', others: { lost: 0 } })
+  ).toMatchObject({ isBlocked: true, summary: 'nothing', bystanders: { disconnected: 0 } })
 })

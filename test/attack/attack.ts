@@ -1,14 +1,14 @@
-import type { Victim } from './victim.ts'
+import type { TargetServer } from './victim.ts'
 
 /** The resources that an attack can use. */
-interface Field {
+interface AttackContext {
   /** The server under attack. A bystander class plays on it throughout. */
-  victim: Victim
+  target: TargetServer
   /**
    * Starts a separate server, for attacks that lock this machine out or may crash the process. It stops when the attack
    * ends. `folder` is an existing data directory, and `heapMb` a reduced heap limit.
    */
-  another(folder?: string, heapMb?: number): Promise<Victim>
+  startServer(folder?: string, heapMb?: number): Promise<TargetServer>
   /** The number of frames to fuzz. */
   frames: number
 }
@@ -16,15 +16,15 @@ interface Field {
 /** One attack on the server. */
 export interface Attack {
   /** A short description of the attempt. */
-  tried: string
+  description: string
   /** Resolves to a summary if the attack was blocked. Any error means that the attack succeeded. */
-  run(field: Field): Promise<string>
+  run(context: AttackContext): Promise<string>
   /** Too slow for `npm test`. */
-  long?: true
-  browser?: true
+  isSlow?: true
+  needsBrowser?: true
 }
 
 /** Throws `failureMessage` unless the attack was blocked. */
-export function foiled(held: boolean, gotThrough: string): asserts held {
-  if (!held) throw new Error(gotThrough)
+export function assertBlocked(isBlocked: boolean, failureMessage: string): asserts isBlocked {
+  if (!isBlocked) throw new Error(failureMessage)
 }

@@ -31,30 +31,30 @@ const header = encodeLine(
     1,
   ),
 )
-const input = (one: Input): string => encodeLine({ t: 'input', input: one })
-const until = (toMs: number): string => encodeLine({ t: 'watermark', toMs } satisfies Entry)
+const inputLine = (value: Input): string => encodeLine({ t: 'input', input: value })
+const watermarkLine = (toMs: number): string => encodeLine({ t: 'watermark', toMs } satisfies Entry)
 
 /** Generates lines up to the size limit of a recording. */
-function full(line: (n: number) => string): string[] {
+function fillToLimit(makeLine: (n: number) => string): string[] {
   const lines: string[] = []
   for (let n = 0, chars = header.length; ; n++) {
-    const next = line(n)
+    const next = makeLine(n)
     chars += next.length + 1
     if (chars >= RECORDING_CHARS_MAX) return lines
     lines.push(next)
   }
 }
 
-const made: { readonly [what: string]: () => string[] } = {
-  'a round of a whole day': () => [until(TIME_MS_MAX)],
-  'a million empty lines of time': () => full(() => until(1_000)),
+const builders: { readonly [description: string]: () => string[] } = {
+  'a round of a whole day': () => [watermarkLine(TIME_MS_MAX)],
+  'a million empty lines of time': () => fillToLimit(() => watermarkLine(1_000)),
   'all at once in one moment': () =>
-    full(n => input({ kind: 'act', atMs: 5_000, seat: n % NODES, action: { kind: 'stand' } })),
+    fillToLimit(n => inputLine({ kind: 'act', atMs: 5_000, seat: n % NODES, action: { kind: 'stand' } })),
   'an act every millisecond': () =>
-    full(n => input({ kind: 'act', atMs: 5_000 + n, seat: n % NODES, action: { kind: 'stand' } })),
+    fillToLimit(n => inputLine({ kind: 'act', atMs: 5_000 + n, seat: n % NODES, action: { kind: 'stand' } })),
   'a world of 50 million characters': () => [
     ...seats.map(seat =>
-      input({
+      inputLine({
         kind: 'seat',
         atMs: 0,
         seat,
@@ -62,14 +62,14 @@ const made: { readonly [what: string]: () => string[] } = {
         leaves: Array.from({ length: 20_000 }, (_, n) => 'x'.repeat(350) + n),
       }),
     ),
-    until(TIME_MS_MAX),
+    watermarkLine(TIME_MS_MAX),
   ],
 }
 
 /** Yields each hostile recording's description and gzip file. */
-export function* hostileRecordings(): Generator<[what: string, file: Buffer], void, void> {
-  for (const [what, lines] of Object.entries(made))
-    yield [what, gzipSync(`${[header, ...lines()].join('\n')}\n`, { level: 1 })]
+export function* hostileRecordings(): Generator<[description: string, file: Buffer], void, void> {
+  for (const [description, lines] of Object.entries(builders))
+    yield [description, gzipSync(`${[header, ...lines()].join('\n')}\n`, { level: 1 })]
   yield [
     'a file that unpacks to gigabytes',
     Buffer.concat(Array.from({ length: 40 }, () => gzipSync(Buffer.alloc(RECORDING_CHARS_MAX)))),

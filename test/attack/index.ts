@@ -1,15 +1,15 @@
 import type { Attack } from './attack.ts'
 import { commands } from './rows/class/commands.ts'
-import { elsewhere } from './rows/http/elsewhere.ts'
-import { everythingAgain } from './rows/class/everything-again.ts'
+import { wrongTarget } from './rows/http/elsewhere.ts'
+import { resyncFlood } from './rows/class/everything-again.ts'
 import { floods } from './rows/socket/floods.ts'
 import { formulas } from './rows/http/formulas.ts'
 import { frames } from './rows/socket/frames.ts'
-import { fullHouse } from './rows/class/full-house.ts'
-import { guessing } from './rows/class/guessing.ts'
+import { classLimit } from './rows/class/full-house.ts'
+import { codeGuessing } from './rows/class/guessing.ts'
 import { headers } from './rows/http/headers.ts'
-import { hungUp } from './rows/http/hung-up.ts'
-import { madeUpNames } from './rows/class/made-up-names.ts'
+import { abortedDownloads } from './rows/http/hung-up.ts'
+import { fakeNames } from './rows/class/made-up-names.ts'
 import { malformed } from './rows/socket/malformed.ts'
 import { manyAnswers } from './rows/class/many-answers.ts'
 import { lookAlikes } from './rows/seats/look-alikes.ts'
@@ -18,11 +18,11 @@ import { metrics } from './rows/leaks/metrics.ts'
 import { typedNames } from './rows/leaks/typed-names.ts'
 import { nextRound } from './rows/leaks/next-round.ts'
 import { pushedOut } from './rows/seats/pushed-out.ts'
-import { slippingBack } from './rows/seats/slipping-back.ts'
-import { ranks } from './rows/seats/ranks.ts'
+import { rejoinRace } from './rows/seats/slipping-back.ts'
+import { coInstructor } from './rows/seats/ranks.ts'
 import { manyInstructorViews } from './rows/greed/many-cockpits.ts'
-import { comingBack } from './rows/greed/coming-back.ts'
-import { slowRefusals } from './rows/greed/slow-refusals.ts'
+import { reconnectQuota } from './rows/greed/coming-back.ts'
+import { costlyRefusals } from './rows/greed/slow-refusals.ts'
 import { fullReplay } from './rows/greed/full-replay.ts'
 import { origins } from './rows/http/origins.ts'
 import { otherRoom } from './rows/class/other-room.ts'
@@ -36,17 +36,17 @@ import { fullDisk } from './rows/resources/full-disk.ts'
 import { joinedOnce } from './rows/resources/joined-once.ts'
 import { waking } from './rows/resources/waking.ts'
 import { leftRunning } from './rows/resources/left-running.ts'
-import { readingAgain } from './rows/resources/reading-again.ts'
-import { repeated } from './rows/class/repeated.ts'
+import { repeatedReads } from './rows/resources/reading-again.ts'
+import { duplicateCommands } from './rows/class/repeated.ts'
 import { secrets } from './rows/class/secrets.ts'
 import { slowDownloads } from './rows/http/slow-downloads.ts'
 import { slowReaders } from './rows/socket/slow-readers.ts'
-import { texts } from './rows/http/texts.ts'
-import { token } from './rows/class/token.ts'
-import { unfoldingFrame } from './rows/socket/unfolding.ts'
-import { muchWork } from './rows/work/much-work.ts'
+import { controlCharacters } from './rows/http/texts.ts'
+import { stolenToken } from './rows/class/token.ts'
+import { expansionBomb } from './rows/socket/unfolding.ts'
+import { draftQuota } from './rows/work/much-work.ts'
 import { othersWork } from './rows/work/others-work.ts'
-import { ownMark } from './rows/work/own-mark.ts'
+import { selfGrading } from './rows/work/own-mark.ts'
 import { seatLink } from './rows/seats/seat-link.ts'
 import { secondWindow } from './rows/seats/second-window.ts'
 
@@ -56,46 +56,46 @@ import { secondWindow } from './rows/seats/second-window.ts'
  */
 export const attacks: { readonly [name: string]: Attack } = {
   commands,
-  elsewhere,
+  elsewhere: wrongTarget,
   'other-room': otherRoom,
-  token,
-  repeated,
-  guessing,
-  'made-up-names': madeUpNames,
+  token: stolenToken,
+  repeated: duplicateCommands,
+  guessing: codeGuessing,
+  'made-up-names': fakeNames,
   secrets,
   floods,
   'slow-readers': slowReaders,
   'slow-downloads': slowDownloads,
-  'hung-up': hungUp,
-  'full-house': fullHouse,
+  'hung-up': abortedDownloads,
+  'full-house': classLimit,
   'joined-once': joinedOnce,
   waking,
   'left-running': leftRunning,
   'full-disk': fullDisk,
-  'reading-again': readingAgain,
+  'reading-again': repeatedReads,
   'many-answers': manyAnswers,
-  'everything-again': everythingAgain,
+  'everything-again': resyncFlood,
   preflight,
   malformed,
-  unfolding: unfoldingFrame,
+  unfolding: expansionBomb,
   pollution,
-  texts,
+  texts: controlCharacters,
   'look-alikes': lookAlikes,
   ranges,
   metrics,
   'typed-names': typedNames,
   'next-round': nextRound,
   'pushed-out': pushedOut,
-  'slipping-back': slippingBack,
+  'slipping-back': rejoinRace,
   'seat-link': seatLink,
   'second-window': secondWindow,
-  ranks,
+  ranks: coInstructor,
   'others-work': othersWork,
-  'own-mark': ownMark,
-  'much-work': muchWork,
+  'own-mark': selfGrading,
+  'much-work': draftQuota,
   'many-cockpits': manyInstructorViews,
-  'coming-back': comingBack,
-  'slow-refusals': slowRefusals,
+  'coming-back': reconnectQuota,
+  'slow-refusals': costlyRefusals,
   'full-replay': fullReplay,
   formulas,
   paths,

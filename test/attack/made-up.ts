@@ -1,6 +1,6 @@
 import { scenarios } from '#shared/missions/index.ts'
-import { Raw } from './pack.ts'
-import { frameOf, messageOf, OPCODE } from './raw-line.ts'
+import { RawBytes } from './pack.ts'
+import { encodeFrame, encodeMessage, OPCODE } from './raw-line.ts'
 
 /** Generates WebSocket frames from a seed: nearly valid messages, which get deep into the server, and raw noise. */
 
@@ -17,9 +17,9 @@ function createRng(seed: number): Rng {
   }
 }
 
-const oneOf = <T>(rng: Rng, all: readonly T[]): T => all[rng(all.length)] as T
+const pick = <T>(rng: Rng, items: readonly T[]): T => items[rng(items.length)] as T
 
-const ODD: readonly unknown[] = [
+const EDGE_CASE_VALUES: readonly unknown[] = [
   null,
   true,
   false,
@@ -55,21 +55,21 @@ const ODD: readonly unknown[] = [
   {},
   { kind: 'stand' },
   { a: { b: { c: { d: { e: { f: 1 } } } } } },
-  Array.from({ length: 300 }, (_, at) => at),
+  Array.from({ length: 300 }, (_, index) => index),
   JSON.parse('{"__proto__":{"polluted":1}}'),
 ]
 /**
  * A date, a big integer, a set, an error, a regular expression and a cyclic array, in MessagePack. The server closes
  * the connection for each.
  */
-const EXOTIC: readonly Raw[] = [
+const EXTENSION_VALUES: readonly RawBytes[] = [
   [0xd6, 0xff, 1, 2, 3, 4],
   [0xcf, 255, 255, 255, 255, 255, 255, 255, 255],
   [0xd4, 0x73, 0, 0x91, 1],
   [0xd4, 0x65, 0, 0x92, 0xa1, 65, 0xa1, 66],
   [0xd4, 0x78, 0, 0x92, 0xa2, 46, 42, 0xa1, 103],
   [0xd6, 0x69, 0, 0, 0, 1, 0x91, 0xd6, 0x70, 0, 0, 0, 1],
-].map(bytes => new Raw(Uint8Array.from(bytes)))
+].map(bytes => new RawBytes(Uint8Array.from(bytes)))
 
 const actions = [
   ...new Set(
@@ -126,52 +126,55 @@ const COMMANDS: readonly object[] = [
 ]
 
 /** Replaces or deletes one property at a random depth. */
-function bend(rng: Rng, value: object): void {
+function mutate(rng: Rng, value: object): void {
   const names = Object.keys(value)
-  const name = oneOf(rng, [...names, 'more'])
+  const name = pick(rng, [...names, 'more'])
   const inner = (value as { [name: string]: unknown })[name]
-  if (typeof inner === 'object' && inner !== null && rng(3) > 0) return bend(rng, inner)
+  if (typeof inner === 'object' && inner !== null && rng(3) > 0) return mutate(rng, inner)
   if (rng(6) === 0) delete (value as { [name: string]: unknown })[name]
   // Clone it, because it may be mutated later.
-  else (value as { [name: string]: unknown })[name] = structuredClone(oneOf(rng, ODD))
+  else (value as { [name: string]: unknown })[name] = structuredClone(pick(rng, EDGE_CASE_VALUES))
 }
 
 /** Returns a frame with a decodable student or instructor message, usually mutated. */
-export function madeUpMessage(seed: number, by: 'student' | 'host'): Buffer {
+export function fuzzMessage(seed: number, sender: 'student' | 'host'): Buffer {
   const rng = createRng(seed)
   const seq = 1 + rng(1_000_000)
   const [type, body]: [string, object] =
-    by === 'host' && rng(8) > 0
-      ? ['command', { seq, command: structuredClone(oneOf(rng, COMMANDS)) }]
-      : oneOf<() => [string, object]>(rng, [
-          () => ['act', { seq, action: JSON.parse(oneOf(rng, actions)) as object }],
-          () => ['act', { seq, action: JSON.parse(oneOf(rng, actions)) as object }],
+    sender === 'host' && rng(8) > 0
+      ? ['command', { seq, command: structuredClone(pick(rng, COMMANDS)) }]
+      : pick<() => [string, object]>(rng, [
+          () => ['act', { seq, action: JSON.parse(pick(rng, actions)) as object }],
+          () => ['act', { seq, action: JSON.parse(pick(rng, actions)) as object }],
           () => ['answer', { seq, question: 1, option: 0, confidence: 50 }],
           () => ['look', { cluster: 0, seat: rng(9) }],
           () => ['resync', {}],
           () => ['ping', { n: 1 }],
-          () => [oneOf(rng, ['shout', '*', '__proto__', '']), { seq }],
+          () => [pick(rng, ['shout', '*', '__proto__', '']), { seq }],
         ])()
-  for (let times = rng(3); times > 0; times--) bend(rng, body)
-  return frameOf(OPCODE.bytes, messageOf(type, body))
+  for (let times = rng(3); times > 0; times--) mutate(rng, body)
+  return encodeFrame(OPCODE.bytes, encodeMessage(type, body))
 }
 
 /** Returns bytes that may be neither a message nor a frame. The server may close the connection in response. */
-export function madeUpNoise(seed: number): Buffer {
+export function fuzzBytes(seed: number): Buffer {
   const rng = createRng(seed)
-  const bytes = Buffer.from(madeUpMessage(seed, 'student'))
+  const bytes = Buffer.from(fuzzMessage(seed, 'student'))
   const payload = Buffer.from(Array.from({ length: rng(300) }, () => rng(256)))
   switch (rng(6)) {
     case 0:
       return payload
     case 1:
-      return frameOf(OPCODE.bytes, payload)
+      return encodeFrame(OPCODE.bytes, payload)
     case 2:
-      return frameOf(OPCODE.bytes, Buffer.concat([messageOf('act'), payload]))
+      return encodeFrame(OPCODE.bytes, Buffer.concat([encodeMessage('act'), payload]))
     case 3:
-      return frameOf(OPCODE.bytes, messageOf('act', { seq: 1, action: { kind: 'stand', more: oneOf(rng, EXOTIC) } }))
+      return encodeFrame(
+        OPCODE.bytes,
+        encodeMessage('act', { seq: 1, action: { kind: 'stand', more: pick(rng, EXTENSION_VALUES) } }),
+      )
     case 4:
-      return frameOf(rng(16), payload.subarray(0, 125), rng(256))
+      return encodeFrame(rng(16), payload.subarray(0, 125), rng(256))
     default:
       // Corrupt bytes after the frame header.
       for (let times = 1 + rng(4); times > 0; times--) bytes[8 + rng(Math.max(1, bytes.length - 8))] = rng(256)

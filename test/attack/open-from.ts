@@ -1,7 +1,7 @@
 import { request } from 'node:http'
 
 /** Creates a class from a given local address. Returns null if the server refuses. */
-export function openFrom(url: string, localAddress: string): Promise<{ code: string; secret: string } | null> {
+export function openClassFrom(url: string, localAddress: string): Promise<{ code: string; secret: string } | null> {
   return new Promise((resolve, reject) => {
     const { hostname, port } = new URL(url)
     const httpRequest = request(
@@ -13,15 +13,15 @@ export function openFrom(url: string, localAddress: string): Promise<{ code: str
         path: '/api/classes',
         headers: { 'content-type': 'application/json' },
       },
-      answer => {
+      response => {
         let text = ''
-        answer
+        response
           .setEncoding('utf8')
-          .on('data', (part: string) => {
-            text += part
+          .on('data', (chunk: string) => {
+            text += chunk
           })
           .on('end', () =>
-            resolve(answer.statusCode === 201 ? (JSON.parse(text) as { code: string; secret: string }) : null),
+            resolve(response.statusCode === 201 ? (JSON.parse(text) as { code: string; secret: string }) : null),
           )
       },
     )

@@ -1,7 +1,7 @@
 import { fork } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { done, joinAt, openAt } from '../server/harness/classroom.ts'
+import { expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
 import { nextMessage } from '../bench/served.ts'
 
@@ -13,31 +13,31 @@ import { nextMessage } from '../bench/served.ts'
 /** Statistics since the last collection. The latencies include pings that are still unanswered. */
 export interface BystanderStats {
   pingCount: number
-  waitedMs: number
+  latencyMsMax: number
   p99Ms: number
-  lost: number
+  disconnected: number
 }
 
 const STUDENTS = 5
 const PING_INTERVAL_MS = 100
-const PLAY = '--play'
+const CHILD_FLAG = '--play'
 
-export class Others {
+export class Bystanders {
   readonly #child: ChildProcess
   private constructor(child: ChildProcess) {
     this.#child = child
   }
 
-  static async join(url: string): Promise<Others> {
-    const child = fork(fileURLToPath(import.meta.url), [PLAY, url], { execArgv: [] })
+  static async join(url: string): Promise<Bystanders> {
+    const child = fork(fileURLToPath(import.meta.url), [CHILD_FLAG, url], { execArgv: [] })
     await nextMessage(child)
-    return new Others(child)
+    return new Bystanders(child)
   }
 
   async collectStats(): Promise<BystanderStats> {
-    const answer = nextMessage<BystanderStats>(this.#child)
+    const response = nextMessage<BystanderStats>(this.#child)
     this.#child.send('tell')
-    return answer
+    return response
   }
 
   leave(): void {
@@ -46,28 +46,28 @@ export class Others {
 }
 
 async function play(url: string): Promise<void> {
-  const { code, secret } = await openAt(url, 'The others')
+  const { code, secret } = await openClassAt(url, 'The others')
   const instructor = await joinAt(url, code, { role: 'host', secret })
   const pages: TestPage[] = [instructor]
   for (let n = 1; n <= STUDENTS; n++) pages.push(await joinAt(url, code, { role: 'student', name: `Other ${n}` }))
   // Normal speed, and longer than any attack.
-  await done(
+  await expectOk(
     instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: STUDENTS, minutes: 60 }),
   )
-  await done(instructor.command({ kind: 'brief' }))
-  await done(instructor.command({ kind: 'start', chaos: true }))
-  let waits: number[] = []
+  await expectOk(instructor.command({ kind: 'brief' }))
+  await expectOk(instructor.command({ kind: 'start', chaos: true }))
+  let latencies: number[] = []
   const pendingPings = new Map<string, number>()
   for (const [index, page] of pages.entries()) {
     page.room.onMessage('pong', ({ n }: { n: number }) => {
       const key = `${index} ${n}`
       const atMs = pendingPings.get(key)
       pendingPings.delete(key)
-      if (atMs !== undefined) waits.push(performance.now() - atMs)
+      if (atMs !== undefined) latencies.push(performance.now() - atMs)
     })
     let n = 0
     setInterval(() => {
-      page.forget()
+      page.clearReceived()
       if (page.closed !== null) return
       pendingPings.set(`${index} ${++n}`, performance.now())
       page.room.send('ping', { n })
@@ -76,16 +76,16 @@ async function play(url: string): Promise<void> {
   process.on('disconnect', () => process.exit())
   process.on('message', () => {
     const nowMs = performance.now()
-    const all = [...waits, ...[...pendingPings.values()].map(atMs => nowMs - atMs)].sort((a, b) => a - b)
-    waits = []
+    const sorted = [...latencies, ...[...pendingPings.values()].map(atMs => nowMs - atMs)].sort((a, b) => a - b)
+    latencies = []
     process.send?.({
-      pingCount: all.length,
-      waitedMs: all.at(-1) ?? 0,
-      p99Ms: all[Math.ceil(all.length * 0.99) - 1] ?? 0,
-      lost: pages.filter(({ closed }) => closed !== null).length,
+      pingCount: sorted.length,
+      latencyMsMax: sorted.at(-1) ?? 0,
+      p99Ms: sorted[Math.ceil(sorted.length * 0.99) - 1] ?? 0,
+      disconnected: pages.filter(({ closed }) => closed !== null).length,
     } satisfies BystanderStats)
   })
   process.send?.('playing')
 }
 
-if (process.argv[2] === PLAY) await play(process.argv[3] ?? '')
+if (process.argv[2] === CHILD_FLAG) await play(process.argv[3] ?? '')

@@ -2,17 +2,17 @@ import { TokenBucket } from '#server/infra/rate-limits.ts'
 
 /** Preloaded into the server with `node --import`. Reports resource usage on request, and exits with its parent. */
 
-export interface Health {
+export interface ProcessStats {
   heapMb: number
   rssMb: number
   /** Open TCP sockets. */
-  lines: number
+  sockets: number
   /** Keys that have been added to `Object.prototype`. */
   polluted: string[]
 }
 
 const BYTES_PER_MB = 1_000_000
-const natural = new Set(Reflect.ownKeys(Object.prototype))
+const builtinKeys = new Set(Reflect.ownKeys(Object.prototype))
 
 process.on('message', message => {
   if (message === 'lift rate limits') {
@@ -24,14 +24,14 @@ process.on('message', message => {
   globalThis.gc?.()
   const { heapUsed, external, rss } = process.memoryUsage()
   const polluted = Reflect.ownKeys(Object.prototype)
-    .filter(key => !natural.has(key))
+    .filter(key => !builtinKeys.has(key))
     .map(String)
-  const lines = process.getActiveResourcesInfo().filter(one => one === 'TCPSocketWrap').length
+  const sockets = process.getActiveResourcesInfo().filter(resource => resource === 'TCPSocketWrap').length
   process.send?.({
     heapMb: (heapUsed + external) / BYTES_PER_MB,
     rssMb: rss / BYTES_PER_MB,
-    lines,
+    sockets,
     polluted,
-  } satisfies Health)
+  } satisfies ProcessStats)
 })
 process.on('disconnect', () => process.exit())

@@ -4,41 +4,41 @@ import { networkInterfaces } from 'node:os'
 import { Protocol } from '@colyseus/core'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import { until } from '../server/harness/classroom.ts'
-import { pack } from './pack.ts'
+import { encodeMsgpack } from './pack.ts'
 
 /** A raw WebSocket client that can send any bytes or frames, and responds to nothing unless the attack does. */
 
 /** Returns a student's join options, with a seat token if given. */
-export const studentAs = (name: string, token: string | undefined): JoinOptions => ({
+export const studentJoinOptions = (name: string, token: string | undefined): JoinOptions => ({
   role: 'student',
   name,
   ...(token === undefined ? {} : { token }),
 })
 
 /** A second local address, to simulate another laptop. macOS has only one loopback address, so use an external one. */
-export const OTHER_LAPTOP =
+export const SECOND_LOCAL_ADDRESS =
   process.platform === 'darwin'
     ? Object.values(networkInterfaces())
         .flat()
-        .find(one => one?.family === 'IPv4' && !one.internal)?.address
+        .find(address => address?.family === 'IPv4' && !address.internal)?.address
     : '127.0.0.2'
 
 /** The server's response to a successful matchmaking request. */
-export interface Place {
+export interface SeatReservation {
   processId: string
   roomId: string
   sessionId: string
 }
 
 /** Requests a seat reservation in a class. Throws with the HTTP status if refused. */
-export async function placeAt(url: string, code: string, options: JoinOptions): Promise<Place> {
-  const answer = await fetch(`${url}/matchmake/joinById/${code}`, {
+export async function reserveSeat(url: string, code: string, options: JoinOptions): Promise<SeatReservation> {
+  const response = await fetch(`${url}/matchmake/joinById/${code}`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(options),
   })
-  if (!answer.ok) throw new Error(`refused with ${answer.status}`)
-  return (await answer.json()) as Place
+  if (!response.ok) throw new Error(`refused with ${response.status}`)
+  return (await response.json()) as SeatReservation
 }
 
 export const OPCODE = { more: 0, text: 1, bytes: 2, close: 8, ping: 9, pong: 10 } as const
@@ -47,28 +47,28 @@ const MASKED = 0x80
 const FINAL = 0x80
 
 /** Encodes a client frame. `firstByte` overrides the FIN bit and opcode, to build invalid frames. */
-export function frameOf(opcode: number, payload: Uint8Array, first = FINAL | opcode): Buffer {
+export function encodeFrame(opcode: number, payload: Uint8Array, firstByte = FINAL | opcode): Buffer {
   const { length } = payload
-  const head =
+  const header =
     length < 126
-      ? Buffer.from([first, MASKED | length])
-      : Buffer.from([first, MASKED | 126, length >> 8, length & 0xff])
-  return Buffer.concat([head, Buffer.alloc(4), payload])
+      ? Buffer.from([firstByte, MASKED | length])
+      : Buffer.from([firstByte, MASKED | 126, length >> 8, length & 0xff])
+  return Buffer.concat([header, Buffer.alloc(4), payload])
 }
 
 /** Encodes a Colyseus room message: its type, then its body, in MessagePack. */
-export function messageOf(type: string, body?: unknown): Buffer {
+export function encodeMessage(type: string, body?: unknown): Buffer {
   return Buffer.concat([
     Buffer.from([Protocol.ROOM_DATA]),
-    pack(type),
-    body === undefined ? Buffer.alloc(0) : pack(body),
+    encodeMsgpack(type),
+    body === undefined ? Buffer.alloc(0) : encodeMsgpack(body),
   ])
 }
 
-export class RawLine {
+export class RawSocket {
   readonly socket: Socket
   /** The frames received so far. */
-  readonly heard: { opcode: number; payload: Buffer }[] = []
+  readonly received: { opcode: number; payload: Buffer }[] = []
   /** The HTTP status of the upgrade response, or 0 until it arrives. */
   status = 0
   ended = false
@@ -84,21 +84,21 @@ export class RawLine {
     socket.on('close', () => {
       this.ended = true
     })
-    socket.on('data', (part: Buffer) => this.#read(part))
+    socket.on('data', (chunk: Buffer) => this.#read(chunk))
   }
 
   /** Opens a WebSocket for a reservation. `origin` is the Origin header, and `from` the local address to bind. */
   static async open(
     url: string,
-    { processId, roomId, sessionId }: Place,
+    { processId, roomId, sessionId }: SeatReservation,
     origin?: string,
     from?: string,
-  ): Promise<RawLine> {
+  ): Promise<RawSocket> {
     const { hostname, port, host: instructor } = new URL(url)
-    const line = new RawLine(
+    const connection = new RawSocket(
       connect({ port: Number(port), host: hostname, ...(from === undefined ? {} : { localAddress: from }) }),
     )
-    line.socket.write(
+    connection.socket.write(
       [
         `GET /${processId}/${roomId}?sessionId=${sessionId} HTTP/1.1`,
         `Host: ${instructor}`,
@@ -111,19 +111,19 @@ export class RawLine {
         '',
       ].join('\r\n'),
     )
-    await until('an answer to the upgrade', () => line.status !== 0 || line.ended)
-    return line
+    await until('an answer to the upgrade', () => connection.status !== 0 || connection.ended)
+    return connection
   }
 
   /** Joins a class as a page does, including the final acknowledgement. */
-  static async join(url: string, code: string, options: JoinOptions, from?: string): Promise<RawLine> {
-    const line = await RawLine.open(url, await placeAt(url, code, options), undefined, from)
+  static async join(url: string, code: string, options: JoinOptions, from?: string): Promise<RawSocket> {
+    const connection = await RawSocket.open(url, await reserveSeat(url, code, options), undefined, from)
     await until(
       'the room to greet',
-      () => line.heard.some(({ payload }) => payload[0] === Protocol.JOIN_ROOM) || line.isOver,
+      () => connection.received.some(({ payload }) => payload[0] === Protocol.JOIN_ROOM) || connection.isClosed,
     )
-    line.write(frameOf(OPCODE.bytes, Buffer.from([Protocol.JOIN_ROOM])))
-    return line
+    connection.write(encodeFrame(OPCODE.bytes, Buffer.from([Protocol.JOIN_ROOM])))
+    return connection
   }
 
   write(bytes: Uint8Array): void {
@@ -131,12 +131,12 @@ export class RawLine {
   }
 
   send(type: string, body?: unknown): void {
-    this.write(frameOf(OPCODE.bytes, messageOf(type, body)))
+    this.write(encodeFrame(OPCODE.bytes, encodeMessage(type, body)))
   }
 
   /** All received payloads as Latin-1 text, for substring searches. */
   get text(): string {
-    return this.heard.map(({ payload }) => payload.toString('latin1')).join('\n')
+    return this.received.map(({ payload }) => payload.toString('latin1')).join('\n')
   }
 
   /** The seat token, once the room has sent it. Rejoining with it takes the same seat. */
@@ -146,27 +146,27 @@ export class RawLine {
 
   /** Counts the received messages of a type. */
   count(type: string): number {
-    const start = messageOf(type)
-    return this.heard.filter(({ payload }) => payload.subarray(0, start.length).equals(start)).length
+    const start = encodeMessage(type)
+    return this.received.filter(({ payload }) => payload.subarray(0, start.length).equals(start)).length
   }
 
   /** The server's close code. Null while the connection is open, or if it ended without a code. */
   get closeCode(): number | null {
-    const last = this.heard.find(({ opcode }) => opcode === OPCODE.close)
+    const last = this.received.find(({ opcode }) => opcode === OPCODE.close)
     return last === undefined || last.payload.length < 2 ? null : last.payload.readUInt16BE(0)
   }
 
   /** Whether the server has sent a close frame or the socket has ended. */
-  get isOver(): boolean {
-    return this.ended || this.heard.some(({ opcode }) => opcode === OPCODE.close)
+  get isClosed(): boolean {
+    return this.ended || this.received.some(({ opcode }) => opcode === OPCODE.close)
   }
 
   end(): void {
     this.socket.destroy()
   }
 
-  #read(part: Buffer): void {
-    this.#unread = this.#unread.length === 0 ? part : Buffer.concat([this.#unread, part])
+  #read(chunk: Buffer): void {
+    this.#unread = this.#unread.length === 0 ? chunk : Buffer.concat([this.#unread, chunk])
     if (this.status === 0) {
       const end = this.#unread.indexOf('\r\n\r\n')
       if (end < 0) return
@@ -174,8 +174,8 @@ export class RawLine {
       this.#unread = this.#unread.subarray(end + 4)
     }
     for (let frame = this.#next(); frame !== null; frame = this.#next()) {
-      this.heard.push(frame)
-      if (this.answersPings && frame.opcode === OPCODE.ping) this.write(frameOf(OPCODE.pong, frame.payload))
+      this.received.push(frame)
+      if (this.answersPings && frame.opcode === OPCODE.ping) this.write(encodeFrame(OPCODE.pong, frame.payload))
     }
   }
 

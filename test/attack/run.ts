@@ -1,7 +1,7 @@
 import { formatTable } from '#server/cli/print.ts'
 import { ensureBuilt } from '#server/tools/build.mjs'
 import { browsers, ensureBrowser } from '../tools/browsers.ts'
-import { Arena } from './arena.ts'
+import { AttackHarness } from './arena.ts'
 import { attacks } from './index.ts'
 
 /**
@@ -20,11 +20,11 @@ function fail(sentence: string): never {
 }
 
 function parseArgs(args: readonly string[]): { names: string[]; frames: number } {
-  const at = args.indexOf('--frames')
-  const frames = at < 0 ? FRAMES : Number(args[at + 1])
+  const flagIndex = args.indexOf('--frames')
+  const frames = flagIndex < 0 ? FRAMES : Number(args[flagIndex + 1])
   if (!Number.isInteger(frames) || frames < 1 || frames > FRAMES_MAX)
     fail(`--frames takes a whole number from 1 to ${FRAMES_MAX}.`)
-  const names = args.filter((_, index) => at < 0 || (index !== at && index !== at + 1))
+  const names = args.filter((_, index) => flagIndex < 0 || (index !== flagIndex && index !== flagIndex + 1))
   const unknown = names.find(name => !Object.hasOwn(attacks, name))
   if (unknown !== undefined) fail(`There is no attack ${JSON.stringify(unknown)}.`)
   return { names: names.length > 0 ? names : Object.keys(attacks), frames }
@@ -33,7 +33,7 @@ function parseArgs(args: readonly string[]): { names: string[]; frames: number }
 const { names, frames } = parseArgs(process.argv.slice(2))
 process.env[browsers.chromium.variable] = ensureBrowser(browsers.chromium) ?? ''
 ensureBuilt()
-const arena = await Arena.open()
+const harness = await AttackHarness.open()
 const rows: string[][] = []
 let succeeded = 0
 try {
@@ -41,17 +41,17 @@ try {
     const attack = attacks[name]
     if (attack === undefined) continue
     process.stderr.write(`${name} ...\n`)
-    const { held, happened, others } = await arena.face(attack, frames)
-    if (!held) succeeded++
+    const { isBlocked, summary, bystanders } = await harness.run(attack, frames)
+    if (!isBlocked) succeeded++
     rows.push([
-      attack.tried,
-      held ? 'held' : 'SUCCEEDED',
-      happened,
-      `${others.p99Ms.toFixed(0)} / ${others.waitedMs.toFixed(0)} ms`,
+      attack.description,
+      isBlocked ? 'held' : 'SUCCEEDED',
+      summary,
+      `${bystanders.p99Ms.toFixed(0)} / ${bystanders.latencyMsMax.toFixed(0)} ms`,
     ])
   }
 } finally {
-  await arena.close()
+  await harness.close()
 }
 process.stdout.write(
   `${[

@@ -6,70 +6,76 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { serverFlags } from '#server/tools/child.mjs'
 import { until } from '../server/harness/classroom.ts'
-import type { Health } from './probe.ts'
-import { top } from '../tools/top.ts'
+import type { ProcessStats } from './probe.ts'
+import { REPO_ROOT } from '../tools/top.ts'
 
-const MAIN = join(top, 'server/main.ts')
+const MAIN = join(REPO_ROOT, 'server/main.ts')
 const PROBE = new URL('./probe.ts', import.meta.url).href
 /** A server that does not respond within this time counts as hung. */
-const ANSWER_MS_MAX = 10_000
+const RESPONSE_TIMEOUT_MS = 10_000
 const START_MS_MAX = 60_000
 
 /** The production server, in a child process on a free local port, with a temporary data directory. */
-export class Victim {
+export class TargetServer {
   readonly url: string
   readonly folder: string
   readonly #child: ChildProcess
-  readonly #printed: () => string
-  readonly #keepsFolder: boolean
+  readonly #output: () => string
+  readonly #isFolderExternal: boolean
 
-  private constructor(child: ChildProcess, printed: () => string, url: string, folder: string, keepsFolder: boolean) {
+  private constructor(
+    child: ChildProcess,
+    output: () => string,
+    url: string,
+    folder: string,
+    isFolderExternal: boolean,
+  ) {
     this.#child = child
-    this.#printed = printed
+    this.#output = output
     this.url = url
     this.folder = folder
-    this.#keepsFolder = keepsFolder
+    this.#isFolderExternal = isFolderExternal
   }
 
   /** Starts a server. `heapMb` limits its heap, and defaults to Node's own limit. */
-  static async start(given?: string, heapMb?: number): Promise<Victim> {
-    const folder = given ?? mkdtempSync(join(tmpdir(), 'netsplit-attack-'))
+  static async start(existingFolder?: string, heapMb?: number): Promise<TargetServer> {
+    const folder = existingFolder ?? mkdtempSync(join(tmpdir(), 'netsplit-attack-'))
     const heap = heapMb === undefined ? [] : [`--initial-old-space-size=${heapMb}`, `--max-old-space-size=${heapMb}`]
     const child = fork(MAIN, [], {
       execArgv: [...serverFlags, ...heap, '--expose-gc', '--import', PROBE],
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       env: { ...process.env, INSTRUCTOR: '127.0.0.1', PORT: '0', NETSPLIT_DATA: folder },
     })
-    let printed = ''
+    let output = ''
     for (const stream of [child.stdout, child.stderr])
-      stream?.setEncoding('utf8').on('data', (part: string) => {
-        printed += part
+      stream?.setEncoding('utf8').on('data', (chunk: string) => {
+        output += chunk
       })
-    const port = await until('the server', () => /http:\/\/localhost:(\d+)/.exec(printed)?.[1], START_MS_MAX)
-    return new Victim(child, () => printed, `http://127.0.0.1:${port}`, folder, given !== undefined)
+    const port = await until('the server', () => /http:\/\/localhost:(\d+)/.exec(output)?.[1], START_MS_MAX)
+    return new TargetServer(child, () => output, `http://127.0.0.1:${port}`, folder, existingFolder !== undefined)
   }
 
   /** Everything written to stdout and stderr so far. */
-  get printed(): string {
-    return this.#printed()
+  get output(): string {
+    return this.#output()
   }
   get alive(): boolean {
     return this.#child.exitCode === null && this.#child.signalCode === null
   }
 
   /** Returns resource usage after garbage collection. Throws if the server has exited or hangs. */
-  async health(): Promise<Health> {
-    if (!this.alive) throw new Error(`the server ended: ${this.printed.slice(-400)}`)
-    let stats: Health | null = null
-    const hear = (message: unknown): void => {
-      stats = message as Health
+  async health(): Promise<ProcessStats> {
+    if (!this.alive) throw new Error(`the server ended: ${this.output.slice(-400)}`)
+    let stats: ProcessStats | null = null
+    const onMessage = (message: unknown): void => {
+      stats = message as ProcessStats
     }
-    this.#child.once('message', hear)
+    this.#child.once('message', onMessage)
     this.#child.send('health')
     try {
-      return await until('the server to answer', () => stats, ANSWER_MS_MAX)
+      return await until('the server to answer', () => stats, RESPONSE_TIMEOUT_MS)
     } finally {
-      this.#child.off('message', hear)
+      this.#child.off('message', onMessage)
     }
   }
 
@@ -84,14 +90,14 @@ export class Victim {
     if (!this.alive) return
     const ended = once(this.#child, 'exit')
     this.#child.kill('SIGTERM')
-    const late = setTimeout(() => this.#child.kill('SIGKILL'), ANSWER_MS_MAX)
+    const killTimer = setTimeout(() => this.#child.kill('SIGKILL'), RESPONSE_TIMEOUT_MS)
     await ended
-    clearTimeout(late)
+    clearTimeout(killTimer)
   }
 
   /** Stops the process and deletes its data directory, unless the caller supplied it. */
   async stop(): Promise<void> {
     await this.end()
-    if (!this.#keepsFolder) rmSync(this.folder, { recursive: true, force: true })
+    if (!this.#isFolderExternal) rmSync(this.folder, { recursive: true, force: true })
   }
 }

@@ -1,12 +1,21 @@
 import { readFileSync } from 'node:fs'
-import { isDoubtful } from './delay/awake.ts'
-import { match } from './delay/match.ts'
+import { isUnreliable } from './delay/awake.ts'
+import { matchDeliveries } from './delay/match.ts'
 import type { Delivery } from './delay/match.ts'
-import { REFERENCE, refer, startReference } from './delay/reference.ts'
-import { School } from './delay/school.ts'
-import type { Plan, PlannedFault } from './delay/school.ts'
-import { otherSide, pause, percentile, serve, SERVE, nextMessage, usage, watchLoop } from './served.ts'
-import { parseJsonFlag, print } from './table.ts'
+import { REFERENCE, runReferenceProcess, startReference } from './delay/reference.ts'
+import { LoadClass } from './delay/school.ts'
+import type { LoadPlan, PlannedFault } from './delay/school.ts'
+import {
+  forkBenchProcess,
+  sleep,
+  percentile,
+  serve,
+  SERVE,
+  nextMessage,
+  requestUsage,
+  monitorEventLoop,
+} from './served.ts'
+import { parseJsonFlag, printReport } from './table.ts'
 
 /**
  * Measures how accurately the server delays messages, with 500 students connected and playing.
@@ -23,33 +32,37 @@ import { parseJsonFlag, print } from './table.ts'
  * look short (see `isUnreliable`).
  */
 
-const OPENS_MS = 15_000
-const PLAYED_MS = 75_000
+const WARM_UP_MS = 15_000
+const MEASURE_MS = 75_000
 const MEAN_MS_MAX = 2
 const P99_MS_MAX = 10
 const EARLY_MS_MAX = 2
 const LATE_MS = 10
 
-const slow = (extraMs: number, share: number, shape: string): PlannedFault => ({
+const latencyFault = (extraMs: number, share: number, shape: string): PlannedFault => ({
   type: 'latency',
   params: { from: null, to: null, extraMs, spreadMs: extraMs >> 1, share, shape, correlation: 0 },
   durationMs: null,
 })
-const paused: PlannedFault = { type: 'pause', params: { nodes: ['B'] }, durationMs: 20_000 }
-const doubled: PlannedFault = { type: 'duplicate', params: { from: null, to: null, share: 30 }, durationMs: null }
-const lossy: PlannedFault = { type: 'loss', params: { from: null, to: null, share: 10 }, durationMs: null }
+const pauseFault: PlannedFault = { type: 'pause', params: { nodes: ['B'] }, durationMs: 20_000 }
+const duplicateFault: PlannedFault = {
+  type: 'duplicate',
+  params: { from: null, to: null, share: 30 },
+  durationMs: null,
+}
+const lossFault: PlannedFault = { type: 'loss', params: { from: null, to: null, share: 10 }, durationMs: null }
 
-const PLANS: readonly Plan[] = [
+const PLANS: readonly LoadPlan[] = [
   { title: 'No faults', students: 84, clusterSize: 7, speed: 1, faults: [] },
-  { title: 'Constant', students: 84, clusterSize: 7, speed: 1, faults: [slow(2_000, 100, 'constant')] },
-  { title: 'Uniform', students: 84, clusterSize: 7, speed: 1, faults: [slow(3_000, 60, 'uniform')] },
-  { title: 'Log-normal', students: 84, clusterSize: 7, speed: 2, faults: [slow(2_500, 50, 'log-normal')] },
+  { title: 'Constant', students: 84, clusterSize: 7, speed: 1, faults: [latencyFault(2_000, 100, 'constant')] },
+  { title: 'Uniform', students: 84, clusterSize: 7, speed: 1, faults: [latencyFault(3_000, 60, 'uniform')] },
+  { title: 'Log-normal', students: 84, clusterSize: 7, speed: 2, faults: [latencyFault(2_500, 50, 'log-normal')] },
   {
     title: 'Two shapes, doubled',
     students: 55,
     clusterSize: 5,
     speed: 1,
-    faults: [slow(1, 100, 'constant'), slow(800, 40, 'log-normal'), doubled],
+    faults: [latencyFault(1, 100, 'constant'), latencyFault(800, 40, 'log-normal'), duplicateFault],
   },
   { title: 'No faults, quick', students: 55, clusterSize: 5, speed: 2, faults: [] },
   {
@@ -57,92 +70,95 @@ const PLANS: readonly Plan[] = [
     students: 54,
     clusterSize: 5,
     speed: 0.5,
-    faults: [slow(500, 100, 'uniform'), lossy, paused],
+    faults: [latencyFault(500, 100, 'uniform'), lossFault, pauseFault],
   },
 ]
 
 if (process.argv.includes(SERVE)) await serve()
-else if (process.argv.includes(REFERENCE)) refer()
+else if (process.argv.includes(REFERENCE)) runReferenceProcess()
 else await measure()
 
 async function measure(): Promise<void> {
   const json = parseJsonFlag(process.argv.slice(2))
-  const child = otherSide(import.meta.url)
+  const child = forkBenchProcess(import.meta.url)
   try {
     const url = `http://127.0.0.1:${await nextMessage<number>(child)}`
     const loadBefore = loadAverage()
-    const schools = PLANS.map(plan => new School(plan))
-    await Promise.all(schools.map(school => school.begin(url)))
-    await pause(OPENS_MS)
-    const referring = await startReference(import.meta.url)
-    const loop = watchLoop()
+    const loadClasses = PLANS.map(plan => new LoadClass(plan))
+    await Promise.all(loadClasses.map(loadClass => loadClass.begin(url)))
+    await sleep(WARM_UP_MS)
+    const referenceRun = await startReference(import.meta.url)
+    const loop = monitorEventLoop()
     loop()
-    const before = await usage(child)
-    const beganMs = performance.now()
-    await pause(PLAYED_MS)
-    const after = await usage(child)
-    const tookMs = performance.now() - beganMs
-    const own = loop()
-    const bare = referring.stop()
+    const before = await requestUsage(child)
+    const startMs = performance.now()
+    await sleep(MEASURE_MS)
+    const after = await requestUsage(child)
+    const elapsedMs = performance.now() - startMs
+    const ownLoop = loop()
+    const referenceDeliveries = referenceRun.stop()
     // Frames that arrive after the measurement window are ignored.
-    const endMs = beganMs + tookMs
-    await Promise.all(schools.map(school => school.end()))
-    const results = schools.map(school => {
-      const matched = school.observed().map(one => match(one, school.plan.speed))
+    const endMs = startMs + elapsedMs
+    await Promise.all(loadClasses.map(loadClass => loadClass.end()))
+    const results = loadClasses.map(loadClass => {
+      const matched = loadClass.observed().map(item => matchDeliveries(item, loadClass.plan.speed))
       const deliveries = matched
-        .flatMap(one => one.deliveries)
-        .filter(({ sentAtMs, measuredMs }) => sentAtMs >= beganMs && sentAtMs + measuredMs <= endMs)
+        .flatMap(item => item.deliveries)
+        .filter(({ sentAtMs, measuredMs }) => sentAtMs >= startMs && sentAtMs + measuredMs <= endMs)
       return {
-        title: school.plan.title,
-        students: school.plan.students,
-        acts: school.acts,
-        refused: school.refused,
+        title: loadClass.plan.title,
+        students: loadClass.plan.students,
+        acts: loadClass.acts,
+        refused: loadClass.refused,
         deliveries,
-        deferred: matched.reduce((sum, one) => sum + one.deferred, 0),
-        untold: matched.reduce((sum, one) => sum + one.untold, 0),
+        deferred: matched.reduce((sum, item) => sum + item.deferred, 0),
+        unobserved: matched.reduce((sum, item) => sum + item.unobserved, 0),
       }
     })
-    for (const school of schools) {
-      if (school.lost > 0) throw new Error(`a page of ${school.plan.title} lost its line`)
-      school.leave()
+    for (const loadClass of loadClasses) {
+      if (loadClass.disconnectedCount > 0) throw new Error(`a page of ${loadClass.plan.title} lost its line`)
+      loadClass.leave()
     }
-    const whole = results.flatMap(({ deliveries }) => deliveries)
-    const all = computeErrorStats(whole)
-    const inTime = computeErrorStats(whole.filter(isInTime))
+    const allDeliveries = results.flatMap(({ deliveries }) => deliveries)
+    const all = computeErrorStats(allDeliveries)
+    const reliable = computeErrorStats(allDeliveries.filter(isReliable))
     const isOk =
       all.count > 0 &&
       Math.abs(all.meanMs) <= MEAN_MS_MAX &&
       all.p99Ms <= P99_MS_MAX &&
-      inTime.count > 0 &&
-      inTime.worstEarlyMs <= EARLY_MS_MAX
-    const students = PLANS.reduce((sum, one) => sum + one.students, 0)
-    const sides = {
-      cpuShare: (after.cpuMs - before.cpuMs) / tookMs,
+      reliable.count > 0 &&
+      reliable.worstEarlyMs <= EARLY_MS_MAX
+    const students = PLANS.reduce((sum, item) => sum + item.students, 0)
+    const resources = {
+      cpuShare: (after.cpuMs - before.cpuMs) / elapsedMs,
       rssMb: after.rssMb,
       serverLoop: after.loop,
-      ownLoop: own,
+      ownLoop: ownLoop,
       loadAverage: [loadBefore, loadAverage()],
     }
     const classes = results.map(({ deliveries, ...rest }) => ({ ...rest, ...computeErrorStats(deliveries) }))
-    const reference = { ...computeErrorStats(bare), inTime: computeErrorStats(bare.filter(isInTime)) }
-    print(
+    const reference = {
+      ...computeErrorStats(referenceDeliveries),
+      reliable: computeErrorStats(referenceDeliveries.filter(isReliable)),
+    }
+    printReport(
       json,
-      { bench: 'delay', playedMs: tookMs, students, ok: isOk, ...all, inTime, classes, reference, ...sides },
+      { bench: 'delay', playedMs: elapsedMs, students, ok: isOk, ...all, reliable, classes, reference, ...resources },
       ['measured less requested, in ms', 'letters', 'mean', '50%', '99%', '99.9%', 'latest', 'earliest', 'late > 10'],
       [
-        ...classes.map(one => rowOf(`${one.title}, ${one.students}`, one)),
+        ...classes.map(item => rowOf(`${item.title}, ${item.students}`, item)),
         rowOf(`all ${students}`, all),
-        rowOf('  stamped in time', inTime),
+        rowOf('  stamped in time', reliable),
         rowOf('bare setTimeout', reference),
-        rowOf('  stamped in time', reference.inTime),
+        rowOf('  stamped in time', reference.reliable),
       ],
       [
         '',
-        `${(tookMs / 1_000).toFixed(0)} s with ${students} students at L2 who acted ${results.reduce((sum, one) => sum + one.acts, 0)} times. Measured: from the frame that told the sender's page that its node sent a`,
+        `${(elapsedMs / 1_000).toFixed(0)} s with ${students} students at L2 who acted ${results.reduce((sum, item) => sum + item.acts, 0)} times. Measured: from the frame that told the sender's page that its node sent a`,
         "letter to the frame that told the receiver's page that it came; requested: the travel time that was drawn, over the speed.",
         'Stamped in time: both frames were, as far as this process knows by the beats that it did not miss. The rest it may have seen late, and then a delay seems short.',
-        `Left out by the facts: ${results.reduce((sum, one) => sum + one.deferred, 0)} that a paused node got later; with a bot at one end, or before or after the time: not counted.`,
-        `Server: ${(sides.cpuShare * 100).toFixed(0)}% of a core, ${sides.rssMb.toFixed(0)} MB, event loop late by ${loopText(after.loop)}. This process: ${loopText(own)}. Load average ${sides.loadAverage.map(one => one.toFixed(1)).join(', then ')}.`,
+        `Left out by the facts: ${results.reduce((sum, item) => sum + item.deferred, 0)} that a paused node got later; with a bot at one end, or before or after the time: not counted.`,
+        `Server: ${(resources.cpuShare * 100).toFixed(0)}% of a core, ${resources.rssMb.toFixed(0)} MB, event loop late by ${formatLoopLag(after.loop)}. This process: ${formatLoopLag(ownLoop)}. Load average ${resources.loadAverage.map(item => item.toFixed(1)).join(', then ')}.`,
         `Wanted: mean within ${MEAN_MS_MAX} ms, 99% within ${P99_MS_MAX} ms, never more than ${EARLY_MS_MAX} ms early where stamped in time. ${isOk ? 'ok' : 'NOT OK'}`,
       ],
     )
@@ -152,8 +168,8 @@ async function measure(): Promise<void> {
 }
 
 /** Returns true if this process timestamped both the send and the delivery promptly. */
-function isInTime({ doubtMs }: Delivery): boolean {
-  return !isDoubtful(doubtMs)
+function isReliable({ uncertaintyMs }: Delivery): boolean {
+  return !isUnreliable(uncertaintyMs)
 }
 
 interface ErrorStats {
@@ -172,22 +188,22 @@ function computeErrorStats(deliveries: readonly Delivery[]): ErrorStats {
   const sorted = [...errors].sort((a, b) => a - b)
   return {
     count: errors.length,
-    meanMs: errors.reduce((sum, one) => sum + one, 0) / errors.length,
+    meanMs: errors.reduce((sum, item) => sum + item, 0) / errors.length,
     p50Ms: percentile(sorted, 50),
     p99Ms: percentile(sorted, 99),
     p999Ms: percentile(sorted, 99.9),
     worstLateMs: sorted.at(-1) ?? NaN,
     worstEarlyMs: Math.max(0, -(sorted[0] ?? NaN)),
-    lateShare: errors.filter(one => one > LATE_MS).length / errors.length,
+    lateShare: errors.filter(item => item > LATE_MS).length / errors.length,
   }
 }
 
-function rowOf(name: string, one: ErrorStats): string[] {
-  const values = [one.meanMs, one.p50Ms, one.p99Ms, one.p999Ms, one.worstLateMs, -one.worstEarlyMs]
-  return [name, String(one.count), ...values.map(value => value.toFixed(2)), `${(one.lateShare * 100).toFixed(2)}%`]
+function rowOf(name: string, stats: ErrorStats): string[] {
+  const values = [stats.meanMs, stats.p50Ms, stats.p99Ms, stats.p999Ms, stats.worstLateMs, -stats.worstEarlyMs]
+  return [name, String(stats.count), ...values.map(value => value.toFixed(2)), `${(stats.lateShare * 100).toFixed(2)}%`]
 }
 
-function loopText({ p50Ms, p99Ms, worstMs }: { p50Ms: number; p99Ms: number; worstMs: number }): string {
+function formatLoopLag({ p50Ms, p99Ms, worstMs }: { p50Ms: number; p99Ms: number; worstMs: number }): string {
   return `${p50Ms.toFixed(1)} ms (99%: ${p99Ms.toFixed(1)}, worst ${worstMs.toFixed(1)})`
 }
 

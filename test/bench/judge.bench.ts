@@ -1,7 +1,14 @@
-import { knownHistories, slowestAlone } from './judge/alone.ts'
-import { measureOnline, onlineSorts } from './judge/online.ts'
-import { decideAll, fromOutside, judgeAll, largest, madeKeyValue, million } from './judge/whole.ts'
-import { hashLoop, inTurn, parseJsonFlag, median, print, rateOf, short, timed } from './table.ts'
+import { loadFixtures, measureSlowestHistories } from './judge/alone.ts'
+import { measureOnline, onlineWorkloads } from './judge/online.ts'
+import {
+  decideAll,
+  externalFixtures,
+  checkAll,
+  largestOfModel,
+  generateKeyValue,
+  generateMillionOps,
+} from './judge/whole.ts'
+import { hashLoop, runInterleaved, parseJsonFlag, median, printReport, rateOf, formatCompact, timed } from './table.ts'
 
 /**
  * Benchmarks the linearizability checker on externally recorded histories, on large generated ones, and incrementally,
@@ -19,26 +26,26 @@ const FIXTURE_MS_MAX = 50
 const EVENT_P99_US_MAX = 100
 
 const json = parseJsonFlag(process.argv.slice(2))
-const outside = fromOutside()
-const isOutside = outside.length > 0
-const known = isOutside ? outside : knownHistories()
+const external = externalFixtures()
+const hasExternal = external.length > 0
+const fixtures = hasExternal ? external : loadFixtures()
 /** Time of the first check of each history, in sequence. */
-const first = known.map(one => timed(() => judgeAll([one])).ms)
-const etcd = isOutside ? known.filter(({ name }) => name.includes('etcd_')) : known
-const [kv] = largest(known, 'kv')
-const large = madeKeyValue()
-const operations = million()
+const firstRunMs = fixtures.map(item => timed(() => checkAll([item])).ms)
+const etcd = hasExternal ? fixtures.filter(({ name }) => name.includes('etcd_')) : fixtures
+const [kv] = largestOfModel(fixtures, 'kv')
+const large = generateKeyValue()
+const millionOps = generateMillionOps()
 
-const runs = inTurn(
+const runs = runInterleaved(
   {
     reference: () => hashLoop(HASH_ITERATIONS),
     decided: () => decideAll(etcd),
-    etcd: () => judgeAll(etcd),
-    kv: () => judgeAll(kv === undefined ? [] : [kv]),
-    large: () => judgeAll([large.right]),
-    largeWrong: () => judgeAll([large.wrong]),
-    million: () => judgeAll([operations.right]),
-    millionWrong: () => judgeAll([operations.wrong]),
+    etcd: () => checkAll(etcd),
+    kv: () => checkAll(kv === undefined ? [] : [kv]),
+    large: () => checkAll([large.right]),
+    largeWrong: () => checkAll([large.wrong]),
+    million: () => checkAll([millionOps.right]),
+    millionWrong: () => checkAll([millionOps.wrong]),
   },
   WARM_UPS,
   RUNS,
@@ -47,11 +54,11 @@ const runs = inTurn(
 const reference = rateOf(runs.reference)
 const hashesPerCpuMs = rateOf(runs.reference, 'cpuMs').median / 1_000
 const processorShare = reference.median / 1_000 / hashesPerCpuMs
-const of = `${etcd.length} ${isOutside ? 'etcd histories' : 'histories made like those of etcd'}`
-const wholes = (
+const corpusLabel = `${etcd.length} ${hasExternal ? 'etcd histories' : 'histories made like those of etcd'}`
+const batchResults = (
   [
-    ['decided', `${of}, verdicts alone`],
-    ['etcd', `${of}, with witnesses`],
+    ['decided', `${corpusLabel}, verdicts alone`],
+    ['etcd', `${corpusLabel}, with witnesses`],
     ...(kv === undefined
       ? []
       : [['kv', `largest key-value history, ${kv.history.operations.length} operations`] as const]),
@@ -61,8 +68,8 @@ const wholes = (
     ['millionWrong', 'the same with one wrong answer, and its witness'],
   ] as const
 ).map(([id, title]) => {
-  const ms = runs[id].map(one => one.ms)
-  const cpuMs = median(runs[id].map(one => one.cpuMs))
+  const ms = runs[id].map(item => item.ms)
+  const cpuMs = median(runs[id].map(item => item.cpuMs))
   return {
     id,
     title,
@@ -73,44 +80,47 @@ const wholes = (
     hashEquivalent: cpuMs * hashesPerCpuMs,
   }
 })
-const alone = slowestAlone(known)
-const online = Object.entries(onlineSorts).map(([id, { title, traffic }]) => ({ id, ...measureOnline(title, traffic) }))
+const singleResults = measureSlowestHistories(fixtures)
+const online = Object.entries(onlineWorkloads).map(([id, { title, traffic }]) => ({
+  id,
+  ...measureOnline(title, traffic),
+}))
 
-const msOf = (id: string): number => wholes.find(one => one.id === id)?.ms ?? Infinity
-const aloneMs = Math.max(...alone.flatMap(({ coldMs, warmMs }) => [coldMs, warmMs]))
+const msOf = (id: string): number => batchResults.find(item => item.id === id)?.ms ?? Infinity
+const slowestSingleMs = Math.max(...singleResults.flatMap(({ coldMs, warmMs }) => [coldMs, warmMs]))
 const eventP99Us = Math.max(...online.map(({ p99Us }) => p99Us))
-const us = (value: number): string => value.toFixed(value < 10 ? 2 : 0)
+const formatUs = (value: number): string => value.toFixed(value < 10 ? 2 : 0)
 const limits = [
   {
     title: 'a million operations',
-    took: `${Math.max(msOf('million'), msOf('millionWrong')).toFixed(0)} ms`,
+    actual: `${Math.max(msOf('million'), msOf('millionWrong')).toFixed(0)} ms`,
     limit: `${MILLION_MS_MAX} ms`,
     ok: Math.max(msOf('million'), msOf('millionWrong')) <= MILLION_MS_MAX,
   },
   {
     title: 'any one history',
-    took: `${aloneMs.toFixed(1)} ms`,
+    actual: `${slowestSingleMs.toFixed(1)} ms`,
     limit: `${FIXTURE_MS_MAX} ms`,
-    ok: aloneMs <= FIXTURE_MS_MAX,
+    ok: slowestSingleMs <= FIXTURE_MS_MAX,
   },
   {
     title: '99 of 100 events',
-    took: `${us(eventP99Us)} microseconds`,
+    actual: `${formatUs(eventP99Us)} microseconds`,
     limit: `${EVENT_P99_US_MAX} microseconds`,
     ok: online.every(({ verdict }) => verdict === 'fine') && eventP99Us <= EVENT_P99_US_MAX,
   },
 ]
 
-print(
+printReport(
   json,
   {
     bench: 'judge',
     runs: RUNS,
     reference: { what: 'hashed words a second', ...reference },
-    outside: outside.length,
-    wholes,
-    alone,
-    firstMsMax: Math.max(...first),
+    external: external.length,
+    batchResults,
+    singleResults,
+    firstMsMax: Math.max(...firstRunMs),
     online,
     promised: { millionMs: MILLION_MS_MAX, fixtureMs: FIXTURE_MS_MAX, eventP99Us: EVENT_P99_US_MAX },
     limits,
@@ -118,30 +128,30 @@ print(
     ok: limits.every(({ ok }) => ok),
   },
   ['whole histories', 'ms', 'least', 'most', 'CPU ms', 'hashed words'],
-  wholes.map(({ title, ms, minMs, maxMs, cpuMs, hashEquivalent }) => [
+  batchResults.map(({ title, ms, minMs, maxMs, cpuMs, hashEquivalent }) => [
     title,
-    ...[ms, minMs, maxMs, cpuMs].map(one => one.toFixed(1)),
-    short(hashEquivalent),
+    ...[ms, minMs, maxMs, cpuMs].map(item => item.toFixed(1)),
+    formatCompact(hashEquivalent),
   ]),
   [
-    `Medians of ${RUNS} runs, one core. Reference: a hash loop of ${short(reference.median)} words a second.`,
-    ...(isOutside
+    `Medians of ${RUNS} runs, one core. Reference: a hash loop of ${formatCompact(reference.median)} words a second.`,
+    ...(hasExternal
       ? []
       : ['Histories from outside are absent: these are made from seeds instead, and nothing is said of the others.']),
     '',
-    `Each of ${known.length} histories alone, one after the other, once: at most ${Math.max(...first).toFixed(1)} ms. The slowest, as the first of a new process, and warm:`,
-    ...alone
+    `Each of ${fixtures.length} histories alone, one after the other, once: at most ${Math.max(...firstRunMs).toFixed(1)} ms. The slowest, as the first of a new process, and warm:`,
+    ...singleResults
       .slice(0, 4)
       .map(({ name, coldMs, warmMs }) => `  ${name}: ${coldMs.toFixed(1)} ms, ${warmMs.toFixed(1)} ms`),
     '',
     'Event by event, 30 clients on 10 registers, microseconds an event (median, 99 of 100, 999 of 1,000, most):',
     ...online.map(
-      one =>
-        `  ${one.title}: ${[one.medianUs, one.p99Us, one.p999Us, one.maxUs].map(us).join(', ')}; ${short(one.events)} events, ${one.verdict}; at most ${one.stateKb10Min.toFixed(0)} KB kept in 10 minutes, ${one.stateKb60Min.toFixed(0)} in an hour`,
+      item =>
+        `  ${item.title}: ${[item.medianUs, item.p99Us, item.p999Us, item.maxUs].map(formatUs).join(', ')}; ${formatCompact(item.events)} events, ${item.verdict}; at most ${item.stateKb10Min.toFixed(0)} KB kept in 10 minutes, ${item.stateKb60Min.toFixed(0)} in an hour`,
     ),
     '',
     ...limits.map(
-      ({ title, took, limit, ok }) => `Promised: ${title} in ${limit}; took ${took}: ${ok ? 'ok' : 'NOT OK'}.`,
+      ({ title, actual, limit, ok }) => `Promised: ${title} in ${limit}; took ${actual}: ${ok ? 'ok' : 'NOT OK'}.`,
     ),
     ...(processorShare < PROCESSOR_SHARE_MIN
       ? [

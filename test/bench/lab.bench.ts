@@ -1,6 +1,6 @@
 import { runExperiment } from '#client/pages/lab/experiment.ts'
 import { LESSON_SETTINGS } from '#shared/lab/heartbeat.ts'
-import { hashLoop, inTurn, parseJsonFlag, median, print } from './table.ts'
+import { hashLoop, runInterleaved, parseJsonFlag, median, printReport } from './table.ts'
 
 /**
  * Measures how long the lab takes to compute all charts after one slider change, relative to a plain hash loop. The
@@ -11,25 +11,26 @@ const HASH_ITERATIONS = 20_000_000
 const WARM_UPS = 3
 const RUNS = 11
 const json = parseJsonFlag(process.argv.slice(2))
-let moved = 0
-const runs = inTurn(
+let moveCount = 0
+const runs = runInterleaved(
   {
     reference: () => hashLoop(HASH_ITERATIONS),
-    lesson: () => runExperiment({ ...LESSON_SETTINGS, timeoutS: 0.3 + (moved++ % 80) / 100 }, 1).runs,
-    fastest: () => runExperiment({ ...LESSON_SETTINGS, intervalS: 0.05, timeoutS: 0.3 + (moved++ % 80) / 100 }, 1).runs,
+    lesson: () => runExperiment({ ...LESSON_SETTINGS, timeoutS: 0.3 + (moveCount++ % 80) / 100 }, 1).runs,
+    fastest: () =>
+      runExperiment({ ...LESSON_SETTINGS, intervalS: 0.05, timeoutS: 0.3 + (moveCount++ % 80) / 100 }, 1).runs,
   },
   WARM_UPS,
   RUNS,
 )
-const ms = (name: keyof typeof runs): number => Math.round(median(runs[name].map(run => run.ms)) * 10) / 10
+const medianMs = (name: keyof typeof runs): number => Math.round(median(runs[name].map(run => run.ms)) * 10) / 10
 const metrics = {
-  lessonMs: ms('lesson'),
-  fastestMs: ms('fastest'),
-  referenceMs: ms('reference'),
-  ratio: Math.round((ms('lesson') / ms('reference')) * 100) / 100,
+  lessonMs: medianMs('lesson'),
+  fastestMs: medianMs('fastest'),
+  referenceMs: medianMs('reference'),
+  ratio: Math.round((medianMs('lesson') / medianMs('reference')) * 100) / 100,
   msMax: MS_MAX,
 }
-print(
+printReport(
   json,
   metrics,
   ['what', 'ms', 'at most'],

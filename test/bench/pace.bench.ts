@@ -1,9 +1,9 @@
 import { parseMissionArgs } from './sim/missions-asked.ts'
 import { clusterInfoOf } from '#shared/sim/create.ts'
-import type { Thing } from '../shared/reveal/students.ts'
-import { median, print } from './table.ts'
+import type { ScreenEvent } from '../shared/reveal/students.ts'
+import { median, printReport } from './table.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
-import { gapsOf, sit } from '../shared/reveal/students.ts'
+import { idleGapsOf, playWithStudents } from '../shared/reveal/students.ts'
 
 /**
  * Measures how long a student waits between decisions or bets. Five simulated students play correctly, taking 2 to 5 s
@@ -16,19 +16,23 @@ const ROUND_MS = 300_000
 const SEATS = [0, 1, 2, 3, 4]
 const LIMITS_MS = { first: 20_000, median: 20_000, longest: 40_000 }
 
-function paceOf(rounds: readonly Thing[][]) {
-  const gaps = rounds.map(things => gapsOf(things, ROUND_MS))
-  const aMinute = (sort: Thing['what']): number =>
-    (rounds.flat().filter(({ what }) => what === sort).length * 60_000) / ROUND_MS / rounds.length
-  const busiest = (things: readonly Thing[]): number =>
-    Math.max(...things.map(from => things.filter(({ atMs }) => atMs >= from.atMs && atMs < from.atMs + 60_000).length))
+function paceOf(rounds: readonly ScreenEvent[][]) {
+  const gaps = rounds.map(prompts => idleGapsOf(prompts, ROUND_MS))
+  const perMinute = (kind: ScreenEvent['what']): number =>
+    (rounds.flat().filter(({ what }) => what === kind).length * 60_000) / ROUND_MS / rounds.length
+  const busiest = (prompts: readonly ScreenEvent[]): number =>
+    Math.max(
+      ...prompts.map(from => prompts.filter(({ atMs }) => atMs >= from.atMs && atMs < from.atMs + 60_000).length),
+    )
   return {
     firstMs: Math.max(...gaps.map(([first = 0]) => first)),
     medianMs: median(gaps.flat()),
     longestMs: Math.max(...gaps.flat()),
-    decisions: aMinute('decision'),
-    bets: aMinute('bet'),
-    busiest: median(rounds.map(things => busiest(things.filter(({ what }) => what === 'decision' || what === 'bet')))),
+    decisions: perMinute('decision'),
+    bets: perMinute('bet'),
+    busiest: median(
+      rounds.map(prompts => busiest(prompts.filter(({ what }) => what === 'decision' || what === 'bet'))),
+    ),
   }
 }
 
@@ -36,15 +40,15 @@ const results = missions.flatMap(mission =>
   (['L1', 'L2'] as const).flatMap(level => {
     // In a mission with roles, a seat's role changes between rounds, so group the rows by role.
     const played = Array.from({ length: ROUNDS }, (_, n) => {
-      const { recording, things } = sit(mission, { seed: n + 1, level, seats: SEATS })
+      const { recording, events } = playWithStudents(mission, { seed: n + 1, level, seats: SEATS })
       const { nodes, roles } = clusterInfoOf(mission, recording.header)
-      return nodes.map((node, at) => ({ seat: roles?.[node] ?? node, things: things[at] ?? [] }))
+      return nodes.map((node, index) => ({ seat: roles?.[node] ?? node, prompts: events[index] ?? [] }))
     }).flat()
     return [...new Set(played.map(({ seat }) => seat))].toSorted().map(seat => ({
       mission: mission.id,
       level,
       seat,
-      ...paceOf(played.flatMap(one => (one.seat === seat ? [one.things] : []))),
+      ...paceOf(played.flatMap(entry => (entry.seat === seat ? [entry.prompts] : []))),
     }))
   }),
 )
@@ -52,7 +56,7 @@ const ok = results.every(
   ({ firstMs, medianMs, longestMs }) =>
     firstMs <= LIMITS_MS.first && medianMs <= LIMITS_MS.median && longestMs <= LIMITS_MS.longest,
 )
-print(
+printReport(
   json,
   { bench: 'pace', rounds: ROUNDS, results, ok },
   [

@@ -1,11 +1,11 @@
 import { ensureBuilt } from '#server/tools/build.mjs'
-import { launch } from './page/browser.ts'
-import { loading } from './page/loading.ts'
-import { memory, playing } from './page/playing.ts'
-import type { Memory } from './page/playing.ts'
-import { stages } from './page/stage.ts'
-import { otherSide, serve, SERVE, nextMessage } from './served.ts'
-import { print } from './table.ts'
+import { launchBrowser } from './page/browser.ts'
+import { measureLoadTimes } from './page/loading.ts'
+import { measureHeapGrowth, measureRoundFrameRates } from './page/playing.ts'
+import type { HeapSamples } from './page/playing.ts'
+import { measureStages } from './page/stage.ts'
+import { forkBenchProcess, serve, SERVE, nextMessage } from './served.ts'
+import { printReport } from './table.ts'
 
 /**
  * Measures page performance: time until the join page accepts input on a slow laptop, frame rates, and memory over a
@@ -20,9 +20,9 @@ if (process.argv.includes(SERVE)) await serve()
 else await measure(process.argv.slice(2))
 
 function parseMemoryMinutes(args: readonly string[]): number | null {
-  const at = args.indexOf('--memory')
-  if (at < 0) return null
-  const minutes = Number(args[at + 1])
+  const index = args.indexOf('--memory')
+  if (index < 0) return null
+  const minutes = Number(args[index + 1])
   if (Number.isInteger(minutes) && minutes >= 20 && minutes <= 60 && minutes % 10 === 0) return minutes
   process.stderr.write(`${USAGE}MINUTES is 20, 30, 40, 50 or 60.\n`)
   process.exit(2)
@@ -30,29 +30,29 @@ function parseMemoryMinutes(args: readonly string[]): number | null {
 
 async function measure(args: readonly string[]): Promise<void> {
   const minutes = parseMemoryMinutes(args)
-  const rest = args.filter((arg, at) => arg !== '--json' && arg !== '--memory' && args[at - 1] !== '--memory')
+  const rest = args.filter((arg, index) => arg !== '--json' && arg !== '--memory' && args[index - 1] !== '--memory')
   if (rest.length > 0) {
     process.stderr.write(USAGE)
     process.exit(2)
   }
   ensureBuilt()
-  const child = otherSide(import.meta.url)
-  const browser = await launch()
+  const child = forkBenchProcess(import.meta.url)
+  const browser = await launchBrowser()
   try {
     const url = `http://127.0.0.1:${await nextMessage<number>(child)}`
-    const join = await loading(browser, url)
-    const alone = await stages(browser)
-    const played = await playing(browser, url)
-    const heapSamples = minutes === null ? null : await memory(browser, url, minutes)
-    const row = (what: string, value: number, digits: number, limit: string, holds: boolean): string[] => [
+    const join = await measureLoadTimes(browser, url)
+    const stageResults = await measureStages(browser)
+    const played = await measureRoundFrameRates(browser, url)
+    const heapSamples = minutes === null ? null : await measureHeapGrowth(browser, url, minutes)
+    const row = (what: string, value: number, digits: number, limit: string, isMet: boolean): string[] => [
       what,
       value.toFixed(digits),
       limit,
-      holds ? 'holds' : 'FALLS SHORT',
+      isMet ? 'holds' : 'FALLS SHORT',
     ]
-    print(
+    printReport(
       args.includes('--json'),
-      { bench: 'page', limits: LIMITS, join, stages: alone, played, memory: heapSamples },
+      { bench: 'page', limits: LIMITS, join, stages: stageResults, played, memory: heapSamples },
       ['', 'figure', 'limit', ''],
       [
         row(
@@ -64,21 +64,26 @@ async function measure(args: readonly string[]): Promise<void> {
         ),
         row('  the slowest of 7', join.worstMs, 0, `${LIMITS.interactiveMs}`, join.worstMs <= LIMITS.interactiveMs),
         ['  first picture, ms', join.paintedMs.toFixed(0), '', ''],
-        ['empty page, frames a second', alone.empty.toFixed(1), 'reference', ''],
-        ...alone.stages
-          .filter(one => one.renderer === 'canvas')
-          .map(one =>
+        ['empty page, frames a second', stageResults.empty.toFixed(1), 'reference', ''],
+        ...stageResults.stages
+          .filter(result => result.renderer === 'canvas')
+          .map(result =>
             row(
-              `stage ${one.viewport}, canvas, frames a second`,
-              one.perSecond,
+              `stage ${result.viewport}, canvas, frames a second`,
+              result.perSecond,
               1,
               `${LIMITS.frames}`,
-              one.perSecond >= LIMITS.frames,
+              result.perSecond >= LIMITS.frames,
             ),
           ),
-        ...alone.stages
-          .filter(one => one.renderer === 'webgl')
-          .map(one => [`stage ${one.viewport}, WebGL without hardware`, one.perSecond.toFixed(1), 'not chosen', '']),
+        ...stageResults.stages
+          .filter(result => result.renderer === 'webgl')
+          .map(result => [
+            `stage ${result.viewport}, WebGL without hardware`,
+            result.perSecond.toFixed(1),
+            'not chosen',
+            '',
+          ]),
         row(
           'student page in a round, frames a second',
           played.student.perSecond,
@@ -101,7 +106,7 @@ async function measure(args: readonly string[]): Promise<void> {
         ...(heapSamples === null
           ? []
           : [
-              `Heap in MB at the start, every ten minutes, and a minute before the last: student ${listed(heapSamples.student)}; cockpit ${listed(heapSamples.cockpit)}.`,
+              `Heap in MB at the start, every ten minutes, and a minute before the last: student ${formatList(heapSamples.student)}; cockpit ${formatList(heapSamples.cockpit)}.`,
             ]),
       ],
     )
@@ -111,7 +116,7 @@ async function measure(args: readonly string[]): Promise<void> {
   }
 }
 
-function listed(values: readonly number[]): string {
+function formatList(values: readonly number[]): string {
   return values.map(value => value.toFixed(1)).join(', ')
 }
 
@@ -119,7 +124,7 @@ function listed(values: readonly number[]): string {
  * Caches fill during the first ten minutes. After that nothing may grow, except the round's facts in the instructor
  * view.
  */
-function growthRows(heapSamples: Memory): string[][] {
+function growthRows(heapSamples: HeapSamples): string[][] {
   const growth = (values: readonly number[]): number => (values.at(-1) ?? NaN) - (values[1] ?? NaN)
   return [
     [

@@ -1,12 +1,12 @@
 import { availableParallelism } from 'node:os'
 import { ensureBuilt } from '#server/tools/build.mjs'
 import { scenarios } from '#shared/missions/index.ts'
-import { launch } from './page/browser.ts'
-import { diagram } from './page/diagram.ts'
-import type { Moved } from './page/diagram.ts'
-import { futures, longRound } from './page/replaying.ts'
-import { otherSide, serve, SERVE, nextMessage } from './served.ts'
-import { hashLoop, parseJsonFlag, print, timed } from './table.ts'
+import { launchBrowser } from './page/browser.ts'
+import { measureDiagram } from './page/diagram.ts'
+import type { GestureCost } from './page/diagram.ts'
+import { measureFutures, measureLongRound } from './page/replaying.ts'
+import { forkBenchProcess, serve, SERVE, nextMessage } from './served.ts'
+import { hashLoop, parseJsonFlag, printReport, timed } from './table.ts'
 
 /**
  * Benchmarks the replay page with software rendering: an hour of each mission, 100 futures of five minutes, and the
@@ -36,31 +36,31 @@ else await measure(parseJsonFlag(process.argv.slice(2)))
 
 async function measure(json: boolean): Promise<void> {
   ensureBuilt()
-  const child = otherSide(import.meta.url)
-  const browser = await launch()
+  const child = forkBenchProcess(import.meta.url)
+  const browser = await launchBrowser()
   try {
     const url = `http://127.0.0.1:${await nextMessage<number>(child)}`
     const reference = timed(() => hashLoop(HASH_ITERATIONS)).ms
-    const long = []
-    const many = []
+    const longRounds = []
+    const futureCosts = []
     for (const id of Object.keys(scenarios)) {
-      long.push(await longRound(browser, url, id))
-      many.push(await futures(browser, url, id, RULES[id] ?? 'good'))
+      longRounds.push(await measureLongRound(browser, url, id))
+      futureCosts.push(await measureFutures(browser, url, id, RULES[id] ?? 'good'))
     }
-    const drawn = await diagram(browser, url)
-    const row = (what: string, value: number, limit: number, holds: boolean): string[] => [
+    const diagramCost = await measureDiagram(browser, url)
+    const row = (what: string, value: number, limit: number, isMet: boolean): string[] => [
       what,
       value.toFixed(value < 10 ? 1 : 0),
       String(limit),
       (value / reference).toFixed(2),
-      holds ? 'holds' : 'FALLS SHORT',
+      isMet ? 'holds' : 'FALLS SHORT',
     ]
-    print(
+    printReport(
       json,
-      { bench: 'replay', limits: LIMITS, referenceMs: reference, long, many, diagram: drawn },
+      { bench: 'replay', limits: LIMITS, referenceMs: reference, longRounds, futureCosts, diagram: diagramCost },
       ['', 'figure', 'limit', 'to reference', ''],
       [
-        ...long.flatMap(({ missionId, facts, openedMs, seekMs, frames, heapMb }) => [
+        ...longRounds.flatMap(({ missionId, facts, openedMs, seekMs, frames, heapMb }) => [
           row(
             `${missionId}, an hour, ${facts} facts: opened, ms`,
             openedMs,
@@ -71,7 +71,7 @@ async function measure(json: boolean): Promise<void> {
           row('  playing at 16x, frames a second', frames, LIMITS.frames, frames >= LIMITS.frames),
           row('  heap, MB', heapMb, LIMITS.heapMb, heapMb <= LIMITS.heapMb),
         ]),
-        ...many.flatMap(({ missionId, hundredMs, shapeMs, everyMs, wholeMs }) => [
+        ...futureCosts.flatMap(({ missionId, hundredMs, shapeMs, allPointsMs, wholeMs }) => [
           row(
             `${missionId}, five minutes: a hundred futures from the start, ms`,
             hundredMs[0] ?? NaN,
@@ -85,30 +85,41 @@ async function measure(json: boolean): Promise<void> {
             (hundredMs[2] ?? NaN) <= LIMITS.hundredMs,
           ),
           row('  the curve has its first shape, ms', shapeMs, LIMITS.shapeMs, shapeMs <= LIMITS.shapeMs),
-          ['  every fork time has its first futures, ms', everyMs.toFixed(0), '', (everyMs / reference).toFixed(2), ''],
+          [
+            '  every fork time has its first futures, ms',
+            allPointsMs.toFixed(0),
+            '',
+            (allPointsMs / reference).toFixed(2),
+            '',
+          ],
           ['  the whole curve, ms', wholeMs.toFixed(0), '', (wholeMs / reference).toFixed(2), ''],
         ]),
-        row('space-time diagram, facts', drawn.facts, LIMITS.diagramFacts, drawn.facts >= LIMITS.diagramFacts),
-        ['  opened, ms', drawn.openedMs.toFixed(0), '', (drawn.openedMs / reference).toFixed(2), ''],
-        ['  standing still, frames a second', drawn.stillFrames.toFixed(0), '', '', 'reference'],
+        row(
+          'space-time diagram, facts',
+          diagramCost.facts,
+          LIMITS.diagramFacts,
+          diagramCost.facts >= LIMITS.diagramFacts,
+        ),
+        ['  opened, ms', diagramCost.openedMs.toFixed(0), '', (diagramCost.openedMs / reference).toFixed(2), ''],
+        ['  standing still, frames a second', diagramCost.stillFrames.toFixed(0), '', '', 'reference'],
         ...(
           [
-            ['a page', drawn.pagePan],
-            ['as many as are drawn', drawn.fullPan],
-            ['the whole round', drawn.wholePan],
-            ['scrubbing', drawn.scrub],
+            ['a page', diagramCost.pagePan],
+            ['as many as are drawn', diagramCost.fullPan],
+            ['the whole round', diagramCost.wholePan],
+            ['scrubbing', diagramCost.scrub],
           ] as const
-        ).flatMap(([what, moved]) => movedRows(what, moved)),
+        ).flatMap(([what, cost]) => gestureRows(what, cost)),
         [
           '  scrubbing with the view from above instead, frames a second',
-          drawn.aboveFrames.toFixed(0),
+          diagramCost.stageFrames.toFixed(0),
           '',
           '',
           'reference',
         ],
         [
-          `  ${drawn.bareLines} bare lines on a canvas of its size, read back, ms`,
-          drawn.bareMs.toFixed(1),
+          `  ${diagramCost.referenceLines} bare lines on a canvas of its size, read back, ms`,
+          diagramCost.referenceMs.toFixed(1),
           '',
           '',
           'reference',
@@ -125,7 +136,7 @@ async function measure(json: boolean): Promise<void> {
   }
 }
 
-function movedRows(what: string, { frames, drawMs, messages }: Moved): string[][] {
+function gestureRows(what: string, { frames, drawMs, messages }: GestureCost): string[][] {
   return [
     [
       `  ${what} (${messages} messages), frames a second`,

@@ -1,5 +1,5 @@
 import { parseMissionArgs } from './sim/missions-asked.ts'
-import { median, print, timed } from './table.ts'
+import { median, printReport, timed } from './table.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { getDebriefCaption, getDebriefHeadline, describeMoment } from '#client/localized/reveal-words.ts'
 import { selectKeyMoments } from '#shared/reveal/chief-moments.ts'
@@ -8,8 +8,8 @@ import { isUnsound } from '#shared/reveal/moments.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { runToCompletion } from '#shared/recording/run-steps.ts'
-import { sit } from '../shared/reveal/students.ts'
-import { liftingTimes } from './page/lifting.ts'
+import { playWithStudents } from '../shared/reveal/students.ts'
+import { measureDebriefLatency } from './page/lifting.ts'
 
 /**
  * Generates debriefs for rounds played correctly and for rounds with mistakes. Reports how often there are three key
@@ -19,48 +19,48 @@ import { liftingTimes } from './page/lifting.ts'
 const { json, missions, rounds: ROUNDS } = parseMissionArgs(50)
 const PRINTED = 8
 
-function measureDebrief(mission: Mission, seed: number, slips: number) {
+function measureDebrief(mission: Mission, seed: number, mistakes: number) {
   const seat = seed % 5
-  const { recording } = sit(mission, { seed, seats: [seat], slips })
-  const beganMs = performance.now()
+  const { recording } = playWithStudents(mission, { seed, seats: [seat], mistakePercent: mistakes })
+  const startMs = performance.now()
   const debrief = runToCompletion(debriefSteps(mission, recording, seat))
-  const ms = performance.now() - beganMs
+  const ms = performance.now() - startMs
   const sight = debrief.worst ?? debrief.last
   const moments = selectKeyMoments(debrief.moments)
   const text = [
     `${getDebriefHeadline(sight).join(' ')} ${getDebriefCaption(sight, debrief)}`,
-    ...moments.map(one => `  ${formatClock(one.atMs, 'm:ss')} ${describeMoment(one, mission).join(' ')}`),
+    ...moments.map(moment => `  ${formatClock(moment.atMs, 'm:ss')} ${describeMoment(moment, mission).join(' ')}`),
   ].join('\n')
   return { ms, replayMs: timed(() => replay(recording).facts.length).ms, text, moments }
 }
 
 const results = missions.flatMap(mission =>
-  [0, 4].map(slips => {
-    const rounds = Array.from({ length: ROUNDS }, (_, n) => measureDebrief(mission, n + 1, slips))
+  [0, 4].map(mistakes => {
+    const rounds = Array.from({ length: ROUNDS }, (_, n) => measureDebrief(mission, n + 1, mistakes))
     return {
       mission: mission.id,
-      play: slips === 0 ? 'well' : 'with slips',
+      play: mistakes === 0 ? 'well' : 'with slips',
       withThree: rounds.filter(({ moments }) => moments.length === 3).length,
       blamed: rounds.filter(({ moments }) => moments.some(isUnsound)).length,
-      different: new Set(rounds.map(({ text }) => text.replaceAll(/\d+:\d\d/g, ''))).size,
+      distinctTexts: new Set(rounds.map(({ text }) => text.replaceAll(/\d+:\d\d/g, ''))).size,
       ms: median(rounds.map(({ ms }) => ms)),
       replayMs: median(rounds.map(({ replayMs }) => replayMs)),
       texts: rounds.slice(0, PRINTED).map(({ text }) => text),
     }
   }),
 )
-const lifting = await liftingTimes(missions)
-print(
+const latencies = await measureDebriefLatency(missions)
+printReport(
   json,
-  { bench: 'reveal', rounds: ROUNDS, results, lifting },
+  { bench: 'reveal', rounds: ROUNDS, results, latencies },
   ['mission', 'played', `three moments, of ${ROUNDS}`, 'one is doubtful', 'different texts', 'ms', 'replays'],
-  results.map(({ mission, play, withThree, blamed, different, ms, replayMs }) => [
+  results.map(({ mission, play, withThree, blamed, distinctTexts, ms, replayMs }) => [
     mission,
     play,
-    ...[withThree, blamed, different].map(String),
+    ...[withThree, blamed, distinctTexts].map(String),
     ms.toFixed(0),
     (ms / replayMs).toFixed(1),
   ]),
-  ['', ...lifting, ...results.flatMap(({ mission, play, texts }) => ['', `${mission}, played ${play}:`, ...texts])],
+  ['', ...latencies, ...results.flatMap(({ mission, play, texts }) => ['', `${mission}, played ${play}:`, ...texts])],
 )
 process.exit(0)

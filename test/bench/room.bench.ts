@@ -1,11 +1,20 @@
-import { match } from './delay/match.ts'
-import { INSTRUCTOR_PAGE, School } from './delay/school.ts'
-import { typeOf } from './delay/bare-page.ts'
-import { BARE, bareCpuMs, runBareServer } from './room/bare.ts'
+import { matchDeliveries } from './delay/match.ts'
+import { INSTRUCTOR_PAGE, LoadClass } from './delay/school.ts'
+import { frameTypeOf } from './delay/bare-page.ts'
+import { BARE, measureBareCpuMs, runBareServer } from './room/bare.ts'
 import type { Frames } from './room/bare.ts'
-import { hold } from './room/hold.ts'
-import { otherSide, pause, percentile, serve, SERVE, nextMessage, usage, watchLoop } from './served.ts'
-import { print } from './table.ts'
+import { runSustainedLoad } from './room/hold.ts'
+import {
+  forkBenchProcess,
+  sleep,
+  percentile,
+  serve,
+  SERVE,
+  nextMessage,
+  requestUsage,
+  monitorEventLoop,
+} from './served.ts'
+import { printReport } from './table.ts'
 
 /**
  * Load test of a whole school on one core: classes of 40 in clusters of five, with students who click at human speed
@@ -14,15 +23,15 @@ import { print } from './table.ts'
  * plays round after round and watches for lost connections and memory growth.
  */
 
-const CLASS = 40
+const CLASS_SIZE = 40
 const CLUSTER_SIZE = 5
 const STUDENTS = 2_000
 const SETTLE_MS = 15_000
-const PLAYED_MS = 40_000
+const MEASURE_MS = 40_000
 const LIMITS = { addedP99Ms: 30, cpuRatio: 1.6, kbPerSecond: 2 }
 /** Maximum WebSocket framing overhead of a server message. */
 const FRAME_BYTES = 4
-const ANSWERS: ReadonlySet<string> = new Set(['ack', 'nack', 'pong'])
+const RESPONSE_TYPES: ReadonlySet<string> = new Set(['ack', 'nack', 'pong'])
 
 if (process.argv.includes(SERVE)) await serve()
 else if (process.argv.includes(BARE)) runBareServer()
@@ -30,35 +39,36 @@ else await measure(process.argv.slice(2))
 
 function usageError(): never {
   process.stderr.write(
-    `Usage: npm run bench -- room [--students N] [--minutes M] [--json]\nN is a multiple of ${CLASS}, at most 2400; ${STUDENTS} if it is left out. M is from 10 to 60.\n`,
+    `Usage: npm run bench -- room [--students N] [--minutes M] [--json]\nN is a multiple of ${CLASS_SIZE}, at most 2400; ${STUDENTS} if it is left out. M is from 10 to 60.\n`,
   )
   process.exit(2)
 }
 
-function numberAfter(args: readonly string[], name: string, min: number, max: number): number | null {
-  const at = args.indexOf(name)
-  if (at < 0) return null
-  const value = Number(args[at + 1])
+function parseIntOption(args: readonly string[], name: string, min: number, max: number): number | null {
+  const index = args.indexOf(name)
+  if (index < 0) return null
+  const value = Number(args[index + 1])
   return Number.isInteger(value) && value >= min && value <= max ? value : usageError()
 }
 
 async function measure(args: readonly string[]): Promise<void> {
-  const known = args.every(
-    (arg, at) =>
-      ['--json', '--students', '--minutes'].includes(arg) || ['--students', '--minutes'].includes(args[at - 1] ?? ''),
+  const areArgsValid = args.every(
+    (arg, index) =>
+      ['--json', '--students', '--minutes'].includes(arg) ||
+      ['--students', '--minutes'].includes(args[index - 1] ?? ''),
   )
-  const students = numberAfter(args, '--students', CLASS, 2_400) ?? STUDENTS
-  const minutes = numberAfter(args, '--minutes', 10, 60)
-  if (!known || students % CLASS !== 0) usageError()
-  const child = otherSide(import.meta.url)
+  const students = parseIntOption(args, '--students', CLASS_SIZE, 2_400) ?? STUDENTS
+  const minutes = parseIntOption(args, '--minutes', 10, 60)
+  if (!areArgsValid || students % CLASS_SIZE !== 0) usageError()
+  const child = forkBenchProcess(import.meta.url)
   try {
     const url = `http://127.0.0.1:${await nextMessage<number>(child)}`
-    const schools = Array.from(
-      { length: students / CLASS },
+    const loadClasses = Array.from(
+      { length: students / CLASS_SIZE },
       (_, n) =>
-        new School({
+        new LoadClass({
           title: `Class ${n + 1}`,
-          students: CLASS,
+          students: CLASS_SIZE,
           clusterSize: CLUSTER_SIZE,
           speed: 1,
           faults: [],
@@ -67,54 +77,54 @@ async function measure(args: readonly string[]): Promise<void> {
         }),
     )
     // Start ten classes at a time, because a school does not join all at once.
-    for (let n = 0; n < schools.length; n += 10)
-      await Promise.all(schools.slice(n, n + 10).map(school => school.begin(url)))
-    if (minutes !== null) return await hold(schools, child, minutes, args.includes('--json'))
-    await pause(SETTLE_MS)
-    const loop = watchLoop()
+    for (let n = 0; n < loadClasses.length; n += 10)
+      await Promise.all(loadClasses.slice(n, n + 10).map(loadClass => loadClass.begin(url)))
+    if (minutes !== null) return await runSustainedLoad(loadClasses, child, minutes, args.includes('--json'))
+    await sleep(SETTLE_MS)
+    const loop = monitorEventLoop()
     loop()
-    const before = await usage(child)
-    const beganMs = performance.now()
-    await pause(PLAYED_MS)
-    const after = await usage(child)
+    const before = await requestUsage(child)
+    const startMs = performance.now()
+    await sleep(MEASURE_MS)
+    const after = await requestUsage(child)
     const endMs = performance.now()
-    const own = loop()
-    await Promise.all(schools.map(school => school.end()))
-    const deliveries = schools
-      .flatMap(school => school.observed().flatMap(one => match(one, 1).deliveries))
-      .filter(({ sentAtMs, measuredMs }) => sentAtMs >= beganMs && sentAtMs + measuredMs <= endMs)
+    const ownLoop = loop()
+    await Promise.all(loadClasses.map(loadClass => loadClass.end()))
+    const deliveries = loadClasses
+      .flatMap(loadClass => loadClass.observed().flatMap(item => matchDeliveries(item, 1).deliveries))
+      .filter(({ sentAtMs, measuredMs }) => sentAtMs >= startMs && sentAtMs + measuredMs <= endMs)
     const added = deliveries.map(({ measuredMs, requestedMs }) => measuredMs - requestedMs)
-    const acks = schools.flatMap(({ ackMs }) => ackMs)
-    const { down, up, studentBytes } = trafficOf(schools, beganMs, endMs)
-    for (const school of schools) school.leave()
-    const tookMs = endMs - beganMs
+    const acks = loadClasses.flatMap(({ ackMs }) => ackMs)
+    const { down, up, studentBytes } = trafficOf(loadClasses, startMs, endMs)
+    for (const loadClass of loadClasses) loadClass.leave()
+    const elapsedMs = endMs - startMs
     const cpuMs = after.cpuMs - before.cpuMs
     child.send('stop')
-    const bareMs = await bareCpuMs(import.meta.url, schools.length * (CLASS + 1), down, up, tookMs)
+    const bareMs = await measureBareCpuMs(import.meta.url, loadClasses.length * (CLASS_SIZE + 1), down, up, elapsedMs)
     const report = {
       students,
       deliveries: added.length,
       added: { p50Ms: percentile(added, 50), p99Ms: percentile(added, 99) },
       ack: { p50Ms: percentile(acks, 50), p99Ms: percentile(acks, 99) },
-      cpuShare: cpuMs / tookMs,
-      bareCpuShare: bareMs / tookMs,
+      cpuShare: cpuMs / elapsedMs,
+      bareCpuShare: bareMs / elapsedMs,
       cpuRatio: cpuMs / bareMs,
       rssMb: after.rssMb,
-      kbPerSecond: studentBytes / 1_024 / students / (tookMs / 1_000),
-      framesPerSecond: (down.lines.length + up.lines.length) / (tookMs / 1_000),
+      kbPerSecond: studentBytes / 1_024 / students / (elapsedMs / 1_000),
+      framesPerSecond: (down.connections.length + up.connections.length) / (elapsedMs / 1_000),
       serverLoop: after.loop,
-      ownLoop: own,
+      ownLoop: ownLoop,
     }
-    const row = (what: string, value: string, limit = '', holds: boolean | null = null): string[] => [
+    const row = (what: string, value: string, limit = '', isMet: boolean | null = null): string[] => [
       what,
       value,
       limit,
-      holds === null ? '' : holds ? 'holds' : 'FALLS SHORT',
+      isMet === null ? '' : isMet ? 'holds' : 'FALLS SHORT',
     ]
-    print(
+    printReport(
       args.includes('--json'),
-      { bench: 'room', playedMs: tookMs, limits: LIMITS, ...report },
-      [`${students} students in classes of ${CLASS}`, 'figure', 'limit', ''],
+      { bench: 'room', playedMs: elapsedMs, limits: LIMITS, ...report },
+      [`${students} students in classes of ${CLASS_SIZE}`, 'figure', 'limit', ''],
       [
         row('added to a delivery, ms, half of them', report.added.p50Ms.toFixed(1)),
         row(
@@ -147,12 +157,12 @@ async function measure(args: readonly string[]): Promise<void> {
         row('frames a second, both ways', report.framesPerSecond.toFixed(0)),
         row(
           'event loop late, ms, 99%: server, this side',
-          `${report.serverLoop.p99Ms.toFixed(1)}, ${own.p99Ms.toFixed(1)}`,
+          `${report.serverLoop.p99Ms.toFixed(1)}, ${ownLoop.p99Ms.toFixed(1)}`,
         ),
       ],
       [
         '',
-        `${(tookMs / 1_000).toFixed(0)} s of rounds at L2 and the usual speed, ${added.length} deliveries between two students. All students are in this one process, whose own delays are in the figures.`,
+        `${(elapsedMs / 1_000).toFixed(0)} s of rounds at L2 and the usual speed, ${added.length} deliveries between two students. All students are in this one process, whose own delays are in the figures.`,
       ],
     )
   } finally {
@@ -165,35 +175,36 @@ async function measure(args: readonly string[]): Promise<void> {
  * connection for the instructor and one per student.
  */
 function trafficOf(
-  schools: readonly School[],
-  beganMs: number,
+  loadClasses: readonly LoadClass[],
+  startMs: number,
   endMs: number,
 ): { down: Frames; up: Frames; studentBytes: number } {
   const down: [number, number, number][] = []
   const up: [number, number, number][] = []
   let studentBytes = 0
-  for (const [n, school] of schools.entries()) {
-    const line = (page: number): number => n * (CLASS + 1) + page
-    for (const { page, frame } of school.traffic()) {
-      if (frame.atMs < beganMs || frame.atMs > endMs) continue
+  for (const [n, loadClass] of loadClasses.entries()) {
+    const connectionIndex = (page: number): number => n * (CLASS_SIZE + 1) + page
+    for (const { page, frame } of loadClass.traffic()) {
+      if (frame.atMs < startMs || frame.atMs > endMs) continue
       if (page !== INSTRUCTOR_PAGE) studentBytes += frame.bytes.length + FRAME_BYTES
-      if (!ANSWERS.has(typeOf(frame))) down.push([line(page), frame.atMs - beganMs, frame.bytes.length])
+      if (!RESPONSE_TYPES.has(frameTypeOf(frame)))
+        down.push([connectionIndex(page), frame.atMs - startMs, frame.bytes.length])
     }
-    for (const { page, atMs, bytes } of school.patches()) {
-      if (atMs < beganMs || atMs > endMs) continue
+    for (const { page, atMs, bytes } of loadClass.patches()) {
+      if (atMs < startMs || atMs > endMs) continue
       if (page !== INSTRUCTOR_PAGE) studentBytes += bytes + FRAME_BYTES
-      down.push([line(page), atMs - beganMs, bytes])
+      down.push([connectionIndex(page), atMs - startMs, bytes])
     }
-    for (const { page, atMs, bytes } of school.sentFrames)
-      if (atMs >= beganMs && atMs <= endMs) up.push([line(page), atMs - beganMs, bytes])
+    for (const { page, atMs, bytes } of loadClass.sentFrames)
+      if (atMs >= startMs && atMs <= endMs) up.push([connectionIndex(page), atMs - startMs, bytes])
   }
-  const inOrder = (frames: [number, number, number][]): Frames => {
+  const toSortedFrames = (frames: [number, number, number][]): Frames => {
     frames.sort((a, b) => a[1] - b[1])
     return {
-      lines: frames.map(([one]) => one),
+      connections: frames.map(([item]) => item),
       atMs: frames.map(([, atMs]) => atMs),
       bytes: frames.map(([, , bytes]) => bytes),
     }
   }
-  return { down: inOrder(down), up: inOrder(up), studentBytes }
+  return { down: toSortedFrames(down), up: toSortedFrames(up), studentBytes }
 }

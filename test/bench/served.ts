@@ -31,36 +31,36 @@ export interface Usage {
 /**
  * Monitors this process's event loop. Each call of the returned function reports the period since the previous call.
  */
-export function watchLoop(): () => LoopDelay {
+export function monitorEventLoop(): () => LoopDelay {
   const histogram = monitorEventLoopDelay({ resolution: LOOP_RESOLUTION_MS })
   histogram.enable()
-  const beyond = (ns: number): number => Math.max(0, ns / 1e6 - LOOP_RESOLUTION_MS)
+  const lagMs = (ns: number): number => Math.max(0, ns / 1e6 - LOOP_RESOLUTION_MS)
   return () => {
     const delay = {
-      p50Ms: beyond(histogram.percentile(50)),
-      p99Ms: beyond(histogram.percentile(99)),
-      worstMs: beyond(histogram.max),
+      p50Ms: lagMs(histogram.percentile(50)),
+      p99Ms: lagMs(histogram.percentile(99)),
+      worstMs: lagMs(histogram.max),
     }
     histogram.reset()
     return delay
   }
 }
 
-/** Runs the server, reports its port to the parent, and answers `usage`, `heap` and `stop` messages. */
+/** Runs the server, reports its port to the parent, and answers `requestUsage`, `heap` and `stop` messages. */
 export async function serve(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
   const running = await startServer({ port: 0, host: '127.0.0.1', folder })
-  const loop = watchLoop()
+  const loop = monitorEventLoop()
   process.send?.(running.port)
-  process.on('message', word => {
-    if (word === 'stop') {
+  process.on('message', message => {
+    if (message === 'stop') {
       void running.close().then(() => {
         rmSync(folder, { recursive: true, force: true })
         if (process.connected) process.disconnect()
       })
       return
     }
-    if (word === 'heap') {
+    if (message === 'heap') {
       globalThis.gc?.()
       return void process.send?.(process.memoryUsage().heapUsed / 1_048_576)
     }
@@ -74,9 +74,9 @@ export async function serve(): Promise<void> {
 }
 
 /** Runs a benchmark file as a child process with `flag`. A server gets the same Node options as under `npm start`. */
-export function otherSide(url: string, side = SERVE): ChildProcess {
-  return fork(fileURLToPath(url), [side], {
-    execArgv: side === SERVE ? [...serverFlags, '--expose-gc'] : [],
+export function forkBenchProcess(url: string, flag = SERVE): ChildProcess {
+  return fork(fileURLToPath(url), [flag], {
+    execArgv: flag === SERVE ? [...serverFlags, '--expose-gc'] : [],
     env: { ...process.env, LOG_LEVEL: 'warn' },
   })
 }
@@ -84,24 +84,24 @@ export function otherSide(url: string, side = SERVE): ChildProcess {
 /** Resolves with the child's next message. Rejects if the child exits first. */
 export function nextMessage<T>(child: ChildProcess): Promise<T> {
   return new Promise((resolve, reject) => {
-    const ended = (code: number | null): void => reject(new Error(`the other side ended with ${code}`))
-    child.once('exit', ended)
+    const onExit = (code: number | null): void => reject(new Error(`the other side ended with ${code}`))
+    child.once('exit', onExit)
     child.once('message', message => {
-      child.off('exit', ended)
+      child.off('exit', onExit)
       resolve(message as T)
     })
   })
 }
 
-export function usage(child: ChildProcess): Promise<Usage> {
-  const answer = nextMessage<Usage>(child)
+export function requestUsage(child: ChildProcess): Promise<Usage> {
+  const response = nextMessage<Usage>(child)
   child.send('usage')
-  return answer
+  return response
 }
 
-export function pause(forMs: number): Promise<void> {
-  return new Promise(wake => {
-    setTimeout(wake, Math.max(0, forMs))
+export function sleep(durationMs: number): Promise<void> {
+  return new Promise(resolve => {
+    setTimeout(resolve, Math.max(0, durationMs))
   })
 }
 

@@ -2,8 +2,8 @@ import { playRound, recordRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { judgeMemory, memoryLines, playHour, RSS_MB_MAX } from './sim/memory.ts'
-import { hashLoop, inTurn, parseJsonFlag, print, rateOf, short } from './table.ts'
+import { assessMemory, memoryLines, playHour, RSS_MB_MAX } from './sim/memory.ts'
+import { hashLoop, runInterleaved, parseJsonFlag, printReport, rateOf, formatCompact } from './table.ts'
 
 /**
  * Measures how fast a five-node cluster is simulated on one core, with invariant checks, causality and digests enabled,
@@ -45,7 +45,7 @@ const rounds = (chaos: HeadlessOptions['chaos']) => (): number => {
 }
 const recordings = Array.from({ length: ROUNDS }, (_, n) => recordRound(mission, plan(n + 1, 'default')))
 
-const runs = inTurn(
+const runs = runInterleaved(
   {
     reference: () => hashLoop(HASH_ITERATIONS),
     quiet: rounds('none'),
@@ -66,20 +66,21 @@ const titles = {
   replay: 'replay with checkpoints',
 } as const
 const results = Object.entries(titles).map(([id, title]) => {
-  const own = runs[id as keyof typeof titles]
-  const facts = rateOf(own)
-  const cpu = rateOf(own, 'cpuMs')
-  const timesReal = rateOf(own.map(run => ({ ...run, work: (ROUNDS * ROUND_MS) / 1_000 })))
+  const ownRuns = runs[id as keyof typeof titles]
+  const facts = rateOf(ownRuns)
+  const cpu = rateOf(ownRuns, 'cpuMs')
+  const timesReal = rateOf(ownRuns.map(run => ({ ...run, work: (ROUNDS * ROUND_MS) / 1_000 })))
   return { id, title, facts, cpu, timesReal, hashesPerFact: referenceCpu.median / cpu.median }
 })
-const main = results.find(one => one.id === 'default')
+const main = results.find(result => result.id === 'default')
 const processorShare = reference.median / referenceCpu.median
-const fast = main !== undefined && main.facts.median >= FACTS_PER_SECOND_MIN && main.timesReal.median >= TIMES_REAL_MIN
-const hour = playHour()
-const memory = judgeMemory(hour)
-const ok = fast && memory.ok
+const isFastEnough =
+  main !== undefined && main.facts.median >= FACTS_PER_SECOND_MIN && main.timesReal.median >= TIMES_REAL_MIN
+const hourSamples = playHour()
+const memory = assessMemory(hourSamples)
+const ok = isFastEnough && memory.ok
 
-print(
+printReport(
   json,
   {
     bench: 'sim',
@@ -96,27 +97,27 @@ print(
       hashesPerFact,
     })),
     promised: { factsPerSecond: FACTS_PER_SECOND_MIN, timesReal: TIMES_REAL_MIN, rssMb: RSS_MB_MAX },
-    memory: { ...memory, samples: hour },
+    memory: { ...memory, samples: hourSamples },
     processorShare,
     ok,
   },
   ['5 nodes, claims, causes, digest', 'facts/s', 'least', 'most', 'facts/CPU s', 'x real time', 'hashed words a fact'],
   results.map(({ title, facts, cpu, timesReal, hashesPerFact }) => [
     title,
-    short(facts.median),
-    short(facts.min),
-    short(facts.max),
-    short(cpu.median),
-    short(timesReal.median),
+    formatCompact(facts.median),
+    formatCompact(facts.min),
+    formatCompact(facts.max),
+    formatCompact(cpu.median),
+    formatCompact(timesReal.median),
     hashesPerFact.toFixed(0),
   ]),
   [
     '',
-    `Medians of ${RUNS} runs of ${ROUNDS} rounds of ${ROUND_MS / 60_000} minutes, one core. Reference: a hash loop of ${short(reference.median)} words a second.`,
-    `Promised with the mission's plan: ${short(FACTS_PER_SECOND_MIN)} facts/s and ${short(TIMES_REAL_MIN)} times real time: ${fast ? 'kept' : 'missed'}.`,
+    `Medians of ${RUNS} runs of ${ROUNDS} rounds of ${ROUND_MS / 60_000} minutes, one core. Reference: a hash loop of ${formatCompact(reference.median)} words a second.`,
+    `Promised with the mission's plan: ${formatCompact(FACTS_PER_SECOND_MIN)} facts/s and ${formatCompact(TIMES_REAL_MIN)} times real time: ${isFastEnough ? 'kept' : 'missed'}.`,
     '',
     'An hour under chaos in a process of its own, facts thrown away:',
-    ...memoryLines(hour),
+    ...memoryLines(hourSamples),
     `Promised: under ${RSS_MB_MAX} MB and flat; it took ${memory.rssMbMax.toFixed(0)} MB, and what is in use grew by ${memory.growthMb.toFixed(2)} MB: ${memory.ok ? 'kept' : 'missed'}.`,
     ...(processorShare < PROCESSOR_SHARE_MIN
       ? [

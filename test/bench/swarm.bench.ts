@@ -2,7 +2,7 @@ import { playSeeds } from '#server/cli/swarm/play-seeds.ts'
 import { WorkerPool } from '#server/cli/swarm/worker-pool.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { parseMissionArgs } from './sim/missions-asked.ts'
-import { hashLoop, inTurn, print, rateOf, short } from './table.ts'
+import { hashLoop, runInterleaved, printReport, rateOf, formatCompact } from './table.ts'
 
 /**
  * Measures how long `netsplit sim` takes for 10,000 rounds with random faults on two threads. A plain hash loop before
@@ -17,13 +17,13 @@ const RUNS = 9
 /**
  * Performance targets. `logical-clocks` is slower because every operation is sent to, and timestamped at, every node.
  */
-const TOOK_MS_MAX = 60_000
-const TOOK_MS_MAX_OF: { readonly [id: string]: number } = { 'logical-clocks': 150_000 }
+const ELAPSED_MS_MAX = 60_000
+const ELAPSED_MS_MAX_BY_MISSION: { readonly [id: string]: number } = { 'logical-clocks': 150_000 }
 
 const results = []
 for (const mission of missions) {
   const { id } = mission
-  const { reference } = inTurn({ reference: () => hashLoop(HASH_ITERATIONS) }, WARM_UPS, RUNS)
+  const { reference } = runInterleaved({ reference: () => hashLoop(HASH_ITERATIONS) }, WARM_UPS, RUNS)
   const plan: HeadlessOptions = {
     seed: 1,
     rules: 'good',
@@ -31,28 +31,35 @@ for (const mission of missions) {
     durationMs: ROUND_MS,
     chaos: 'monkey',
   }
-  const crew = new WorkerPool(THREADS)
-  const beganMs = performance.now()
-  const began = process.cpuUsage()
-  const { facts } = await playSeeds(crew, mission, plan, SEEDS)
-  const tookMs = performance.now() - beganMs
-  const { user, system } = process.cpuUsage(began)
+  const workerPool = new WorkerPool(THREADS)
+  const startMs = performance.now()
+  const startCpu = process.cpuUsage()
+  const { facts } = await playSeeds(workerPool, mission, plan, SEEDS)
+  const elapsedMs = performance.now() - startMs
+  const { user, system } = process.cpuUsage(startCpu)
   const cpuMs = (user + system) / 1_000
-  await crew.close()
+  await workerPool.close()
   const hashesPerRound = (rateOf(reference, 'cpuMs').median * cpuMs) / 1_000 / SEEDS
-  results.push({ id, facts, tookMs, cpuMs, hashesPerRound, tookMsMax: TOOK_MS_MAX_OF[id] ?? TOOK_MS_MAX })
+  results.push({
+    id,
+    facts,
+    elapsedMs,
+    cpuMs,
+    hashesPerRound,
+    elapsedMsMax: ELAPSED_MS_MAX_BY_MISSION[id] ?? ELAPSED_MS_MAX,
+  })
 }
-const missed = results.filter(one => one.tookMs > one.tookMsMax).map(one => one.id)
+const missed = results.filter(result => result.elapsedMs > result.elapsedMsMax).map(result => result.id)
 
-print(
+printReport(
   json,
   { bench: 'swarm', seeds: SEEDS, threads: THREADS, results, ok: missed.length === 0 },
   [`${SEEDS} rounds, ${THREADS} threads`, 's', 'at most', 'CPU s', 'facts', 'hashed words a round'],
-  results.map(one => [
-    one.id,
-    ...[one.tookMs, one.tookMsMax, one.cpuMs].map(ms => (ms / 1_000).toFixed(0)),
-    short(one.facts),
-    short(one.hashesPerRound),
+  results.map(result => [
+    result.id,
+    ...[result.elapsedMs, result.elapsedMsMax, result.cpuMs].map(ms => (ms / 1_000).toFixed(0)),
+    formatCompact(result.facts),
+    formatCompact(result.hashesPerRound),
   ]),
   ['', missed.length === 0 ? 'The promise is kept.' : `The promise is missed by ${missed.join(', ')}.`],
 )

@@ -24,31 +24,31 @@ export function median(values: readonly number[]): number {
 
 /** Times `work`, which returns the amount of work that it did. */
 export function timed(work: () => number): Run {
-  const beganMs = performance.now()
-  const began = process.cpuUsage()
-  const done = work()
-  const { user, system } = process.cpuUsage(began)
-  return { work: done, ms: performance.now() - beganMs, cpuMs: (user + system) / 1_000 }
+  const startMs = performance.now()
+  const startCpu = process.cpuUsage()
+  const workDone = work()
+  const { user, system } = process.cpuUsage(startCpu)
+  return { work: workDone, ms: performance.now() - startMs, cpuMs: (user + system) / 1_000 }
 }
 
 /**
  * Runs the workloads round-robin, so that background load affects them equally. Returns each one's runs, excluding the
  * warm-ups.
  */
-export function inTurn<K extends string>(
-  contestants: { readonly [name in K]: () => number },
+export function runInterleaved<K extends string>(
+  workloads: { readonly [name in K]: () => number },
   warmUps: number,
   runs: number,
 ): { [name in K]: Run[] } {
-  const names = Object.keys(contestants) as K[]
-  const all = Object.fromEntries(names.map((name): [K, Run[]] => [name, []])) as { [name in K]: Run[] }
+  const names = Object.keys(workloads) as K[]
+  const results = Object.fromEntries(names.map((name): [K, Run[]] => [name, []])) as { [name in K]: Run[] }
   for (let n = 0; n < warmUps + runs; n++) {
     for (const name of names) {
-      const run = timed(contestants[name])
-      if (n >= warmUps) all[name].push(run)
+      const run = timed(workloads[name])
+      if (n >= warmUps) results[name].push(run)
     }
   }
-  return all
+  return results
 }
 
 /** Returns the work per second of some runs. The rate by CPU time is nearly independent of background load. */
@@ -63,13 +63,13 @@ let hashed = 0
 /** The reference workload: a plain loop of hash steps. Returns the number of iterations. */
 export function hashLoop(iterations: number): number {
   let h = hashed | 1
-  for (let word = 0; word < iterations; word++) h = mix(h, word)
+  for (let i = 0; i < iterations; i++) h = mix(h, i)
   hashed = finalizeHash(h)
   return iterations
 }
 
 /** Formats a number in thousands or millions, such as `412 k`. */
-export function short(value: number): string {
+export function formatCompact(value: number): string {
   return value >= 10_000_000
     ? `${(value / 1_000_000).toFixed(0)} M`
     : value >= 1_000_000
@@ -87,7 +87,7 @@ export function parseJsonFlag(args: readonly string[]): boolean {
 }
 
 /** Prints a report: one JSON object, or a table with headings and notes. */
-export function print(
+export function printReport(
   json: boolean,
   report: object,
   headings: readonly string[],
@@ -96,6 +96,6 @@ export function print(
 ): void {
   const lines = json
     ? [JSON.stringify(report)]
-    : [...formatTable([headings, ...rows], headings.map((_, at) => at).slice(1)), ...notes]
+    : [...formatTable([headings, ...rows], headings.map((_, index) => index).slice(1)), ...notes]
   process.stdout.write(`${lines.join('\n')}\n`)
 }

@@ -65,7 +65,7 @@ test.each([3, 5, 7, 9])('%i nodes stay on the stage and do not overlap', count =
 })
 
 /** Stage sizes at L3, where sliders take up space, as measured in each mission at 1024x600, 1366x600 and 1366x768. */
-const small = [
+const smallSizes = [
   [496, 195],
   [496, 223],
   [496, 275],
@@ -79,7 +79,7 @@ const small = [
 test.each([3, 4, 5, 6, 7])(
   'on a small stage, %i nodes, their rings and labels, and the clock do not overlap',
   count => {
-    for (const [width, height] of small) {
+    for (const [width, height] of smallSizes) {
       const spots = layoutNodes(
         {
           viewport: 'student',
@@ -96,20 +96,21 @@ test.each([3, 4, 5, 6, 7])(
         const half = id === 'B' ? 72 : 50
         const top = y + r + ring + 10
         return [
-          { of: id, left: x - r - ring, right: x + r + ring, top: y - r - ring, bottom: y + r + ring },
-          { of: id, left: x - half, right: x + half, top, bottom: top + 16 * (id === 'B' ? 1 : lines) },
+          { owner: id, left: x - r - ring, right: x + r + ring, top: y - r - ring, bottom: y + r + ring },
+          { owner: id, left: x - half, right: x + half, top, bottom: top + 16 * (id === 'B' ? 1 : lines) },
         ]
       })
-      if (height < 400) boxes.push({ of: 'the clock', left: width / 2 - 72, right: width / 2 + 72, top: 0, bottom: 32 })
+      if (height < 400)
+        boxes.push({ owner: 'the clock', left: width / 2 - 72, right: width / 2 + 72, top: 0, bottom: 32 })
       for (const [at, a] of boxes.entries()) {
         expect(
           [a.left >= 0, a.right <= width, a.top >= 0, a.bottom <= height],
-          `${a.of} at ${width}x${height}`,
+          `${a.owner} at ${width}x${height}`,
         ).toEqual([true, true, true, true])
-        for (const b of boxes.slice(at + 1).filter(({ of }) => of !== a.of))
+        for (const b of boxes.slice(at + 1).filter(({ owner }) => owner !== a.owner))
           expect(
             a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom,
-            `${a.of} on ${b.of} at ${width}x${height}`,
+            `${a.owner} on ${b.owner} at ${width}x${height}`,
           ).toBe(false)
       }
     }
@@ -145,11 +146,11 @@ test('draws a partition along a line that separates its sides', () => {
     expect(label.y).toBeGreaterThanOrEqual(0)
     expect(label.y + 40).toBeLessThanOrEqual(500)
     for (const spot of Object.values(spots)) {
-      const near = {
+      const nearestPoint = {
         x: Math.max(label.x, Math.min(label.x + 130, spot.x)),
         y: Math.max(label.y, Math.min(label.y + 40, spot.y)),
       }
-      expect(Math.hypot(near.x - spot.x, near.y - spot.y)).toBeGreaterThanOrEqual(spot.r)
+      expect(Math.hypot(nearestPoint.x - spot.x, nearestPoint.y - spot.y)).toBeGreaterThanOrEqual(spot.r)
     }
   }
 })
@@ -160,24 +161,24 @@ test("a bridge's label covers no node, for any bridge and sides", () => {
   const ids = [...'ABCDE']
   const spots = layoutNodes({ viewport: 'above', nodes: ids.map(id => node(id)) }, width, height)
   for (const bridge of ids)
-    for (const one of ids)
-      for (const two of ids) {
-        const side = [one, two]
+    for (const first of ids)
+      for (const second of ids) {
+        const side = [first, second]
         const rest = ids.filter(id => id !== bridge && !side.includes(id))
-        if (one >= two || side.includes(bridge)) continue
+        if (first >= second || side.includes(bridge)) continue
         const label = placePartitionLabel(
-          computeTears({ sides: [side, rest] }, spots, width, height).map(tear => tear.line),
+          computeTears({ sides: [side, rest] }, spots, width, height).map(partitionLine => partitionLine.line),
           spots,
           width,
           height,
         )
         for (const spot of Object.values(spots)) {
-          const near = {
+          const nearestPoint = {
             x: Math.max(label.x, Math.min(label.x + 130, spot.x)),
             y: Math.max(label.y, Math.min(label.y + 40, spot.y)),
           }
           expect(
-            Math.hypot(near.x - spot.x, near.y - spot.y),
+            Math.hypot(nearestPoint.x - spot.x, nearestPoint.y - spot.y),
             `${bridge} between ${side.join(' ')} and ${rest.join(' ')}`,
           ).toBeGreaterThanOrEqual(spot.r)
         }
@@ -192,7 +193,7 @@ test('previews a partition with distinct rings per side and an arrow per directi
   ])
   expect(aim.links).toHaveLength(8)
   const rings: string[] = []
-  const heads: number[] = []
+  const arrowheads: number[] = []
   let dash: readonly number[] = []
   let at = ''
   const context = {
@@ -205,7 +206,7 @@ test('previews a partition with distinct rings per side and an arrow per directi
     moveTo: () => undefined,
     lineTo: () => undefined,
     closePath: () => undefined,
-    fill: () => heads.push(1),
+    fill: () => arrowheads.push(1),
     arc: (x: number, y: number) => {
       at = Object.entries(square).find(([, spot]) => spot.x === x && spot.y === y)?.[0] ?? ''
     },
@@ -215,7 +216,7 @@ test('previews a partition with distinct rings per side and an arrow per directi
   }
   paintFaultPreview(context as unknown as CanvasRenderingContext2D, aim, square, { fault: '' } as Palette)
   expect(rings.toSorted()).toEqual(['A whole', 'B broken', 'C broken', 'D whole'])
-  expect(heads).toHaveLength(8)
+  expect(arrowheads).toHaveLength(8)
 })
 
 test('picks the nearest node within reach of a pointer', () => {
@@ -236,38 +237,38 @@ const packet = (fate: StagePacket['fate'], arriveMs = 2000): StagePacket => ({
   arriveMs,
   fate,
 })
-const at = (fate: StagePacket['fate'], nowMs: number, arriveMs = 2000, reduced = false) =>
+const poseAt = (fate: StagePacket['fate'], nowMs: number, arriveMs = 2000, reduced = false) =>
   packetPoseAt(packet(fate, arriveMs), nowMs, from, to, reduced, { x: 0, y: 0, alpha: 0, angle: 0 })
 
 test('a delivered packet moves at constant speed from edge to edge', () => {
-  expect(at('delivered', 999)).toBeNull()
-  expect(at('delivered', 1000)?.x).toBe(20)
-  expect(at('delivered', 1500)?.x).toBe(120)
-  expect(at('delivered', 2000)?.x).toBe(220)
-  expect(at('delivered', 2001)).toBeNull()
+  expect(poseAt('delivered', 999)).toBeNull()
+  expect(poseAt('delivered', 1000)?.x).toBe(20)
+  expect(poseAt('delivered', 1500)?.x).toBe(120)
+  expect(poseAt('delivered', 2000)?.x).toBe(220)
+  expect(poseAt('delivered', 2001)).toBeNull()
 })
 
 test('an outgoing packet looks the same whatever its fate', () => {
   for (const nowMs of [1000, 1300, 1000 + DEPART_ANIMATION_MS])
-    expect(at('fades', nowMs, 1100)).toEqual(at('fades', nowMs, 60_000))
-  expect(at('fades', 1000 + DEPART_ANIMATION_MS)?.alpha).toBe(0)
-  expect(at('fades', 1001 + DEPART_ANIMATION_MS)).toBeNull()
+    expect(poseAt('fades', nowMs, 1100)).toEqual(poseAt('fades', nowMs, 60_000))
+  expect(poseAt('fades', 1000 + DEPART_ANIMATION_MS)?.alpha).toBe(0)
+  expect(poseAt('fades', 1001 + DEPART_ANIMATION_MS)).toBeNull()
 })
 
 test('an incoming packet appears only on delivery, for the last fifth of the link', () => {
-  expect(at('arrives', 1999)).toBeNull()
-  expect(at('arrives', 2000)?.x).toBe(180)
-  expect(at('arrives', 2000 + ARRIVE_ANIMATION_MS)?.x).toBeCloseTo(220)
+  expect(poseAt('arrives', 1999)).toBeNull()
+  expect(poseAt('arrives', 2000)?.x).toBe(180)
+  expect(poseAt('arrives', 2000 + ARRIVE_ANIMATION_MS)?.x).toBeCloseTo(220)
 })
 
 test('a lost packet never reaches the other side', () => {
-  expect(at('lost', 1990)?.x).toBeCloseTo(20 + 200 * FADE_FRACTION)
-  expect(at('lost', 2000)?.alpha).toBeCloseTo(0)
+  expect(poseAt('lost', 1990)?.x).toBeCloseTo(20 + 200 * FADE_FRACTION)
+  expect(poseAt('lost', 2000)?.alpha).toBeCloseTo(0)
 })
 
 test('packets do not move with reduced motion', () => {
-  expect(at('fades', 1100, 2000, true)?.x).toBe(at('fades', 1500, 2000, true)?.x)
-  expect(at('arrives', 2100, 2000, true)).toBeNull()
+  expect(poseAt('fades', 1100, 2000, true)?.x).toBe(poseAt('fades', 1500, 2000, true)?.x)
+  expect(poseAt('arrives', 2100, 2000, true)).toBeNull()
 })
 
 test('fog density is 0 in a clearing, 1 far away, and increases in between', () => {
@@ -289,12 +290,12 @@ test("distinguishes software from hardware WebGL by the renderer's name", () => 
 test('a packet lost to a partition ends at its line, only if it crosses it', () => {
   const a = { x: 100, y: 100, r: 30 }
   const b = { x: 700, y: 100, r: 30 }
-  const tear = [
+  const partitionLine = [
     { x: 300, y: 0 },
     { x: 300, y: 600 },
   ] as const
-  const ends = (here: typeof a, there: typeof a) => {
-    const share = fractionAtLine(here, there, tear, 20)
+  const lossX = (sender: typeof a, receiver: typeof a) => {
+    const share = fractionAtLine(sender, receiver, partitionLine, 20)
     return share === null
       ? null
       : packetPoseAt(
@@ -310,14 +311,14 @@ test('a packet lost to a partition ends at its line, only if it crosses it', () 
             fate: 'lost',
           },
           900,
-          here,
-          there,
+          sender,
+          receiver,
           false,
           { x: 0, y: 0, alpha: 0, angle: 0 },
           share,
         )?.x
   }
-  expect(ends(a, b)).toBeCloseTo(280)
-  expect(ends(b, a)).toBeCloseTo(320)
-  expect(ends(a, { x: 250, y: 400, r: 30 })).toBeNull()
+  expect(lossX(a, b)).toBeCloseTo(280)
+  expect(lossX(b, a)).toBeCloseTo(320)
+  expect(lossX(a, { x: 250, y: 400, r: 30 })).toBeNull()
 })

@@ -55,13 +55,13 @@ import { texts as spanishTables } from '#client/texts/es/tables.ts'
 import { texts as spanishTerm } from '#client/texts/es/term.ts'
 import { sentences } from '#client/texts/es/said.ts'
 import { createTranslator } from '#client/texts/translate.ts'
-import { top } from '../tools/top.ts'
+import { REPO_ROOT } from '../tools/top.ts'
 import { spreadsheetLocale } from '#client/localized/spreadsheet-locale.ts'
 
 /** The files that contain sentences which the server sends to pages. */
-const speakers = [
-  ...globSync('server/class/**/*.ts', { cwd: top }),
-  ...globSync('server/{work,http/work}/*.ts', { cwd: top }),
+const serverSources = [
+  ...globSync('server/class/**/*.ts', { cwd: REPO_ROOT }),
+  ...globSync('server/{work,http/work}/*.ts', { cwd: REPO_ROOT }),
   ...[
     'http/class-rounds',
     'http/recording-access',
@@ -82,12 +82,12 @@ const speakers = [
   'shared/wire/parse.ts',
 ]
 /** Errors that only a foreign client can trigger, so that our pages never show them. */
-const UNSEEN = [/^\{0\} cannot be read/]
+const NEVER_SHOWN = [/^\{0\} cannot be read/]
 
 /** Returns every literal sentence in a file, with `{0}`, `{1}` for interpolated values. */
 function sentencesIn(path: string): string[] {
-  const found: string[] = []
-  const text = readFileSync(join(top, path), 'utf8')
+  const literals: string[] = []
+  const text = readFileSync(join(REPO_ROOT, path), 'utf8')
   const visit = (value: unknown): void => {
     if (Array.isArray(value)) {
       value.forEach(visit)
@@ -101,39 +101,41 @@ function sentencesIn(path: string): string[] {
       (node['callee'] as { object?: { name?: string } }).object?.name === 'journal'
     )
       return
-    if (node['type'] === 'Literal' && typeof node['value'] === 'string') found.push(node['value'])
+    if (node['type'] === 'Literal' && typeof node['value'] === 'string') literals.push(node['value'])
     if (node['type'] === 'TemplateLiteral')
-      found.push(
+      literals.push(
         (node['quasis'] as { value: { cooked: string } }[])
-          .map((part, at) => (at === 0 ? '' : `{${at - 1}}`) + part.value.cooked)
+          .map((part, index) => (index === 0 ? '' : `{${index - 1}}`) + part.value.cooked)
           .join(''),
       )
     Object.values(node).forEach(visit)
   }
   visit(parseSync(path, text).program)
-  return found.filter(one => /^(?:[A-Z]|\{0\})[^.]*\s.*\.$/.test(one) && !UNSEEN.some(pattern => pattern.test(one)))
+  return literals.filter(
+    sentence => /^(?:[A-Z]|\{0\})[^.]*\s.*\.$/.test(sentence) && !NEVER_SHOWN.some(pattern => pattern.test(sentence)),
+  )
 }
 
 /** Returns every text in a catalogue with its path. Functions are called with placeholder arguments. */
 function flattenCatalogue(catalogue: object, path = ''): [string, string][] {
   return Object.entries(catalogue).flatMap(([key, value]: [string, unknown]): [string, string][] => {
-    const at = `${path}.${key}`
-    if (typeof value === 'string') return [[at, value]]
+    const keyPath = `${path}.${key}`
+    if (typeof value === 'string') return [[keyPath, value]]
     if (typeof value === 'function')
       return flattenCatalogue(
         {
-          made: (value as (...given: unknown[]) => unknown)(
+          made: (value as (...args: unknown[]) => unknown)(
             ...['L1', 2, 3].slice(0, Math.max(1, value.length)),
           ) as object,
         },
-        at,
+        keyPath,
       )
-    return typeof value === 'object' && value !== null ? flattenCatalogue(value, at) : []
+    return typeof value === 'object' && value !== null ? flattenCatalogue(value, keyPath) : []
   })
 }
 
 /** Texts that need no translation: names, numbers and symbols. */
-const SAME = new Set([
+const SAME_IN_BOTH_LANGUAGES = new Set([
   'L1',
   'p99',
   '+',
@@ -192,30 +194,31 @@ describe.each([
   ['privacy', englishPrivacy, spanishPrivacy],
   ['the figures of a report', englishMetrics, spanishMetrics],
 ])('the Spanish catalogue %s', (_, english, spanish) => {
-  const there = new Map(flattenCatalogue(spanish))
+  const spanishTexts = new Map(flattenCatalogue(spanish))
 
   test('translates every English entry', () => {
     const entries = flattenCatalogue(english)
     expect(entries.length).toBeGreaterThan(15)
     expect(
       entries
-        .filter(([path, word]) => !there.has(path) || (there.get(path) === '' && word !== ''))
+        .filter(([path, text]) => !spanishTexts.has(path) || (spanishTexts.get(path) === '' && text !== ''))
         .map(([path]) => path),
     ).toEqual([])
     expect(
       entries
-        .filter(([path, word]) => there.get(path) === word && word !== '' && !SAME.has(word))
-        .map(([path, word]) => `${path}: ${word}`),
+        .filter(([path, text]) => spanishTexts.get(path) === text && text !== '' && !SAME_IN_BOTH_LANGUAGES.has(text))
+        .map(([path, text]) => `${path}: ${text}`),
     ).toEqual([])
   })
 
   test('uses the same arguments as the English entries', () => {
-    const forgotten = flattenCatalogue(english).filter(([path, word]) =>
+    const missing = flattenCatalogue(english).filter(([path, text]) =>
       ['L1', '2', '3'].some(
-        given => path.includes('.made') && word.includes(given) && there.get(path)?.includes(given) !== true,
+        argument =>
+          path.includes('.made') && text.includes(argument) && spanishTexts.get(path)?.includes(argument) !== true,
       ),
     )
-    expect(forgotten).toEqual([])
+    expect(missing).toEqual([])
   })
 })
 
@@ -227,38 +230,40 @@ describe('language selection', () => {
     [[null, null, 'fr', 'de-DE'], 'en'],
     [['xx', undefined, 'ES-mx'], 'es'],
     [[], 'en'],
-  ] as const)('given %j, chooses %s', (wishes, language) => expect(pickLanguage(wishes)).toBe(language))
+  ] as const)('given %j, chooses %s', (preferences, language) => expect(pickLanguage(preferences)).toBe(language))
 
   test.each([
     ['es', ['en-US'], 'es'],
     ['es', ['en-US', 'es-MX'], 'es-MX'],
     ['en', ['de-DE', 'en'], 'de-DE'],
     ['en', ['en-US@posix'], 'en-US'],
-  ] as const)('in %s with browser languages %j, formats spreadsheets for %s', (spoken, wishes, locale) =>
-    expect(spreadsheetLocale(spoken, wishes)).toBe(locale),
+  ] as const)('in %s with browser languages %j, formats spreadsheets for %s', (pageLanguage, preferences, locale) =>
+    expect(spreadsheetLocale(pageLanguage, preferences)).toBe(locale),
   )
 })
 
 describe('server messages in Spanish', () => {
   test('has a translation for every server sentence', () => {
-    const serverSentences = speakers.flatMap(sentencesIn)
+    const serverSentences = serverSources.flatMap(sentencesIn)
     expect(serverSentences.length).toBeGreaterThan(50)
     // Names and titles share the same error sentence.
-    const whole = [...new Set(serverSentences)].flatMap(one =>
-      /^\{0\} (?:has at most|needs at least)/.test(one)
-        ? ['A name', 'A title'].map(what => one.replace('{0}', what).replace('{1}', '{0}'))
-        : [one],
+    const expanded = [...new Set(serverSentences)].flatMap(sentence =>
+      /^\{0\} (?:has at most|needs at least)/.test(sentence)
+        ? ['A name', 'A title'].map(subject => sentence.replace('{0}', subject).replace('{1}', '{0}'))
+        : [sentence],
     )
-    expect(whole.filter(one => !Object.hasOwn(sentences, one))).toEqual([])
+    expect(expanded.filter(sentence => !Object.hasOwn(sentences, sentence))).toEqual([])
   })
 
   test('preserves interpolated values and leaves unknown sentences unchanged', () => {
-    const own = createTranslator(sentences)
-    expect(own('Cluster Heron has ended.')).toBe('El grupo Heron ha acabado.')
-    expect(own('A cluster of this mission has 3 to 7 nodes.')).toBe('Un grupo de esta misión tiene de 3 a 7 nodos.')
-    expect(own('That fault is over.')).toBe('Ese fallo ha acabado.')
+    const translate = createTranslator(sentences)
+    expect(translate('Cluster Heron has ended.')).toBe('El grupo Heron ha acabado.')
+    expect(translate('A cluster of this mission has 3 to 7 nodes.')).toBe(
+      'Un grupo de esta misión tiene de 3 a 7 nodos.',
+    )
+    expect(translate('That fault is over.')).toBe('Ese fallo ha acabado.')
     for (const other of ['Read page 4 first.', '', 'constructor', 'Cluster Heron has ended. Really.'])
-      expect(own(other)).toBe(other)
+      expect(translate(other)).toBe(other)
     expect(createTranslator({})('That fault is over.')).toBe('That fault is over.')
   })
 })

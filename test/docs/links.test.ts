@@ -3,10 +3,10 @@ import { join, posix } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { readFiles } from '../tidy/sources.ts'
 import type { SourceFile } from '../tidy/sources.ts'
-import { top } from '../tools/top.ts'
+import { REPO_ROOT } from '../tools/top.ts'
 import { documents, prose } from './documents.ts'
 
-const exists = (path: string): boolean => existsSync(join(top, path))
+const exists = (path: string): boolean => existsSync(join(REPO_ROOT, path))
 
 /** Lists the anchors that GitHub generates for the headings of a document. */
 const anchorsOf = (document: SourceFile): string[] =>

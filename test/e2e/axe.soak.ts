@@ -1,8 +1,8 @@
 import { describe } from 'vitest'
-import { needs } from '../needs.ts'
-import { noBarriers } from './barriers.ts'
-import { site } from './browser.ts'
+import { isMissing } from '../needs.ts'
+import { testAccessibility } from './barriers.ts'
+import { setUpApp } from './browser.ts'
 
-describe.skipIf(needs('chromium'))('accessibility (axe-core), full tour', () => {
-  noBarriers(site('axe'), ['aside', 'asking', 'solo', 'lesson', 'others', 'course', 'term'], 90)
+describe.skipIf(isMissing('chromium'))('accessibility (axe-core), full tour', () => {
+  testAccessibility(setUpApp('axe'), ['aside', 'asking', 'solo', 'lesson', 'others', 'course', 'term'], 90)
 })

@@ -1,23 +1,26 @@
 import { describe, expect, test } from 'vitest'
-import { needs } from '../needs.ts'
-import { barriers } from '../shots/axe.ts'
-import { noBarriers } from './barriers.ts'
-import { site } from './browser.ts'
+import { isMissing } from '../needs.ts'
+import { findAxeViolations } from '../shots/axe.ts'
+import { testAccessibility } from './barriers.ts'
+import { setUpApp } from './browser.ts'
 
-describe.skipIf(needs('chromium'))('accessibility (axe-core)', () => {
-  const at = site('axe')
+describe.skipIf(isMissing('chromium'))('accessibility (axe-core)', () => {
+  const app = setUpApp('axe')
 
   // `axe.soak.ts` covers the rest of the tour. Those pages are also checked by their own tests.
-  noBarriers(at, ['others'], 12)
+  testAccessibility(app, ['others'], 12)
 
   test('detects a planted violation', async () => {
-    const page = await at.visit('/')
+    const page = await app.visit('/')
     await page.getByRole('heading', { name: 'You are one machine' }).waitFor()
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await page.evaluate(() => {
       document.body.insertAdjacentHTML('beforeend', '<button></button><p id="grey">grey on grey</p>')
       Object.assign(document.getElementById('grey')?.style ?? {}, { color: '#777', background: '#888' })
     })
-    expect((await barriers(page)).map(one => one.split(' ')[0])).toEqual(['button-name', 'color-contrast'])
+    expect((await findAxeViolations(page)).map(violation => violation.split(' ')[0])).toEqual([
+      'button-name',
+      'color-contrast',
+    ])
   })
 })

@@ -1,29 +1,29 @@
 import { expect, test } from 'vitest'
-import { barriers } from '../shots/axe.ts'
-import { tour } from '../shots/tour.ts'
-import type { Part } from '../shots/tour.ts'
-import type { Site } from './browser.ts'
+import { findAxeViolations } from '../shots/axe.ts'
+import { runTour } from '../shots/tour.ts'
+import type { TourPart } from '../shots/tour.ts'
+import type { TestApp } from './browser.ts'
 
 /**
  * Defines a test that axe-core finds no violations on these parts of the tour. The tour must make more than `stopsMin`
  * stops.
  */
-export function noBarriers(at: Site, parts: readonly Part[], stopsMin: number): void {
+export function testAccessibility(app: TestApp, parts: readonly TourPart[], stopsMin: number): void {
   test(`has no axe-core violations on the tour: ${parts.join(', ')}`, { timeout: 600_000 }, async () => {
-    const found: string[] = []
+    const violations: string[] = []
     let stops = 0
-    await tour(
-      at.browser,
-      at.served.url,
+    await runTour(
+      app.browser,
+      app.served.url,
       async ({ name, page }) => {
         if (name === 'no-script') return
         stops++
-        for (const one of await barriers(page)) found.push(`${name}: ${one}`)
+        for (const violation of await findAxeViolations(page)) violations.push(`${name}: ${violation}`)
       },
       '',
       parts,
     )
     expect(stops).toBeGreaterThan(stopsMin)
-    expect(found).toEqual([])
+    expect(violations).toEqual([])
   })
 }

@@ -6,11 +6,11 @@ import { chromium } from 'playwright-core'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect } from 'vitest'
 import type { StartOptions } from '#server/start.ts'
-import { serve } from '../server/harness/classroom.ts'
-import type { Served } from '../server/harness/classroom.ts'
+import { startTestServer } from '../server/harness/classroom.ts'
+import type { TestServer } from '../server/harness/classroom.ts'
 import { browserPath } from '../needs.ts'
-import { drawing, giveBack, newLaptop, takeLaptop } from './laptops.ts'
-import { misfits } from '../shots/fits.ts'
+import { drawing, releasePage, newStrictPage, acquirePage } from './laptops.ts'
+import { findLayoutProblems } from '../shots/fits.ts'
 import { browsers, findBrowser } from '../tools/browsers.ts'
 
 /**
@@ -18,7 +18,7 @@ import { browsers, findBrowser } from '../tools/browsers.ts'
  * errors fail the test.
  */
 
-export { laptop, low, WAIT_MS } from './laptops.ts'
+export { LAPTOP_VIEWPORT, SHORT_VIEWPORT, WAIT_MS } from './laptops.ts'
 
 const FLAGS = [
   '--no-sandbox',
@@ -63,37 +63,37 @@ export function launch(executablePath = defaultBrowserPath()): Promise<Browser> 
   return chromium.launch({ executablePath, args: FLAGS })
 }
 
-let ours: Promise<Browser> | null = null
+let sharedInstance: Promise<Browser> | null = null
 
 /**
  * Returns the browser shared by all test files in this process. Pages are still isolated by context. It exits with the
  * process.
  */
 async function sharedBrowser(): Promise<Browser> {
-  if (ours !== null && !(await ours).isConnected()) ours = null
-  ours ??= chromium.launch({ executablePath: defaultBrowserPath(), args: [...FLAGS, ...SHORT_LIVED_FLAGS] })
-  return ours
+  if (sharedInstance !== null && !(await sharedInstance).isConnected()) sharedInstance = null
+  sharedInstance ??= chromium.launch({ executablePath: defaultBrowserPath(), args: [...FLAGS, ...SHORT_LIVED_FLAGS] })
+  return sharedInstance
 }
 
 /** Port of the previous server. Reusing it lets pooled pages reuse their HTTP and code caches, which are per origin. */
 let lastPort = 0
 
 /** Starts a server on the previous port if it is still free. */
-async function serveAsBefore(options: Partial<StartOptions>): Promise<Served> {
-  const served = await serve({ ...options, port: (await isFree(lastPort)) ? lastPort : 0 })
-  lastPort = served.running.port
-  return served
+async function serveOnLastPort(options: Partial<StartOptions>): Promise<TestServer> {
+  const server = await startTestServer({ ...options, port: (await isPortFree(lastPort)) ? lastPort : 0 })
+  lastPort = server.running.port
+  return server
 }
 
-const isFree = (port: number): Promise<boolean> =>
+const isPortFree = (port: number): Promise<boolean> =>
   new Promise(resolve => {
-    const trial = createServer()
-    trial.once('error', () => resolve(false)).listen(port, '127.0.0.1', () => trial.close(() => resolve(true)))
+    const probe = createServer()
+    probe.once('error', () => resolve(false)).listen(port, '127.0.0.1', () => probe.close(() => resolve(true)))
   })
 
 /** Opens `url` in a fresh, unpooled page, for tests that change the page irreversibly. The caller closes it. */
 export async function visit(browser: Browser, url: string): Promise<Page> {
-  const page = await newLaptop(browser)
+  const page = await newStrictPage(browser)
   await page.goto(url)
   return page
 }
@@ -102,10 +102,10 @@ export async function visit(browser: Browser, url: string): Promise<Page> {
  * Asserts that nothing is clipped, covered or too small at each size, allowing time for relayout. With `forbidScroll`,
  * the page must not scroll either.
  */
-export async function fitsAt(
+export async function expectLayoutFits(
   page: Page,
   sizes: readonly { width: number; height: number }[],
-  whole = true,
+  forbidScroll = true,
 ): Promise<void> {
   for (const size of sizes) {
     await page.setViewportSize(size)
@@ -115,12 +115,14 @@ export async function fitsAt(
           requestAnimationFrame(() => requestAnimationFrame(resolve))
         }),
     )
-    await expect.poll(() => misfits(page, whole), { message: `${size.width}x${size.height}` }).toEqual([])
+    await expect
+      .poll(() => findLayoutProblems(page, forbidScroll), { message: `${size.width}x${size.height}` })
+      .toEqual([])
   }
 }
 
 /** Draws a partition on the instructor view's stage: a slightly slanted line left of the centre. */
-export async function drawCut(page: Page): Promise<void> {
+export async function drawPartition(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Draw a cut' }).click()
   await page.getByText('Press, draw a line').waitFor()
   const stage = await page.locator('.stage-host').boundingBox()
@@ -136,8 +138,8 @@ export async function drawCut(page: Page): Promise<void> {
  * Fixtures of a test suite: a server with its own data directory, and a browser. They are available from the first test
  * on.
  */
-export interface Site {
-  served: Served
+export interface TestApp {
+  served: TestServer
   browser: Browser
   folder: string
   /** Takes a blank, isolated page from the pool until the test ends. */
@@ -150,55 +152,55 @@ export interface Site {
  * Registers hooks that start and stop a `TestApp` around the enclosing `describe`. `options` configures the server.
  * `realistic` uses a normal browser that draws every frame, for performance tests.
  */
-export function site(
+export function setUpApp(
   name: string,
   options: () => Partial<StartOptions> | Promise<Partial<StartOptions>> = () => ({}),
-  { asForPeople = false } = {},
-): Site {
-  const open: Page[] = []
-  const made: Partial<Site> = {}
-  const part = <K extends keyof Site>(key: K): Site[K] => {
-    const found = made[key]
-    if (found === undefined) throw new Error(`the site has no ${key} yet`)
-    return found
+  { asForPeople: realistic = false } = {},
+): TestApp {
+  const openPages: Page[] = []
+  const state: Partial<TestApp> = {}
+  const get = <K extends keyof TestApp>(key: K): TestApp[K] => {
+    const value = state[key]
+    if (value === undefined) throw new Error(`the site has no ${key} yet`)
+    return value
   }
-  const laptop = async (): Promise<Page> => {
-    const page = await takeLaptop(part('browser'))
-    open.push(page)
+  const newPage = async (): Promise<Page> => {
+    const page = await acquirePage(get('browser'))
+    openPages.push(page)
     return page
   }
   beforeAll(async () => {
-    drawing.everyFrame = asForPeople
-    made.folder = mkdtempSync(join(tmpdir(), `netsplit-${name}-`))
-    made.served = await serveAsBefore({ folder: made.folder, ...(await options()) })
-    made.browser = await (asForPeople ? launch() : sharedBrowser())
+    drawing.everyFrame = realistic
+    state.folder = mkdtempSync(join(tmpdir(), `netsplit-${name}-`))
+    state.served = await serveOnLastPort({ folder: state.folder, ...(await options()) })
+    state.browser = await (realistic ? launch() : sharedBrowser())
   })
   afterEach(async () => {
-    await Promise.all(open.splice(0).map(page => giveBack(page, part('served').url)))
+    await Promise.all(openPages.splice(0).map(page => releasePage(page, get('served').url)))
   })
   afterAll(async () => {
     drawing.everyFrame = false
-    if (asForPeople) await made.browser?.close()
-    await made.served?.stop()
-    if (made.folder !== undefined) rmSync(made.folder, { recursive: true, force: true })
+    if (realistic) await state.browser?.close()
+    await state.served?.stop()
+    if (state.folder !== undefined) rmSync(state.folder, { recursive: true, force: true })
   })
   return {
     get served() {
-      return part('served')
+      return get('served')
     },
-    set served(served) {
-      made.served = served
+    set served(server) {
+      state.served = server
     },
     get browser() {
-      return part('browser')
+      return get('browser')
     },
     get folder() {
-      return part('folder')
+      return get('folder')
     },
-    laptop,
+    laptop: newPage,
     async visit(path) {
-      const page = await laptop()
-      await page.goto(part('served').url + path)
+      const page = await newPage()
+      await page.goto(get('served').url + path)
       return page
     },
   }

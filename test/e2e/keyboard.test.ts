@@ -1,16 +1,16 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { needs } from '../needs.ts'
-import { done, joinAt, openAt } from '../server/harness/classroom.ts'
-import { site } from './browser.ts'
-import type { Site } from './browser.ts'
-import { newLaptop } from './laptops.ts'
+import { isMissing } from '../needs.ts'
+import { expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
+import { setUpApp } from './browser.ts'
+import type { TestApp } from './browser.ts'
+import { newStrictPage } from './laptops.ts'
 import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 
 /** Opens a page that records any pointer press, so that a test can assert that it used only the keyboard. */
 
-async function withoutMouse(at: Site, path: string): Promise<Page> {
-  const page = await newLaptop(at.browser)
+async function openKeyboardOnlyPage(app: TestApp, path: string): Promise<Page> {
+  const page = await newStrictPage(app.browser)
   await page.addInitScript(() => {
     addEventListener(
       'pointerdown',
@@ -20,7 +20,7 @@ async function withoutMouse(at: Site, path: string): Promise<Page> {
       { capture: true },
     )
   })
-  await page.goto(at.served.url + path)
+  await page.goto(app.served.url + path)
   return page
 }
 
@@ -30,9 +30,9 @@ async function withoutMouse(at: Site, path: string): Promise<Page> {
  */
 async function tabTo(page: Page, wanted: string, pressesMax = 80): Promise<void> {
   for (let presses = 0; presses < pressesMax; presses++) {
-    const { name, seen } = await page.evaluate(() => {
+    const { name, isFocusVisible } = await page.evaluate(() => {
       const element = document.activeElement
-      if (!(element instanceof HTMLElement) || element === document.body) return { name: '', seen: true }
+      if (!(element instanceof HTMLElement) || element === document.body) return { name: '', isFocusVisible: true }
       const style = getComputedStyle(element)
       const label =
         element.getAttribute('aria-label') ??
@@ -40,13 +40,13 @@ async function tabTo(page: Page, wanted: string, pressesMax = 80): Promise<void>
       // The code field's six boxes have their own focus indicator.
       return {
         name: label.trim(),
-        seen:
+        isFocusVisible:
           (style.outlineStyle !== 'none' && Number.parseFloat(style.outlineWidth) >= 2) ||
           style.boxShadow !== 'none' ||
           element.matches('.code-field'),
       }
     })
-    if (!seen) throw new Error(`the focus on "${name}" cannot be seen`)
+    if (!isFocusVisible) throw new Error(`the focus on "${name}" cannot be seen`)
     if (name.includes(wanted)) return
     await page.keyboard.press('Tab')
   }
@@ -56,28 +56,30 @@ async function tabTo(page: Page, wanted: string, pressesMax = 80): Promise<void>
 const clicked = (page: Page): Promise<string | undefined> =>
   page.evaluate(() => document.documentElement.dataset['clicked'])
 
-describe.skipIf(needs('chromium'))('keyboard-only use', () => {
-  const at = site('keyboard')
+describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
+  const app = setUpApp('keyboard')
 
   test(
     'lets a student join, vote, answer a client, read the rules, recover from a crash and open the replay',
     { timeout: 240_000 },
     async () => {
-      const { code, secret } = await openAt(at.served.url)
-      const instructor = await joinAt(at.served.url, code, { role: 'host', secret, device: 'keys' })
-      const page = await withoutMouse(at, '/')
+      const { code, secret } = await openClassAt(app.served.url)
+      const instructor = await joinAt(app.served.url, code, { role: 'host', secret, device: 'keys' })
+      const page = await openKeyboardOnlyPage(app, '/')
       await page.getByRole('heading', { name: 'You are one machine' }).waitFor()
       await page.keyboard.type(code.toLowerCase())
       await page.getByText('Nobody is here yet.').waitFor()
       await page.keyboard.press('Enter')
       await page.getByText('You are A.').waitFor()
-      const peer = await joinAt(at.served.url, code, { role: 'student', name: 'Peer' })
-      await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }))
-      await done(instructor.command({ kind: 'brief' }))
+      const peer = await joinAt(app.served.url, code, { role: 'student', name: 'Peer' })
+      await expectOk(
+        instructor.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }),
+      )
+      await expectOk(instructor.command({ kind: 'brief' }))
       await page.getByText('Your mission').waitFor()
-      await done(instructor.command({ kind: 'start', chaos: false }))
+      await expectOk(instructor.command({ kind: 'start', chaos: false }))
       await page.locator('.dock').waitFor()
-      await done(peer.act({ kind: 'stand' }))
+      await expectOk(peer.act({ kind: 'stand' }))
       await page.locator('.slip-hot').waitFor()
       await page.waitForTimeout(600)
       await page.keyboard.press('1')
@@ -90,17 +92,17 @@ describe.skipIf(needs('chromium'))('keyboard-only use', () => {
       await page.keyboard.press('Enter')
       await page.getByText('A rule that fits now').waitFor()
       await page.keyboard.press('Enter')
-      await done(instructor.command({ kind: 'speed', speed: 4 }))
+      await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
       // A follower redirects client requests. A vote request that arrives meanwhile may take the shortcuts, so answer
       // it first.
       const redirect = page.locator('.ticket-hot .key').filter({ hasText: 'Redirect' })
       const vote = page.locator('.slip-hot .key')
-      const sentOn = page.locator('.answers').getByText('sent on to').first()
-      for (const untilMs = Date.now() + 120_000; Date.now() < untilMs && (await sentOn.count()) === 0;) {
-        const key = (await redirect.count()) > 0 ? redirect.first() : vote.first()
+      const redirected = page.locator('.answers').getByText('sent on to').first()
+      for (const untilMs = Date.now() + 120_000; Date.now() < untilMs && (await redirected.count()) === 0;) {
+        const button = (await redirect.count()) > 0 ? redirect.first() : vote.first()
         // A button ignores presses just after it appears.
         await page.waitForTimeout(500)
-        const digit = await key
+        const digit = await button
           .locator('.key-cap')
           .textContent({ timeout: 1_000 })
           .catch(() => null)
@@ -110,8 +112,8 @@ describe.skipIf(needs('chromium'))('keyboard-only use', () => {
         if ((await page.locator('.ask-form').count()) > 0) await page.keyboard.press('b')
         await page.waitForTimeout(300)
       }
-      await sentOn.waitFor()
-      await done(
+      await redirected.waitFor()
+      await expectOk(
         instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 28_000 }),
       )
       await page.getByText('You have crashed.').first().waitFor()
@@ -119,15 +121,15 @@ describe.skipIf(needs('chromium'))('keyboard-only use', () => {
       await page.keyboard.press('Enter')
       await page.getByText('You will see.').waitFor()
       await page.getByText(/You foresaw it|Look again/).waitFor()
-      await done(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'C'] }))
+      await expectOk(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'C'] }))
       await page.getByText('Your instructor asks').waitFor()
       await page.locator('.now', { hasText: 'Answer your instructor.' }).waitFor()
       await page.waitForTimeout(SHORTCUT_GUARD_MS)
       await page.keyboard.press('2')
       await page.getByText('Answered.').waitFor()
       await page.locator('.now', { hasText: 'The world stands still until your instructor goes on.' }).waitFor()
-      await done(instructor.command({ kind: 'resume' }))
-      await done(instructor.command({ kind: 'end' }))
+      await expectOk(instructor.command({ kind: 'resume' }))
+      await expectOk(instructor.command({ kind: 'end' }))
       await page.getByText('Watch your cluster from above').waitFor()
       await tabTo(page, 'Watch your cluster from above')
       const opened = page.context().waitForEvent('page')
@@ -143,7 +145,7 @@ describe.skipIf(needs('chromium'))('keyboard-only use', () => {
     'lets an instructor open a class, run a round with faults, pause, step, end it and brief again',
     { timeout: 240_000 },
     async () => {
-      const page = await withoutMouse(at, '/host')
+      const page = await openKeyboardOnlyPage(app, '/host')
       await page.getByRole('button', { name: 'Open the class' }).waitFor()
       await tabTo(page, 'Open the class')
       await page.keyboard.press('Enter')

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { needs } from '../needs.ts'
-import { barriers } from '../shots/axe.ts'
-import { site } from './browser.ts'
+import { isMissing } from '../needs.ts'
+import { findAxeViolations } from '../shots/axe.ts'
+import { setUpApp } from './browser.ts'
 
-describe.skipIf(needs('chromium'))('the lab', () => {
-  const at = site('lab')
+describe.skipIf(isMissing('chromium'))('the lab', () => {
+  const app = setUpApp('lab')
 
   test("starts with the lesson's settings, updates metrics and charts from a slider, and passes axe-core", async () => {
-    const page = await at.visit('/lab')
+    const page = await app.visit('/lab')
     const metric = (n: number): Promise<string> => page.locator('.lab-figures dd').nth(n).innerText()
     await page.getByRole('heading', { name: 'Lab: heartbeats and timeouts' }).waitFor()
     expect([await metric(0), await page.locator('.lab-figures small').innerText()]).toEqual([
@@ -20,10 +20,10 @@ describe.skipIf(needs('chromium'))('the lab', () => {
       wrong: await page.locator('.strip-wrong').count(),
       label: await page.locator('.curve').first().getAttribute('aria-label'),
     }
-    const dial = page.getByRole('slider', { name: 'Timeout' })
-    await dial.focus()
+    const slider = page.getByRole('slider', { name: 'Timeout' })
+    await slider.focus()
     // Each key press reruns the experiment, so only the last of twenty steps uses the keyboard.
-    await dial.evaluate((input: HTMLInputElement) => input.stepDown(19))
+    await slider.evaluate((input: HTMLInputElement) => input.stepDown(19))
     await page.keyboard.press('ArrowLeft')
     await page.getByText('8.9%').first().waitFor()
     expect(Number.parseFloat(await metric(1))).toBeLessThan(Number.parseFloat(before.delay))
@@ -31,11 +31,11 @@ describe.skipIf(needs('chromium'))('the lab', () => {
     expect(await page.locator('.curve').first().getAttribute('aria-label')).not.toBe(before.label)
     await page.getByRole('button', { name: 'Back to the start' }).click()
     expect(await metric(0)).toBe('2.2%')
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
   })
 
   test('keeps the minimum delay at or below the maximum, whichever slider moves', async () => {
-    const page = await at.visit('/lab')
+    const page = await app.visit('/lab')
     const [minSlider, maxSlider] = [
       page.getByRole('slider', { name: 'Late by at least' }),
       page.getByRole('slider', { name: 'Late by at most' }),

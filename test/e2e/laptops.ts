@@ -1,7 +1,7 @@
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 
-export const laptop = { width: 1366, height: 768 }
-export const low = { width: 1366, height: 600 }
+export const LAPTOP_VIEWPORT = { width: 1366, height: 768 }
+export const SHORT_VIEWPORT = { width: 1366, height: 600 }
 /** Timeout for any page operation, allowing for a heavily loaded machine. */
 export const WAIT_MS = 45_000
 
@@ -9,91 +9,91 @@ export const WAIT_MS = 45_000
  * Pool of pages. Each has its own context, and therefore its own storage, and is wiped after its test. Reusing a warm
  * renderer process costs a third as much as a new one.
  */
-const idle: Page[] = []
+const idlePages: Page[] = []
 
 /** Whether pages opened from now on draw every frame instead of being throttled. */
 export const drawing = { everyFrame: false }
 /** Period to which animation loops and fast intervals are throttled. */
-const BEAT_MS = 500
+const TICK_MS = 500
 
 /**
  * Runs in the page before the app. Throttles animation loops and fast intervals to one shared tick, so that a single
  * frame shows all changes. Without a GPU, each page that shows a round would otherwise use a quarter of a core.
  */
-function drawSeldom(beatMs: number): void {
+function throttleRendering(tickMs: number): void {
   // Disable transitions: each costs ten frames, and at 4x speed one is always running. Leave reduced motion alone, so
   // that tests check the page's own handling of it.
-  const sudden = new CSSStyleSheet({ media: '(prefers-reduced-motion: no-preference)' })
-  sudden.replaceSync(':root { --m-tap: 0ms; --m-move: 0ms; --m-arrive: 0ms; --m-breach: 0ms }')
-  document.adoptedStyleSheets = [sudden]
-  const repeat = window.setInterval.bind(window)
-  const stop = window.clearInterval.bind(window)
-  const onBeat = new Map<number, () => void>()
-  repeat(() => {
+  const noTransitions = new CSSStyleSheet({ media: '(prefers-reduced-motion: no-preference)' })
+  noTransitions.replaceSync(':root { --m-tap: 0ms; --m-move: 0ms; --m-arrive: 0ms; --m-breach: 0ms }')
+  document.adoptedStyleSheets = [noTransitions]
+  const nativeSetInterval = window.setInterval.bind(window)
+  const nativeClearInterval = window.clearInterval.bind(window)
+  const tickCallbacks = new Map<number, () => void>()
+  nativeSetInterval(() => {
     // One microtask each, because a callback may throw or clear another.
-    for (const id of onBeat.keys()) queueMicrotask(() => onBeat.get(id)?.())
-  }, beatMs)
+    for (const id of tickCallbacks.keys()) queueMicrotask(() => tickCallbacks.get(id)?.())
+  }, tickMs)
   window.setInterval = ((callback: () => void, ms = 0) => {
-    if (ms > beatMs) return repeat(callback, ms)
+    if (ms > tickMs) return nativeSetInterval(callback, ms)
     // Obtain an id that no other timer has.
-    const id = repeat(callback, ms)
-    stop(id)
-    onBeat.set(id, callback)
+    const id = nativeSetInterval(callback, ms)
+    nativeClearInterval(id)
+    tickCallbacks.set(id, callback)
     return id
   }) as typeof setInterval
   window.clearInterval = ((id: number) => {
-    onBeat.delete(id)
-    stop(id)
+    tickCallbacks.delete(id)
+    nativeClearInterval(id)
   }) as typeof clearInterval
   const nativeRequestFrame = requestAnimationFrame.bind(window)
-  const forget = cancelAnimationFrame.bind(window)
-  const waiting = new Map<number, () => void>()
-  let ids = 0
+  const nativeCancelFrame = cancelAnimationFrame.bind(window)
+  const cancellers = new Map<number, () => void>()
+  let lastId = 0
   /**
    * Number of consecutive frames that each requested the next. The first two are not throttled, which is enough to show
    * a change.
    */
-  let inRow = 0
+  let chainLength = 0
   window.requestAnimationFrame = callback => {
-    const id = ++ids
-    const before = inRow
+    const id = ++lastId
+    const previousLength = chainLength
     const next = (): void => {
       const frame = nativeRequestFrame(atMs => {
-        waiting.delete(id)
-        inRow = before + 1
+        cancellers.delete(id)
+        chainLength = previousLength + 1
         try {
           callback(atMs)
         } finally {
-          inRow = 0
+          chainLength = 0
         }
       })
-      waiting.set(id, () => forget(frame))
+      cancellers.set(id, () => nativeCancelFrame(frame))
     }
-    if (before > 1) {
+    if (previousLength > 1) {
       const timer = setInterval(() => {
         clearInterval(timer)
         next()
       })
-      waiting.set(id, () => clearInterval(timer))
+      cancellers.set(id, () => clearInterval(timer))
     } else next()
     return id
   }
   window.cancelAnimationFrame = id => {
-    waiting.get(id)?.()
-    waiting.delete(id)
+    cancellers.get(id)?.()
+    cancellers.delete(id)
   }
 }
 
 /** Creates a browser context with the default viewport, timeout and throttling. The caller closes it. */
 export async function newContext(browser: Browser, options: BrowserContextOptions = {}): Promise<BrowserContext> {
-  const context = await browser.newContext({ viewport: laptop, ...options })
+  const context = await browser.newContext({ viewport: LAPTOP_VIEWPORT, ...options })
   context.setDefaultTimeout(WAIT_MS)
-  if (!drawing.everyFrame) await context.addInitScript(drawSeldom, BEAT_MS)
+  if (!drawing.everyFrame) await context.addInitScript(throttleRendering, TICK_MS)
   return context
 }
 
 /** Opens a page in a new context. An uncaught error or a Content Security Policy violation fails the test. */
-export async function newLaptop(browser: Browser): Promise<Page> {
+export async function newStrictPage(browser: Browser): Promise<Page> {
   const context = await newContext(browser)
   context.on('weberror', error => {
     throw error.error()
@@ -105,14 +105,14 @@ export async function newLaptop(browser: Browser): Promise<Page> {
 }
 
 /** Returns an idle page from the pool, or a new one. */
-export async function takeLaptop(browser: Browser): Promise<Page> {
-  for (let page = idle.pop(); page !== undefined; page = idle.pop())
+export async function acquirePage(browser: Browser): Promise<Page> {
+  for (let page = idlePages.pop(); page !== undefined; page = idlePages.pop())
     if (!page.isClosed() && page.context().browser() === browser) return page
-  return newLaptop(browser)
+  return newStrictPage(browser)
 }
 
 /** Resets a page and returns it to the pool. `url` is the origin whose storage is cleared. */
-export async function giveBack(page: Page, url: string): Promise<void> {
+export async function releasePage(page: Page, url: string): Promise<void> {
   const context = page.context()
   try {
     await context.setOffline(false)
@@ -121,12 +121,12 @@ export async function giveBack(page: Page, url: string): Promise<void> {
     // This path runs no app code but has access to the origin's storage.
     await page.goto(`${url}/healthz`)
     await page.evaluate(() => sessionStorage.clear())
-    const tools = await context.newCDPSession(page)
-    await tools.send('Storage.clearDataForOrigin', { origin: url, storageTypes: 'all' })
-    await tools.detach()
+    const cdp = await context.newCDPSession(page)
+    await cdp.send('Storage.clearDataForOrigin', { origin: url, storageTypes: 'all' })
+    await cdp.detach()
     await page.emulateMedia({ media: null, colorScheme: null, reducedMotion: null, forcedColors: null })
-    await page.setViewportSize(laptop)
-    idle.push(page)
+    await page.setViewportSize(LAPTOP_VIEWPORT)
+    idlePages.push(page)
   } catch {
     // The test closed the page, or its server is gone, so discard it.
     await context.close().catch(() => {})

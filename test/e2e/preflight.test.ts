@@ -1,13 +1,13 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import type { Page } from 'playwright-core'
-import { needs } from '../needs.ts'
+import { isMissing } from '../needs.ts'
 import { BlockingProxy } from './student/blocking-proxy.ts'
-import { serve } from '../server/harness/classroom.ts'
-import { site, visit } from './browser.ts'
-import { barriers } from '../shots/axe.ts'
+import { startTestServer } from '../server/harness/classroom.ts'
+import { setUpApp, visit } from './browser.ts'
+import { findAxeViolations } from '../shots/axe.ts'
 
-describe.skipIf(needs('chromium'))('the preflight page', () => {
-  const at = site('preflight')
+describe.skipIf(isMissing('chromium'))('the preflight page', () => {
+  const app = setUpApp('preflight')
   let proxy: BlockingProxy | null = null
   afterEach(() => {
     proxy?.stop()
@@ -20,7 +20,7 @@ describe.skipIf(needs('chromium'))('the preflight page', () => {
   }
 
   test('reports its measurements on a good network, also as copyable text', async () => {
-    const page = await at.visit('/preflight?seconds=10')
+    const page = await app.visit('/preflight?seconds=10')
     await part(page, 'Connection').getByText('there and back').waitFor()
     const text = await result(page)
     expect(text).toMatch(
@@ -28,10 +28,10 @@ describe.skipIf(needs('chromium'))('the preflight page', () => {
     )
     expect(text).toMatch(/^Picture: .+ \(\d+ frames a second, .+Canvas\)\)$/m)
     expect(text).toMatch(/^Clock: .+ \([01] s from the server's clock\)$/m)
-    expect(text).toContain(new URL(at.served.url).host)
+    expect(text).toContain(new URL(app.served.url).host)
     await page.getByRole('button', { name: 'Copy the result' }).click()
     await page.getByText('Copied.').waitFor()
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await page.getByRole('button', { name: 'Test again' }).click()
     await page.getByRole('progressbar').waitFor()
   })
@@ -39,9 +39,9 @@ describe.skipIf(needs('chromium'))('the preflight page', () => {
   test.each([
     ['refused', 'allow WebSocket connections to'],
     ['swallowed', 'allow WebSocket connections to'],
-  ] as const)('says what to ask the administrator when the WebSocket is %s', async (lines, advice) => {
-    proxy = await BlockingProxy.before(at.served.url, lines)
-    const page = await visit(at.browser, `${proxy.url}/preflight`)
+  ] as const)('says what to ask the administrator when the WebSocket is %s', async (socketMode, advice) => {
+    proxy = await BlockingProxy.start(app.served.url, socketMode)
+    const page = await visit(app.browser, `${proxy.url}/preflight`)
     await page.getByRole('heading', { name: 'The game does not work here yet.' }).waitFor()
     expect(await part(page, 'Connection').innerText()).toContain(
       `Ask your network's administrator to ${advice} ${proxy.instructor}.`,
@@ -51,14 +51,14 @@ describe.skipIf(needs('chromium'))('the preflight page', () => {
   })
 
   test('reports a repeatedly dropped connection, in Spanish', async () => {
-    proxy = await BlockingProxy.before(at.served.url, 'open')
-    const page = await visit(at.browser, `${proxy.url}/preflight?lang=es`)
+    proxy = await BlockingProxy.start(app.served.url, 'open')
+    const page = await visit(app.browser, `${proxy.url}/preflight?lang=es`)
     await part(page, 'Conexión').getByText('de ida y vuelta').waitFor()
-    proxy.cut()
+    proxy.dropSockets()
     await part(page, 'Conexión')
       .getByText(/se perdió una vez/)
       .waitFor()
-    proxy.cut()
+    proxy.dropSockets()
     await part(page, 'Conexión')
       .getByText(/se abrió, y se cortó a los \d+ s/)
       .waitFor()
@@ -67,12 +67,12 @@ describe.skipIf(needs('chromium'))('the preflight page', () => {
   })
 
   test('does not blame the network for a server restart', async () => {
-    const page = await at.visit('/preflight?seconds=10')
-    const { port } = at.served.running
+    const page = await app.visit('/preflight?seconds=10')
+    const { port } = app.served.running
     await part(page, 'Connection').getByText('there and back').waitFor()
-    await at.served.stop()
+    await app.served.stop()
     await part(page, 'Connection').getByText('It is being opened once more.').waitFor()
-    at.served = await serve({ folder: at.folder, port })
+    app.served = await startTestServer({ folder: app.folder, port })
     const text = await result(page)
     expect(text).toMatch(
       /^Connection: could be better\. The connection was lost once, after \d+ s, and came back: the server restarted/m,

@@ -3,34 +3,35 @@ import { describe, expect, test } from 'vitest'
 import { seatUrl } from '#client/link/storage/seats.ts'
 import { english } from '#client/texts/privacy.ts'
 import { texts as spanish } from '#client/texts/es/privacy.ts'
-import { done, joinAt, openAt, until } from '../server/harness/classroom.ts'
-import { about, httpRequest, namesIn, playedClass } from '../server/harness/shared-class.ts'
-import { needs } from '../needs.ts'
+import { expectOk, joinAt, openClassAt, until } from '../server/harness/classroom.ts'
+import { fetchRecordingInfo, httpRequest, namesIn, playedClass } from '../server/harness/shared-class.ts'
+import { isMissing } from '../needs.ts'
 import { memoryStore } from '../server/store/memory.ts'
-import { barriers } from '../shots/axe.ts'
-import { site } from './browser.ts'
+import { findAxeViolations } from '../shots/axe.ts'
+import { setUpApp } from './browser.ts'
 
-const exists = async (url: string, code: string): Promise<number> => (await fetch(`${url}/api/classes/${code}`)).status
+const classStatus = async (url: string, code: string): Promise<number> =>
+  (await fetch(`${url}/api/classes/${code}`)).status
 
 /** Tabs to the element with this name and presses Enter. */
-async function pressByKey(page: Page, name: string): Promise<void> {
+async function activateByKeyboard(page: Page, name: string): Promise<void> {
   const focused = (): Promise<string> => page.evaluate(() => document.activeElement?.textContent?.trim() ?? '')
   for (let n = 0; n < 60 && (await focused()) !== name; n++) await page.keyboard.press('Tab')
   expect(await focused()).toBe(name)
   await page.keyboard.press('Enter')
 }
 
-describe.skipIf(needs('chromium'))('data retention and deletion', () => {
-  const at = site('privacy', () => ({ retentionDays: 12 }))
+describe.skipIf(isMissing('chromium'))('data retention and deletion', () => {
+  const app = setUpApp('privacy', () => ({ retentionDays: 12 }))
 
   test("links to an accessible privacy page with this server's retention period, in both languages", async () => {
-    const page = await at.visit('/')
+    const page = await app.visit('/')
     await page.getByRole('link', { name: 'Privacy' }).click()
     await page.getByRole('heading', { name: english.pageTitle }).waitFor()
     await page.getByText('A class is deleted 12 days after its last use').waitFor()
     expect(await page.title()).toBe(english.pageTitle)
     expect(await page.getByRole('heading', { name: english.classes.title }).count()).toBe(0)
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await page.getByRole('button', { name: 'Español' }).click()
     await page.getByText('Una clase se borra 12 días después de su último uso').waitFor()
     expect(await page.locator('h2').allInnerTexts()).toEqual(
@@ -39,14 +40,14 @@ describe.skipIf(needs('chromium'))('data retention and deletion', () => {
   })
 
   test('sets no cookies and stores only the documented keys, for students and instructors', async () => {
-    const { code, secret } = await openAt(at.served.url)
-    const page = await at.visit(`/?code=${code}`)
+    const { code, secret } = await openClassAt(app.served.url)
+    const page = await app.visit(`/?code=${code}`)
     await page.getByRole('button', { name: 'Join the class' }).click()
     await page.getByText('You are A.').waitFor()
-    await page.goto(`${at.served.url}/host#${code}.${secret}`)
+    await page.goto(`${app.served.url}/host#${code}.${secret}`)
     await page.getByRole('button', { name: 'Brief the class' }).waitFor()
     for (const path of ['/lab', '/solo', '/replay', '/report', '/privacy?lang=en'])
-      await page.goto(at.served.url + path)
+      await page.goto(app.served.url + path)
     expect(await page.context().cookies()).toEqual([])
     expect(
       await page.evaluate(() => [...Object.keys(localStorage), ...Object.keys(sessionStorage)].toSorted()),
@@ -60,54 +61,57 @@ describe.skipIf(needs('chromium'))('data retention and deletion', () => {
   })
 
   test('lets an instructor delete a class by keyboard after listing what will be lost', async () => {
-    const { code, secret } = await openAt(at.served.url, 'Monday')
-    const page = await at.visit(`/host#${code}.${secret}`)
-    const student = await joinAt(at.served.url, code, { role: 'student', name: 'Ada' })
+    const { code, secret } = await openClassAt(app.served.url, 'Monday')
+    const page = await app.visit(`/host#${code}.${secret}`)
+    const student = await joinAt(app.served.url, code, { role: 'student', name: 'Ada' })
     await page.getByRole('button', { name: 'Close the class' }).focus()
     await page.keyboard.press('Enter')
     await page.getByText(/^Its names, rounds and links are deleted on .*, unless the class is used again\./).waitFor()
-    await pressByKey(page, 'Delete the class')
+    await activateByKeyboard(page, 'Delete the class')
     await page.getByText('all rounds with their replays and reports').waitFor()
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     // The first button cancels.
     await page.keyboard.press('Enter')
     await page.getByText('all rounds with their replays and reports').waitFor({ state: 'detached' })
-    expect(await exists(at.served.url, code)).toBe(200)
-    await pressByKey(page, 'Delete the class')
-    await pressByKey(page, 'Yes, delete everything')
+    expect(await classStatus(app.served.url, code)).toBe(200)
+    await activateByKeyboard(page, 'Delete the class')
+    await activateByKeyboard(page, 'Yes, delete everything')
     await page.getByText('The class Monday is deleted.').waitFor()
-    expect([await exists(at.served.url, code), (await until('the line to end', () => student.closed)).reason]).toEqual([
-      404,
-      'This class has ended.',
-    ])
+    expect([
+      await classStatus(app.served.url, code),
+      (await until('the line to end', () => student.closed)).reason,
+    ]).toEqual([404, 'This class has ended.'])
     expect(await page.evaluate(() => localStorage.getItem('netsplit-host-classes'))).toBe('[]')
   })
 
   test('links from a report to its class, where names can be removed while the rounds remain', async () => {
-    const played = await playedClass(at.served.url, 2)
+    const played = await playedClass(app.served.url, 2)
     const { code, secret } = played.opened
     const [id = ''] = played.recordings
-    await done(played.instructor.command({ kind: 'close' }))
-    const page = await at.visit(`/host#${code}.${secret}`)
+    await expectOk(played.instructor.command({ kind: 'close' }))
+    const page = await app.visit(`/host#${code}.${secret}`)
     await page.getByRole('heading', { name: 'The class is over' }).waitFor()
     await page.getByRole('button', { name: 'Remove the names' }).waitFor()
-    await page.goto(`${at.served.url}/report/${id}`)
+    await page.goto(`${app.served.url}/report/${id}`)
     await page.getByRole('link', { name: 'Keep or delete this class' }).click()
     await page.getByRole('radio', { name: 'A year' }).click()
     await expect.poll(() => page.getByRole('radio', { name: 'A year' }).getAttribute('aria-checked')).toBe('true')
     await page.getByRole('button', { name: 'Remove the names' }).click()
     await page.getByRole('button', { name: 'Yes, remove the names' }).click()
     await page.getByText(/^Its names, rounds and links are deleted on .* Its names are gone already\.$/).waitFor()
-    expect(namesIn(await about(at.served.url, id, secret))).toEqual([null, null, null])
+    expect(namesIn(await fetchRecordingInfo(app.served.url, id, secret))).toEqual([null, null, null])
     await page.getByRole('button', { name: 'Delete the class' }).click()
     await page.getByRole('button', { name: 'Yes, delete everything' }).click()
     await page.getByText(/is deleted\.$/).waitFor()
-    expect([await exists(at.served.url, code), (await about(at.served.url, id, secret)).status]).toEqual([404, 404])
+    expect([
+      await classStatus(app.served.url, code),
+      (await fetchRecordingInfo(app.served.url, id, secret)).status,
+    ]).toEqual([404, 404])
   })
 
   test('does not let a co-instructor delete the class', async () => {
-    const played = await playedClass(at.served.url, 1)
-    const page = await at.visit(`/host#${played.opened.code}.${played.co}`)
+    const played = await playedClass(app.served.url, 1)
+    const page = await app.visit(`/host#${played.opened.code}.${played.co}`)
     await page.getByRole('button', { name: 'Replays' }).click()
     await page.getByText('Only whoever opened the class can do this.').waitFor()
     expect(await page.getByRole('button', { name: 'Delete the class' }).count()).toBe(0)
@@ -118,22 +122,22 @@ describe.skipIf(needs('chromium'))('data retention and deletion', () => {
       opened: { code, secret },
       tokens: [token = ''],
       projector: projectorKey,
-    } = await playedClass(at.served.url, 1)
-    const projector = await at.visit(`/wall#${code}.${projectorKey}`)
-    const student = await at.visit(seatUrl(code, { name: 'Ann', token }))
-    const instructor = await at.visit(`/host#${code}.${secret}`)
+    } = await playedClass(app.served.url, 1)
+    const projector = await app.visit(`/wall#${code}.${projectorKey}`)
+    const student = await app.visit(seatUrl(code, { name: 'Ann', token }))
+    const instructor = await app.visit(`/host#${code}.${secret}`)
     await projector.locator('.wall-reveal').waitFor()
     await student.getByRole('button', { name: 'Yes, I am' }).click()
     await student.getByText('The round is over.').waitFor()
     await instructor.getByRole('heading', { name: /^Round 1/ }).waitFor()
     expect(
-      (await httpRequest(at.served.url, `/api/classes/${code}`, { keys: [secret], method: 'DELETE' })).status,
+      (await httpRequest(app.served.url, `/api/classes/${code}`, { keys: [secret], method: 'DELETE' })).status,
     ).toBeLessThan(300)
     for (const page of [projector, student, instructor]) {
       await page.getByText('This class and its rounds were deleted.').waitFor()
       await expect.poll(() => page.getByText(/Replays stay|Try again|has no class|Keep or delete/).count()).toBe(0)
     }
-    await instructor.goto(`${at.served.url}/privacy#${code}`)
+    await instructor.goto(`${app.served.url}/privacy#${code}`)
     await instructor.getByText('This class and its rounds were deleted.').waitFor()
   })
 
@@ -142,33 +146,33 @@ describe.skipIf(needs('chromium'))('data retention and deletion', () => {
       opened: { code, secret },
       instructor,
       projector: projectorKey,
-    } = await playedClass(at.served.url, 1)
-    const projector = await at.visit(`/wall#${code}.${projectorKey}`)
+    } = await playedClass(app.served.url, 1)
+    const projector = await app.visit(`/wall#${code}.${projectorKey}`)
     await projector.locator('.wall-reveal').waitFor()
-    await done(instructor.command({ kind: 'close' }))
+    await expectOk(instructor.command({ kind: 'close' }))
     await projector.getByText('Replays stay where they are.').waitFor()
-    await httpRequest(at.served.url, `/api/classes/${code}`, { keys: [secret], method: 'DELETE' })
+    await httpRequest(app.served.url, `/api/classes/${code}`, { keys: [secret], method: 'DELETE' })
     await projector.getByText('This class and its rounds were deleted.').waitFor()
   })
 })
 
-describe.skipIf(needs('chromium'))('an expired class', () => {
+describe.skipIf(isMissing('chromium'))('an expired class', () => {
   const store = memoryStore()
-  let aheadMs = 0
-  const at = site('bin', () => ({ store, wallMs: () => Date.now() + aheadMs }))
+  let clockOffsetMs = 0
+  const app = setUpApp('bin', () => ({ store, wallMs: () => Date.now() + clockOffsetMs }))
 
   test('can be restored by its instructor, and the page reports an implausible server clock', async () => {
     const {
       opened: { code, secret },
       instructor,
-    } = await playedClass(at.served.url, 1)
+    } = await playedClass(app.served.url, 1)
     const nowMs = Date.now()
-    await done(instructor.command({ kind: 'close' }))
+    await expectOk(instructor.command({ kind: 'close' }))
     await until('the line to end', () => instructor.closed)
     expect(await store.binUnused({ nowMs, closedBeforeMs: nowMs + 60_000, openBeforeMs: 0 })).toBe(code)
-    const page = await at.visit(`/host#${code}.${secret}`)
+    const page = await app.visit(`/host#${code}.${secret}`)
     await page.getByText(/^Nobody used it for long\. Until .* you can bring it/).waitFor()
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await page.getByRole('button', { name: 'Bring the class back' }).click()
     await page.getByRole('heading', { name: 'The class is over' }).waitFor()
     await page
@@ -176,7 +180,7 @@ describe.skipIf(needs('chromium'))('an expired class', () => {
       .first()
       .waitFor()
     await page.getByText(/^Its names, rounds and links are deleted on /).waitFor()
-    aheadMs = 400 * 86_400_000
+    clockOffsetMs = 400 * 86_400_000
     await page.reload()
     await page
       .getByText(/^Nothing is deleted by date at the moment: this server's clock says .*, but it last ran on /)

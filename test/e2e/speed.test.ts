@@ -5,10 +5,10 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { needs } from '../needs.ts'
-import { classOf, done, startRound, until } from '../server/harness/classroom.ts'
-import { site } from './browser.ts'
-import { annAt, back, inRound, seatOf } from './student/ann.ts'
+import { isMissing } from '../needs.ts'
+import { createTestClass, expectOk, startRound, until } from '../server/harness/classroom.ts'
+import { setUpApp } from './browser.ts'
+import { setUpFlakyStudent, waitUntilSeated, waitForRound, describeFirstSeat } from './student/ann.ts'
 
 /**
  * Latency tests in a real browser. They run alone on the machine, and no other page test asserts on wall-clock time.
@@ -23,7 +23,7 @@ const TEN_MINUTES_MS = 600_000
 /** Longest delay between a violation's cause and its display in the instructor view. */
 const VIOLATION_MS_MAX = 1_000
 /** Longest permitted main-thread task. The page works in 15 ms slices; the rest is margin for the machine. */
-const STANDSTILL_MS_MAX = 500
+const LONG_TASK_MS_MAX = 500
 
 /**
  * Returns the CPU time of the longest renderer task in a Chromium trace. Wall-clock time would include waiting for
@@ -41,59 +41,59 @@ function longestTaskMs(trace: Buffer): number {
   return Math.max(...tasksUs) / 1_000
 }
 
-describe.skipIf(needs('chromium'))('page latency', () => {
-  const all = site('speed', () => ({ gracePeriodMs: 1_000 }), { asForPeople: true })
-  const playing = annAt(all)
+describe.skipIf(isMissing('chromium'))('page latency', () => {
+  const app = setUpApp('speed', () => ({ gracePeriodMs: 1_000 }), { asForPeople: true })
+  const joinAnn = setUpFlakyStudent(app)
 
   test('returns a laptop to its seat within five seconds after ten minutes of sleep', async () => {
-    const { page, air, instructor } = await playing()
+    const { page, proxy, instructor } = await joinAnn()
     await page.clock.install()
     await page.reload()
-    await inRound(page)
+    await waitForRound(page)
     // Simulate closing the lid: timers stop and all traffic is lost.
     await page.clock.pauseAt(Date.now() + 1_000)
-    air.leaveRange()
-    await until('the bot', () => seatOf(instructor) === 'Ann A away bot')
-    air.comeBack()
+    proxy.goOffline()
+    await until('the bot', () => describeFirstSeat(instructor) === 'Ann A away bot')
+    proxy.goOnline()
     const wokeMs = performance.now()
     await page.clock.fastForward(TEN_MINUTES_MS)
     await page.clock.resume()
-    await back(instructor)
+    await waitUntilSeated(instructor)
     expect(performance.now() - wokeMs).toBeLessThan(SEAT_MS * SLACK)
     await page.getByText('You are back. Nothing you did was lost.').waitFor()
     expect(await page.getByText('another tab').count()).toBe(0)
   })
 
   test('restores the student within five seconds of a reload, and the instructor within three', async () => {
-    const { page, instructor, code, secret } = await playing()
-    let beganMs = performance.now()
+    const { page, instructor, code, secret } = await joinAnn()
+    let startedAtMs = performance.now()
     await page.reload()
-    await inRound(page)
-    expect(performance.now() - beganMs).toBeLessThan(SEAT_MS * SLACK)
-    await back(instructor)
-    const instructorView = await all.visit(`/host#${code}.${secret}`)
+    await waitForRound(page)
+    expect(performance.now() - startedAtMs).toBeLessThan(SEAT_MS * SLACK)
+    await waitUntilSeated(instructor)
+    const instructorView = await app.visit(`/host#${code}.${secret}`)
     const stage = instructorView.locator('.stage-host canvas')
     await stage.waitFor()
-    beganMs = performance.now()
+    startedAtMs = performance.now()
     await instructorView.reload()
     await stage.waitFor()
-    expect(performance.now() - beganMs).toBeLessThan(INSTRUCTOR_VIEW_MS * SLACK)
+    expect(performance.now() - startedAtMs).toBeLessThan(INSTRUCTOR_VIEW_MS * SLACK)
   })
 
   test('shows a violation in the instructor view within a second of its cause', async () => {
-    const { opened, instructor, students } = await classOf(all.served.url, 5)
-    const page = await all.visit(`/host#${opened.code}.${opened.secret}`)
+    const { opened, instructor, students } = await createTestClass(app.served.url, 5)
+    const page = await app.visit(`/host#${opened.code}.${opened.secret}`)
     // At this level the leader's heartbeats are automatic, and the first one shows that it leads.
     await startRound(instructor, 5, false, { level: 'L2' })
     await page.locator('.stage-label').nth(4).waitFor()
-    await done(students[0]!.act({ kind: 'stand' }))
+    await expectOk(students[0]!.act({ kind: 'stand' }))
     const violationSeenAt = page
       .locator('.feed .breach', { hasText: 'quorum-to-lead' })
       .waitFor()
       .then(() => performance.now())
-    const beganMs = performance.now()
-    await done(students[0]!.act({ kind: 'lead' }))
-    expect((await violationSeenAt) - beganMs).toBeLessThan(VIOLATION_MS_MAX)
+    const startedAtMs = performance.now()
+    await expectOk(students[0]!.act({ kind: 'lead' }))
+    expect((await violationSeenAt) - startedAtMs).toBeLessThan(VIOLATION_MS_MAX)
   })
 
   test('replays a long round without blocking the main thread', async () => {
@@ -104,15 +104,15 @@ describe.skipIf(needs('chromium'))('page latency', () => {
       rules: 'good',
       chaos: 'monkey',
     })
-    const page = await all.visit('/replay/')
-    const path = join(all.folder, 'long.jsonl')
-    await all.browser.startTracing(page, { categories: ['disabled-by-default-devtools.timeline'] })
+    const page = await app.visit('/replay/')
+    const path = join(app.folder, 'long.jsonl')
+    await app.browser.startTracing(page, { categories: ['disabled-by-default-devtools.timeline'] })
     writeFileSync(path, encodeRecording(long))
     await page.locator('input[type="file"]').first().setInputFiles(path)
     const digest = page.locator('.replay-digest')
     await digest.waitFor()
-    const longestMs = longestTaskMs(await all.browser.stopTracing())
+    const longestMs = longestTaskMs(await app.browser.stopTracing())
     await expect.poll(() => digest.getAttribute('data-digest')).toBe(replay(long).digest)
-    expect(longestMs).toBeLessThan(STANDSTILL_MS_MAX)
+    expect(longestMs).toBeLessThan(LONG_TASK_MS_MAX)
   })
 })

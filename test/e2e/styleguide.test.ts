@@ -5,9 +5,9 @@ import pixelmatch from 'pixelmatch'
 import { PNG } from 'pngjs'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { needs } from '../needs.ts'
-import { site } from './browser.ts'
-import { barriers } from '../shots/axe.ts'
+import { isMissing } from '../needs.ts'
+import { setUpApp } from './browser.ts'
+import { findAxeViolations } from '../shots/axe.ts'
 
 /** Reference screenshots of the style guide. `UPDATE_VISUAL=1 npm test` regenerates them. */
 const FOLDER = join(import.meta.dirname, 'styleguide')
@@ -17,10 +17,10 @@ const THEMES = ['dark', 'light']
  * Browser builds antialias text slightly differently. These are the colour tolerance per pixel, and the share of pixels
  * that may exceed it.
  */
-const COLOUR_OFF = 0.2
-const PER_MILLE_OFF = 0.8
+const COLOUR_THRESHOLD = 0.2
+const DIFF_PER_MILLE_MAX = 0.8
 
-async function pictureOf(page: Page, theme: string, part: string): Promise<PNG> {
+async function screenshotPart(page: Page, theme: string, part: string): Promise<PNG> {
   return PNG.sync.read(
     await page
       .locator(`.guide[data-theme="${theme}"] [data-part="${part}"]`)
@@ -29,25 +29,25 @@ async function pictureOf(page: Page, theme: string, part: string): Promise<PNG> 
 }
 
 /** Returns the differing pixels per thousand, or 1,000 if the sizes differ. */
-function difference(seen: PNG, wanted: PNG): { perMille: number; picture: PNG | null } {
+function difference(actual: PNG, expected: PNG): { perMille: number; diffImage: PNG | null } {
   // A different line break can change a part's height by one pixel.
-  if (seen.width !== wanted.width || Math.abs(seen.height - wanted.height) > 1)
-    return { perMille: 1_000, picture: null }
-  const { width } = seen
-  const height = Math.min(seen.height, wanted.height)
-  const picture = new PNG({ width, height })
+  if (actual.width !== expected.width || Math.abs(actual.height - expected.height) > 1)
+    return { perMille: 1_000, diffImage: null }
+  const { width } = actual
+  const height = Math.min(actual.height, expected.height)
+  const diffImage = new PNG({ width, height })
   const count = pixelmatch(
-    seen.data.subarray(0, width * height * 4),
-    wanted.data.subarray(0, width * height * 4),
-    picture.data,
+    actual.data.subarray(0, width * height * 4),
+    expected.data.subarray(0, width * height * 4),
+    diffImage.data,
     width,
     height,
-    { threshold: COLOUR_OFF },
+    { threshold: COLOUR_THRESHOLD },
   )
-  return { perMille: (count * 1_000) / (width * height), picture }
+  return { perMille: (count * 1_000) / (width * height), diffImage }
 }
 
-async function guide(visit: (path: string) => Promise<Page>): Promise<Page> {
+async function openStyleGuide(visit: (path: string) => Promise<Page>): Promise<Page> {
   const page = await visit('/styleguide.html')
   await page.setViewportSize({ width: 1366, height: 900 })
   await page.emulateMedia({ reducedMotion: 'reduce' })
@@ -56,38 +56,38 @@ async function guide(visit: (path: string) => Promise<Page>): Promise<Page> {
   return page
 }
 
-describe.skipIf(needs('chromium'))('style guide screenshots', () => {
-  const at = site('styleguide')
+describe.skipIf(isMissing('chromium'))('style guide screenshots', () => {
+  const app = setUpApp('styleguide')
 
   test('match the references for every part in both themes', async () => {
-    const page = await guide(at.visit)
-    const wrong: string[] = []
-    expect(await barriers(page)).toEqual([])
+    const page = await openStyleGuide(app.visit)
+    const failures: string[] = []
+    expect(await findAxeViolations(page)).toEqual([])
     for (const theme of THEMES) {
       for (const part of PARTS) {
         const file = join(FOLDER, `${part}-${theme}.png`)
-        const seen = await pictureOf(page, theme, part)
+        const actual = await screenshotPart(page, theme, part)
         if (process.env['UPDATE_VISUAL'] === '1') {
           mkdirSync(FOLDER, { recursive: true })
-          writeFileSync(file, PNG.sync.write(seen))
+          writeFileSync(file, PNG.sync.write(actual))
         }
         if (!existsSync(file)) {
-          wrong.push(`${file} is missing`)
+          failures.push(`${file} is missing`)
           continue
         }
-        const { perMille, picture } = difference(seen, PNG.sync.read(readFileSync(file)))
-        if (perMille <= PER_MILLE_OFF) continue
+        const { perMille, diffImage } = difference(actual, PNG.sync.read(readFileSync(file)))
+        if (perMille <= DIFF_PER_MILLE_MAX) continue
         const folder = mkdtempSync(join(tmpdir(), 'netsplit-visual-'))
-        writeFileSync(join(folder, 'seen.png'), PNG.sync.write(seen))
-        if (picture !== null) writeFileSync(join(folder, 'difference.png'), PNG.sync.write(picture))
-        wrong.push(`${part} in ${theme}: ${perMille.toFixed(1)} of 1,000 pixels differ; see ${folder}`)
+        writeFileSync(join(folder, 'seen.png'), PNG.sync.write(actual))
+        if (diffImage !== null) writeFileSync(join(folder, 'difference.png'), PNG.sync.write(diffImage))
+        failures.push(`${part} in ${theme}: ${perMille.toFixed(1)} of 1,000 pixels differ; see ${folder}`)
       }
     }
-    expect(wrong).toEqual([])
+    expect(failures).toEqual([])
   })
 
   test('detect each of five small planted changes', async () => {
-    const page = await guide(at.visit)
+    const page = await openStyleGuide(app.visit)
     const changes: [what: string, part: string, selector: string, style: string][] = [
       ['a packet of another colour', 'packets', '.packet-glyph path', 'fill: red !important'],
       ['a tab that has moved', 'nodes', '.node-glyph rect', 'transform: translateY(6px)'],
@@ -102,18 +102,18 @@ describe.skipIf(needs('chromium'))('style guide screenshots', () => {
     ]
     // The Content Security Policy forbids inline styles but allows constructed stylesheets.
     const sheet = await page.evaluateHandle(() => {
-      const made = new CSSStyleSheet()
-      document.adoptedStyleSheets.push(made)
-      return made
+      const styleSheet = new CSSStyleSheet()
+      document.adoptedStyleSheets.push(styleSheet)
+      return styleSheet
     })
     for (const [what, part, selector, style] of changes) {
-      await sheet.evaluate((made, css) => made.replaceSync(css), `${selector} { ${style} }`)
+      await sheet.evaluate((styleSheet, css) => styleSheet.replaceSync(css), `${selector} { ${style} }`)
       let worst = 0
       for (const theme of THEMES) {
-        const wanted = PNG.sync.read(readFileSync(join(FOLDER, `${part}-${theme}.png`)))
-        worst = Math.max(worst, difference(await pictureOf(page, theme, part), wanted).perMille)
+        const expected = PNG.sync.read(readFileSync(join(FOLDER, `${part}-${theme}.png`)))
+        worst = Math.max(worst, difference(await screenshotPart(page, theme, part), expected).perMille)
       }
-      expect(worst, `${what} is found`).toBeGreaterThan(PER_MILLE_OFF)
+      expect(worst, `${what} is found`).toBeGreaterThan(DIFF_PER_MILLE_MAX)
     }
   })
 })

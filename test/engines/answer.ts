@@ -3,26 +3,26 @@ import { z } from 'zod'
 /** JSON schemas of the input and output of a JavaScript engine under test, which runs in another process or page. */
 
 /** A recording as text, identified by its seed. */
-export const given = z.strictObject({ seed: z.int(), text: z.string() })
-export type Given = z.infer<typeof given>
+export const jobSchema = z.strictObject({ seed: z.int(), text: z.string() })
+export type ReplayJob = z.infer<typeof jobSchema>
 
 const digest = z.string().regex(/^[0-9a-f]{8,16}$/)
 
 /** Summary of a run: its number of facts, intermediate digests by fact number, and the final digest. */
-const history = z.strictObject({ facts: z.int(), digests: z.array(z.tuple([z.int(), digest])), last: digest })
-export type History = z.infer<typeof history>
+const historySchema = z.strictObject({ facts: z.int(), digests: z.array(z.tuple([z.int(), digest])), last: digest })
+export type History = z.infer<typeof historySchema>
 
 /** The history of a replay, or the engine's error message if the replay failed. */
-const played = z.union([
-  z.strictObject({ seed: z.int(), history }),
+const replayResultSchema = z.union([
+  z.strictObject({ seed: z.int(), history: historySchema }),
   z.strictObject({ seed: z.int(), stopped: z.string() }),
 ])
-export type Played = z.infer<typeof played>
+export type ReplayResult = z.infer<typeof replayResultSchema>
 
 /** `agent` is the engine's user agent string. `tables` holds a digest of each arithmetic table, by name. */
-export const answer = z.strictObject({
+export const engineResultSchema = z.strictObject({
   agent: z.string(),
   tables: z.record(z.string(), digest),
-  rounds: z.array(played),
+  rounds: z.array(replayResultSchema),
 })
-export type Answer = z.infer<typeof answer>
+export type EngineResult = z.infer<typeof engineResultSchema>

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import type { Answer } from './answer.ts'
-import { differences } from './compare.ts'
-import type { Expected } from './compare.ts'
+import type { EngineResult } from './answer.ts'
+import { listDifferences } from './compare.ts'
+import type { ExpectedResult } from './compare.ts'
 
 const one = '1111111111111111'
 const two = '2222222222222222'
 const three = '3333333333333333'
 const other = 'eeeeeeeeeeeeeeee'
-const expected: Expected = {
+const expected: ExpectedResult = {
   tables: { hashes: one, threefry: two },
   rounds: [
     {
@@ -24,20 +24,20 @@ const expected: Expected = {
     { seed: 8, history: { facts: 3, digests: [], last: one } },
   ],
 }
-const same: Answer = { agent: 'Firefox/1', tables: { ...expected.tables }, rounds: [...expected.rounds] }
+const same: EngineResult = { agent: 'Firefox/1', tables: { ...expected.tables }, rounds: [...expected.rounds] }
 const [seven, eight] = expected.rounds
 if (seven === undefined || eight === undefined) throw new Error('two rounds were made up above')
-const withSeven = (history: Partial<typeof seven.history>): Answer => ({
+const withSeven = (history: Partial<typeof seven.history>): EngineResult => ({
   ...same,
   rounds: [{ seed: 7, history: { ...seven.history, ...history } }, eight],
 })
 
 test('reports no differences for identical results in any order', () => {
-  expect(differences('Firefox', expected, same)).toEqual([])
-  expect(differences('Firefox', expected, { ...same, rounds: same.rounds.toReversed() })).toEqual([])
+  expect(listDifferences('Firefox', expected, same)).toEqual([])
+  expect(listDifferences('Firefox', expected, { ...same, rounds: same.rounds.toReversed() })).toEqual([])
 })
 
-test.each<[string, Answer, string]>([
+test.each<[string, EngineResult, string]>([
   [
     'the first of two digests',
     withSeven({
@@ -105,6 +105,6 @@ test.each<[string, Answer, string]>([
     { ...same, tables: { ...same.tables, more: other } },
     `the table more has the digest ${other}, elsewhere none`,
   ],
-])('reports the engine and the difference: %s', (_, got, sentence) =>
-  expect(differences('Firefox', expected, got)).toEqual([`Firefox: ${sentence}`]),
+])('reports the engine and the difference: %s', (_, actual, sentence) =>
+  expect(listDifferences('Firefox', expected, actual)).toEqual([`Firefox: ${sentence}`]),
 )

@@ -5,33 +5,33 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { launch } from '../e2e/browser.ts'
-import { draws } from '../draws.ts'
-import { bunPath, needs } from '../needs.ts'
+import { sampleSize } from '../draws.ts'
+import { bunPath, isMissing } from '../needs.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
-import { answer } from './answer.ts'
-import type { Answer, Given } from './answer.ts'
+import { engineResultSchema } from './answer.ts'
+import type { EngineResult, ReplayJob } from './answer.ts'
 import { bundle, sources } from './bundle.ts'
 import type { Bundle } from './bundle.ts'
-import { differences } from './compare.ts'
-import type { Expected } from './compare.ts'
+import { listDifferences } from './compare.ts'
+import type { ExpectedResult } from './compare.ts'
 import { openFirefox } from './firefox.ts'
 import { runInBrowser } from './loopback.ts'
-import type { Opened } from './loopback.ts'
-import { CHAOS, MINUTES, record, ROUNDS, rounds } from './recordings.ts'
+import type { BrowserHandle } from './loopback.ts'
+import { FAULT_MODES, MINUTES, recordRounds, ROUNDS, allTestRounds } from './recordings.ts'
 
 /**
  * Cross-engine determinism: 200 recordings must produce the same facts in every JavaScript engine that a class may use.
  */
 
 const ENGINE_MS_MAX = 120_000
-const played = rounds()
-const some = played.slice(0, draws({ test: 40, soak: ROUNDS }))
-let work: Given[] = []
-let expected: Expected = { tables: {}, rounds: [] }
+const allRounds = allTestRounds()
+const selectedRounds = allRounds.slice(0, sampleSize({ test: 40, soak: ROUNDS }))
+let work: ReplayJob[] = []
+let expected: ExpectedResult = { tables: {}, rounds: [] }
 let bundled: Bundle = { folder: '', shell: '', page: '' }
 
 beforeAll(async () => {
-  ;({ work, expected } = record(some))
+  ;({ work, expected } = recordRounds(selectedRounds))
   bundled = await bundle(mkdtempSync(join(tmpdir(), 'netsplit-engines-')))
 }, ENGINE_MS_MAX)
 afterAll(() => {
@@ -43,26 +43,26 @@ async function runInShell(
   engine: string,
   args: readonly string[],
   program: string,
-  given: readonly Given[],
-): Promise<Answer> {
+  jobs: readonly ReplayJob[],
+): Promise<EngineResult> {
   const run = mkdtempSync(join(bundled.folder, 'run-'))
   const workFile = join(run, 'work.json')
   const answerFile = join(run, 'answer.json')
-  writeFileSync(workFile, JSON.stringify(given))
+  writeFileSync(workFile, JSON.stringify(jobs))
   await promisify(execFile)(engine, [...args, program, workFile, answerFile], { timeout: ENGINE_MS_MAX })
-  return answer.parse(JSON.parse(readFileSync(answerFile, 'utf8')))
+  return engineResultSchema.parse(JSON.parse(readFileSync(answerFile, 'utf8')))
 }
 
-async function openChromium(url: string): Promise<Opened> {
+async function openChromium(url: string): Promise<BrowserHandle> {
   const browser = await launch()
   try {
     const page = await browser.newPage()
-    const ended = new Promise<string>(settle => {
+    const ended = new Promise<string>(resolve => {
       page.once('crash', () => {
-        settle('the page crashed')
+        resolve('the page crashed')
       })
       browser.once('disconnected', () => {
-        settle('the browser is gone')
+        resolve('the browser is gone')
       })
     })
     // The load event fires only after the program has finished, so do not wait for it.
@@ -77,30 +77,32 @@ async function openChromium(url: string): Promise<Opened> {
 describe('the recordings', () => {
   test('cover every mission, cluster size, help level, fault mode and rule set in 200 rounds', () => {
     expect(ROUNDS).toBeGreaterThanOrEqual(200)
-    expect(played).toHaveLength(ROUNDS)
-    for (const { mission } of played) {
-      const own = played.filter(round => round.mission === mission).map(round => round.plan)
-      const kinds = (values: readonly (string | number)[]): number => new Set(values).size
-      expect(kinds(own.map(plan => plan.nodes))).toBe(mission.nodes.max - mission.nodes.min + 1)
-      expect(kinds(own.map(plan => plan.rules))).toBe(Object.keys(mission.misconceptions).length + 1)
+    expect(allRounds).toHaveLength(ROUNDS)
+    for (const { mission } of allRounds) {
+      const plans = allRounds.filter(round => round.mission === mission).map(round => round.plan)
+      const countDistinct = (values: readonly (string | number)[]): number => new Set(values).size
+      expect(countDistinct(plans.map(plan => plan.nodes))).toBe(mission.nodes.max - mission.nodes.min + 1)
+      expect(countDistinct(plans.map(plan => plan.rules))).toBe(Object.keys(mission.misconceptions).length + 1)
       expect([
-        kinds(own.map(plan => plan.level)),
-        kinds(own.map(plan => plan.chaos)),
-        kinds(own.map(plan => plan.durationMs)),
-      ]).toEqual([LEVELS.length, CHAOS.length, MINUTES.length])
+        countDistinct(plans.map(plan => plan.level)),
+        countDistinct(plans.map(plan => plan.chaos)),
+        countDistinct(plans.map(plan => plan.durationMs)),
+      ]).toEqual([LEVELS.length, FAULT_MODES.length, MINUTES.length])
     }
   })
 
   test('have intermediate digests that locate the start of a divergence', () => {
-    expect(expected.rounds.filter(round => round.history.digests.length > 0).length).toBeGreaterThan(some.length / 4)
-    expect(new Set(expected.rounds.map(round => round.history.last)).size).toBe(some.length)
+    expect(expected.rounds.filter(round => round.history.digests.length > 0).length).toBeGreaterThan(
+      selectedRounds.length / 4,
+    )
+    expect(new Set(expected.rounds.map(round => round.history.last)).size).toBe(selectedRounds.length)
   })
 })
 
-describe(`every engine replays ${some.length} recordings identically`, () => {
-  const check = (engine: string, agent: RegExp, got: Answer): void => {
-    expect(got.agent).toMatch(agent)
-    expect(differences(engine, expected, got)).toEqual([])
+describe(`every engine replays ${selectedRounds.length} recordings identically`, () => {
+  const check = (engine: string, agent: RegExp, actual: EngineResult): void => {
+    expect(actual.agent).toMatch(agent)
+    expect(listDifferences(engine, expected, actual)).toEqual([])
   }
 
   test(
@@ -119,7 +121,7 @@ describe(`every engine replays ${some.length} recordings identically`, () => {
     ENGINE_MS_MAX,
   )
 
-  test.skipIf(needs('bun'))(
+  test.skipIf(isMissing('bun'))(
     'Bun (JavaScriptCore)',
     async () => {
       check('Bun', /^Bun\//, await runInShell(bunPath(), [], bundled.shell, work))
@@ -127,7 +129,7 @@ describe(`every engine replays ${some.length} recordings identically`, () => {
     ENGINE_MS_MAX,
   )
 
-  test.skipIf(needs('chromium'))(
+  test.skipIf(isMissing('chromium'))(
     'Chromium (V8)',
     async () => {
       check('Chromium', / (Headless)?Chrome\//, await runInBrowser(bundled, work, openChromium))
@@ -135,7 +137,7 @@ describe(`every engine replays ${some.length} recordings identically`, () => {
     ENGINE_MS_MAX,
   )
 
-  test.skipIf(needs('firefox'))(
+  test.skipIf(isMissing('firefox'))(
     'Firefox (SpiderMonkey)',
     async () => {
       check('Firefox', / Gecko\/\S+ Firefox\//, await runInBrowser(bundled, work, openFirefox))
@@ -147,20 +149,20 @@ describe(`every engine replays ${some.length} recordings identically`, () => {
 test(
   'reports the differing recordings and tables of an engine that rounds differently',
   async () => {
-    const bent = 'data:text/javascript,const floor = Math.floor; Math.floor = (x) => floor(x + 1 / 1024)'
+    const patchedFloor = 'data:text/javascript,const floor = Math.floor; Math.floor = (x) => floor(x + 1 / 1024)'
     const first = { ...expected, rounds: expected.rounds.slice(0, 20) }
-    const found = differences(
+    const reported = listDifferences(
       'Node bent',
       first,
-      await runInShell(process.execPath, ['--import', bent], bundled.shell, work.slice(0, 20)),
+      await runInShell(process.execPath, ['--import', patchedFloor], bundled.shell, work.slice(0, 20)),
     )
-    expect(found).toContainEqual(
+    expect(reported).toContainEqual(
       expect.stringMatching(/^Node bent: the table [\w -]+ has the digest [0-9a-f]{16}, elsewhere [0-9a-f]{16}$/),
     )
-    expect(found).toContainEqual(
+    expect(reported).toContainEqual(
       expect.stringMatching(/^Node bent: the recording of seed \d+ has the digest [0-9a-f]{16} after /),
     )
-    expect(found.every(sentence => sentence.startsWith('Node bent: '))).toBe(true)
+    expect(reported.every(sentence => sentence.startsWith('Node bent: '))).toBe(true)
   },
   ENGINE_MS_MAX,
 )

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { browserPath } from '../needs.ts'
-import type { Opened } from './loopback.ts'
+import type { BrowserHandle } from './loopback.ts'
 
 /**
  * Launches stock Firefox, which Playwright cannot drive, with a fresh profile that disables background traffic. Every
@@ -62,7 +62,7 @@ const STDERR_LENGTH_MAX = 2_000
  * Starts Firefox at a URL, in its own process group so that its children are killed with it. If `marionettePath` is
  * given, starts that binary with Marionette enabled; it writes its port into `profile`.
  */
-export async function openFirefox(url: string, driven?: string): Promise<Opened & { profile: string }> {
+export async function openFirefox(url: string, marionettePath?: string): Promise<BrowserHandle & { profile: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-firefox-'))
   writeFileSync(
     join(folder, 'user.js'),
@@ -70,29 +70,35 @@ export async function openFirefox(url: string, driven?: string): Promise<Opened 
       .map(([name, value]) => `user_pref(${JSON.stringify(name)}, ${JSON.stringify(value)});\n`)
       .join(''),
   )
-  const grouped = process.platform !== 'win32'
-  const flags = ['--headless', '--no-remote', '--profile', folder, ...(driven === undefined ? [] : ['--marionette'])]
-  const child = spawn(driven ?? browserPath('firefox'), [...flags, url], {
-    detached: grouped,
+  const hasProcessGroup = process.platform !== 'win32'
+  const flags = [
+    '--headless',
+    '--no-remote',
+    '--profile',
+    folder,
+    ...(marionettePath === undefined ? [] : ['--marionette']),
+  ]
+  const child = spawn(marionettePath ?? browserPath('firefox'), [...flags, url], {
+    detached: hasProcessGroup,
     stdio: ['ignore', 'ignore', 'pipe'],
     // As root, Firefox needs a home directory owned by root, and writes files there.
     env: { ...process.env, HOME: folder, MOZ_CRASHREPORTER_DISABLE: '1', MOZ_DATA_REPORTING: '0' },
   })
   let stderr = ''
-  child.stderr.setEncoding('utf8').on('data', (more: string) => {
-    stderr = (stderr + more).slice(-STDERR_LENGTH_MAX)
+  child.stderr.setEncoding('utf8').on('data', (chunk: string) => {
+    stderr = (stderr + chunk).slice(-STDERR_LENGTH_MAX)
   })
-  const ended = new Promise<string>(settle => {
+  const ended = new Promise<string>(resolve => {
     child.once('error', error => {
-      settle(error.message)
+      resolve(error.message)
     })
     child.once('exit', (code, signal) => {
-      settle(`${signal ?? `exit ${code}`}; ${stderr.trim()}`)
+      resolve(`${signal ?? `exit ${code}`}; ${stderr.trim()}`)
     })
   })
   const kill = (): void => {
     if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return
-    if (grouped) process.kill(-child.pid, 'SIGKILL')
+    if (hasProcessGroup) process.kill(-child.pid, 'SIGKILL')
     else child.kill('SIGKILL')
   }
   process.once('exit', kill)

@@ -2,9 +2,9 @@ import { afterAll, expect, test } from 'vitest'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Answer } from './answer.ts'
+import type { EngineResult } from './answer.ts'
 import { runInBrowser } from './loopback.ts'
-import type { Open } from './loopback.ts'
+import type { OpenBrowser } from './loopback.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-loopback-'))
 const bundle = { folder, page: 'page.mjs', shell: join(folder, 'shell.mjs') }
@@ -14,10 +14,10 @@ afterAll(() => {
 })
 
 /** Creates a fake browser that runs `browse`. `closed` returns how often it was closed. */
-const pretend = (
+const fakeBrowser = (
   browse: (url: string) => Promise<unknown>,
   ended = new Promise<string>(() => {}),
-): { open: Open; closed: () => number } => {
+): { open: OpenBrowser; closed: () => number } => {
   let closed = 0
   return {
     closed: () => closed,
@@ -35,8 +35,12 @@ const pretend = (
 const post = (url: string, body: string): Promise<Response> => fetch(url, { method: 'POST', body })
 
 test('serves the page, program and jobs to a browser and returns its result', async () => {
-  const result: Answer = { agent: 'Pretend/1', tables: { hashes: '00000000' }, rounds: [{ seed: 3, stopped: 'no' }] }
-  const browser = pretend(async url => {
+  const result: EngineResult = {
+    agent: 'Pretend/1',
+    tables: { hashes: '00000000' },
+    rounds: [{ seed: 3, stopped: 'no' }],
+  }
+  const browser = fakeBrowser(async url => {
     expect(await (await fetch(url)).text()).toContain('<script type="module" src="/page.mjs">')
     const program = await fetch(`${url}page.mjs`)
     expect([await program.text(), program.headers.get('content-type')]).toEqual([
@@ -51,15 +55,15 @@ test('serves the page, program and jobs to a browser and returns its result', as
   expect(browser.closed()).toBe(1)
 })
 
-test.each<[string, ReturnType<typeof pretend>, string]>([
-  ['the page fails', pretend(url => post(`${url}failure`, 'TypeError: x')), 'the page failed: TypeError: x'],
-  ['the answer has another shape', pretend(url => post(`${url}answer`, '{"agent":1}')), 'agent'],
+test.each<[string, ReturnType<typeof fakeBrowser>, string]>([
+  ['the page fails', fakeBrowser(url => post(`${url}failure`, 'TypeError: x')), 'the page failed: TypeError: x'],
+  ['the answer has another shape', fakeBrowser(url => post(`${url}answer`, '{"agent":1}')), 'agent'],
   [
     'the browser ends',
-    pretend(async () => {}, Promise.resolve('exit 1; no display')),
+    fakeBrowser(async () => {}, Promise.resolve('exit 1; no display')),
     'the browser ended before it answered: exit 1; no display',
   ],
-  ['nothing comes', pretend(async () => {}), 'no answer within 0.2 s'],
+  ['nothing comes', fakeBrowser(async () => {}), 'no answer within 0.2 s'],
 ])('rejects with the reason and closes the browser when %s', async (_, browser, reason) => {
   await expect(runInBrowser(bundle, [], browser.open, 200)).rejects.toThrow(reason)
   expect(browser.closed()).toBe(1)

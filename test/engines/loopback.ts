@@ -5,8 +5,8 @@ import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { setTimeout as delay } from 'node:timers/promises'
-import { answer } from './answer.ts'
-import type { Answer, Given } from './answer.ts'
+import { engineResultSchema } from './answer.ts'
+import type { EngineResult, ReplayJob } from './answer.ts'
 import type { Bundle } from './bundle.ts'
 
 /**
@@ -15,15 +15,15 @@ import type { Bundle } from './bundle.ts'
  */
 
 /** A running browser. */
-export interface Opened {
+export interface BrowserHandle {
   /** Resolves with the reason when the browser exits on its own. Never rejects. */
   ended: Promise<string>
   close(): Promise<void>
 }
-export type Open = (url: string) => Promise<Opened>
+export type OpenBrowser = (url: string) => Promise<BrowserHandle>
 
 /** Generous enough for a busy machine. */
-const ANSWER_MS_MAX = 90_000
+const TIMEOUT_MS = 90_000
 
 function serve(bundle: Bundle, work: string, request: IncomingMessage, response: ServerResponse): void {
   const path = request.url ?? '/'
@@ -49,46 +49,46 @@ function serve(bundle: Bundle, work: string, request: IncomingMessage, response:
  */
 export async function runInBrowser(
   bundle: Bundle,
-  work: readonly Given[],
-  open: Open,
-  answerMsMax = ANSWER_MS_MAX,
-): Promise<Answer> {
+  work: readonly ReplayJob[],
+  open: OpenBrowser,
+  timeoutMs = TIMEOUT_MS,
+): Promise<EngineResult> {
   const workText = JSON.stringify(work)
   const server = createServer()
-  const answered = new Promise<Answer>((settle, fail) => {
+  const result = new Promise<EngineResult>((resolve, reject) => {
     server.on('request', (request: IncomingMessage, response: ServerResponse) => {
       if (request.method !== 'POST') return serve(bundle, workText, request, response)
       text(request)
         .then(body => {
           response.writeHead(204).end()
-          if (request.url === '/answer') settle(answer.parse(JSON.parse(body)))
-          else fail(new Error(`the page failed: ${body}`))
+          if (request.url === '/answer') resolve(engineResultSchema.parse(JSON.parse(body)))
+          else reject(new Error(`the page failed: ${body}`))
         })
         .catch((error: unknown) => {
-          fail(error)
+          reject(error)
         })
     })
   })
   // The first failure wins the race below. Suppress later rejections.
-  answered.catch(() => {})
+  result.catch(() => {})
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
   const address = server.address()
   if (address === null || typeof address === 'string') throw new Error('the server of the page has no port')
-  const over = new AbortController()
-  let opened: Opened | null = null
+  const controller = new AbortController()
+  let browser: BrowserHandle | null = null
   try {
-    opened = await open(`http://127.0.0.1:${address.port}/`)
-    const ended = opened.ended.then(why => {
-      throw new Error(`the browser ended before it answered: ${why}`)
+    browser = await open(`http://127.0.0.1:${address.port}/`)
+    const ended = browser.ended.then(reason => {
+      throw new Error(`the browser ended before it answered: ${reason}`)
     })
-    const late = delay(answerMsMax, null, { signal: over.signal }).then(() => {
-      throw new Error(`no answer within ${answerMsMax / 1_000} s`)
+    const timeout = delay(timeoutMs, null, { signal: controller.signal }).then(() => {
+      throw new Error(`no answer within ${timeoutMs / 1_000} s`)
     })
-    return await Promise.race([answered, ended, late])
+    return await Promise.race([result, ended, timeout])
   } finally {
-    over.abort()
-    await opened?.close()
+    controller.abort()
+    await browser?.close()
     server.closeAllConnections()
     server.close()
   }

@@ -2,7 +2,7 @@ import { faults } from '#shared/faults/index.ts'
 import { FACTS_PER_DIGEST } from '#shared/recording/format.ts'
 import { missionOf, parseRecording } from '#shared/recording/replay.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import type { Answer, Given, History, Played } from './answer.ts'
+import type { EngineResult, ReplayJob, History, ReplayResult } from './answer.ts'
 import { tables } from './tables.ts'
 
 /**
@@ -12,10 +12,10 @@ import { tables } from './tables.ts'
 
 /** Replays a recording. Throws if the text is invalid or the simulation throws. */
 function historyOf(text: string): History {
-  const read = parseRecording(text)
-  if (!read.ok) throw new Error(read.error)
-  if (read.damage !== null) throw new Error(read.damage)
-  const { header, entries } = read.recording
+  const parsed = parseRecording(text)
+  if (!parsed.ok) throw new Error(parsed.error)
+  if (parsed.damage !== null) throw new Error(parsed.damage)
+  const { header, entries } = parsed.recording
   const digests: History['digests'] = []
   let facts = 0
   const sim = startSimulation(
@@ -34,7 +34,7 @@ function historyOf(text: string): History {
   return { facts, digests, last: sim.digest() }
 }
 
-function play({ seed, text }: Given): Played {
+function play({ seed, text }: ReplayJob): ReplayResult {
   try {
     return { seed, history: historyOf(text) }
   } catch (error) {
@@ -43,6 +43,6 @@ function play({ seed, text }: Given): Played {
 }
 
 /** Replays all recordings and computes all tables. A failed replay is reported in the result, not thrown. */
-export function answerTo(work: readonly Given[]): Answer {
+export function runJobs(work: readonly ReplayJob[]): EngineResult {
   return { agent: navigator.userAgent, tables: tables(), rounds: work.map(play) }
 }

@@ -7,8 +7,8 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { tables } from './tables.ts'
-import type { Given, History } from './answer.ts'
-import type { Expected } from './compare.ts'
+import type { ReplayJob, History } from './answer.ts'
+import type { ExpectedResult } from './compare.ts'
 
 /**
  * The rounds that every engine replays, covering all missions, cluster sizes, help levels, fault modes and rule sets.
@@ -18,38 +18,41 @@ import type { Expected } from './compare.ts'
 export const ROUNDS = 200
 export const MINUTES: readonly number[] = [1, 2, 3, 5]
 /** The `satisfies` below fails to compile unless every fault mode is listed. */
-type Chaos = Extract<HeadlessOptions['chaos'], string>
-export const CHAOS = Object.keys({ none: true, default: true, monkey: true } satisfies Record<Chaos, true>) as Chaos[]
+type FaultMode = Extract<HeadlessOptions['chaos'], string>
+export const FAULT_MODES = Object.keys({ none: true, default: true, monkey: true } satisfies Record<
+  FaultMode,
+  true
+>) as FaultMode[]
 
-export interface Round {
+export interface TestRound {
   mission: Mission
-  plan: Required<Omit<HeadlessOptions, 'position' | 'parameters'>> & { chaos: Chaos }
+  plan: Required<Omit<HeadlessOptions, 'position' | 'parameters'>> & { chaos: FaultMode }
 }
 
 /** Cycles through all options, so that each mission gets every value however many missions there are. */
-function roundOf(seed: Seed): Round {
+function roundOf(seed: Seed): TestRound {
   const missions = Object.values(scenarios)
-  const inTurn = <T>(all: readonly T[], turn: number): T => all[turn % all.length]!
-  const mission = inTurn(missions, seed)
+  const cycle = <T>(values: readonly T[], turn: number): T => values[turn % values.length]!
+  const mission = cycle(missions, seed)
   const turn = Math.floor(seed / missions.length)
   const { min, max } = mission.nodes
   // Lists of equal length would advance in lockstep, so shift by one on each lap.
-  const one = <T>(all: readonly T[]): T => inTurn(all, turn + Math.floor(turn / all.length))
+  const staggered = <T>(values: readonly T[]): T => cycle(values, turn + Math.floor(turn / values.length))
   return {
     mission,
     plan: {
       seed,
       nodes: min + (turn % (max - min + 1)),
-      durationMs: one(MINUTES) * 60_000,
-      level: inTurn(LEVELS, turn),
-      chaos: inTurn(CHAOS, turn),
-      rules: one(['good', ...Object.keys(mission.misconceptions)]),
+      durationMs: staggered(MINUTES) * 60_000,
+      level: cycle(LEVELS, turn),
+      chaos: cycle(FAULT_MODES, turn),
+      rules: staggered(['good', ...Object.keys(mission.misconceptions)]),
     },
   }
 }
 
 /** Returns all rounds in seed order. */
-export function rounds(): Round[] {
+export function allTestRounds(): TestRound[] {
   return Array.from({ length: ROUNDS }, (_, n) => roundOf(n + 1))
 }
 
@@ -67,8 +70,8 @@ function recordedHistory(recording: Recording): History {
 }
 
 /** Records the rounds in this process. Returns the jobs for the engines and the expected result. */
-export function record(played: readonly Round[]): { work: Given[]; expected: Expected } {
-  const recordings = played.map(({ mission, plan }) => recordRound(mission, plan))
+export function recordRounds(testRounds: readonly TestRound[]): { work: ReplayJob[]; expected: ExpectedResult } {
+  const recordings = testRounds.map(({ mission, plan }) => recordRound(mission, plan))
   return {
     work: recordings.map(recording => ({ seed: recording.header.seed, text: encodeRecording(recording) })),
     expected: {

@@ -16,8 +16,8 @@ import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { election } from '#shared/missions/election/index.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { launch } from '../e2e/browser.ts'
-import { drawing, newLaptop } from '../e2e/laptops.ts'
-import { done, factsOf, joinAt, openAt, serve, until } from '../server/harness/classroom.ts'
+import { drawing, newStrictPage } from '../e2e/laptops.ts'
+import { expectOk, factsOf, joinAt, openClassAt, startTestServer, until } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
 import { httpRequest } from '../server/harness/shared-class.ts'
 
@@ -58,15 +58,15 @@ function write(name: string, screenshot: Buffer): void {
 }
 
 async function open(path: string): Promise<Page> {
-  const page = await newLaptop(browser)
+  const page = await newStrictPage(browser)
   await page.route('**/api/addresses', route => route.fulfill({ json: { addresses: [EXAMPLE_ADDRESS] } }))
-  await page.goto(served.url + path)
+  await page.goto(server.url + path)
   return page
 }
 
 async function gatherClass(): Promise<Classroom> {
-  const { code, secret } = await openAt(served.url, 'Distributed systems')
-  const instructorPage = await joinAt(served.url, code, { role: 'host', secret, device: 'docs' })
+  const { code, secret } = await openClassAt(server.url, 'Distributed systems')
+  const instructorPage = await joinAt(server.url, code, { role: 'host', secret, device: 'docs' })
   const { links } = await instructorPage.first('hostWelcome')
   const instructor = await open(`/host#${code}.${secret}`)
   const projector = await open(`/wall#${code}.${links?.projector ?? ''}`)
@@ -75,9 +75,11 @@ async function gatherClass(): Promise<Classroom> {
   await student.getByRole('button', { name: 'Join the class' }).click()
   await student.getByText('You are A.').waitFor()
   const classmates = new Map<string, TestPage>()
-  for (const name of CLASSMATES) classmates.set(name, await joinAt(served.url, code, { role: 'student', name }))
-  await done(instructorPage.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5, minutes: 3 }))
-  await done(instructorPage.command({ kind: 'stand-in', afterS: 0 }))
+  for (const name of CLASSMATES) classmates.set(name, await joinAt(server.url, code, { role: 'student', name }))
+  await expectOk(
+    instructorPage.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5, minutes: 3 }),
+  )
+  await expectOk(instructorPage.command({ kind: 'stand-in', afterS: 0 }))
   await instructor.getByText('15 students here').waitFor()
   await capture('lobby', instructor)
   return { code, instructorPage, classmates, instructor, projector, student }
@@ -95,13 +97,13 @@ async function playRound({ instructorPage, classmates, instructor, projector, st
     until(`${atMs} ms of the round`, () => (factsOf(instructorPage, 0).at(-1)?.atMs ?? 0) >= atMs)
   await instructor.getByRole('button', { name: 'Brief the class' }).click()
   await instructor.getByRole('button', { name: 'Start the round' }).waitFor()
-  await done(instructorPage.command({ kind: 'start', chaos: false }))
-  await done(instructorPage.command({ kind: 'pause' }))
+  await expectOk(instructorPage.command({ kind: 'start', chaos: false }))
+  await expectOk(instructorPage.command({ kind: 'pause' }))
   for (const cluster of instructorPage.lobby.clusters)
     for (const seat of cluster.seats)
-      await done(instructorPage.command({ kind: 'bot', student: seat.student, on: true }))
-  await done(instructorPage.command({ kind: 'speed', speed: 4 }))
-  await done(instructorPage.command({ kind: 'resume' }))
+      await expectOk(instructorPage.command({ kind: 'bot', student: seat.student, on: true }))
+  await expectOk(instructorPage.command({ kind: 'speed', speed: 4 }))
+  await expectOk(instructorPage.command({ kind: 'resume' }))
   await reach(45_000)
 
   const seats = [...(instructorPage.lobby.clusters[0]?.seats ?? [])]
@@ -112,24 +114,26 @@ async function playRound({ instructorPage, classmates, instructor, projector, st
   if ((leader !== 'D' && leader !== 'E') || rival === undefined || rivalPage === undefined)
     throw new Error('the pictures need D or E as the first leader: try another seed')
   const params = { side: ['D', 'E'] }
-  await done(instructorPage.command({ kind: 'fault', cluster: 0, type: 'partition', params, durationMs: 75_000 }))
+  await expectOk(instructorPage.command({ kind: 'fault', cluster: 0, type: 'partition', params, durationMs: 75_000 }))
   const playedByHand = seats.filter(({ node }) => node === 'A' || node === rival.node)
-  for (const seat of playedByHand) await done(instructorPage.command({ kind: 'bot', student: seat.student, on: false }))
-  await done(instructorPage.command({ kind: 'speed', speed: 1 }))
+  for (const seat of playedByHand)
+    await expectOk(instructorPage.command({ kind: 'bot', student: seat.student, on: false }))
+  await expectOk(instructorPage.command({ kind: 'speed', speed: 1 }))
 
   await student.locator('.slip-hot').waitFor()
   await capture('student', student)
   await student.locator('.slip-hot .key').first().click()
-  await done(rivalPage.act({ kind: 'stand' }))
+  await expectOk(rivalPage.act({ kind: 'stand' }))
   await until('a leader on the majority side', () => leadersOf(instructorPage).some(node => node !== leader))
   await student.waitForTimeout(RIVAL_DELAY_MS)
-  await done(rivalPage.act({ kind: 'lead' }))
+  await expectOk(rivalPage.act({ kind: 'lead' }))
   await instructor.getByText('Show the witness').first().waitFor()
   await capture('instructor', instructor)
   await capture('projector', projector)
 
-  for (const seat of playedByHand) await done(instructorPage.command({ kind: 'bot', student: seat.student, on: true }))
-  await done(instructorPage.command({ kind: 'speed', speed: 4 }))
+  for (const seat of playedByHand)
+    await expectOk(instructorPage.command({ kind: 'bot', student: seat.student, on: true }))
+  await expectOk(instructorPage.command({ kind: 'speed', speed: 4 }))
   await until('the debrief', () => instructorPage.lobby.phase === 'debrief')
 }
 
@@ -158,13 +162,13 @@ async function gradeSheets({ code, classmates, instructor }: Classroom, recordin
   for (const author of authors) {
     const { token } = await author.first('welcome')
     const body = { base: 0, writer: 'docs', count: 1, handIn: true, content }
-    await httpRequest(served.url, `/api/classes/${code}/work/own/sheet.${sheet.id}.r1`, {
+    await httpRequest(server.url, `/api/classes/${code}/work/own/sheet.${sheet.id}.r1`, {
       keys: [token],
       method: 'PUT',
       body,
     })
   }
-  await instructor.goto(`${served.url}/marks?class=${code}`)
+  await instructor.goto(`${server.url}/marks?class=${code}`)
   await instructor.getByText(`Handed in: ${authors.length} of`).waitFor()
   for (const key of ['3', '4', '2']) {
     await instructor.locator('.marking-sheet .ws-paper').waitFor()
@@ -177,7 +181,7 @@ async function gradeSheets({ code, classmates, instructor }: Classroom, recordin
 ensureBuilt()
 mkdirSync(FOLDER, { recursive: true })
 drawing.everyFrame = true
-const served = await serve()
+const server = await startTestServer()
 const browser = await launch()
 try {
   const classroom = await gatherClass()
@@ -188,7 +192,7 @@ try {
   await gradeSheets(classroom, recording)
 } finally {
   await browser.close()
-  await served.stop()
+  await server.stop()
   for (const [name, screenshot] of screenshots) write(name, screenshot)
 }
 process.exit(0)

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { ensureBuilt } from '#server/tools/build.mjs'
 import { launch } from '../e2e/browser.ts'
-import { serve } from '../server/harness/classroom.ts'
-import { barriers } from './axe.ts'
-import { misfits } from './fits.ts'
-import { ALL, tour } from './tour.ts'
-import type { Stop } from './tour.ts'
-import { naiveWalk } from './walk.ts'
+import { startTestServer } from '../server/harness/classroom.ts'
+import { findAxeViolations } from './axe.ts'
+import { findLayoutProblems } from './fits.ts'
+import { ALL_TOUR_PARTS, runTour } from './tour.ts'
+import type { TourStop } from './tour.ts'
+import { recordFirstUse } from './walk.ts'
 import { drawing } from '../e2e/laptops.ts'
 
 /**
@@ -51,88 +51,88 @@ interface Options {
   only: string
   /** `--part NAME` runs only that part of the tour. */
   part: string | null
-  to: string
+  outputDir: string
   mock: string | null
 }
 
 function parseArgs(args: readonly string[]): Options {
   const value = (name: string): string | null => {
-    const at = args.indexOf(name)
-    return at < 0 ? null : (args[at + 1] ?? null)
+    const index = args.indexOf(name)
+    return index < 0 ? null : (args[index + 1] ?? null)
   }
-  const positional = args.filter((arg, at) => !arg.startsWith('--') && !(args[at - 1] ?? '').startsWith('--'))
+  const positional = args.filter((arg, index) => !arg.startsWith('--') && !(args[index - 1] ?? '').startsWith('--'))
   return {
     walk: positional[0] === 'walk',
     only: positional[0] === 'walk' ? '' : (positional[0] ?? ''),
-    to: resolve(value('--to') ?? mkdtempSync(join(tmpdir(), 'netsplit-shots-'))),
+    outputDir: resolve(value('--to') ?? mkdtempSync(join(tmpdir(), 'netsplit-shots-'))),
     part: value('--part'),
     mock: value('--mock'),
   }
 }
 
-const { walk, only, part, to, mock } = parseArgs(process.argv.slice(2))
+const { walk, only, part, outputDir, mock } = parseArgs(process.argv.slice(2))
 ensureBuilt()
-mkdirSync(to, { recursive: true })
-const served = await serve()
+mkdirSync(outputDir, { recursive: true })
+const server = await startTestServer()
 const browser = await launch()
 const rows: string[] = []
-let wrong = 0
+let problemCount = 0
 
-async function shoot({ name, page, fits }: Stop): Promise<void> {
+async function shoot({ name, page, forbidScroll }: TourStop): Promise<void> {
   const before = page.viewportSize()
   for (const size of SIZES) {
     await page.setViewportSize(size)
     // Wait for the stage, which redraws ten times a second, to adapt to the new size.
     await page.waitForTimeout(350)
     const file = `${name}-${size.width}x${size.height}.png`
-    await page.screenshot({ path: join(to, file) })
-    const found = name === 'no-script' ? [] : await misfits(page, fits && size.width === 1366)
-    wrong += found.length
-    process.stdout.write(`${file}${found.map(one => `\n    ${one}`).join('')}\n`)
+    await page.screenshot({ path: join(outputDir, file) })
+    const problems = name === 'no-script' ? [] : await findLayoutProblems(page, forbidScroll && size.width === 1366)
+    problemCount += problems.length
+    process.stdout.write(`${file}${problems.map(item => `\n    ${item}`).join('')}\n`)
     rows.push(
-      `<figure><figcaption>${file}</figcaption><img loading="lazy" src="${file}" alt="">${found.map(one => `<p>${one.replaceAll('<', '&lt;')}</p>`).join('')}</figure>`,
+      `<figure><figcaption>${file}</figcaption><img loading="lazy" src="${file}" alt="">${problems.map(item => `<p>${item.replaceAll('<', '&lt;')}</p>`).join('')}</figure>`,
     )
   }
-  const twin = MOCKS[name]
-  const picture = mock === null || twin === undefined ? null : join(mock, `${twin}.png`)
+  const mockName = MOCKS[name]
+  const picture = mock === null || mockName === undefined ? null : join(mock, `${mockName}.png`)
   if (picture !== null && existsSync(picture)) {
-    copyFileSync(picture, join(to, `mock-${twin}.png`))
+    copyFileSync(picture, join(outputDir, `mock-${mockName}.png`))
     rows.push(
-      `<figure><figcaption>the mock: ${twin}</figcaption><img loading="lazy" src="mock-${twin}.png" alt=""></figure>`,
+      `<figure><figcaption>the mock: ${mockName}</figcaption><img loading="lazy" src="mock-${mockName}.png" alt=""></figure>`,
     )
   }
   if (name !== 'no-script')
-    for (const one of await barriers(page)) {
-      wrong++
-      process.stdout.write(`    axe: ${one}\n`)
+    for (const item of await findAxeViolations(page)) {
+      problemCount++
+      process.stdout.write(`    axe: ${item}\n`)
     }
   if (before !== null) await page.setViewportSize(before)
 }
 
 drawing.everyFrame = true
 try {
-  if (walk) await naiveWalk(browser, served.url, to)
+  if (walk) await recordFirstUse(browser, server.url, outputDir)
   else
-    await tour(
+    await runTour(
       browser,
-      served.url,
+      server.url,
       shoot,
       only,
-      ALL.filter(one => one === (part ?? one)),
+      ALL_TOUR_PARTS.filter(item => item === (part ?? item)),
     )
 } catch (error) {
-  wrong++
+  problemCount++
   process.stderr.write(`The walk ended early: ${error instanceof Error ? error.stack : String(error)}\n`)
 } finally {
   if (!walk)
     writeFileSync(
-      join(to, 'index.html'),
+      join(outputDir, 'index.html'),
       `<!doctype html><meta charset="utf-8"><title>Shots</title><style>body{background:#222;color:#eee;font:14px sans-serif;display:grid;grid-template-columns:1fr 1fr;gap:12px}img{max-width:100%}figure{margin:0}</style>${rows.join('\n')}\n`,
     )
   await browser.close()
-  await served.stop()
+  await server.stop()
 }
 process.stdout.write(
-  `${rows.length} pictures in ${to}; ${wrong === 0 ? 'nothing wrong was found' : `${wrong} things to look at`}.\n`,
+  `${rows.length} pictures in ${outputDir}; ${problemCount === 0 ? 'nothing wrong was found' : `${problemCount} things to look at`}.\n`,
 )
-process.exit(wrong === 0 ? 0 : 1)
+process.exit(problemCount === 0 ? 0 : 1)

@@ -1,10 +1,10 @@
 import type { Browser, Page } from 'playwright-core'
 import type { TestPage } from '../server/harness/classroom.ts'
 
-export interface Walk {
+export interface TourContext {
   browser: Browser
   url: string
-  look(name: string, page: Page, fits?: boolean): Promise<void>
+  capture(name: string, page: Page, forbidScroll?: boolean): Promise<void>
   /** Whether stops with this name prefix are selected, so that expensive setup for others can be skipped. */
   wants(name: string): boolean
   /** Opens a page in a new, isolated browser context. */
@@ -14,7 +14,7 @@ export interface Walk {
 /**
  * A class during the tour: the student, instructor and projector pages, and the participants connected through the SDK.
  */
-export interface Class extends Walk {
+export interface ClassTourContext extends TourContext {
   code: string
   secret: string
   instructor: TestPage

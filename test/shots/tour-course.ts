@@ -1,36 +1,36 @@
 import { courseStops } from '#shared/missions/registry.ts'
-import { done, joinAt, openAt, startRound, until } from '../server/harness/classroom.ts'
-import type { Walk } from './tour-class.ts'
+import { expectOk, joinAt, openClassAt, startRound, until } from '../server/harness/classroom.ts'
+import type { TourContext } from './tour-class.ts'
 
 /** Tours the course map: for a new class, after two missions in Spanish with the light theme, and in solo practice. */
-export async function course({ url, look, visit }: Walk): Promise<void> {
-  const { code, secret } = await openAt(url)
+export async function tourCourse({ url, capture, visit }: TourContext): Promise<void> {
+  const { code, secret } = await openClassAt(url)
   const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
   const instructorView = await visit(`/host#${code}.${secret}`)
   await instructorView.getByRole('button', { name: 'Map of the course' }).waitFor()
-  await look('course-lobby', instructorView)
+  await capture('course-lobby', instructorView)
   await instructorView.getByRole('button', { name: 'Map of the course' }).click()
   await instructorView.getByText('Begin here').waitFor()
-  await look('course-new', instructorView, true)
+  await capture('course-new', instructorView, true)
   await instructorView.keyboard.press('Escape')
   await instructorView.getByRole('button', { name: 'Light' }).click()
   const played = courseStops.slice(0, 2)
   for (const { id } of played) {
     await startRound(instructor, 5, false, { mission: id })
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
   }
   await instructorView.goto(`${url}/host?lang=es#${code}`)
   await instructorView.getByRole('button', { name: 'Mapa del curso' }).click()
   await instructorView.getByText('Jugadas: 2').waitFor()
   await instructorView.getByRole('radio', { name: /^Elección/ }).check()
-  await look('course-played-light-es', instructorView, true)
+  await capture('course-played-light-es', instructorView, true)
   await instructor.leave()
   const practice = await visit('/solo')
   await practice.getByText('Begin here').waitFor()
-  await look('course-practice', practice, true)
+  await capture('course-practice', practice, true)
   await practice.evaluate(ids => localStorage.setItem('netsplit-played', ids), played.map(({ id }) => id).join(' '))
   await practice.goto(`${url}/solo?lang=es`)
   await practice.getByText('Ahora toca').waitFor()
-  await look('course-practice-es', practice, true)
+  await capture('course-practice-es', practice, true)
 }

@@ -3,9 +3,9 @@ import { clusterInfoOf } from '#shared/sim/create.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Level, SimMs } from '#shared/sim/model/types.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { takeUp } from '../e2e/student/played-so-far.ts'
-import { sit } from '../shared/reveal/students.ts'
-import type { Walk } from './tour-class.ts'
+import { resumeSoloRound } from '../e2e/student/played-so-far.ts'
+import { playWithStudents } from '../shared/reveal/students.ts'
+import type { TourContext } from './tour-class.ts'
 
 /** Number of seeds to try, enough for the student to get every role. */
 const SEEDS = 40
@@ -13,34 +13,37 @@ const SEEDS = 40
 const FROM_MS = { L1: 70_000, L2: 70_000, L3: 280_000 } as const
 
 /** Tours the student's screen for each mission, role and level, at a moment that needs a decision. */
-export async function missions({ visit, look, wants }: Walk): Promise<void> {
+export async function tourMissions({ visit, capture, wants }: TourContext): Promise<void> {
   for (const mission of Object.values(scenarios))
     for (const level of ['L1', 'L2', 'L3'] as const) {
       if (!wants(`mission-${mission.id}-${level}`)) continue
-      for (const [role, { recording, atMs }] of moments(mission, level)) {
+      for (const [role, { recording, atMs }] of findDecisionPoints(mission, level)) {
         const page = await visit('/solo')
-        await takeUp(page, mission, recording, atMs)
+        await resumeSoloRound(page, mission, recording, atMs)
         await page.locator('.stage-host canvas').waitFor()
-        await look(`mission-${mission.id}-${level}${role === undefined ? '' : `-${role}`}`, page, true)
+        await capture(`mission-${mission.id}-${level}${role === undefined ? '' : `-${role}`}`, page, true)
         await page.close()
       }
     }
 }
 
-type Moment = { recording: Recording; atMs: SimMs }
+type DecisionPoint = { recording: Recording; atMs: SimMs }
 
-function moments(mission: Mission, level: Level & keyof typeof FROM_MS): Map<string | undefined, Moment> {
-  const found = new Map<string | undefined, Moment>()
+function findDecisionPoints(
+  mission: Mission,
+  level: Level & keyof typeof FROM_MS,
+): Map<string | undefined, DecisionPoint> {
+  const pointsByRole = new Map<string | undefined, DecisionPoint>()
   for (let seed = 1; seed <= (mission.cast === undefined ? 1 : SEEDS); seed++) {
     const role = clusterInfoOf(mission, { seed, settings: { nodes: 5, level } }).roles?.['A']
-    if (found.has(role)) continue
-    const { recording, things } = sit(mission, {
+    if (pointsByRole.has(role)) continue
+    const { recording, events } = playWithStudents(mission, {
       seed,
       level,
       seats: [mission.practiceSeat ?? 0],
     })
-    const decision = things[0]?.find(({ what, atMs }) => what === 'decision' && atMs >= FROM_MS[level])
-    found.set(role, { recording, atMs: (decision?.atMs ?? FROM_MS[level]) + 1_000 })
+    const decision = events[0]?.find(({ what, atMs }) => what === 'decision' && atMs >= FROM_MS[level])
+    pointsByRole.set(role, { recording, atMs: (decision?.atMs ?? FROM_MS[level]) + 1_000 })
   }
-  return found
+  return pointsByRole
 }

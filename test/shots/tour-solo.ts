@@ -1,4 +1,4 @@
-import type { Walk } from './tour-class.ts'
+import type { TourContext } from './tour-class.ts'
 
 /** Rounds to capture while they run. `election` has its own tour. */
 const ROUNDS = [
@@ -11,53 +11,53 @@ const ROUNDS = [
   ['quorum-store', 'L1'],
   ['quorum-store', 'L2'],
 ] as const
-const AT_ONCE = 4
+const CONCURRENT_PAGES = 4
 const SEED = 12
 /** Selector for anything that awaits the student's answer or decision. */
-const HOT = '.slip-hot, .ticket-hot, .view-panel .is-marked, .policy-figures'
+const NEEDS_ACTION = '.slip-hot, .ticket-hot, .view-panel .is-marked, .policy-figures'
 
 /** Tours solo practice: the setup, the tutorial, rounds of several missions and levels, and the debrief. */
-export async function solo({ look, visit }: Walk): Promise<void> {
+export async function tourSolo({ capture, visit }: TourContext): Promise<void> {
   const choose = await visit('/solo')
   await choose.getByRole('button', { name: 'Start' }).waitFor()
-  await look('solo-choose', choose)
+  await capture('solo-choose', choose)
   await choose.close()
   const practice = await visit('/solo#tutorial')
   const step = (n: number) => practice.locator('.coach').getByText(`${n} of 10`, { exact: true }).waitFor()
   await step(1)
-  await look('tutorial-send', practice, true)
+  await capture('tutorial-send', practice, true)
   for (const until of [3, 5]) {
     await practice.getByRole('button', { name: 'Say hello' }).click()
     await step(until)
   }
-  await look('tutorial-doubt', practice, true)
+  await capture('tutorial-doubt', practice, true)
   await practice.getByRole('button', { name: 'Doubt' }).click()
   await step(7)
   await practice.getByRole('button', { name: 'Trust again' }).click()
   await step(9)
-  await look('tutorial-answer', practice, true)
+  await capture('tutorial-answer', practice, true)
   await practice.getByRole('button', { name: 'Answer' }).click()
   await step(10)
-  await look('tutorial-done', practice, true)
+  await capture('tutorial-done', practice, true)
   await practice.close()
-  for (let from = 0; from < ROUNDS.length; from += AT_ONCE) {
+  for (let from = 0; from < ROUNDS.length; from += CONCURRENT_PAGES) {
     const pages = await Promise.all(
-      ROUNDS.slice(from, from + AT_ONCE).map(async ([mission, level]) => ({
+      ROUNDS.slice(from, from + CONCURRENT_PAGES).map(async ([mission, level]) => ({
         name: `solo-${mission}-${level}`,
         page: await visit(`/solo?mission=${mission}&level=${level}&seed=${SEED}`),
       })),
     )
     for (const { page } of pages) await page.getByRole('button', { name: 'Start' }).click()
     for (const { name, page } of pages) {
-      await page.locator(HOT).first().waitFor({ timeout: 90_000 })
+      await page.locator(NEEDS_ACTION).first().waitFor({ timeout: 90_000 })
       await page.getByRole('button', { name: 'Pause' }).click()
-      await look(name, page, true)
+      await capture(name, page, true)
     }
     const [first] = pages
     if (from === 0 && first !== undefined) {
       await first.page.getByRole('button', { name: 'End' }).click()
       await first.page.getByText('The round is over.').waitFor()
-      await look('solo-after', first.page)
+      await capture('solo-after', first.page)
     }
     for (const { page } of pages) await page.close()
   }

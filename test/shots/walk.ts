@@ -1,28 +1,28 @@
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
-import { done, joinAt, openAt } from '../server/harness/classroom.ts'
+import { expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
 
 /**
  * Records the paths of first-time users who always press the most prominent button: a student from the start page to
  * the first answered request, and an instructor from opening a class to the first partition. Each step is a screenshot
  * with its elapsed time.
  */
-export async function naiveWalk(browser: Browser, url: string, to: string): Promise<void> {
-  await student(browser, url, to)
-  await lecturer(browser, url, to)
+export async function recordFirstUse(browser: Browser, url: string, outputDir: string): Promise<void> {
+  await recordStudent(browser, url, outputDir)
+  await recordInstructor(browser, url, outputDir)
 }
 
-function steps(page: Page, who: string, to: string): (what: string) => Promise<void> {
-  const beganMs = performance.now()
+function createStepRecorder(page: Page, who: string, outputDir: string): (what: string) => Promise<void> {
+  const startedAtMs = performance.now()
   let n = 0
   return async what => {
-    const atS = ((performance.now() - beganMs) / 1_000).toFixed(1)
-    await page.screenshot({ path: join(to, `${who}-${String(++n).padStart(2, '0')}.png`) })
+    const atS = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
+    await page.screenshot({ path: join(outputDir, `${who}-${String(++n).padStart(2, '0')}.png`) })
     process.stdout.write(`${who} ${n}: ${atS} s, ${what}\n`)
   }
 }
 
-async function pageOf(browser: Browser, url: string): Promise<Page> {
+async function openPage(browser: Browser, url: string): Promise<Page> {
   const page = await (await browser.newContext({ viewport: { width: 1366, height: 768 } })).newPage()
   page.setDefaultTimeout(120_000)
   await page.goto(url)
@@ -32,11 +32,11 @@ async function pageOf(browser: Browser, url: string): Promise<Page> {
 /**
  * Types the class code, then presses the digit of whichever button is highlighted, preferring requests to inbox cards.
  */
-async function student(browser: Browser, url: string, to: string): Promise<void> {
-  const { code, secret } = await openAt(url, 'First lesson')
+async function recordStudent(browser: Browser, url: string, outputDir: string): Promise<void> {
+  const { code, secret } = await openClassAt(url, 'First lesson')
   const instructor = await joinAt(url, code, { role: 'host', secret, device: 'walk' })
-  const page = await pageOf(browser, url)
-  const step = steps(page, 'student', to)
+  const page = await openPage(browser, url)
+  const step = createStepRecorder(page, 'student', outputDir)
   await page.locator('input').first().waitFor()
   await step('opens the start page, and types the code from the wall into the box that waits')
   await page.keyboard.type(code)
@@ -46,36 +46,36 @@ async function student(browser: Browser, url: string, to: string): Promise<void>
   await page.locator('.button-primary').click()
   await page.getByText('meet your node').waitFor()
   await step('waits, and reads three things')
-  await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
-  await done(instructor.command({ kind: 'brief' }))
+  await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
+  await expectOk(instructor.command({ kind: 'brief' }))
   await page.getByText('Your mission').waitFor()
   await step('the briefing')
-  await done(instructor.command({ kind: 'start', chaos: false }))
+  await expectOk(instructor.command({ kind: 'start', chaos: false }))
   await page.locator('.dock').waitFor()
   await step('the round has begun')
   for (let pressed = 0; pressed < 40; pressed++) {
-    const key = page.locator('.ticket-hot .key-hot, .slip-hot .key-hot').first()
-    await key.waitFor()
-    const label = (await key.textContent()) ?? ''
-    const ofRequest = (await page.locator('.ticket-hot .key-hot').count()) > 0
-    const digit = await (ofRequest ? page.locator('.ticket-hot .key-hot .key-cap') : key.locator('.key-cap'))
+    const button = page.locator('.ticket-hot .key-hot, .slip-hot .key-hot').first()
+    await button.waitFor()
+    const label = (await button.textContent()) ?? ''
+    const isRequest = (await page.locator('.ticket-hot .key-hot').count()) > 0
+    const digit = await (isRequest ? page.locator('.ticket-hot .key-hot .key-cap') : button.locator('.key-cap'))
       .first()
       .textContent()
     await page.keyboard.press(digit ?? '1')
     await step(`presses ${digit}, since it glows: ${label.replace(/^\d/, '').trim()}`)
     await page.waitForTimeout(700)
-    if ((await page.locator('.answers li').count()) > 0 && ofRequest) break
+    if ((await page.locator('.answers li').count()) > 0 && isRequest) break
   }
   await page.locator('.answers li').first().waitFor()
   await step('the first request is answered')
   await page.context().close()
-  await done(instructor.command({ kind: 'end' }))
+  await expectOk(instructor.command({ kind: 'end' }))
 }
 
 /** Presses the primary button on each screen, then draws a partition with the mouse. */
-async function lecturer(browser: Browser, url: string, to: string): Promise<void> {
-  const page = await pageOf(browser, `${url}/host`)
-  const step = steps(page, 'lecturer', to)
+async function recordInstructor(browser: Browser, url: string, outputDir: string): Promise<void> {
+  const page = await openPage(browser, `${url}/host`)
+  const step = createStepRecorder(page, 'lecturer', outputDir)
   await page.locator('.button-primary').waitFor()
   await step('opens the page for a class, presses the yellow button')
   await page.locator('.button-primary').click()

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import { normalizePath } from 'vite'
 import { beforeAll, describe, expect, test } from 'vitest'
 import config from '../../oxlint.config.ts'
-import { top } from '../tools/top.ts'
+import { REPO_ROOT } from '../tools/top.ts'
 
 type Case = [directory: string, code: string, rule: string | null]
 
@@ -80,7 +80,7 @@ beforeAll(() => {
     mkdirSync(dirname(join(root, path)), { recursive: true })
     writeFileSync(join(root, path), text)
   }
-  const oxlint = join(top, 'node_modules/oxlint/bin/oxlint')
+  const oxlint = join(REPO_ROOT, 'node_modules/oxlint/bin/oxlint')
   const { stdout } = spawnSync(process.execPath, [oxlint, '--format=json'], { cwd: root, encoding: 'utf8' })
   rmSync(root, { recursive: true })
   diagnostics = (JSON.parse(stdout) as { diagnostics: typeof diagnostics }).diagnostics

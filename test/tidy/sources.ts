@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { normalizePath } from 'vite'
-import { top } from '../tools/top.ts'
+import { REPO_ROOT } from '../tools/top.ts'
 
 /** A source file: its path from the repository root, with forward slashes, and its contents. */
 export interface SourceFile {
@@ -11,7 +11,7 @@ export interface SourceFile {
 
 /** Reads the files that match a glob pattern, relative to the repository root. */
 export const readFiles = (...patterns: string[]): SourceFile[] =>
-  globSync(patterns, { cwd: top }).map(path => ({
+  globSync(patterns, { cwd: REPO_ROOT }).map(path => ({
     path: normalizePath(path),
-    text: readFileSync(join(top, path), 'utf8'),
+    text: readFileSync(join(REPO_ROOT, path), 'utf8'),
   }))

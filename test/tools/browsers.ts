@@ -1,7 +1,7 @@
 // Locates the browsers for the tests. Only `ensureBrowser` changes the machine, by installing one.
 import { delimiter, join } from 'node:path'
 import { chromium } from 'playwright-core'
-import { hasDebianPackages, installDebianPackage, run, runnable } from './programs.ts'
+import { canInstallDebianPackages, installDebianPackage, run, isExecutable } from './programs.ts'
 
 /** How to find or install a browser. */
 export interface BrowserKind {
@@ -14,7 +14,7 @@ export interface BrowserKind {
   defaultPaths: readonly string[]
   debianPackage: string
   /** Playwright's downloadable build, or null if the tests need the stock browser. */
-  playwrights: { id: string; path: () => string } | null
+  playwrightBuild: { id: string; path: () => string } | null
 }
 
 export const browsers = {
@@ -29,7 +29,7 @@ export const browsers = {
       'C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe',
       'C:\\Program Files (x86)\\Google\\Chrome\\Application\\chrome.exe',
     ],
-    playwrights: { id: 'chromium', path: () => chromium.executablePath() },
+    playwrightBuild: { id: 'chromium', path: () => chromium.executablePath() },
   },
   /** The headless shell costs less than half as much per page. Full Chromium is the fallback. */
   headless: {
@@ -38,7 +38,7 @@ export const browsers = {
     debianPackage: 'chromium-headless-shell',
     programs: ['chromium-headless-shell', 'chrome-headless-shell'],
     defaultPaths: [],
-    playwrights: null,
+    playwrightBuild: null,
   },
   firefox: {
     title: 'Firefox',
@@ -50,14 +50,14 @@ export const browsers = {
       'C:\\Program Files\\Mozilla Firefox\\firefox.exe',
       'C:\\Program Files (x86)\\Mozilla Firefox\\firefox.exe',
     ],
-    playwrights: null,
+    playwrightBuild: null,
   },
 } as const satisfies Record<string, BrowserKind>
 
 /** Playwright throws if it has no build for this platform. */
-function playwrightsOwn(browser: BrowserKind): string[] {
+function playwrightPaths(browser: BrowserKind): string[] {
   try {
-    return browser.playwrights === null ? [] : [browser.playwrights.path()]
+    return browser.playwrightBuild === null ? [] : [browser.playwrightBuild.path()]
   } catch {
     return []
   }
@@ -68,11 +68,11 @@ function playwrightsOwn(browser: BrowserKind): string[] {
  * it is not found.
  */
 export function findBrowser(browser: BrowserKind): string | null {
-  const named = process.env[browser.variable]
-  if (named !== undefined && named !== '') return runnable(named) ? named : null
+  const override = process.env[browser.variable]
+  if (override !== undefined && override !== '') return isExecutable(override) ? override : null
   const folders = (process.env['PATH'] ?? '').split(delimiter).filter(folder => folder !== '')
   const onPath = browser.programs.flatMap(program => folders.map(folder => join(folder, program)))
-  return [...onPath, ...browser.defaultPaths, ...playwrightsOwn(browser)].find(runnable) ?? null
+  return [...onPath, ...browser.defaultPaths, ...playwrightPaths(browser)].find(isExecutable) ?? null
 }
 
 /**
@@ -81,13 +81,13 @@ export function findBrowser(browser: BrowserKind): string | null {
 export function ensureBrowser(browser: BrowserKind): string | null {
   const found = findBrowser(browser)
   if (found !== null) return found
-  if (hasDebianPackages()) {
+  if (canInstallDebianPackages()) {
     installDebianPackage(browser.title, browser.debianPackage)
     const installed = findBrowser(browser)
     if (installed !== null) return installed
   }
-  if (browser.playwrights === null) return null
+  if (browser.playwrightBuild === null) return null
   process.stderr.write(`No ${browser.title} here: downloading one ...\n`)
-  run(process.execPath, [join('node_modules', 'playwright-core', 'cli.js'), 'install', browser.playwrights.id])
+  run(process.execPath, [join('node_modules', 'playwright-core', 'cli.js'), 'install', browser.playwrightBuild.id])
   return findBrowser(browser)
 }

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { top } from './top.ts'
+import { REPO_ROOT } from './top.ts'
 
 /**
  * Returns the path of Bun, which the tests use to run JavaScriptCore, or null if this platform has none. The binary
@@ -9,14 +9,15 @@ import { top } from './top.ts'
  * searched.
  */
 export function findBun(): string | null {
-  const modules = join(top, 'node_modules')
+  const modules = join(REPO_ROOT, 'node_modules')
   const platforms = join(modules, '@oven')
   const folders = existsSync(platforms) ? readdirSync(platforms).map(platform => join(platforms, platform)) : []
-  const places = [...folders, join(modules, 'bun')].flatMap(folder => [
+  const candidates = [...folders, join(modules, 'bun')].flatMap(folder => [
     join(folder, 'bin', 'bun'),
     join(folder, 'bin', 'bun.exe'),
   ])
   return (
-    places.find(place => existsSync(place) && spawnSync(place, ['--version'], { stdio: 'ignore' }).status === 0) ?? null
+    candidates.find(path => existsSync(path) && spawnSync(path, ['--version'], { stdio: 'ignore' }).status === 0) ??
+    null
   )
 }

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { accessSync, constants, existsSync } from 'node:fs'
 
-export function runnable(path: string): boolean {
+export function isExecutable(path: string): boolean {
   try {
     accessSync(path, constants.X_OK)
     return true
@@ -20,7 +20,7 @@ export function run(program: string, args: string[]): boolean {
 }
 
 /** Returns true if running as root on a system with `apt-get`. */
-export const hasDebianPackages = (): boolean => process.getuid?.() === 0 && existsSync('/usr/bin/apt-get')
+export const canInstallDebianPackages = (): boolean => process.getuid?.() === 0 && existsSync('/usr/bin/apt-get')
 
 /**
  * Installs a Debian package. `title` is its display name. Failures are not reported: the caller looks for the program

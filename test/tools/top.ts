@@ -1,4 +1,4 @@
 import { resolve } from 'node:path'
 
 /** The folder that holds package.json. */
-export const top = resolve(import.meta.dirname, '..', '..')
+export const REPO_ROOT = resolve(import.meta.dirname, '..', '..')

@@ -9,12 +9,12 @@ import type { VisibleFact } from '#shared/seat/visibility.ts'
  */
 export interface PageEvent {
   node: NodeId
-  seen: Extract<VisibleFact, { kind: 'sent' | 'delivered' }>
+  visibleFact: Extract<VisibleFact, { kind: 'sent' | 'delivered' }>
   atMs: number
-  doubtMs: number
+  uncertaintyMs: number
 }
 /** One cluster's facts, as the instructor received them, and the events reported to its students. */
-export interface Observed {
+export interface ClusterObservation {
   facts: readonly Fact[]
   clockOffsetsMs: { readonly [node: NodeId]: number }
   pageEvents: readonly PageEvent[]
@@ -27,16 +27,16 @@ export interface Delivery {
   requestedMs: number
   measuredMs: number
   sentAtMs: number
-  doubtMs: number
+  uncertaintyMs: number
 }
 /**
  * `deferred` counts messages whose receiver was paused or down when they were due. `unobserved` counts those where one
  * end has no page or was not notified by a `step`.
  */
-export interface Matched {
+export interface MatchResult {
   deliveries: Delivery[]
   deferred: number
-  untold: number
+  unobserved: number
 }
 
 /**
@@ -44,47 +44,47 @@ export interface Matched {
  * node's clock time and the message, so the match is exact; identical events match in order. Messages that the facts
  * show were not delivered at the planned time are excluded.
  */
-export function match({ facts, clockOffsetsMs, pageEvents }: Observed, speed: number): Matched {
-  const frames = new Map<string, Stamp[]>()
-  for (const { node, seen, atMs, doubtMs } of pageEvents) {
-    const key = keyOf(node, seen)
-    const known = frames.get(key)
-    if (known === undefined) frames.set(key, [{ atMs, doubtMs }])
-    else known.push({ atMs, doubtMs })
+export function matchDeliveries({ facts, clockOffsetsMs, pageEvents }: ClusterObservation, speed: number): MatchResult {
+  const frames = new Map<string, Timestamp[]>()
+  for (const { node, visibleFact, atMs, uncertaintyMs } of pageEvents) {
+    const key = keyOf(node, visibleFact)
+    const existing = frames.get(key)
+    if (existing === undefined) frames.set(key, [{ atMs, uncertaintyMs }])
+    else existing.push({ atMs, uncertaintyMs })
   }
-  const takeTimestamp = (fact: FactOf<'sent'> | FactOf<'delivered'>): Stamp | null => {
+  const takeTimestamp = (fact: FactOf<'sent'> | FactOf<'delivered'>): Timestamp | null => {
     const atMs = clockAt(createClock(clockOffsetsMs[fact.node] ?? 0), fact.atMs)
     return frames.get(keyOf(fact.node, { ...fact, atMs }))?.shift() ?? null
   }
-  const sent = new Map<string, { fact: FactOf<'sent'>; from: Stamp | null }>()
-  const matched: Matched = { deliveries: [], deferred: 0, untold: 0 }
+  const sent = new Map<string, { fact: FactOf<'sent'>; from: Timestamp | null }>()
+  const matched: MatchResult = { deliveries: [], deferred: 0, unobserved: 0 }
   for (const fact of facts) {
     if (fact.kind === 'sent') sent.set(fact.message, { fact, from: takeTimestamp(fact) })
     if (fact.kind !== 'delivered') continue
-    const known = sent.get(fact.message)
+    const existing = sent.get(fact.message)
     const to = takeTimestamp(fact)
-    if (known === undefined) throw new Error(`${fact.message} arrived and was never sent`)
-    const arrivalMs = known.fact.arrivals[fact.copy]
-    if (arrivalMs === undefined || known.fact.atMs + arrivalMs !== fact.atMs) matched.deferred++
-    else if (known.from === null || to === null) matched.untold++
+    if (existing === undefined) throw new Error(`${fact.message} arrived and was never sent`)
+    const arrivalMs = existing.fact.arrivals[fact.copy]
+    if (arrivalMs === undefined || existing.fact.atMs + arrivalMs !== fact.atMs) matched.deferred++
+    else if (existing.from === null || to === null) matched.unobserved++
     else
       matched.deliveries.push({
         requestedMs: arrivalMs / speed,
-        measuredMs: to.atMs - known.from.atMs,
-        sentAtMs: known.from.atMs,
-        doubtMs: Math.max(to.doubtMs, known.from.doubtMs),
+        measuredMs: to.atMs - existing.from.atMs,
+        sentAtMs: existing.from.atMs,
+        uncertaintyMs: Math.max(to.uncertaintyMs, existing.from.uncertaintyMs),
       })
   }
   return matched
 }
 
-type Stamp = Pick<PageEvent, 'atMs' | 'doubtMs'>
-type Keyed =
+type Timestamp = Pick<PageEvent, 'atMs' | 'uncertaintyMs'>
+type KeyedEvent =
   | { kind: 'sent'; atMs: number; to: NodeId; body: object }
   | { kind: 'delivered'; atMs: number; letter: number }
 
-function keyOf(node: NodeId, one: Keyed): string {
-  return one.kind === 'delivered'
-    ? `${node} got ${one.letter} ${one.atMs}`
-    : `${node} sent ${one.to} ${one.atMs} ${JSON.stringify(one.body)}`
+function keyOf(node: NodeId, event: KeyedEvent): string {
+  return event.kind === 'delivered'
+    ? `${node} got ${event.letter} ${event.atMs}`
+    : `${node} sent ${event.to} ${event.atMs} ${JSON.stringify(event.body)}`
 }

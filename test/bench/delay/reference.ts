@@ -1,8 +1,8 @@
 import type { ChildProcess } from 'node:child_process'
 import { createServer, connect } from 'node:net'
 import type { AddressInfo } from 'node:net'
-import { otherSide, nextMessage } from '../served.ts'
-import { doubtMs } from './awake.ts'
+import { forkBenchProcess, nextMessage } from '../served.ts'
+import { timestampUncertaintyMs } from './awake.ts'
 import type { Delivery } from './match.ts'
 
 /**
@@ -12,25 +12,25 @@ import type { Delivery } from './match.ts'
  */
 export const REFERENCE = '--reference'
 
-const EVERY_MS = 25
+const INTERVAL_MS = 25
 const DELAY_MS_MIN = 1_500
 const DELAY_MS_MAX = 6_000
 /** A sequence number and a delay, each a big-endian uint32. */
-const WORD_BYTES = 8
+const RECORD_BYTES = 8
 
 /** Runs the reference process: reports its port to the parent and streams records to the client that connects. */
-export function refer(): void {
+export function runReferenceProcess(): void {
   const server = createServer(socket => {
     socket.setNoDelay(true)
     let n = 0
     const timer = setInterval(() => {
       const delayMs = DELAY_MS_MIN + Math.floor(Math.random() * (DELAY_MS_MAX - DELAY_MS_MIN + 1))
-      const word = Buffer.alloc(WORD_BYTES)
-      word.writeUInt32BE(++n, 0)
-      word.writeUInt32BE(delayMs, 4)
-      socket.write(word)
-      setTimeout(() => socket.write(word), delayMs)
-    }, EVERY_MS)
+      const record = Buffer.alloc(RECORD_BYTES)
+      record.writeUInt32BE(++n, 0)
+      record.writeUInt32BE(delayMs, 4)
+      socket.write(record)
+      setTimeout(() => socket.write(record), delayMs)
+    }, INTERVAL_MS)
     socket.on('error', () => {})
     socket.on('close', () => {
       clearInterval(timer)
@@ -42,26 +42,26 @@ export function refer(): void {
 
 /** Starts the reference process. `stop` ends it and returns the measurements. */
 export async function startReference(url: string): Promise<{ stop(): Delivery[] }> {
-  const child: ChildProcess = otherSide(url, REFERENCE)
+  const child: ChildProcess = forkBenchProcess(url, REFERENCE)
   const port = await nextMessage<number>(child)
   const socket = connect(port, '127.0.0.1')
-  const firstArrivals = new Map<number, { atMs: number; doubt: number }>()
+  const firstArrivals = new Map<number, { atMs: number; uncertaintyMs: number }>()
   const deliveries: Delivery[] = []
-  let rest = Buffer.alloc(0)
+  let buffered = Buffer.alloc(0)
   socket.on('data', chunk => {
     const atMs = performance.now()
-    const doubt = doubtMs(atMs)
-    rest = Buffer.concat([rest, chunk])
-    for (; rest.length >= WORD_BYTES; rest = rest.subarray(WORD_BYTES)) {
-      const n = rest.readUInt32BE(0)
+    const uncertaintyMs = timestampUncertaintyMs(atMs)
+    buffered = Buffer.concat([buffered, chunk])
+    for (; buffered.length >= RECORD_BYTES; buffered = buffered.subarray(RECORD_BYTES)) {
+      const n = buffered.readUInt32BE(0)
       const first = firstArrivals.get(n)
-      if (first === undefined) firstArrivals.set(n, { atMs, doubt })
+      if (first === undefined) firstArrivals.set(n, { atMs, uncertaintyMs })
       else
         deliveries.push({
-          requestedMs: rest.readUInt32BE(4),
+          requestedMs: buffered.readUInt32BE(4),
           measuredMs: atMs - first.atMs,
           sentAtMs: first.atMs,
-          doubtMs: Math.max(first.doubt, doubt),
+          uncertaintyMs: Math.max(first.uncertaintyMs, uncertaintyMs),
         })
     }
   })

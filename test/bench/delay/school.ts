@@ -3,16 +3,16 @@ import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import { unpackFacts } from '#shared/recording/compact-facts.ts'
 import type { PackedFact } from '#shared/recording/compact-facts.ts'
 import type { InstructorCluster, InstructorCommand, ToClient } from '#shared/wire/messages.ts'
-import { openAt, until } from '../../server/harness/classroom.ts'
-import { pause } from '../served.ts'
-import { BarePage, heardIn, typeOf } from './bare-page.ts'
+import { openClassAt, until } from '../../server/harness/classroom.ts'
+import { sleep } from '../served.ts'
+import { LoadClient, decodeFrame, frameTypeOf } from './bare-page.ts'
 import type { Frame } from './bare-page.ts'
-import type { Observed, PageEvent } from './match.ts'
-import { Player } from './player.ts'
-import { Tape } from './tape.ts'
+import type { ClusterObservation, PageEvent } from './match.ts'
+import { ScriptedStudent } from './player.ts'
+import { FrameLog } from './tape.ts'
 
 /** Describes one class of the load: its size, speed and faults. A null fault parameter means all nodes of a cluster. */
-export interface Plan {
+export interface LoadPlan {
   title: string
   students: number
   clusterSize: number
@@ -30,7 +30,7 @@ export interface PlannedFault {
 }
 
 interface Student {
-  page: BarePage
+  page: LoadClient
   cluster: number | null
 }
 /** Page number of the instructor in the frame log. Students are numbered from 1. */
@@ -54,25 +54,25 @@ export interface FrameSize {
 const unread: { frame: Frame; read(frame: Frame): void }[] = []
 let isReading = false
 
-function later(frame: Frame, read: (frame: Frame) => void): void {
+function deferRead(frame: Frame, read: (frame: Frame) => void): void {
   unread.push({ frame, read })
   if (isReading) return
   isReading = true
   setImmediate(() => {
     isReading = false
-    for (const one of unread.splice(0)) one.read(one.frame)
+    for (const item of unread.splice(0)) item.read(item.frame)
   })
 }
 
 /** One class under load, with a `LoadClient` for its instructor and for each student. */
-export class School {
-  readonly plan: Plan
+export class LoadClass {
+  readonly plan: LoadPlan
   readonly #students: Student[] = []
-  readonly #tape = new Tape()
+  readonly #frameLog = new FrameLog()
   readonly #answers = new Map<number, ToClient['nack']['reason'] | null>()
   readonly #timers = new Set<NodeJS.Timeout>()
-  readonly #pinging: NodeJS.Timeout[] = []
-  #instructor: BarePage | null = null
+  readonly #pingTimers: NodeJS.Timeout[] = []
+  #instructor: LoadClient | null = null
   #playing = false
   #commandSeq = 0
   /** Number of student actions that the server refused. */
@@ -81,17 +81,17 @@ export class School {
   /** Latency from each student action to its acknowledgement. */
   readonly ackMs: number[] = []
   readonly sentFrames: FrameSize[] = []
-  readonly #actedMs = new Map<string, number>()
+  readonly #actedAtMs = new Map<string, number>()
 
-  constructor(plan: Plan) {
+  constructor(plan: LoadPlan) {
     this.plan = plan
   }
 
   /** Opens the class, joins the students and starts a round. */
   async begin(url: string): Promise<void> {
     const { title, students } = this.plan
-    const { code, secret } = await openAt(url, title)
-    this.#instructor = await BarePage.join(url, code, { role: 'host', secret }, frame =>
+    const { code, secret } = await openClassAt(url, title)
+    this.#instructor = await LoadClient.join(url, code, { role: 'host', secret }, frame =>
       this.#handleInstructorFrame(frame),
     )
     for (let n = 0; n < students; n++) await this.#enrol(url, code, `Student ${n + 1}`)
@@ -102,7 +102,7 @@ export class School {
   async beginRound(): Promise<void> {
     const { clusterSize, speed, faults, minutes } = this.plan
     for (const student of this.#students) student.cluster = null
-    await this.#afterTheLast({
+    await this.#commandWithRetry({
       kind: 'set-up',
       scenario: 'election',
       level: 'L2',
@@ -115,10 +115,10 @@ export class School {
     await this.#command({ kind: 'speed', speed })
     const nodes = NODE_IDS.slice(0, clusterSize)
     for (const { type, params, durationMs } of faults) {
-      const whole = Object.fromEntries(
+      const resolvedParams = Object.fromEntries(
         Object.entries(params).map(([name, value]) => [name, value === null ? nodes : value]),
       )
-      await this.#command({ kind: 'fault', cluster: null, type, params: whole, durationMs })
+      await this.#command({ kind: 'fault', cluster: null, type, params: resolvedParams, durationMs })
     }
   }
 
@@ -135,7 +135,7 @@ export class School {
   }
 
   /** Returns the observations of each cluster. */
-  observed(): Observed[] {
+  observed(): ClusterObservation[] {
     const clusters: { facts: PackedFact[]; clockOffsetsMs: { [node: NodeId]: number }; pageEvents: PageEvent[] }[] = []
     const nodes = new Map<number, NodeId>()
     const open = ({ cluster, nodes: ids, clockOffsetsMs, facts }: InstructorCluster): void => {
@@ -145,85 +145,88 @@ export class School {
         pageEvents: [],
       }
     }
-    const all: { page: number; pageEvents: PageEvent }[] = []
-    for (const { page, frame } of this.#tape.frames()) {
-      const heard = heardIn(frame)
-      if (heard.type === 'cockpit') heard.body.clusters.forEach(open)
-      if (heard.type === 'facts') clusters[heard.body.cluster]?.facts.push(...heard.body.facts)
-      if (heard.type === 'self') nodes.set(page, heard.body.self.id)
-      if (heard.type !== 'step') continue
+    const allEvents: { page: number; pageEvents: PageEvent }[] = []
+    for (const { page, frame } of this.#frameLog.frames()) {
+      const message = decodeFrame(frame)
+      if (message.type === 'cockpit') message.body.clusters.forEach(open)
+      if (message.type === 'facts') clusters[message.body.cluster]?.facts.push(...message.body.facts)
+      if (message.type === 'self') nodes.set(page, message.body.self.id)
+      if (message.type !== 'step') continue
       const node = nodes.get(page)
       if (node === undefined) throw new Error('a page was told of a step before it was told of its node')
-      for (const seen of heard.body.visibleFacts)
-        if (seen.kind === 'sent' || seen.kind === 'delivered')
-          all.push({ page, pageEvents: { node, seen, atMs: frame.atMs, doubtMs: frame.doubtMs } })
+      for (const fact of message.body.visibleFacts)
+        if (fact.kind === 'sent' || fact.kind === 'delivered')
+          allEvents.push({
+            page,
+            pageEvents: { node, visibleFact: fact, atMs: frame.atMs, uncertaintyMs: frame.uncertaintyMs },
+          })
     }
-    for (const { page, pageEvents } of all)
+    for (const { page, pageEvents } of allEvents)
       clusters[this.#students[page - 1]?.cluster ?? -1]?.pageEvents.push(pageEvents)
-    return clusters.map(one => ({ ...one, facts: unpackFacts(one.facts) }))
+    return clusters.map(item => ({ ...item, facts: unpackFacts(item.facts) }))
   }
 
   /** Returns all logged frames with their page numbers. */
   traffic(): Iterable<{ page: number; frame: Frame }> {
-    return this.#tape.frames()
+    return this.#frameLog.frames()
   }
 
   /** Returns the room-state patches, which `traffic` does not include. */
   patches(): FrameSize[] {
-    return [this.#instructor, ...this.#students.map(({ page }) => page)].flatMap((line, page) =>
-      (line?.patches ?? []).map(one => ({ page, ...one })),
+    return [this.#instructor, ...this.#students.map(({ page }) => page)].flatMap((client, page) =>
+      (client?.patches ?? []).map(item => ({ page, ...item })),
     )
   }
 
   /** Number of students whose connection has closed. */
-  get lost(): number {
+  get disconnectedCount(): number {
     return this.#students.filter(({ page }) => !page.open).length
   }
 
   leave(): void {
-    for (const timer of this.#pinging) clearInterval(timer)
+    for (const timer of this.#pingTimers) clearInterval(timer)
     this.#instructor?.leave()
     for (const { page } of this.#students) page.leave()
   }
 
   async #enrol(url: string, code: string, name: string): Promise<void> {
-    const player = new Player(Math.random)
-    const waiting: Frame[] = []
+    const player = new ScriptedStudent(Math.random)
+    const earlyFrames: Frame[] = []
     let student: Student | null = null
     const number = this.#students.length + 1
-    const hear = (frame: Frame): void => {
-      this.#tape.add(number, frame)
-      if (student === null) waiting.push(frame)
-      else this.#studentHears(student, player, frame, number)
+    const onFrame = (frame: Frame): void => {
+      this.#frameLog.add(number, frame)
+      if (student === null) earlyFrames.push(frame)
+      else this.#handleStudentFrame(student, player, frame, number)
     }
-    const page = await BarePage.join(url, code, { role: 'student', name }, frame => later(frame, hear))
+    const page = await LoadClient.join(url, code, { role: 'student', name }, frame => deferRead(frame, onFrame))
     student = { page, cluster: null }
     this.#students.push(student)
-    for (const frame of waiting) this.#studentHears(student, player, frame, number)
+    for (const frame of earlyFrames) this.#handleStudentFrame(student, player, frame, number)
     if (this.plan.pings !== true) return
     let pings = 0
-    this.#pinging.push(setInterval(() => this.#recordSent(number, page.send('ping', { n: ++pings })), PING_EVERY_MS))
+    this.#pingTimers.push(setInterval(() => this.#recordSent(number, page.send('ping', { n: ++pings })), PING_EVERY_MS))
   }
 
   #recordSent(page: number, bytes: number): void {
     this.sentFrames.push({ page, atMs: performance.now(), bytes })
   }
 
-  #studentHears(student: Student, player: Player, frame: Frame, number: number): void {
-    const heard = heardIn(frame)
-    if (heard.type === 'nack') this.refused++
-    if (heard.type === 'ack') {
-      const actedMs = this.#actedMs.get(`${number} ${heard.body.seq}`)
-      if (actedMs !== undefined) this.ackMs.push(frame.atMs - actedMs)
+  #handleStudentFrame(student: Student, player: ScriptedStudent, frame: Frame, number: number): void {
+    const message = decodeFrame(frame)
+    if (message.type === 'nack') this.refused++
+    if (message.type === 'ack') {
+      const actedAtMs = this.#actedAtMs.get(`${number} ${message.body.seq}`)
+      if (actedAtMs !== undefined) this.ackMs.push(frame.atMs - actedAtMs)
     }
-    if (heard.type === 'recordings') student.cluster = heard.body.recordings[0]?.cluster ?? null
-    for (const { afterMs, action } of player.hear(heard)) {
+    if (message.type === 'recordings') student.cluster = message.body.recordings[0]?.cluster ?? null
+    for (const { afterMs, action } of player.handleMessage(message)) {
       const timer = setTimeout(() => {
         this.#timers.delete(timer)
         if (!this.#playing) return
         this.acts++
         const seq = student.page.nextSeq()
-        this.#actedMs.set(`${number} ${seq}`, performance.now())
+        this.#actedAtMs.set(`${number} ${seq}`, performance.now())
         this.#recordSent(number, student.page.send('act', { seq, action }))
       }, afterMs)
       this.#timers.add(timer)
@@ -231,26 +234,26 @@ export class School {
   }
 
   #handleInstructorFrame(frame: Frame): void {
-    const type = typeOf(frame)
-    if (type === 'cockpit' || type === 'facts') this.#tape.add(INSTRUCTOR_PAGE, frame)
+    const type = frameTypeOf(frame)
+    if (type === 'cockpit' || type === 'facts') this.#frameLog.add(INSTRUCTOR_PAGE, frame)
     if (type !== 'ack' && type !== 'nack') return
-    const heard = heardIn(frame)
-    if (heard.type === 'ack') this.#answers.set(heard.body.seq, null)
-    if (heard.type === 'nack') this.#answers.set(heard.body.seq, heard.body.reason)
+    const message = decodeFrame(frame)
+    if (message.type === 'ack') this.#answers.set(message.body.seq, null)
+    if (message.type === 'nack') this.#answers.set(message.body.seq, message.body.reason)
   }
 
   /**
    * Sends a command, retrying if it is refused. Students receive their recordings shortly before the class is ready for
    * the next round.
    */
-  async #afterTheLast(command: InstructorCommand): Promise<void> {
-    const untilMs = performance.now() + ROUND_OVER_MS_MAX
+  async #commandWithRetry(command: InstructorCommand): Promise<void> {
+    const deadlineMs = performance.now() + ROUND_OVER_MS_MAX
     for (;;) {
       try {
         return await this.#command(command)
       } catch (error) {
-        if (performance.now() > untilMs) throw error
-        await pause(RETRY_DELAY_MS)
+        if (performance.now() > deadlineMs) throw error
+        await sleep(RETRY_DELAY_MS)
       }
     }
   }

@@ -1,10 +1,10 @@
-import { judgeAll } from './whole.ts'
-import { knownHistories } from './alone.ts'
+import { checkAll } from './whole.ts'
+import { loadFixtures } from './alone.ts'
 import { timed } from '../table.ts'
 
 /** Checks the history named on the command line before the JIT has warmed up, and prints the time in ms. */
 
 const [name] = process.argv.slice(2)
-const one = knownHistories().find(known => known.name === name)
-if (one === undefined) throw new Error(`no history is called ${name}`)
-process.stdout.write(`${timed(() => judgeAll([one])).ms}\n`)
+const fixture = loadFixtures().find(candidate => candidate.name === name)
+if (fixture === undefined) throw new Error(`no history is called ${name}`)
+process.stdout.write(`${timed(() => checkAll([fixture])).ms}\n`)

@@ -16,17 +16,17 @@ const FLAGS = [
   '--js-flags=--expose-gc',
 ]
 
-export function launch(): Promise<Browser> {
+export function launchBrowser(): Promise<Browser> {
   return chromium.launch({ executablePath: browserPath('chromium'), args: FLAGS })
 }
 
-export interface Slow {
+export interface Throttling {
   cpu: number
   bitsPerSecond: number
   latencyMs: number
 }
 
-export interface Visit {
+export interface PageSession {
   context: BrowserContext
   page: Page
   cdp: CDPSession
@@ -35,7 +35,11 @@ export interface Visit {
 }
 
 /** Opens a page in a new context with an empty cache. `prepare` runs before the page's own scripts. */
-export async function open(browser: Browser, slow: Slow | null, prepare?: () => void): Promise<Visit> {
+export async function openPage(
+  browser: Browser,
+  throttling: Throttling | null,
+  prepare?: () => void,
+): Promise<PageSession> {
   const context = await browser.newContext({ viewport: VIEWPORT })
   const page = await context.newPage()
   const cdp = await context.newCDPSession(page)
@@ -44,14 +48,14 @@ export async function open(browser: Browser, slow: Slow | null, prepare?: () => 
     received += encodedDataLength
   })
   await cdp.send('Network.enable')
-  if (slow !== null) {
+  if (throttling !== null) {
     await cdp.send('Network.emulateNetworkConditions', {
       offline: false,
-      latency: slow.latencyMs,
-      downloadThroughput: slow.bitsPerSecond / 8,
-      uploadThroughput: slow.bitsPerSecond / 8,
+      latency: throttling.latencyMs,
+      downloadThroughput: throttling.bitsPerSecond / 8,
+      uploadThroughput: throttling.bitsPerSecond / 8,
     })
-    await cdp.send('Emulation.setCPUThrottlingRate', { rate: slow.cpu })
+    await cdp.send('Emulation.setCPUThrottlingRate', { rate: throttling.cpu })
   }
   if (prepare !== undefined) await page.addInitScript(prepare)
   return { context, page, cdp, bytes: () => received }
@@ -65,26 +69,26 @@ export async function heapMb(cdp: CDPSession): Promise<number> {
 }
 
 /** Measures a page's frame rate and its longest gap between frames, using `requestAnimationFrame`. */
-export function framesOf(page: Page, forMs: number): Promise<{ perSecond: number; worstGapMs: number }> {
+export function measureFrameRate(page: Page, durationMs: number): Promise<{ perSecond: number; worstGapMs: number }> {
   return page.evaluate(
     ms =>
       new Promise<{ perSecond: number; worstGapMs: number }>(resolve => {
         let frames = 0
-        let beganMs = 0
+        let startMs = 0
         let lastMs = 0
         let worstGapMs = 0
         const frame = (nowMs: number): void => {
-          if (beganMs === 0) beganMs = nowMs
+          if (startMs === 0) startMs = nowMs
           else {
             frames++
             worstGapMs = Math.max(worstGapMs, nowMs - lastMs)
           }
           lastMs = nowMs
-          if (nowMs - beganMs < ms) requestAnimationFrame(frame)
-          else resolve({ perSecond: frames / ((nowMs - beganMs) / 1_000), worstGapMs })
+          if (nowMs - startMs < ms) requestAnimationFrame(frame)
+          else resolve({ perSecond: frames / ((nowMs - startMs) / 1_000), worstGapMs })
         }
         requestAnimationFrame(frame)
       }),
-    forMs,
+    durationMs,
   )
 }

@@ -3,7 +3,7 @@ import { recordRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { median } from '../table.ts'
-import { framesOf, open } from './browser.ts'
+import { measureFrameRate, openPage } from './browser.ts'
 import { openFile } from './replaying.ts'
 
 /**
@@ -12,13 +12,13 @@ import { openFile } from './replaying.ts'
  */
 
 const ROUND_MS = 7_200_000
-const WATCHED_MS = 4_000
+const MEASURE_MS = 4_000
 const MOVES = 150
-const NEARER_MAX = 30
+const ZOOM_STEPS_MAX = 30
 /** Close to the maximum number of messages that the diagram draws. */
-const FULL = 1_200
+const FULL_MESSAGE_COUNT = 1_200
 
-export interface Moved {
+export interface GestureCost {
   frames: number
   worstGapMs: number
   /** Median and maximum redraw time during the gesture. */
@@ -29,22 +29,22 @@ export interface DiagramCost {
   facts: number
   openedMs: number
   stillFrames: number
-  pagePan: Moved
-  fullPan: Moved
-  wholePan: Moved
-  scrub: Moved
+  pagePan: GestureCost
+  fullPan: GestureCost
+  wholePan: GestureCost
+  scrub: GestureCost
   /** Frame rate while scrubbing with the stage shown instead of the diagram. */
-  aboveFrames: number
+  stageFrames: number
   /** Time to stroke `referenceLines` plain lines one by one on a canvas of the same size and read it back. */
-  bareMs: number
-  bareLines: number
+  referenceMs: number
+  referenceLines: number
 }
 
-const drawn = (page: Page, what: string): Promise<string> =>
-  page.locator('.diagram-lower').evaluate((canvas, key) => canvas.getAttribute(`data-${key}`) ?? '', what)
+const readCanvasData = (page: Page, name: string): Promise<string> =>
+  page.locator('.diagram-lower').evaluate((canvas, key) => canvas.getAttribute(`data-${key}`) ?? '', name)
 
 /** Measures the frame rate and redraw times during a gesture. */
-async function watched(page: Page, move: () => Promise<void>): Promise<Moved> {
+async function measureGesture(page: Page, gesture: () => Promise<void>): Promise<GestureCost> {
   await page.evaluate(() => {
     const costs: number[] = []
     const canvas = document.querySelector('.diagram-lower')
@@ -54,15 +54,15 @@ async function watched(page: Page, move: () => Promise<void>): Promise<Moved> {
         attributeFilter: ['data-draw-ms'],
       })
   })
-  const counting = framesOf(page, WATCHED_MS)
-  await move()
-  const { perSecond, worstGapMs } = await counting
+  const frameRate = measureFrameRate(page, MEASURE_MS)
+  await gesture()
+  const { perSecond, worstGapMs } = await frameRate
   const costs = await page.evaluate(() => (window as unknown as { drawCosts: number[] }).drawCosts)
   return {
     frames: perSecond,
     worstGapMs,
     drawMs: { p50: median(costs), max: Math.max(0, ...costs) },
-    messages: await drawn(page, 'messages'),
+    messages: await readCanvasData(page, 'messages'),
   }
 }
 
@@ -70,11 +70,11 @@ async function watched(page: Page, move: () => Promise<void>): Promise<Moved> {
 async function pan(page: Page): Promise<void> {
   const box = await page.locator('.diagram-plot').boundingBox()
   if (box === null) throw new Error('there is no diagram')
-  const untilMs = performance.now() + WATCHED_MS
+  const deadlineMs = performance.now() + MEASURE_MS
   const y = box.y + box.height / 2
   await page.mouse.move(box.x + box.width / 2, y)
   await page.mouse.down()
-  for (let n = 0; performance.now() < untilMs; n++)
+  for (let n = 0; performance.now() < deadlineMs; n++)
     await page.mouse.move(box.x + box.width * (0.5 + 0.35 * Math.sin(n / 8)), y)
   await page.mouse.up()
 }
@@ -89,10 +89,10 @@ async function scrub(page: Page): Promise<void> {
 }
 
 /** Runs the diagram benchmark in a new page. */
-export async function diagram(browser: Browser, url: string): Promise<DiagramCost> {
+export async function measureDiagram(browser: Browser, url: string): Promise<DiagramCost> {
   const mission = scenarios['quorum-store']
   if (mission === undefined) throw new Error('there is no mission quorum-store')
-  const { page, context } = await open(browser, null)
+  const { page, context } = await openPage(browser, null)
   await page.goto(`${url}/replay`)
   await page.locator('input[type="file"]').first().waitFor({ state: 'attached' })
   const openedMs = await openFile(
@@ -102,28 +102,28 @@ export async function diagram(browser: Browser, url: string): Promise<DiagramCos
     ),
   )
   await page.locator('.diagram-plot').focus()
-  const { perSecond: stillFrames } = await framesOf(page, WATCHED_MS / 2)
-  const pagePan = await watched(page, () => pan(page))
+  const { perSecond: stillFrames } = await measureFrameRate(page, MEASURE_MS / 2)
+  const pagePan = await measureGesture(page, () => pan(page))
   await page.keyboard.press('9')
-  const wholePan = await watched(page, () => pan(page))
+  const wholePan = await measureGesture(page, () => pan(page))
   // Zoom until the maximum number of messages is drawn.
   await page.keyboard.press('0')
-  for (let n = 0; n < NEARER_MAX && Number(await drawn(page, 'messages')) < FULL; n++) {
+  for (let n = 0; n < ZOOM_STEPS_MAX && Number(await readCanvasData(page, 'messages')) < FULL_MESSAGE_COUNT; n++) {
     await page.mouse.wheel(0, 45)
     await page.waitForTimeout(60)
   }
-  const fullPan = await watched(page, () => pan(page))
-  const scrubbed = await watched(page, () => scrub(page))
-  const bareLines = 2_000
-  const bareMs = await page.evaluate(count => {
+  const fullPan = await measureGesture(page, () => pan(page))
+  const scrubbed = await measureGesture(page, () => scrub(page))
+  const referenceLines = 2_000
+  const referenceMs = await page.evaluate(count => {
     const canvas = document.createElement('canvas')
-    const shown = document.querySelector<HTMLCanvasElement>('.diagram-lower')
+    const diagramCanvas = document.querySelector<HTMLCanvasElement>('.diagram-lower')
     const context2d = canvas.getContext('2d')
     const times: number[] = []
-    canvas.width = shown?.width ?? 0
-    canvas.height = shown?.height ?? 0
+    canvas.width = diagramCanvas?.width ?? 0
+    canvas.height = diagramCanvas?.height ?? 0
     for (let run = 0; run < 9; run++) {
-      const beganMs = performance.now()
+      const startMs = performance.now()
       context2d?.clearRect(0, 0, canvas.width, canvas.height)
       for (let n = 0; n < count; n++) {
         context2d?.beginPath()
@@ -133,16 +133,27 @@ export async function diagram(browser: Browser, url: string): Promise<DiagramCos
       }
       // Read a pixel back to force the queued drawing commands to run.
       context2d?.getImageData(0, 0, 1, 1)
-      times.push(performance.now() - beganMs)
+      times.push(performance.now() - startMs)
     }
     return times.toSorted((a, b) => a - b)[4] ?? NaN
-  }, bareLines)
+  }, referenceLines)
   await page.keyboard.press('v')
   await page.locator('.diagram-plot').waitFor({ state: 'detached' })
-  const counting = framesOf(page, WATCHED_MS)
+  const frameRate = measureFrameRate(page, MEASURE_MS)
   await scrub(page)
-  const { perSecond: aboveFrames } = await counting
+  const { perSecond: stageFrames } = await frameRate
   const facts = Number(await page.locator('.replay-digest').getAttribute('data-facts'))
   await context.close()
-  return { facts, openedMs, stillFrames, pagePan, fullPan, wholePan, scrub: scrubbed, aboveFrames, bareMs, bareLines }
+  return {
+    facts,
+    openedMs,
+    stillFrames,
+    pagePan,
+    fullPan,
+    wholePan,
+    scrub: scrubbed,
+    stageFrames,
+    referenceMs,
+    referenceLines,
+  }
 }

@@ -1,11 +1,11 @@
 import type { Browser } from 'playwright-core'
 import { median } from '../table.ts'
-import { open } from './browser.ts'
-import type { Slow } from './browser.ts'
+import { openPage } from './browser.ts'
+import type { Throttling } from './browser.ts'
 
 /** Measures how soon the join page accepts input on a slow laptop and a shared network. */
 
-const SLOW: Slow = { cpu: 4, bitsPerSecond: 10_000_000, latencyMs: 40 }
+const THROTTLING: Throttling = { cpu: 4, bitsPerSecond: 10_000_000, latencyMs: 40 }
 const RUNS = 7
 
 /** Runs in the page. Types a character into the code field until it appears in its box, and records that time. */
@@ -23,21 +23,21 @@ function tryToType(): void {
   attempt()
 }
 
-export interface Loading {
+export interface LoadTimes {
   interactiveMs: number
   worstMs: number
   paintedMs: number
 }
 
 /** Returns the median times over several uncached visits, and the worst time to interactive. */
-export async function loading(browser: Browser, url: string): Promise<Loading> {
+export async function measureLoadTimes(browser: Browser, url: string): Promise<LoadTimes> {
   const interactive: number[] = []
   const painted: number[] = []
   for (let run = 0; run < RUNS; run++) {
-    const { context, page } = await open(browser, SLOW, tryToType)
+    const { context, page } = await openPage(browser, THROTTLING, tryToType)
     await page.goto(url)
-    const at = await page.waitForFunction(() => (window as unknown as { interactiveMs?: number }).interactiveMs)
-    interactive.push(Number(await at.jsonValue()))
+    const handle = await page.waitForFunction(() => (window as unknown as { interactiveMs?: number }).interactiveMs)
+    interactive.push(Number(await handle.jsonValue()))
     painted.push(await page.evaluate(() => performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? NaN))
     await context.close()
   }

@@ -3,7 +3,7 @@ import { recordRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { median } from '../table.ts'
-import { framesOf, heapMb, open } from './browser.ts'
+import { measureFrameRate, heapMb, openPage } from './browser.ts'
 
 /**
  * Measures the replay page on a long round, and how quickly it computes what-if futures. Times are taken inside the
@@ -13,12 +13,12 @@ import { framesOf, heapMb, open } from './browser.ts'
 const HOUR_MS = 3_600_000
 const ROUND_MS = 300_000
 const SEEKS = 200
-const WATCHED_MS = 5_000
-const FUTURES_AT: readonly number[] = [0, 0.25, 0.5]
+const MEASURE_MS = 5_000
+const FORK_POSITIONS: readonly number[] = [0, 0.25, 0.5]
 /** Number of fork times on the curve. Must match the what-if model. */
-const CURVE_TIMES = 60
+const CURVE_POINT_COUNT = 60
 
-export interface LongRound {
+export interface LongRoundCost {
   missionId: string
   facts: number
   openedMs: number
@@ -26,17 +26,17 @@ export interface LongRound {
   frames: number
   heapMb: number
 }
-export interface Futures {
+export interface FuturesCost {
   missionId: string
   /** Time to compute 100 futures at each of `FORK_POSITIONS`. Median of three. */
   hundredMs: readonly number[]
   /** Times until the curve has every other point, all points, and all futures. */
   shapeMs: number
-  everyMs: number
+  allPointsMs: number
   wholeMs: number
 }
 
-const textOf = (id: string, rules: string, durationMs: number): string => {
+const recordRoundText = (id: string, rules: string, durationMs: number): string => {
   const mission = scenarios[id]
   if (mission === undefined) throw new Error(`there is no mission ${id}`)
   return encodeRecording(recordRound(mission, { seed: 3, nodes: 5, durationMs, rules, chaos: 'monkey', level: 'L2' }))
@@ -46,22 +46,22 @@ const textOf = (id: string, rules: string, durationMs: number): string => {
 export function openFile(page: Page, text: string): Promise<number> {
   return page.evaluate(
     content =>
-      new Promise<number>((settle, fail) => {
+      new Promise<number>((resolve, reject) => {
         const input = document.querySelector('input[type="file"]')
         if (!(input instanceof HTMLInputElement)) {
-          fail(new Error('no file can be opened'))
+          reject(new Error('no file can be opened'))
           return
         }
         const files = new DataTransfer()
-        const beganMs = performance.now()
+        const startMs = performance.now()
         files.items.add(new File([content], 'round.jsonl'))
         input.files = files.files
-        const look = (): void => {
-          if (document.querySelector('.replay-digest') === null) requestAnimationFrame(look)
-          else requestAnimationFrame(() => settle(performance.now() - beganMs))
+        const poll = (): void => {
+          if (document.querySelector('.replay-digest') === null) requestAnimationFrame(poll)
+          else requestAnimationFrame(() => resolve(performance.now() - startMs))
         }
         input.dispatchEvent(new Event('change', { bubbles: true }))
-        look()
+        poll()
       }),
     text,
   )
@@ -71,57 +71,57 @@ export function openFile(page: Page, text: string): Promise<number> {
  * Clicks the timeline at each position (a fraction of its width) and returns the ms from each click to the frame that
  * shows the new time.
  */
-async function seeks(page: Page, shares: readonly number[]): Promise<number[]> {
+async function timeSeeks(page: Page, positions: readonly number[]): Promise<number[]> {
   await page.evaluate(() => {
     const times: number[] = []
-    let beganMs = 0
+    let startMs = 0
     Object.assign(window, { seekTimes: times })
     addEventListener(
       'pointerdown',
       () => {
-        beganMs = performance.now()
+        startMs = performance.now()
       },
       true,
     )
     const clock = document.querySelector('.scrub-clock time')
     if (clock !== null)
       new MutationObserver(() => {
-        if (beganMs > 0) {
-          const from = beganMs
-          beganMs = 0
+        if (startMs > 0) {
+          const from = startMs
+          startMs = 0
           requestAnimationFrame(() => times.push(performance.now() - from))
         }
       }).observe(clock, { childList: true, characterData: true, subtree: true })
   })
   const box = await page.locator('.scrub .timeline').boundingBox()
   if (box === null) throw new Error('there is no line of time')
-  for (const share of shares) {
-    await page.mouse.click(box.x + share * box.width, box.y + 4)
+  for (const position of positions) {
+    await page.mouse.click(box.x + position * box.width, box.y + 4)
     await page.waitForTimeout(30)
   }
   return page.evaluate(() => (window as unknown as { seekTimes: number[] }).seekTimes)
 }
 
-const at = (sorted: readonly number[], share: number): number =>
-  sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? NaN
+const quantile = (sorted: readonly number[], fraction: number): number =>
+  sorted[Math.min(sorted.length - 1, Math.floor(fraction * sorted.length))] ?? NaN
 
-export async function longRound(browser: Browser, url: string, id: string): Promise<LongRound> {
-  const { page, cdp, context } = await open(browser, null)
+export async function measureLongRound(browser: Browser, url: string, id: string): Promise<LongRoundCost> {
+  const { page, cdp, context } = await openPage(browser, null)
   await page.goto(`${url}/replay`)
   await page.locator('input[type="file"]').first().waitFor({ state: 'attached' })
-  const openedMs = await openFile(page, textOf(id, 'good', HOUR_MS))
+  const openedMs = await openFile(page, recordRoundText(id, 'good', HOUR_MS))
   await page.locator('.stage-host canvas').waitFor()
   // A fixed-seed generator, so that every run seeks to the same positions.
   let state = 12_345
-  const shares = Array.from({ length: SEEKS }, () => {
+  const positions = Array.from({ length: SEEKS }, () => {
     state = (state * 1_103_515_245 + 12_345) % 2_147_483_648
     return state / 2_147_483_648
   })
-  const times = (await seeks(page, shares)).toSorted((a, b) => a - b)
+  const times = (await timeSeeks(page, positions)).toSorted((a, b) => a - b)
   await page.getByRole('button', { name: /^Speed/ }).click({ clickCount: 4 })
   await page.keyboard.press('Home')
   await page.keyboard.press(' ')
-  const { perSecond } = await framesOf(page, WATCHED_MS)
+  const { perSecond } = await measureFrameRate(page, MEASURE_MS)
   const facts = Number(await page.locator('.replay-digest').getAttribute('data-facts'))
   const heap = await heapMb(cdp)
   await context.close()
@@ -129,78 +129,81 @@ export async function longRound(browser: Browser, url: string, id: string): Prom
     missionId: id,
     facts,
     openedMs,
-    seekMs: { p50: median(times), p99: at(times, 0.99) },
+    seekMs: { p50: median(times), p99: quantile(times, 0.99) },
     frames: perSecond,
     heapMb: heap,
   }
 }
 
-export async function futures(browser: Browser, url: string, id: string, rules: string): Promise<Futures> {
-  const { page, context } = await open(browser, null)
+export async function measureFutures(browser: Browser, url: string, id: string, rules: string): Promise<FuturesCost> {
+  const { page, context } = await openPage(browser, null)
   await page.goto(`${url}/replay`)
   await page.locator('input[type="file"]').first().waitFor({ state: 'attached' })
-  await openFile(page, textOf(id, rules, ROUND_MS))
+  await openFile(page, recordRoundText(id, rules, ROUND_MS))
   await page.locator('.stage-host canvas').waitFor()
-  const beganMs = performance.now()
+  const startMs = performance.now()
   await page.keyboard.press('w')
   await page.locator('.what-if-stop').waitFor()
-  const points = (count: number): Promise<number> =>
+  const timeUntilPoints = (count: number): Promise<number> =>
     page
       .evaluate(
         min =>
-          new Promise<void>(settle => {
-            const look = (): void => {
-              if ((document.querySelector('.future-path')?.getAttribute('d')?.split('L').length ?? 0) >= min) settle()
-              else setTimeout(look, 10)
+          new Promise<void>(resolve => {
+            const poll = (): void => {
+              if ((document.querySelector('.future-path')?.getAttribute('d')?.split('L').length ?? 0) >= min) resolve()
+              else setTimeout(poll, 10)
             }
-            look()
+            poll()
           }),
         count,
       )
-      .then(() => performance.now() - beganMs)
-  const [shapeMs, everyMs] = await Promise.all([points(CURVE_TIMES / 2), points(CURVE_TIMES)])
+      .then(() => performance.now() - startMs)
+  const [shapeMs, allPointsMs] = await Promise.all([
+    timeUntilPoints(CURVE_POINT_COUNT / 2),
+    timeUntilPoints(CURVE_POINT_COUNT),
+  ])
   await page.locator('.what-if-stop').waitFor({ state: 'detached', timeout: 180_000 })
-  const wholeMs = performance.now() - beganMs
+  const wholeMs = performance.now() - startMs
   const hundredMs: number[] = []
-  for (const share of FUTURES_AT) {
-    const took: number[] = []
-    for (let n = 0; n < 3; n++) took.push(await hundred(page, share + (n + 1) / 200))
-    hundredMs.push(median(took))
+  for (const position of FORK_POSITIONS) {
+    const timesMs: number[] = []
+    for (let n = 0; n < 3; n++) timesMs.push(await timeHundredFutures(page, position + (n + 1) / 200))
+    hundredMs.push(median(timesMs))
   }
   await context.close()
-  return { missionId: id, hundredMs, shapeMs, everyMs, wholeMs }
+  return { missionId: id, hundredMs, shapeMs, allPointsMs, wholeMs }
 }
 
 /** Clicks the curve at a position and returns the ms until its 100 futures are computed. */
-async function hundred(page: Page, share: number): Promise<number> {
+async function timeHundredFutures(page: Page, position: number): Promise<number> {
   const box = await page.locator('.future-curve svg').boundingBox()
   if (box === null) throw new Error('there is no curve')
   // Install the listener before clicking.
   await page.evaluate(() => {
     Object.assign(window, {
-      hundredTook: new Promise<number>((settle, fail) => {
-        setTimeout(() => fail(new Error('a hundred futures did not come within a minute')), 60_000)
+      hundredTook: new Promise<number>((resolve, reject) => {
+        setTimeout(() => reject(new Error('a hundred futures did not come within a minute')), 60_000)
         addEventListener(
           'pointerdown',
           () => {
-            const beganMs = performance.now()
-            let gone = false
-            const look = (): void => {
+            const startMs = performance.now()
+            let hasReset = false
+            const poll = (): void => {
               const sum = [...(document.querySelector('.what-if-grid p')?.textContent ?? '').matchAll(/\d+/g)].reduce(
                 (total, [digits]) => total + Number(digits),
                 0,
               )
-              if (sum < 100) gone = true
-              if (gone && sum === 100) settle(performance.now() - beganMs)
-              else setTimeout(look, 4)
+              if (sum < 100) hasReset = true
+              if (hasReset && sum === 100) resolve(performance.now() - startMs)
+              else setTimeout(poll, 4)
             }
-            look()
+            poll()
           },
           { once: true, capture: true },
         )
       }),
     })
   })
-  await page.mouse.click(box.x + 30 + share * (box.width - 42), box.y + box.height / 2)
+  await page.mouse.click(box.x + 30 + position * (box.width - 42), box.y + box.height / 2)
   return page.evaluate(() => (window as unknown as { hundredTook: Promise<number> }).hundredTook)
 }

@@ -8,7 +8,7 @@ import sirv from 'sirv'
 import { build } from 'vite'
 import type { UserConfig } from 'vite'
 import pages from '../../../vite.config.ts'
-import { framesOf, open } from './browser.ts'
+import { measureFrameRate, openPage } from './browser.ts'
 
 /**
  * Measures the stage alone with seven nodes and sixty packets, built with the production configuration. An empty page
@@ -17,7 +17,7 @@ import { framesOf, open } from './browser.ts'
 
 const root = fileURLToPath(new URL('./stage', import.meta.url))
 const WARM_MS = 3_000
-const WATCHED_MS = 6_000
+const MEASURE_MS = 6_000
 
 export interface StageFrames {
   viewport: string
@@ -25,12 +25,12 @@ export interface StageFrames {
   perSecond: number
   worstGapMs: number
 }
-export interface Stages {
+export interface StageResults {
   empty: number
   stages: readonly StageFrames[]
 }
 
-export async function stages(browser: Browser): Promise<Stages> {
+export async function measureStages(browser: Browser): Promise<StageResults> {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-stage-'))
   const config: UserConfig = pages({ command: 'build', mode: 'production' })
   await build({
@@ -49,23 +49,23 @@ export async function stages(browser: Browser): Promise<Stages> {
   })
   const address = http.address()
   const url = `http://127.0.0.1:${typeof address === 'object' && address !== null ? address.port : 0}`
-  const taken: StageFrames[] = []
+  const results: StageFrames[] = []
   try {
-    const bare = await open(browser, null)
-    await bare.page.goto('about:blank')
-    const empty = (await framesOf(bare.page, WATCHED_MS)).perSecond
-    await bare.context.close()
+    const blank = await openPage(browser, null)
+    await blank.page.goto('about:blank')
+    const empty = (await measureFrameRate(blank.page, MEASURE_MS)).perSecond
+    await blank.context.close()
     for (const viewport of ['student', 'above']) {
       for (const renderer of ['canvas', 'webgl']) {
-        const { context, page } = await open(browser, null)
+        const { context, page } = await openPage(browser, null)
         await page.goto(`${url}/?viewport=${viewport}&renderer=${renderer}`)
         await page.locator('canvas').waitFor()
         await page.waitForTimeout(WARM_MS)
-        taken.push({ viewport, renderer, ...(await framesOf(page, WATCHED_MS)) })
+        results.push({ viewport, renderer, ...(await measureFrameRate(page, MEASURE_MS)) })
         await context.close()
       }
     }
-    return { empty, stages: taken }
+    return { empty, stages: results }
   } finally {
     http.close()
     rmSync(folder, { recursive: true, force: true })

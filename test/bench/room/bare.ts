@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { WebSocket, WebSocketServer } from 'ws'
-import { otherSide, pause, nextMessage, usage } from '../served.ts'
+import { forkBenchProcess, sleep, nextMessage, requestUsage } from '../served.ts'
 import type { Usage } from '../served.ts'
 
 /**
@@ -12,15 +12,15 @@ import type { Usage } from '../served.ts'
  */
 export const BARE = '--bare'
 
-const PULSE_MS = 3_000
-const ANSWER_BYTES = 12
+const PING_INTERVAL_MS = 3_000
+const RESPONSE_BYTES = 12
 
 /**
  * The frames of one direction: connection index, ms from the start, and size. Parallel arrays pass between processes
  * faster than objects.
  */
 export interface Frames {
-  lines: number[]
+  connections: number[]
   atMs: number[]
   bytes: number[]
 }
@@ -31,18 +31,18 @@ export interface Frames {
  */
 export function runBareServer(): void {
   const server = new WebSocketServer({ port: 0, host: '127.0.0.1', perMessageDeflate: false })
-  const lines: WebSocket[] = []
-  const answer = Buffer.alloc(ANSWER_BYTES)
-  server.on('connection', (line, request) => {
-    lines[Number(request.url?.slice(1))] = line
-    line.on('message', () => line.send(answer))
-    const pulse = setInterval(() => line.ping(), PULSE_MS)
-    line.on('close', () => clearInterval(pulse))
+  const connections: WebSocket[] = []
+  const response = Buffer.alloc(RESPONSE_BYTES)
+  server.on('connection', (socket, request) => {
+    connections[Number(request.url?.slice(1))] = socket
+    socket.on('message', () => socket.send(response))
+    const pingTimer = setInterval(() => socket.ping(), PING_INTERVAL_MS)
+    socket.on('close', () => clearInterval(pingTimer))
   })
   server.on('listening', () => process.send?.((server.address() as AddressInfo).port))
-  process.on('message', (word: 'usage' | 'stop' | Frames) => {
-    if (word === 'stop') process.exit(0)
-    if (word === 'usage') {
+  process.on('message', (message: 'usage' | 'stop' | Frames) => {
+    if (message === 'stop') process.exit(0)
+    if (message === 'usage') {
       const { user, system } = process.cpuUsage()
       return void process.send?.({
         cpuMs: (user + system) / 1_000,
@@ -50,44 +50,46 @@ export function runBareServer(): void {
         loop: { p50Ms: 0, p99Ms: 0, worstMs: 0 },
       } satisfies Usage)
     }
-    replay(word, at => lines[word.lines[at] ?? -1]?.send(Buffer.alloc(word.bytes[at] ?? 0)))
+    replay(message, index =>
+      connections[message.connections[index] ?? -1]?.send(Buffer.alloc(message.bytes[index] ?? 0)),
+    )
   })
 }
 
 /** Calls `sendFrame` for each frame at its scheduled time. */
-function replay({ atMs }: Frames, sendFrame: (at: number) => void): void {
-  const beganMs = performance.now()
+function replay({ atMs }: Frames, sendFrame: (index: number) => void): void {
+  const startMs = performance.now()
   let next = 0
-  const go = (): void => {
-    for (const nowMs = performance.now() - beganMs; next < atMs.length && (atMs[next] ?? 0) <= nowMs; next++)
+  const sendDue = (): void => {
+    for (const nowMs = performance.now() - startMs; next < atMs.length && (atMs[next] ?? 0) <= nowMs; next++)
       sendFrame(next)
-    if (next < atMs.length) setTimeout(go, Math.max(0, (atMs[next] ?? 0) - (performance.now() - beganMs)))
+    if (next < atMs.length) setTimeout(sendDue, Math.max(0, (atMs[next] ?? 0) - (performance.now() - startMs)))
   }
-  go()
+  sendDue()
 }
 
 /** Returns the CPU time that the bare server needs for this traffic. `url` is the file to run as the server process. */
-export async function bareCpuMs(
+export async function measureBareCpuMs(
   url: string,
   count: number,
   down: Frames,
   up: Frames,
-  lastsMs: number,
+  durationMs: number,
 ): Promise<number> {
-  const child: ChildProcess = otherSide(url, BARE)
+  const child: ChildProcess = forkBenchProcess(url, BARE)
   const port = await nextMessage<number>(child)
-  const lines: WebSocket[] = []
+  const connections: WebSocket[] = []
   for (let n = 0; n < count; n++) {
-    const line = new WebSocket(`ws://127.0.0.1:${port}/${n}`, { perMessageDeflate: false })
-    await once(line, 'open')
-    line.on('message', () => {})
-    lines.push(line)
+    const socket = new WebSocket(`ws://127.0.0.1:${port}/${n}`, { perMessageDeflate: false })
+    await once(socket, 'open')
+    socket.on('message', () => {})
+    connections.push(socket)
   }
-  const before = await usage(child)
+  const before = await requestUsage(child)
   child.send(down)
-  replay(up, at => lines[up.lines[at] ?? -1]?.send(Buffer.alloc(up.bytes[at] ?? 0)))
-  await pause(lastsMs)
-  const after = await usage(child)
+  replay(up, index => connections[up.connections[index] ?? -1]?.send(Buffer.alloc(up.bytes[index] ?? 0)))
+  await sleep(durationMs)
+  const after = await requestUsage(child)
   child.send('stop')
   return after.cpuMs - before.cpuMs
 }

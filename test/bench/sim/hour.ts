@@ -22,13 +22,13 @@ if (globalThis.gc === undefined) throw new Error('run this with --expose-gc')
 const text = encodeRecording(
   recordRound(mission, { seed: SEED, nodes: 5, durationMs: ROUND_MS, rules: 'good', chaos: 'monkey' }),
 )
-const read = decodeRecording(
+const decoded = decodeRecording(
   text,
   () => null,
   () => null,
 )
-if (!read.ok) throw new Error(read.error)
-const { header, entries } = read.recording
+if (!decoded.ok) throw new Error(decoded.error)
+const { header, entries } = decoded.recording
 
 let facts = 0
 const samples: Sample[] = []

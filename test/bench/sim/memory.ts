@@ -2,9 +2,11 @@ import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { z } from 'zod'
 
-const samples = z.array(z.object({ atMs: z.number(), facts: z.number(), rss: z.number(), heapUsed: z.number() })).min(2)
+const samplesSchema = z
+  .array(z.object({ atMs: z.number(), facts: z.number(), rss: z.number(), heapUsed: z.number() }))
+  .min(2)
 /** Resident and heap memory, in bytes, at a simulated time and fact count. */
-export type Sample = z.infer<typeof samples>[number]
+export type Sample = z.infer<typeof samplesSchema>[number]
 
 const MEGABYTE = 1_000_000
 /** Retaining the facts would exceed this in fifty minutes. */
@@ -18,22 +20,22 @@ export function playHour(): Sample[] {
     encoding: 'utf8',
   })
   if (child.status !== 0) throw new Error(`the hour could not be played: ${child.stderr}`)
-  return samples.parse(JSON.parse(child.stdout))
+  return samplesSchema.parse(JSON.parse(child.stdout))
 }
 
 /**
  * Returns the peak resident memory, the heap growth from the first sample to the last, and whether both are within
  * limits.
  */
-export function judgeMemory(taken: readonly Sample[]): { rssMbMax: number; growthMb: number; ok: boolean } {
-  const rssMbMax = Math.max(...taken.map(one => one.rss)) / MEGABYTE
-  const growthMb = ((taken.at(-1)?.heapUsed ?? NaN) - (taken[0]?.heapUsed ?? NaN)) / MEGABYTE
+export function assessMemory(samples: readonly Sample[]): { rssMbMax: number; growthMb: number; ok: boolean } {
+  const rssMbMax = Math.max(...samples.map(sample => sample.rss)) / MEGABYTE
+  const growthMb = ((samples.at(-1)?.heapUsed ?? NaN) - (samples[0]?.heapUsed ?? NaN)) / MEGABYTE
   return { rssMbMax, growthMb, ok: rssMbMax < RSS_MB_MAX && growthMb < GROWTH_MB_MAX }
 }
 
 /** Formats one line per sample. */
-export function memoryLines(taken: readonly Sample[]): string[] {
-  return taken.map(
+export function memoryLines(samples: readonly Sample[]): string[] {
+  return samples.map(
     ({ atMs, facts, rss, heapUsed }) =>
       `  ${atMs / 60_000} min: ${facts} facts, ${(rss / MEGABYTE).toFixed(0)} MB resident, ${(heapUsed / MEGABYTE).toFixed(2)} MB in use`,
   )

@@ -8,7 +8,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
  */
 export function parseMissionArgs(defaultRounds: number): { json: boolean; missions: Mission[]; rounds: number } {
   const ids = Object.keys(scenarios)
-  const refuse = (): never => {
+  const exitWithUsage = (): never => {
     process.stderr.write(`Usage: npm run bench -- NAME [--mission ${ids.join('|')}] [--rounds N] [--json]\n`)
     process.exit(2)
   }
@@ -19,10 +19,10 @@ export function parseMissionArgs(defaultRounds: number): { json: boolean; missio
     const rounds = Number(values.rounds ?? defaultRounds)
     return {
       json: values.json === true,
-      missions: (values.mission ?? ids).map(id => (ids.includes(id) ? scenarios[id]! : refuse())),
-      rounds: Number.isInteger(rounds) && rounds > 0 ? rounds : refuse(),
+      missions: (values.mission ?? ids).map(id => (ids.includes(id) ? scenarios[id]! : exitWithUsage())),
+      rounds: Number.isInteger(rounds) && rounds > 0 ? rounds : exitWithUsage(),
     }
   } catch {
-    return refuse()
+    return exitWithUsage()
   }
 }

@@ -15,11 +15,11 @@ import {
   playUrl,
 } from '#client/link/storage/seats.ts'
 import { ensureBuilt } from '#server/tools/build.mjs'
-import { top } from '../../tools/top.ts'
+import { REPO_ROOT } from '../../tools/top.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'
 
 describe('class code in the URL', () => {
-  const at = (search: string, hash = '', pathname = '/'): string => parseCodeFromUrl({ search, hash, pathname })
+  const codeFor = (search: string, hash = '', pathname = '/'): string => parseCodeFromUrl({ search, hash, pathname })
   test.each([
     ['?code=ABC234', '', '/', 'ABC234'],
     ['?code=abc234', '', '/', 'ABC234'],
@@ -31,7 +31,7 @@ describe('class code in the URL', () => {
     ['?code=', '', '/ABC234', 'ABC234'],
     ['?code=%3Cscript%3E', '', '/', 'SCRPT'],
   ])('parses %s %s %s as %s', (search, hash, pathname, code) => {
-    expect(at(search, hash, pathname)).toBe(code)
+    expect(codeFor(search, hash, pathname)).toBe(code)
   })
 
   test('accepts only six characters from the unambiguous alphabet', () => {
@@ -77,10 +77,10 @@ describe('stored seat', () => {
   })
 
   test('tolerates a browser that forbids storage', () => {
-    const no = (): never => {
+    const deny = (): never => {
       throw new Error('denied')
     }
-    vi.stubGlobal('localStorage', { getItem: no, setItem: no, removeItem: no })
+    vi.stubGlobal('localStorage', { getItem: deny, setItem: deny, removeItem: deny })
     expect(saveSeat('ABC234', { name: 'Ann', token: null })).toBe(false)
     expect([loadSeat('ABC234'), loadTheme()]).toEqual([null, 'dark'])
     deleteSeat('ABC234')
@@ -121,38 +121,38 @@ describe('stored seat', () => {
 
 describe('HTTP API', () => {
   afterEach(() => vi.unstubAllGlobals())
-  const answers = (status: number, body: unknown): void => {
+  const respondWith = (status: number, body: unknown): void => {
     vi.stubGlobal('fetch', () =>
       Promise.resolve(typeof body === 'string' ? new Response(body, { status }) : Response.json(body, { status })),
     )
   }
-  const found = { code: 'ABC234', title: 'Day 1', connectedCount: 2, seats: 84, phase: 'lobby' }
+  const classSummary = { code: 'ABC234', title: 'Day 1', connectedCount: 2, seats: 84, phase: 'lobby' }
 
   test('distinguishes a class, a missing class and an invalid response', async () => {
-    answers(200, found)
-    expect(await fetchClassSummary('ABC234')).toEqual(found)
-    answers(404, { code: 404, error: 'no' })
+    respondWith(200, classSummary)
+    expect(await fetchClassSummary('ABC234')).toEqual(classSummary)
+    respondWith(404, { code: 404, error: 'no' })
     expect(await fetchClassSummary('ABC234')).toBeNull()
     for (const [status, body, expectedError] of [
-      [500, found, 'does not answer'],
+      [500, classSummary, 'does not answer'],
       [200, '<html>', 'A proxy'],
       [404, '<html>', 'A proxy'],
       // Typical refusals from gateways and login proxies.
       [404, { message: 'no Route matched with those values' }, 'A proxy'],
       [404, { status: 404, error: 'Not Found' }, 'A proxy'],
       [401, {}, 'A proxy'],
-      [200, { ...found, phase: 'dinner' }, 'does not answer'],
+      [200, { ...classSummary, phase: 'dinner' }, 'does not answer'],
       [429, { code: 429, error: 'Wait.' }, 'Wait.'],
     ] as const) {
-      answers(status, body)
+      respondWith(status, body)
       await expect(fetchClassSummary('ABC234')).rejects.toThrow(expectedError)
     }
   })
 
   test('returns the code and secret of a new class, or rejects with the reason', async () => {
-    answers(201, { code: 'ABC234', secret: 's' })
+    respondWith(201, { code: 'ABC234', secret: 's' })
     expect(await createClass('Day 1')).toEqual({ code: 'ABC234', secret: 's' })
-    answers(429, { code: 429, error: 'Too many classes.' })
+    respondWith(429, { code: 429, error: 'Too many classes.' })
     await expect(createClass('Day 1')).rejects.toThrow('Too many classes.')
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('failed')))
     await expect(createClass('Day 1')).rejects.toThrow('The server does not answer.')
@@ -160,15 +160,15 @@ describe('HTTP API', () => {
 })
 
 describe('built join page', () => {
-  const dist = join(top, 'dist')
+  const dist = join(REPO_ROOT, 'dist')
   const bytesMax = 100 * 1024
   beforeAll(() => ensureBuilt())
 
   /** Returns the transfer size of every file that the page loads, directly or transitively, excluding lazy imports. */
-  function fetched(): Map<string, number> {
+  function initialDownloadSizes(): Map<string, number> {
     const sizes = new Map<string, number>()
-    const open = ['index.html']
-    for (let name = open.pop(); name !== undefined; name = open.pop()) {
+    const pending = ['index.html']
+    for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
       if (sizes.has(name)) continue
       const file = join(dist, name)
       if (!/\.(html|js|css)$/.test(name)) {
@@ -182,13 +182,14 @@ describe('built join page', () => {
         : name.endsWith('.css')
           ? text.matchAll(/url\(\.\/([^)]+?)\)/g)
           : text.matchAll(/(?:from|import)\s*["']\.\/([^"']+)["']/g)
-      for (const [, found = ''] of names) open.push(name.endsWith('.html') ? found : `assets/${found}`)
+      for (const [, classSummary = ''] of names)
+        pending.push(name.endsWith('.html') ? classSummary : `assets/${classSummary}`)
     }
     return sizes
   }
 
   test('is at most 100 KB including fonts', () => {
-    const sizes = fetched()
+    const sizes = initialDownloadSizes()
     const total = [...sizes.values()].reduce((sum, size) => sum + size, 0)
     expect([...sizes.keys()].filter(name => name.endsWith('.woff2')).length).toBe(2)
     expect([...sizes.keys()].filter(name => name.endsWith('.js')).length).toBeGreaterThan(0)

@@ -1,43 +1,43 @@
 import { expect, test } from 'vitest'
 import { orderHandlers } from '#client/link/room/in-order.ts'
 
-const settled = async (): Promise<void> => {
+const flushMicrotasks = async (): Promise<void> => {
   for (let n = 0; n < 20; n++) await Promise.resolve()
 }
 
 test('delivers messages in order behind ones that wait for a dependency', async () => {
-  const heard: string[] = []
-  const needs = new Map<string, () => void>()
-  const on = orderHandlers(
+  const received: string[] = []
+  const resolvers = new Map<string, () => void>()
+  const handlers = orderHandlers(
     {
       a: (text: string) => {
-        heard.push(text)
+        received.push(text)
       },
       b: (text: string) => {
-        heard.push(text)
+        received.push(text)
       },
     },
     (name, message) =>
       name === 'a' && String(message).startsWith('slow')
-        ? new Promise<void>(done => {
-            needs.set(String(message), done)
+        ? new Promise<void>(resolve => {
+            resolvers.set(String(message), resolve)
           })
         : null,
   )
-  on.b('first')
-  expect(heard).toEqual(['first'])
-  for (const text of ['slow 1', 'quick']) on.a(text)
-  on.b('second')
-  on.a('slow 2')
-  on.b('third')
-  await settled()
-  expect(heard).toEqual(['first'])
-  needs.get('slow 1')?.()
-  await settled()
-  expect(heard).toEqual(['first', 'slow 1', 'quick', 'second'])
-  on.b('fourth')
-  expect(heard.at(-1)).toBe('second')
-  needs.get('slow 2')?.()
-  await settled()
-  expect(heard).toEqual(['first', 'slow 1', 'quick', 'second', 'slow 2', 'third', 'fourth'])
+  handlers.b('first')
+  expect(received).toEqual(['first'])
+  for (const text of ['slow 1', 'quick']) handlers.a(text)
+  handlers.b('second')
+  handlers.a('slow 2')
+  handlers.b('third')
+  await flushMicrotasks()
+  expect(received).toEqual(['first'])
+  resolvers.get('slow 1')?.()
+  await flushMicrotasks()
+  expect(received).toEqual(['first', 'slow 1', 'quick', 'second'])
+  handlers.b('fourth')
+  expect(received.at(-1)).toBe('second')
+  resolvers.get('slow 2')?.()
+  await flushMicrotasks()
+  expect(received).toEqual(['first', 'slow 1', 'quick', 'second', 'slow 2', 'third', 'fourth'])
 })

@@ -105,7 +105,7 @@ describe('join errors and close codes', () => {
 })
 
 /** An in-memory room that records joins and messages, and lets the test emit events. */
-class Door {
+class FakeRoom {
   readonly sent: { type: string; message: unknown }[] = []
   readonly joins: JoinOptions[] = []
   events: RoomSocketEvents | null = null
@@ -127,80 +127,80 @@ class Door {
     }
     return Promise.resolve(wire)
   }
-  of(type: string): unknown[] {
-    return this.sent.filter(one => one.type === type).map(one => one.message)
+  sentOfType(type: string): unknown[] {
+    return this.sent.filter(item => item.type === type).map(item => item.message)
   }
 }
 
 describe('room connection', () => {
-  let door: Door
+  let room: FakeRoom
   let links: RoomConnection[]
   beforeEach(() => {
     vi.useFakeTimers()
-    door = new Door()
+    room = new FakeRoom()
     links = []
   })
   afterEach(() => {
     for (const link of links) link.close()
     vi.useRealTimers()
   })
-  const settle = (ms = 0): Promise<unknown> => vi.advanceTimersByTimeAsync(ms)
-  async function joined(
+  const advance = (ms = 0): Promise<unknown> => vi.advanceTimersByTimeAsync(ms)
+  async function connectStudent(
     options: () => JoinOptions = () => ({ role: 'student', name: 'Ann' }),
   ): Promise<RoomConnection> {
-    const link = connect('ABC234', options, {}, door.dial)
+    const link = connect('ABC234', options, {}, room.dial)
     links.push(link)
-    await settle()
+    await advance()
     return link
   }
 
   /** Advances time only until the link is live, because a silent connection is dropped a few seconds later. */
-  async function back(link: RoomConnection): Promise<void> {
-    for (let waitedMs = 0; link.state.value !== 'live' && waitedMs < 10_000; waitedMs += 50) await settle(50)
+  async function waitUntilLive(link: RoomConnection): Promise<void> {
+    for (let waitedMs = 0; link.state.value !== 'live' && waitedMs < 10_000; waitedMs += 50) await advance(50)
     expect(link.state.value).toBe('live')
   }
 
   test('reconnects with its token and resends unanswered requests', async () => {
     const credentials: { token?: string } = {}
-    const link = await joined(() => ({ role: 'student', name: 'Ann', ...credentials }))
+    const link = await connectStudent(() => ({ role: 'student', name: 'Ann', ...credentials }))
     expect(link.state.value).toBe('live')
-    door.events?.message('welcome', { token: 't1', student: 's', nextSeq: 1 })
+    room.events?.message('welcome', { token: 't1', student: 's', nextSeq: 1 })
     credentials.token = 't1'
     const answer = link.request('act', { action: { kind: 'stand' } })
-    door.events?.closed(1006, '')
+    room.events?.closed(1006, '')
     expect(link.state.value).toBe('lost')
-    await settle(5_000)
+    await advance(5_000)
     expect(link.state.value).toBe('live')
-    expect(door.joins[1]).toEqual({
+    expect(room.joins[1]).toEqual({
       role: 'student',
       name: 'Ann',
       token: 't1',
-      pageLoadId: door.joins[0]?.role === 'student' ? door.joins[0].pageLoadId : '',
+      pageLoadId: room.joins[0]?.role === 'student' ? room.joins[0].pageLoadId : '',
       isReconnect: true,
     })
-    expect(door.joins[0]).toEqual({
+    expect(room.joins[0]).toEqual({
       role: 'student',
       name: 'Ann',
       pageLoadId: expect.stringMatching(/^[a-z0-9]+$/) as string,
     })
-    door.events?.message('welcome', { token: 't1', student: 's', nextSeq: 1 })
-    expect(door.of('act')).toEqual([
+    room.events?.message('welcome', { token: 't1', student: 's', nextSeq: 1 })
+    expect(room.sentOfType('act')).toEqual([
       { action: { kind: 'stand' }, seq: 1 },
       { action: { kind: 'stand' }, seq: 1 },
     ])
-    door.events?.message('ack', { seq: 1 })
+    room.events?.message('ack', { seq: 1 })
     expect(await answer).toEqual({ ok: true })
   })
 
   test('backs off with jitter, up to three seconds', async () => {
     const atMs: number[] = []
-    for (let n = 0; n < 12; n++) door.refusals.push(new DialError('nobody', null))
-    const link = await joined(() => {
+    for (let n = 0; n < 12; n++) room.refusals.push(new DialError('nobody', null))
+    const link = await connectStudent(() => {
       atMs.push(performance.now())
       return { role: 'student', name: 'Ann' }
     })
-    while (atMs.length < 13) await settle(50)
-    const gapsMs = atMs.slice(1).map((at, index) => at - (atMs[index] ?? 0))
+    while (atMs.length < 13) await advance(50)
+    const gapsMs = atMs.slice(1).map((timeMs, index) => timeMs - (atMs[index] ?? 0))
     expect(link.state.value).toBe('live')
     expect(gapsMs[0]).toBeLessThanOrEqual(350)
     expect(Math.min(...gapsMs.slice(-4))).toBeGreaterThanOrEqual(1_450)
@@ -209,230 +209,237 @@ describe('room connection', () => {
   })
 
   test('does not reconnect after another tab takes the seat', async () => {
-    const link = await joined()
-    door.events?.closed(CLOSE_CODES.replaced, 'Opened elsewhere.')
-    await settle(60_000)
-    expect([link.state.value, link.refusedBy.value, door.joins.length]).toEqual(['refused', 'replaced', 1])
+    const link = await connectStudent()
+    room.events?.closed(CLOSE_CODES.replaced, 'Opened elsewhere.')
+    await advance(60_000)
+    expect([link.state.value, link.refusedBy.value, room.joins.length]).toEqual(['refused', 'replaced', 1])
     expect(await link.request('act', { action: { kind: 'stand' } })).toMatchObject({ ok: false })
   })
 
   test('refuses an unknown code at once, but retries a known class during a restart', async () => {
-    door.refusals.push(new DialError('', 522))
-    expect((await joined()).refusedBy.value).toBe('noClass')
-    const link = await joined()
-    door.refusals.push(new DialError('', 522), new DialError('', 522))
-    door.events?.closed(1006, '')
-    await back(link)
-    for (let n = 0; n < 20; n++) door.refusals.push(new DialError('', 522))
-    door.events?.closed(1006, '')
-    await settle(60_000)
+    room.refusals.push(new DialError('', 522))
+    expect((await connectStudent()).refusedBy.value).toBe('noClass')
+    const link = await connectStudent()
+    room.refusals.push(new DialError('', 522), new DialError('', 522))
+    room.events?.closed(1006, '')
+    await waitUntilLive(link)
+    for (let n = 0; n < 20; n++) room.refusals.push(new DialError('', 522))
+    room.events?.closed(1006, '')
+    await advance(60_000)
     expect(link.refusal.value).toBe('This code has no class. Check the wall.')
   })
 
   test('distinguishes blocked WebSockets from a network outage or a restart', async () => {
-    const shut = (): DialError => new DialError('', null, true)
-    door.refusals.push(shut(), new DialError('nobody', null), shut(), shut(), shut(), new DialError('nobody', null))
-    const link = await joined()
-    const seen: boolean[] = [link.blocked.value]
-    while (door.refusals.length > 0) {
-      const left = door.refusals.length
-      while (door.refusals.length === left) await settle(50)
-      seen.push(link.blocked.value)
+    const blockedError = (): DialError => new DialError('', null, true)
+    room.refusals.push(
+      blockedError(),
+      new DialError('nobody', null),
+      blockedError(),
+      blockedError(),
+      blockedError(),
+      new DialError('nobody', null),
+    )
+    const link = await connectStudent()
+    const blockedStates: boolean[] = [link.blocked.value]
+    while (room.refusals.length > 0) {
+      const left = room.refusals.length
+      while (room.refusals.length === left) await advance(50)
+      blockedStates.push(link.blocked.value)
     }
-    expect(seen).toEqual([false, false, false, true, true, false])
-    await back(link)
+    expect(blockedStates).toEqual([false, false, false, true, true, false])
+    await waitUntilLive(link)
     expect(link.blocked.value).toBe(false)
   })
 
   test('reports an unavailable server as busy, not as a network outage', async () => {
-    door.refusals.push(new DialError('', JOIN_ERROR_CODES.unavailable), new DialError('nobody', null))
-    const link = await joined()
+    room.refusals.push(new DialError('', JOIN_ERROR_CODES.unavailable), new DialError('nobody', null))
+    const link = await connectStudent()
     expect([link.state.value, link.busy.value]).toEqual(['lost', true])
-    while (door.refusals.length > 0) await settle(50)
+    while (room.refusals.length > 0) await advance(50)
     expect([link.state.value, link.busy.value]).toEqual(['lost', false])
-    await settle(1_000)
+    await advance(1_000)
     expect(link.state.value).toBe('live')
   })
 
   test('reports a hanging socket as slow, then as blocked on the second attempt, until it opens', async () => {
-    const held: (() => void)[] = []
+    const resolvers: (() => void)[] = []
     let fail: ((error: DialError) => void) | undefined
     const link = connect(
       'ABC234',
       () => ({ role: 'student', name: 'Ann' }),
       {},
-      (code, options, events, givenUp) =>
-        door.dial(code, options, events, givenUp).then(
+      (code, options, events, abortSignals) =>
+        room.dial(code, options, events, abortSignals).then(
           wire =>
             new Promise((resolve, reject) => {
-              held.push(() => resolve(wire))
+              resolvers.push(() => resolve(wire))
               fail = reject
             }),
         ),
     )
     links.push(link)
-    await settle()
-    await settle(3_000)
-    door.events?.socketStalled()
+    await advance()
+    await advance(3_000)
+    room.events?.socketStalled()
     expect([link.state.value, link.blocked.value, link.rttMs.value]).toEqual(['connecting', false, 3_000])
     fail?.(new DialError('', null, true))
-    await settle(500)
-    door.events?.socketStalled()
+    await advance(500)
+    room.events?.socketStalled()
     expect([link.state.value, link.blocked.value]).toEqual(['lost', true])
-    held[1]?.()
-    await settle()
+    resolvers[1]?.()
+    await advance()
     expect([link.state.value, link.blocked.value]).toEqual(['live', false])
   })
 
   test('measures the round-trip time and drops the socket after three unanswered pings', async () => {
-    const link = await joined()
-    await settle(35)
-    door.events?.message('pong', { n: 1 })
+    const link = await connectStudent()
+    await advance(35)
+    room.events?.message('pong', { n: 1 })
     expect(link.rttMs.value).toBeCloseTo(35, 0)
-    await settle(2_000 * 3 - 100)
+    await advance(2_000 * 3 - 100)
     expect(link.state.value).toBe('live')
-    await settle(2_100)
-    expect(door.closedByPage).toBe(1)
-    await settle(1_000)
-    expect([link.state.value, door.joins.length]).toEqual(['live', 2])
+    await advance(2_100)
+    expect(room.closedByPage).toBe(1)
+    await advance(1_000)
+    expect([link.state.value, room.joins.length]).toEqual(['live', 2])
   })
 
   test('stays connected on a slow network', async () => {
-    const link = await joined()
+    const link = await connectStudent()
     for (let second = 0; second < 40; second++) {
-      await settle(1_000)
+      await advance(1_000)
       // Every pong takes three seconds, so a newer ping is always outstanding.
       const n = Math.floor((second - 2) / 2) + 1
-      if (second >= 2 && second % 2 === 0) door.events?.message('pong', { n })
+      if (second >= 2 && second % 2 === 0) room.events?.message('pong', { n })
     }
-    expect([link.state.value, door.joins.length]).toEqual(['live', 1])
+    expect([link.state.value, room.joins.length]).toEqual(['live', 1])
     expect(link.rttMs.value).toBeCloseTo(3_000, -2)
   })
 
   test('reconnects at once when back online, but never twice concurrently', async () => {
     const online: (() => void)[] = []
-    vi.stubGlobal('addEventListener', (name: string, heard: () => void) => {
-      if (name === 'online') online.push(heard)
+    vi.stubGlobal('addEventListener', (name: string, received: () => void) => {
+      if (name === 'online') online.push(received)
     })
     vi.stubGlobal('removeEventListener', () => undefined)
-    const held: (() => void)[] = []
-    const slow: Dial = (code, options, events, givenUp) =>
-      door.dial(code, options, events, givenUp).then(
+    const resolvers: (() => void)[] = []
+    const slow: Dial = (code, options, events, abortSignals) =>
+      room.dial(code, options, events, abortSignals).then(
         wire =>
           new Promise(resolve => {
-            held.push(() => resolve(wire))
+            resolvers.push(() => resolve(wire))
           }),
       )
     const link = connect('ABC234', () => ({ role: 'student', name: 'Ann' }), {}, slow)
     links.push(link)
-    await settle()
-    held.shift()?.()
-    await settle()
-    door.events?.closed(1006, '')
+    await advance()
+    resolvers.shift()?.()
+    await advance()
+    room.events?.closed(1006, '')
     online[0]?.()
     online[0]?.()
-    await settle(5_000)
-    expect(door.joins.length).toBe(2)
-    held.shift()?.()
-    await settle()
+    await advance(5_000)
+    expect(room.joins.length).toBe(2)
+    resolvers.shift()?.()
+    await advance()
     expect(link.state.value).toBe('live')
     vi.unstubAllGlobals()
   })
 
   test("the instructor's page retries at least every 1.5 seconds", async () => {
     const atMs: number[] = []
-    for (let n = 0; n < 12; n++) door.refusals.push(new DialError('nobody', null))
-    await joined(() => {
+    for (let n = 0; n < 12; n++) room.refusals.push(new DialError('nobody', null))
+    await connectStudent(() => {
       atMs.push(performance.now())
       return { role: 'host', secret: 's' }
     })
-    while (atMs.length < 13) await settle(50)
-    expect(Math.max(...atMs.slice(1).map((at, index) => at - (atMs[index] ?? 0)))).toBeLessThanOrEqual(1_550)
+    while (atMs.length < 13) await advance(50)
+    expect(Math.max(...atMs.slice(1).map((timeMs, index) => timeMs - (atMs[index] ?? 0)))).toBeLessThanOrEqual(1_550)
   })
 
   describe('after system sleep', () => {
     /** Simulates system sleep: the clock advances but no timers run. */
     const sleep = async (ms: number): Promise<void> => {
       vi.setSystemTime(Date.now() + ms)
-      await settle(1_000)
+      await advance(1_000)
     }
 
     test('drops an unresponsive socket within two seconds', async () => {
-      const link = await joined()
-      door.events?.message('pong', { n: 1 })
+      const link = await connectStudent()
+      room.events?.message('pong', { n: 1 })
       await sleep(600_000)
       // Sent before the sleep and read only now.
-      door.events?.message('notice', { text: 'old', kind: 'info' })
+      room.events?.message('notice', { text: 'old', kind: 'info' })
       expect(link.state.value).toBe('live')
-      await settle(2_000)
-      expect([link.state.value, door.closedByPage, door.joins.length]).toEqual(['live', 1, 2])
+      await advance(2_000)
+      expect([link.state.value, room.closedByPage, room.joins.length]).toEqual(['live', 1, 2])
     })
 
     test('stays on a responsive socket however long the page slept', async () => {
-      const link = await joined()
+      const link = await connectStudent()
       for (let minute = 0; minute < 10; minute++) {
         await sleep(60_000)
-        door.events?.message('pong', { n: door.of('ping').length })
-        await settle(3_000)
-        door.events?.message('pong', { n: door.of('ping').length })
+        room.events?.message('pong', { n: room.sentOfType('ping').length })
+        await advance(3_000)
+        room.events?.message('pong', { n: room.sentOfType('ping').length })
       }
-      expect([link.state.value, door.joins.length]).toEqual(['live', 1])
+      expect([link.state.value, room.joins.length]).toEqual(['live', 1])
     })
 
     test.each([
       ['given up for a new one', { token: 't1' }, [true, false]],
       ['left alone by who has no seat yet, and would be in the class twice', {}, [false]],
     ])('a pending join is %s', async (_what, seat, aborted) => {
-      const givenUp: AbortSignal[] = []
+      const abortSignals: AbortSignal[] = []
       const silent: Dial = (_code, _options, _events, signal) => {
-        givenUp.push(signal)
+        abortSignals.push(signal)
         return new Promise(() => undefined)
       }
       links.push(connect('ABC234', () => ({ role: 'student', name: 'Ann', ...seat }), {}, silent))
-      await settle(1_500)
+      await advance(1_500)
       await sleep(600_000)
-      await settle(300)
-      expect(givenUp.map(one => one.aborted)).toEqual(aborted)
+      await advance(300)
+      expect(abortSignals.map(item => item.aborted)).toEqual(aborted)
     })
 
     test('repeated online events do not drop a healthy connection', async () => {
-      const heard: (() => void)[] = []
+      const received: (() => void)[] = []
       vi.stubGlobal('addEventListener', (name: string, wake: () => void) => {
-        if (name === 'online') heard.push(wake)
+        if (name === 'online') received.push(wake)
       })
-      const link = await joined()
+      const link = await connectStudent()
       for (let times = 0; times < 4; times++) {
-        heard[0]?.()
-        await settle(25)
+        received[0]?.()
+        await advance(25)
       }
-      await settle(300)
-      door.events?.message('pong', { n: door.of('ping').length })
-      await settle(2_000)
-      expect([link.state.value, door.joins.length]).toEqual(['live', 1])
+      await advance(300)
+      room.events?.message('pong', { n: room.sentOfType('ping').length })
+      await advance(2_000)
+      expect([link.state.value, room.joins.length]).toEqual(['live', 1])
       vi.unstubAllGlobals()
     })
   })
 
   test('ignores messages from an abandoned connection', async () => {
-    const heard: string[] = []
+    const received: string[] = []
     const link = connect(
       'ABC234',
       () => ({ role: 'student', name: 'Ann' }),
       {
         notice: message => {
-          heard.push(message.text)
+          received.push(message.text)
         },
       },
-      door.dial,
+      room.dial,
     )
     links.push(link)
-    await settle()
-    const old = door.events
+    await advance()
+    const old = room.events
     old?.closed(1006, '')
-    await settle(5_000)
+    await advance(5_000)
     old?.message('notice', { text: 'from the past', kind: 'info' })
-    door.events?.message('notice', { text: 'now', kind: 'info' })
-    expect(heard).toEqual(['now'])
+    room.events?.message('notice', { text: 'now', kind: 'info' })
+    expect(received).toEqual(['now'])
   })
 })
 

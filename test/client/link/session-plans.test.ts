@@ -15,7 +15,7 @@ import { coursePlans, presetPlans } from '#shared/lesson/sessions/ready.ts'
 const { lesson } = presetPlans
 const withStep = (step: object): string =>
   JSON.stringify({ ...lesson, steps: [lesson.steps[0], { ...lesson.steps[1], ...step }] })
-const wordy = { ...lesson.steps[0], say: 'ñ'.repeat(200), students: 'ñ'.repeat(200) }
+const longStep = { ...lesson.steps[0], say: 'ñ'.repeat(200), students: 'ñ'.repeat(200) }
 
 test('a plan round-trips through a file and a link', async () => {
   for (const plan of [...Object.values(presetPlans), ...coursePlans, { ...lesson, title: 'Año “2”' }]) {
@@ -47,13 +47,13 @@ test.each([
   ],
   [
     'more than a message holds',
-    JSON.stringify({ ...lesson, steps: Array.from({ length: STEPS_MAX }, () => wordy) }),
+    JSON.stringify({ ...lesson, steps: Array.from({ length: STEPS_MAX }, () => longStep) }),
     `${SESSION_BYTES_MAX} bytes`,
   ],
   ['a book', ' '.repeat(100_000), 'too large'],
 ])('rejects %s with an explanation', (_what, text, expected) => {
-  const read = parseSession(text)
-  expect(read.ok || formatSessionError(read.error)).toContain(expected)
+  const result = parseSession(text)
+  expect(result.ok || formatSessionError(result.error)).toContain(expected)
 })
 
 test('stores plans by title and preserves one that this version cannot read', () => {

@@ -1,4 +1,4 @@
-import { setTimeout as rest } from 'node:timers/promises'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { fetchRecordingInfo } from '#client/link/api/recording-info.ts'
@@ -26,7 +26,7 @@ beforeEach(() => {
     get length() {
       return storage.size
     },
-    key: (at: number) => [...storage.keys()][at] ?? null,
+    key: (index: number) => [...storage.keys()][index] ?? null,
     getItem: (key: string) => storage.get(key) ?? null,
     setItem: (key: string, value: string) => {
       storage.set(key, value)
@@ -44,11 +44,11 @@ interface RecordedRequest {
   authorization: string | null
 }
 /** Stubs `fetch` with a sequence of responses. Returns the list in which requests are recorded. */
-function server(...answers: readonly { status: number; body?: unknown }[]): RecordedRequest[] {
+function stubServer(...responses: readonly { status: number; body?: unknown }[]): RecordedRequest[] {
   const requests: RecordedRequest[] = []
   vi.stubGlobal('fetch', async (url: string, { method = 'GET', headers }: RequestInit = {}) => {
     requests.push({ url, method, authorization: new Headers(headers).get(KEYS_HEADER) })
-    const { status, body } = answers[requests.length - 1] ?? { status: 500 }
+    const { status, body } = responses[requests.length - 1] ?? { status: 500 }
     return body === undefined ? new Response(null, { status }) : Response.json(body, { status })
   })
   return requests
@@ -80,14 +80,14 @@ describe('stored access keys', () => {
         { name: 'Ann', token: 'abcdef123456.token' },
       )
     expect(readBearerKeys(getKeyHeaders())).toHaveLength(KEYS_PER_REQUEST_MAX)
-    const no = (): never => {
+    const deny = (): never => {
       throw new Error('denied')
     }
     vi.stubGlobal('localStorage', {
-      getItem: no,
-      key: no,
+      getItem: deny,
+      key: deny,
       get length() {
-        return no()
+        return deny()
       },
     })
     expect(getKeyHeaders()).toEqual({})
@@ -96,7 +96,7 @@ describe('stored access keys', () => {
 
 describe('recording info', () => {
   test('is requested with the stored keys, if there are any', async () => {
-    const requests = server({ status: 200, body: publicInfo }, { status: 200, body: publicInfo })
+    const requests = stubServer({ status: 200, body: publicInfo }, { status: 200, body: publicInfo })
     expect(await fetchRecordingInfo('a/b')).toEqual(publicInfo)
     saveSeat('XYZ789', { name: 'Ann', token: 't' })
     await fetchRecordingInfo('id')
@@ -108,11 +108,11 @@ describe('recording info', () => {
 
   test('is retried without keys when rate limited, and is null on other failures', async () => {
     saveSeat('XYZ789', { name: 'Ann', token: 't' })
-    const requests = server({ status: 429, body: {} }, { status: 200, body: publicInfo })
+    const requests = stubServer({ status: 429, body: {} }, { status: 200, body: publicInfo })
     expect(await fetchRecordingInfo('id')).toEqual(publicInfo)
     expect(requests.map(({ authorization }) => authorization)).toEqual(['Bearer XYZ789.t', null])
     for (const status of [404, 409, 410, 500]) {
-      server({ status, body: { error: 'No.' } })
+      stubServer({ status, body: { error: 'No.' } })
       expect(await fetchRecordingInfo('id')).toBeNull()
     }
     vi.stubGlobal('fetch', async () => {
@@ -123,35 +123,37 @@ describe('recording info', () => {
 
   test('uses the key of the oldest of forty classes for its recordings and links', async () => {
     for (let n = 0; n < 40; n++) saveClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
-    const own = { ...publicInfo, viewer: 'instructor', classCode: 'CODE0' }
-    const requests = server({ status: 200, body: publicInfo }, { status: 200, body: own })
-    expect(await fetchRecordingInfo('id')).toEqual(own)
+    const instructorInfo = { ...publicInfo, viewer: 'instructor', classCode: 'CODE0' }
+    const requests = stubServer({ status: 200, body: publicInfo }, { status: 200, body: instructorInfo })
+    expect(await fetchRecordingInfo('id')).toEqual(instructorInfo)
     await listShares('id')
     expect(requests.map(({ authorization }) => authorization?.includes('CODE0.secret0'))).toEqual([false, true, true])
   })
 
   test('also uses that key for the recording while the info request is pending', async () => {
     for (let n = 0; n < 40; n++) saveClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
-    const own = { ...publicInfo, viewer: 'instructor', classCode: 'CODE0' }
+    const instructorInfo = { ...publicInfo, viewer: 'instructor', classCode: 'CODE0' }
     const textsWithKey: boolean[] = []
-    let abouts = 0
+    let infoRequestCount = 0
     vi.stubGlobal('fetch', async (url: string, { headers }: RequestInit) => {
       const hasKey = new Headers(headers).get(KEYS_HEADER)?.includes('CODE0.secret0') === true
       if (!url.endsWith('/about')) textsWithKey.push(hasKey)
       // The first response arrives last.
-      else if (abouts++ === 0) await rest(20)
-      return url.endsWith('/about') ? Response.json(hasKey ? own : publicInfo) : new Response(null, { status: 404 })
+      else if (infoRequestCount++ === 0) await sleep(20)
+      return url.endsWith('/about')
+        ? Response.json(hasKey ? instructorInfo : publicInfo)
+        : new Response(null, { status: 404 })
     })
     const [about] = await Promise.all([
       fetchRecordingInfo('id'),
       loadRecordingById('id', () => {}, new AbortController().signal),
     ])
-    expect([about, textsWithKey]).toEqual([own, [true]])
+    expect([about, textsWithKey]).toEqual([instructorInfo, [true]])
   })
 
   test('lists, creates and revokes share links, and reports refusals', async () => {
     const link = { id: 's', names: true, untilMs: 5 }
-    const requests = server(
+    const requests = stubServer(
       { status: 200, body: { shares: [link] } },
       { status: 201, body: link },
       { status: 204 },
@@ -183,12 +185,12 @@ describe('recording info', () => {
 
 describe('gzipped recording', () => {
   /** Loads the file and returns the final state. */
-  async function loaded(file: File): Promise<LoadState> {
+  async function load(file: File): Promise<LoadState> {
     let last: LoadState = { state: 'idle' }
     await loadRecordingFile(
       file,
-      now => {
-        last = now
+      state => {
+        last = state
       },
       new AbortController().signal,
     )
@@ -208,21 +210,21 @@ describe('gzipped recording', () => {
       ok: true,
       text: 'Zo\u00eb '.repeat(100_000),
     })
-    expect(await loaded(new File([file], 'round.jsonl.gz'))).toMatchObject({
+    expect(await load(new File([file], 'round.jsonl.gz'))).toMatchObject({
       state: 'ready',
       text,
       name: 'round.jsonl',
     })
     // The file name does not matter.
-    expect(await loaded(new File([file], 'round'))).toMatchObject({ state: 'ready', text })
+    expect(await load(new File([file], 'round'))).toMatchObject({ state: 'ready', text })
   })
 
   test('stops reading a decompression bomb at the size limit', async () => {
     const packed = gzipSync(Buffer.alloc(200_000_000))
     let pulled = 0
     let cancelled = false
-    const parts = Array.from({ length: Math.ceil(packed.length / 1_000) }, (_, at) =>
-      packed.subarray(at * 1_000, (at + 1) * 1_000),
+    const parts = Array.from({ length: Math.ceil(packed.length / 1_000) }, (_, index) =>
+      packed.subarray(index * 1_000, (index + 1) * 1_000),
     )
     const bomb = {
       stream: () =>
@@ -244,7 +246,7 @@ describe('gzipped recording', () => {
     expect(pulled).toBeLessThan(parts.length)
     await expect.poll(() => cancelled).toBe(true)
     const maxMb = RECORDING_CHARS_MAX / 1_000_000
-    expect(await loaded(new File([gzipSync(Buffer.alloc(RECORDING_CHARS_MAX + 1))], 'bomb.jsonl.gz'))).toEqual({
+    expect(await load(new File([gzipSync(Buffer.alloc(RECORDING_CHARS_MAX + 1))], 'bomb.jsonl.gz'))).toEqual({
       state: 'failed',
       statusText: `This file holds more than ${maxMb} MB once it is unpacked. No recording does, so it was not opened.`,
       canRetry: false,
@@ -253,10 +255,10 @@ describe('gzipped recording', () => {
 
   test('rejects a truncated or corrupted file with an explanation', async () => {
     const whole = gzipSync(text)
-    const bent = Uint8Array.from(whole)
-    bent[Math.floor(bent.length / 2)]! ^= 0xff
-    for (const bytes of [whole.subarray(0, whole.length - 20), bent, whole.subarray(0, 2)]) {
-      expect(await loaded(new File([Uint8Array.from(bytes)], 'round.jsonl.gz'))).toEqual({
+    const corrupted = Uint8Array.from(whole)
+    corrupted[Math.floor(corrupted.length / 2)]! ^= 0xff
+    for (const bytes of [whole.subarray(0, whole.length - 20), corrupted, whole.subarray(0, 2)]) {
+      expect(await load(new File([Uint8Array.from(bytes)], 'round.jsonl.gz'))).toEqual({
         state: 'failed',
         statusText: texts.links.damaged,
         canRetry: false,
@@ -267,12 +269,12 @@ describe('gzipped recording', () => {
 
 describe('expired link', () => {
   test('is reported on the replay page without a retry', async () => {
-    server({ status: 410, body: { code: 410, error: 'Other words.' } })
+    stubServer({ status: 410, body: { code: 410, error: 'Other words.' } })
     let last: LoadState = { state: 'idle' }
     await loadRecordingById(
       'id',
-      now => {
-        last = now
+      state => {
+        last = state
       },
       new AbortController().signal,
     )
@@ -286,15 +288,15 @@ describe('expired link', () => {
 
 describe('ShareSheet', () => {
   /** Collects the component names and text in a shallowly rendered tree. */
-  function drawn(node: unknown): string[] {
+  function collectRendered(node: unknown): string[] {
     if (typeof node === 'string') return [node]
-    if (Array.isArray(node)) return node.flatMap(drawn)
+    if (Array.isArray(node)) return node.flatMap(collectRendered)
     if (typeof node !== 'object' || node === null || !('props' in node)) return []
     const { type, props } = node as { type: unknown; props: { children?: unknown } }
-    return [...(typeof type === 'function' ? [type.name] : []), ...drawn(props.children)]
+    return [...(typeof type === 'function' ? [type.name] : []), ...collectRendered(props.children)]
   }
   const sheet = (viewer: RecordingViewer | null, id: string | null = 'id'): string[] =>
-    drawn(
+    collectRendered(
       ShareSheet({
         id,
         info: viewer === null ? null : { viewer, clusters: [], seats: [] },
@@ -311,7 +313,7 @@ describe('ShareSheet', () => {
       expect(sheet(viewer)).toContain(texts.links.only)
     }
     expect(sheet(null, null)).not.toContain(texts.links.link)
-    for (const one of [sheet('instructor'), sheet('anyone'), sheet(null, null)])
-      expect(one).toContain(texts.links.download)
+    for (const rendered of [sheet('instructor'), sheet('anyone'), sheet(null, null)])
+      expect(rendered).toContain(texts.links.download)
   })
 })

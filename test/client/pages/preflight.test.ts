@@ -18,7 +18,7 @@ import type {
 } from '#client/pages/preflight/findings.ts'
 import { decodeProbeNumber, encodeProbe } from '#shared/wire/preflight.ts'
 
-const line: ConnectionMeasurement = {
+const connection: ConnectionMeasurement = {
   state: 'open',
   roundTripsMs: [12, 9, 40],
   oldestPendingMs: 0,
@@ -26,7 +26,7 @@ const line: ConnectionMeasurement = {
   droppedAfterMs: null,
 }
 const join: JoinMeasurement = { state: 'joined', errorText: '', missingFeatures: [], isStorageBlocked: false }
-const picture: RenderingMeasurement = { renderer: 'webgl', framesPerSecond: 60, failed: false }
+const rendering: RenderingMeasurement = { renderer: 'webgl', framesPerSecond: 60, failed: false }
 const clock: ClockMeasurement = { clockOffsetMs: 400, jumpedMs: 3, longestStallMs: 20, wasHidden: false }
 
 describe('preflight findings', () => {
@@ -44,12 +44,12 @@ describe('preflight findings', () => {
     ['cut twice', { state: 'cut', droppedAfterMs: 30_400, openMs: 30_100 }, 'bad', /cut after 30 s/],
     ['back, but mute', { droppedAfterMs: 12_000, oldestPendingMs: 9_000 }, 'fair', /stood still/],
     ['cut and never back', { state: 'opening', droppedAfterMs: 12_000, openMs: 0 }, 'bad', /cut after 12 s/],
-  ])('connection: %s', (_what, change, verdict, says) => {
-    const found = assessConnection({ ...line, ...change }, 'school:2567', true)
-    expect(found).toMatchObject({ verdict, summary: expect.stringMatching(says) })
-    expect(found.advice === null).toBe(verdict === 'good')
+  ])('connection: %s', (_what, change, verdict, expectedText) => {
+    const finding = assessConnection({ ...connection, ...change }, 'school:2567', true)
+    expect(finding).toMatchObject({ verdict, summary: expect.stringMatching(expectedText) })
+    expect(finding.advice === null).toBe(verdict === 'good')
     // The administrator needs to know which address to allow.
-    expect(found.advice?.includes('school:2567') ?? false).toBe(verdict === 'bad')
+    expect(finding.advice?.includes('school:2567') ?? false).toBe(verdict === 'bad')
   })
 
   test.each<[string, Partial<RenderingMeasurement>, string]>([
@@ -58,7 +58,7 @@ describe('preflight findings', () => {
     ['still loading', { renderer: null, framesPerSecond: null }, 'untested'],
     ['not drawn', { failed: true }, 'bad'],
   ])('rendering: %s', (_what, change, verdict) =>
-    expect(assessRendering({ ...picture, ...change }, true).verdict).toBe(verdict),
+    expect(assessRendering({ ...rendering, ...change }, true).verdict).toBe(verdict),
   )
 
   test.each<[string, Partial<ClockMeasurement>, RegExp]>([
@@ -67,25 +67,33 @@ describe('preflight findings', () => {
     ['slept', { jumpedMs: 20_000, longestStallMs: 20_000 }, /jumped by 20 s/],
     ['throttled', { longestStallMs: 4_000 }, /held this page up for 4 s/],
     ['looked away', { wasHidden: true, longestStallMs: 4_000 }, /not in front/],
-  ])('clock: %s', (_what, change, says) => expect(assessClock({ ...clock, ...change }, true).summary).toMatch(says))
+  ])('clock: %s', (_what, change, expectedText) =>
+    expect(assessClock({ ...clock, ...change }, true).summary).toMatch(expectedText),
+  )
 
   test('reports a bad verdict at once and a good one only at the end', () => {
     expect(overallVerdict(assessAll(INITIAL_MEASUREMENTS, 'h', false))).toBeNull()
-    expect(overallVerdict(assessAll({ line, join, picture, clock }, 'h', false))).toBeNull()
-    expect(overallVerdict(assessAll({ line: { ...line, state: 'shut' }, join, picture, clock }, 'h', false))).toBe(
-      'bad',
-    )
-    expect(overallVerdict(assessAll({ line, join, picture, clock }, 'h', true))).toBe('good')
+    expect(overallVerdict(assessAll({ line: connection, join, picture: rendering, clock }, 'h', false))).toBeNull()
     expect(
       overallVerdict(
-        assessAll({ line: { ...line, state: 'busy', roundTripsMs: [] }, join, picture, clock }, 'h', true),
+        assessAll({ line: { ...connection, state: 'shut' }, join, picture: rendering, clock }, 'h', false),
+      ),
+    ).toBe('bad')
+    expect(overallVerdict(assessAll({ line: connection, join, picture: rendering, clock }, 'h', true))).toBe('good')
+    expect(
+      overallVerdict(
+        assessAll(
+          { line: { ...connection, state: 'busy', roundTripsMs: [] }, join, picture: rendering, clock },
+          'h',
+          true,
+        ),
       ),
     ).toBe('untested')
   })
 
   describe('on a stalled connection', () => {
     const sentProbes: number[] = []
-    class StandingStill {
+    class StalledWebSocket {
       binaryType = ''
       onopen: (() => void) | null = null
       onmessage: ((event: { data: ArrayBuffer }) => void) | null = null
@@ -93,17 +101,17 @@ describe('preflight findings', () => {
         queueMicrotask(() => this.onopen?.())
         opened.push(this)
       }
-      send(question: Uint8Array<ArrayBuffer>): void {
-        sentProbes.push(decodeProbeNumber(question.buffer))
+      send(probe: Uint8Array<ArrayBuffer>): void {
+        sentProbes.push(decodeProbeNumber(probe.buffer))
       }
       close(): void {}
     }
-    const opened: StandingStill[] = []
+    const opened: StalledWebSocket[] = []
     beforeEach(() => {
       vi.useFakeTimers()
       vi.stubGlobal('location', { origin: 'http://school' })
       vi.stubGlobal('fetch', () => Promise.resolve(Response.json({})))
-      vi.stubGlobal('WebSocket', StandingStill)
+      vi.stubGlobal('WebSocket', StalledWebSocket)
     })
     afterEach(() => {
       vi.useRealTimers()
@@ -111,29 +119,33 @@ describe('preflight findings', () => {
     })
 
     test('limits outstanding probes, and resumes when they are answered', async () => {
-      const tried = probeConnection()
+      const connectionProbe = probeConnection()
       await vi.advanceTimersByTimeAsync(8_000)
       expect(sentProbes.length).toBe(10)
-      expect(assessConnection(tried.measurement(), 'h', true).summary).toMatch(/nothing comes back/)
+      expect(assessConnection(connectionProbe.measurement(), 'h', true).summary).toMatch(/nothing comes back/)
       for (const n of [...sentProbes]) opened[0]?.onmessage?.({ data: encodeProbe(n).buffer })
       await vi.advanceTimersByTimeAsync(1_000)
       expect(sentProbes.length).toBe(15)
-      expect(assessConnection(tried.measurement(), 'h', true).summary).toMatch(/stood still for up to 8 s/)
-      tried.stop()
+      expect(assessConnection(connectionProbe.measurement(), 'h', true).summary).toMatch(/stood still for up to 8 s/)
+      connectionProbe.stop()
     })
   })
 
   test('watches a second connection for longer than the first one lasted', () => {
-    expect(remainingWatchMs(line)).toBe(0)
-    expect(remainingWatchMs({ ...line, droppedAfterMs: 30_000, openMs: 29_000 })).toBeGreaterThan(1_000)
-    expect(remainingWatchMs({ ...line, droppedAfterMs: 30_000, openMs: 40_000 })).toBeLessThanOrEqual(0)
-    expect(remainingWatchMs({ ...line, state: 'cut', droppedAfterMs: 30_000, openMs: 0 })).toBe(0)
+    expect(remainingWatchMs(connection)).toBe(0)
+    expect(remainingWatchMs({ ...connection, droppedAfterMs: 30_000, openMs: 29_000 })).toBeGreaterThan(1_000)
+    expect(remainingWatchMs({ ...connection, droppedAfterMs: 30_000, openMs: 40_000 })).toBeLessThanOrEqual(0)
+    expect(remainingWatchMs({ ...connection, state: 'cut', droppedAfterMs: 30_000, openMs: 0 })).toBe(0)
   })
 
   test('formats a full text report with the server and the browser', () => {
     expect(
       formatPreflightReport(
-        assessAll({ line: { ...line, state: 'shut', roundTripsMs: [] }, join, picture, clock }, 'school:2567', true),
+        assessAll(
+          { line: { ...connection, state: 'shut', roundTripsMs: [] }, join, picture: rendering, clock },
+          'school:2567',
+          true,
+        ),
         'school:2567',
         'Browser 1',
         new Date(0),
@@ -162,8 +174,12 @@ test.each([
   [{ state: 'unreached' }, 'bad', 'joining fails'],
   [{ state: 'joining' }, 'untested', 'Test again'],
   [{ isStorageBlocked: true }, 'fair', 'keeps nothing'],
-] as const)('a good connection is not enough when the join is %j', (seen, verdict, expectedText) => {
-  const findings = assessAll({ line, join: { ...join, ...seen }, picture, clock }, 'school.example', true)
+] as const)('a good connection is not enough when the join is %j', (overrides, verdict, expectedText) => {
+  const findings = assessAll(
+    { line: connection, join: { ...join, ...overrides }, picture: rendering, clock },
+    'school.example',
+    true,
+  )
   expect(overallVerdict(findings)).toBe(verdict)
   expect(formatPreflightReport(findings, 'school.example', '', new Date(0))).toContain(expectedText)
 })

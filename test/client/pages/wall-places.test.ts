@@ -5,7 +5,7 @@ import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
 import { CLUSTER_NAMES } from '#shared/classroom/names.ts'
 
 /** The space between the header and footer on three projectors, in the lobby and during a round. */
-const seas = {
+const viewports = {
   lobby: [
     { width: 1280, height: 375 },
     { width: 1366, height: 344 },
@@ -19,49 +19,57 @@ const seas = {
 }
 type Circle = Point & { radiusPx: number }
 
-const apart = (a: Circle, b: Circle): number => Math.hypot(a.x - b.x, a.y - b.y) - a.radiusPx - b.radiusPx
+const gapBetween = (a: Circle, b: Circle): number => Math.hypot(a.x - b.x, a.y - b.y) - a.radiusPx - b.radiusPx
 /** Returns whether a circle overlaps a cluster's name. Bold glyphs are 0.6 times as wide as they are high. */
-const touchesName = (one: Circle, name: Point, highPx: number): boolean =>
-  Math.max(0, Math.abs(one.x - name.x) - 0.3 * highPx * Math.max(...CLUSTER_NAMES.map(({ length }) => length))) ** 2 +
-    Math.max(0, Math.abs(one.y - name.y) - highPx / 3) ** 2 <
-  one.radiusPx ** 2
+const touchesName = (circle: Circle, name: Point, heightPx: number): boolean =>
+  Math.max(0, Math.abs(circle.x - name.x) - 0.3 * heightPx * Math.max(...CLUSTER_NAMES.map(({ length }) => length))) **
+    2 +
+    Math.max(0, Math.abs(circle.y - name.y) - heightPx / 3) ** 2 <
+  circle.radiusPx ** 2
 
 describe.each(['lobby', 'round'] as const)('projector layout in the %s', phase => {
-  test.each(seas[phase])("at $width px, no node is clipped or overlaps another node or its cluster's name", sea => {
-    const wrong: string[] = []
-    for (let clusters = 1; clusters <= CLUSTERS_MAX; clusters++)
-      for (let nodes = 3; nodes <= 7; nodes++) {
-        const places = layOutGrid(clusters, sea, phase === 'lobby' ? 1 : undefined)
-        const named: { name: Point; highPx: number; circles: Circle[] }[] = places.map((place: Cell) => {
-          if (phase === 'lobby') {
-            const { points: spots, radiusPx, nameY } = layOutRing(nodes, place)
-            return {
-              name: { x: place.x, y: place.y + nameY },
-              highPx: Math.max(15, 0.8 * radiusPx),
-              circles: spots.map(({ x, y }) => ({ x: place.x + x, y: place.y + y, radiusPx })),
+  test.each(viewports[phase])(
+    "at $width px, no node is clipped or overlaps another node or its cluster's name",
+    viewport => {
+      const problems: string[] = []
+      for (let clusters = 1; clusters <= CLUSTERS_MAX; clusters++)
+        for (let nodes = 3; nodes <= 7; nodes++) {
+          const places = layOutGrid(clusters, viewport, phase === 'lobby' ? 1 : undefined)
+          const clusterLayouts: { name: Point; heightPx: number; circles: Circle[] }[] = places.map((place: Cell) => {
+            if (phase === 'lobby') {
+              const { points, radiusPx, nameY } = layOutRing(nodes, place)
+              return {
+                name: { x: place.x, y: place.y + nameY },
+                heightPx: Math.max(15, 0.8 * radiusPx),
+                circles: points.map(({ x, y }) => ({ x: place.x + x, y: place.y + y, radiusPx })),
+              }
             }
-          }
-          const { points: spots, radiusPx, height } = layOutArc(nodes, place)
-          const highPx = Math.max(18, 28 * cellScale(place))
-          // During a round, a cluster's content is centred in its cell.
-          const top =
-            place.y - (height + 1.35 * (highPx + Math.max(32, 64 * cellScale(place))) + 28 * cellScale(place)) / 2
-          return {
-            name: { x: place.x, y: top + height + 0.6 * highPx },
-            highPx,
-            circles: spots.map(({ x, y }) => ({ x: place.x + x, y: top + y, radiusPx })),
-          }
-        })
-        const all = named.flatMap(({ circles }) => circles)
-        expect(all).toHaveLength(clusters * nodes)
-        const isOff = ({ x, y, radiusPx }: Circle): boolean => Math.min(x, y, sea.width - x, sea.height - y) < radiusPx
-        const covers = (one: Circle, at: number): boolean =>
-          all.some((other, its) => its > at && apart(one, other) <= 0) ||
-          named.some(({ name, highPx, circles }) => circles.includes(one) && touchesName(one, name, highPx))
-        if (all.some((one, at) => isOff(one) || covers(one, at))) wrong.push(`${clusters} clusters of ${nodes}`)
-      }
-    expect(wrong).toEqual([])
-  })
+            const { points, radiusPx, height } = layOutArc(nodes, place)
+            const heightPx = Math.max(18, 28 * cellScale(place))
+            // During a round, a cluster's content is centred in its cell.
+            const top =
+              place.y - (height + 1.35 * (heightPx + Math.max(32, 64 * cellScale(place))) + 28 * cellScale(place)) / 2
+            return {
+              name: { x: place.x, y: top + height + 0.6 * heightPx },
+              heightPx,
+              circles: points.map(({ x, y }) => ({ x: place.x + x, y: top + y, radiusPx })),
+            }
+          })
+          const all = clusterLayouts.flatMap(({ circles }) => circles)
+          expect(all).toHaveLength(clusters * nodes)
+          const isOff = ({ x, y, radiusPx }: Circle): boolean =>
+            Math.min(x, y, viewport.width - x, viewport.height - y) < radiusPx
+          const covers = (circle: Circle, index: number): boolean =>
+            all.some((other, otherIndex) => otherIndex > index && gapBetween(circle, other) <= 0) ||
+            clusterLayouts.some(
+              ({ name, heightPx, circles }) => circles.includes(circle) && touchesName(circle, name, heightPx),
+            )
+          if (all.some((circle, index) => isOff(circle) || covers(circle, index)))
+            problems.push(`${clusters} clusters of ${nodes}`)
+        }
+      expect(problems).toEqual([])
+    },
+  )
 })
 
 test('fits seven violations for a single cluster and one for each of twelve', () => {

@@ -8,15 +8,15 @@ import type { ProjectorCluster } from '#shared/wire/messages.ts'
 
 const place = { x: 300, y: 200, width: 600, height: 400 }
 const seats = [{ node: 'A', connected: true, bot: false }]
-const scoreWith = (few: boolean, safety: number | null = 100) => ({
+const scoreWith = (hasFewSamples: boolean, safety: number | null = 100) => ({
   earned: 27,
   safety,
   onTimePercent: 90,
   p99Ms: 2_500,
-  hasFewSamples: few,
+  hasFewSamples,
 })
 /** Renders a cluster's card after the round, as JSON. */
-const rendered = (its: Partial<ProjectorCluster>): string => {
+const rendered = (overrides: Partial<ProjectorCluster>): string => {
   const cluster = {
     name: 'Heron',
     seats,
@@ -25,10 +25,10 @@ const rendered = (its: Partial<ProjectorCluster>): string => {
     score: null,
     metrics: null,
     violations: [],
-    ...its,
+    ...overrides,
   }
-  const given = { cluster, cell: place, mission: undefined }
-  return JSON.stringify([ClusterCard({ ...given, showsScore: true, isOver: true }), ProblemList(given)])
+  const props = { cluster, cell: place, mission: undefined }
+  return JSON.stringify([ClusterCard({ ...props, showsScore: true, isOver: true }), ProblemList(props)])
 }
 
 test('says when no invariant was exercised, on the projector and on student pages', () => {
@@ -42,7 +42,8 @@ test('shows the p99 with enough responses, and the slowest response otherwise', 
   expect(rendered({ score: scoreWith(false) })).toContain('99 of 100 answers came within 2.5 s')
   expect(rendered({ score: scoreWith(true) })).toContain('The slowest answer took 2.5 s')
   expect(rendered({ score: scoreWith(true) })).not.toContain('99 of 100')
-  const meters = (few: boolean): string => JSON.stringify(Scores({ score: scoreWith(few), hasClients: true }))
+  const meters = (hasFewSamples: boolean): string =>
+    JSON.stringify(Scores({ score: scoreWith(hasFewSamples), hasClients: true }))
   expect(
     [meters(false), meters(true)].map(text => [text.includes('"99% within"'), text.includes('"Slowest"')]),
   ).toEqual([
@@ -58,14 +59,14 @@ test('says that no client was answered when all requests timed out', () => {
 })
 
 test('lists each violated invariant and missed objective before repeated violations', () => {
-  const broke = (invariant: string, atMs: number) => ({
+  const violation = (invariant: string, atMs: number) => ({
     claim: invariant,
     atMs,
     values: { node: 'B', term: 1, nodes: ['A', 'C'] },
   })
   const rendered = listProblems(
     {
-      violations: [broke('one-vote', 90), broke('one-vote', 80), broke('election-safety', 70)],
+      violations: [violation('one-vote', 90), violation('one-vote', 80), violation('election-safety', 70)],
       metrics: { leaderless: 85, 'split-votes': 9 },
     },
     scenarios['election']!,

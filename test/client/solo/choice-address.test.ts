@@ -26,8 +26,8 @@ test('omits missing and invalid parameters', () => {
 })
 
 test('takes the size and duration from a start position, and ignores an unknown one', () => {
-  const at = (position: string) =>
+  const choiceFor = (position: string) =>
     parseSoloChoice(`?mission=replicated-log&nodes=3&hidden=yes&position=${position}`, scenarios)
-  expect(at('figure-7')).toMatchObject({ position: 'figure-7', nodes: 7, minutes: 3, hidden: false })
-  expect(at('toString')).toEqual({ mission: scenarios['replicated-log'], nodes: 3, hidden: true })
+  expect(choiceFor('figure-7')).toMatchObject({ position: 'figure-7', nodes: 7, minutes: 3, hidden: false })
+  expect(choiceFor('toString')).toEqual({ mission: scenarios['replicated-log'], nodes: 3, hidden: true })
 })

@@ -5,7 +5,7 @@ import { saveRound, resumeRound } from '#client/solo/kept-round.ts'
 import { startSolo } from '#client/solo/solo-game.ts'
 import type { SoloGame, SoloChoice } from '#client/solo/solo-game.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { firstOf } from '../../draws.ts'
+import { sampleCases } from '../../draws.ts'
 import { engineMissions } from '../../missions.ts'
 
 let stored: string
@@ -20,9 +20,9 @@ afterEach(() => {
 })
 
 /** Missions that are played with a hidden misconception, which each reload has to search for again. */
-const HIDING = firstOf(Object.keys(scenarios), 2)
+const HIDDEN_MISCONCEPTION_MISSIONS = sampleCases(Object.keys(scenarios), 2)
 /** The turns, out of ten, after which the page reloads. */
-const RELOADED_AFTER = firstOf([2, 8, 0, 1, 3, 4, 5, 6, 7, 9], 2)
+const RELOAD_TURNS = sampleCases([2, 8, 0, 1, 3, 4, 5, 6, 7, 9], 2)
 
 const choiceOf = (id: string, seed: number): SoloChoice => ({
   mission: scenarios[id]!,
@@ -34,7 +34,7 @@ const choiceOf = (id: string, seed: number): SoloChoice => ({
   hidden: true,
 })
 
-async function reloaded(solo: SoloGame): Promise<SoloGame> {
+async function reload(solo: SoloGame): Promise<SoloGame> {
   solo.link.pause(true)
   saveRound(solo)
   solo.game.close()
@@ -45,29 +45,29 @@ async function reloaded(solo: SoloGame): Promise<SoloGame> {
 }
 
 /** Presses the first button that needs no form, ignoring its warning. */
-function press({ game: { student, controller: hands }, choice }: SoloGame): void {
+function press({ game: { student, controller }, choice }: SoloGame): void {
   if (student.crash.value !== null) return
   const self = { ...student.seat.value!.self, clockMs: student.clockMs() }
-  const { tickets, dock } = buildActionPanel(choice.mission, self, choice.level, hands.selection.value, 'B')
-  const key = [...tickets.flatMap(({ buttons: choices }) => choices), ...dock].find(
-    ({ openFields: asks }) => asks.length === 0,
+  const { tickets, dock } = buildActionPanel(choice.mission, self, choice.level, controller.selection.value, 'B')
+  const button = [...tickets.flatMap(({ buttons }) => buttons), ...dock].find(
+    ({ openFields }) => openFields.length === 0,
   )
-  if (key !== undefined) hands.press({ ...key, warning: null })
+  if (button !== undefined) controller.press({ ...button, warning: null })
 }
 
 test.each(Object.keys(engineMissions))('%s: reloads do not change a round', async id => {
   const play = async (between: (solo: SoloGame) => Promise<SoloGame>) => {
-    let solo = startSolo({ ...choiceOf(id, 3), hidden: HIDING.includes(id) })
+    let solo = startSolo({ ...choiceOf(id, 3), hidden: HIDDEN_MISCONCEPTION_MISSIONS.includes(id) })
     for (let turn = 0; turn < 10; turn++) {
       await vi.advanceTimersByTimeAsync(31_000)
       press(solo)
-      if (RELOADED_AFTER.includes(turn)) solo = await between(solo)
+      if (RELOAD_TURNS.includes(turn)) solo = await between(solo)
     }
     expect(solo.isOver.value).toBe(true)
     expect(solo.link.inputs.some(({ kind }) => kind === 'act')).toBe(true)
     return [solo.link.inputs, solo.link.sim.digest(), solo.score(), solo.quality()]
   }
-  expect(await play(reloaded)).toEqual(await play(async solo => solo))
+  expect(await play(reload)).toEqual(await play(async solo => solo))
 })
 
 test('a reload during a pause preserves its duration and the held button', async () => {
@@ -78,7 +78,7 @@ test('a reload during a pause preserves its duration and the held button', async
     if (solo.isOver.value) continue
     const soFarMs = solo.game.student.pausedForMs()
     press(solo)
-    solo = await reloaded(solo)
+    solo = await reload(solo)
     press(solo)
     expect(solo.game.student.pausedForMs()).toBe(soFarMs)
     expect(solo.link.sim.world.nodes[0]?.backlog.filter(({ kind }) => kind === 'act')).toHaveLength(1)
@@ -106,7 +106,7 @@ test('does not resume for another URL, another version or damaged data', () => {
 
 test.each(['bank', 'till'])('practice as the %s assigns that role for any seed, also after a reload', async role => {
   for (const seed of [1, 2, 3]) {
-    const solo = await reloaded(startSolo({ ...choiceOf('exactly-once', seed), hidden: false, role }))
+    const solo = await reload(startSolo({ ...choiceOf('exactly-once', seed), hidden: false, role }))
     expect(solo.link.sim.self(0).role).toBe(role)
     solo.game.close()
   }

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { assignBandRows } from '#client/model/timeline.ts'
-import { top } from '../../tools/top.ts'
+import { REPO_ROOT } from '../../tools/top.ts'
 import { cleanCode } from '#shared/classroom/class-code.ts'
 
-const css = readFileSync(join(top, 'client/style/tokens.css'), 'utf8')
+const css = readFileSync(join(REPO_ROOT, 'client/style/tokens.css'), 'utf8')
 const theme = (name: string) =>
   Object.fromEntries(
     [
@@ -15,12 +15,12 @@ const theme = (name: string) =>
 
 /** Returns the WCAG 2 contrast ratio. */
 function contrast(a: string, b: string): number {
-  const light = (colour: string) =>
+  const luminance = (colour: string) =>
     [1, 3, 5]
-      .map(at => Number.parseInt(colour.slice(at, at + 2), 16) / 255)
+      .map(offset => Number.parseInt(colour.slice(offset, offset + 2), 16) / 255)
       .map(part => (part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4))
       .reduce((sum, part, index) => sum + part * ([0.2126, 0.7152, 0.0722][index] ?? 0), 0)
-  const [high = 0, low = 0] = [light(a), light(b)].toSorted((x, y) => y - x)
+  const [high = 0, low = 0] = [luminance(a), luminance(b)].toSorted((x, y) => y - x)
   return (high + 0.05) / (low + 0.05)
 }
 
@@ -28,15 +28,15 @@ test('black on white has a contrast of 21', () => expect(contrast('#000000', '#f
 
 test.each(['dark', 'light'])('%s: text and control borders have enough contrast on every surface', name => {
   const colours = theme(name)
-  const of = (token: string): string => {
+  const colourOf = (token: string): string => {
     const colour = colours[token]
     if (colour === undefined) throw new Error(`no --${token}`)
     return colour
   }
-  for (const surface of ['ground', 'stage', 'panel', 'raised', 'lamp-wash'].map(of)) {
+  for (const surface of ['ground', 'stage', 'panel', 'raised', 'lamp-wash'].map(colourOf)) {
     for (const ink of ['ink', 'ink-2', 'ink-3', 'fault', 'beat', 'answer', 'order'])
-      expect(contrast(of(ink), surface), `${ink} on ${surface}`).toBeGreaterThanOrEqual(4.5)
-    expect(contrast(of('edge'), surface), `edge on ${surface}`).toBeGreaterThanOrEqual(3)
+      expect(contrast(colourOf(ink), surface), `${ink} on ${surface}`).toBeGreaterThanOrEqual(4.5)
+    expect(contrast(colourOf('edge'), surface), `edge on ${surface}`).toBeGreaterThanOrEqual(3)
   }
   for (const [ink, fill] of [
     ['on-lamp', 'lamp'],
@@ -46,7 +46,7 @@ test.each(['dark', 'light'])('%s: text and control borders have enough contrast 
     ['on-ask', 'ask'],
     ['on-fault', 'fault'],
   ] as const)
-    expect(contrast(of(ink), of(fill)), `${ink} on ${fill}`).toBeGreaterThanOrEqual(4.5)
+    expect(contrast(colourOf(ink), colourOf(fill)), `${ink} on ${fill}`).toBeGreaterThanOrEqual(4.5)
 })
 
 test('reduces a pasted code to six valid characters', () => {

@@ -3,12 +3,12 @@
 import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { top } from '../../tools/top.ts'
+import { REPO_ROOT } from '../../tools/top.ts'
 
-const client = join(top, 'client')
-const home = join('style', 'tokens.css')
+const client = join(REPO_ROOT, 'client')
+const tokensFile = join('style', 'tokens.css')
 const files = readdirSync(client, { recursive: true, encoding: 'utf8' }).filter(
-  path => /\.(css|tsx)$/.test(path) && path !== home,
+  path => /\.(css|tsx)$/.test(path) && path !== tokensFile,
 )
 
 /** Literals that are allowed elsewhere. */
@@ -22,28 +22,28 @@ const allowed: readonly [file: string, text: string][] = [
   ['question.css', 'stand-in-comes 0s 1s'],
 ]
 
-const named =
+const colourNames =
   'black|white|red|green|blue|yellow|orange|purple|pink|grey|gray|silver|gold|cyan|magenta|navy|teal|maroon|olive|lime|aqua|fuchsia|brown'
 /** Finds literal colours, font sizes and durations. Sizes that scale with the window (`clamp`) are exempt. */
-function writtenOut(text: string, isStyle: boolean): string[] {
+function findLiterals(text: string, isStyle: boolean): string[] {
   const code = text.replace(/\/\*[\s\S]*?\*\//g, '').replace(/url\([^)]*\)/g, '')
   const colours = [
     /(?<![\w&])#(?:[0-9a-f]{3,4}|[0-9a-f]{6}|[0-9a-f]{8})\b(?=["'; ),])/gi,
     /\b(?:rgb|hsl|hwb|lab|lch|oklab|oklch)a?\([^)]*\)/gi,
   ]
   const style = [
-    new RegExp(`(?<=[:\\s,(])(?:${named})(?=[;\\s,)])`, 'gi'),
+    new RegExp(`(?<=[:\\s,(])(?:${colourNames})(?=[;\\s,)])`, 'gi'),
     /\bfont(?:-size)?:[^;}]*?\b\d+(?:px|rem|pt)\b[^;}]*/g,
     /\b(?:animation|transition)[\w-]*:[^;}]*?\b[\d.]+m?s\b[^;}]*/g,
   ]
   return (isStyle ? [...colours, ...style] : colours)
     .flatMap(pattern => code.match(pattern) ?? [])
-    .filter(found => !found.includes('clamp('))
+    .filter(literal => !literal.includes('clamp('))
 }
 const findings = (path: string, text: string): string[] =>
-  writtenOut(text, path.endsWith('.css'))
-    .filter(found => !allowed.some(([file, part]) => path.endsWith(file) && found.includes(part)))
-    .map(found => `${path}: ${found}`)
+  findLiterals(text, path.endsWith('.css'))
+    .filter(literal => !allowed.some(([file, part]) => path.endsWith(file) && literal.includes(part)))
+    .map(literal => `${path}: ${literal}`)
 
 describe('tokens', () => {
   test('finds the files to check', () => expect(files.length).toBeGreaterThan(60))
@@ -71,7 +71,7 @@ describe('tokens', () => {
   test('flags a colour in a component', () => expect(findings('a.tsx', '<path fill="#12ab34" />')).toHaveLength(1))
 
   test('sets every duration to zero for reduced motion', () => {
-    const tokens = readFileSync(join(client, home), 'utf8')
+    const tokens = readFileSync(join(client, tokensFile), 'utf8')
     const [, reduced = ''] = /@media \(prefers-reduced-motion: reduce\) \{([\s\S]*?)\n\}/.exec(tokens) ?? []
     const durations = [...new Set(tokens.match(/--m-\w+(?=:)/g) ?? [])]
     expect(durations.length).toBeGreaterThan(4)

@@ -17,33 +17,38 @@ const isTooNew = ({ __compat }: Identifier): boolean =>
   )
 
 /** Returns the paths of unsupported globals and their members, such as `['Intl', 'Segmenter']`. */
-const tooNewIn = (features: Identifier, above: string[] = []): string[][] =>
+const findTooNewFeatures = (features: Identifier, parentPath: string[] = []): string[][] =>
   Object.entries(features).flatMap(([name, feature]) => {
     if (name === '__compat') return []
-    const path = [...above, name.replace(/_static$/, '')]
-    return isTooNew(feature as Identifier) ? [path] : above.length === 0 ? tooNewIn(feature as Identifier, path) : []
+    const path = [...parentPath, name.replace(/_static$/, '')]
+    return isTooNew(feature as Identifier)
+      ? [path]
+      : parentPath.length === 0
+        ? findTooNewFeatures(feature as Identifier, path)
+        : []
   })
 
 /** Runs in the browser. */
-function takeAway(paths: string[][]): void {
-  const all = globalThis as unknown as Record<string, { prototype?: object } | undefined>
+function deleteFeatures(paths: string[][]): void {
+  const globals = globalThis as unknown as Record<string, { prototype?: object } | undefined>
   const owners = (name: string): unknown[] =>
     name === 'Window'
-      ? [all]
+      ? [globals]
       : name === 'TypedArray'
         ? [Object.getPrototypeOf(Int8Array.prototype)]
-        : [all[name], all[name]?.prototype]
+        : [globals[name], globals[name]?.prototype]
   for (const [name = '', member] of paths)
-    for (const owner of member === undefined ? [all] : owners(name)) Reflect.deleteProperty(owner ?? {}, member ?? name)
+    for (const owner of member === undefined ? [globals] : owners(name))
+      Reflect.deleteProperty(owner ?? {}, member ?? name)
 }
 
 /**
  * Deletes from pages and workers every global and method that one of the oldest supported browsers lacks, according to
  * MDN's compatibility data. Does not affect syntax, which the build handles, or CSS.
  */
-export async function age(context: BrowserContext): Promise<void> {
+export async function emulateOldestBrowser(context: BrowserContext): Promise<void> {
   const { api, javascript } = createRequire(import.meta.url)('@mdn/browser-compat-data') as CompatData
-  const script = `(${String(takeAway)})(${JSON.stringify([api, javascript['builtins']!].flatMap(one => tooNewIn(one)))});`
+  const script = `(${String(deleteFeatures)})(${JSON.stringify([api, javascript['builtins']!].flatMap(features => findTooNewFeatures(features)))});`
   await context.addInitScript(script)
   await context.route('**/assets/*-worker-*.js', async route => {
     const response = await route.fetch()

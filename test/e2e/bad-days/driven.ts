@@ -4,50 +4,53 @@ import { connect } from 'node:net'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { openFirefox } from '../../engines/firefox.ts'
-import { insist } from '../../server/harness/classroom.ts'
-import { laptop } from '../laptops.ts'
+import { retryUntilAdmitted } from '../../server/harness/classroom.ts'
+import { LAPTOP_VIEWPORT } from '../laptops.ts'
 
 /** Minimal browser interface, so that tests can also use browsers that Playwright cannot drive. */
-export interface Driven {
+export interface BrowserDriver {
   goto(url: string): Promise<unknown>
   /** Returns the text of all matching elements, one per line. */
   read(selector: string): Promise<string>
   click(selector: string): Promise<unknown>
   press(key: string): Promise<unknown>
   /** Returns a PNG. */
-  picture(): Promise<Buffer>
+  screenshot(): Promise<Buffer>
 }
 
 const read = (selector: string): string =>
-  [...document.querySelectorAll(selector)].map(one => one.textContent || one.tagName).join('\n')
+  [...document.querySelectorAll(selector)].map(element => element.textContent || element.tagName).join('\n')
 
-export const byPlaywright = (page: Page): Driven => ({
+export const playwrightDriver = (page: Page): BrowserDriver => ({
   goto: url => page.goto(url),
   read: selector => page.evaluate(read, selector),
   click: selector => page.locator(selector).first().click(),
   press: key => page.keyboard.press(key),
-  picture: () => page.screenshot(),
+  screenshot: () => page.screenshot(),
 })
 
 /**
  * Starts any version of Firefox and drives it over Marionette, which frames WebDriver commands as `LENGTH:JSON`.
  * https://firefox-source-docs.mozilla.org/testing/marionette/Protocol.html
  */
-export async function byMarionette(program: string): Promise<Driven & { close(): Promise<void> }> {
-  const firefox = await openFirefox('about:blank', program)
-  const socket = await insist(
+export async function marionetteDriver(executablePath: string): Promise<BrowserDriver & { close(): Promise<void> }> {
+  const firefox = await openFirefox('about:blank', executablePath)
+  const socket = await retryUntilAdmitted(
     'Firefox to listen',
     async () => {
-      const tried = connect(Number(readFileSync(join(firefox.profile, 'MarionetteActivePort'), 'utf8')), '127.0.0.1')
-      await once(tried, 'connect')
-      return tried
+      const candidate = connect(
+        Number(readFileSync(join(firefox.profile, 'MarionetteActivePort'), 'utf8')),
+        '127.0.0.1',
+      )
+      await once(candidate, 'connect')
+      return candidate
     },
     90_000,
   )
-  const parts = socket[Symbol.asyncIterator]()
+  const chunks = socket[Symbol.asyncIterator]()
   let unread = Buffer.alloc(0)
-  let sent = 0
-  async function next(): Promise<unknown> {
+  let lastCommandId = 0
+  async function readPacket(): Promise<unknown> {
     for (;;) {
       const start = unread.indexOf(':') + 1
       const end = start + Number(unread.toString('ascii', 0, start - 1))
@@ -56,19 +59,19 @@ export async function byMarionette(program: string): Promise<Driven & { close():
         unread = unread.subarray(end)
         return JSON.parse(text)
       }
-      unread = Buffer.concat([unread, (await parts.next()).value as Buffer])
+      unread = Buffer.concat([unread, (await chunks.next()).value as Buffer])
     }
   }
   async function sendCommand<T>(command: string, parameters: object): Promise<T> {
-    const text = JSON.stringify([0, ++sent, `WebDriver:${command}`, parameters])
+    const text = JSON.stringify([0, ++lastCommandId, `WebDriver:${command}`, parameters])
     socket.write(`${Buffer.byteLength(text)}:${text}`)
-    const [, , error, result] = (await next()) as [1, number, Error | null, { value: T }]
+    const [, , error, result] = (await readPacket()) as [1, number, Error | null, { value: T }]
     if (error !== null) throw new Error(`${command}: ${error.message}`)
     return result.value
   }
-  await next()
+  await readPacket()
   await sendCommand('NewSession', {})
-  await sendCommand('SetWindowRect', laptop)
+  await sendCommand('SetWindowRect', LAPTOP_VIEWPORT)
   return {
     goto: url => sendCommand('Navigate', { url }),
     read: selector =>
@@ -83,7 +86,7 @@ export async function byMarionette(program: string): Promise<Driven & { close():
       sendCommand('PerformActions', {
         actions: [{ type: 'key', id: 'keys', actions: ['keyDown', 'keyUp'].map(type => ({ type, value })) }],
       }),
-    picture: async () => Buffer.from(await sendCommand<string>('TakeScreenshot', { full: false }), 'base64'),
+    screenshot: async () => Buffer.from(await sendCommand<string>('TakeScreenshot', { full: false }), 'base64'),
     close() {
       socket.destroy()
       return firefox.close()

@@ -2,36 +2,36 @@ import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { launch, site } from '../browser.ts'
-import { newLaptop } from '../laptops.ts'
-import { byMarionette, byPlaywright } from './driven.ts'
-import type { Driven } from './driven.ts'
-import { wholeRound } from './whole-round.ts'
+import { launch, setUpApp } from '../browser.ts'
+import { newStrictPage } from '../laptops.ts'
+import { marionetteDriver, playwrightDriver } from './driven.ts'
+import type { BrowserDriver } from './driven.ts'
+import { playFullRound } from './whole-round.ts'
 
 /** See docs/contributors/testing.md for where to get old browsers. */
 const { OLDEST_FIREFOX_PATH: firefox = '', OLDEST_CHROMIUM_PATH: chromium = '' } = process.env
 
 describe('real old browsers', () => {
-  const at = site('oldest')
-  async function tryOut(browser: Driven, name: string): Promise<void> {
-    const pictures = mkdtempSync(join(tmpdir(), `netsplit-pictures-${name}-`))
-    process.stdout.write(`What it showed is in ${pictures}\n`)
-    await wholeRound(browser, at.served.url, { pictures })
-    await browser.goto(`${at.served.url}/preflight?lang=es`)
+  const app = setUpApp('oldest')
+  async function smokeTest(browser: BrowserDriver, name: string): Promise<void> {
+    const screenshotDir = mkdtempSync(join(tmpdir(), `netsplit-pictures-${name}-`))
+    process.stdout.write(`What it showed is in ${screenshotDir}\n`)
+    await playFullRound(browser, app.served.url, { screenshotDir })
+    await browser.goto(`${app.served.url}/preflight?lang=es`)
     await expect
       .poll(() => browser.read('.preflight-parts'), { timeout: 45_000 })
       .toContain('puede entrar en una clase')
   }
 
   test.skipIf(firefox === '')('Firefox joins, plays and replays a round', async () => {
-    const browser = await byMarionette(firefox)
+    const browser = await marionetteDriver(firefox)
     onTestFinished(() => browser.close())
-    await tryOut(browser, 'firefox')
+    await smokeTest(browser, 'firefox')
   })
 
   test.skipIf(chromium === '')('Chromium joins, plays and replays a round', async () => {
     const browser = await launch(chromium)
     onTestFinished(() => browser.close())
-    await tryOut(byPlaywright(await newLaptop(browser)), 'chromium')
+    await smokeTest(playwrightDriver(await newStrictPage(browser)), 'chromium')
   })
 })

@@ -6,10 +6,10 @@ import { newContext } from '../laptops.ts'
  * Opens a page in a new context that closes with the test and tolerates page errors. `initScript` runs before the app's
  * scripts.
  */
-export async function ownLaptop(browser: Browser, change?: () => void): Promise<Page> {
+export async function newIsolatedPage(browser: Browser, initScript?: () => void): Promise<Page> {
   const context = await newContext(browser)
   onTestFinished(() => context.close())
-  if (change !== undefined) await context.addInitScript(change)
+  if (initScript !== undefined) await context.addInitScript(initScript)
   return context.newPage()
 }
 

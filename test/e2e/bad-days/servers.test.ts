@@ -1,18 +1,27 @@
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { needs } from '../../needs.ts'
-import { classOf, done, openAt, serve, startRound, until } from '../../server/harness/classroom.ts'
-import { site } from '../browser.ts'
-import { ownLaptop } from './own-laptop.ts'
-import { top } from '../../tools/top.ts'
+import { isMissing } from '../../needs.ts'
+import {
+  createTestClass,
+  expectOk,
+  openClassAt,
+  startTestServer,
+  startRound,
+  until,
+} from '../../server/harness/classroom.ts'
+import { setUpApp } from '../browser.ts'
+import { newIsolatedPage } from './own-laptop.ts'
+import { REPO_ROOT } from '../../tools/top.ts'
 import { BlockingProxy } from '../student/blocking-proxy.ts'
 
 /** Copies the build to `dist` with every script renamed, as after an update. */
-function updated(dist: string): string {
+function copyDistWithRenamedScripts(dist: string): string {
   const renamed = (text: string): string => text.replace(/(-[\w-]{8})\.js\b/g, '$1-new.js')
-  cpSync(join(top, 'dist'), dist, { recursive: true, filter: path => !path.endsWith('.gz') })
-  for (const file of readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(one => /\.(js|html)$/.test(one))) {
+  cpSync(join(REPO_ROOT, 'dist'), dist, { recursive: true, filter: path => !path.endsWith('.gz') })
+  for (const file of readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(name =>
+    /\.(js|html)$/.test(name),
+  )) {
     const text = readFileSync(join(dist, file), 'utf8')
     rmSync(join(dist, file))
     writeFileSync(join(dist, renamed(file)), renamed(text))
@@ -20,22 +29,26 @@ function updated(dist: string): string {
   return dist
 }
 
-describe.skipIf(needs('chromium'))('server updates and misconfigured proxies', () => {
-  const at = site('servers')
+describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies', () => {
+  const app = setUpApp('servers')
 
   test('reloads open tabs after an update, keeping their seats and keys', async () => {
     const {
       opened: { code, secret },
       instructor,
-    } = await classOf(at.served.url, 0)
-    const student = await at.visit(`/play?code=${code}#name=Ana`)
-    const instructorView = await at.visit(`/host#${code}.${secret}`)
-    const projector = await at.visit(`/wall#${code}.${(await instructor.first('hostWelcome')).links?.projector}`)
+    } = await createTestClass(app.served.url, 0)
+    const student = await app.visit(`/play?code=${code}#name=Ana`)
+    const instructorView = await app.visit(`/host#${code}.${secret}`)
+    const projector = await app.visit(`/wall#${code}.${(await instructor.first('hostWelcome')).links?.projector}`)
     await student.waitForURL(/seat=/)
     await instructorView.locator('.join-code').waitFor()
     await projector.locator('.wall-join').waitFor()
-    await at.served.stop()
-    at.served = await serve({ folder: at.folder, port: at.served.running.port, dist: updated(join(at.folder, 'dist')) })
+    await app.served.stop()
+    app.served = await startTestServer({
+      folder: app.folder,
+      port: app.served.running.port,
+      dist: copyDistWithRenamedScripts(join(app.folder, 'dist')),
+    })
     for (const page of [student, instructorView, projector])
       await page.locator('script[type="module"][src$="-new.js"]').waitFor({ state: 'attached' })
     await projector.getByText('1 of 5 here').waitFor()
@@ -44,11 +57,11 @@ describe.skipIf(needs('chromium'))('server updates and misconfigured proxies', (
   })
 
   test('reloads once when an asset is missing', async () => {
-    const page = await ownLaptop(at.browser)
+    const page = await newIsolatedPage(app.browser)
     let loads = 0
     page.on('request', request => void (loads += Number(request.isNavigationRequest())))
     await page.route('**/assets/mount-*', route => route.fulfill({ status: 404 }))
-    await page.goto(`${at.served.url}/solo`, { waitUntil: 'commit' })
+    await page.goto(`${app.served.url}/solo`, { waitUntil: 'commit' })
     await until('the reload', () => loads > 1)
     await page.waitForResponse('**/api/addresses')
     await page.waitForTimeout(500)
@@ -56,12 +69,12 @@ describe.skipIf(needs('chromium'))('server updates and misconfigured proxies', (
   })
 
   test('continues the round when preloading the debrief fails', async () => {
-    const { opened, instructor } = await classOf(at.served.url, 0)
-    const page = await ownLaptop(at.browser, () => {
+    const { opened, instructor } = await createTestClass(app.served.url, 0)
+    const page = await newIsolatedPage(app.browser, () => {
       Math.random = () => 0.001234
     })
     const requestedUrls: string[] = []
-    await page.goto(`${at.served.url}/play?code=${opened.code}#name=Ana`)
+    await page.goto(`${app.served.url}/play?code=${opened.code}#name=Ana`)
     await page.waitForURL(/seat=/)
     await page.route('**/assets/in-class-*', route => route.abort())
     page.on('request', request => requestedUrls.push(request.url()))
@@ -71,36 +84,36 @@ describe.skipIf(needs('chromium'))('server updates and misconfigured proxies', (
     // A page with a missing asset would probe the server and then reload. The lobby may still poll the student's work.
     expect(requestedUrls.filter(url => ['/api/addresses', '/play'].includes(new URL(url).pathname))).toEqual([])
     expect(await page.locator('.trouble').count()).toBe(0)
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 
   test("updates the join link when the instructor's laptop changes network, even after a mid-round reload", async () => {
-    const { opened, instructor } = await classOf(at.served.url, 1)
-    const page = await at.laptop()
+    const { opened, instructor } = await createTestClass(app.served.url, 1)
+    const page = await app.laptop()
     const addresses = ['10.20.3.4']
     await startRound(instructor)
     await page.route('**/api/addresses', route => route.fulfill({ json: { addresses } }))
-    await page.goto(`${at.served.url}/host#${opened.code}.${opened.secret}`)
+    await page.goto(`${app.served.url}/host#${opened.code}.${opened.secret}`)
     await page.locator('.bar-code').click()
     const link = (): Promise<string> => page.getByRole('dialog').locator('input').first().inputValue()
     await expect.poll(link).toContain('//10.20.3.4:')
     addresses[0] = '192.168.43.17'
     await expect.poll(link).toContain('//192.168.43.17:')
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 
   test('reports a proxy error as such and keeps the seat', async () => {
-    const { code } = await openAt(at.served.url)
-    const page = await ownLaptop(at.browser)
-    const proxy = await BlockingProxy.before(at.served.url, 'open')
+    const { code } = await openClassAt(app.served.url)
+    const page = await newIsolatedPage(app.browser)
+    const proxy = await BlockingProxy.start(app.served.url, 'open')
     onTestFinished(() => proxy.stop())
     await page.goto(`${proxy.url}/play?code=${code}#name=Ana`)
     await page.waitForURL(/seat=/)
     const seat = page.url()
-    proxy.answersJoins = 401
-    proxy.cut()
+    proxy.joinStatusOverride = 401
+    proxy.dropSockets()
     await page.getByText('answers in place of the server (401)').waitFor()
-    proxy.answersJoins = null
+    proxy.joinStatusOverride = null
     await page.locator('.play-banner').waitFor({ state: 'detached' })
     expect(page.url()).toBe(seat)
     proxy.hostOverride = 'inner:2567'

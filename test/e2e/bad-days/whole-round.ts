@@ -1,71 +1,71 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
-import { classOf, done, startRound, until } from '../../server/harness/classroom.ts'
+import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
 import { WAIT_MS } from '../laptops.ts'
-import type { Driven } from './driven.ts'
+import type { BrowserDriver } from './driven.ts'
 
 /**
  * Smoke test of a full round: a student joins, becomes a candidate, sees the debrief and opens the replay with its
  * forks. Then the report, projector view and instructor view are opened. No page may show an error. Saves a screenshot
  * of each step if `screenshotDir` is given.
  */
-export async function wholeRound(
-  browser: Driven,
+export async function playFullRound(
+  browser: BrowserDriver,
   url: string,
-  { pictures, isCutShort = false }: { pictures?: string; isCutShort?: boolean },
+  { screenshotDir, endsEarly = false }: { screenshotDir?: string; endsEarly?: boolean },
 ): Promise<void> {
   const {
     opened: { code, secret },
     instructor,
-  } = await classOf(url, 0)
-  let stops = 0
-  const sees = async (selector: string, pattern = /./, meanwhile?: () => Promise<unknown>): Promise<void> => {
-    const look = async (): Promise<string> => {
-      const seen = await browser.read(`${selector}, .trouble`)
-      if (!pattern.test(seen)) await meanwhile?.()
-      return seen
+  } = await createTestClass(url, 0)
+  let step = 0
+  const expectText = async (selector: string, pattern = /./, onMismatch?: () => Promise<unknown>): Promise<void> => {
+    const readText = async (): Promise<string> => {
+      const text = await browser.read(`${selector}, .trouble`)
+      if (!pattern.test(text)) await onMismatch?.()
+      return text
     }
     try {
-      await expect.poll(look, { message: selector, timeout: WAIT_MS, interval: 300 }).toMatch(pattern)
+      await expect.poll(readText, { message: selector, timeout: WAIT_MS, interval: 300 }).toMatch(pattern)
       expect(await browser.read('.trouble')).toBe('')
     } finally {
-      if (pictures !== undefined) writeFileSync(join(pictures, `${++stops}.png`), await browser.picture())
+      if (screenshotDir !== undefined) writeFileSync(join(screenshotDir, `${++step}.png`), await browser.screenshot())
     }
   }
   await browser.goto(`${url}/${code}`)
-  await sees('.join-found b')
+  await expectText('.join-found b')
   await browser.click('[type="submit"]')
-  await sees('main', /meet your node/)
-  await done(instructor.command({ kind: 'stand-in', afterS: 0 }))
-  await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
-  await done(instructor.command({ kind: 'brief' }))
-  await sees('.briefing-text')
-  await done(instructor.command({ kind: 'start', chaos: false }))
+  await expectText('main', /meet your node/)
+  await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
+  await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
+  await expectOk(instructor.command({ kind: 'brief' }))
+  await expectText('.briefing-text')
+  await expectOk(instructor.command({ kind: 'start', chaos: false }))
   // Isolate the student, so that even a slow browser learns of no leader before the key is pressed.
-  await done(
+  await expectOk(
     instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
   )
-  await sees('.stage-host canvas')
-  await sees('.plate', /Candidate/, () => browser.press('5'))
-  await done(instructor.command({ kind: 'halt', cluster: null }))
-  await done(instructor.command({ kind: 'speed', speed: 4 }))
-  await sees('.slip')
-  if (isCutShort) await done(instructor.command({ kind: 'end' }))
+  await expectText('.stage-host canvas')
+  await expectText('.plate', /Candidate/, () => browser.press('5'))
+  await expectOk(instructor.command({ kind: 'halt', cluster: null }))
+  await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
+  await expectText('.slip')
+  if (endsEarly) await expectOk(instructor.command({ kind: 'end' }))
   await until('the end of the round', () => instructor.lobby.phase === 'debrief', 180_000)
-  await sees('.reveal:not(.is-lifting) .result', /par\D*\d/i)
+  await expectText('.reveal:not(.is-lifting) .result', /par\D*\d/i)
 
   const id = await until('the recording', () => instructor.all('recordings').at(-1)?.recordings[0]?.id)
   await browser.goto(`${url}/replay/${id}#t=1000`)
-  await sees('.stage-host canvas')
+  await expectText('.stage-host canvas')
   await browser.press('w')
-  await sees('.what-if', /\d break, \d+ hold/)
+  await expectText('.what-if', /\d break, \d+ hold/)
   await browser.goto(`${url}/report/${id}`)
-  await sees('main table')
+  await expectText('main table')
   await browser.goto(`${url}/wall#${code}.${(await instructor.first('hostWelcome')).links?.projector}`)
-  await sees('.true-map, .par-cluster')
+  await expectText('.true-map, .par-cluster')
   await startRound(instructor, 3)
   await browser.goto(`${url}/host#${code}.${secret}`)
-  await sees('.stage-host canvas')
-  await done(instructor.command({ kind: 'end' }))
+  await expectText('.stage-host canvas')
+  await expectOk(instructor.command({ kind: 'end' }))
 }

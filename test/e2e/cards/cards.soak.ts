@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest'
 import { CARD_IDS } from '#shared/lesson/cards/ids.ts'
-import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
-import { site } from '../browser.ts'
+import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
+import { setUpApp } from '../browser.ts'
 
 describe('the cards page', () => {
-  const here = site('cards-page')
+  const app = setUpApp('cards-page')
 
   test('advances with Space and arrow keys, even after a click, and shows the answer with the notes', async () => {
-    const page = await here.visit('/cards#definition')
-    const shown = () => page.locator('.concept-card').getAttribute('data-card')
+    const page = await app.visit('/cards#definition')
+    const currentCard = () => page.locator('.concept-card').getAttribute('data-card')
     await page.getByText(`Card 1 of ${CARD_IDS.length}`).waitFor()
     await page.keyboard.press('ArrowLeft')
-    expect(await shown()).toBe('definition')
+    expect(await currentCard()).toBe('definition')
     expect(await page.getByText('The threads share memory').count()).toBe(0)
     await page.getByRole('button', { name: 'Notes' }).click()
     await page.getByText('The threads share memory').waitFor()
     await page.keyboard.press('Space')
-    await expect.poll(shown).toBe('illusions')
+    await expect.poll(currentCard).toBe('illusions')
     await page.keyboard.press('PageDown')
     await page.reload()
     await page.getByText('Only that no answer has reached you').waitFor()
@@ -27,20 +27,20 @@ describe('the cards page', () => {
   })
 
   test('reports an unknown card id above the overview', async () => {
-    const page = await here.visit('/cards#paxos')
+    const page = await app.visit('/cards#paxos')
     expect(await page.getByRole('alert').textContent()).toContain('There is no card “paxos”')
     expect(await page.locator('.concept-card').count()).toBe(CARD_IDS.length)
   })
 
-  test.each(['Print, or save as PDF', 'The same with notes'])('"%s" prints one page per card', async key => {
-    const page = await here.visit('/cards')
-    await page.getByRole('button', { name: key }).click()
+  test.each(['Print, or save as PDF', 'The same with notes'])('"%s" prints one page per card', async buttonName => {
+    const page = await app.visit('/cards')
+    await page.getByRole('button', { name: buttonName }).click()
     const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
     expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(CARD_IDS.length)
   })
 
   test.each(['lang=en', 'lang=es&notes'])('prints a single card visibly on one page: %s', async query => {
-    const page = await here.visit(`/cards?${query}#compared`)
+    const page = await app.visit(`/cards?${query}#compared`)
     await page.getByRole('table').waitFor()
     await page.emulateMedia({ media: 'print' })
     expect((await page.locator('.concept-card').boundingBox())?.width).toBeGreaterThan(600)
@@ -50,14 +50,16 @@ describe('the cards page', () => {
   })
 
   test('is linked from the glossary during a round and from the debrief', async () => {
-    const { url } = here.served
-    const { code, secret } = await openAt(url)
+    const { url } = app.served
+    const { code, secret } = await openClassAt(url)
     const instructor = await joinAt(url, code, { role: 'host', secret, device: 'cards' })
-    const student = await here.visit(`/play?code=${code}#name=Ada`)
+    const student = await app.visit(`/play?code=${code}#name=Ada`)
     await student.getByText('You are A.').waitFor()
-    await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3, minutes: 10 }))
-    await done(instructor.command({ kind: 'brief' }))
-    await done(instructor.command({ kind: 'start', chaos: false }))
+    await expectOk(
+      instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3, minutes: 10 }),
+    )
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
     await student.locator('.rules-title').click()
     const [tab] = await Promise.all([
       student.waitForEvent('popup'),
@@ -65,7 +67,7 @@ describe('the cards page', () => {
     ])
     await tab.getByText('Five copies. A write waits for 4.').waitFor()
     await tab.close()
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     expect(await student.locator('.debrief').getByRole('link', { name: 'Leases' }).getAttribute('href')).toBe(
       '/cards#lease',
     )

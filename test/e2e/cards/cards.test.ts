@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import { CARD_IDS } from '#shared/lesson/cards/ids.ts'
-import { site } from '../browser.ts'
-import { blemishes } from './blemishes.ts'
+import { setUpApp } from '../browser.ts'
+import { findVisualDefects } from './blemishes.ts'
 
 describe('the concept cards', () => {
-  const here = site('cards')
+  const app = setUpApp('cards')
 
   test('have no overflowing or overlapping text and no yellow, in either language', async () => {
-    const page = await here.laptop()
+    const page = await app.laptop()
     for (const language of ['es', 'en']) {
-      await page.goto(`${here.served.url}/cards?lang=${language}`)
+      await page.goto(`${app.served.url}/cards?lang=${language}`)
       await page
         .locator('.concept-card')
         .nth(CARD_IDS.length - 1)
         .waitFor()
       await page.evaluate(() => document.fonts.ready)
-      expect(await blemishes(page)).toEqual([])
+      expect(await findVisualDefects(page)).toEqual([])
     }
     // The same check must find planted defects.
     await page.evaluate(() => {
@@ -27,7 +27,7 @@ describe('the concept cards', () => {
       take?.setAttribute('fill', 'var(--lamp)')
       document.querySelector('[data-card="tail"] .concept-ask')?.append(' And how many of them are fast?')
     })
-    expect(await blemishes(page)).toEqual([
+    expect(await findVisualDefects(page)).toEqual([
       'cap: "Bank" lies on "holds 100"',
       'cap: "take eighty of them all" is too wide for its packet',
       'cap: has yellow',

@@ -2,17 +2,17 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { encodeSolution } from '#shared/lesson/homework/code/solution.ts'
 import { sheetsForMission } from '#shared/lesson/sheets/ids.ts'
-import { needs } from '../../needs.ts'
+import { isMissing } from '../../needs.ts'
 import { check, solve, taskOf } from '../../shared/lesson/homework/solved.ts'
-import { site } from '../browser.ts'
-import { beginAndSuspect, classWithHomework, endAndWrite, paste, press } from './steps.ts'
+import { setUpApp } from '../browser.ts'
+import { beginAndSuspect, createClassWithHomework, endAndWrite, pasteCodes, press } from './steps.ts'
 
-describe.skipIf(needs('chromium'))('homework', () => {
-  const at = site('homework-soak')
+describe.skipIf(isMissing('chromium'))('homework', () => {
+  const app = setUpApp('homework-soak')
 
   test('keeps round and worksheet across reloads, and replaces an online submission only on confirmation', async () => {
-    const { path, tab } = await classWithHomework(at.served.url)
-    const [ana, lecturer] = await Promise.all([at.visit(path), at.visit(tab)])
+    const { path, tab } = await createClassWithHomework(app.served.url)
+    const [ana, instructor] = await Promise.all([app.visit(path), app.visit(tab)])
     await beginAndSuspect(ana, 'Ana')
     await ana.reload()
     await ana.locator('.stage-label', { hasText: 'suspected' }).first().waitFor({ state: 'attached' })
@@ -24,9 +24,9 @@ describe.skipIf(needs('chromium'))('homework', () => {
     expect(await field.inputValue()).toBe('First thoughts.')
     await press(ana, 'Hand in')
     await ana.getByText('Handed in:').waitFor()
-    await lecturer.getByText('Online,').waitFor()
-    const opened = lecturer.context().waitForEvent('page')
-    await press(lecturer, 'Watch: Ana')
+    await instructor.getByText('Online,').waitFor()
+    const opened = instructor.context().waitForEvent('page')
+    await press(instructor, 'Watch: Ana')
     await (await opened).getByText('Homework, round 1').waitFor()
 
     await field.fill('Second thoughts.')
@@ -35,32 +35,32 @@ describe.skipIf(needs('chromium'))('homework', () => {
     const saving = ana.waitForEvent('download')
     await press(ana, 'Save as a file')
     const saved = await (await saving).path()
-    await press(lecturer, 'Homework done offline')
-    await lecturer.locator('input[type=file]').setInputFiles(saved)
-    await press(lecturer, 'Replace the work of Ana')
-    await lecturer.getByText('Put in: 1.').waitFor()
-    await paste(lecturer, readFileSync(saved, 'utf8'))
-    await lecturer.getByText('You have this already.').waitFor()
+    await press(instructor, 'Homework done offline')
+    await instructor.locator('input[type=file]').setInputFiles(saved)
+    await press(instructor, 'Replace the work of Ana')
+    await instructor.getByText('Put in: 1.').waitFor()
+    await pasteCodes(instructor, readFileSync(saved, 'utf8'))
+    await instructor.getByText('You have this already.').waitFor()
   })
 
   test('flags a duplicate among forty pasted codes and keeps two students with the same name apart', async () => {
-    const { exercise, tab } = await classWithHomework(at.served.url)
+    const { exercise, tab } = await createClassWithHomework(app.served.url)
     const task = taskOf('heartbeat', exercise)
-    const lecturer = await at.visit(tab)
+    const instructor = await app.visit(tab)
     const { solution } = solve(task)
     const idle = solve(task, 'idle').solution
-    const codeAs = (name: string, tried = solution): string => encodeSolution(task, { ...tried, name, pass: null })
+    const codeAs = (name: string, attempt = solution): string => encodeSolution(task, { ...attempt, name, pass: null })
     const others = Array.from({ length: 37 }, (_, n) => codeAs(`Student ${n}`, idle))
-    await paste(lecturer, [codeAs('Ana'), codeAs('Ben'), codeAs('Ana', idle), ...others].join('\n'))
-    await lecturer.getByText('Put in: 39. Refused: 0. For you to decide: 1.', { exact: true }).waitFor()
-    await press(lecturer, 'It is somebody else')
-    await lecturer.getByText('Put in: 40.').waitFor()
-    await lecturer.locator('.homework-entry').click()
-    await lecturer
+    await pasteCodes(instructor, [codeAs('Ana'), codeAs('Ben'), codeAs('Ana', idle), ...others].join('\n'))
+    await instructor.getByText('Put in: 39. Refused: 0. For you to decide: 1.', { exact: true }).waitFor()
+    await press(instructor, 'It is somebody else')
+    await instructor.getByText('Put in: 40.').waitFor()
+    await instructor.locator('.homework-entry').click()
+    await instructor
       .getByRole('button', { name: /^Watch/ })
       .nth(39)
       .waitFor()
-    expect(await lecturer.locator('tbody th .homework-flag').allInnerTexts()).toEqual([
+    expect(await instructor.locator('tbody th .homework-flag').allInnerTexts()).toEqual([
       expect.stringContaining('The same round as Ben'),
       expect.stringContaining('The same round as Ana'),
     ])
@@ -69,27 +69,27 @@ describe.skipIf(needs('chromium'))('homework', () => {
   // `sharding` lazily loads a counterfactual for its debrief, and `latency-budget` is played at L3.
   test.each(['sharding', 'latency-budget'])('%s works offline, in Spanish and with its worksheets', async mission => {
     const sheets = sheetsForMission(mission).slice(0, 3)
-    const { exercise, path } = await classWithHomework(at.served.url, {
+    const { exercise, path } = await createClassWithHomework(app.served.url, {
       mission,
       sheets,
       level: taskOf(mission).exercise.level,
     })
-    const ana = await at.visit(`${path}&lang=es`)
+    const ana = await app.visit(`${path}&lang=es`)
     const files: string[] = []
     await ana.getByLabel('Tu nombre').fill('Ana')
     await ana.context().setOffline(true)
     ana.on('request', request => /^(data|blob):|\/api\//.test(request.url()) || files.push(request.url()))
     await press(ana, 'Empezar la ronda')
     await press(ana, 'Saltar el resto')
-    const shown = Number(await ana.locator('.reveal .result strong').innerText())
+    const displayedScore = Number(await ana.locator('.reveal .result strong').innerText())
     await press(ana, 'Seguir con las hojas')
-    for (const place of sheets.keys()) {
-      await ana.getByRole('radio', { name: `Hoja ${place + 1}` }).click()
+    for (const index of sheets.keys()) {
+      await ana.getByRole('radio', { name: `Hoja ${index + 1}` }).click()
       await ana.locator('.ws-form').waitFor()
     }
     await press(ana, '¿Sin red? Obtén un código')
     const code = await ana.getByLabel('Tu código').inputValue()
-    expect(check(code, taskOf(mission, exercise))).toMatchObject({ outcome: { earned: shown } })
+    expect(check(code, taskOf(mission, exercise))).toMatchObject({ outcome: { earned: displayedScore } })
     expect(files).toEqual([])
   })
 })

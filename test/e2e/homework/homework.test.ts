@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import { decodeSolution } from '#shared/lesson/homework/code/solution.ts'
-import { needs } from '../../needs.ts'
+import { isMissing } from '../../needs.ts'
 import { taskOf } from '../../shared/lesson/homework/solved.ts'
-import { site } from '../browser.ts'
-import { beginAndSuspect, classWithHomework, endAndWrite, paste, press, withTypo } from './steps.ts'
+import { setUpApp } from '../browser.ts'
+import { beginAndSuspect, createClassWithHomework, endAndWrite, pasteCodes, press, withTypo } from './steps.ts'
 
-describe.skipIf(needs('chromium'))('homework', () => {
-  const at = site('homework')
+describe.skipIf(isMissing('chromium'))('homework', () => {
+  const app = setUpApp('homework')
 
   test('is solved offline and submitted by code, and an altered code is rejected with a reason', async () => {
-    const { exercise, path, tab } = await classWithHomework(at.served.url)
-    const [ana, lecturer] = await Promise.all([at.visit(path), at.visit(tab)])
+    const { exercise, path, tab } = await createClassWithHomework(app.served.url)
+    const [ana, instructor] = await Promise.all([app.visit(path), app.visit(tab)])
     const files: string[] = []
     await ana.getByLabel('Your name').waitFor()
     await ana.context().setOffline(true)
@@ -24,14 +24,17 @@ describe.skipIf(needs('chromium'))('homework', () => {
     expect(files).toEqual([])
     expect(read).toMatchObject({ solution: { name: 'Ana', moves: [{ action: { kind: 'suspect' } }] } })
 
-    await paste(lecturer, `Ben wrote:\n> ${withTypo(code)}\n\nAna wrote:\n> ${code.replaceAll(' ', '\n> ')}\nRegards`)
-    await lecturer.getByText('Put in: 1. Refused: 1.').waitFor()
-    expect(await lecturer.locator('.homework-codes li p').allInnerTexts()).toEqual([
+    await pasteCodes(
+      instructor,
+      `Ben wrote:\n> ${withTypo(code)}\n\nAna wrote:\n> ${code.replaceAll(' ', '\n> ')}\nRegards`,
+    )
+    await instructor.getByText('Put in: 1. Refused: 1.').waitFor()
+    expect(await instructor.locator('.homework-codes li p').allInnerTexts()).toEqual([
       expect.stringContaining('Refused. A letter of it was changed'),
       expect.stringContaining(`earned ${read.ok && read.solution.reported.earned}, 1 worksheet. Put in.`),
     ])
-    await lecturer.locator('.homework-entry').click()
-    await lecturer.getByRole('button', { name: 'Watch: Ana' }).waitFor()
-    expect(await lecturer.locator('.homework-table tbody tr').innerText()).toMatch(/By code.*In time.*1 of 1/s)
+    await instructor.locator('.homework-entry').click()
+    await instructor.getByRole('button', { name: 'Watch: Ana' }).waitFor()
+    expect(await instructor.locator('.homework-table tbody tr').innerText()).toMatch(/By code.*In time.*1 of 1/s)
   })
 })

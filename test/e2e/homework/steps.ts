@@ -3,7 +3,7 @@ import { CONFIRM_MS_MIN } from '#client/model/student/selection.ts'
 import type { Exercise, ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { exercisePath } from '#shared/wire/homework.ts'
-import { openAt } from '../../server/harness/classroom.ts'
+import { openClassAt } from '../../server/harness/classroom.ts'
 
 /** Shared steps for the homework tests. */
 
@@ -14,19 +14,19 @@ export const press = (page: Page, name: string | RegExp): Promise<void> =>
  * Creates a class with a `heartbeat` exercise whose par is set. Returns the students' `path` and the instructor's `tab`
  * path.
  */
-export async function classWithHomework(url: string, differs: Partial<ExerciseSpec> = {}) {
-  const { code, secret } = await openAt(url, 'Distributed systems, day 1')
+export async function createClassWithHomework(url: string, overrides: Partial<ExerciseSpec> = {}) {
+  const { code, secret } = await openClassAt(url, 'Distributed systems, day 1')
   const send = async (method: string, path: string, body: object): Promise<Exercise> => {
-    const answer = await fetch(`${url}/api/classes/${code}/work/homework${path}`, {
+    const response = await fetch(`${url}/api/classes/${code}/work/homework${path}`, {
       method,
       headers: { [KEYS_HEADER]: `Bearer ${secret}`, 'content-type': 'application/json' },
       body: JSON.stringify(body),
     })
-    if (!answer.ok) throw new Error(await answer.text())
-    return (await answer.json()) as Exercise
+    if (!response.ok) throw new Error(await response.text())
+    return (await response.json()) as Exercise
   }
-  const wanted = { mission: 'heartbeat', level: 'L1', nodes: 5, minutes: 2, seed: 4711, sheets: ['reflection'] }
-  const { id } = await send('POST', '', { ...wanted, dueAtMs: Date.now() + 86_400_000, ...differs })
+  const spec = { mission: 'heartbeat', level: 'L1', nodes: 5, minutes: 2, seed: 4711, sheets: ['reflection'] }
+  const { id } = await send('POST', '', { ...spec, dueAtMs: Date.now() + 86_400_000, ...overrides })
   const exercise = await send('PUT', `/${id}`, { par: { total: 20, low: 18, high: 22 } })
   return { code, exercise, path: exercisePath(code, exercise), tab: `/marks?class=${code}&tab=homework#${secret}` }
 }
@@ -51,10 +51,10 @@ export async function endAndWrite(page: Page, text: string): Promise<void> {
   await page.locator('.ws-form textarea').first().fill(text)
 }
 
-export async function paste(lecturer: Page, text: string): Promise<void> {
-  await press(lecturer, 'Homework done offline')
-  await lecturer.getByLabel('Codes from students').fill(text)
-  await press(lecturer, 'Check and put in')
+export async function pasteCodes(instructor: Page, text: string): Promise<void> {
+  await press(instructor, 'Homework done offline')
+  await instructor.getByLabel('Codes from students').fill(text)
+  await press(instructor, 'Check and put in')
 }
 
 /** Changes one character of a code. */

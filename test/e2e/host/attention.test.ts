@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { needs } from '../../needs.ts'
-import { classOf, done, startRound } from '../../server/harness/classroom.ts'
-import { fortyAt } from '../../server/harness/forty.ts'
-import { site } from '../browser.ts'
+import { isMissing } from '../../needs.ts'
+import { createTestClass, expectOk, startRound } from '../../server/harness/classroom.ts'
+import { startLargeClass } from '../../server/harness/forty.ts'
+import { setUpApp } from '../browser.ts'
 
-describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => {
-  const own = site('attention')
+describe.skipIf(isMissing('chromium'))("the instructor view's attention bar", () => {
+  const app = setUpApp('attention')
 
   test('lists the leaderless, idle and split-brain clusters of eight in order, and clears once they recover', async () => {
     // All students are idle in the third cluster, and two in the sixth.
-    const { code, secret, instructor, students, bots } = await fortyAt(own.served.url, [
+    const { code, secret, instructor, students, setBots } = await startLargeClass(app.served.url, [
       [],
       [],
       [0, 1, 2, 3, 4],
@@ -19,12 +19,12 @@ describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => 
       [],
       [1, 3],
     ])
-    await done(instructor.command({ kind: 'stand-in', afterS: 0 }))
-    const page = await own.visit(`/host?renderer=canvas#${code}.${secret}`)
-    const line = page.locator('.attention')
+    await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
+    const page = await app.visit(`/host?renderer=canvas#${code}.${secret}`)
+    const attentionBar = page.locator('.attention')
     const names = [...instructor.lobby.clusters].map(({ name }) => name)
-    await expect.poll(() => line.textContent()).toContain(`${names[2]}: nobody leads`)
-    await expect.poll(() => line.textContent()).toContain(`${names[5]}: 2 idle`)
+    await expect.poll(() => attentionBar.textContent()).toContain(`${names[2]}: nobody leads`)
+    await expect.poll(() => attentionBar.textContent()).toContain(`${names[5]}: 2 idle`)
     const plan: FaultPlan = {
       format: PLAN_FORMAT,
       title: 'Cut the leader off',
@@ -32,40 +32,40 @@ describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => 
       seed: null,
       steps: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['leader'] }, durationMs: null }],
     }
-    await done(instructor.command({ kind: 'run-plan', cluster: 0, plan }))
+    await expectOk(instructor.command({ kind: 'run-plan', cluster: 0, plan }))
     await page.locator('.tile', { hasText: '2 lead' }).waitFor()
-    const reasons = (): Promise<string[]> => line.locator('b').allTextContents()
+    const reasons = (): Promise<string[]> => attentionBar.locator('b').allTextContents()
     await expect
       .poll(async () => (await reasons()).map(text => text.replace(/,? \d+ s$/, '')), { timeout: 15_000 })
       .toEqual([`${names[2]}: nobody leads`, `${names[5]}: 2 idle`, `${names[0]}: two leaders`])
 
-    await line.getByRole('button', { name: /idle/ }).click()
+    await attentionBar.getByRole('button', { name: /idle/ }).click()
     await expect.poll(() => page.locator('.stage-label.is-idle').count()).toBe(2)
     await page.keyboard.press('r')
     await page.locator('.people .seat', { hasText: 'idle' }).first().waitFor()
-    await bots([...(students[2] ?? []), ...(students[5] ?? [])], true)
-    await done(instructor.command({ kind: 'halt', cluster: null }))
-    await expect.poll(() => line.textContent()).toBe('Nobody needs you.')
+    await setBots([...(students[2] ?? []), ...(students[5] ?? [])], true)
+    await expectOk(instructor.command({ kind: 'halt', cluster: null }))
+    await expect.poll(() => attentionBar.textContent()).toBe('Nobody needs you.')
   })
 
   test('tells a student that a bot plays, returns the node on a key press, and shows par afterwards', async () => {
-    const { opened, instructor } = await classOf(own.served.url, 0)
-    const page = await own.visit(`/?code=${opened.code}`)
+    const { opened, instructor } = await createTestClass(app.served.url, 0)
+    const page = await app.visit(`/?code=${opened.code}`)
     const standInNotice = page.getByText('Your node plays by its rules.')
     await page.getByRole('button', { name: 'Join' }).click()
     await page.locator('.meet-node').waitFor()
     await startRound(instructor, 3)
-    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
     await page.locator('.dock').waitFor()
-    await done(
+    await expectOk(
       instructor.command({ kind: 'bot', student: instructor.lobby.clusters[0]?.seats[0]?.student ?? '', on: true }),
     )
     await standInNotice.waitFor()
     await page.keyboard.press('9')
     await standInNotice.waitFor({ state: 'detached' })
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     await page.getByText('Your cluster is near par.').waitFor()
-    await page.goto(`${own.served.url}/wall#${opened.code}.${(await instructor.first('hostWelcome')).links?.projector}`)
+    await page.goto(`${app.served.url}/wall#${opened.code}.${(await instructor.first('hostWelcome')).links?.projector}`)
     await page.locator('.par-cluster').first().waitFor()
     await page.getByRole('button', { name: 'The answer' }).click()
     await page.keyboard.press('ArrowRight')
@@ -73,10 +73,10 @@ describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => 
   })
 
   test('catches a message with M, keeps it while pausing with Space, and confirms what is done to it', async () => {
-    const { opened, instructor } = await classOf(own.served.url, 1)
+    const { opened, instructor } = await createTestClass(app.served.url, 1)
     await startRound(instructor, 7, false, { mission: 'heartbeat', level: 'L2' })
-    await done(instructor.command({ kind: 'speed', speed: 1 }))
-    const page = await own.visit(`/host?renderer=canvas#${opened.code}.${opened.secret}`)
+    await expectOk(instructor.command({ kind: 'speed', speed: 1 }))
+    const page = await app.visit(`/host?renderer=canvas#${opened.code}.${opened.secret}`)
     const bar = page.getByRole('group', { name: 'A message in your hand' })
     await expect
       .poll(async () => {

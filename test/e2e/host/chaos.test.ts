@@ -6,10 +6,10 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
-import { needs } from '../../needs.ts'
+import { isMissing } from '../../needs.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
-import { drawCut, laptop, low, site } from '../browser.ts'
-import { firstOf } from '../../draws.ts'
+import { drawPartition, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
+import { sampleCases } from '../../draws.ts'
 
 /** Injects, undoes, saves and loads faults from the instructor view in a real browser. Bots play the round. */
 
@@ -19,25 +19,25 @@ import { firstOf } from '../../draws.ts'
 const NOISE_PIXELS = 100
 const small = { width: 1024, height: 600 }
 
-describe.skipIf(needs('chromium'))('fault injection in the instructor view', () => {
-  const own = site('chaos')
+describe.skipIf(isMissing('chromium'))('fault injection in the instructor view', () => {
+  const app = setUpApp('chaos')
 
-  async function inRound(breaks = 'Only you', students = 0): Promise<Page> {
+  async function startRoundInBrowser(faultSource = 'Only you', students = 0): Promise<Page> {
     // Fix the renderer, since a switch in mid-test would change the screenshots.
-    const page = await own.visit('/host?renderer=canvas')
+    const page = await app.visit('/host?renderer=canvas')
     await page.getByRole('button', { name: 'Open the class' }).click()
     await page.getByLabel('Mission').selectOption('election')
     for (let n = 1; n <= students; n++)
-      await joinAt(own.served.url, new URL(page.url()).hash.slice(1), { role: 'student', name: `Student ${n}` })
-    await page.getByRole('radio', { name: breaks }).click()
-    await expect.poll(() => page.getByRole('radio', { name: breaks }).getAttribute('aria-checked')).toBe('true')
+      await joinAt(app.served.url, new URL(page.url()).hash.slice(1), { role: 'student', name: `Student ${n}` })
+    await page.getByRole('radio', { name: faultSource }).click()
+    await expect.poll(() => page.getByRole('radio', { name: faultSource }).getAttribute('aria-checked')).toBe('true')
     await page.getByRole('button', { name: 'Brief the class' }).click()
     await page.getByRole('button', { name: 'Start the round' }).click()
     await page.locator('.stage-label').nth(4).waitFor()
     return page
   }
   /** Takes a screenshot after the stage has drawn a few more frames, however long the machine needs for them. */
-  async function drawn(page: Page, take: () => Promise<Buffer>): Promise<PNG> {
+  async function screenshotAfterFrames(page: Page, take: () => Promise<Buffer>): Promise<PNG> {
     await page.evaluate(async () => {
       for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame)
     })
@@ -62,39 +62,39 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
       .toBe(2)
     return latest
   }
-  const key = (page: Page, type: string) => page.locator(`.palette [data-fault="${type}"]`)
+  const faultButton = (page: Page, type: string) => page.locator(`.palette [data-fault="${type}"]`)
   const chip = (page: Page, title: string) => page.locator('.fault-chip', { hasText: title })
 
   test("previews a preset's targets, starts it with one click and undoes it", async () => {
-    const page = await inRound()
+    const page = await startRoundInBrowser()
     await page.getByRole('button', { name: 'Pause all' }).click()
     await page.getByText('All clusters stand still.').waitFor()
     // Nothing moves while paused, so screenshots differ only by the highlights.
     const stage = page.locator('.stage-host')
-    const picture = (): Promise<PNG> => drawn(page, () => stage.screenshot())
-    const plain = await settled(picture)
-    await key(page, 'partition').click()
+    const screenshot = (): Promise<PNG> => screenshotAfterFrames(page, () => stage.screenshot())
+    const plain = await settled(screenshot)
+    await faultButton(page, 'partition').click()
     // The form opens with the halves marked. Starting with that preset means that the stage cannot lag behind the text.
     await page.getByRole('button', { name: 'In halves' }).hover()
     await page.getByText('In halves: touches 12 of 20 directions, 5 of 5 nodes.').waitFor()
     await expect
-      .poll(async () => difference(await picture(), plain), { message: 'whom it touches is marked' })
+      .poll(async () => difference(await screenshot(), plain), { message: 'whom it touches is marked' })
       .toBeGreaterThan(NOISE_PIXELS)
-    const marked = await picture()
+    const marked = await screenshot()
     await page.getByRole('button', { name: 'Isolate the leader' }).hover()
     await page.getByText('Isolate the leader: touches 8 of 20 directions, 5 of 5 nodes.').waitFor()
     await page.getByText(/^Nothing passes between [A-E] and the rest\./).waitFor()
     await page.getByText('A cut comes first').waitFor()
     await expect
-      .poll(async () => difference(await picture(), marked), { message: 'another preset is marked' })
+      .poll(async () => difference(await screenshot(), marked), { message: 'another preset is marked' })
       .toBeGreaterThan(NOISE_PIXELS)
     await page.keyboard.press('Escape')
     await expect
-      .poll(async () => difference(await picture(), plain), { message: 'the stage is as it was' })
+      .poll(async () => difference(await screenshot(), plain), { message: 'the stage is as it was' })
       .toBeLessThan(NOISE_PIXELS)
     await page.getByRole('button', { name: 'Go on' }).click()
 
-    await key(page, 'partition').click()
+    await faultButton(page, 'partition').click()
     await page.getByRole('button', { name: 'In halves' }).hover()
     const previewedNodes = /between (.) and (.) and the rest/
       .exec((await page.locator('.preview span').textContent()) ?? '')
@@ -110,7 +110,7 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
   })
 
   test('previews a partition while it is drawn, and cancels it on Escape', async () => {
-    const page = await inRound()
+    const page = await startRoundInBrowser()
     await page.getByRole('button', { name: 'Pause all' }).click()
     await page.getByText('All clusters stand still.').waitFor()
     await page.getByRole('button', { name: 'Draw a cut' }).click()
@@ -119,7 +119,7 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
     if (box === null) throw new Error('no stage')
     // Capture only the nodes on the left, away from the line.
     const clip = { x: box.x, y: box.y + 60, width: box.width * 0.4, height: box.height * 0.5 }
-    const left = (): Promise<PNG> => drawn(page, () => page.screenshot({ clip }))
+    const left = (): Promise<PNG> => screenshotAfterFrames(page, () => page.screenshot({ clip }))
     const plain = await settled(left)
     await page.mouse.move(box.x + box.width * 0.42, box.y + 60)
     await page.mouse.down()
@@ -138,9 +138,9 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
   })
 
   test('previews and applies a fault, a drawn partition and a plan on all clusters', async () => {
-    const page = await inRound('Only you', 6)
+    const page = await startRoundInBrowser('Only you', 6)
     const tiles = (pattern: RegExp) => page.locator('.tile', { hasText: pattern })
-    await key(page, 'crash').click()
+    await faultButton(page, 'crash').click()
     await page.getByText("This is Heron's part").waitFor({ state: 'detached' })
     await page.getByRole('radio', { name: 'All clusters' }).click()
     await page.getByText("This is Heron's part; all 2 clusters get theirs.").waitFor()
@@ -148,12 +148,12 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
     await expect.poll(() => tiles(/1 fault/).count()).toBe(2)
     await page.getByRole('button', { name: 'Undo last' }).click()
     await page.getByText('Baseline restored').waitFor()
-    await drawCut(page)
+    await drawPartition(page)
     await expect.poll(() => tiles(/1 fault/).count()).toBe(2)
     await page.getByRole('button', { name: 'Draw a cut' }).click()
     await page.getByText('All clusters are cut so.').waitFor()
     await page.keyboard.press('Escape')
-    const file = join(own.folder, 'ring.json')
+    const file = join(app.folder, 'ring.json')
     writeFileSync(
       file,
       JSON.stringify({
@@ -172,8 +172,8 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
   })
 
   test('saves faults as a plan file, locates the error in a broken one, and runs and stops a valid one', async () => {
-    const page = await inRound()
-    await key(page, 'crash').click()
+    const page = await startRoundInBrowser()
+    await faultButton(page, 'crash').click()
     await page.getByRole('button', { name: 'Crash a minority' }).click()
     await chip(page, 'Crash').waitFor()
     const [download] = await Promise.all([
@@ -181,7 +181,7 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
       page.getByRole('button', { name: 'Save as a plan' }).click(),
     ])
     expect(download.suggestedFilename()).toMatch(/^distributed-systems-round-1-heron\.plan\.json$/)
-    const file = join(own.folder, download.suggestedFilename())
+    const file = join(app.folder, download.suggestedFilename())
     await download.saveAs(file)
     const read = parsePlan(readFileSync(file, 'utf8'))
     expect(read).toMatchObject({
@@ -191,7 +191,7 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
     await page.getByRole('button', { name: 'Halt chaos' }).click()
     await page.getByText('Baseline restored').waitFor()
 
-    const broken = join(own.folder, 'broken.json')
+    const broken = join(app.folder, 'broken.json')
     writeFileSync(broken, readFileSync(file, 'utf8').replace('30000', '"long"'))
     await page.locator('.script input').setInputFiles(broken)
     await page.locator('.script-loaded[role="alert"]').getByText('broken.json: steps[0].durationMs must be').waitFor()
@@ -208,24 +208,24 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
   })
 
   test('moves, removes, adds and restores planned faults, and shares the plan by link', async () => {
-    const page = await inRound('Its plan')
+    const page = await startRoundInBrowser('Its plan')
     const planned = page.locator('.band-edit')
     await expect.poll(() => planned.count()).toBe(4)
-    const lefts = async (): Promise<number[]> =>
+    const bandPositions = async (): Promise<number[]> =>
       (await planned.all()).reduce(
-        async (all, one) => [...(await all), Math.round((await one.boundingBox())?.x ?? 0)],
+        async (all, band) => [...(await all), Math.round((await band.boundingBox())?.x ?? 0)],
         Promise.resolve<number[]>([]),
       )
     await page.getByRole('button', { name: 'Pause all' }).click()
-    const first = await lefts()
+    const first = await bandPositions()
     await planned.first().focus()
     await page.keyboard.press('Enter')
     // The partition's start time is random.
     const second = Number(/0:(\d\d)/.exec(await page.getByText(/Cut at 0:\d\d/).innerText())?.[1])
     for (let n = 0; n < 2; n++) await page.keyboard.press('Shift+ArrowLeft')
     await page.getByText(`Cut at 0:${second - 20}`).waitFor()
-    await expect.poll(async () => (await lefts())[0]).toBeLessThan(first[0]! - 20)
-    await expect.poll(() => planned.first().evaluate(one => one === document.activeElement)).toBe(true)
+    await expect.poll(async () => (await bandPositions())[0]).toBeLessThan(first[0]! - 20)
+    await expect.poll(() => planned.first().evaluate(band => band === document.activeElement)).toBe(true)
     await page.getByRole('button', { name: 'Later' }).click()
     await page.getByText(`Cut at 0:${second - 10}`).waitFor()
     const last = await planned.last().boundingBox()
@@ -234,12 +234,12 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
     await page.mouse.down()
     await page.mouse.move(last.x + last.width / 2 + 60, last.y + 8, { steps: 4 })
     await page.mouse.up()
-    await expect.poll(async () => Math.abs(((await lefts()).at(-1) ?? 0) - last.x - 60)).toBeLessThan(8)
+    await expect.poll(async () => Math.abs(((await bandPositions()).at(-1) ?? 0) - last.x - 60)).toBeLessThan(8)
     await planned.nth(1).focus()
     await page.keyboard.press('Delete')
     await expect.poll(() => planned.count()).toBe(3)
-    await expect.poll(() => planned.nth(1).evaluate(one => one === document.activeElement)).toBe(true)
-    await key(page, 'pause').click()
+    await expect.poll(() => planned.nth(1).evaluate(band => band === document.activeElement)).toBe(true)
+    await faultButton(page, 'pause').click()
     await page.getByRole('combobox', { name: 'When' }).selectOption('120000')
     await page.getByRole('button', { name: 'Start', exact: true }).click()
     await expect.poll(() => planned.count()).toBe(4)
@@ -256,19 +256,19 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
     await page.getByRole('button', { name: 'A link to this plan' }).click()
     const link = await page.getByRole('dialog').getByRole('textbox').inputValue()
     expect(link).toContain('/host#plan=')
-    const other = await own.visit(new URL(link).pathname + new URL(link).hash)
+    const other = await app.visit(new URL(link).pathname + new URL(link).hash)
     await other.getByText('comes along').waitFor()
     expect(new URL(other.url()).hash).toBe('')
     await other.getByRole('button', { name: 'Open the class' }).click()
     await other.getByLabel('Mission').selectOption('election')
     await other.getByRole('button', { name: /^Use "Distributed systems/ }).click()
     await other.getByText('4 faults come by the plan').waitFor()
-    const broken = await own.visit('/host#plan=AAAA')
+    const broken = await app.visit('/host#plan=AAAA')
     await broken.getByText('The link carries no plan').waitFor()
   })
 
   test('plans and then injects random faults when they are chosen before the round', async () => {
-    const page = await inRound('A monkey')
+    const page = await startRoundInBrowser('A monkey')
     await expect.poll(() => page.locator('.band-planned').count()).toBeGreaterThan(5)
     await page.getByRole('radio', { name: '4x' }).click()
     await page.locator('.fault-chip').first().waitFor()
@@ -284,9 +284,9 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
   })
 
   test('disables clock faults, with a reason, in a mission that does not allow them', async () => {
-    const page = await inRound()
+    const page = await startRoundInBrowser()
     for (const type of ['clock-bump', 'clock-strobe', 'clock-drift']) {
-      await key(page, type).click()
+      await faultButton(page, type).click()
       await page.locator('.preview').getByText('In this mission no clock is bent in mid-round').waitFor()
       for (const button of [page.locator('.preset').first(), page.locator('.palette-start .button')]) {
         expect(await button.getAttribute('aria-disabled')).toBe('true')
@@ -295,14 +295,14 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
       await page.keyboard.press('Escape')
     }
     // Another fault is the only active one, so the earlier ones were never sent.
-    await key(page, 'ring').click()
+    await faultButton(page, 'ring').click()
     await page.getByRole('button', { name: 'Ring of majorities' }).click()
     await page.getByText('1 fault active').waitFor()
   })
 
   test('opens a fault and starts a preset by keyboard, then restores focus', async () => {
-    const page = await inRound()
-    await key(page, 'hold').focus()
+    const page = await startRoundInBrowser()
+    await faultButton(page, 'hold').focus()
     await page.keyboard.press('Enter')
     await expect.poll(() => page.evaluate(() => document.activeElement?.closest('.palette-form') !== null)).toBe(true)
     await page.keyboard.press('Tab')
@@ -313,16 +313,16 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
   })
 
   test("keeps each fault form's presets, start, preview and halt visible at every size", async () => {
-    const page = await inRound()
-    await key(page, 'pause').click()
+    const page = await startRoundInBrowser()
+    await faultButton(page, 'pause').click()
     await page.getByRole('button', { name: 'A short stall' }).click()
     await page.locator('.fault-chip').waitFor()
-    for (const size of firstOf([small, low, laptop], 1)) {
+    for (const size of sampleCases([small, SHORT_VIEWPORT, LAPTOP_VIEWPORT], 1)) {
       await page.setViewportSize(size)
       const hidden = async (selector: string): Promise<string[]> =>
         page.evaluate(
-          what =>
-            [...document.querySelectorAll(what)]
+          query =>
+            [...document.querySelectorAll(query)]
               .filter(element => {
                 const box = element.getBoundingClientRect()
                 const top = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2)
@@ -341,7 +341,7 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
           await hidden('.fault-key, .button-halt, .script .button'),
           `the palette at ${size.width}x${size.height}`,
         ).toEqual([])
-        await key(page, type).click()
+        await faultButton(page, type).click()
         await page.locator('.preview').waitFor()
         expect(
           await hidden('.preset, .palette-start .button, .preview, .button-halt'),

@@ -5,8 +5,8 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { CONFIRM_MS_MIN } from '#client/model/student/selection.ts'
-import { needs } from '../../needs.ts'
-import { drawCut, site } from '../browser.ts'
+import { isMissing } from '../../needs.ts'
+import { drawPartition, setUpApp } from '../browser.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 
 /** End to end through the pages: a class is opened, plays a round, sees a violation and replays it. */
@@ -14,17 +14,17 @@ import { joinAt } from '../../server/harness/classroom.ts'
 /** One student per node, because a bot would start an election when its timeout expires. */
 const studentCount = 5
 const clusterSize = 5
-const report = z.object({
+const replayReportSchema = z.object({
   digest: z.string(),
   digestOk: z.boolean(),
   violations: z.array(z.object({ invariant: z.string(), sentence: z.string() })),
 })
 
-describe.skipIf(needs('chromium'))('a full class session', () => {
-  const at = site('class')
+describe.skipIf(isMissing('chromium'))('a full class session', () => {
+  const app = setUpApp('class')
 
-  async function join1(code: string, name: string): Promise<Page> {
-    const page = await at.visit(`/?code=${code}`)
+  async function joinStudent(code: string, name: string): Promise<Page> {
+    const page = await app.visit(`/?code=${code}`)
     await page.getByLabel('Your name').fill(name)
     await page.getByRole('button', { name: 'Join' }).click()
     await page.locator('.meet-node').waitFor()
@@ -33,22 +33,22 @@ describe.skipIf(needs('chromium'))('a full class session', () => {
 
   /** Returns the id of the page's own node, read from the stage's accessible list. */
   async function ownNode(page: Page): Promise<string> {
-    const own = page.locator('.stage-twin li', { hasText: /^[A-G], you/ })
-    await own.waitFor({ state: 'attached' })
-    return ((await own.textContent()) ?? '').slice(0, 1)
+    const ownItem = page.locator('.stage-twin li', { hasText: /^[A-G], you/ })
+    await ownItem.waitFor({ state: 'attached' })
+    return ((await ownItem.textContent()) ?? '').slice(0, 1)
   }
 
   test('reports a leader without a majority during a partition, and browser and CLI replays agree', async () => {
-    const instructor = await at.visit('/host')
+    const instructor = await app.visit('/host')
     await instructor.getByLabel('Name of the class').fill('Thursday group')
     await instructor.getByRole('button', { name: 'Open the class' }).click()
     await instructor.getByText('Thursday group').waitFor()
     await instructor.getByLabel('Mission').selectOption('election')
     const code = new URL(instructor.url()).hash.slice(1)
     // The first and last students end up left of the partition. The others are idle and need no browser.
-    const pages = [await join1(code, 'Student 1')]
-    for (let n = 2; n < studentCount; n++) await joinAt(at.served.url, code, { role: 'student', name: `Student ${n}` })
-    pages.push(await join1(code, `Student ${studentCount}`))
+    const pages = [await joinStudent(code, 'Student 1')]
+    for (let n = 2; n < studentCount; n++) await joinAt(app.served.url, code, { role: 'student', name: `Student ${n}` })
+    pages.push(await joinStudent(code, `Student ${studentCount}`))
     await instructor.getByText(`${studentCount} students here`).waitFor()
 
     await instructor
@@ -70,7 +70,7 @@ describe.skipIf(needs('chromium'))('a full class session', () => {
     await instructor.keyboard.press('Escape')
     await instructor.getByRole('dialog').waitFor({ state: 'detached' })
 
-    await drawCut(instructor)
+    await drawPartition(instructor)
     const partitionText = (await instructor.locator('.stage-twin li', { hasText: 'Cut:' }).textContent()) ?? ''
     const sides =
       /^Cut: ([A-G ]+) from ([A-G ]+),/
@@ -106,18 +106,18 @@ describe.skipIf(needs('chromium'))('a full class session', () => {
     await instructor.getByRole('button', { name: 'Really end' }).click()
     const link = candidate.page.getByRole('link', { name: /Watch/ })
     const path = (await link.getAttribute('href')) ?? ''
-    const replay = await at.visit(path)
+    const replay = await app.visit(path)
     const digest = replay.locator('.replay-digest[data-digest]')
     await digest.waitFor()
     await replay.getByText(sentence).first().waitFor()
 
-    const file = join(at.folder, 'round.jsonl')
-    writeFileSync(file, await (await fetch(`${at.served.url}/api/recordings/${path.replace('/replay/', '')}`)).text())
+    const file = join(app.folder, 'round.jsonl')
+    writeFileSync(file, await (await fetch(`${app.served.url}/api/recordings/${path.replace('/replay/', '')}`)).text())
     const program = spawnSync(process.execPath, ['server/cli.ts', 'replay', file, '--json'], { encoding: 'utf8' })
-    const same = report.parse(JSON.parse(program.stdout))
-    expect(same.digestOk).toBe(true)
-    expect(same.violations.map(one => one.sentence)).toContain(sentence)
-    expect(await digest.getAttribute('data-digest')).toBe(same.digest)
+    const cliReport = replayReportSchema.parse(JSON.parse(program.stdout))
+    expect(cliReport.digestOk).toBe(true)
+    expect(cliReport.violations.map(violation => violation.sentence)).toContain(sentence)
+    expect(await digest.getAttribute('data-digest')).toBe(cliReport.digest)
     expect(program.status).toBe(1)
   })
 })

@@ -1,11 +1,11 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { needs } from '../../needs.ts'
-import { barriers } from '../../shots/axe.ts'
-import { misfits } from '../../shots/fits.ts'
-import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
+import { isMissing } from '../../needs.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { findLayoutProblems } from '../../shots/fits.ts'
+import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
-import { laptop, low, site } from '../browser.ts'
+import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 
 /**
  * Tests the instructor view by keyboard (partitions, the node menu, viewing as a node, witnesses), its layout and its
@@ -14,25 +14,29 @@ import { laptop, low, site } from '../browser.ts'
 
 const small = { width: 1024, height: 600 }
 
-describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () => {
-  const own = site('cockpit')
+describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools", () => {
+  const app = setUpApp('cockpit')
 
-  async function inRound({ scenario: mission = 'election', chaos = false, students: count = 2 } = {}): Promise<{
+  async function startRoundInBrowser({
+    scenario: mission = 'election',
+    chaos = false,
+    students: count = 2,
+  } = {}): Promise<{
     page: Page
     students: TestPage[]
   }> {
-    const { code, secret } = await openAt(own.served.url)
-    const instructor = await joinAt(own.served.url, code, { role: 'host', secret, device: 'eyes' })
+    const { code, secret } = await openClassAt(app.served.url)
+    const instructor = await joinAt(app.served.url, code, { role: 'host', secret, device: 'eyes' })
     const students: TestPage[] = []
     for (const name of ['Swift Lark', 'Quiet Fox', 'Calm Badger', 'Wry Heron', 'Brisk Otter', 'Daring Stoat'].slice(
       0,
       count,
     ))
-      students.push(await joinAt(own.served.url, code, { role: 'student', name }))
-    await done(instructor.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5 }))
-    await done(instructor.command({ kind: 'brief' }))
-    await done(instructor.command({ kind: 'start', chaos }))
-    const page = await own.visit(`/host?renderer=canvas#${code}.${secret}`)
+      students.push(await joinAt(app.served.url, code, { role: 'student', name }))
+    await expectOk(instructor.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5 }))
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'start', chaos }))
+    const page = await app.visit(`/host?renderer=canvas#${code}.${secret}`)
     await page.locator('.stage-label').nth(4).waitFor()
     return { page, students }
   }
@@ -40,7 +44,7 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
   const node = (page: Page, nodeId: string) => page.locator(`.stage-twin [data-node="${nodeId}"]`)
 
   test("partitions, opens a node's menu and views as a node without a mouse", async () => {
-    const { page } = await inRound()
+    const { page } = await startRoundInBrowser()
     await page.keyboard.press('c')
     await page.getByText('Or choose one side').waitFor()
     await expect.poll(() => focused(page)).toBe('A')
@@ -58,7 +62,7 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
     await page.keyboard.press('Enter')
     const menu = page.getByRole('menu', { name: 'What happens to C' })
     await menu.waitFor()
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await page.keyboard.press('Escape')
     await menu.waitFor({ state: 'detached' })
     await expect
@@ -76,7 +80,7 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
     // The partition disappears from the stage and its list, because C cannot know about it.
     await page.locator('.stage-twin li', { hasText: 'C, you' }).waitFor({ state: 'attached' })
     expect(await page.locator('.stage-twin li', { hasText: 'Cut:' }).count()).toBe(0)
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await page.keyboard.press('Escape')
     await page.locator('.stage-twin li', { hasText: 'Cut:' }).waitFor({ state: 'attached' })
     await page.keyboard.press('e')
@@ -86,10 +90,10 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
   })
 
   test("opens a violation's witness, steps through it with arrow keys and restores focus", async () => {
-    const { page, students } = await inRound()
+    const { page, students } = await startRoundInBrowser()
     // Both start an election before hearing from the other, so both lead the same term.
-    await Promise.all(students.map(student => done(student.act({ kind: 'stand' }))))
-    await Promise.all(students.map(student => done(student.act({ kind: 'lead' }))))
+    await Promise.all(students.map(student => expectOk(student.act({ kind: 'stand' }))))
+    await Promise.all(students.map(student => expectOk(student.act({ kind: 'lead' }))))
     const open = page
       .locator('.breach', { hasText: 'election-safety' })
       .getByRole('button', { name: /^Show the witness/ })
@@ -106,7 +110,7 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
     for (let n = 1; n < count; n++) await page.keyboard.press('ArrowDown')
     expect(await panel.getByRole('status').textContent()).toBe(`Fact ${count} of ${count}`)
     expect(await page.evaluate(() => document.activeElement?.closest('li')?.getAttribute('aria-current'))).toBe('step')
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await page.keyboard.press('Escape')
     await panel.waitFor({ state: 'detached' })
     await expect.poll(() => focused(page)).toContain('Show the witness')
@@ -116,25 +120,25 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
   })
 
   test('fits metrics and charts at every size, in both languages', async () => {
-    const { page } = await inRound()
+    const { page } = await startRoundInBrowser()
     for (const language of ['en', 'es']) {
       const url = new URL(page.url())
       url.searchParams.set('lang', language)
       await page.goto(url.href)
       await page.locator('.stage-label').nth(4).waitFor()
-      for (const size of [laptop, low, small]) {
+      for (const size of [LAPTOP_VIEWPORT, SHORT_VIEWPORT, small]) {
         await page.setViewportSize(size)
-        for (const _ of size.height < laptop.height ? ['numbers', 'curves'] : ['both']) {
+        for (const _ of size.height < LAPTOP_VIEWPORT.height ? ['numbers', 'curves'] : ['both']) {
           await page.locator('.charts, .figures').first().waitFor({ state: 'attached' })
-          expect(await misfits(page, true), `${language} at ${size.width}x${size.height}`).toEqual([])
-          if (size.height < laptop.height) await page.locator('.metrics-turn').click()
+          expect(await findLayoutProblems(page, true), `${language} at ${size.width}x${size.height}`).toEqual([])
+          if (size.height < LAPTOP_VIEWPORT.height) await page.locator('.metrics-turn').click()
         }
       }
     }
   })
 
   test('keeps every button visible with a 44 px hit area despite a long title, a plan and a session', async () => {
-    const { page } = await inRound({ scenario: 'quorum-store', chaos: true })
+    const { page } = await startRoundInBrowser({ scenario: 'quorum-store', chaos: true })
     await page.getByRole('button', { name: 'Session', exact: true }).click()
     await page.getByRole('button', { name: 'Start: The game, 50 minutes' }).click()
     await page.locator('.session-strip [aria-current="step"]').waitFor()
@@ -143,10 +147,10 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
       url.searchParams.set('lang', language)
       await page.goto(url.href)
       await page.locator('.stage-label').nth(4).waitFor()
-      for (const size of [laptop, low, small]) {
+      for (const size of [LAPTOP_VIEWPORT, SHORT_VIEWPORT, small]) {
         await page.setViewportSize(size)
         await expect
-          .poll(() => misfits(page, true), { message: `${language} at ${size.width}x${size.height}` })
+          .poll(() => findLayoutProblems(page, true), { message: `${language} at ${size.width}x${size.height}` })
           .toEqual([])
       }
     }
@@ -154,24 +158,24 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
     await page.locator('.palette [data-fault="loss"]').click()
     await page.locator('.nodes-field select').first().selectOption('these')
     await page.locator('.node-chips').waitFor()
-    await expect.poll(() => misfits(page, true)).toEqual([])
+    await expect.poll(() => findLayoutProblems(page, true)).toEqual([])
     await page.evaluate(() => {
       const sheet = new CSSStyleSheet()
       sheet.replaceSync('.node-chips button::after, .runbook .button::after { content: none; }')
       document.adoptedStyleSheets.push(sheet)
     })
-    const found = await misfits(page, true)
+    const problems = await findLayoutProblems(page, true)
     expect(
-      found.filter(one => one.startsWith('reaches less than 44 px')),
+      problems.filter(problem => problem.startsWith('reaches less than 44 px')),
       'without their reach they are found',
     ).toHaveLength(6)
   })
 
   test('cycles through the clusters with N and P', async () => {
-    const { page } = await inRound({ students: 6 })
-    const chosen = (): Promise<string | null> =>
+    const { page } = await startRoundInBrowser({ students: 6 })
+    const selectedCluster = (): Promise<string | null> =>
       page.locator('.tile[aria-pressed="true"] .tile-head b').first().textContent()
-    expect(await chosen()).toBe('Heron')
+    expect(await selectedCluster()).toBe('Heron')
     for (const [key, name] of [
       ['n', 'Plover'],
       ['n', 'Heron'],
@@ -179,17 +183,17 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
       ['1', 'Heron'],
     ] as const) {
       await page.keyboard.press(key)
-      await expect.poll(chosen, { message: key }).toBe(name)
+      await expect.poll(selectedCluster, { message: key }).toBe(name)
     }
   })
 
   test('opens the projector view from the lobby, times the session in every phase and follows the runbook', async () => {
-    const { code, secret } = await openAt(own.served.url)
-    const instructor = await joinAt(own.served.url, code, { role: 'host', secret, device: 'lesson' })
-    const student = await own.visit(`/?code=${code}`)
+    const { code, secret } = await openClassAt(app.served.url)
+    const instructor = await joinAt(app.served.url, code, { role: 'host', secret, device: 'lesson' })
+    const student = await app.visit(`/?code=${code}`)
     await student.getByRole('button', { name: 'Join the class' }).click()
-    await done(instructor.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L3', clusterSize: 3 }))
-    const page = await own.visit(`/host?renderer=canvas#${code}.${secret}`)
+    await expectOk(instructor.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L3', clusterSize: 3 }))
+    const page = await app.visit(`/host?renderer=canvas#${code}.${secret}`)
     const [projector] = await Promise.all([
       page.context().waitForEvent('page'),
       page.getByRole('link', { name: 'Open the wall' }).click(),
@@ -198,32 +202,32 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
     await page.getByRole('button', { name: 'Session', exact: true }).click()
     await page.getByRole('button', { name: 'Start: The game, 50 minutes' }).click()
     const strip = page.getByRole('region', { name: 'Session' })
-    const standsAt = async (step: string): Promise<void> => {
+    const waitForStep = async (step: string): Promise<void> => {
       await strip.locator('[aria-current="step"]', { hasText: step }).waitFor()
       await strip.getByText(/^\d:\d\d left$/).waitFor()
     }
-    await standsAt('Brief')
-    await done(instructor.command({ kind: 'brief' }))
+    await waitForStep('Brief')
+    await expectOk(instructor.command({ kind: 'brief' }))
     const runbook = page.getByRole('region', { name: 'Runbook' })
     await runbook.getByText('Crash one node for half a minute. The plan does this.').waitFor()
     expect(await runbook.getByRole('listitem').count()).toBe(5)
-    await standsAt('Brief')
+    await waitForStep('Brief')
     await page.getByRole('button', { name: 'Start the round', exact: true }).click()
-    await standsAt('Play 1')
+    await waitForStep('Play 1')
     await page.getByText('Next: Crash one node for half a minute.').waitFor()
-    await done(instructor.command({ kind: 'speed', speed: 10 }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
     await page.getByText('Crash one node for half a minute. The plan does this now.').waitFor()
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
 
-    await standsAt('Debrief 1')
+    await waitForStep('Debrief 1')
     await page.getByRole('button', { name: /^Ask on all screens: How soon was the crash noticed/ }).click()
     await page.getByRole('dialog').getByRole('button', { name: 'Ask the class' }).click()
     await student.getByRole('heading', { name: /^How soon was the crash noticed/ }).waitFor()
     await student.keyboard.press('3')
     await student.getByText('Answered.').waitFor()
     await page.getByText('1 of 1 have answered').waitFor()
-    expect(await barriers(page)).toEqual([])
-    expect(await barriers(student)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
+    expect(await findAxeViolations(student)).toEqual([])
     await page.getByRole('button', { name: 'Show the class' }).click()
     await projector.getByText('Never by some').waitFor()
     await student.getByText('your answer').waitFor()

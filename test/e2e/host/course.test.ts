@@ -1,28 +1,28 @@
 import { describe, expect, test } from 'vitest'
-import { needs } from '../../needs.ts'
-import { classOf, done, startRound, until } from '../../server/harness/classroom.ts'
-import { barriers } from '../../shots/axe.ts'
-import { ownLaptop } from '../bad-days/own-laptop.ts'
-import { fitsAt, site } from '../browser.ts'
+import { isMissing } from '../../needs.ts'
+import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { newIsolatedPage } from '../bad-days/own-laptop.ts'
+import { expectLayoutFits, setUpApp } from '../browser.ts'
 
 const small = { width: 1024, height: 600 }
 
-describe.skipIf(needs('chromium'))('the course map', () => {
-  const at = site('course')
+describe.skipIf(isMissing('chromium'))('the course map', () => {
+  const app = setUpApp('course')
 
   test('shows played missions, proposes the next and sets up the one chosen by keyboard', async () => {
-    const { opened, instructor } = await classOf(at.served.url, 0)
+    const { opened, instructor } = await createTestClass(app.served.url, 0)
     await startRound(instructor, 5, false, { mission: 'quorum-store' })
-    await done(instructor.command({ kind: 'end' }))
-    const page = await at.visit(`/host#${opened.code}.${opened.secret}`)
+    await expectOk(instructor.command({ kind: 'end' }))
+    const page = await app.visit(`/host#${opened.code}.${opened.secret}`)
     const opener = page.getByRole('button', { name: 'Map of the course' })
     await opener.click({ trial: true })
     await opener.press('Enter')
     await page.getByText('Next: Heartbeat.').waitFor()
     await page.getByRole('radio', { name: /^Quorum store .* played/ }).waitFor()
     await page.getByRole('radio', { name: /^Election .* 50 min .* easier after Heartbeat/ }).waitFor()
-    await fitsAt(page, [small])
-    expect(await barriers(page)).toEqual([])
+    await expectLayoutFits(page, [small])
+    expect(await findAxeViolations(page)).toEqual([])
     await page.getByRole('radio', { name: /^One hour/ }).check()
     await page.getByText('Your course is complete.').waitFor()
     await page.getByRole('radio', { name: /^Three weeks/ }).check()
@@ -36,13 +36,13 @@ describe.skipIf(needs('chromium'))('the course map', () => {
   })
 
   test('opens solo practice before the round module has loaded, and remembers played missions', async () => {
-    const page = await ownLaptop(at.browser)
+    const page = await newIsolatedPage(app.browser)
     let isHeld = true
     await page.route('**/assets/round-parts-*', async route => {
       await until('the start', () => !isHeld)
       await route.continue()
     })
-    await page.goto(`${at.served.url}/solo`, { waitUntil: 'commit' })
+    await page.goto(`${app.served.url}/solo`, { waitUntil: 'commit' })
     await page.getByText('Begin here: Quorum store.').waitFor()
     await page.getByRole('radio', { name: /^Heartbeat/ }).check()
     await page.locator('.course-chosen', { hasText: 'Heartbeat.' }).waitFor()
@@ -50,7 +50,7 @@ describe.skipIf(needs('chromium'))('the course map', () => {
     isHeld = false
     await page.getByRole('button', { name: 'End' }).click()
     await page.getByRole('button', { name: 'Another mission' }).click()
-    await page.goto(`${at.served.url}/solo`)
+    await page.goto(`${app.served.url}/solo`)
     await page.getByRole('radio', { name: /^Heartbeat .* played/ }).waitFor()
     await page.getByText('Next: Quorum store.').waitFor()
   })

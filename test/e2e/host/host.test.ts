@@ -1,42 +1,42 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { needs } from '../../needs.ts'
-import { joinAt, serve, until } from '../../server/harness/classroom.ts'
+import { isMissing } from '../../needs.ts'
+import { joinAt, startTestServer, until } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
-import { WAIT_MS, drawCut, laptop, low, site } from '../browser.ts'
-import { barriers } from '../../shots/axe.ts'
+import { WAIT_MS, drawPartition, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
 
 /** Tests the instructor view in a real browser against a real server. Students connect through the SDK. */
 
-describe.skipIf(needs('chromium'))('the instructor view', () => {
-  const own = site('host')
+describe.skipIf(isMissing('chromium'))('the instructor view', () => {
+  const app = setUpApp('host')
 
   /** Opens a class from the page and returns the page and the class code. */
-  async function openedClass(): Promise<{ page: Page; code: string }> {
-    const page = await own.visit('/host')
+  async function openClassInBrowser(): Promise<{ page: Page; code: string }> {
+    const page = await app.visit('/host')
     await page.getByLabel('Name of the class').fill('Thursday group')
     await page.getByRole('button', { name: 'Open the class' }).click()
     await page.getByText('Thursday group').waitFor()
     return { page, code: new URL(page.url()).hash.slice(1) }
   }
 
-  async function students(code: string, count: number): Promise<TestPage[]> {
-    const all: TestPage[] = []
+  async function joinStudents(code: string, count: number): Promise<TestPage[]> {
+    const joined: TestPage[] = []
     for (let n = 1; n <= count; n++)
-      all.push(await joinAt(own.served.url, code, { role: 'student', name: `Student ${n}` }))
-    return all
+      joined.push(await joinAt(app.served.url, code, { role: 'student', name: `Student ${n}` }))
+    return joined
   }
 
-  async function inRound(count: number): Promise<{ page: Page; code: string; all: TestPage[] }> {
-    const { page, code } = await openedClass()
-    const all = await students(code, count)
+  async function startRoundInBrowser(count: number): Promise<{ page: Page; code: string; joined: TestPage[] }> {
+    const { page, code } = await openClassInBrowser()
+    const joined = await joinStudents(code, count)
     await page.getByLabel('Mission').selectOption('election')
     await page.getByRole('radio', { name: 'Only you' }).click()
     await page.getByRole('button', { name: 'Brief the class' }).click()
     await page.getByRole('button', { name: 'Start the round' }).click()
     await page.locator('.stage canvas').waitFor()
     await page.locator('.stage-label').nth(4).waitFor()
-    return { page, code, all }
+    return { page, code, joined }
   }
 
   const clock = async (page: Page): Promise<string> => (await page.locator('.stage-clock').textContent()) ?? ''
@@ -57,19 +57,19 @@ describe.skipIf(needs('chromium'))('the instructor view', () => {
     )
 
   test('shows an error for a wrong key, a missing key and an unknown class code', async () => {
-    const { code } = await openedClass()
-    const wrong = await own.visit(`/host#${code}.not-the-key`)
+    const { code } = await openClassInBrowser()
+    const wrong = await app.visit(`/host#${code}.not-the-key`)
     await wrong.getByText('This browser does not hold the key of the class').waitFor()
-    expect(await barriers(wrong)).toEqual([])
-    const none = await own.visit(`/host#${code}`)
+    expect(await findAxeViolations(wrong)).toEqual([])
+    const none = await app.visit(`/host#${code}`)
     await none.getByText('This browser does not hold the key of the class').waitFor()
-    const nobody = await own.visit('/host#222222.some-key')
+    const nobody = await app.visit('/host#222222.some-key')
     await nobody.getByRole('button', { name: 'Open another class' }).waitFor({ timeout: 30_000 })
   })
 
   test('lists students in the roster, and renames and removes them', async () => {
-    const { page, code } = await openedClass()
-    const all = await students(code, 4)
+    const { page, code } = await openClassInBrowser()
+    const joined = await joinStudents(code, 4)
     await page.getByText('4 students here').waitFor()
     await page.getByRole('button', { name: /^Student 1 .*Rename/ }).click()
     await page.getByLabel('New name for Student 1').fill('Swift Lark')
@@ -79,11 +79,11 @@ describe.skipIf(needs('chromium'))('the instructor view', () => {
     await page.getByRole('button', { name: 'Remove', exact: true }).click()
     await page.getByRole('button', { name: 'Yes, remove Student 2' }).click()
     await page.getByText('3 students here').waitFor()
-    await until('the line of the removed student to close', () => all[1]?.closed)
-    expect(all[0]?.closed).toBeNull()
+    await until('the line of the removed student to close', () => joined[1]?.closed)
+    expect(joined[0]?.closed).toBeNull()
     await page.getByRole('button', { name: /^Student 3 .*Rename/ }).click()
     await page.getByRole('button', { name: 'Remove', exact: true }).click()
-    for (const size of [laptop, low]) {
+    for (const size of [LAPTOP_VIEWPORT, SHORT_VIEWPORT]) {
       await page.setViewportSize(size)
       expect(await overflowing(page)).toEqual([])
     }
@@ -91,16 +91,16 @@ describe.skipIf(needs('chromium'))('the instructor view', () => {
     await page.getByRole('button', { name: 'And all like it' }).click()
     await page.getByRole('button', { name: 'Remove 2 names, 2 of them here?' }).click()
     await page.getByText('1 student here').waitFor()
-    expect(all[0]?.closed).toBeNull()
+    expect(joined[0]?.closed).toBeNull()
   })
 
   test('draws a partition with the mouse, and stops, undoes and halts faults', async () => {
-    const { page } = await inRound(5)
-    await drawCut(page)
+    const { page } = await startRoundInBrowser(5)
+    await drawPartition(page)
     await page.locator('.fault-chip', { hasText: 'Cut the network' }).waitFor()
-    const cut = await page.locator('.stage-twin li', { hasText: 'Cut:' }).textContent()
+    const partitionText = await page.locator('.stage-twin li', { hasText: 'Cut:' }).textContent()
     // Two nodes are left of the line and three are right of it.
-    expect(cut).toMatch(/^Cut: (A E from B C D|B C D from A E), cut since \d\d:\d\d, heals in 0:\d\d$/)
+    expect(partitionText).toMatch(/^Cut: (A E from B C D|B C D from A E), cut since \d\d:\d\d, heals in 0:\d\d$/)
     await page.getByRole('button', { name: /^Heron.*1 fault/ }).waitFor()
     await page.getByRole('button', { name: 'Stop: Cut the network' }).click()
     await page.getByText('Baseline restored').waitFor()
@@ -131,14 +131,14 @@ describe.skipIf(needs('chromium'))('the instructor view', () => {
   })
 
   test('pauses, steps and changes speed, by button and by keyboard', async () => {
-    const { page } = await inRound(1)
+    const { page } = await startRoundInBrowser(1)
     await page.getByRole('radio', { name: '4x' }).click()
     await expect.poll(() => page.getByRole('radio', { name: '4x' }).getAttribute('aria-checked')).toBe('true')
     await page.getByRole('button', { name: 'Pause all' }).click()
     await page.getByText('All clusters stand still.').waitFor()
-    const still = await clock(page)
+    const pausedClock = await clock(page)
     await page.getByRole('button', { name: 'Step' }).click()
-    await expect.poll(() => clock(page)).not.toBe(still)
+    await expect.poll(() => clock(page)).not.toBe(pausedClock)
     const stepped = await clock(page)
     await page.keyboard.press('ArrowRight')
     await expect.poll(() => clock(page)).not.toBe(stepped)
@@ -146,15 +146,15 @@ describe.skipIf(needs('chromium'))('the instructor view', () => {
     await page.getByRole('button', { name: 'Pause all' }).waitFor()
     const before = await clock(page)
     await expect.poll(() => clock(page)).not.toBe(before)
-    for (const size of [laptop, low]) {
+    for (const size of [LAPTOP_VIEWPORT, SHORT_VIEWPORT]) {
       await page.setViewportSize(size)
       expect(await overflowing(page)).toEqual([])
     }
   })
 
   test('describes a violation in the feed, naming nodes and votes', async () => {
-    const { page, all } = await inRound(5)
-    const first = all[0]
+    const { page, joined } = await startRoundInBrowser(5)
+    const first = joined[0]
     if (first === undefined) throw new Error('nobody joined')
     await page.getByText('Nothing has tried a claim yet.').waitFor()
     await expect.poll(async () => (await clock(page)) > '00:02', { timeout: WAIT_MS }).toBe(true)
@@ -181,16 +181,16 @@ describe.skipIf(needs('chromium'))('the instructor view', () => {
   })
 
   test('reports a server outage, reconnects automatically and finds the round paused', async () => {
-    const { page } = await inRound(1)
+    const { page } = await startRoundInBrowser(1)
     await page.getByRole('button', { name: 'Lossy links' }).click()
     await page.getByLabel('Lasts').selectOption('until healed')
     await page.getByRole('button', { name: 'Start', exact: true }).click()
     await page.locator('.fault-chip', { hasText: 'until healed' }).waitFor()
-    const { port } = own.served.running
-    await own.served.stop()
+    const { port } = app.served.running
+    await app.served.stop()
     await page.getByRole('alert').getByText('The server does not answer.').waitFor()
     await page.getByText('as it really is').waitFor()
-    own.served = await serve({ folder: own.folder, port })
+    app.served = await startTestServer({ folder: app.folder, port })
     // The restart appears briefly in a banner, and above the stage for as long as the round is paused.
     await page.locator('.stage-head').getByText('The server restarted.').waitFor()
     await page.getByRole('alert').waitFor({ state: 'detached' })
@@ -201,8 +201,8 @@ describe.skipIf(needs('chromium'))('the instructor view', () => {
     await page.getByRole('button', { name: 'End', exact: true }).click()
     await page.getByRole('button', { name: 'Really end' }).click()
     await page.getByRole('rowheader', { name: 'Heron' }).waitFor()
-    await own.served.stop()
-    own.served = await serve({ folder: own.folder, port })
+    await app.served.stop()
+    app.served = await startTestServer({ folder: app.folder, port })
     await page.reload()
     await page.getByRole('rowheader', { name: 'Heron' }).waitFor()
   })

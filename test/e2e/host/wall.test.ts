@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest'
-import { needs } from '../../needs.ts'
-import { classOf, done, startRound } from '../../server/harness/classroom.ts'
-import { site } from '../browser.ts'
-import { barriers } from '../../shots/axe.ts'
+import { isMissing } from '../../needs.ts'
+import { createTestClass, expectOk, startRound } from '../../server/harness/classroom.ts'
+import { setUpApp } from '../browser.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
 
-describe.skipIf(needs('chromium'))('the projector view', () => {
-  const at = site('wall')
+describe.skipIf(isMissing('chromium'))('the projector view', () => {
+  const app = setUpApp('wall')
 
   test('does not cover an open question with the disconnection banner', async () => {
-    const { opened, instructor } = await classOf(at.served.url, 2)
+    const { opened, instructor } = await createTestClass(app.served.url, 2)
     const { links } = await instructor.first('hostWelcome')
     await startRound(instructor, 3)
-    await done(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
-    const page = await at.visit(`/wall#${opened.code}.${links?.projector}`)
+    await expectOk(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
+    const page = await app.visit(`/wall#${opened.code}.${links?.projector}`)
     const count = page.getByText('0 of 2 have answered')
     const bar = page.getByText('The server does not answer.')
     await count.waitFor()
-    expect(await barriers(page)).toEqual([])
-    await at.served.stop()
+    expect(await findAxeViolations(page)).toEqual([])
+    await app.served.stop()
     await bar.waitFor()
     const above = await count.boundingBox()
     const below = await bar.boundingBox()

@@ -4,25 +4,25 @@ import { gradeSubmission, createPieceWriter } from '#client/link/api/work.ts'
 import { studentIdOf } from '#server/infra/secrets.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import { playedClass } from '../../server/harness/shared-class.ts'
-import { aSheet } from '../../server/harness/sheet.ts'
-import { ITEM, routeFetchTo, sure } from '../../server/work/class-at-work.ts'
-import { site } from '../browser.ts'
+import { makeWorksheet } from '../../server/harness/sheet.ts'
+import { ITEM, routeFetchTo, unwrap } from '../../server/work/class-at-work.ts'
+import { setUpApp } from '../browser.ts'
 
 describe('the term table', () => {
-  const at = site('term')
+  const app = setUpApp('term')
 
   test('exports grades for a learning platform without uploading its student list', async () => {
-    const { url } = at.served
+    const { url } = app.served
     const { opened, tokens, recordings } = await playedClass(url, 2)
     const { code, secret } = opened
     const token = tokens[1] ?? ''
     await joinAt(url, code, { role: 'student', name: 'Late Lia' })
     routeFetchTo(() => url)
-    await sure(
-      createPieceWriter({ code, key: tokens[0] ?? '' }, ITEM, 0).submit(aSheet('This one waits for its mark.')),
+    await unwrap(
+      createPieceWriter({ code, key: tokens[0] ?? '' }, ITEM, 0).submit(makeWorksheet('This one waits for its mark.')),
     )
-    await sure(createPieceWriter({ code, key: token }, ITEM, 0).submit(aSheet('Copy first, split later.')))
-    await sure(
+    await unwrap(createPieceWriter({ code, key: token }, ITEM, 0).submit(makeWorksheet('Copy first, split later.')))
+    await unwrap(
       gradeSubmission(
         { code, key: secret },
         { student: studentIdOf(token), item: ITEM },
@@ -30,12 +30,12 @@ describe('the term table', () => {
       ),
     )
 
-    const page = await at.visit(`/marks?class=${code}&tab=term#${secret}`)
+    const page = await app.visit(`/marks?class=${code}&tab=term#${secret}`)
     const press = (name: string): Promise<void> => page.getByRole('button', { name }).press('Enter')
     const rows = (): Promise<string[]> => page.locator('.term tbody tr').allInnerTexts()
     const sent: string[] = []
     page.on('request', request => sent.push(request.url() + (request.postData() ?? '')))
-    const saved = async (button: string): Promise<string> => {
+    const download = async (button: string): Promise<string> => {
       const [file] = await Promise.all([page.waitForEvent('download'), press(button)])
       return readFileSync(await file.path(), 'utf8')
     }
@@ -61,7 +61,7 @@ describe('the term table', () => {
     await page.keyboard.press('Escape')
     await press('CSV')
     await page.getByRole('radio', { name: '1,5' }).click()
-    expect((await saved('Students')).split('\r\n')[1]).toBe('Student 2;1;;1;1;7,5;7,5;7,5;')
+    expect((await download('Students')).split('\r\n')[1]).toBe('Student 2;1;;1;1;7,5;7,5;7,5;')
     await page.keyboard.press('Escape')
 
     await press('Gradebook')
@@ -70,7 +70,7 @@ describe('the term table', () => {
       .getByLabel('Choose the list')
       .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
     await page.getByLabel('Who is Student 2?').selectOption({ label: 'Quill, Zed (2)' })
-    expect((await saved('Save the file for Canvas')).split('\r\n').slice(1)).toEqual([
+    expect((await download('Save the file for Canvas')).split('\r\n').slice(1)).toEqual([
       'Points Possible,,,100',
       '"Quill, Zed",2,A,7.5',
       '',

@@ -1,24 +1,24 @@
 import { describe, expect, test } from 'vitest'
 import { fetchClassWork, createPieceWriter } from '#client/link/api/work.ts'
-import { aSheet } from '../../server/harness/sheet.ts'
-import { classAtWork, ITEM, routeFetchTo, sure } from '../../server/work/class-at-work.ts'
-import { site } from '../browser.ts'
+import { makeWorksheet } from '../../server/harness/sheet.ts'
+import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from '../../server/work/class-at-work.ts'
+import { setUpApp } from '../browser.ts'
 
 describe('the grading page', () => {
-  const at = site('marks')
+  const app = setUpApp('marks')
 
   test('grades with one key, saves a comment, and refuses to grade a worksheet that has changed', async () => {
-    routeFetchTo(() => at.served.url)
-    const { instructor, students } = await classAtWork(at.served.url, 3)
+    routeFetchTo(() => app.served.url)
+    const { instructor, students } = await createClassWithStudents(app.served.url, 3)
     const writers = students.map(student => createPieceWriter(student, ITEM, 0))
-    const handIn = (n: number, text: string) => sure(writers[n]!.submit(aSheet(text)))
-    const marks = async () => {
-      const { pieces } = await sure(fetchClassWork(instructor))
+    const submit = (n: number, text: string) => unwrap(writers[n]!.submit(makeWorksheet(text)))
+    const fetchGrades = async () => {
+      const { pieces } = await unwrap(fetchClassWork(instructor))
       return students.map(({ id }) => pieces.find(({ student }) => student === id)?.grade)
     }
-    await handIn(0, 'The first text')
-    await handIn(1, 'The second text')
-    const page = await at.visit(`/marks?class=${instructor.code}#${instructor.key}`)
+    await submit(0, 'The first text')
+    await submit(1, 'The second text')
+    const page = await app.visit(`/marks?class=${instructor.code}#${instructor.key}`)
     const press = async (key: string, shows: string): Promise<void> => {
       await page.keyboard.press(key)
       await page.getByText(shows).waitFor()
@@ -31,8 +31,8 @@ describe('the grading page', () => {
     await page.keyboard.type('Say 1 cost')
     await page.keyboard.press('Enter')
     await press('3', 'The second text')
-    await handIn(1, 'Better now')
-    await handIn(2, 'The third text')
+    await submit(1, 'Better now')
+    await submit(2, 'The third text')
     await page.getByText('Handed in: 3 of 3').waitFor()
     // The displayed version is no longer the submitted one, so the key does nothing.
     await press('1', 'The second text')
@@ -40,7 +40,7 @@ describe('the grading page', () => {
     await page.getByText('Better now').waitFor()
     await press('4', 'The third text')
     await press('1', 'All are marked.')
-    await expect.poll(marks).toMatchObject([
+    await expect.poll(fetchGrades).toMatchObject([
       { level: 'target', line: 'Say 1 cost' },
       { level: 'excellent', line: '', of: 2 },
       { level: 'not-yet', line: '' },

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
-import { done } from '../../server/harness/classroom.ts'
-import { site } from '../browser.ts'
+import { expectOk } from '../../server/harness/classroom.ts'
+import { setUpApp } from '../browser.ts'
 import { openClass, setUpIdleRound, startIdleRound } from './steps.ts'
 
 describe('an instructor', () => {
-  const at = site('instructor')
+  const app = setUpApp('instructor')
 
   /** Starts an idle round from the instructor view. */
   async function startRound() {
-    const opened = await openClass(at)
-    const students = await setUpIdleRound(at, opened, 0)
-    const page = await at.visit(`/host#${opened.code}.${opened.secret}`)
+    const opened = await openClass(app)
+    const students = await setUpIdleRound(app, opened, 0)
+    const page = await app.visit(`/host#${opened.code}.${opened.secret}`)
     await page.getByText('3 students here').waitFor()
     await page.getByRole('radio', { name: 'Only you' }).click()
     await page.getByRole('button', { name: 'Brief the class' }).click()
@@ -21,18 +21,18 @@ describe('an instructor', () => {
   }
 
   test('opens a class, and the key in a link is removed from the address bar', async () => {
-    const page = await at.visit('/host')
+    const page = await app.visit('/host')
     await page.getByLabel('Name of the class').fill('Thursday group')
     await page.getByRole('button', { name: 'Open the class' }).click()
     await page.getByText('Thursday group').waitFor()
     const code = new URL(page.url()).hash.slice(1)
     expect(code).toMatch(/^[2-9A-HJ-NP-Z]{6}$/)
     await page.getByLabel(`Code ${[...code].join(' ')}`).waitFor()
-    const secret = await page.evaluate(() => localStorage.getItem('netsplit-host-classes') ?? '')
-    const held: unknown = JSON.parse(secret)
-    expect(held).toMatchObject([{ code, title: 'Thursday group' }])
-    const key = (held as { secret: string }[])[0]?.secret ?? ''
-    const other = await at.visit(`/host#${code}.${key}`)
+    const storedJson = await page.evaluate(() => localStorage.getItem('netsplit-host-classes') ?? '')
+    const storedClasses: unknown = JSON.parse(storedJson)
+    expect(storedClasses).toMatchObject([{ code, title: 'Thursday group' }])
+    const key = (storedClasses as { storedJson: string }[])[0]?.storedJson ?? ''
+    const other = await app.visit(`/host#${code}.${key}`)
     await other.getByText('Thursday group').waitFor()
     expect(other.url()).not.toContain(key)
     await other.reload()
@@ -55,14 +55,14 @@ describe('an instructor', () => {
     const { page, students } = await startRound()
     const sentence = 'A led term 1 with 1 of 3 votes: only its own. It takes 2.'
     await page.getByText('Nothing has tried a claim yet.').waitFor()
-    await done(students[0]!.act({ kind: 'stand' }))
-    await done(students[0]!.act({ kind: 'lead' }))
+    await expectOk(students[0]!.act({ kind: 'stand' }))
+    await expectOk(students[0]!.act({ kind: 'lead' }))
     await page.locator('.feed .breach', { hasText: sentence }).waitFor()
     await page.locator('.lamp-broken', { hasText: 'quorum-to-lead' }).waitFor()
     await page.getByRole('button', { name: 'End' }).click()
     await page.getByRole('button', { name: 'Really end' }).click()
     const path = await page.getByRole('link', { name: 'Watch it happen' }).first().getAttribute('href')
-    await page.goto(`${at.served.url}${path}`)
+    await page.goto(`${app.served.url}${path}`)
     await page.locator('.walk-steps', { hasText: sentence }).waitFor()
   })
 
@@ -74,7 +74,7 @@ describe('an instructor', () => {
     const link = page.getByRole('link', { name: /^Watch / }).first()
     await link.waitFor()
     const id = (await link.getAttribute('href'))?.replace('/replay/', '') ?? ''
-    expect((await fetch(`${at.served.url}/api/recordings/${id}`)).status).toBe(200)
+    expect((await fetch(`${app.served.url}/api/recordings/${id}`)).status).toBe(200)
     await page.reload()
     await page.getByRole('heading', { name: /^Round 1/ }).waitFor()
     await page
@@ -83,18 +83,18 @@ describe('an instructor', () => {
       .waitFor()
     await page.getByRole('button', { name: 'Brief the class' }).click()
     await page.getByRole('button', { name: 'Start the round' }).waitFor()
-    expect(students.every(one => one.closed === null)).toBe(true)
+    expect(students.every(student => student.closed === null)).toBe(true)
     await page.getByRole('button', { name: 'Close the class' }).click()
     await page.getByRole('button', { name: 'Yes, close for everybody' }).click()
     await page.getByText('The class is over').waitFor()
   })
 
   test('asks a question on the projector, which counts the answers and names nobody', async () => {
-    const opened = await openClass(at)
-    const [student] = await startIdleRound(at, opened)
+    const opened = await openClass(app)
+    const [student] = await startIdleRound(app, opened)
     const { links } = await opened.instructor.first('hostWelcome')
-    const projector = await at.visit(`/wall#${opened.code}.${links?.projector}`)
-    await done(opened.instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
+    const projector = await app.visit(`/wall#${opened.code}.${links?.projector}`)
+    await expectOk(opened.instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
     await projector.getByText('0 of 3 have answered').waitFor()
     const { question } = await student!.first('question', ({ question }) => question !== null)
     student!.room.send('answer', { seq: 1, question: question?.n, option: 2, confidence: 80 })

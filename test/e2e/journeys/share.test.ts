@@ -3,21 +3,28 @@ import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import { RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
-import { about, httpRequest, namesIn, playedClass, share } from '../../server/harness/shared-class.ts'
+import {
+  fetchRecordingInfo,
+  httpRequest,
+  namesIn,
+  playedClass,
+  createShareLink,
+} from '../../server/harness/shared-class.ts'
 import { memoryStore } from '../../server/store/memory.ts'
-import { barriers } from '../../shots/axe.ts'
-import { laptop, low, site } from '../browser.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 
 describe('a shared round', () => {
   const store = memoryStore()
   let aheadMs = 0
-  const own = site('share', () => ({ store, wallMs: () => Date.now() + aheadMs }))
+  const app = setUpApp('share', () => ({ store, wallMs: () => Date.now() + aheadMs }))
 
   test('opens by its link until the link expires', async () => {
-    const played = await playedClass(own.served.url, 1)
-    const link = (await share(own.served.url, played.recordings[0]!, played.opened.secret, { names: false, days: 1 }))
-      .body
-    const page = await own.visit(`/replay/${link.id}`)
+    const played = await playedClass(app.served.url, 1)
+    const link = (
+      await createShareLink(app.served.url, played.recordings[0]!, played.opened.secret, { names: false, days: 1 })
+    ).body
+    const page = await app.visit(`/replay/${link.id}`)
     await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()
     aheadMs = 2 * 86_400_000
     await page.reload()
@@ -27,13 +34,13 @@ describe('a shared round', () => {
   })
 
   test('opens from a gzip file, unless that unpacks to more than the limit', async () => {
-    const played = await playedClass(own.served.url, 1)
-    const { text } = await httpRequest(own.served.url, `/api/recordings/${played.recordings[0]}`)
-    const file = join(own.folder, 'round.jsonl.gz')
-    const bomb = join(own.folder, 'bomb.jsonl.gz')
+    const played = await playedClass(app.served.url, 1)
+    const { text } = await httpRequest(app.served.url, `/api/recordings/${played.recordings[0]}`)
+    const file = join(app.folder, 'round.jsonl.gz')
+    const bomb = join(app.folder, 'bomb.jsonl.gz')
     writeFileSync(file, gzipSync(text))
     writeFileSync(bomb, gzipSync(Buffer.alloc(RECORDING_CHARS_MAX * 4)))
-    const page = await own.visit('/replay/')
+    const page = await app.visit('/replay/')
     await page.getByLabel('Choose a recording').setInputFiles(bomb)
     await page
       .getByRole('alert')
@@ -44,8 +51,8 @@ describe('a shared round', () => {
   })
 
   test('keeps its bookmarks when the file is opened in another browser', async () => {
-    const played = await playedClass(own.served.url, 1)
-    const page = await own.visit(`/replay/${played.recordings[0]}`)
+    const played = await playedClass(app.served.url, 1)
+    const page = await app.visit(`/replay/${played.recordings[0]}`)
     await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()
     await page.keyboard.press('m')
     await page.getByRole('button', { name: 'Bookmarks and questions' }).press('Enter')
@@ -61,25 +68,25 @@ describe('a shared round', () => {
         page.getByRole('button', { name: save }).click(),
       ])
       await page.keyboard.press('Escape')
-      await download.saveAs(join(own.folder, file))
-      const elsewhere = await own.visit('/replay/')
-      await elsewhere.getByLabel('Choose a recording').setInputFiles(join(own.folder, file))
+      await download.saveAs(join(app.folder, file))
+      const elsewhere = await app.visit('/replay/')
+      await elsewhere.getByLabel('Choose a recording').setInputFiles(join(app.folder, file))
       await elsewhere.locator('.replay-digest[data-digest-ok="true"]').waitFor()
       await elsewhere.getByRole('button', { name: 'Bookmark at 00:00.0: Look here' }).waitFor()
     }
   })
 
   test('gets a link with names, which the instructor can revoke', async () => {
-    const played = await playedClass(own.served.url, 1)
+    const played = await playedClass(app.served.url, 1)
     const [id] = played.recordings as [string]
-    const page = await own.visit('/lab')
+    const page = await app.visit('/lab')
     await page.evaluate(
-      held => {
-        localStorage.setItem('netsplit-host-classes', held)
+      storedClasses => {
+        localStorage.setItem('netsplit-host-classes', storedClasses)
       },
       JSON.stringify([{ code: played.opened.code, secret: played.opened.secret, title: 'A class' }]),
     )
-    await page.goto(`${own.served.url}/replay/${id}`)
+    await page.goto(`${app.served.url}/replay/${id}`)
     await page.getByRole('button', { name: 'Share', exact: true }).click()
     const sheet = page.getByRole('dialog', { name: 'Share this round' })
     await sheet.getByRole('radio', { name: 'With names' }).click()
@@ -90,25 +97,25 @@ describe('a shared round', () => {
     expect(url).toMatch(/\/replay\/[\w-]{24}$/)
     expect(url).not.toContain(id)
     const shareId = url.split('/').at(-1)!
-    expect(namesIn(await about(own.served.url, shareId))).toEqual(['Student 1', null, null])
-    for (const size of [laptop, low, { width: 1024, height: 600 }]) {
+    expect(namesIn(await fetchRecordingInfo(app.served.url, shareId))).toEqual(['Student 1', null, null])
+    for (const size of [LAPTOP_VIEWPORT, SHORT_VIEWPORT, { width: 1024, height: 600 }]) {
       await page.setViewportSize(size)
       expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
     }
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     const saved = page.waitForEvent('download')
     await sheet.getByRole('button', { name: 'Download as one file (gzip)' }).click()
     const download = await saved
-    const path = join(own.folder, 'saved.gz')
+    const path = join(app.folder, 'saved.gz')
     await download.saveAs(path)
     expect(download.suggestedFilename()).toBe(`${id}.jsonl.gz`)
     expect(gunzipSync(readFileSync(path)).toString('utf8')).toBe(
-      (await httpRequest(own.served.url, `/api/recordings/${id}`)).text,
+      (await httpRequest(app.served.url, `/api/recordings/${id}`)).text,
     )
     await sheet.getByRole('button', { name: /^Revoke: With names, until / }).click()
     await sheet.getByText('The link is revoked.').waitFor()
     expect(await page.evaluate(() => document.activeElement?.textContent)).toContain('The link is revoked.')
-    expect((await about(own.served.url, shareId)).status).toBe(404)
+    expect((await fetchRecordingInfo(app.served.url, shareId)).status).toBe(404)
     expect(await sheet.getByRole('textbox').count()).toBe(0)
   })
 })

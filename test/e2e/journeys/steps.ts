@@ -1,9 +1,9 @@
 // Steps that the browser journeys share. A journey must pass on a machine of any speed, so its rounds are idle: every
 // seat has a student and no bot stands in, and the state changes only when the test acts.
 import type { Page } from 'playwright-core'
-import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
+import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
-import type { Site } from '../browser.ts'
+import type { TestApp } from '../browser.ts'
 
 const CLASS_TITLE = 'Distributed systems, day 1'
 const NODES = 3
@@ -16,9 +16,9 @@ export interface OpenClass {
 }
 
 /** Opens a class without a browser. */
-export async function openClass(site: Site): Promise<OpenClass> {
-  const { code, secret } = await openAt(site.served.url, CLASS_TITLE)
-  return { code, secret, instructor: await joinAt(site.served.url, code, { role: 'host', secret }) }
+export async function openClass(app: TestApp): Promise<OpenClass> {
+  const { code, secret } = await openClassAt(app.served.url, CLASS_TITLE)
+  return { code, secret, instructor: await joinAt(app.served.url, code, { role: 'host', secret }) }
 }
 
 /** Joins from the start page by keyboard, and waits for the lobby. */
@@ -33,8 +33,8 @@ export async function joinFromStartPage(page: Page, url: string, code: string, n
 }
 
 /** Joins by a direct link, and waits for the lobby. */
-export async function joinByLink(site: Site, code: string, name = 'Brisk Otter'): Promise<Page> {
-  const page = await site.visit(`/play?code=${code}#name=${encodeURIComponent(name)}`)
+export async function joinByLink(app: TestApp, code: string, name = 'Brisk Otter'): Promise<Page> {
+  const page = await app.visit(`/play?code=${code}#name=${encodeURIComponent(name)}`)
   await page.getByText('meet your node').waitFor()
   return page
 }
@@ -44,24 +44,26 @@ export async function joinByLink(site: Site, code: string, name = 'Brisk Otter')
  * `browsers` students in a browser leave free, and are returned.
  */
 export async function setUpIdleRound(
-  site: Site,
+  app: TestApp,
   { code, instructor }: OpenClass,
   browsers: number,
 ): Promise<TestPage[]> {
   const students: TestPage[] = []
   for (let seat = browsers + 1; seat <= NODES; seat++)
-    students.push(await joinAt(site.served.url, code, { role: 'student', name: `Student ${seat}` }))
-  await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: NODES, minutes: 30 }))
-  await done(instructor.command({ kind: 'stand-in', afterS: 0 }))
+    students.push(await joinAt(app.served.url, code, { role: 'student', name: `Student ${seat}` }))
+  await expectOk(
+    instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: NODES, minutes: 30 }),
+  )
+  await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
   return students
 }
 
 /** Starts an idle round, and waits until each of the students' pages shows it. */
-export async function startIdleRound(site: Site, opened: OpenClass, ...pages: Page[]): Promise<TestPage[]> {
-  const students = await setUpIdleRound(site, opened, pages.length)
-  await done(opened.instructor.command({ kind: 'brief' }))
+export async function startIdleRound(app: TestApp, opened: OpenClass, ...pages: Page[]): Promise<TestPage[]> {
+  const students = await setUpIdleRound(app, opened, pages.length)
+  await expectOk(opened.instructor.command({ kind: 'brief' }))
   for (const page of pages) await page.getByText('Rules of an election').waitFor()
-  await done(opened.instructor.command({ kind: 'start', chaos: false }))
+  await expectOk(opened.instructor.command({ kind: 'start', chaos: false }))
   for (const page of pages) await page.getByRole('region', { name: 'Peers tell you' }).waitFor()
   return students
 }

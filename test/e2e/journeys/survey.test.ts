@@ -2,37 +2,37 @@ import { describe, expect, test } from 'vitest'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/key.ts'
 import { SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
 import { surveyText } from '#shared/lesson/survey/words/en.ts'
-import { classOf, done } from '../../server/harness/classroom.ts'
-import { site } from '../browser.ts'
+import { createTestClass, expectOk } from '../../server/harness/classroom.ts'
+import { setUpApp } from '../browser.ts'
 
 describe('the survey before the course', () => {
-  const at = site('survey')
+  const app = setUpApp('survey')
 
   test('counts the answers of a student who is interrupted by a question and a reload', async () => {
-    const { opened, instructor, students } = await classOf(at.served.url, 4)
-    await done(instructor.command({ kind: 'survey', time: 'before', open: true }))
+    const { opened, instructor, students } = await createTestClass(app.served.url, 4)
+    await expectOk(instructor.command({ kind: 'survey', time: 'before', open: true }))
     for (const other of students) {
       other.room.send('survey', { seq: 1, time: 'before', choices: CORRECT_OPTIONS })
-      await done(other.answer(1))
+      await expectOk(other.answer(1))
     }
-    const page = await at.visit(`/play?code=${opened.code}#name=Ann`)
+    const page = await app.visit(`/play?code=${opened.code}#name=Ann`)
     for (const [n, id] of SURVEY_QUESTIONS.entries()) {
       if (n === 3) {
-        await done(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }))
+        await expectOk(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }))
         await page.getByText('Press its number, or click.').waitFor()
         await page.keyboard.press('2')
         await page.getByText('Answered.').waitFor()
-        await done(instructor.command({ kind: 'dismiss' }))
+        await expectOk(instructor.command({ kind: 'dismiss' }))
       }
       if (n === 5) await page.reload()
       await page.locator('h3:focus', { hasText: surveyText[id].question }).waitFor()
-      const key = page.getByRole('button', { name: surveyText[id].options[CORRECT_OPTIONS[n]!]! })
-      await page.keyboard.press((await key.getAttribute('aria-keyshortcuts'))!)
+      const button = page.getByRole('button', { name: surveyText[id].options[CORRECT_OPTIONS[n]!]! })
+      await page.keyboard.press((await button.getAttribute('aria-keyshortcuts'))!)
       await page.getByText('your answer').waitFor()
       await page.keyboard.press('Enter')
     }
     await page.getByText('Your answers are counted.').waitFor()
-    await done(instructor.command({ kind: 'survey', time: 'before', open: false }))
+    await expectOk(instructor.command({ kind: 'survey', time: 'before', open: false }))
     const sums = instructor.all('sittings').at(-1)?.before?.counts
     expect(CORRECT_OPTIONS.map((right, n) => sums?.[n]?.[right])).toEqual(Array(8).fill(5))
   })

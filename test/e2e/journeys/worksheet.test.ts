@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest'
 import type { ClassWork, SubmittedPieceWithContent } from '#shared/wire/work.ts'
 import { httpRequest } from '../../server/harness/shared-class.ts'
-import { site } from '../browser.ts'
-import { cutClass, holdSeat } from '../lesson/cut-class.ts'
+import { setUpApp } from '../browser.ts'
+import { playPartitionedRound, storeSeat } from '../lesson/cut-class.ts'
 
 describe('a worksheet in a class', () => {
-  const at = site('sheet')
+  const app = setUpApp('sheet')
 
   test('is started on one laptop, handed in on another, and then shows its grade', async () => {
-    const { url } = at.served
-    const played = await cutClass(url)
+    const { url } = app.served
+    const played = await playPartitionedRound(url)
     const { code, secret, token } = played
     const address = `/sheet?class=${code}&sheet=partition-table`
-    const first = await at.visit(address)
+    const first = await app.visit(address)
     await first.getByText('This browser has no seat').waitFor()
-    await holdSeat(first, played)
+    await storeSeat(first, played)
     await first.reload()
     await first.getByText('Ana, you were A').waitFor()
     expect(
@@ -28,7 +28,7 @@ describe('a worksheet in a class', () => {
     await first.getByRole('button', { name: /^Hand in anyway/ }).waitFor()
     await first.getByText('Saved.', { exact: true }).waitFor()
 
-    const second = await at.visit(`${address}#name=Ana&seat=${token}`)
+    const second = await app.visit(`${address}#name=Ana&seat=${token}`)
     await second.getByRole('main').getByText('Reads ask 2 or 3.').waitFor()
     await second.keyboard.type('2Send it.\n2Merge.\n2Finish it.')
     await second.keyboard.press('Control+Enter')

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { done, factsOf, joinAt, openAt, startRound, until } from '../../server/harness/classroom.ts'
+import { expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../../server/harness/classroom.ts'
 
 const plan: FaultPlan = {
   format: PLAN_FORMAT,
@@ -11,7 +11,7 @@ const plan: FaultPlan = {
   steps: [{ id: 'cut', do: 'fault', atMs: 5_000, type: 'partition', params: { side: ['D', 'E'] }, durationMs: 25_000 }],
 }
 
-export interface CutClass {
+export interface PartitionedClass {
   code: string
   /** The instructor's key. */
   secret: string
@@ -20,18 +20,18 @@ export interface CutClass {
 }
 
 /** Creates a class and plays `quorum-store` through a partition, at L3 and ten times the normal speed. */
-export async function cutClass(url: string): Promise<CutClass> {
-  const { code, secret } = await openAt(url)
+export async function playPartitionedRound(url: string): Promise<PartitionedClass> {
+  const { code, secret } = await openClassAt(url)
   const instructor = await joinAt(url, code, { role: 'host', secret })
   const ana = await joinAt(url, code, { role: 'student', name: 'Ana' })
   const { token } = await ana.first('welcome')
-  await done(instructor.command({ kind: 'plan', plan }))
+  await expectOk(instructor.command({ kind: 'plan', plan }))
   await startRound(instructor, 5, true, { mission: 'quorum-store', level: 'L3' })
-  await done(instructor.command({ kind: 'speed', speed: 10 }))
+  await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
   await until('the end of the cut', () =>
     factsOf(instructor, 0).some(fact => fact.kind === 'fault-ended' && fact.type === 'partition'),
   )
-  await done(instructor.command({ kind: 'end' }))
+  await expectOk(instructor.command({ kind: 'end' }))
   await instructor.first('recordings')
   await until('the debrief', () => instructor.lobby.phase === 'debrief')
   await Promise.all([ana.leave(), instructor.leave()])
@@ -39,7 +39,7 @@ export async function cutClass(url: string): Promise<CutClass> {
 }
 
 /** Stores Ana's seat in the page's browser. */
-export async function holdSeat(page: Page, { code, token }: CutClass): Promise<void> {
+export async function storeSeat(page: Page, { code, token }: PartitionedClass): Promise<void> {
   await page.evaluate(([key, seat]) => localStorage.setItem(key, seat), [
     `netsplit-seat-${code}`,
     JSON.stringify({ name: 'Ana', token }),

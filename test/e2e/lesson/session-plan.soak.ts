@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { needs } from '../../needs.ts'
-import { openAt } from '../../server/harness/classroom.ts'
-import { site } from '../browser.ts'
+import { isMissing } from '../../needs.ts'
+import { openClassAt } from '../../server/harness/classroom.ts'
+import { setUpApp } from '../browser.ts'
 
-describe.skipIf(needs('chromium'))('a session plan', () => {
-  const at = site('session-plan')
+describe.skipIf(isMissing('chromium'))('a session plan', () => {
+  const app = setUpApp('session-plan')
 
   test('is edited, shared by link and run by keyboard on one screen, and an invalid file is rejected', async () => {
-    const [mine, theirs] = [await openAt(at.served.url), await openAt(at.served.url)]
-    const page = await at.visit(`/host#${mine.code}.${mine.secret}`)
+    const [mine, theirs] = [await openClassAt(app.served.url), await openClassAt(app.served.url)]
+    const page = await app.visit(`/host#${mine.code}.${mine.secret}`)
     await page.getByRole('button', { name: 'Session', exact: true }).click()
     await page
       .getByRole('dialog')
@@ -28,10 +28,10 @@ describe.skipIf(needs('chromium'))('a session plan', () => {
     await page.getByRole('button', { name: 'All plans' }).click()
     await page.getByRole('button', { name: 'Delete: Tuesday, 55 minutes' }).waitFor()
 
-    const other = await at.visit(`/host${hash}`)
+    const other = await app.visit(`/host${hash}`)
     await other.waitForURL(({ hash: now }) => now === '')
     await other.getByText('A session plan comes along').waitFor()
-    await other.goto(`${at.served.url}/host#${theirs.code}.${theirs.secret}`)
+    await other.goto(`${app.served.url}/host#${theirs.code}.${theirs.secret}`)
     await other.getByRole('button', { name: 'Start: Tuesday, 55 minutes' }).click()
     await other.getByText('Good morning.').waitFor()
     await other.locator('[data-card=illusions]').waitFor()

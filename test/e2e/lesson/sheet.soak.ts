@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { missionOf } from '#shared/recording/replay.ts'
-import { needs } from '../../needs.ts'
-import { done, joinAt } from '../../server/harness/classroom.ts'
-import { sit } from '../../shared/reveal/students.ts'
-import { site } from '../browser.ts'
-import { takeUp } from '../student/played-so-far.ts'
-import { cutClass, holdSeat } from './cut-class.ts'
+import { isMissing } from '../../needs.ts'
+import { expectOk, joinAt } from '../../server/harness/classroom.ts'
+import { playWithStudents } from '../../shared/reveal/students.ts'
+import { setUpApp } from '../browser.ts'
+import { resumeSoloRound } from '../student/played-so-far.ts'
+import { playPartitionedRound, storeSeat } from './cut-class.ts'
 
-describe.skipIf(needs('chromium'))('worksheets offline and without a class', () => {
-  const at = site('sheet-days')
+describe.skipIf(isMissing('chromium'))('worksheets offline and without a class', () => {
+  const app = setUpApp('sheet-days')
 
   test('opens a sheet from the debrief, keeps an offline draft across a reload and submits it on reconnect', async () => {
-    const played = await cutClass(at.served.url)
-    const play = await at.visit('/sheet')
-    await holdSeat(play, played)
-    await play.goto(`${at.served.url}/play?code=${played.code}`)
+    const played = await playPartitionedRound(app.served.url)
+    const play = await app.visit('/sheet')
+    await storeSeat(play, played)
+    await play.goto(`${app.served.url}/play?code=${played.code}`)
     const opening = play.context().waitForEvent('page')
     await play.getByRole('link', { name: 'All sheets' }).click()
     const page = await opening
@@ -40,14 +40,19 @@ describe.skipIf(needs('chromium'))('worksheets offline and without a class', () 
 
   test('fills a sheet from a solo round and syncs typing to a second tab', async () => {
     const mission = missionOf({ scenario: 'quorum-store' })
-    const solo = await at.visit('/solo')
-    await takeUp(solo, mission, sit(mission, { seed: 1, seats: [0], durationMs: 120_000 }).recording, 120_000)
+    const solo = await app.visit('/solo')
+    await resumeSoloRound(
+      solo,
+      mission,
+      playWithStudents(mission, { seed: 1, seats: [0], durationMs: 120_000 }).recording,
+      120_000,
+    )
     const opening = solo.context().waitForEvent('page')
     await solo.getByRole('link', { name: 'All sheets' }).click()
     const page = await opening
     await page.getByRole('link', { name: 'Replication or sharding?' }).click()
     await page.getByText('you were A').first().waitFor()
-    await solo.goto(`${at.served.url}/sheet?sheet=explain`)
+    await solo.goto(`${app.served.url}/sheet?sheet=explain`)
     await solo.getByText('not from your round').first().waitFor()
     await page.getByLabel('The product').fill('A shop')
     await expect.poll(() => solo.getByLabel('The product').inputValue()).toBe('A shop')
@@ -56,22 +61,24 @@ describe.skipIf(needs('chromium'))('worksheets offline and without a class', () 
   })
 
   test('keeps the debrief on the played mission after the next is chosen, and fetches the work once', async () => {
-    const { url } = at.served
-    const played = await cutClass(url)
+    const { url } = app.served
+    const played = await playPartitionedRound(url)
     const instructor = await joinAt(url, played.code, { role: 'host', secret: played.secret })
-    const play = await at.visit('/sheet')
+    const play = await app.visit('/sheet')
     const requestedUrls: string[] = []
-    await done(instructor.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L2', clusterSize: 5, minutes: 5 }))
-    await holdSeat(play, played)
+    await expectOk(
+      instructor.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L2', clusterSize: 5, minutes: 5 }),
+    )
+    await storeSeat(play, played)
     play.on('request', request => requestedUrls.push(request.url()))
     await play.goto(`${url}/play?code=${played.code}`)
     expect(await play.locator('.work-keys a').first().getAttribute('href')).toContain('sheet=partition-table')
-    expect(requestedUrls.filter(one => one.endsWith('/work/own'))).toHaveLength(1)
+    expect(requestedUrls.filter(requestUrl => requestUrl.endsWith('/work/own'))).toHaveLength(1)
     await instructor.leave()
   })
 
   test('restores the cursor after a reload, in mid-sentence and after Enter', async () => {
-    const page = await at.visit('/sheet?sheet=partition-table')
+    const page = await app.visit('/sheet?sheet=partition-table')
     const reload = async (row: number): Promise<void> => {
       await page.getByText('Saved in this browser only.').waitFor()
       await page.reload()
@@ -86,7 +93,7 @@ describe.skipIf(needs('chromium'))('worksheets offline and without a class', () 
   })
 
   test.each(['en', 'es'])('prints every sheet blank on one A4 page each: %s', async language => {
-    const page = await at.visit(`/sheet?lang=${language}`)
+    const page = await app.visit(`/sheet?lang=${language}`)
     await page.getByRole('listitem').first().waitFor()
     const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
     expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(SHEET_IDS.length)

@@ -5,17 +5,17 @@ import { describe, expect, test } from 'vitest'
 import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import type { ClassWork } from '#shared/wire/work.ts'
-import { needs } from '../../needs.ts'
-import { openAt } from '../../server/harness/classroom.ts'
+import { isMissing } from '../../needs.ts'
+import { openClassAt } from '../../server/harness/classroom.ts'
 import { httpRequest } from '../../server/harness/shared-class.ts'
-import { barriers } from '../../shots/axe.ts'
-import { site } from '../browser.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { setUpApp } from '../browser.ts'
 
 /**
  * With `LESSON_SHOTS=FOLDER`, saves screenshots of the instructor view, the projector view and a student's page at each
  * step.
  */
-const SHOTS = process.env['LESSON_SHOTS']
+const SCREENSHOT_DIR = process.env['LESSON_SHOTS']
 
 const DELIVERABLES = ['partition-table', 'reflection', 'time-budget', 'explain'] as const satisfies SheetId[]
 const LEVELS = ['target', 'excellent'] as const
@@ -46,18 +46,18 @@ const WRITE: { readonly [Id in (typeof DELIVERABLES)[number]]: (page: Page) => P
     typeInto(page, 'A photo service', 'Replication keeps each photo three times. Sharding splits the photos by user.'),
 }
 
-describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
-  const at = site('sixty-minutes')
+describe.skipIf(isMissing('chromium'))('the 60-minute lesson', () => {
+  const app = setUpApp('sixty-minutes')
 
   test("runs with the space bar, and two students' worksheets are submitted, graded and in the gradebook", async () => {
-    const { url } = at.served
-    const { code, secret } = await openAt(url)
-    const instructorView = await at.visit(`/host?renderer=canvas#${code}.${secret}`)
+    const { url } = app.served
+    const { code, secret } = await openClassAt(url)
+    const instructorView = await app.visit(`/host?renderer=canvas#${code}.${secret}`)
     await instructorView.getByRole('button', { name: 'The lesson, 60 minutes' }).click()
-    const projector = await at.visit(
+    const projector = await app.visit(
       (await instructorView.getByRole('link', { name: 'Open the wall' }).last().getAttribute('href')) ?? '',
     )
-    const students = [await at.visit(`/?code=${code}`), await at.visit(`/?code=${code}`)] as const
+    const students = [await app.visit(`/?code=${code}`), await app.visit(`/?code=${code}`)] as const
     const [ada, ben] = students
     let shots = 0
 
@@ -65,18 +65,18 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
       name: string,
       pages: { [who: string]: Page } = { instructorView, projector, student: ada },
     ): Promise<void> {
-      if (SHOTS === undefined) return
-      mkdirSync(SHOTS, { recursive: true })
+      if (SCREENSHOT_DIR === undefined) return
+      mkdirSync(SCREENSHOT_DIR, { recursive: true })
       const number = String(++shots).padStart(2, '0')
       for (const [who, page] of Object.entries(pages))
-        await page.screenshot({ path: join(SHOTS, `${number}-${name}-${who}.png`) })
+        await page.screenshot({ path: join(SCREENSHOT_DIR, `${number}-${name}-${who}.png`) })
     }
     /** Presses Space once the instructor view announces `label` as the next step. */
     async function next(label: string | RegExp): Promise<void> {
       await instructorView.locator('.session-next', { hasText: label }).waitFor()
       await instructorView.keyboard.press('Space')
     }
-    const standsAt = (step: string): Promise<void> =>
+    const waitForStep = (step: string): Promise<void> =>
       instructorView.locator('.session-strip [aria-current="step"]', { hasText: step }).waitFor()
     const onScreens = async (selector: string, pages: readonly Page[]): Promise<void> => {
       await Promise.all(pages.map(page => page.locator(selector).waitFor()))
@@ -86,15 +86,15 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
         const skip = instructorView.getByRole('button', { name: 'Skip the vote' })
         await ((await skip.isVisible()) ? skip.click() : instructorView.keyboard.press('Space'))
         await onScreens(`[data-card="${id}"]`, [instructorView, projector, ...students])
-        await standsAt(step)
+        await waitForStep(step)
         await shoot(id)
       }
     }
     /** The button closes the sheet's tab, possibly before the click resolves. */
     const leave = async (page: Page): Promise<void> => {
-      const key = page.getByRole('button', { name: 'Back to the class' })
-      await key.waitFor()
-      await Promise.all([page.waitForEvent('close'), key.click().catch(() => undefined)])
+      const button = page.getByRole('button', { name: 'Back to the class' })
+      await button.waitFor()
+      await Promise.all([page.waitForEvent('close'), button.click().catch(() => undefined)])
     }
     async function openSheet(student: Page, link: string): Promise<Page> {
       const [page] = await Promise.all([
@@ -104,16 +104,16 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
       await page.locator('.ws-form').waitFor()
       return page
     }
-    async function handIn(sheet: (typeof DELIVERABLES)[number], link: string): Promise<void> {
+    async function submit(sheet: (typeof DELIVERABLES)[number], link: string): Promise<void> {
       for (const student of students) {
         const page = await openSheet(student, link)
         await WRITE[sheet](page)
         await page.keyboard.press('Control+Enter')
         const anyway = page.getByRole('button', { name: /^Hand in anyway/ })
-        const handed = page.getByText(/^Handed in .+\.$/)
-        await anyway.or(handed).waitFor()
+        const submitted = page.getByText(/^Handed in .+\.$/)
+        await anyway.or(submitted).waitFor()
         if (await anyway.isVisible()) await anyway.click()
-        await handed.waitFor()
+        await submitted.waitFor()
         if (student === ada) await shoot(sheet, { sheet: page })
         await leave(page)
       }
@@ -160,7 +160,7 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     await instructorView.getByRole('button', { name: 'End', exact: true }).click()
     await instructorView.getByRole('button', { name: 'Really end' }).click()
     await projector.getByRole('button', { name: /^The answer/ }).waitFor()
-    await standsAt('Debrief')
+    await waitForStep('Debrief')
     const [, question, answer = ''] = await instructorView
       .locator('dl.session-moment')
       .waitFor()
@@ -173,26 +173,26 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     await shoot('answer')
     await next(sheetTitle('partition-table', 'en'))
     await projector.getByText('0 handed in').waitFor()
-    await handIn('partition-table', 'Open the sheet')
+    await submit('partition-table', 'Open the sheet')
     await Promise.all([projector, instructorView].map(page => page.getByText('2 handed in').waitFor()))
     await shoot('sheet')
-    for (const page of [instructorView, projector, ada]) expect(await barriers(page)).toEqual([])
+    for (const page of [instructorView, projector, ada]) expect(await findAxeViolations(page)).toEqual([])
 
     // Ada still has her sheet open when the class moves on.
-    const behind = await openSheet(ada, 'Open the sheet')
-    await behind.getByRole('timer').waitFor()
+    const openSheetPage = await openSheet(ada, 'Open the sheet')
+    await openSheetPage.getByRole('timer').waitFor()
     await cards('Concepts 2', 'clocks')
-    await behind.getByText('The class has gone on.').waitFor()
-    expect(await behind.getByRole('timer').count()).toBe(0)
+    await openSheetPage.getByText('The class has gone on.').waitFor()
+    expect(await openSheetPage.getByRole('timer').count()).toBe(0)
     await instructorView.keyboard.press('a')
-    await behind.getByText('A question is open.').waitFor()
-    await shoot('called-back', { sheet: behind })
-    await leave(behind)
+    await openSheetPage.getByText('A question is open.').waitFor()
+    await shoot('called-back', { sheet: openSheetPage })
+    await leave(openSheetPage)
     for (const label of ['Show the votes', 'Show the answer', 'Take the question off']) await next(label)
     await instructorView.locator('.session-next', { hasText: 'Lamport clocks' }).waitFor()
     await cards('Concepts 2', 'lamport')
     await instructorView.reload()
-    await standsAt('Concepts 2')
+    await waitForStep('Concepts 2')
     await cards('Concepts 2', 'vectors', 'failures', 'slow-or-dead')
     await cards('Discuss', 'cap', 'degrade')
     await next('A blank wall')
@@ -202,44 +202,44 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     await Promise.all([projector, ada].map(page => page.getByText(/^The slowest answers decide/).waitFor()))
     await shoot('sentences')
     await next(sheetTitle('reflection', 'en'))
-    await handIn('reflection', 'Open the sheet')
+    await submit('reflection', 'Open the sheet')
     await next('The terms')
     await expect.poll(() => projector.locator('.slide-terms dt').count()).toBe(6)
     await shoot('terms')
     await next('What is for home')
     await projector.getByText(sheetTitle('time-budget', 'en')).waitFor()
     await shoot('home')
-    for (const sheet of ['time-budget', 'explain'] as const) await handIn(sheet, sheetTitle(sheet, 'en'))
+    for (const sheet of ['time-budget', 'explain'] as const) await submit(sheet, sheetTitle(sheet, 'en'))
 
-    const [marks] = await Promise.all([instructorView.context().waitForEvent('page'), next('Go to the marks')])
+    const [gradingPage] = await Promise.all([instructorView.context().waitForEvent('page'), next('Go to the marks')])
     for (const sheet of DELIVERABLES) {
-      const piles = marks.locator('.marking-head select')
-      await piles.selectOption(`sheet.${sheet}.r1`)
+      const sheetSelect = gradingPage.locator('.marking-head select')
+      await sheetSelect.selectOption(`sheet.${sheet}.r1`)
       for (const [index, level] of LEVELS.entries()) {
-        await marks.locator('.marking-keys .key:not(.key-refused)', { hasText: new RegExp(level, 'i') }).click()
-        await piles
+        await gradingPage.locator('.marking-keys .key:not(.key-refused)', { hasText: new RegExp(level, 'i') }).click()
+        await sheetSelect
           .locator(':checked', { hasText: index === 0 ? /1 to mark/ : /all marked/ })
           .waitFor({ state: 'attached' })
       }
-      await shoot(`marked-${sheet}`, { marks })
+      await shoot(`marked-${sheet}`, { gradingPage })
     }
-    const marked = async (): Promise<string[]> =>
+    const fetchGrades = async (): Promise<string[]> =>
       (await httpRequest<ClassWork>(url, `/api/classes/${code}/work`, { keys: [secret] })).body.pieces
-        .map(({ item, grade: mark }) => `${item.name} ${mark?.level}`)
+        .map(({ item, grade }) => `${item.name} ${grade?.level}`)
         .toSorted()
     await expect
-      .poll(marked)
+      .poll(fetchGrades)
       .toEqual(DELIVERABLES.flatMap(sheet => LEVELS.map(level => `${sheet} ${level}`)).toSorted())
 
-    await marks.goto(`${url}/marks?class=${code}&tab=term`)
-    const table = marks.getByRole('table', { name: 'Table of the term' }).first()
+    await gradingPage.goto(`${url}/marks?class=${code}&tab=term`)
+    const table = gradingPage.getByRole('table', { name: 'Table of the term' }).first()
     for (const sheet of DELIVERABLES) await table.getByRole('columnheader', { name: sheetTitle(sheet, 'en') }).waitFor()
     expect(await table.locator('tbody tr').count()).toBe(students.length)
     for (const level of LEVELS)
       expect(await table.getByRole('link', { name: new RegExp(`^${level}`, 'i') }).count()).toBe(DELIVERABLES.length)
-    await shoot('term', { marks })
-    await marks.getByRole('link', { name: 'To the class' }).click()
-    await marks.getByRole('button', { name: 'Ask', exact: true }).click()
-    await marks.getByRole('radio', { name: 'Before and after' }).waitFor()
+    await shoot('term', { gradingPage })
+    await gradingPage.getByRole('link', { name: 'To the class' }).click()
+    await gradingPage.getByRole('button', { name: 'Ask', exact: true }).click()
+    await gradingPage.getByRole('radio', { name: 'Before and after' }).waitFor()
   })
 })

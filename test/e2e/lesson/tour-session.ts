@@ -1,48 +1,49 @@
-import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
-import type { Walk } from '../../shots/tour-class.ts'
+import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
+import type { TourContext } from '../../shots/tour-class.ts'
 
 /**
  * The session part of the screenshot tour: choosing and editing a plan, the presenter view, the session bar and
  * single-screen mode.
  */
-export async function session({ url, look, visit }: Walk): Promise<void> {
-  const { code, secret } = await openAt(url)
+export async function tourSession({ url, capture, visit }: TourContext): Promise<void> {
+  const { code, secret } = await openClassAt(url)
   const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
   const instructorView = await visit(`/host?renderer=canvas#${code}.${secret}`)
-  const go = (step: number, cue: number): Promise<void> => done(instructor.command({ kind: 'session-go', step, cue }))
+  const go = (step: number, cue: number): Promise<void> =>
+    expectOk(instructor.command({ kind: 'session-go', step, cue }))
   await instructorView.getByRole('button', { name: 'Session', exact: true }).click()
   await instructorView.getByRole('button', { name: 'Change: The lesson, 60 minutes' }).click()
   await instructorView.getByRole('button', { name: 'Concepts 1, 10 min' }).click()
-  await look('session-editor', instructorView)
+  await capture('session-editor', instructorView)
   await instructorView.getByRole('button', { name: 'All plans' }).click()
-  await look('session-plans', instructorView)
+  await capture('session-plans', instructorView)
   await instructorView.getByRole('button', { name: 'Start: The lesson, 60 minutes' }).click()
   await instructorView.getByText('On the wall now').waitFor()
   await go(6, 0)
   await instructorView.locator('[data-card=cap]').waitFor()
-  await look('session-card', instructorView, true)
+  await capture('session-card', instructorView, true)
   await go(2, 0)
   await instructorView.getByRole('button', { name: 'Next Start the round' }).waitFor()
-  await look('session-briefing', instructorView)
+  await capture('session-briefing', instructorView)
   const projector = await visit(
     (await instructorView.getByRole('link', { name: 'Open the wall' }).last().getAttribute('href')) ?? '',
   )
   await projector.getByText('Your mission').waitFor()
-  await look('session-wall-rules', projector)
+  await capture('session-wall-rules', projector)
   await projector.close()
   await instructorView.keyboard.press('Space')
   await instructorView.getByRole('button', { name: /^\+1 min/ }).waitFor()
-  await look('session-round', instructorView)
-  await done(instructor.command({ kind: 'end' }))
+  await capture('session-round', instructorView)
+  await expectOk(instructor.command({ kind: 'end' }))
   await instructorView.goto(`${url}/host?renderer=canvas&lang=es#${code}`)
   await instructorView.getByText('El peor momento').first().waitFor()
-  await look('session-debrief-es', instructorView)
-  await done(instructor.command({ kind: 'show', slide: { kind: 'demo', scenario: 'election' } }))
+  await capture('session-debrief-es', instructorView)
+  await expectOk(instructor.command({ kind: 'show', slide: { kind: 'demo', scenario: 'election' } }))
   await instructorView.getByText('Ahora en el muro').waitFor()
   await instructorView.keyboard.press('w')
   await instructorView.locator('.one-screen canvas').waitFor()
   // A fullscreen window cannot be resized.
   await instructorView.evaluate(() => document.fullscreenElement && document.exitFullscreen())
-  await look('session-one-screen-demo-es', instructorView, true)
+  await capture('session-one-screen-demo-es', instructorView, true)
   await instructor.leave()
 }

@@ -1,26 +1,26 @@
 import { describe, expect, test } from 'vitest'
-import { needs } from '../../needs.ts'
-import { site } from '../browser.ts'
-import { answerTerm, TERM_PATH } from './long-term.ts'
+import { isMissing } from '../../needs.ts'
+import { setUpApp } from '../browser.ts'
+import { mockTermApi, TERM_PATH } from './long-term.ts'
 
 /** Par is timed for only one round's clusters, because the whole term takes minutes. */
 const PARS_TIMED = 8
 
-describe.skipIf(needs('chromium'))('a term of 40 students and 30 rounds of 8 clusters, five minutes each', () => {
-  const at = site('long-term')
+describe.skipIf(isMissing('chromium'))('a term of 40 students and 30 rounds of 8 clusters, five minutes each', () => {
+  const app = setUpApp('long-term')
 
   test('is computed once, stays responsive meanwhile and prints all its columns', async () => {
-    const page = await at.laptop()
+    const page = await app.laptop()
     const lastCell = page.locator('.term tr:last-child td:last-child')
-    const timesMs: { [what: string]: number } = {}
-    await answerTerm(page, 30, 5)
+    const timesMs: { [label: string]: number } = {}
+    await mockTermApi(page, 30, 5)
     page.setDefaultTimeout(600_000)
-    const timed = async (what: string, doing: () => Promise<unknown>): Promise<void> => {
-      const beganMs = performance.now()
-      await doing()
-      timesMs[what] = Math.round(performance.now() - beganMs)
+    const timed = async (label: string, action: () => Promise<unknown>): Promise<void> => {
+      const startedAtMs = performance.now()
+      await action()
+      timesMs[label] = Math.round(performance.now() - startedAtMs)
     }
-    const open = (): Promise<void> => page.goto(at.served.url + TERM_PATH).then(() => lastCell.waitFor())
+    const open = (): Promise<void> => page.goto(app.served.url + TERM_PATH).then(() => lastCell.waitFor())
     await timed('the table with its marks', open)
     await timed('240 recordings', () => page.getByText('Working out par').waitFor())
     await timed(`${PARS_TIMED} pars`, () =>
@@ -29,8 +29,8 @@ describe.skipIf(needs('chromium'))('a term of 40 students and 30 rounds of 8 clu
     timesMs['sorting meanwhile'] = await page.evaluate(async () => {
       const fromMs = performance.now()
       document.querySelectorAll<HTMLElement>('.term thead button')[2]?.click()
-      await new Promise(drawn => {
-        requestAnimationFrame(() => setTimeout(drawn))
+      await new Promise(resolve => {
+        requestAnimationFrame(() => setTimeout(resolve))
       })
       return Math.round(performance.now() - fromMs)
     })

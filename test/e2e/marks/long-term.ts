@@ -9,22 +9,29 @@ import { exercise, homework, piece, sheet } from '../../shared/lesson/term/small
 
 /** Mock API data for a term with 40 students in eight clusters. */
 
-const FIRST = ['Ana', 'Jürgen', 'Mei', 'Olu', 'Sofía', 'Tomasz', 'Priya', 'Jan']
-const LAST = ['García López', 'Müller', 'Okafor', 'Nguyen', 'Lindqvist']
-const PEOPLE = LAST.flatMap(last => FIRST.map(first => ({ first, last })))
+const FIRST_NAMES = ['Ana', 'Jürgen', 'Mei', 'Olu', 'Sofía', 'Tomasz', 'Priya', 'Jan']
+const LAST_NAMES = ['García López', 'Müller', 'Okafor', 'Nguyen', 'Lindqvist']
+const PEOPLE = LAST_NAMES.flatMap(last => FIRST_NAMES.map(first => ({ first, last })))
 const CLUSTERS = ['Heron', 'Plover', 'Osprey', 'Tern', 'Wren', 'Swift', 'Crane', 'Finch']
 const MISSIONS = ['heartbeat', 'logical-clocks', 'quorum-store', 'election']
 
 /** Most students enter their full name, some a shortened one, and one a pseudonym. */
-const students = PEOPLE.map(({ first, last }, at) => ({
-  id: `s${at}`,
-  name: at === 7 ? 'Calm Badger' : at === 8 ? first : at % 6 === 0 ? `${first} ${last.charAt(0)}.` : `${first} ${last}`,
+const students = PEOPLE.map(({ first, last }, index) => ({
+  id: `s${index}`,
+  name:
+    index === 7
+      ? 'Calm Badger'
+      : index === 8
+        ? first
+        : index % 6 === 0
+          ? `${first} ${last.charAt(0)}.`
+          : `${first} ${last}`,
 }))
 
 /** The same people, as Moodle exports them. */
 export const MOODLE_LIST = [
   'First name,Last name,Email address',
-  ...PEOPLE.map(({ first, last }, at) => `${first},${last},u${1_000 + at}@uni.example`),
+  ...PEOPLE.map(({ first, last }, index) => `${first},${last},u${1_000 + index}@uni.example`),
 ].join('\n')
 
 const ITEMS: readonly WorkItem[] = [
@@ -38,9 +45,11 @@ const work: ClassWork = {
   open: true,
   exercises: [exercise],
   students,
-  pieces: students.flatMap(({ id }, at) =>
+  pieces: students.flatMap(({ id }, index) =>
     ITEMS.flatMap((item, n) =>
-      (at + n) % 9 === 0 ? [] : [piece(id, item, GRADE_LEVELS[(at * 3 + n) % 5] ?? null, '', at === 3 ? 2_000 : 1)],
+      (index + n) % 9 === 0
+        ? []
+        : [piece(id, item, GRADE_LEVELS[(index * 3 + n) % 5] ?? null, '', index === 3 ? 2_000 : 1)],
     ),
   ),
 }
@@ -53,23 +62,27 @@ export const TERM_PATH = '/marks?class=ABCDEF&tab=term#key'
  * with a misconception; the clusters reuse these recordings under distinct ids. Returns a live list of the requested
  * recording ids.
  */
-export async function answerTerm(page: Page, count: number, minutes: number): Promise<string[]> {
+export async function mockTermApi(page: Page, roundCount: number, minutes: number): Promise<string[]> {
   const recordings = MISSIONS.map(id => {
     const mission = scenarios[id]!
-    return ['good', Object.keys(mission.misconceptions)[0] ?? 'idle'].map((who, seed) =>
-      encodeRecording(play(mission, { seed, level: 'L1', who, together: true, minutes }).recording),
+    return ['good', Object.keys(mission.misconceptions)[0] ?? 'idle'].map((strategy, seed) =>
+      encodeRecording(play(mission, { seed, level: 'L1', strategy, allStudents: true, minutes }).recording),
     )
   })
   const texts = new Map<string, string>()
   const requestedIds: string[] = []
-  const rounds = Array.from({ length: count }, (_, n): SeatedRound => ({
+  const rounds = Array.from({ length: roundCount }, (_, n): SeatedRound => ({
     round: n + 1,
     mission: MISSIONS[n % MISSIONS.length] ?? '',
     clusters: CLUSTERS.map((name, cluster) => {
       const id = `${name}-${n + 1}`
       const seated = students.slice(5 * cluster, 5 * cluster + 5)
       texts.set(id, recordings[n % MISSIONS.length]?.[(n + cluster) % 3 === 0 ? 1 : 0] ?? '')
-      return { id, name, seats: seated.map((one, seat) => ((5 * cluster + seat + n) % 11 === 0 ? null : one.id)) }
+      return {
+        id,
+        name,
+        seats: seated.map((student, seat) => ((5 * cluster + seat + n) % 11 === 0 ? null : student.id)),
+      }
     }),
   }))
   await page.route('**/api/classes/*/work', route => route.fulfill({ json: work }))

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 import { countedInFigure8, mission } from '../../shared/missions/replicated-log/counting.ts'
-import { site } from '../browser.ts'
-import { takeUp } from '../student/played-so-far.ts'
+import { setUpApp } from '../browser.ts'
+import { resumeSoloRound } from '../student/played-so-far.ts'
 
-const here = site('position-alone')
+const app = setUpApp('position-alone')
 
 test('solo play seats the student at a chosen start position, which is in the URL and survives a reload', async () => {
-  const page = await here.visit('/solo?mission=replicated-log')
+  const page = await app.visit('/solo?mission=replicated-log')
   await page.getByLabel('Start from').selectOption('figure-7')
   await page.getByText('You are F, one of 7 nodes.').waitFor()
   await page.locator('button[type=submit]').click()
@@ -21,9 +21,9 @@ test('solo play seats the student at a chosen start position, which is in the UR
 
 test('a student who committed the old entry in Figure 8 truncates it, and the debrief says so', async () => {
   const { recording, cutAtMs } = countedInFigure8()
-  const page = await here.visit('/solo')
+  const page = await app.visit('/solo')
   const cut = page.getByRole('button', { name: /Cut/ })
-  await takeUp(page, mission, recording, cutAtMs - 1)
+  await resumeSoloRound(page, mission, recording, cutAtMs - 1)
   await page.getByRole('button', { name: 'Go on' }).click()
   await cut.waitFor()
   await page.waitForTimeout(SHORTCUT_GUARD_MS)

@@ -3,24 +3,24 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { needs } from '../../needs.ts'
-import { classOf, done, startRound, until } from '../../server/harness/classroom.ts'
+import { isMissing } from '../../needs.ts'
+import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
 import { play } from '../../shared/analysis/decisions.ts'
-import { barriers } from '../../shots/axe.ts'
-import { fitsAt, laptop, low, site } from '../browser.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 
-describe.skipIf(needs('chromium'))('comparing clusters', () => {
-  const at = site('compare')
+describe.skipIf(isMissing('chromium'))('comparing clusters', () => {
+  const app = setUpApp('compare')
   const small = { width: 1024, height: 600 }
   const wide = { width: 1920, height: 1080 }
 
   test('compares two recordings by keyboard, finds where they diverge and rejects another mission', async () => {
-    const page = await at.visit('/replay')
+    const page = await app.visit('/replay')
     const { keyboard } = page
     const election = scenarios['election']!
-    const file = (name: string, mission: string, who: string, cluster = 'Heron'): string => {
-      const path = join(at.folder, name)
-      const { header, entries } = play(scenarios[mission] ?? election, { seed: 1, level: 'L1', who }).recording
+    const file = (name: string, mission: string, strategy: string, cluster = 'Heron'): string => {
+      const path = join(app.folder, name)
+      const { header, entries } = play(scenarios[mission] ?? election, { seed: 1, level: 'L1', strategy }).recording
       writeFileSync(path, encodeRecording({ header: { ...header, cluster }, entries }))
       return path
     }
@@ -34,7 +34,7 @@ describe.skipIf(needs('chromium'))('comparing clusters', () => {
     const sheet = page.getByRole('dialog', { name: 'Compare with another cluster' })
     await sheet.locator('input[type="file"]').setInputFiles(file('beat.jsonl', 'heartbeat', 'good'))
     await sheet.getByText(/^That is a round of another mission/).waitFor()
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await sheet.locator('input[type="file"]').setInputFiles(file('two.jsonl', 'election', 'double-voter', 'Otter'))
     await page.locator('.replay-branch').waitFor()
     expect(await page.locator('.fact-list h3').allTextContents()).toEqual([
@@ -57,34 +57,34 @@ describe.skipIf(needs('chromium'))('comparing clusters', () => {
     await page.getByRole('button', { name: /^First decision that differs: A at / }).focus()
     await keyboard.press('Enter')
     await both.getByRole('button', { name: /^They part at / }).waitFor()
-    await fitsAt(page, [laptop, low, small, wide])
-    expect(await barriers(page)).toEqual([])
+    await expectLayoutFits(page, [LAPTOP_VIEWPORT, SHORT_VIEWPORT, small, wide])
+    expect(await findAxeViolations(page)).toEqual([])
     await keyboard.press('Escape')
     await page.locator('.replay-branch').waitFor({ state: 'detached' })
   })
 
   test("gives a class's clusters the same seed on request, and compares them side by side", async () => {
-    const { opened, instructor } = await classOf(at.served.url, 6)
-    await startRound(instructor, 3, false, { sameLuck: true })
-    await done(instructor.command({ kind: 'end' }))
+    const { opened, instructor } = await createTestClass(app.served.url, 6)
+    await startRound(instructor, 3, false, { sameSeed: true })
+    await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     const { recordings } = await instructor.first('recordings')
     const ids = recordings.map(({ id }) => id)
     const seeds = await Promise.all(
       ids.map(
-        async id => /"seed":(\d+)/.exec(await (await fetch(`${at.served.url}/api/recordings/${id}`)).text())?.[1],
+        async id => /"seed":(\d+)/.exec(await (await fetch(`${app.served.url}/api/recordings/${id}`)).text())?.[1],
       ),
     )
     expect(seeds.length).toBeGreaterThan(1)
     expect(new Set(seeds).size).toBe(1)
-    const page = await at.visit('/lab')
+    const page = await app.visit('/lab')
     await page.evaluate(
-      held => {
-        localStorage.setItem('netsplit-host-classes', held)
+      storedClasses => {
+        localStorage.setItem('netsplit-host-classes', storedClasses)
       },
       JSON.stringify([{ code: opened.code, secret: opened.secret, title: 'A class' }]),
     )
-    await page.goto(`${at.served.url}/replay/${ids[0]}`)
+    await page.goto(`${app.served.url}/replay/${ids[0]}`)
     await page.getByRole('button', { name: 'Compare', exact: true }).click()
     await page.getByRole('dialog').getByText('the same luck as this one').first().waitFor()
     await page.getByRole('dialog').locator('.compare-list button').first().click()

@@ -12,10 +12,10 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-steps.ts'
-import { needs } from '../../needs.ts'
-import { barriers } from '../../shots/axe.ts'
-import { misfits } from '../../shots/fits.ts'
-import { site } from '../browser.ts'
+import { isMissing } from '../../needs.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { findLayoutProblems } from '../../shots/fits.ts'
+import { setUpApp } from '../browser.ts'
 
 const round = runToCompletion(
   buildReplayRound(
@@ -33,43 +33,44 @@ const round = runToCompletion(
 const chart = createChart(round, 'true')
 const logical = createChart(round, 'logical')
 /** The B key jumps to the first violation, whereas the page opens at the worst. */
-const walk = round.violations[0]!
+const firstViolation = round.violations[0]!
 const worst = round.violations[violationIndicesBySeverity(round)[0]!]!
 
-describe.skipIf(needs('chromium'))('the space-time diagram', () => {
-  const own = site('diagram')
-  async function opened(recording = round.replayed.recording): Promise<Page> {
-    const path = join(own.folder, 'round.jsonl')
-    const page = await own.visit('/replay')
+describe.skipIf(isMissing('chromium'))('the space-time diagram', () => {
+  const app = setUpApp('diagram')
+  async function openReplay(recording = round.replayed.recording): Promise<Page> {
+    const path = join(app.folder, 'round.jsonl')
+    const page = await app.visit('/replay')
     writeFileSync(path, encodeRecording(recording))
     await page.locator('input[type="file"]').first().setInputFiles(path)
     await page.locator('.diagram-plot').waitFor()
-    await expect.poll(() => drawn(page, 'messages')).not.toBeNull()
+    await expect.poll(() => diagramAttribute(page, 'messages')).not.toBeNull()
     return page
   }
-  const drawn = (page: Page, what: string): Promise<string | null> =>
-    page.locator('.diagram-lower').getAttribute(`data-${what}`)
-  const stretch = async (page: Page): Promise<string> => `${await drawn(page, 'from')} ${await drawn(page, 'to')}`
+  const diagramAttribute = (page: Page, name: string): Promise<string | null> =>
+    page.locator('.diagram-lower').getAttribute(`data-${name}`)
+  const visibleRange = async (page: Page): Promise<string> =>
+    `${await diagramAttribute(page, 'from')} ${await diagramAttribute(page, 'to')}`
   const formatRange = ({ from, to }: { from: number; to: number }): string => `${Math.round(from)} ${Math.round(to)}`
   const fact = (page: Page): Promise<string | null> => page.locator('.scrub-fact').textContent()
 
   test('zooms, pans and resets by keyboard, and draws the messages in the visible range', async () => {
-    const page = await opened()
-    const view = defaultRange(chart.axis, walk, walk.atMs)
+    const page = await openReplay()
+    const view = defaultRange(chart.axis, firstViolation, firstViolation.atMs)
     await page.keyboard.press('b')
-    await expect.poll(() => stretch(page)).toBe(formatRange(view))
-    expect(Number(await drawn(page, 'messages'))).toBe(chart.lines(view, NO_FILTER, Infinity)?.length)
+    await expect.poll(() => visibleRange(page)).toBe(formatRange(view))
+    expect(Number(await diagramAttribute(page, 'messages'))).toBe(chart.lines(view, NO_FILTER, Infinity)?.length)
     await page.locator('.diagram-plot').focus()
     await page.keyboard.press('+')
-    const near = zoomRange(chart.axis, view, 1 / 1.5, walk.atMs)
-    await expect.poll(() => stretch(page)).toBe(formatRange(near))
+    const near = zoomRange(chart.axis, view, 1 / 1.5, firstViolation.atMs)
+    await expect.poll(() => visibleRange(page)).toBe(formatRange(near))
     await expect
-      .poll(async () => Number(await drawn(page, 'messages')))
+      .poll(async () => Number(await diagramAttribute(page, 'messages')))
       .toBe(chart.lines(near, NO_FILTER, Infinity)?.length)
     const before = await fact(page)
     await page.keyboard.press('Shift+ArrowLeft')
     await expect
-      .poll(() => stretch(page))
+      .poll(() => visibleRange(page))
       .toBe(
         formatRange(
           clampRange(chart.axis, {
@@ -80,86 +81,86 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
       )
     expect(await fact(page)).toBe(before)
     await page.keyboard.press('9')
-    await expect.poll(() => stretch(page)).toBe(formatRange(fullRange(chart.axis)))
+    await expect.poll(() => visibleRange(page)).toBe(formatRange(fullRange(chart.axis)))
     await page.keyboard.press('0')
-    await expect.poll(() => stretch(page)).toBe(formatRange(view))
+    await expect.poll(() => visibleRange(page)).toBe(formatRange(view))
     // An unmodified arrow key still steps, and the view follows the cursor.
     await page.keyboard.press('ArrowLeft')
-    await expect.poll(() => fact(page)).toBe(`fact ${walk.n - 1}`)
+    await expect.poll(() => fact(page)).toBe(`fact ${firstViolation.n - 1}`)
     await page.keyboard.press('Home')
-    await expect.poll(() => stretch(page)).toBe(formatRange(pageToPosition(chart.axis, view, 0)))
+    await expect.poll(() => visibleRange(page)).toBe(formatRange(pageToPosition(chart.axis, view, 0)))
   })
 
   test('switches to logical time and highlights the causal past and future of the current fact', async () => {
-    const page = await opened()
+    const page = await openReplay()
     await page.keyboard.press('b')
     await page.locator('.diagram-plot').focus()
     await page.keyboard.press('t')
-    await expect.poll(() => drawn(page, 'axis')).toBe('logical')
-    await expect.poll(() => stretch(page)).toBe(formatRange(defaultRange(logical.axis, walk, 0)))
+    await expect.poll(() => diagramAttribute(page, 'axis')).toBe('logical')
+    await expect.poll(() => visibleRange(page)).toBe(formatRange(defaultRange(logical.axis, firstViolation, 0)))
     await page.keyboard.press('t')
-    await expect.poll(() => drawn(page, 'axis')).toBe('true')
-    expect(await drawn(page, 'lit')).toBe('')
+    await expect.poll(() => diagramAttribute(page, 'axis')).toBe('true')
+    expect(await diagramAttribute(page, 'lit')).toBe('')
     await page.keyboard.press('l')
-    await page.getByText(`Lit: the causal past and future of fact ${walk.n}`).waitFor()
-    const messages = Number(await drawn(page, 'messages'))
-    const lit = Number(await drawn(page, 'lit'))
+    await page.getByText(`Lit: the causal past and future of fact ${firstViolation.n}`).waitFor()
+    const messages = Number(await diagramAttribute(page, 'messages'))
+    const lit = Number(await diagramAttribute(page, 'lit'))
     expect(lit).toBeLessThan(messages)
     await page.keyboard.press('ArrowLeft')
-    await page.getByText(`Lit: the causal past and future of fact ${walk.n - 1}`).waitFor()
-    await expect.poll(async () => Number(await drawn(page, 'lit'))).toBeGreaterThan(0)
-    expect(await barriers(page)).toEqual([])
+    await page.getByText(`Lit: the causal past and future of fact ${firstViolation.n - 1}`).waitFor()
+    await expect.poll(async () => Number(await diagramAttribute(page, 'lit'))).toBeGreaterThan(0)
+    expect(await findAxeViolations(page)).toEqual([])
   })
 
   test('filters by node and message type, and searches, by keyboard', async () => {
-    const page = await opened()
+    const page = await openReplay()
     const view = defaultRange(chart.axis, worst, 0)
-    await expect.poll(() => stretch(page)).toBe(formatRange(view))
+    await expect.poll(() => visibleRange(page)).toBe(formatRange(view))
     await page.locator('.diagram-plot').focus()
     await page.keyboard.press('Tab')
     await page.keyboard.press('Enter')
     const ofA = chart.lines(view, { nodes: new Set(['A']), kinds: new Set() }, Infinity)?.length
-    await expect.poll(async () => Number(await drawn(page, 'messages'))).toBe(ofA)
+    await expect.poll(async () => Number(await diagramAttribute(page, 'messages'))).toBe(ofA)
     expect(ofA).toBeLessThan(chart.lines(view, NO_FILTER, Infinity)?.length ?? 0)
     await page.getByRole('button', { name: 'QUERY' }).focus()
     await page.keyboard.press('Enter')
     await expect
-      .poll(async () => Number(await drawn(page, 'messages')))
+      .poll(async () => Number(await diagramAttribute(page, 'messages')))
       .toBe(chart.lines(view, { nodes: new Set(['A']), kinds: new Set(['query']) }, Infinity)?.length)
     await page.keyboard.press('/')
     await page.keyboard.type('customer 1 write')
-    const found = searchFacts(
+    const matches = searchFacts(
       runToCompletion(buildSearchIndex(round.replayed.facts, round.mission)),
       'customer 1 write',
     )
-    expect(found.length).toBeGreaterThan(2)
+    expect(matches.length).toBeGreaterThan(2)
     await expect
       .poll(() => page.locator('.diagram-search output').getAttribute('data-matches'))
-      .toBe(String(found.length))
+      .toBe(String(matches.length))
     await page.keyboard.press('Enter')
-    await expect.poll(() => fact(page)).toBe(`fact ${found[0]}`)
+    await expect.poll(() => fact(page)).toBe(`fact ${matches[0]}`)
     await page.keyboard.press('Enter')
-    await expect.poll(() => fact(page)).toBe(`fact ${found[1]}`)
+    await expect.poll(() => fact(page)).toBe(`fact ${matches[1]}`)
     await page.keyboard.press('Shift+Enter')
     await page.keyboard.press('Shift+Enter')
-    await expect.poll(() => fact(page)).toBe(`fact ${found.at(-1)}`)
-    expect(await barriers(page)).toEqual([])
+    await expect.poll(() => fact(page)).toBe(`fact ${matches.at(-1)}`)
+    expect(await findAxeViolations(page)).toEqual([])
     await page.keyboard.press('Escape')
     await expect.poll(() => page.locator('.diagram-search input').inputValue()).toBe('')
     // Focus returns to the diagram, so its shortcuts work again.
     await page.keyboard.press('9')
-    await expect.poll(() => stretch(page)).toBe(formatRange(fullRange(chart.axis)))
+    await expect.poll(() => visibleRange(page)).toBe(formatRange(fullRange(chart.axis)))
   })
 
   test('zooms at the pointer, pans by dragging, and shows and selects a fact with the mouse', async () => {
-    const page = await opened()
+    const page = await openReplay()
     const view = defaultRange(chart.axis, worst, 0)
-    await expect.poll(() => stretch(page)).toBe(formatRange(view))
+    await expect.poll(() => visibleRange(page)).toBe(formatRange(view))
     const box = (await page.locator('.diagram-plot').boundingBox())!
     const left = 52
     const right = box.width - 14
-    const x = (at: number): number => box.x + left + ((at - view.from) / (view.to - view.from)) * (right - left)
-    const step = walk.steps.at(-1)!.fact
+    const x = (time: number): number => box.x + left + ((time - view.from) / (view.to - view.from)) * (right - left)
+    const step = firstViolation.steps.at(-1)!.fact
     const seat = chart.nodes.indexOf(step.node!)
     await page.mouse.move(x(step.atMs), box.y + 62 + ((seat + 0.5) * (box.height - 92)) / chart.nodes.length)
     // Where several facts coincide, the tooltip shows the first.
@@ -170,23 +171,23 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     await page.mouse.move(x(step.atMs), box.y + box.height / 2)
     await page.mouse.wheel(0, -300)
     await expect
-      .poll(async () => Number(await drawn(page, 'to')) - Number(await drawn(page, 'from')))
+      .poll(async () => Number(await diagramAttribute(page, 'to')) - Number(await diagramAttribute(page, 'from')))
       .toBeCloseTo((view.to - view.from) / Math.E, -1)
-    const from = Number(await drawn(page, 'from'))
-    const to = Number(await drawn(page, 'to'))
+    const from = Number(await diagramAttribute(page, 'from'))
+    const to = Number(await diagramAttribute(page, 'to'))
     expect((step.atMs - from) / (to - from)).toBeCloseTo((step.atMs - view.from) / (view.to - view.from), 2)
-    const at = await page.locator('.scrub-clock time').innerText()
+    const time = await page.locator('.scrub-clock time').innerText()
     await page.mouse.down()
     await page.mouse.move(x(step.atMs) - 200, box.y + box.height / 2, { steps: 4 })
     await page.mouse.up()
     await expect
-      .poll(async () => Number(await drawn(page, 'from')) - from)
+      .poll(async () => Number(await diagramAttribute(page, 'from')) - from)
       .toBeCloseTo(((to - from) * 200) / (right - left), -1)
-    expect(await page.locator('.scrub-clock time').innerText()).toBe(at)
+    expect(await page.locator('.scrub-clock time').innerText()).toBe(time)
   })
 
   test('fits at every size and collapses its toolbar on a small page', async () => {
-    const page = await opened(
+    const page = await openReplay(
       recordRound(scenarios['election']!, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
     )
     await page.getByRole('radio', { name: 'C', exact: true }).click()
@@ -197,7 +198,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
       [1024, 600],
     ] as const) {
       await page.setViewportSize({ width, height })
-      await expect.poll(() => misfits(page, true), { message: `${width}x${height}` }).toEqual([])
+      await expect.poll(() => findLayoutProblems(page, true), { message: `${width}x${height}` }).toEqual([])
       const covered = (): Promise<number> =>
         page.evaluate(() =>
           Math.round(
@@ -209,12 +210,12 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     }
     await page.getByRole('button', { name: 'Filter, search' }).click()
     await page.getByRole('searchbox', { name: 'Search' }).waitFor()
-    expect(await misfits(page, true)).toEqual([])
-    expect(await barriers(page)).toEqual([])
+    expect(await findLayoutProblems(page, true)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
   })
 
   test('describes the visible range for screen readers', async () => {
-    const page = await opened()
+    const page = await openReplay()
     const view = defaultRange(chart.axis, worst, 0)
     const lines = chart.lines(view, NO_FILTER, Infinity) ?? []
     const count = new Set(lines.map(({ line }) => `${line.sent} ${line.again}`)).size

@@ -1,15 +1,15 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { needs } from '../../needs.ts'
-import { barriers } from '../../shots/axe.ts'
-import { fitsAt, laptop, low, site } from '../browser.ts'
-import { seatedIn } from '../student/seated.ts'
-import { done } from '../../server/harness/classroom.ts'
-import { firstOf } from '../../draws.ts'
+import { isMissing } from '../../needs.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
+import { startRoundWithStudents } from '../student/seated.ts'
+import { expectOk } from '../../server/harness/classroom.ts'
+import { sampleCases } from '../../draws.ts'
 
 /** Tests a node's own screen in the replay, displayed beside the true state. */
-describe.skipIf(needs('chromium'))("a node's screen", () => {
-  const at = site('eyes')
+describe.skipIf(isMissing('chromium'))("a node's screen", () => {
+  const app = setUpApp('eyes')
   const small = { width: 1024, height: 600 }
   const projector = { width: 1920, height: 1080 }
 
@@ -33,15 +33,16 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
    * Returns the differences between two sets of texts, or an empty string. Numbers may differ by up to 0.5, or by
    * exactly 1 to allow for ages rounded to whole seconds.
    */
-  function alike(one: Record<string, string[]>, other: Record<string, string[]>): string {
-    const [a, b] = [one, other].map(texts => JSON.stringify(texts)) as [string, string]
+  function diffTexts(first: Record<string, string[]>, second: Record<string, string[]>): string {
+    const [a, b] = [first, second].map(texts => JSON.stringify(texts)) as [string, string]
     const numberPattern = /\d+(?:\.\d+)?/g
     if (a.replace(numberPattern, '#') !== b.replace(numberPattern, '#')) return `${a}\n${b}`
-    const theirs = b.match(numberPattern) ?? []
+    const otherValues = b.match(numberPattern) ?? []
     return (a.match(numberPattern) ?? [])
       .filter(
-        (value, at) =>
-          Math.abs(Number(value) - Number(theirs[at])) > 0.5 && Math.abs(Number(value) - Number(theirs[at])) !== 1,
+        (value, app) =>
+          Math.abs(Number(value) - Number(otherValues[app])) > 0.5 &&
+          Math.abs(Number(value) - Number(otherValues[app])) !== 1,
       )
       .join(' ')
   }
@@ -50,19 +51,19 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
     const {
       instructor,
       pages: [ada],
-    } = await seatedIn(at, ['Ada'], { scenario: 'heartbeat', level: 'L2', clusterSize: 3 })
+    } = await startRoundWithStudents(app, ['Ada'], { scenario: 'heartbeat', level: 'L2', clusterSize: 3 })
     // Wait until some heartbeats have arrived.
     await ada.locator('.side-list .slip, .view-panel tbody tr').first().waitFor({ timeout: 60_000 })
     await ada.waitForTimeout(4_000)
-    await done(instructor.command({ kind: 'pause' }))
+    await expectOk(instructor.command({ kind: 'pause' }))
     await ada.getByText('has stopped the world').first().waitFor()
     // Timer rings and ages update only a few times a second.
     await ada.waitForTimeout(800)
-    const had = await read(ada)
-    const node = (had['.plate']?.[0] ?? '').slice('You are'.length).trim()[0] ?? ''
-    await done(instructor.command({ kind: 'end' }))
+    const liveTexts = await read(ada)
+    const node = (liveTexts['.plate']?.[0] ?? '').slice('You are'.length).trim()[0] ?? ''
+    await expectOk(instructor.command({ kind: 'end' }))
     const replay = ada
-    await replay.goto(at.served.url + (await ada.getByRole('link', { name: /Watch/ }).getAttribute('href')))
+    await replay.goto(app.served.url + (await ada.getByRole('link', { name: /Watch/ }).getAttribute('href')))
     await replay.locator('.replay-digest[data-digest]').waitFor()
     await replay.keyboard.press('End')
     await replay.getByRole('radio', { name: node, exact: true }).click()
@@ -70,27 +71,29 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
     await replay.keyboard.press('v')
     await replay.locator('.eyes-screen .plate').waitFor()
     // A recording contains neither the student's name nor the instructor's pause.
-    const known = (texts: Record<string, string[]>): Record<string, string[]> => ({
+    const withoutName = (texts: Record<string, string[]>): Record<string, string[]> => ({
       ...texts,
       '.plate': (texts['.plate'] ?? []).map(text => text.replace('Ada', '')),
     })
     // The live page's clock ran until it learned of the pause, so ages may differ by the network latency.
-    await expect.poll(async () => alike(known(await read(replay, '.eyes-screen')), known(had))).toBe('')
+    await expect
+      .poll(async () => diffTexts(withoutName(await read(replay, '.eyes-screen')), withoutName(liveTexts)))
+      .toBe('')
     // The embedded screen is inert, so Tab skips it.
     for (let n = 0; n < 30; n++) {
       await replay.keyboard.press('Tab')
       expect(await replay.evaluate(() => document.activeElement?.closest('.eyes-screen') ?? null)).toBeNull()
     }
-    for (const size of firstOf([small, projector, laptop, low], 2)) {
-      await fitsAt(replay, [size])
+    for (const size of sampleCases([small, projector, LAPTOP_VIEWPORT, SHORT_VIEWPORT], 2)) {
+      await expectLayoutFits(replay, [size])
       const screen = await replay.locator('.eyes-screen').boundingBox()
       const place = await replay.locator('.eyes-place').boundingBox()
       expect((screen?.height ?? 0) - (place?.height ?? 0)).toBeLessThanOrEqual(2)
       expect((screen?.width ?? 0) - (place?.width ?? 0)).toBeLessThanOrEqual(2)
     }
-    expect(await barriers(replay)).toEqual([])
+    expect(await findAxeViolations(replay)).toEqual([])
     // At the start of the replay, the screen shows the earlier state.
     await replay.keyboard.press('Home')
-    await expect.poll(async () => (await read(replay, '.eyes-screen'))['.plate']).not.toEqual(had['.plate'])
+    await expect.poll(async () => (await read(replay, '.eyes-screen'))['.plate']).not.toEqual(liveTexts['.plate'])
   })
 })

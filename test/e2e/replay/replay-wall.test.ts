@@ -5,40 +5,40 @@ import { describe, expect, test } from 'vitest'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { needs } from '../../needs.ts'
-import { plan } from '../../server/harness/chaos.ts'
-import { barriers } from '../../shots/axe.ts'
-import { fitsAt, laptop, low, site } from '../browser.ts'
+import { isMissing } from '../../needs.ts'
+import { makePlan } from '../../server/harness/chaos.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 
 /** A leads and is paused; meanwhile B leads without a majority. */
-const chaos = plan([{ do: 'fault', atMs: 40_000, type: 'pause', params: { nodes: ['A'] }, durationMs: 45_000 }])
+const chaos = makePlan([{ do: 'fault', atMs: 40_000, type: 'pause', params: { nodes: ['A'] }, durationMs: 45_000 }])
 
 /** Tests the replay in projector mode: large text, light theme and keyboard only. */
-describe.skipIf(needs('chromium'))('the replay in projector mode', () => {
-  const at = site('replay-wall')
+describe.skipIf(isMissing('chromium'))('the replay in projector mode', () => {
+  const app = setUpApp('replay-wall')
   const wide = { width: 1920, height: 1080 }
   const small = { width: 1024, height: 600 }
 
-  async function opened(): Promise<Page> {
+  async function openReplay(): Promise<Page> {
     const { election } = scenarios
     if (election === undefined) throw new Error('the mission election is gone')
-    const path = join(at.folder, 'broken.jsonl')
+    const path = join(app.folder, 'broken.jsonl')
     writeFileSync(
       path,
       encodeRecording(recordRound(election, { seed: 25, nodes: 5, durationMs: 300_000, rules: 'eager', chaos })),
     )
-    const page = await at.visit('/replay?wall')
+    const page = await app.visit('/replay?wall')
     await page.locator('input[type="file"]').first().setInputFiles(path)
     await page.locator('.replay.is-wall').waitFor()
     return page
   }
   async function fits(page: Page): Promise<void> {
-    await fitsAt(page, [laptop, low, small, wide])
-    await page.setViewportSize(laptop)
+    await expectLayoutFits(page, [LAPTOP_VIEWPORT, SHORT_VIEWPORT, small, wide])
+    await page.setViewportSize(LAPTOP_VIEWPORT)
   }
 
   test('navigates violations, nodes, views and what-if by keyboard, in large text that fits', async () => {
-    const page = await opened()
+    const page = await openReplay()
     const { keyboard } = page
     expect(await page.evaluate(() => document.documentElement.dataset['theme'])).toBe('light')
     const fact = page.locator('.wall-caption p')
@@ -46,13 +46,13 @@ describe.skipIf(needs('chromium'))('the replay in projector mode', () => {
     await expect.poll(() => fact.textContent()).toContain('B led term 2 with 2 of 5 votes')
     await keyboard.press('ArrowLeft')
     await expect.poll(() => fact.textContent()).toContain('B tells A that it leads term 2')
-    for (const size of [laptop, low, wide]) {
-      await fitsAt(page, [size])
+    for (const size of [LAPTOP_VIEWPORT, SHORT_VIEWPORT, wide]) {
+      await expectLayoutFits(page, [size])
       expect(
         await fact.evaluate(element => Number.parseFloat(getComputedStyle(element).fontSize)),
       ).toBeGreaterThanOrEqual(28)
     }
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     // The toolbars' buttons are hidden.
     expect(
       await page.locator('.topbar button:visible, .scrub-keys button:visible, .replay-views button:visible').count(),
@@ -75,7 +75,7 @@ describe.skipIf(needs('chromium'))('the replay in projector mode', () => {
   })
 
   test('steps through a witness, changes speed and searches without triggering shortcuts', async () => {
-    const page = await opened()
+    const page = await openReplay()
     const { keyboard } = page
     const fact = page.locator('.wall-caption p')
     const field = page.locator('.diagram-search input')
@@ -113,7 +113,7 @@ describe.skipIf(needs('chromium'))('the replay in projector mode', () => {
   })
 
   test("goes from a node's screen to a fork and its divergence by keyboard, listing the shortcuts", async () => {
-    const page = await opened()
+    const page = await openReplay()
     const { keyboard } = page
     const keys = page.getByRole('list', { name: 'Keys' })
     await keyboard.press('b')

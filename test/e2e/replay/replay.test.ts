@@ -14,16 +14,16 @@ import type { Recording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { needs } from '../../needs.ts'
-import { barriers } from '../../shots/axe.ts'
-import { classOf, done, startRound, until } from '../../server/harness/classroom.ts'
+import { isMissing } from '../../needs.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
 import { memoryStore } from '../../server/store/memory.ts'
-import { laptop, low, site } from '../browser.ts'
+import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 
 /** Tests the replay page in a real browser, with recordings from a real server and from local files. */
 
 const small = { width: 1024, height: 600 }
-const report = z.object({
+const replayReportSchema = z.object({
   digest: z.string(),
   digestOk: z.boolean(),
   facts: z.number(),
@@ -46,8 +46,8 @@ const record = (plan: Partial<HeadlessOptions>): Recording =>
 const eager = record({})
 const good = record({ rules: 'good', chaos: 'none', durationMs: 60_000 })
 
-describe.skipIf(needs('chromium'))('the replay page', () => {
-  const own = site('replay', async () => {
+describe.skipIf(isMissing('chromium'))('the replay page', () => {
+  const app = setUpApp('replay', async () => {
     const store = memoryStore()
     const { ownerEpoch } = await store.createClass({
       classId: 'ABC234',
@@ -106,7 +106,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   const clock = (page: Page): Promise<string | null> => page.locator('.scrub-clock time').textContent()
   const digestOf = (page: Page): Promise<string | null> => page.locator('.replay-digest').getAttribute('data-digest')
   async function file(name: string, text: string): Promise<string> {
-    const path = join(own.folder, name)
+    const path = join(app.folder, name)
     writeFileSync(path, text)
     return path
   }
@@ -115,7 +115,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   }
 
   /** Returns the output of `netsplit replay --json` for a file. */
-  async function netsplitReplay(path: string): Promise<z.infer<typeof report>> {
+  async function netsplitReplay(path: string): Promise<z.infer<typeof replayReportSchema>> {
     const child = spawn(process.execPath, [join('server', 'cli.ts'), 'replay', path, '--json'], {
       stdio: ['ignore', 'pipe', 'inherit'],
     })
@@ -123,16 +123,16 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     child.stdout.on('data', (part: Buffer) => {
       out += part.toString()
     })
-    await new Promise(settle => {
-      child.once('close', settle)
+    await new Promise(resolve => {
+      child.once('close', resolve)
     })
-    return report.parse(JSON.parse(out))
+    return replayReportSchema.parse(JSON.parse(out))
   }
 
   test('replays a stored recording to the same digest as `netsplit replay`', async () => {
-    const text = await (await fetch(`${own.served.url}/api/recordings/recording-0`)).text()
+    const text = await (await fetch(`${app.served.url}/api/recordings/recording-0`)).text()
     const cliReport = await netsplitReplay(await file('served.jsonl', text))
-    const page = await own.visit('/replay/recording-0')
+    const page = await app.visit('/replay/recording-0')
     const digest = page.locator('.replay-digest')
     await digest.waitFor()
     await expect.poll(() => digestOf(page)).toBe(cliReport.digest)
@@ -145,37 +145,37 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   test("replays a live round with actions, a partition, a pause and a departure to the server's digest", async () => {
-    const { instructor, students } = await classOf(own.served.url, 3)
+    const { instructor, students } = await createTestClass(app.served.url, 3)
     await startRound(instructor, 3)
-    await done(students[0]?.act({ kind: 'stand' }) ?? Promise.reject(new Error('no student')))
-    await done(
+    await expectOk(students[0]?.act({ kind: 'stand' }) ?? Promise.reject(new Error('no student')))
+    await expectOk(
       instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: 8_000 }),
     )
-    await done(instructor.command({ kind: 'pause' }))
-    await done(instructor.command({ kind: 'resume' }))
+    await expectOk(instructor.command({ kind: 'pause' }))
+    await expectOk(instructor.command({ kind: 'resume' }))
     await students[2]?.leave()
     await until('facts of the cut', () =>
       instructor.all('facts').some(({ facts }) => facts.some(fact => fact.kind === 'fault-ended')),
     )
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     const {
       recordings: [recording],
     } = await instructor.first('recordings')
     const cliReport = await netsplitReplay(
-      await file('class.jsonl', await (await fetch(`${own.served.url}/api/recordings/${recording?.id}`)).text()),
+      await file('class.jsonl', await (await fetch(`${app.served.url}/api/recordings/${recording?.id}`)).text()),
     )
     expect(cliReport.digestOk).toBe(true)
     expect(cliReport.facts).toBe(
       instructor.all('facts').reduce((max, { facts }) => Math.max(max, (facts.at(-1)?.n ?? -1) + 1), 0),
     )
-    const page = await own.visit(`/replay/${recording?.id}`)
+    const page = await app.visit(`/replay/${recording?.id}`)
     await page.locator('.replay-digest').waitFor()
     await expect.poll(() => digestOf(page)).toBe(cliReport.digest)
     await instructor.leave()
   })
 
   test('jumps to a selected violation, and describes and highlights its witness', async () => {
-    const page = await own.visit('/replay/recording-0')
+    const page = await app.visit('/replay/recording-0')
     const [violation] = replay(eager).violations
     if (violation === undefined) throw new Error('this round has no breach')
     await page.locator('.breach-mark').first().click()
@@ -197,7 +197,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
 
   test('opens at the violation named in the URL, and seeks on a click in the space-time diagram', async () => {
     const [violation] = replay(eager).violations
-    const page = await own.visit(`/replay/recording-0#breach=${violation?.n}`)
+    const page = await app.visit(`/replay/recording-0#breach=${violation?.n}`)
     const diagram = page.locator('.diagram-plot')
     await diagram.waitFor()
     await expect.poll(() => clock(page)).toBe(firstViolationTime())
@@ -215,7 +215,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   test('supports Space, the arrow keys, Home, End and B as shortcuts', async () => {
-    const page = await own.visit('/replay/recording-0')
+    const page = await app.visit('/replay/recording-0')
     await page.locator('.scrub').waitFor()
     await page.keyboard.press('End')
     await expect.poll(() => clock(page)).toBe('05:00.0')
@@ -241,7 +241,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   test('cycles through a witness with . and , and changes speed with < and >', async () => {
-    const page = await own.visit('/replay/recording-0')
+    const page = await app.visit('/replay/recording-0')
     const { keyboard } = page
     const [violation] = replay(eager).violations
     if (violation === undefined) throw new Error('this round has no breach')
@@ -265,7 +265,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     expect(await fact.textContent()).toBe(`fact ${violation.because[0]}`)
     expect(await page.getByRole('button', { name: 'Next step' }).getAttribute('title')).toContain('Key .')
     const speed = page.locator('.scrub-speed')
-    for (const [key, shown] of [
+    for (const [key, expected] of [
       ['>', '2x'],
       ['<', '1x'],
       ['<', '0.5x'],
@@ -273,12 +273,12 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
       ['<', '0.25x'],
     ] as const) {
       await keyboard.press(key)
-      await expect.poll(() => speed.textContent()).toMatch(new RegExp(`[^.\\d]${shown.replace('.', '\\.')}$`))
+      await expect.poll(() => speed.textContent()).toMatch(new RegExp(`[^.\\d]${expected.replace('.', '\\.')}$`))
     }
   })
 
   test('keeps its shortcuts after a click, but leaves keys to a control focused by keyboard', async () => {
-    const page = await own.visit('/replay/recording-0')
+    const page = await app.visit('/replay/recording-0')
     await page.getByRole('radio', { name: 'C', exact: true }).click()
     await page.keyboard.press('ArrowRight')
     await expect
@@ -296,7 +296,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   test('shows what a selected node knew at the cursor, by its own clock', async () => {
-    const page = await own.visit('/replay/recording-0')
+    const page = await app.visit('/replay/recording-0')
     await page.locator('.replay-digest').waitFor()
     await page.keyboard.press('b')
     await page.getByRole('radio', { name: 'B', exact: true }).click()
@@ -310,7 +310,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   test('seeks on a timeline click and selects a node on the stage', async () => {
-    const page = await own.visit('/replay/recording-0')
+    const page = await app.visit('/replay/recording-0')
     await page.locator('.stage-host canvas').waitFor()
     const box = await page.locator('.timeline').boundingBox()
     if (box === null) throw new Error('no line of time')
@@ -325,23 +325,23 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   test('shows a diverging older recording from its stored facts, or replays it with a warning', async () => {
-    const page = await own.visit('/replay/older')
+    const page = await app.visit('/replay/older')
     await page.getByText('shown from the facts that were kept').waitFor()
     await expect.poll(() => digestOf(page)).toBe(replay(eager).digest)
     await page.keyboard.press('b')
     await page.getByText('Only the facts of this round were kept').waitFor()
     await expect.poll(() => page.locator('.replay-walk, .walk').first().textContent()).toContain('quorum-to-lead')
-    const bare = await own.visit('/replay/older-bare')
+    const bare = await app.visit('/replay/older-bare')
     await bare.getByText('it need not give the same facts').waitFor()
-    for (const each of [page, bare]) {
-      await each.keyboard.press('w')
-      await each.getByText('it cannot be played on').waitFor()
-      expect(await each.locator('.what-if').count()).toBe(0)
+    for (const tab of [page, bare]) {
+      await tab.keyboard.press('w')
+      await tab.getByText('it cannot be played on').waitFor()
+      expect(await tab.locator('.what-if').count()).toBe(0)
     }
   })
 
   test('shows an older recording with a matching digest normally, but disables what-if', async () => {
-    const page = await own.visit('/replay/older-alike')
+    const page = await app.visit('/replay/older-alike')
     const { simVersion, scenarioVersion: missionVersion } = eager.header
     await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()
     expect(await digestOf(page)).toBe(replay(eager).digest)
@@ -358,12 +358,12 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   test('reports no violations for a correct round', async () => {
-    const page = await own.visit('/replay/recording-1')
+    const page = await app.visit('/replay/recording-1')
     await page.getByText('No claim is broken.').waitFor()
   })
 
   test('explains an unknown recording id and offers to open a file', async () => {
-    const page = await own.visit('/replay/nothing-here')
+    const page = await app.visit('/replay/nothing-here')
     await page.getByText('There is no recording under this address.').waitFor()
     await openFile(page, await file('good.jsonl', encodeRecording(good)))
     await page.locator('.replay-digest').waitFor()
@@ -371,7 +371,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   test('opens a local file that is chosen or dropped', async () => {
-    const page = await own.visit('/replay/')
+    const page = await app.visit('/replay/')
     await openFile(page, await file('eager.jsonl', encodeRecording(eager)))
     await page.locator('.replay-digest').waitFor()
     await expect.poll(() => digestOf(page)).toBe(replay(eager).digest)
@@ -388,27 +388,27 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   test('exports the recording unchanged, and in each format for other tools', async () => {
-    const page = await own.visit('/replay/recording-0')
+    const page = await app.visit('/replay/recording-0')
     const played = replay(eager)
     await page.getByRole('button', { name: 'Export' }).click()
-    expect(await barriers(page)).toEqual([])
-    const saved = async (name: string): Promise<[string, string]> => {
+    expect(await findAxeViolations(page)).toEqual([])
+    const downloadExport = async (name: string): Promise<[string, string]> => {
       const download = page.waitForEvent('download')
       await page.getByRole('button', { name, exact: true }).click()
       const file = await download
       return [file.suggestedFilename(), readFileSync(await file.path(), 'utf8')]
     }
-    expect(await saved('The recording')).toEqual(['recording-0.jsonl', encodeRecording(eager)])
-    for (const [name, form, file] of [
+    expect(await downloadExport('The recording')).toEqual(['recording-0.jsonl', encodeRecording(eager)])
+    for (const [name, format, file] of [
       ['Table', 'csv', 'recording-0.csv'],
       ['ShiViz', 'shiviz', 'recording-0-shiviz.log'],
       ['Facts', 'facts', 'recording-0-facts.json'],
     ] as const) {
-      const written = formats[form].write(
+      const written = formats[format].write(
         { header: eager.header, mission: election, facts: played.facts, endMs: played.endMs, damage: null },
         { key: null },
       )
-      expect(await saved(name)).toEqual([file, written.ok ? [...written.chunks].join('') : ''])
+      expect(await downloadExport(name)).toEqual([file, written.ok ? [...written.chunks].join('') : ''])
     }
     // The mission's client requests are not operations on objects.
     await page.getByRole('button', { name: 'Elle', exact: true }).click()
@@ -422,14 +422,14 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   test('shows a damaged recording up to the damage and names the line', async () => {
     const lines = encodeRecording(eager).split('\n')
     lines[lines.length - 3] = 'scratched'
-    const page = await own.visit('/replay/')
+    const page = await app.visit('/replay/')
     await openFile(page, await file('damaged.jsonl', lines.join('\n')))
     await page.getByText(`Line ${lines.length - 2} is damaged`).waitFor()
     await expect.poll(() => page.locator('.replay-digest').getAttribute('data-digest-ok')).toBe('true')
   })
 
   test('reports a digest mismatch and the fact where it starts', async () => {
-    const page = await own.visit('/replay/')
+    const page = await app.visit('/replay/')
     await openFile(
       page,
       await file('forged.jsonl', encodeRecording({ header: { ...eager.header, seed: 8 }, entries: eager.entries })),
@@ -441,25 +441,25 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   test('rejects a file that is not a recording', async () => {
-    const page = await own.visit('/replay/')
+    const page = await app.visit('/replay/')
     await openFile(page, await file('letter.txt', '<script>alert(1)</script>'))
     await page.getByText('This recording cannot be replayed.').waitFor()
     expect(await page.locator('script:not([src])').count()).toBe(0)
   })
 
   test('fits without clipping or scrolling at 1366x768, 1366x600 and 1024x600', async () => {
-    const page = await own.visit('/replay/recording-0')
+    const page = await app.visit('/replay/recording-0')
     await page.locator('.replay-digest').waitFor()
     await page.keyboard.press('b')
     await page.getByRole('radio', { name: 'D', exact: true }).click()
-    for (const size of [laptop, low, small]) {
+    for (const size of [LAPTOP_VIEWPORT, SHORT_VIEWPORT, small]) {
       await page.setViewportSize(size)
-      const beyond = await page.evaluate(() => {
+      const layout = await page.evaluate(() => {
         const root = document.documentElement
-        const keys = [...document.querySelectorAll('.walk-keys .button, .scrub-play, .topbar .button')]
+        const buttons = [...document.querySelectorAll('.walk-keys .button, .scrub-play, .topbar .button')]
         return {
           scrolls: root.scrollHeight > root.clientHeight || root.scrollWidth > root.clientWidth,
-          outside: keys.filter(key => {
+          outside: buttons.filter(key => {
             const box = key.getBoundingClientRect()
             return box.bottom > innerHeight || box.right > innerWidth
           }).length,
@@ -467,10 +467,10 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
           viewHeight: document.querySelector('.replay-view')?.clientHeight ?? 0,
         }
       })
-      expect(beyond.scrolls).toBe(false)
-      expect(beyond.outside).toBe(0)
-      expect(beyond.stageHeight).toBeGreaterThan(110)
-      expect(beyond.viewHeight).toBeGreaterThan(240)
+      expect(layout.scrolls).toBe(false)
+      expect(layout.outside).toBe(0)
+      expect(layout.stageHeight).toBeGreaterThan(110)
+      expect(layout.viewHeight).toBeGreaterThan(240)
     }
   })
 })

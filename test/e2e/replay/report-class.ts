@@ -17,17 +17,17 @@ export const NAMES: { readonly [cluster: string]: string } = {
 }
 
 /** Returns the encoded recordings by id. */
-export function classTexts(): { readonly [id: string]: string } {
+export function encodeClassRecordings(): { readonly [id: string]: string } {
   const mission = scenarios['election']
   if (mission === undefined) throw new Error('there is no election')
   return Object.fromEntries(
-    CLUSTERS.map(([id, cluster, who, seed]) => {
+    CLUSTERS.map(([id, cluster, strategy, seed]) => {
       const { recording } = play(mission, {
         seed,
         level: 'L0',
-        who,
+        strategy,
         minutes: 4,
-        more:
+        extraInputs:
           id === 'plover'
             ? [
                 { kind: 'seat', atMs: 60_000, seat: 0, playedBy: 'bot' },
@@ -41,11 +41,11 @@ export function classTexts(): { readonly [id: string]: string } {
 }
 
 /** Returns a recording's metadata for a viewer. A student sees their own name, at A. */
-function aboutOf(id: string, viewer: RecordingViewer): RecordingInfo {
+function recordingInfoFor(id: string, viewer: RecordingViewer): RecordingInfo {
   const name = viewer === 'anyone' ? null : (NAMES[id] ?? null)
   return {
     viewer,
-    clusters: CLUSTERS.map(([one, cluster]) => ({ id: one, name: cluster, sameSeed: one === id })),
+    clusters: CLUSTERS.map(([clusterId, cluster]) => ({ id: clusterId, name: cluster, sameSeed: clusterId === id })),
     seats: ['A', 'B', 'C', 'D', 'E'].map(node => ({
       node,
       name: node === 'A' ? name : null,
@@ -55,18 +55,18 @@ function aboutOf(id: string, viewer: RecordingViewer): RecordingInfo {
 }
 
 /** Mocks the recordings API. If `viewer` is null, the metadata endpoint returns 404. */
-export async function answerFor(
+export async function mockRecordingsApi(
   page: Page,
   texts: { readonly [id: string]: string },
   viewer: RecordingViewer | null,
 ): Promise<void> {
   await page.route('**/api/recordings/**', async route => {
-    const [, id = '', what] =
+    const [, id = '', subresource] =
       /\/api\/recordings\/([^/]+)(?:\/(.+))?$/.exec(new URL(route.request().url()).pathname) ?? []
     const text = texts[id]
-    if (text === undefined || (what === 'about' && viewer === null))
+    if (text === undefined || (subresource === 'about' && viewer === null))
       await route.fulfill({ status: 404, json: { code: 404, error: 'There is nothing here.' } })
-    else if (what === 'about' && viewer !== null) await route.fulfill({ json: aboutOf(id, viewer) })
+    else if (subresource === 'about' && viewer !== null) await route.fulfill({ json: recordingInfoFor(id, viewer) })
     else await route.fulfill({ contentType: 'text/plain; charset=utf-8', body: text })
   })
 }

@@ -10,14 +10,14 @@ import type { Report } from '#shared/report/report.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { RecordingViewer } from '#shared/wire/about.ts'
 import { readCsv } from '../../shared/export/csv-reader.ts'
-import { needs } from '../../needs.ts'
-import { barriers } from '../../shots/axe.ts'
-import { fitsAt, laptop, low, site } from '../browser.ts'
-import { answerFor, classTexts, NAMES } from './report-class.ts'
-import { seatedIn } from '../student/seated.ts'
-import { firstOf } from '../../draws.ts'
+import { isMissing } from '../../needs.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
+import { mockRecordingsApi, encodeClassRecordings, NAMES } from './report-class.ts'
+import { startRoundWithStudents } from '../student/seated.ts'
+import { sampleCases } from '../../draws.ts'
 
-const texts = classTexts()
+const texts = encodeClassRecordings()
 function reportOn(id: string): Report {
   const read = parseRecording(texts[id] ?? '')
   if (!read.ok) throw new Error(read.error)
@@ -26,35 +26,35 @@ function reportOn(id: string): Report {
 const heron = reportOn('heron')
 const ada = NAMES['heron'] ?? ''
 
-describe.skipIf(needs('chromium'))('the report page', () => {
-  const at = site('report')
+describe.skipIf(isMissing('chromium'))('the report page', () => {
+  const app = setUpApp('report')
   /** `reusedPage` already shows a report. Reusing it stops it from computing par in the background. */
-  async function opened(viewer: RecordingViewer | null, recordings = texts, used?: Page): Promise<Page> {
-    const page = used ?? (await at.laptop())
-    await answerFor(page, recordings, viewer)
-    await page.goto(`${at.served.url}/report/heron`)
+  async function openReport(viewer: RecordingViewer | null, recordings = texts, reusedPage?: Page): Promise<Page> {
+    const page = reusedPage ?? (await app.laptop())
+    await mockRecordingsApi(page, recordings, viewer)
+    await page.goto(`${app.served.url}/report/heron`)
     await page.getByRole('heading', { name: 'Heron, round 2' }).waitFor()
     return page
   }
-  const saved = async (page: Page, button: string): Promise<string> => {
+  const download = async (page: Page, button: string): Promise<string> => {
     const [file] = await Promise.all([
       page.waitForEvent('download'),
       page.getByRole('button', { name: button }).press('Enter'),
     ])
     return readFileSync(await file.path(), 'utf8')
   }
-  const savedSeats = async (page: Page): Promise<string> => {
+  const downloadSeatsCsv = async (page: Page): Promise<string> => {
     await page.getByRole('button', { name: 'CSV' }).press('Enter')
-    const text = await saved(page, 'Nodes and who played them')
+    const text = await download(page, 'Nodes and who played them')
     await page.keyboard.press('Escape')
     return text
   }
-  const printed = async (page: Page): Promise<number> =>
+  const countPrintedPages = async (page: Page): Promise<number> =>
     (await page.pdf({ preferCSSPageSize: true })).toString('latin1').split(/\/Type\s*\/Page\b(?!s)/).length - 1
   const names = (page: Page): Promise<string[]> => page.locator('.report-name').allInnerTexts()
 
   test("shows the instructor metrics, violations, names and each node's report, accessibly", async () => {
-    const page = await opened('instructor')
+    const page = await openReport('instructor')
     const line = (label: string): Promise<string> =>
       page.locator('.report-lines > div', { hasText: label }).locator('dd').innerText()
     expect(await line('Requests asked')).toBe(String(heron.metrics.clients?.asked))
@@ -77,7 +77,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     expect(await page.locator('.breach p').innerText()).toBe(violation?.sentence)
     expect(await link.getAttribute('href')).toBe(`/replay/heron#breach=${violation?.fact}`)
     expect(await names(page)).toEqual([ada, '', '', '', ''])
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await page.getByRole('button', { name: 'Report on A' }).press('Enter')
     await page.getByRole('heading', { level: 1, name: ada }).waitFor()
     expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('MAIN')
@@ -87,7 +87,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     )
     expect(await page.locator('.decisions li').allInnerTexts()).toHaveLength(quality?.mistakes.length ?? -1)
     expect(await page.locator('.report-seat .breach').count()).toBe(1)
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await page.getByRole('radio', { name: 'A', exact: true }).focus()
     await page.keyboard.press('ArrowRight')
     await page.getByRole('heading', { level: 1, name: 'B of Heron' }).waitFor()
@@ -95,10 +95,10 @@ describe.skipIf(needs('chromium'))('the report page', () => {
   })
 
   test('exports CSV with names escaped as text, and the report as JSON', async () => {
-    const page = await opened('instructor')
-    const rows = readCsv(await savedSeats(page))
+    const page = await openReport('instructor')
+    const rows = readCsv(await downloadSeatsCsv(page))
     expect(rows.find(row => row[0] === 'Heron' && row[1] === 'A')?.[2]).toBe(`'${ada}`)
-    expect(JSON.parse(await saved(page, 'JSON'))).toEqual(
+    expect(JSON.parse(await download(page, 'JSON'))).toEqual(
       JSON.parse(
         JSON.stringify({
           ...heron,
@@ -109,7 +109,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
   })
 
   test('shows a student only their own seat, and other viewers no names or class view', async () => {
-    const student = await opened('student')
+    const student = await openReport('student')
     expect(await names(student)).toEqual([ada])
     expect(await student.locator('.report-seats tbody tr').allInnerTexts()).toEqual([expect.stringContaining('you')])
     expect(await student.locator('.is-own').getByRole('button', { name: 'My report' }).count()).toBe(1)
@@ -118,23 +118,23 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     )
     await student.getByText('Each student reads of their own decisions alone.').waitFor()
     expect(await student.locator('.report-glance').innerText()).toContain('Decision quality')
-    expect((JSON.parse(await saved(student, 'JSON')) as Report).seats.map(({ node }) => node)).toEqual(['A'])
-    expect(await barriers(student)).toEqual([])
+    expect((JSON.parse(await download(student, 'JSON')) as Report).seats.map(({ node }) => node)).toEqual(['A'])
+    expect(await findAxeViolations(student)).toEqual([])
     expect(await student.getByRole('radio', { name: 'Whole class' }).count()).toBe(0)
     for (const viewer of ['anyone', null] as const) {
-      const page = await opened(viewer, texts, student)
+      const page = await openReport(viewer, texts, student)
       expect([
         await names(page),
         await page.locator('.is-own').count(),
         await page.getByRole('radio', { name: 'Whole class' }).count(),
       ]).toEqual([[], 0, 0])
       expect(await page.content()).not.toContain('HYPERLINK')
-      expect(await savedSeats(page)).not.toContain('HYPERLINK')
+      expect(await downloadSeatsCsv(page)).not.toContain('HYPERLINK')
     }
   })
 
   test('shows the whole class with combined percentiles, and names clusters that fail to load', async () => {
-    const page = await opened('instructor')
+    const page = await openReport('instructor')
     const together = aggregateMetrics(['heron', 'osprey', 'plover'].map(reportOn))
     await page.getByRole('radio', { name: 'The cluster' }).focus()
     await page.keyboard.press('ArrowRight')
@@ -148,31 +148,31 @@ describe.skipIf(needs('chromium'))('the report page', () => {
       ),
     )
     expect(await names(page)).toEqual(Object.values(NAMES))
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     const { osprey: _lost, ...rest } = texts
-    const part = await opened('instructor', rest, page)
+    const part = await openReport('instructor', rest, page)
     await part.getByRole('radio', { name: 'Whole class' }).click()
     await part.getByText('Osprey is missing here.').waitFor()
     await expect.poll(() => part.locator('.report-class tbody th').allInnerTexts()).toEqual(['Heron', 'Plover'])
   })
 
   test('prints on white without toolbars, optionally with one page per student', async () => {
-    const page = await opened('instructor')
-    const plain = await printed(page)
+    const page = await openReport('instructor')
+    const plain = await countPrintedPages(page)
     expect(plain).toBe(2)
     await page.getByLabel('One page for each student').press('Space')
-    expect(await printed(page)).toBe(plain + 1)
+    expect(await countPrintedPages(page)).toBe(plain + 1)
     await page.getByRole('radio', { name: 'Whole class' }).click()
     await expect.poll(() => page.locator('.report-each-pages > .report-paper').count()).toBe(3)
     await page.locator('.report > main .notice').waitFor({ state: 'detached' })
-    const each = await printed(page)
+    const each = await countPrintedPages(page)
     await page.getByLabel('One page for each student').press('Space')
-    const alone = await printed(page)
+    const alone = await countPrintedPages(page)
     expect([alone <= 2, each]).toEqual([true, alone + 3])
     await page.getByLabel('One page for each student').press('Space')
     await page.emulateMedia({ media: 'print' })
     expect(
-      await page.locator('.topbar, .report-ways').evaluateAll(all => all.map(one => one.checkVisibility())),
+      await page.locator('.topbar, .report-ways').evaluateAll(all => all.map(element => element.checkVisibility())),
     ).toEqual([false, false])
     expect(await page.evaluate(() => getComputedStyle(document.body).backgroundColor)).toMatch(
       /^rgba?\(0, 0, 0, 0\)$|255, 255, 255/,
@@ -180,23 +180,23 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     expect(
       await page
         .locator('.report-each-pages > .report-paper')
-        .evaluateAll(all => all.map(one => getComputedStyle(one).breakBefore)),
+        .evaluateAll(all => all.map(element => getComputedStyle(element).breakBefore)),
     ).toEqual(['page', 'page', 'page'])
     // At paper width, nothing overflows.
     await page.setViewportSize({ width: 688, height: 1_000 })
     expect(
       await page.evaluate(() =>
         [...document.querySelectorAll('.report *')]
-          .filter(one => one.checkVisibility() && one.getBoundingClientRect().right > innerWidth + 1)
-          .map(one => one.className),
+          .filter(element => element.checkVisibility() && element.getBoundingClientRect().right > innerWidth + 1)
+          .map(element => element.className),
       ),
     ).toEqual([])
   })
 
   test('reports on a local file and rejects one that is not a recording', async () => {
-    const page = await at.visit('/report')
-    const file = join(at.folder, 'osprey.jsonl')
-    const none = join(at.folder, 'none.jsonl')
+    const page = await app.visit('/report')
+    const file = join(app.folder, 'osprey.jsonl')
+    const none = join(app.folder, 'none.jsonl')
     writeFileSync(file, texts['osprey'] ?? '')
     writeFileSync(none, 'no recording')
     await page.locator('input[type=file]').setInputFiles(none)
@@ -204,7 +204,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     await page.locator('input[type=file]').setInputFiles(file)
     await page.getByRole('heading', { name: 'Osprey, round 2' }).waitFor()
     expect(await page.getByRole('link').count()).toBe(0)
-    const gone = await at.visit('/report/none')
+    const gone = await app.visit('/report/none')
     await gone.getByText('no recording under this address').waitFor()
   })
 
@@ -212,14 +212,14 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     const {
       opened: { code, secret },
       pages: [student],
-    } = await seatedIn(at, ['Ada'], { scenario: 'election', level: 'L2', clusterSize: 5, minutes: 5 })
-    const instructor = await at.visit(`/host#${code}.${secret}`)
-    const sizes = firstOf([{ width: 1024, height: 600 }, laptop, low], 1)
+    } = await startRoundWithStudents(app, ['Ada'], { scenario: 'election', level: 'L2', clusterSize: 5, minutes: 5 })
+    const instructor = await app.visit(`/host#${code}.${secret}`)
+    const sizes = sampleCases([{ width: 1024, height: 600 }, LAPTOP_VIEWPORT, SHORT_VIEWPORT], 1)
     await instructor.locator('.stage canvas').waitFor()
     const fits = async (page: Page): Promise<void> => {
-      await fitsAt(page, sizes, false)
-      await page.setViewportSize(laptop)
-      expect(await barriers(page)).toEqual([])
+      await expectLayoutFits(page, sizes, false)
+      await page.setViewportSize(LAPTOP_VIEWPORT)
+      expect(await findAxeViolations(page)).toEqual([])
     }
     const end = async (): Promise<void> => {
       await instructor.getByRole('button', { name: 'End', exact: true }).click()
@@ -232,8 +232,8 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     await fits(instructor)
     await end()
     const link = student.getByRole('link', { name: 'Your report' })
-    const [way = '', seat] = ((await link.getAttribute('href')) ?? '').split('#')
-    const first = way.replace('/report/', '/replay/')
+    const [reportPath = '', seat] = ((await link.getAttribute('href')) ?? '').split('#')
+    const replayPath = reportPath.replace('/report/', '/replay/')
     expect(seat).toBe('own')
     expect(
       await instructor
@@ -241,12 +241,12 @@ describe.skipIf(needs('chromium'))('the report page', () => {
         .getByRole('link', { name: 'Report on' })
         .first()
         .getAttribute('href'),
-    ).toBe(way)
-    const other = await at.visit(way)
+    ).toBe(reportPath)
+    const other = await app.visit(reportPath)
     await expect
       .poll(() => other.locator('.report-seats tbody td:nth-child(2)').allInnerTexts())
       .toEqual(['student', 'bot', 'bot', 'bot', 'bot'])
-    await other.goto(at.served.url + first)
+    await other.goto(app.served.url + replayPath)
     await expect.poll(() => other.getByRole('button', { name: /^Bookmark at / }).count()).toBe(2)
     await other.goto('about:blank')
 
@@ -254,7 +254,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     await instructor.getByRole('button', { name: 'Brief the class' }).click()
     await instructor.getByRole('button', { name: 'Change the set-up' }).click()
     const report = (page: Page) => page.getByRole('link', { name: 'Report on Heron, round 1' })
-    expect(await report(student).getAttribute('href')).toBe(way)
+    expect(await report(student).getAttribute('href')).toBe(reportPath)
     await fits(student)
     await instructor.getByRole('button', { name: 'Replays' }).press('Enter')
     expect(
@@ -262,7 +262,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
         .getByRole('dialog', { name: 'Rounds of this class' })
         .getByRole('link', { name: 'Replay of Heron, round 1' })
         .getAttribute('href'),
-    ).toBe(first)
+    ).toBe(replayPath)
     await fits(instructor)
     await instructor.keyboard.press('Escape')
     await fits(instructor)
@@ -271,20 +271,20 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     await instructor.getByRole('button', { name: 'Start the round' }).click()
     await instructor.locator('.stage canvas').waitFor()
     await end()
-    expect(await report(student).getAttribute('href')).toBe(way)
+    expect(await report(student).getAttribute('href')).toBe(reportPath)
     await fits(student)
     await instructor.getByRole('button', { name: 'Close the class' }).click()
     await instructor.getByRole('button', { name: 'Yes, close for everybody' }).click()
     for (const page of [instructor, student]) {
       await page.getByRole('heading', { name: /^The class is over/ }).waitFor()
-      expect(await report(page).getAttribute('href')).toBe(way)
+      expect(await report(page).getAttribute('href')).toBe(reportPath)
       expect(await page.getByRole('link', { name: /^Replay of Heron/ }).count()).toBe(2)
       await fits(page)
       // The links survive a reload.
       await page.reload()
-      expect(await report(page).getAttribute('href')).toBe(way)
+      expect(await report(page).getAttribute('href')).toBe(reportPath)
     }
-    await student.goto(`${at.served.url}/?code=${code}`)
+    await student.goto(`${app.served.url}/?code=${code}`)
     await student.getByRole('link', { name: 'Your rounds' }).click()
     await report(student).click()
     await expect.poll(() => student.context().pages().length).toBe(2)

@@ -7,10 +7,10 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import { needs } from '../../needs.ts'
+import { isMissing } from '../../needs.ts'
 import { play } from '../../shared/analysis/decisions.ts'
-import { barriers } from '../../shots/axe.ts'
-import { fitsAt, laptop, low, site } from '../browser.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 
 const prediction = (seat: number, answer: string, confidence: number): Input => ({
   kind: 'prediction',
@@ -24,9 +24,9 @@ const prediction = (seat: number, answer: string, confidence: number): Input => 
 const short = play(scenarios['election']!, {
   seed: 3,
   level: 'L2',
-  who: 'good',
+  strategy: 'good',
   minutes: 1,
-  more: [
+  extraInputs: [
     prediction(0, 'D', 90),
     prediction(1, 'nobody', 50),
     { kind: 'bookmark', atMs: 33_000, text: 'The first leader' },
@@ -41,13 +41,13 @@ const long = recordRound(scenarios['quorum-store']!, {
 })
 
 /** Tests the replay's timeline: bookmarks, questions and the overview of a long round. */
-describe.skipIf(needs('chromium'))('the replay timeline', () => {
-  const at = site('timeline')
+describe.skipIf(isMissing('chromium'))('the replay timeline', () => {
+  const app = setUpApp('timeline')
   const small = { width: 1024, height: 600 }
   const wide = { width: 1920, height: 1080 }
-  async function opened(name: string, recording: Recording): Promise<Page> {
-    const path = join(at.folder, name)
-    const page = await at.visit('/replay')
+  async function openReplay(name: string, recording: Recording): Promise<Page> {
+    const path = join(app.folder, name)
+    const page = await app.visit('/replay')
     writeFileSync(path, encodeRecording(recording))
     await page.locator('input[type="file"]').first().setInputFiles(path)
     await page.locator('.scrub').waitFor()
@@ -56,8 +56,8 @@ describe.skipIf(needs('chromium'))('the replay timeline', () => {
   const clock = (page: Page): Promise<string | null> => page.locator('.scrub-clock time').textContent()
 
   test('handles shortcuts as soon as the round is rendered', async () => {
-    const path = join(at.folder, 'early.jsonl')
-    const page = await at.visit('/replay')
+    const path = join(app.folder, 'early.jsonl')
+    const page = await app.visit('/replay')
     writeFileSync(path, encodeRecording(short))
     await page.evaluate(() => {
       new MutationObserver((_, observer) => {
@@ -71,7 +71,7 @@ describe.skipIf(needs('chromium'))('the replay timeline', () => {
   })
 
   test('adds, finds and names a bookmark by keyboard, and keeps it across a reload', async () => {
-    const page = await opened('short.jsonl', short)
+    const page = await openReplay('short.jsonl', short)
     const { keyboard } = page
     await page.getByRole('button', { name: 'Asked at 00:20.0: Who leads in ten seconds?' }).waitFor()
     await keyboard.press(']')
@@ -91,10 +91,10 @@ describe.skipIf(needs('chromium'))('the replay timeline', () => {
     await expect
       .poll(() => sheet.getByRole('list', { name: 'Who leads in ten seconds?' }).textContent())
       .toContain('90% sure')
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await keyboard.press('Escape')
     await page.reload()
-    await page.locator('input[type="file"]').first().setInputFiles(join(at.folder, 'short.jsonl'))
+    await page.locator('input[type="file"]').first().setInputFiles(join(app.folder, 'short.jsonl'))
     await page.getByRole('button', { name: 'Bookmark at 01:00.0: The end' }).waitFor()
     await keyboard.press('End')
     await keyboard.press('m')
@@ -102,7 +102,7 @@ describe.skipIf(needs('chromium'))('the replay timeline', () => {
   })
 
   test('shows a window of a long round above an overview, and moves it by click and keyboard', async () => {
-    const page = await opened('long.jsonl', long)
+    const page = await openReplay('long.jsonl', long)
     const slider = page.getByRole('slider', { name: 'Time of the round' })
     await expect.poll(() => slider.getAttribute('aria-valuemax')).toBe('300')
     const strip = page.getByRole('img', { name: /^The whole round/ })
@@ -116,14 +116,14 @@ describe.skipIf(needs('chromium'))('the replay timeline', () => {
     await slider.focus()
     for (let n = 0; n < 32; n++) await page.keyboard.press('PageUp')
     await expect.poll(() => slider.getAttribute('aria-valuemin')).toBe('300')
-    await fitsAt(page, [laptop, low, small, wide])
-    expect(await barriers(page)).toEqual([])
+    await expectLayoutFits(page, [LAPTOP_VIEWPORT, SHORT_VIEWPORT, small, wide])
+    expect(await findAxeViolations(page)).toEqual([])
   })
 
   test('opens at the time given in the URL', async () => {
-    const page = await at.visit('/replay#t=41500')
-    writeFileSync(join(at.folder, 'linked.jsonl'), encodeRecording(short))
-    await page.locator('input[type="file"]').first().setInputFiles(join(at.folder, 'linked.jsonl'))
+    const page = await app.visit('/replay#t=41500')
+    writeFileSync(join(app.folder, 'linked.jsonl'), encodeRecording(short))
+    await page.locator('input[type="file"]').first().setInputFiles(join(app.folder, 'linked.jsonl'))
     await expect.poll(() => clock(page)).toBe('00:41.5')
   })
 })

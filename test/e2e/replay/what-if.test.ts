@@ -9,27 +9,27 @@ import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { needs } from '../../needs.ts'
+import { isMissing } from '../../needs.ts'
 import { play } from '../../shared/analysis/decisions.ts'
-import { barriers } from '../../shots/axe.ts'
-import { fitsAt, laptop, low, site } from '../browser.ts'
-import { firstOf } from '../../draws.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
+import { sampleCases } from '../../draws.ts'
 
 const election = scenarios['election']!
 /**
  * Replays a round in which the student at A votes twice in a term. Keep it short, because what-if simulates thousands
  * of futures to the end.
  */
-const voted = (minutes: number) =>
-  replay(play(election, { seed: 68, minutes, level: 'L1', who: 'double-voter' }).recording)
-const played = voted(1)
+const replayDoubleVote = (minutes: number) =>
+  replay(play(election, { seed: 68, minutes, level: 'L1', strategy: 'double-voter' }).recording)
+const played = replayDoubleVote(1)
 const violation = played.violations[0]!
 
-describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
-  const own = site('what-if')
-  async function opened({ recording } = played): Promise<Page> {
-    const path = join(own.folder, 'double-voter.jsonl')
-    const page = await own.visit('/replay')
+describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
+  const app = setUpApp('what-if')
+  async function openReplay({ recording } = played): Promise<Page> {
+    const path = join(app.folder, 'double-voter.jsonl')
+    const page = await app.visit('/replay')
     writeFileSync(path, encodeRecording(recording))
     await page.locator('input[type="file"]').first().setInputFiles(path)
     await page.getByRole('slider').first().waitFor()
@@ -38,7 +38,7 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
   const chosen = (page: Page) => page.locator('.what-if label', { has: page.locator('input:checked') })
 
   test("opens a fork's history beside the original by keyboard, and returns", async () => {
-    const page = await opened()
+    const page = await openReplay()
     await page.keyboard.press('b')
     await page.keyboard.press('ArrowLeft')
     await page.keyboard.press('w')
@@ -59,10 +59,10 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
     await expect
       .poll(() => page.locator('.fact-list .is-parting').getByRole('img', { name: 'First difference' }).count())
       .toBe(2)
-    const [was = '', now = ''] = await page.locator('.fact-list .is-parting').allInnerTexts()
-    expect(was).not.toBe(now)
+    const [original = '', forked = ''] = await page.locator('.fact-list .is-parting').allInnerTexts()
+    expect(original).not.toBe(forked)
     expect(await page.locator('.timeline-parts').getAttribute('aria-label')).toMatch(/^They part at /)
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await page.keyboard.press('Escape')
     await page.locator('.what-if').waitFor()
     await page.keyboard.press('w')
@@ -71,7 +71,7 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
 
   test('composes a fork from faults and a misconception, and saves it as a recording that replays', async () => {
     // All faults are still to come at 00:30.
-    const page = await opened(voted(3.5))
+    const page = await openReplay(replayDoubleVote(3.5))
     const { keyboard } = page
     await keyboard.press('w')
     await page.locator('.what-if').waitFor()
@@ -81,7 +81,7 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
     await keyboard.press('Enter')
     const sheet = page.getByRole('dialog', { name: /^What if, from 00:30/ })
     await sheet.waitFor()
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await sheet.getByRole('combobox', { name: /^Fault/ }).focus()
     await keyboard.type('Pause')
     await expect.poll(() => sheet.getByRole('combobox', { name: /^Fault/ }).inputValue()).toBe('pause')
@@ -95,8 +95,8 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
       .locator('.compose-faults label')
       .filter({ has: page.locator('time') })
       .getByRole('checkbox')
-    for (const at of [0, 1]) {
-      await recorded.nth(at).focus()
+    for (const index of [0, 1]) {
+      await recorded.nth(index).focus()
       await keyboard.press('Space')
     }
     await sheet.getByText(/^Never: .*; Never: /).waitFor()
@@ -124,10 +124,10 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
     await page.getByRole('button', { name: 'Save', exact: true }).focus()
     await keyboard.press('Enter')
     const download = await downloading
-    const path = join(own.folder, 'saved.jsonl')
+    const path = join(app.folder, 'saved.jsonl')
     expect(download.suggestedFilename()).toBe('double-voter-what-if.jsonl')
     await download.saveAs(path)
-    const other = await own.visit('/replay')
+    const other = await app.visit('/replay')
     await other.locator('input[type="file"]').first().setInputFiles(path)
     await other.locator('.replay-digest').waitFor()
     await expect.poll(() => other.locator('.replay-digest').getAttribute('data-digest-ok')).toBe('true')
@@ -136,7 +136,7 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
   })
 
   test('pauses and resumes the curve, and shows the share of violating futures per invariant', async () => {
-    const page = await opened()
+    const page = await openReplay()
     const { keyboard } = page
     const button = page.locator('.what-if-stop')
     await keyboard.press('w')
@@ -145,24 +145,26 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
     await expect.poll(() => button.innerText()).toBe('Go on')
     const drawn = await page.locator('.future-path').getAttribute('d')
     const invariant = page.getByRole('combobox', { name: 'Futures that break' })
-    const broken = async (): Promise<number> =>
+    const violatingCount = async (): Promise<number> =>
       Number(/^(\d+) break/.exec(await page.locator('.what-if-grid p').innerText())?.[1] ?? -1)
     const selectedText = (): Promise<string> =>
       invariant.evaluate((select: HTMLSelectElement) => select.selectedOptions[0]?.textContent ?? '')
     await expect
       .poll(async () =>
-        (await page.locator('.what-if-grid p').innerText()).match(/\d+/g)?.reduce((sum, one) => sum + Number(one), 0),
+        (await page.locator('.what-if-grid p').innerText())
+          .match(/\d+/g)
+          ?.reduce((sum, count) => sum + Number(count), 0),
       )
       .toBe(100)
     // The initial selection is the inspected violation's invariant, which is the worst.
-    const walked = await page.locator('.walk-steps code').innerText()
-    await expect.poll(selectedText).toBe(`${walked}: ${await broken()}%`)
-    const ofVote = await broken()
+    const inspectedInvariant = await page.locator('.walk-steps code').innerText()
+    await expect.poll(selectedText).toBe(`${inspectedInvariant}: ${await violatingCount()}%`)
+    const invariantCount = await violatingCount()
     await invariant.focus()
     await keyboard.type('any')
-    await expect.poll(selectedText).toBe(`any claim: ${await broken()}%`)
-    expect(await broken()).toBeGreaterThanOrEqual(ofVote)
-    expect(await chosen(page).locator('b').innerText()).toBe(String(await broken()))
+    await expect.poll(selectedText).toBe(`any claim: ${await violatingCount()}%`)
+    expect(await violatingCount()).toBeGreaterThanOrEqual(invariantCount)
+    expect(await chosen(page).locator('b').innerText()).toBe(String(await violatingCount()))
     expect(
       await page
         .locator('.future-path')
@@ -179,12 +181,14 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
 
   test("changes a student's quorum sizes, rejects invalid ones and links to the resulting violation", async () => {
     const sets = { kind: 'act' as const, atMs: 20_000, seat: 0, action: { kind: 'set-quorum', read: 3, write: 3 } }
-    const page = await own.visit('/replay')
+    const page = await app.visit('/replay')
     const { keyboard } = page
-    const path = join(own.folder, 'quorum.jsonl')
+    const path = join(app.folder, 'quorum.jsonl')
     writeFileSync(
       path,
-      encodeRecording(play(scenarios['quorum-store']!, { seed: 5, level: 'L3', who: 'idle', more: [sets] }).recording),
+      encodeRecording(
+        play(scenarios['quorum-store']!, { seed: 5, level: 'L3', strategy: 'idle', extraInputs: [sets] }).recording,
+      ),
     )
     await page.locator('input[type="file"]').first().setInputFiles(path)
     await page.getByRole('slider').first().waitFor()
@@ -216,7 +220,7 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
     await sheet.getByRole('button', { name: 'Add this' }).focus()
     await keyboard.press('Enter')
     await sheet.getByText('A: Set R and W (1, 1), not Set R and W (3, 3)').waitFor()
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await sheet.getByRole('button', { name: 'Play a hundred futures' }).focus()
     await keyboard.press('Enter')
     await expect.poll(() => chosen(page).locator('span').innerText()).toMatch(/^A: Set R and W \(1, 1\)/)
@@ -230,7 +234,7 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
   })
 
   test("matches the simulation's hundred futures, completes the curve and shows the point of no return", async () => {
-    const page = await opened()
+    const page = await openReplay()
     const atMs = violation.atMs - 15_000
     await page.keyboard.press('b')
     await page.keyboard.press('w')
@@ -250,33 +254,34 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
         .exec(await page.locator('.what-if-grid').innerText())
         ?.slice(1)
         .map(Number) ?? []
-    await expect.poll(async () => (await sums()).reduce((sum, one) => sum + one, 0)).toBe(100)
+    await expect.poll(async () => (await sums()).reduce((sum, count) => sum + count, 0)).toBe(100)
     // The clock shows tenths of a second, so try several times within that tenth.
-    const [broken = -1] = await sums()
+    const [violatingCount = -1] = await sums()
     const near = await nowMs()
     const counts = new Set(
-      [0, 30, 60, 99].map(more => {
-        const ready = createFutureRunner(forkOriginOf(election, played, near + more), {
-          atMs: near + more,
+      [0, 30, 60, 99].map(offsetMs => {
+        const runFuture = createFutureRunner(forkOriginOf(election, played, near + offsetMs), {
+          atMs: near + offsetMs,
           changes: [],
         })
         return (
-          Array.from({ length: 100 }, (_, n) => ready(n + 1)).reduce(countFuture, NO_FUTURES).byInvariant['one-vote'] ??
-          0
+          Array.from({ length: 100 }, (_, n) => runFuture(n + 1)).reduce(countFuture, NO_FUTURES).byInvariant[
+            'one-vote'
+          ] ?? 0
         )
       }),
     )
-    expect([...counts].some(count => Math.abs(count - broken) <= 3)).toBe(true)
+    expect([...counts].some(count => Math.abs(count - violatingCount) <= 3)).toBe(true)
     // The curve has all its points long before its 6,000 futures are simulated.
     await expect
       .poll(async () => (await page.locator('.future-path').getAttribute('d'))!.split('L').length, { timeout: 60_000 })
       .toBe(60)
     await page.getByText('point of no return').waitFor()
-    expect(await page.locator('.future-grid .is-broken').count()).toBe(broken)
+    expect(await page.locator('.future-grid .is-broken').count()).toBe(violatingCount)
   })
 
   test('shows when a node could first have known the current fact', async () => {
-    const page = await opened()
+    const page = await openReplay()
     const knowledge = new CausalHistory(played.facts, played.recording.header.nodes)
     const fact = played.facts[violation.because.at(-1)!]!
     await page.keyboard.press('b')
@@ -286,7 +291,7 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
       .click()
     for (const node of ['A', 'B', 'E']) {
       await page.getByRole('radio', { name: node, exact: true }).click()
-      const says = page.getByRole('region', { name: `Could ${node} have known?` })
+      const panel = page.getByRole('region', { name: `Could ${node} have known?` })
       const first = knowledge.firstAwareAt(node, fact.n)
       const expected =
         node === fact.node
@@ -294,38 +299,40 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
           : first === null
             ? `${node} could never know`
             : `Not yet. ${node} could first know at ${formatClock(played.facts[first]!.atMs)}`
-      await expect.poll(() => says.innerText()).toContain(expected)
+      await expect.poll(() => panel.innerText()).toContain(expected)
       await expect.poll(() => page.locator('.diagram-lower').getAttribute('data-horizon')).toBe('5')
     }
   })
 
   test('shows when a node could have known a whole witness, and lists and highlights the causal path', async () => {
-    const page = await opened()
+    const page = await openReplay()
     const { facts } = played
     const knowledge = new CausalHistory(facts, played.recording.header.nodes)
     await page.keyboard.press('b')
     for (const [seat, node] of ['A', 'B', 'C', 'D', 'E'].entries()) {
       await page.keyboard.press(String(seat + 1))
-      const says = page.getByRole('region', { name: `Could ${node} have known?` })
+      const panel = page.getByRole('region', { name: `Could ${node} have known?` })
       const all = knowledge.firstAwareOfAll(node, violation.because)!
-      const way = knowledge.causalPathTo(node, all.lastLearned)!
+      const causalPath = knowledge.causalPathTo(node, all.lastLearned)!
       await expect
-        .poll(() => says.locator('p').innerText())
+        .poll(() => panel.locator('p').innerText())
         .toContain(
           `every fact that shows it ${all.awareAt <= violation.n ? 'from' : 'at'} ${formatClock(facts[all.awareAt]!.atMs)}`,
         )
       // The list includes every message on the path.
-      expect(await says.getByRole('listitem').count()).toBeGreaterThan(
-        way.filter(n => facts[n]!.kind === 'delivered').length,
+      expect(await panel.getByRole('listitem').count()).toBeGreaterThan(
+        causalPath.filter(n => facts[n]!.kind === 'delivered').length,
       )
-      await expect.poll(() => page.locator('.diagram-upper').getAttribute('data-way')).toBe(String(way.length - 1))
+      await expect
+        .poll(() => page.locator('.diagram-upper').getAttribute('data-way'))
+        .toBe(String(causalPath.length - 1))
     }
     await page.keyboard.press('0')
     await expect.poll(() => page.locator('.diagram-upper').getAttribute('data-way')).toBe('0')
   })
 
   test("fits what-if, a fork's history and the causal horizon at every size", async () => {
-    const page = await opened()
+    const page = await openReplay()
     await page.keyboard.press('b')
     await page.getByRole('radio', { name: 'C', exact: true }).click()
     for (const step of ['horizon', 'what if', 'history'] as const) {
@@ -335,14 +342,17 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
         await page.getByRole('button', { name: 'Show this history' }).click()
         await page.locator('.replay-branch').waitFor()
       }
-      await fitsAt(page, firstOf([{ width: 1024, height: 600 }, laptop, low, { width: 1920, height: 1080 }], 2))
-      expect(await barriers(page)).toEqual([])
-      await page.setViewportSize(laptop)
+      await expectLayoutFits(
+        page,
+        sampleCases([{ width: 1024, height: 600 }, LAPTOP_VIEWPORT, SHORT_VIEWPORT, { width: 1920, height: 1080 }], 2),
+      )
+      expect(await findAxeViolations(page)).toEqual([])
+      await page.setViewportSize(LAPTOP_VIEWPORT)
     }
   })
 
   test('shows that the preventing rule holds in all futures forked before the witness', async () => {
-    const page = await opened()
+    const page = await openReplay()
     const first = played.facts[violation.because[0]!]!
     await page.keyboard.press('b')
     await page.getByRole('button', { name: 'Try this rule' }).click()
@@ -356,8 +366,8 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
   test('replays a saved fork like any other recording', async () => {
     const origin = forkOriginOf(election, played, 20_000)
     const changes = [{ kind: 'play' as const, seat: 1, misconception: 'double-voter' }]
-    const path = join(own.folder, 'fork.jsonl')
-    const page = await own.visit('/replay')
+    const path = join(app.folder, 'fork.jsonl')
+    const page = await app.visit('/replay')
     const text = encodeRecording(forkToRecording(origin, runFork(origin, { atMs: 20_000, changes })))
     writeFileSync(path, text)
     await page.locator('input[type="file"]').first().setInputFiles(path)

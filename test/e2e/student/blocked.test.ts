@@ -1,19 +1,19 @@
 import { afterEach, describe, expect, test } from 'vitest'
-import { needs } from '../../needs.ts'
-import { joinAt, openAt } from '../../server/harness/classroom.ts'
-import { barriers } from '../../shots/axe.ts'
+import { isMissing } from '../../needs.ts'
+import { joinAt, openClassAt } from '../../server/harness/classroom.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
 import { BlockingProxy } from './blocking-proxy.ts'
-import { site, visit } from '../browser.ts'
+import { setUpApp, visit } from '../browser.ts'
 
 /**
  * Deadlines for the page to report the problem, including its load time. A hanging connection is abandoned after eight
  * seconds, and it takes a second attempt to distinguish a blocked network from a slow one.
  */
 const REFUSED_NOTICE_MS_MAX = 8_000
-const HANGS_MS_MAX = 16_000
+const HANGING_NOTICE_MS_MAX = 16_000
 
-describe.skipIf(needs('chromium'))('a network that blocks WebSockets', () => {
-  const at = site('blocked')
+describe.skipIf(isMissing('chromium'))('a network that blocks WebSockets', () => {
+  const app = setUpApp('blocked')
   let proxy: BlockingProxy | null = null
   afterEach(() => {
     proxy?.stop()
@@ -21,29 +21,29 @@ describe.skipIf(needs('chromium'))('a network that blocks WebSockets', () => {
 
   test.each(['refused', 'swallowed'] as const)(
     '%s: tells the student what to ask for, and joins once the block is lifted',
-    async lines => {
-      const { code, secret } = await openAt(at.served.url)
-      const instructor = await joinAt(at.served.url, code, { role: 'host', secret })
-      proxy = await BlockingProxy.before(at.served.url, lines)
-      const page = await visit(at.browser, `${proxy.url}/play?code=${code}#name=Ada`)
+    async socketMode => {
+      const { code, secret } = await openClassAt(app.served.url)
+      const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+      proxy = await BlockingProxy.start(app.served.url, socketMode)
+      const page = await visit(app.browser, `${proxy.url}/play?code=${code}#name=Ada`)
       await page
         .getByRole('heading', { name: 'This network blocks the game.' })
-        .waitFor({ timeout: lines === 'refused' ? REFUSED_NOTICE_MS_MAX : HANGS_MS_MAX })
+        .waitFor({ timeout: socketMode === 'refused' ? REFUSED_NOTICE_MS_MAX : HANGING_NOTICE_MS_MAX })
       expect(await page.locator('.blocked blockquote').innerText()).toBe(
         `Please allow WebSocket connections to ${proxy.instructor}.`,
       )
       expect(await page.getByRole('link', { name: 'Test this laptop' }).getAttribute('href')).toBe('/preflight')
-      expect(await barriers(page)).toEqual([])
-      proxy.lines = 'open'
+      expect(await findAxeViolations(page)).toEqual([])
+      proxy.socketMode = 'open'
       await page.getByRole('heading', { name: 'meet your node' }).waitFor()
       expect(instructor.lobby.here).toBe(1)
       // When blocked again during a class, the page shows a banner over its current screen.
-      proxy.lines = 'refused'
-      proxy.cut()
+      proxy.socketMode = 'refused'
+      proxy.dropSockets()
       await page
         .getByText(`allow WebSocket connections to ${proxy.instructor}`)
         .waitFor({ timeout: REFUSED_NOTICE_MS_MAX })
-      proxy.lines = 'open'
+      proxy.socketMode = 'open'
       await page.locator('.play-banner').waitFor({ state: 'detached' })
       expect(instructor.lobby.here).toBe(1)
       await page.context().close()
@@ -51,11 +51,11 @@ describe.skipIf(needs('chromium'))('a network that blocks WebSockets', () => {
   )
 
   test('is also reported in the instructor view', async () => {
-    const { code, secret } = await openAt(at.served.url)
-    proxy = await BlockingProxy.before(at.served.url, 'refused')
-    const page = await visit(at.browser, `${proxy.url}/host#${code}.${secret}`)
+    const { code, secret } = await openClassAt(app.served.url)
+    proxy = await BlockingProxy.start(app.served.url, 'refused')
+    const page = await visit(app.browser, `${proxy.url}/host#${code}.${secret}`)
     await page.getByText('hand this on to whoever runs the network').waitFor({ timeout: REFUSED_NOTICE_MS_MAX })
-    proxy.lines = 'open'
+    proxy.socketMode = 'open'
     await page.getByRole('button', { name: 'Close the class' }).waitFor()
     await page.context().close()
   })

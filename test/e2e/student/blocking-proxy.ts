@@ -4,62 +4,62 @@ import { connect } from 'node:net'
 import type { Socket } from 'node:net'
 
 /** How the proxy treats WebSocket upgrades: it forwards them, rejects them at once or lets them hang. */
-export type Lines = 'open' | 'refused' | 'swallowed'
+export type SocketMode = 'open' | 'refused' | 'swallowed'
 
 /** Simulates a school's proxy: it forwards HTTP requests and treats WebSockets according to `socketMode`. */
 export class BlockingProxy {
-  lines: Lines
+  socketMode: SocketMode
   /** Path prefix. Only requests below it are forwarded, with the prefix removed. */
   path = ''
   /** `Host` header to send upstream, or null to pass on the original. */
   hostOverride: string | null = null
   /** Status with which the proxy itself answers join requests, or null to forward them. */
-  answersJoins: number | null = null
+  joinStatusOverride: number | null = null
   /** URLs requested outside `path`. */
-  readonly astray: string[] = []
+  readonly requestsOutsidePath: string[] = []
   readonly #port: number
   readonly #server = createServer()
   readonly #sockets = new Set<Socket>()
 
-  private constructor(port: number, lines: Lines) {
+  private constructor(port: number, socketMode: SocketMode) {
     this.#port = port
-    this.lines = lines
+    this.socketMode = socketMode
     this.#server.on('request', (request, response) => {
       const { method, url = '' } = request
       const path = url.slice(this.path.length)
       const headers = { ...request.headers, host: this.hostOverride ?? request.headers.host }
       if (!url.startsWith(`${this.path}/`)) {
-        this.astray.push(url)
+        this.requestsOutsidePath.push(url)
         return void response.writeHead(404).end()
       }
-      if (this.answersJoins !== null && path.startsWith('/matchmake/'))
-        return void response.writeHead(this.answersJoins, { 'content-type': 'text/html' }).end('<h1>Proxy</h1>')
-      const passed = httpRequest({ host: '127.0.0.1', port, method, path, headers }, answer => {
-        response.writeHead(answer.statusCode ?? 502, answer.headers)
-        answer.pipe(response)
+      if (this.joinStatusOverride !== null && path.startsWith('/matchmake/'))
+        return void response.writeHead(this.joinStatusOverride, { 'content-type': 'text/html' }).end('<h1>Proxy</h1>')
+      const upstreamRequest = httpRequest({ host: '127.0.0.1', port, method, path, headers }, upstreamResponse => {
+        response.writeHead(upstreamResponse.statusCode ?? 502, upstreamResponse.headers)
+        upstreamResponse.pipe(response)
       })
-      passed.on('error', () => response.destroy())
-      request.pipe(passed)
+      upstreamRequest.on('error', () => response.destroy())
+      request.pipe(upstreamRequest)
     })
     this.#server.on('upgrade', (request, socket: Socket) => {
       this.#sockets.add(socket)
       socket.on('error', () => socket.destroy())
-      if (this.lines === 'refused')
+      if (this.socketMode === 'refused')
         return void socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Length: 0\r\n\r\n')
-      if (this.lines === 'swallowed') return
-      const on = connect(this.#port, '127.0.0.1')
-      on.on('error', () => socket.destroy())
-      on.write(
-        `GET ${request.url?.slice(this.path.length)} HTTP/1.1\r\n${request.rawHeaders.map((part, at) => part + (at % 2 === 0 ? ': ' : '\r\n')).join('')}\r\n`,
+      if (this.socketMode === 'swallowed') return
+      const upstream = connect(this.#port, '127.0.0.1')
+      upstream.on('error', () => socket.destroy())
+      upstream.write(
+        `GET ${request.url?.slice(this.path.length)} HTTP/1.1\r\n${request.rawHeaders.map((part, index) => part + (index % 2 === 0 ? ': ' : '\r\n')).join('')}\r\n`,
       )
-      on.pipe(socket).pipe(on)
-      socket.on('close', () => on.destroy())
+      upstream.pipe(socket).pipe(upstream)
+      socket.on('close', () => upstream.destroy())
     })
   }
 
   /** Starts a proxy in front of the server at `url`. */
-  static async before(url: string, lines: Lines): Promise<BlockingProxy> {
-    const proxy = new BlockingProxy(Number(new URL(url).port), lines)
+  static async start(url: string, socketMode: SocketMode): Promise<BlockingProxy> {
+    const proxy = new BlockingProxy(Number(new URL(url).port), socketMode)
     proxy.#server.listen(0, '127.0.0.1')
     await once(proxy.#server, 'listening')
     return proxy
@@ -75,13 +75,13 @@ export class BlockingProxy {
   }
 
   /** Destroys all open and hanging WebSocket connections. */
-  cut(): void {
+  dropSockets(): void {
     for (const socket of this.#sockets) socket.destroy()
     this.#sockets.clear()
   }
 
   stop(): void {
-    this.cut()
+    this.dropSockets()
     this.#server.close()
     this.#server.closeAllConnections()
   }

@@ -1,41 +1,41 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { needs } from '../../needs.ts'
-import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
+import { isMissing } from '../../needs.ts'
+import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
-import { laptop, low, site } from '../browser.ts'
-import { Air } from '../../server/harness/air.ts'
-import { plate } from './sliders.ts'
+import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
+import { FlakyProxy } from '../../server/harness/air.ts'
+import { statePanelValue } from './sliders.ts'
 import { joinByLink, joinFromStartPage, openClass } from '../journeys/steps.ts'
 
 /** Tests the student pages in a real browser against a real server. The instructor connects through the SDK. */
 
-const lowScreens = [low, { width: 1024, height: 600 }]
+const lowScreens = [SHORT_VIEWPORT, { width: 1024, height: 600 }]
 
-describe.skipIf(needs('chromium'))('a student', () => {
+describe.skipIf(isMissing('chromium'))('a student', () => {
   /** Seed of the next rounds. */
   let seed = 1
-  const at = site('play', () => ({ gracePeriodMs: 60_000, newSeed: () => seed }))
+  const app = setUpApp('play', () => ({ gracePeriodMs: 60_000, newSeed: () => seed }))
 
-  const joinFromStart = (page: Page, code: string, name: string, url = at.served.url): Promise<Page> =>
+  const joinFromStart = (page: Page, code: string, name: string, url = app.served.url): Promise<Page> =>
     joinFromStartPage(page, url, code, name)
-  const classWithInstructor = () => openClass(at)
-  const joined = (code: string): Promise<Page> => joinByLink(at, code)
+  const classWithInstructor = () => openClass(app)
+  const joinClass = (code: string): Promise<Page> => joinByLink(app, code)
 
-  async function toRound(instructor: TestPage, page: Page): Promise<void> {
-    await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
-    await done(instructor.command({ kind: 'brief' }))
+  async function startRoundFor(instructor: TestPage, page: Page): Promise<void> {
+    await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
+    await expectOk(instructor.command({ kind: 'brief' }))
     await page.getByText('Rules of an election').waitFor()
-    await done(instructor.command({ kind: 'start', chaos: false }))
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
     await page.getByRole('region', { name: 'Peers tell you' }).waitFor()
   }
 
   /** Raises the timeout slider of the open form by one second and submits it. */
-  const anotherTimeout = async (page: Page): Promise<void> => {
+  const increaseTimeout = async (page: Page): Promise<void> => {
     const seconds = Number(await page.getByLabel('Wait for a leader').inputValue()) / 1_000
     await page.getByLabel('Wait for a leader').press('ArrowRight')
     await page.keyboard.press('Enter')
-    await plate(page, 'Timeout')
+    await statePanelValue(page, 'Timeout')
       .getByText(`${seconds + 1} s`)
       .waitFor()
   }
@@ -66,39 +66,39 @@ describe.skipIf(needs('chromium'))('a student', () => {
       )
       expect(await overflowing(page)).toEqual([])
     }
-    await page.setViewportSize(laptop)
+    await page.setViewportSize(LAPTOP_VIEWPORT)
   }
 
   test('joins, is briefed, starts an election and reaches the replay, with no screen scrolling', async () => {
     const { code, instructor } = await classWithInstructor()
-    const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
+    const page = await joinFromStart(await app.laptop(), code, 'Brisk Otter')
     await page.getByText('You are A.').first().waitFor()
     await fits(page)
-    await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
-    await done(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
+    await expectOk(instructor.command({ kind: 'brief' }))
     await page.getByText('Your cluster needs one leader').waitFor()
     await fits(page)
-    await done(instructor.command({ kind: 'start', chaos: false }))
-    await plate(page, 'Role').getByText('Follower').waitFor()
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
+    await statePanelValue(page, 'Role').getByText('Follower').waitFor()
     await page.locator('.stage canvas').waitFor()
     await fits(page)
     await page.keyboard.press('5')
-    await plate(page, 'Role').getByText('Candidate').waitFor()
-    expect(await plate(page, 'Term').textContent()).toBe('1')
-    expect(await plate(page, 'Voted for').textContent()).toBe('A')
+    await statePanelValue(page, 'Role').getByText('Candidate').waitFor()
+    expect(await statePanelValue(page, 'Term').textContent()).toBe('1')
+    expect(await statePanelValue(page, 'Voted for').textContent()).toBe('A')
     const acted = instructor
       .all('facts')
       .flatMap(({ facts }) => facts)
       .find(fact => fact.kind === 'acted' && fact.rule === null)
     expect(acted).toMatchObject({ node: 'A', action: { kind: 'stand' } })
     await fits(page)
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     await page.getByText('The round is over.').waitFor()
-    const way = page.getByRole('link', { name: 'Watch your cluster from above' })
-    await way.waitFor()
+    const replayLink = page.getByRole('link', { name: 'Watch your cluster from above' })
+    await replayLink.waitFor()
     await fits(page)
     const recording = await fetch(
-      `${at.served.url}/api/recordings/${(await way.getAttribute('href'))?.split('/').pop()}`,
+      `${app.served.url}/api/recordings/${(await replayLink.getAttribute('href'))?.split('/').pop()}`,
     )
     expect(await recording.text()).toContain('netsplit-recording')
     await expect.poll(() => page.locator('.debrief-questions li').count()).toBe(3)
@@ -106,46 +106,46 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('gets a form for an action that needs a number, cancelled by Escape and submitted by Enter', async () => {
     const { code, instructor } = await classWithInstructor()
-    const page = await joined(code)
-    await toRound(instructor, page)
-    await done(instructor.command({ kind: 'pause' }))
+    const page = await joinClass(code)
+    await startRoundFor(instructor, page)
+    await expectOk(instructor.command({ kind: 'pause' }))
     await page.getByRole('button', { name: 'Change timeout' }).waitFor()
     await page.keyboard.press('6')
     // The slider starts at the current timeout. A round's first timeout may be below the slider's minimum.
-    const seconds = Number.parseInt((await plate(page, 'Timeout').textContent()) ?? '', 10)
+    const seconds = Number.parseInt((await statePanelValue(page, 'Timeout').textContent()) ?? '', 10)
     expect(Number(await page.getByLabel('Wait for a leader').inputValue())).toBe(Math.max(10, seconds) * 1_000)
     await page.keyboard.press('Escape')
     await page.getByLabel('Wait for a leader').waitFor({ state: 'detached' })
-    await done(instructor.command({ kind: 'resume' }))
+    await expectOk(instructor.command({ kind: 'resume' }))
     await page.keyboard.press('6')
-    await anotherTimeout(page)
+    await increaseTimeout(page)
   })
 
   test('redirects a client, choosing a peer by letter if no leader is known', async () => {
     const { code, instructor } = await classWithInstructor()
-    const page = await joined(code)
+    const page = await joinClass(code)
     // Clients pick nodes at random. With this seed, one reaches this node after a second.
     seed = 168
-    await toRound(instructor, page)
+    await startRoundFor(instructor, page)
     seed = 1
     await page.getByRole('button', { name: 'Redirect' }).waitFor()
-    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
     await page.getByRole('button', { name: 'Redirect' }).click()
     // The peer picker appears only if no leader is known yet, so wait for either outcome.
-    const asks = page.getByRole('group', { name: 'To whom?' })
+    const peerPicker = page.getByRole('group', { name: 'To whom?' })
     const sent = page.locator('.answers').getByText(/sent on to [ABC]/)
-    await asks.or(sent).first().waitFor()
-    if ((await asks.count()) > 0) await page.keyboard.press('c')
+    await peerPicker.or(sent).first().waitFor()
+    if ((await peerPicker.count()) > 0) await page.keyboard.press('c')
     await sent.waitFor()
   })
 
   test('who joins late is pointed to the rule sheet, with the screen, mission, level and glossary', async () => {
     const { code, instructor } = await classWithInstructor()
-    const first = await joined(code)
-    await toRound(instructor, first)
+    const first = await joinClass(code)
+    await startRoundFor(instructor, first)
     // The class URL, as typed from the projector view.
-    const page = await at.laptop()
-    await page.goto(`${at.served.url}/${code.toLowerCase()}`)
+    const page = await app.laptop()
+    await page.goto(`${app.served.url}/${code.toLowerCase()}`)
     await page.getByRole('button', { name: 'Join the class' }).click()
     await page.getByText('The round is under way. Press ?').waitFor()
     await page.keyboard.press('?')
@@ -166,48 +166,48 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('without a seat is offered practice, whether returning to a full round or joining it', async () => {
     const { code, instructor } = await classWithInstructor()
-    const page = await joined(code)
-    const back = page.url()
+    const page = await joinClass(code)
+    const seatUrl = page.url()
     await page.goto('about:blank')
     await expect.poll(() => instructor.lobby.here).toBe(0)
-    for (const name of ['Ada', 'Bo', 'Cy']) await joinAt(at.served.url, code, { role: 'student', name })
-    await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
-    await done(instructor.command({ kind: 'brief' }))
-    await done(instructor.command({ kind: 'start', chaos: false }))
-    await page.goto(back)
+    for (const name of ['Ada', 'Bo', 'Cy']) await joinAt(app.served.url, code, { role: 'student', name })
+    await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
+    await page.goto(seatUrl)
     await page.getByText('Every seat of this round is taken.').waitFor()
     await fits(page)
     expect(await page.getByRole('link', { name: 'Practise alone' }).getAttribute('href')).toBe('/solo')
     await page.getByRole('button', { name: 'Play the 90 seconds' }).click()
     await page.getByText('1 of 10').waitFor()
-    const late = await at.laptop()
-    await late.goto(`${at.served.url}/play?code=${code}#name=Late`)
+    const late = await app.laptop()
+    await late.goto(`${app.served.url}/play?code=${code}#name=Late`)
     await late.getByText('This class is full').waitFor()
     expect(await late.getByRole('link', { name: 'Play the 90 seconds' }).getAttribute('href')).toBe('/solo#tutorial')
     // The tutorial closes when the class moves on.
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     await page.getByText('The round is over.').waitFor()
   })
 
   test('is told when the network silently fails and when it returns', async () => {
     const { code, instructor } = await classWithInstructor()
-    const air = await Air.to(() => at.served.running.port)
-    const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter', air.url)
-    await toRound(instructor, page)
+    const proxy = await FlakyProxy.to(() => app.served.running.port)
+    const page = await joinFromStart(await app.laptop(), code, 'Brisk Otter', proxy.url)
+    await startRoundFor(instructor, page)
     await page.locator('.stage-host canvas').waitFor()
-    air.leaveRange()
+    proxy.goOffline()
     await page.getByText('Your network is gone', { exact: true }).waitFor()
-    air.comeBack()
+    proxy.goOnline()
     await page.getByText('You are back. Nothing you did was lost.').waitFor()
     await page.getByRole('button', { name: 'Change timeout' }).click()
-    await anotherTimeout(page)
+    await increaseTimeout(page)
     await page.close()
-    air.close()
+    proxy.close()
   })
 
   test('who presses Back is offered the same seat instead of a second one', async () => {
     const { code, instructor } = await classWithInstructor()
-    const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
+    const page = await joinFromStart(await app.laptop(), code, 'Brisk Otter')
     await page.getByText('You are A.').first().waitFor()
     await page.goBack()
     await page.getByRole('button', { name: 'Back to your seat, Brisk Otter' }).click()
@@ -219,36 +219,36 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   test('can move the seat and its state to another laptop by URL', async () => {
     const { code, instructor } = await classWithInstructor()
-    const first = await joined(code)
+    const first = await joinClass(code)
     await fits(first)
-    await toRound(instructor, first)
+    await startRoundFor(instructor, first)
     await first.keyboard.press('5')
-    await plate(first, 'Role').getByText('Candidate').waitFor()
+    await statePanelValue(first, 'Role').getByText('Candidate').waitFor()
     const address = first.url()
-    const second = await at.laptop()
+    const second = await app.laptop()
     await second.goto(address)
     await second.getByRole('button', { name: 'Yes, I am' }).click()
-    await plate(second, 'You are').getByText('A').waitFor()
-    await plate(second, 'Role').getByText('Candidate').waitFor()
+    await statePanelValue(second, 'You are').getByText('A').waitFor()
+    await statePanelValue(second, 'Role').getByText('Candidate').waitFor()
     await first.getByText('This seat was opened in another tab').waitFor()
     expect(instructor.lobby.here).toBe(1)
     // An unknown token is rejected and does not overwrite the stored seat.
     await second.goto(address.replace(/seat=[^&]+/, `seat=${'0'.repeat(16)}.${'x'.repeat(24)}`))
     await second.getByRole('button', { name: 'Take that seat instead' }).click()
     await second.getByRole('button', { name: 'Join again' }).waitFor()
-    await second.goto(`${at.served.url}/play?code=${code}`)
-    await plate(second, 'You are').getByText('A').waitFor()
+    await second.goto(`${app.served.url}/play?code=${code}`)
+    await statePanelValue(second, 'You are').getByText('A').waitFor()
   })
 
   test('sees a countdown and a prediction question after a crash, and restarts with the persisted state', async () => {
     const { code, instructor } = await classWithInstructor()
-    const page = await joined(code)
-    await toRound(instructor, page)
+    const page = await joinClass(code)
+    await startRoundFor(instructor, page)
     await page.keyboard.press('5')
-    await plate(page, 'Role').getByText('Candidate').waitFor()
+    await statePanelValue(page, 'Role').getByText('Candidate').waitFor()
     // Run slowly, so that a slow machine can check everything before the restart.
-    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
-    await done(
+    await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
+    await expectOk(
       instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 15_000 }),
     )
     await page.getByRole('heading', { name: 'You have crashed.' }).waitFor()
@@ -258,16 +258,16 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await page.locator('.prediction').getByRole('radio', { name: 'Term' }).click()
     await page.locator('.prediction').getByRole('radio', { name: 'Certain' }).click()
     await fits(page)
-    await done(instructor.command({ kind: 'speed', speed: 4 }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
     await page.getByRole('heading', { name: 'You have crashed.' }).waitFor({ state: 'detached' })
-    await plate(page, 'Role').getByText('Follower').waitFor()
-    expect(Number(await plate(page, 'Term').textContent())).toBeGreaterThanOrEqual(1)
+    await statePanelValue(page, 'Role').getByText('Follower').waitFor()
+    expect(Number(await statePanelValue(page, 'Term').textContent())).toBeGreaterThanOrEqual(1)
     expect(await page.locator('.said').textContent()).toMatch(/(Votes|Timeout).* You were certain\./)
   })
 
   test('gets the dark theme by default, and a chosen theme persists', async () => {
     const { code } = await classWithInstructor()
-    const page = await joined(code)
+    const page = await joinClass(code)
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark')
     await page.getByRole('button', { name: 'Light colours' }).click()
     expect(await page.locator('html').getAttribute('data-theme')).toBe('light')
@@ -277,17 +277,17 @@ describe.skipIf(needs('chromium'))('a student', () => {
   })
 
   test('who presses Join before the lookup finishes joins as soon as it does', async () => {
-    const page = await at.laptop()
-    const { code } = await openAt(at.served.url)
+    const page = await app.laptop()
+    const { code } = await openClassAt(app.served.url)
     let answer = (): void => undefined
-    const answered = new Promise<void>(wake => {
-      answer = wake
+    const answered = new Promise<void>(resolve => {
+      answer = resolve
     })
     await page.route(`**/api/classes/${code}`, async route => {
       await answered
       await route.continue()
     })
-    await page.goto(at.served.url)
+    await page.goto(app.served.url)
     await page.getByLabel('Code on the wall').pressSequentially(code)
     await page.keyboard.press('Enter')
     await page.getByText('You go in as soon as it is found.').waitFor()

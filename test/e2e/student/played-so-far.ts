@@ -6,7 +6,7 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 
 /** Opens `/solo` with a recording restored and paused at `untilMs`, as after a reload. */
-export async function takeUp(
+export async function resumeSoloRound(
   page: Page,
   mission: Mission,
   { header, entries }: Recording,

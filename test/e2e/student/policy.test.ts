@@ -1,25 +1,30 @@
 import { describe, expect, test } from 'vitest'
-import { needs } from '../../needs.ts'
-import { site } from '../browser.ts'
-import { seatedIn } from './seated.ts'
-import { metricRow, fits, now, plate } from './sliders.ts'
+import { isMissing } from '../../needs.ts'
+import { setUpApp } from '../browser.ts'
+import { startRoundWithStudents } from './seated.ts'
+import { metricRow, expectSlidersFit, metricValue, statePanelValue } from './sliders.ts'
 
 /** Tests a round at L3, with its sliders and the cluster's metrics. */
-describe.skipIf(needs('chromium'))('tuning parameters at L3', () => {
-  const at = site('policy')
+describe.skipIf(isMissing('chromium'))('tuning parameters at L3', () => {
+  const app = setUpApp('policy')
 
   test('heartbeat: sets the interval and a per-peer value by keyboard, and disables sliders offline', async () => {
     const {
       pages: [ada, bo],
-    } = await seatedIn(at, ['Ada', 'Bo'], { scenario: 'heartbeat', level: 'L3', clusterSize: 5, minutes: 10 })
+    } = await startRoundWithStudents(app, ['Ada', 'Bo'], {
+      scenario: 'heartbeat',
+      level: 'L3',
+      clusterSize: 5,
+      minutes: 10,
+    })
     const interval = ada.getByRole('slider', { name: 'Beat every' })
     expect(await interval.getAttribute('aria-valuetext')).toBe('6 s')
     // A metric has a previous value only if it existed when the parameter was set.
-    await now(ada, 'Right beliefs').waitFor()
+    await metricValue(ada, 'Right beliefs').waitFor()
     await interval.focus()
     await ada.keyboard.press('ArrowLeft')
     await ada.keyboard.press('ArrowLeft')
-    await plate(ada, 'You beat every').getByText('4 s').waitFor()
+    await statePanelValue(ada, 'You beat every').getByText('4 s').waitFor()
     await metricRow(ada, 'Right beliefs')
       .getByText(/was \d+%/)
       .waitFor()
@@ -28,21 +33,21 @@ describe.skipIf(needs('chromium'))('tuning parameters at L3', () => {
     await ada.keyboard.press('Enter')
     await ada.locator('.open-slider', { hasText: 'set it for C' }).waitFor()
     await expect.poll(() => ada.locator('.open-slider').count()).toBe(3)
-    const wait = ada.getByRole('slider', { name: 'All timeouts' })
-    await wait.focus()
+    const timeoutSlider = ada.getByRole('slider', { name: 'All timeouts' })
+    await timeoutSlider.focus()
     await ada.keyboard.press('Home')
-    const minText = (await wait.getAttribute('aria-valuetext')) ?? ''
-    await plate(ada, 'Timeouts').getByText(minText, { exact: true }).waitFor()
+    const minText = (await timeoutSlider.getAttribute('aria-valuetext')) ?? ''
+    await statePanelValue(ada, 'Timeouts').getByText(minText, { exact: true }).waitFor()
     // Bo's heartbeat interval exceeds Ada's timeout, so she keeps suspecting him whatever the network does.
-    const mistakes = now(ada, 'False alarms a minute')
+    const mistakes = metricValue(ada, 'False alarms a minute')
     const before = await mistakes.textContent()
     await bo.getByRole('slider', { name: 'Beat every' }).focus()
     await bo.keyboard.press('End')
-    await plate(bo, 'You beat every').getByText('12 s').waitFor()
+    await statePanelValue(bo, 'You beat every').getByText('12 s').waitFor()
     await expect.poll(() => mistakes.textContent(), { timeout: 30_000 }).not.toBe(before)
-    await fits(ada)
+    await expectSlidersFit(ada)
     // Her value stays until she returns control to the rule.
-    expect(await wait.getAttribute('aria-valuetext')).toBe(minText)
+    expect(await timeoutSlider.getAttribute('aria-valuetext')).toBe(minText)
     const handBack = ada.getByRole('button', { name: 'All timeouts: let its rule set it again' })
     expect((await handBack.boundingBox())?.height ?? 0).toBeGreaterThanOrEqual(41)
     await handBack.click()
@@ -50,7 +55,7 @@ describe.skipIf(needs('chromium'))('tuning parameters at L3', () => {
       .locator('.open-slider', { hasText: 'All timeouts' })
       .locator('.open-slider-value', { hasText: 'by its rule' })
       .waitFor()
-    await expect.poll(() => wait.getAttribute('aria-valuetext')).not.toBe(minText)
+    await expect.poll(() => timeoutSlider.getAttribute('aria-valuetext')).not.toBe(minText)
     await ada.context().setOffline(true)
     await ada.locator('.open-slider.is-refused').first().waitFor()
     expect(await interval.getAttribute('aria-disabled')).toBe('true')

@@ -1,20 +1,20 @@
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { fitsAt, laptop, low } from '../browser.ts'
+import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT } from '../browser.ts'
 
 /** Locators and layout checks for a student's page, mainly at L3. */
 
-export const plate = (page: Page, label: string) =>
+export const statePanelValue = (page: Page, label: string) =>
   page.locator('.plate > div', { has: page.locator('dt', { hasText: label }) }).locator('dd b')
 export const metricRow = (page: Page, title: string) => page.locator('.policy-figures tr', { hasText: title })
-export const now = (page: Page, title: string) => metricRow(page, title).locator('.figure-now')
+export const metricValue = (page: Page, title: string) => metricRow(page, title).locator('.figure-now')
 
 /** Asserts that nothing is clipped and that every slider is tall enough for touch. */
-export async function fits(page: Page): Promise<void> {
-  await fitsAt(page, [laptop, low])
+export async function expectSlidersFit(page: Page): Promise<void> {
+  await expectLayoutFits(page, [LAPTOP_VIEWPORT, SHORT_VIEWPORT])
   for (const box of await page.locator('.open-slider input').all())
     expect((await box.boundingBox())?.height ?? 0).toBeGreaterThanOrEqual(41)
   for (const box of await page.locator('.open-slider').all())
     expect((await box.boundingBox())?.height ?? 0).toBeGreaterThanOrEqual(44)
-  await page.setViewportSize(laptop)
+  await page.setViewportSize(LAPTOP_VIEWPORT)
 }

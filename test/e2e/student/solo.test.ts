@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
-import { needs } from '../../needs.ts'
-import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
-import { barriers } from '../../shots/axe.ts'
-import { site } from '../browser.ts'
+import { isMissing } from '../../needs.ts'
+import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { setUpApp } from '../browser.ts'
 import { CONFIRM_MS_MIN } from '#client/model/student/selection.ts'
 
-describe.skipIf(needs('chromium'))('solo practice', () => {
-  const at = site('solo')
+describe.skipIf(isMissing('chromium'))('solo practice', () => {
+  const app = setUpApp('solo')
 
   test('completes the tutorial by mouse within ninety seconds', async () => {
-    const page = await at.visit('/solo#tutorial')
+    const page = await app.visit('/solo#tutorial')
     const coach = page.locator('.coach')
     const step = (n: number) => coach.getByText(`${n} of 10`, { exact: true }).waitFor()
-    const began = Date.now()
+    const startedAtMs = Date.now()
     await step(1)
     await page.getByRole('button', { name: 'Say hello' }).click()
     await step(2)
@@ -26,18 +26,18 @@ describe.skipIf(needs('chromium'))('solo practice', () => {
     await step(7)
     await page.getByRole('button', { name: 'Trust again' }).click()
     await step(9)
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await page.getByRole('button', { name: 'Answer' }).click()
     await step(10)
-    expect(Date.now() - began).toBeLessThan(90_000)
+    expect(Date.now() - startedAtMs).toBeLessThan(90_000)
     await page.getByRole('button', { name: 'Done' }).click()
     await page.getByRole('heading', { name: 'Practise alone' }).waitFor()
   })
 
   test('plays a round with a hidden misconception offline, and opens its replay once online', async () => {
-    const page = await at.visit('/solo?mission=heartbeat&level=L1&seed=4711')
+    const page = await app.visit('/solo?mission=heartbeat&level=L1&seed=4711')
     await page.getByRole('button', { name: 'Start' }).waitFor()
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await page.waitForLoadState('networkidle')
     const requestedUrls: string[] = []
     page.on('request', request => requestedUrls.push(request.url()))
@@ -53,16 +53,16 @@ describe.skipIf(needs('chromium'))('solo practice', () => {
     await page.locator('.stage-label', { hasText: 'suspected' }).first().waitFor({ state: 'attached' })
     const clock = page.locator('.round-timer b')
     await page.getByRole('button', { name: 'Pause' }).click()
-    const stood = await clock.innerText()
+    const pausedTime = await clock.innerText()
     await page.waitForTimeout(1_500)
-    expect(await clock.innerText()).toBe(stood)
+    expect(await clock.innerText()).toBe(pausedTime)
     await page.getByRole('button', { name: 'Go on' }).click()
-    await expect.poll(() => clock.innerText()).not.toBe(stood)
+    await expect.poll(() => clock.innerText()).not.toBe(pausedTime)
     await page.getByRole('button', { name: 'I know who' }).click()
     await page.getByRole('heading', { name: 'Who believed something wrong?' }).waitFor()
     await page.getByRole('radio', { name: 'B', exact: true }).click()
     await page.getByRole('radio', { name: 'It will be back in a moment' }).check()
-    expect(await barriers(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await page.getByRole('button', { name: 'That is my answer' }).click()
     await page.locator('.solo-hunt blockquote').waitFor()
     await page.getByRole('button', { name: 'Lift the fog' }).click()
@@ -90,9 +90,9 @@ describe.skipIf(needs('chromium'))('solo practice', () => {
   })
 
   test('offers the tutorial in the lobby, and leaves it when the class moves on', async () => {
-    const { code, secret } = await openAt(at.served.url, 'A class')
-    const instructor = await joinAt(at.served.url, code, { role: 'host', secret })
-    const page = await at.visit(`/?code=${code}`)
+    const { code, secret } = await openClassAt(app.served.url, 'A class')
+    const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+    const page = await app.visit(`/?code=${code}`)
     await page.getByRole('button', { name: 'Join the class' }).click()
     await page.getByRole('button', { name: 'Play the 90 seconds' }).click()
     await page.getByText('1 of 10').waitFor()
@@ -103,7 +103,7 @@ describe.skipIf(needs('chromium'))('solo practice', () => {
     await page.getByRole('button', { name: 'Say hello' }).waitFor()
     await page.keyboard.press('1')
     await page.getByText('2 of 10').waitFor()
-    await done(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'brief' }))
     await page.getByText('Your mission').waitFor()
     expect(await page.locator('.coach').count()).toBe(0)
   })

@@ -1,37 +1,37 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { ProjectorView } from '#shared/wire/messages.ts'
-import { classOf, done, factsOf, joinAt, serve, startRound, until } from '../harness/classroom.ts'
-import type { Served } from '../harness/classroom.ts'
+import { createTestClass, expectOk, factsOf, joinAt, startTestServer, startRound, until } from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
 
-let served: Served
+let server: TestServer
 beforeAll(async () => {
-  served = await serve()
+  server = await startTestServer()
 })
 afterAll(async () => {
-  await served.stop()
+  await server.stop()
 })
 
 const fetchProjectorView = async (
   code: string,
   key: string,
 ): Promise<{ status: number; body: ProjectorView & { error?: string }; text: string }> => {
-  const answer = await fetch(`${served.url}/api/wall/${code}`, { headers: { authorization: `Bearer ${key}` } })
-  const text = await answer.text()
-  return { status: answer.status, body: JSON.parse(text) as ProjectorView, text }
+  const response = await fetch(`${server.url}/api/wall/${code}`, { headers: { authorization: `Bearer ${key}` } })
+  const text = await response.text()
+  return { status: response.status, body: JSON.parse(text) as ProjectorView, text }
 }
 
 describe('several instructor pages', () => {
   test('lets two devices run one class without replacing each other', async () => {
-    const { opened, instructor, students } = await classOf(served.url, 2)
-    const tablet = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
+    const { opened, instructor, students } = await createTestClass(server.url, 2)
+    const tablet = await joinAt(server.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
     expect((await instructor.first('hosts', ({ pages }) => pages === 2)).pages).toBe(2)
     await startRound(instructor, 3)
     // Sequence numbers are per device, so both start at 1.
-    await done(
+    await expectOk(
       tablet.command({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['A'] }, durationMs: 20_000 }, 1),
     )
-    await done(
+    await expectOk(
       instructor.command({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['B'] }, durationMs: 20_000 }),
     )
     const ids = await until('both faults', () => {
@@ -53,30 +53,30 @@ describe('several instructor pages', () => {
     expect((await instructor.first('hosts', ({ pages }) => pages === 1)).pages).toBe(1)
     expect(instructor.closed).toBeNull()
     // The same device replaces its earlier page and continues its sequence numbers.
-    const again = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
+    const again = await joinAt(server.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
     expect((await again.first('hostWelcome')).nextSeq).toBe(2)
-    const newer = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
+    const newer = await joinAt(server.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
     await until('the older page to be closed', () => again.closed)
     expect(again.closed?.code).toBe(4100)
     expect(newer.closed).toBeNull()
-    expect(students.every(one => one.all('hosts').length === 0)).toBe(true)
+    expect(students.every(page => page.all('hosts').length === 0)).toBe(true)
   })
 
   test('lets a co-instructor do everything but close the class, and sends them no keys', async () => {
-    const { opened, instructor } = await classOf(served.url, 1)
+    const { opened, instructor } = await createTestClass(server.url, 1)
     const { links } = await instructor.first('hostWelcome')
     if (links === null) throw new Error('the host was told no keys')
-    const co = await joinAt(served.url, opened.code, { role: 'host', secret: links.coInstructor, device: 'co' })
+    const co = await joinAt(server.url, opened.code, { role: 'host', secret: links.coInstructor, device: 'co' })
     expect((await co.first('hostWelcome')).links).toBeNull()
     await startRound(co, 3)
-    await done(co.command({ kind: 'end' }))
+    await expectOk(co.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     expect(await co.command({ kind: 'close' })).toEqual({ ok: false, reason: 'Only the host can end the class.' })
-    await expect(joinAt(served.url, opened.code, { role: 'host', secret: links.projector })).rejects.toMatchObject({
+    await expect(joinAt(server.url, opened.code, { role: 'host', secret: links.projector })).rejects.toMatchObject({
       code: 403,
     })
     expect(new Set([opened.secret, links.coInstructor, links.projector]).size).toBe(3)
-    await done(instructor.command({ kind: 'close' }))
+    await expectOk(instructor.command({ kind: 'close' }))
   })
 
   test('does not set back the round timer when a page joins mid-round', async () => {
@@ -84,27 +84,27 @@ describe('several instructor pages', () => {
       opened,
       instructor,
       students: [student],
-    } = await classOf(served.url, 1)
+    } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
     await wait(700)
-    const { lobby } = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'late' })
+    const { lobby } = await joinAt(server.url, opened.code, { role: 'host', secret: opened.secret, device: 'late' })
     const { elapsedMs } = lobby
     expect(elapsedMs).toBeGreaterThan(0)
     await until("the same time at the student's page", () => student?.lobby.elapsedMs === elapsedMs, 500)
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 })
 
 describe('the projector view', () => {
   test('never shows names, and hides safety and violations until the round ends', async () => {
-    const { opened, instructor } = await classOf(served.url, 2)
+    const { opened, instructor } = await createTestClass(server.url, 2)
     const key = (await instructor.first('hostWelcome')).links?.projector ?? ''
     const lobby = await fetchProjectorView(opened.code, key)
     expect(lobby).toMatchObject({
       status: 200,
       body: { phase: 'lobby', connectedCount: 2, live: false, question: null },
     })
-    expect(lobby.body.clusters[0]?.seats.map(({ connected: here, bot }) => [here, bot])).toEqual([
+    expect(lobby.body.clusters[0]?.seats.map(({ connected, bot }) => [connected, bot])).toEqual([
       [true, false],
       [true, false],
       [false, true],
@@ -113,7 +113,7 @@ describe('the projector view', () => {
     ])
     await startRound(instructor, 5, false, { level: 'L2' })
     // A partition can leave two leaders of different terms serving, a violation that must stay hidden.
-    await done(
+    await expectOk(
       instructor.command({
         kind: 'fault',
         cluster: null,
@@ -133,11 +133,11 @@ describe('the projector view', () => {
     expect(live.body.clusters[0]?.play?.recentOutcomes.length).toBeGreaterThan(2)
     expect(live.body.clusters[0]?.play?.recentOutcomes).not.toContain('wrong')
     expect(live.text).not.toMatch(/Student|secret|token|seed/)
-    await done(instructor.command({ kind: 'scores', live: true }))
+    await expectOk(instructor.command({ kind: 'scores', live: true }))
     expect((await fetchProjectorView(opened.code, key)).body.clusters[0]?.score).toMatchObject({
       safety: expect.any(Number) as number,
     })
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     const after = await fetchProjectorView(opened.code, key)
     expect(after.body.clusters[0]?.score).not.toBeNull()
@@ -145,7 +145,7 @@ describe('the projector view', () => {
   })
 
   test('accepts both instructor keys and refuses wrong keys', async () => {
-    const { opened, instructor } = await classOf(served.url, 1)
+    const { opened, instructor } = await createTestClass(server.url, 1)
     const { links } = await instructor.first('hostWelcome')
     expect((await fetchProjectorView(opened.code, opened.secret)).status).toBe(200)
     expect((await fetchProjectorView(opened.code, links?.coInstructor ?? '')).status).toBe(200)

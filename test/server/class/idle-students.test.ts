@@ -1,58 +1,59 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
-import { sessionOf, Visitor } from '../harness/session.ts'
+import { createTestSession, FakePage } from '../harness/session.ts'
 
 /** Tests how idle students are reported, replaced by a bot and given their node back. */
 
 describe('idle students', () => {
   let session: ClassSession
-  let instructor: Visitor
+  let instructor: FakePage
   beforeEach(async () => {
     vi.useFakeTimers()
-    session = await sessionOf({ newSeed: () => 7 })
-    instructor = await Visitor.instructor(session)
+    session = await createTestSession({ newSeed: () => 7 })
+    instructor = await FakePage.instructor(session)
   })
   afterEach(async () => {
     vi.useRealTimers()
     await session.dispose()
   })
 
-  const done = async (command: InstructorCommand): Promise<void> => expect(await instructor.command(command)).toBeNull()
-  async function play(names: readonly string[], clusterSize = 3): Promise<Visitor[]> {
-    const students: Visitor[] = []
-    for (const name of names) students.push(await Visitor.student(session, name))
-    await done({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize })
-    await done({ kind: 'brief' })
-    await done({ kind: 'start', chaos: false })
+  const expectCommandOk = async (command: InstructorCommand): Promise<void> =>
+    expect(await instructor.command(command)).toBeNull()
+  async function play(names: readonly string[], clusterSize = 3): Promise<FakePage[]> {
+    const students: FakePage[] = []
+    for (const name of names) students.push(await FakePage.student(session, name))
+    await expectCommandOk({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize })
+    await expectCommandOk({ kind: 'brief' })
+    await expectCommandOk({ kind: 'start', chaos: false })
     return students
   }
   /** Advances fake time until the condition holds. */
-  async function until(what: string, isSo: () => boolean): Promise<void> {
-    for (let seconds = 0; !isSo(); seconds++) {
+  async function until(what: string, condition: () => boolean): Promise<void> {
+    for (let seconds = 0; !condition(); seconds++) {
       if (seconds > 200) throw new Error(`waited in vain for ${what}`)
-      await pass(1)
+      await advanceSeconds(1)
     }
   }
-  const pass = (seconds: number): Promise<unknown> => vi.advanceTimersByTimeAsync(seconds * 1_000)
+  const advanceSeconds = (seconds: number): Promise<unknown> => vi.advanceTimersByTimeAsync(seconds * 1_000)
   const players = (): string =>
     (session.record.clusters[0]?.seats ?? []).map((_, seat) => session.round?.playedBy(0, seat)).join(' ')
-  const idle = () => instructor.heard.idle?.at(-1)?.seats ?? []
+  const idle = () => instructor.received.idle?.at(-1)?.seats ?? []
 
   test('hands idle nodes to bots after 30 s, so that clients are served', async () => {
     await play(['Ann', 'Ben', 'Cho'])
     expect(players()).toBe('student student student')
     // The first election timeout fires after 18 s or more.
-    await pass(100)
+    await advanceSeconds(100)
     expect(players()).toContain('bot')
-    await pass(100)
+    await advanceSeconds(100)
     const facts = session.round?.clusters[0]?.facts ?? []
     expect(facts.filter(({ kind }) => kind === 'replied').length).toBeGreaterThan(3)
   })
 
   test('reports an idle student to the instructor after 10 s, until the student acts', async () => {
     const [ann] = await play(['Ann'], 5)
-    await done({ kind: 'stand-in', afterS: 0 })
+    await expectCommandOk({ kind: 'stand-in', afterS: 0 })
     // The bots start an election and request Ann's vote.
     await until('somebody idle', () => idle().length > 0)
     expect(idle()).toMatchObject([{ cluster: 0, seat: 0, idleMs: 10_000 }])
@@ -60,34 +61,41 @@ describe('idle students', () => {
     await until('twenty seconds', () => idle()[0]?.idleMs === 20_000)
     expect(players()).toBe('student bot bot bot bot')
     expect(await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toBeNull()
-    await pass(1)
+    await advanceSeconds(1)
     expect(idle()).toEqual([])
   })
 
   test("replaces idle students after 15 s while a start position's plan waits, unless stand-ins are off", async () => {
-    for (const name of ['Ann', 'Ben', 'Cho', 'Dev', 'Eve']) await Visitor.student(session, name)
+    for (const name of ['Ann', 'Ben', 'Cho', 'Dev', 'Eve']) await FakePage.student(session, name)
     const isHealed = (): boolean => session.round?.clusters[0]?.sim.hasReached('new-term-on-majority') === true
     for (const afterS of [120, 0]) {
-      await done({ kind: 'stand-in', afterS })
-      await done({ kind: 'set-up', scenario: 'replicated-log', level: 'L2', clusterSize: 5, position: 'figure-8' })
-      await done({ kind: 'brief' })
-      await done({ kind: 'start', chaos: true })
-      await pass(90)
+      await expectCommandOk({ kind: 'stand-in', afterS })
+      await expectCommandOk({
+        kind: 'set-up',
+        scenario: 'replicated-log',
+        level: 'L2',
+        clusterSize: 5,
+        position: 'figure-8',
+      })
+      await expectCommandOk({ kind: 'brief' })
+      await expectCommandOk({ kind: 'start', chaos: true })
+      await advanceSeconds(90)
       expect(isHealed()).toBe(afterS > 0)
-      await done({ kind: 'end' })
-      await pass(2)
+      await expectCommandOk({ kind: 'end' })
+      await advanceSeconds(2)
     }
   })
 
   test('accumulates idle time across client timeouts until the student acts', async () => {
     const [ann] = await play(['Ann'], 5)
-    await done({ kind: 'stand-in', afterS: 120 })
-    const ranOut = (): number => session.round?.clusters[0]?.facts.filter(({ kind }) => kind === 'expired').length ?? 0
-    await until('a customer who leaves', () => ranOut() > 0 && idle().length > 0)
+    await expectCommandOk({ kind: 'stand-in', afterS: 120 })
+    const timeouts = (): number =>
+      session.round?.clusters[0]?.facts.filter(({ kind }) => kind === 'expired').length ?? 0
+    await until('a customer who leaves', () => timeouts() > 0 && idle().length > 0)
     const before = idle()[0]?.idleMs ?? 0
     await until('the next', () => (idle()[0]?.idleMs ?? 0) > before)
     await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })
-    await pass(5)
+    await advanceSeconds(5)
     expect(idle()).toEqual([])
   })
 
@@ -95,7 +103,7 @@ describe('idle students', () => {
     const [ann] = await play(['Ann'], 5)
     await until('the bot', () => players().startsWith('bot'))
     expect(await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toBeNull()
-    await pass(1)
+    await advanceSeconds(1)
     expect(players()).toMatch(/^student/)
     const own = session.round?.clusters[0]?.facts.filter(fact => fact.kind === 'acted' && fact.rule === null) ?? []
     expect(own).toMatchObject([{ node: 'A', action: { kind: 'set-timeout', timeoutMs: 33_000 } }])
@@ -104,57 +112,57 @@ describe('idle students', () => {
   test("ends an instructor's stand-in when the student plays or the next round starts", async () => {
     const [ann] = await play(['Ann'])
     const bot = { kind: 'bot', student: ann!.id, on: true } as const
-    await done(bot)
-    await pass(1)
+    await expectCommandOk(bot)
+    await advanceSeconds(1)
     expect(players()).toMatch(/^bot/)
     expect(await ann?.play()).toBeNull()
-    await pass(1)
+    await advanceSeconds(1)
     expect(players()).toMatch(/^student/)
-    await done(bot)
-    await done({ kind: 'end' })
+    await expectCommandOk(bot)
+    await expectCommandOk({ kind: 'end' })
     await until('the end', () => session.record.phase === 'debrief')
-    await done({ kind: 'brief' })
-    await done({ kind: 'start', chaos: false })
+    await expectCommandOk({ kind: 'brief' })
+    await expectCommandOk({ kind: 'start', chaos: false })
     expect(players()).toMatch(/^student/)
     expect(await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toBeNull()
   })
 
   test('does not count time while the node or the round is paused', async () => {
     await play(['Ann'])
-    await done({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 45_000 })
-    await pass(44)
+    await expectCommandOk({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 45_000 })
+    await advanceSeconds(44)
     expect([players(), idle()]).toEqual(['student bot bot', []])
-    await done({ kind: 'pause' })
-    await pass(300)
+    await expectCommandOk({ kind: 'pause' })
+    await advanceSeconds(300)
     expect([players(), idle()]).toEqual(['student bot bot', []])
   })
 
   test("gives an absent student's seat to a latecomer, and the returning student another seat", async () => {
     const [ann, ben] = await play(['Ann', 'Ben', 'Cho'])
-    await pass(20)
+    await advanceSeconds(20)
     expect(await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toBeNull()
-    await expect(Visitor.student(session, 'Dan').then(() => 'in')).rejects.toThrow('This class is full')
+    await expect(FakePage.student(session, 'Dan').then(() => 'in')).rejects.toThrow('This class is full')
     ann?.leave()
-    await expect(Visitor.student(session, 'Dan').then(() => 'in')).rejects.toThrow('This class is full')
-    await pass(11)
-    const dan = await Visitor.student(session, 'Dan')
+    await expect(FakePage.student(session, 'Dan').then(() => 'in')).rejects.toThrow('This class is full')
+    await advanceSeconds(11)
+    const dan = await FakePage.student(session, 'Dan')
     expect(session.record.clusters[0]?.seats[0]).toBe(dan.id)
-    await pass(1)
+    await advanceSeconds(1)
     expect(players()).toBe('student student student')
-    expect(dan.heard.self?.[0]?.self.id).toBe('A')
+    expect(dan.received.self?.[0]?.self.id).toBe('A')
     ben?.leave()
-    await pass(11)
-    await ann?.comeBack()
+    await advanceSeconds(11)
+    await ann?.rejoin()
     expect(session.record.clusters[0]?.seats).toEqual([dan.id, ann?.id, expect.any(String)])
     // All four remain on the roster, so each gets a seat at the next briefing.
     expect(session.record.students).toHaveLength(4)
   })
 
   test('seats a student who joins during the briefing, in a new cluster if necessary', async () => {
-    for (const name of ['Ann', 'Ben', 'Cho']) await Visitor.student(session, name)
-    await done({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 })
-    await done({ kind: 'brief' })
-    const dan = await Visitor.student(session, 'Dan')
+    for (const name of ['Ann', 'Ben', 'Cho']) await FakePage.student(session, name)
+    await expectCommandOk({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 })
+    await expectCommandOk({ kind: 'brief' })
+    const dan = await FakePage.student(session, 'Dan')
     expect(session.record.clusters.map(({ seats }) => seats.includes(dan.id))).toEqual([false, true])
   })
 
@@ -164,20 +172,20 @@ describe('idle students', () => {
   test('serves clients when three of five are idle, and returns each node with one action', async () => {
     const three = await play(['Ann', 'Ben', 'Cho'], 5)
     await until('three stand-ins', () => players() === 'bot bot bot bot bot')
-    await pass(60)
+    await advanceSeconds(60)
     expect(facts().filter(({ kind }) => kind === 'replied').length).toBeGreaterThan(5)
-    expect(idle().map(({ hasStandIn: isStoodIn }) => isStoodIn)).toEqual([true, true, true])
-    for (const one of three) expect(await one.act(setTimeoutTo(33_000))).toBeNull()
-    await pass(1)
+    expect(idle().map(({ hasStandIn }) => hasStandIn)).toEqual([true, true, true])
+    for (const student of three) expect(await student.act(setTimeoutTo(33_000))).toBeNull()
+    await advanceSeconds(1)
     expect(players()).toBe('student student student bot bot')
   })
 
   test.each(['stay', 'leave'])(
     'gives five students who %s and do nothing no credit for what their stand-ins serve',
-    async way => {
+    async behaviour => {
       const five = await play(['Ann', 'Ben', 'Cho', 'Dan', 'Eve'], 5)
-      if (way === 'leave') for (const one of five) one.leave()
-      await pass(302)
+      if (behaviour === 'leave') for (const student of five) student.leave()
+      await advanceSeconds(302)
       const { earned = 0, sum } = session.scores.projectorView(0).score ?? {}
       const forfeited = sum?.forfeited ?? 0
       expect(earned + forfeited).toBe(facts().filter(({ kind }) => kind === 'replied').length)
@@ -189,7 +197,7 @@ describe('idle students', () => {
     const [ann] = await play(['Ann'])
     session.seats.startStandIn(ann!.id)
     await Promise.all([ann!.act(setTimeoutTo(31_000)), ann!.act(setTimeoutTo(32_000))])
-    await pass(1)
+    await advanceSeconds(1)
     expect(players()).toMatch(/^student/)
     expect(facts().flatMap(fact => (fact.kind === 'acted' && fact.rule === null ? [fact.action] : []))).toEqual(
       [31_000, 32_000].map(setTimeoutTo),
@@ -201,8 +209,8 @@ describe('idle students', () => {
     async kind => {
       const [ann] = await play(['Ann'], 5)
       await until('the bot', () => players().startsWith('bot'))
-      await done(kind === 'bot' ? { kind, student: ann!.id, on: false } : { kind, afterS: 0 })
-      await pass(10)
+      await expectCommandOk(kind === 'bot' ? { kind, student: ann!.id, on: false } : { kind, afterS: 0 })
+      await advanceSeconds(10)
       expect(players()).toMatch(/^student/)
     },
   )
@@ -211,10 +219,10 @@ describe('idle students', () => {
     const [ann] = await play(['Ann'], 5)
     await until('the bot', () => players().startsWith('bot'))
     ann?.leave()
-    await pass(2)
+    await advanceSeconds(2)
     expect(session.absent.size).toBe(0)
-    await ann?.comeBack()
-    await pass(2)
+    await ann?.rejoin()
+    await advanceSeconds(2)
     expect(idle()).toMatchObject([{ seat: 0, hasStandIn: true }])
   })
 
@@ -223,21 +231,21 @@ describe('idle students', () => {
     const offered = (): number => session.round?.clusters[0]?.quality.result()[0]?.offered ?? 0
     await until('a decision', () => offered() > 0)
     ann?.leave()
-    await pass(11)
-    await Visitor.student(session, 'Dan')
-    await pass(1)
+    await advanceSeconds(11)
+    await FakePage.student(session, 'Dan')
+    await advanceSeconds(1)
     expect(offered()).toBe(0)
-    expect(instructor.heard.notice?.at(-1)?.text).toBe('A latecomer now plays node A of Heron.')
+    expect(instructor.received.notice?.at(-1)?.text).toBe('A latecomer now plays node A of Heron.')
   })
 
   test('resets idle time in the next round', async () => {
     await play(['Ann'], 5)
     await until('somebody idle', () => idle().length > 0)
-    await done({ kind: 'end' })
+    await expectCommandOk({ kind: 'end' })
     await until('the end', () => session.record.phase === 'debrief')
-    await done({ kind: 'brief' })
-    await done({ kind: 'start', chaos: false })
-    await pass(2)
+    await expectCommandOk({ kind: 'brief' })
+    await expectCommandOk({ kind: 'start', chaos: false })
+    await advanceSeconds(2)
     expect(idle()).toEqual([])
   })
 })

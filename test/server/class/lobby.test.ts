@@ -9,34 +9,40 @@ import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
-import { sessionOf } from '../harness/session.ts'
+import { createTestSession } from '../harness/session.ts'
 import { until } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test('updates the elapsed time every 10 s, and immediately on any other change or a join', () => {
   const lobby = new Lobby()
   const round = { running: true, speed: 2, elapsedMs: 0, durationMs: 600_000, playedBy: () => 'bot' }
-  const here = new Set<string>()
+  const connectedIds = new Set<string>()
   const record = { ...newClass('Title', { coHash: '', wallHash: '' }), phase: 'round' }
-  const at = (elapsedMs: number, isRead = false): number => {
+  const elapsedAfter = (elapsedMs: number, isRead = false): number => {
     round.elapsedMs = elapsedMs
     writeLobby(
       lobby,
-      { id: 'K7QX2M', record, round, connectedIds: here, roundLoader: { readback: '' } } as unknown as ClassSession,
+      { id: 'K7QX2M', record, round, connectedIds, roundLoader: { readback: '' } } as unknown as ClassSession,
       isRead,
     )
     return lobby.elapsedMs
   }
-  expect([at(1_400), at(9_000), at(20_900), at(21_500), at(41_000)]).toEqual([1_000, 1_000, 1_000, 21_000, 41_000])
-  expect(at(45_300, true)).toBe(45_000)
-  here.add('somebody')
-  expect(at(47_800)).toBe(47_000)
+  expect([
+    elapsedAfter(1_400),
+    elapsedAfter(9_000),
+    elapsedAfter(20_900),
+    elapsedAfter(21_500),
+    elapsedAfter(41_000),
+  ]).toEqual([1_000, 1_000, 1_000, 21_000, 41_000])
+  expect(elapsedAfter(45_300, true)).toBe(45_000)
+  connectedIds.add('somebody')
+  expect(elapsedAfter(47_800)).toBe(47_000)
   round.running = false
-  expect([at(49_900), at(50_100)]).toEqual([49_000, 50_000])
+  expect([elapsedAfter(49_900), elapsedAfter(50_100)]).toEqual([49_000, 50_000])
 })
 
 /** Creates a paused round with three nodes. `ports` receives its notifications. */
-async function roundOf(
+async function createRound(
   playedBy: 'student' | 'bot',
   ports: { changed(): void; timeAdvanced?: () => void; over?: () => void },
 ): Promise<Round> {
@@ -65,17 +71,17 @@ async function roundOf(
 }
 
 test('notifies the lobby as soon as a seat changes its player', async () => {
-  const shown: string[] = []
-  const round: Round = await roundOf('student', {
+  const players: string[] = []
+  const round: Round = await createRound('student', {
     changed: () => {
-      shown.push(round.playedBy(0, 0))
+      players.push(round.playedBy(0, 0))
     },
   })
   try {
     await round.run(null)
     await round.setPlayer(0, 0, 'bot')
     await until('the change', () => round.playedBy(0, 0) === 'bot')
-    expect(shown.at(-1)).toBe('bot')
+    expect(players.at(-1)).toBe('bot')
   } finally {
     round.dispose()
   }
@@ -84,10 +90,10 @@ test('notifies the lobby as soon as a seat changes its player', async () => {
 test('announces the end of a round without waiting for its facts to be stored', async () => {
   const notifications: string[] = []
   let finishSave = (): void => {}
-  const saved = new Promise<void>(done => {
-    finishSave = done
+  const saved = new Promise<void>(resolve => {
+    finishSave = resolve
   })
-  const session = await sessionOf({ store: { ...memoryStore(), saveFacts: () => saved } })
+  const session = await createTestSession({ store: { ...memoryStore(), saveFacts: () => saved } })
   session.events = {
     changed: () => {
       notifications.push(session.record.phase)
@@ -115,7 +121,7 @@ test('stops sending time updates once a round is over', async () => {
   const countNotification = (): void => {
     notifications++
   }
-  const round = await roundOf('bot', {
+  const round = await createRound('bot', {
     changed: countNotification,
     timeAdvanced: countNotification,
     over: () => {

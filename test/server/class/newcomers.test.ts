@@ -6,7 +6,7 @@ import { lobbyClusters } from '#server/class/lobby.ts'
 import type { Page } from '#server/round/page.ts'
 import { removeFromRoster } from '#server/class/commands/roster.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
-import { sessionOf } from '../harness/session.ts'
+import { createTestSession } from '../harness/session.ts'
 
 /**
  * Tests eviction from a full roster. `test/attack/rows/class/made-up-names.ts` tests the same over real connections.
@@ -18,13 +18,13 @@ const EVE = '10.0.0.66'
 describe('a class with a full roster', () => {
   let session: ClassSession
   let nowMs: number
-  const here = new Map<string, { who: Identity; page: Page }>()
+  const connected = new Map<string, { who: Identity; page: Page }>()
   const closed = new Map<string, number>()
   beforeEach(async () => {
     nowMs = 0
-    here.clear()
+    connected.clear()
     closed.clear()
-    session = await sessionOf({ now: () => nowMs })
+    session = await createTestSession({ now: () => nowMs })
   })
 
   afterEach(() => session.dispose())
@@ -34,15 +34,15 @@ describe('a class with a full roster', () => {
       network,
       send() {},
       close: code => {
-        here.delete(name)
+        connected.delete(name)
         closed.set(name, code)
       },
     }
-    here.set(name, { who: await session.join({ role: 'student', name }, page), page })
+    connected.set(name, { who: await session.join({ role: 'student', name }, page), page })
   }
   function leave(name: string): void {
-    const one = here.get(name)
-    if (one !== undefined) session.leave(one.who, one.page)
+    const entry = connected.get(name)
+    if (entry !== undefined) session.leave(entry.who, entry.page)
   }
   const names = (): string[] => session.record.students.map(({ name }) => name)
   const fill = async (network: string, max = STUDENTS_MAX): Promise<void> => {
@@ -52,21 +52,21 @@ describe('a class with a full roster', () => {
   test('evicts no connected student when all share one address', async () => {
     await fill(SCHOOL)
     await expect(join('Late', SCHOOL)).rejects.toThrow('This class is full')
-    expect([names().length, here.size]).toEqual([STUDENTS_MAX, STUDENTS_MAX])
+    expect([names().length, connected.size]).toEqual([STUDENTS_MAX, STUDENTS_MAX])
   })
 
   const play = async (): Promise<void> => {
-    for (const [at, command] of (
+    for (const [index, command] of (
       [
         { kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 7 },
         { kind: 'brief' },
         { kind: 'start', chaos: false },
       ] as const
     ).entries())
-      expect(await runCommand(session, { author: 'host', seq: at + 1 }, command)).toBeNull()
+      expect(await runCommand(session, { author: 'host', seq: index + 1 }, command)).toBeNull()
   }
   const act = async (name: string, action: { kind: string }): Promise<void> => {
-    const { who, page } = here.get(name)!
+    const { who, page } = connected.get(name)!
     await session.receive(who, page, { type: 'act', body: { seq: 1, action } })
   }
 

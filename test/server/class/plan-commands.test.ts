@@ -27,9 +27,9 @@ const header = (seed: number, durationMs: number) =>
     1,
   )
 
-class Life {
+class ClusterRun {
   readonly log: Entry[]
-  readonly shown: Fact[] = []
+  readonly facts: Fact[] = []
   readonly cluster: Cluster
   wallMs = 0
   /** Writes that are not yet durable, in order. */
@@ -38,13 +38,13 @@ class Life {
   constructor(
     seed: number,
     log: readonly Entry[],
-    own: InitialPlan = { steps: mission.chaos, name: '', seed: null },
+    initialPlan: InitialPlan = { steps: mission.chaos, name: '', seed: null },
     durationMs = 300_000,
   ) {
     this.log = [...log]
-    this.cluster = new Cluster(0, header(seed, durationMs), log, 1, own, {
+    this.cluster = new Cluster(0, header(seed, durationMs), log, 1, initialPlan, {
       fact: fact => {
-        this.shown.push(fact)
+        this.facts.push(fact)
       },
       entry: entry => this.#write(entry, () => {}),
       due: input => this.enter(input),
@@ -63,7 +63,7 @@ class Life {
 
   hasStartedPlan = false
   /** Starts the plan a second time, as an instructor would. */
-  begin(): void {
+  startPlan(): void {
     this.hasStartedPlan = true
     this.enter({ kind: 'plan', atMs: this.cluster.nextTimestamp(this.wallMs), id: 'p7', steps, seed: null })
   }
@@ -79,7 +79,7 @@ class Life {
     this.cluster.durableMs = Math.max(this.cluster.durableMs, toMs)
   }
 
-  pass(ms: number): void {
+  advance(ms: number): void {
     this.wallMs += ms
     this.cluster.advance(this.wallMs)
     this.cluster.markDisplayed(this.wallMs)
@@ -90,13 +90,13 @@ const faultsOf = (facts: readonly Fact[]): string[] =>
   facts.flatMap(fact => (fact.kind === 'fault-started' ? [fact.fault] : []))
 
 /** Returns the start times of the faults in an undisturbed round. */
-function plannedOf(seed: number): number[] {
-  const life = new Life(seed, [])
-  while (!life.cluster.ended) {
-    life.sync()
-    life.pass(400)
+function plannedFaultTimes(seed: number): number[] {
+  const run = new ClusterRun(seed, [])
+  while (!run.cluster.ended) {
+    run.sync()
+    run.advance(400)
   }
-  return startsOf(life.shown)
+  return startsOf(run.facts)
 }
 const startsOf = (facts: readonly Fact[]): number[] =>
   facts.flatMap(fact => (fact.kind === 'fault-started' ? [fact.atMs] : []))
@@ -111,17 +111,17 @@ test('a restored cluster starts its faults at the same random times', () => {
     durationMs: 2_000,
   }))
   for (const seed of [1, 2, 3]) {
-    const live = (log: readonly Entry[], untilMs: number): Life => {
-      const life = new Life(seed, log, { steps: chaos, name: '', seed: null })
-      while (life.cluster.nowMs < untilMs) {
-        life.sync()
-        life.pass(400)
+    const runUntil = (log: readonly Entry[], untilMs: number): ClusterRun => {
+      const run = new ClusterRun(seed, log, { steps: chaos, name: '', seed: null })
+      while (run.cluster.nowMs < untilMs) {
+        run.sync()
+        run.advance(400)
       }
-      return life
+      return run
     }
     const drawn = missionSteps({ chaos }, seed, 300_000).map(({ atMs }) => atMs)
-    expect(startsOf(live([], 100_000).shown)).toEqual(drawn)
-    expect(startsOf(live(live([], 35_000).log, 100_000).shown)).toEqual(drawn)
+    expect(startsOf(runUntil([], 100_000).facts)).toEqual(drawn)
+    expect(startsOf(runUntil(runUntil([], 35_000).log, 100_000).facts)).toEqual(drawn)
   }
 })
 
@@ -129,46 +129,46 @@ test("a cluster killed at any point of the mission's plan keeps its facts and ru
   for (let seed = 1; seed <= 60; seed++) {
     const draw = (what: string, n: number, min: number, max: number): number => drawBetween(seed, what, n, 0, min, max)
     // With even seeds, the cluster is killed within 40 ms of a planned fault, while the disk is slow.
-    const planned = plannedOf(seed)[(seed >> 1) % mission.chaos.length] ?? 0
+    const planned = plannedFaultTimes(seed)[(seed >> 1) % mission.chaos.length] ?? 0
     const killedMs = seed % 2 === 0 ? planned + draw('near', 0, -40, 40) : draw('kill', 0, 1_000, 290_000)
-    const before = new Life(seed, [])
+    const before = new ClusterRun(seed, [])
     for (let n = 0; before.wallMs < killedMs; n++) {
       const far = killedMs - before.wallMs > 2_000
       if (far || draw('disk', n, 1, 3) === 1) before.sync()
-      before.pass(far ? draw('far', n, 50, 400) : draw('ms', n, 1, 25))
+      before.advance(far ? draw('far', n, 50, 400) : draw('ms', n, 1, 25))
     }
-    const after = new Life(seed, before.log)
-    expect(after.shown.slice(0, before.shown.length)).toEqual(before.shown)
+    const after = new ClusterRun(seed, before.log)
+    expect(after.facts.slice(0, before.facts.length)).toEqual(before.facts)
     while (!after.cluster.ended) {
       after.sync()
-      after.pass(400)
+      after.advance(400)
     }
-    expect(faultsOf(after.shown), `seed ${seed}`).toEqual(['plan0', 'plan1', 'plan2', 'plan3'])
+    expect(faultsOf(after.facts), `seed ${seed}`).toEqual(['plan0', 'plan1', 'plan2', 'plan3'])
   }
 })
 
 test("the mission's plan repeats in a twelve-minute round and continues after a restore", () => {
   const durationMs = 720_000
-  const own = initialPlanOf({
+  const initialPlan = initialPlanOf({
     round: 1,
     setUp: { scenario: mission.id, level: 'L2', clusterSize: 5 },
     durationMs,
     chaos: true,
     clusters: [],
   })
-  const live = (life: Life, untilMs: number): void => {
-    while (!life.cluster.ended && life.wallMs < untilMs) {
-      life.sync()
-      life.pass(400)
+  const runUntil = (run: ClusterRun, untilMs: number): void => {
+    while (!run.cluster.ended && run.wallMs < untilMs) {
+      run.sync()
+      run.advance(400)
     }
   }
   for (const killedMs of [250_000, 365_000, 655_000]) {
-    const before = new Life(3, [], own, durationMs)
-    live(before, killedMs)
-    const after = new Life(3, before.log, own, durationMs)
-    expect(after.shown.slice(0, before.shown.length)).toEqual(before.shown)
-    live(after, Infinity)
-    expect(faultsOf(after.shown)).toEqual([
+    const before = new ClusterRun(3, [], initialPlan, durationMs)
+    runUntil(before, killedMs)
+    const after = new ClusterRun(3, before.log, initialPlan, durationMs)
+    expect(after.facts.slice(0, before.facts.length)).toEqual(before.facts)
+    runUntil(after, Infinity)
+    expect(faultsOf(after.facts)).toEqual([
       'plan0',
       'plan1',
       'plan2',
@@ -223,35 +223,35 @@ const steps: readonly PlanStep[] = [
   },
   { do: 'fault', id: 'last', atMs: 90_000, type: 'hold', params: { from: ['all'], to: ['leader'] }, durationMs: 9_000 },
 ]
-const own: InitialPlan = { steps, name: 'own', seed: 5 }
+const initialPlan: InitialPlan = { steps, name: 'own', seed: 5 }
 
 test('a cluster killed at any point of two conditional plans keeps its facts and runs each step once', () => {
   const names = ['own', 'p7'].flatMap(name => ['crash', 'cut', 'last', 'slow'].map(step => `${name}.${step}`))
   for (let seed = 1; seed <= 30; seed++) {
     const draw = (what: string, n: number, min: number, max: number): number => drawBetween(seed, what, n, 0, min, max)
     const killedMs = draw('kill', 0, 1_000, 200_000)
-    const live = (life: Life, untilMs: () => boolean, ms: (n: number) => number): void => {
+    const runUntil = (run: ClusterRun, untilMs: () => boolean, ms: (n: number) => number): void => {
       for (let n = 0; !untilMs(); n++) {
-        if (draw('disk', n, 1, 3) > 1) life.sync()
-        life.pass(ms(n))
-        const begun = life.log.some(entry => entry.t === 'input' && entry.input.kind === 'plan')
-        if (!begun && !life.hasStartedPlan && life.cluster.nowMs >= 30_000) life.begin()
+        if (draw('disk', n, 1, 3) > 1) run.sync()
+        run.advance(ms(n))
+        const begun = run.log.some(entry => entry.t === 'input' && entry.input.kind === 'plan')
+        if (!begun && !run.hasStartedPlan && run.cluster.nowMs >= 30_000) run.startPlan()
       }
     }
-    const before = new Life(seed, [], own)
-    live(
+    const before = new ClusterRun(seed, [], initialPlan)
+    runUntil(
       before,
       () => before.wallMs >= killedMs,
       n => draw('ms', n, 1, 300),
     )
-    const after = new Life(seed, before.log, own)
-    expect(after.shown.slice(0, before.shown.length)).toEqual(before.shown)
-    live(
+    const after = new ClusterRun(seed, before.log, initialPlan)
+    expect(after.facts.slice(0, before.facts.length)).toEqual(before.facts)
+    runUntil(
       after,
       () => after.cluster.ended,
       () => 300,
     )
-    expect(faultsOf(after.shown).toSorted(), `seed ${seed}, killed at ${killedMs} ms`).toEqual(names)
+    expect(faultsOf(after.facts).toSorted(), `seed ${seed}, killed at ${killedMs} ms`).toEqual(names)
     const halts = after.log.flatMap(entry =>
       entry.t === 'input' && entry.input.kind === 'halt' ? [entry.input.step] : [],
     )
@@ -260,42 +260,42 @@ test('a cluster killed at any point of two conditional plans keeps its facts and
 })
 
 test('a halt also cancels a fault that falls due while the halt is being persisted', () => {
-  const [firstMs = 0] = plannedOf(1)
+  const [firstMs = 0] = plannedFaultTimes(1)
   for (const lateMs of [0, 1, 5, 30, 90]) {
-    const life = new Life(1, [])
-    while (life.wallMs < firstMs - 100) {
-      life.sync()
-      life.pass(50)
+    const run = new ClusterRun(1, [])
+    while (run.wallMs < firstMs - 100) {
+      run.sync()
+      run.advance(50)
     }
-    life.pass(99)
-    life.enter({ kind: 'halt', atMs: life.cluster.nextTimestamp(life.wallMs - 20) })
-    life.pass(lateMs)
-    life.sync()
+    run.advance(99)
+    run.enter({ kind: 'halt', atMs: run.cluster.nextTimestamp(run.wallMs - 20) })
+    run.advance(lateMs)
+    run.sync()
     for (let n = 0; n < 40; n++) {
-      life.pass(50)
-      life.sync()
+      run.advance(50)
+      run.sync()
     }
-    expect(faultsOf(life.shown), `the disk took ${lateMs} ms`).toEqual([])
+    expect(faultsOf(run.facts), `the disk took ${lateMs} ms`).toEqual([])
     // A restore, which reads the halt from the log, produces the same facts.
-    expect(new Life(1, life.log).shown.slice(0, life.shown.length)).toEqual(life.shown)
+    expect(new ClusterRun(1, run.log).facts.slice(0, run.facts.length)).toEqual(run.facts)
   }
 })
 
 test('refuses to restore a log whose digest does not match', () => {
-  const life = new Life(1, [])
-  while (!life.cluster.ended && !life.log.some(entry => entry.t === 'digest')) {
-    life.sync()
-    life.pass(400)
+  const run = new ClusterRun(1, [])
+  while (!run.cluster.ended && !run.log.some(entry => entry.t === 'digest')) {
+    run.sync()
+    run.advance(400)
   }
-  expect(life.log.some(entry => entry.t === 'digest')).toBe(true)
-  expect(new Life(1, life.log).shown.slice(0, life.shown.length)).toEqual(life.shown)
-  const other = life.log.map((entry): Entry => (entry.t === 'digest' ? { ...entry, digest: '0'.repeat(16) } : entry))
-  expect(() => new Life(1, other)).toThrow(/fact 999 or one before it is not what the log says/)
+  expect(run.log.some(entry => entry.t === 'digest')).toBe(true)
+  expect(new ClusterRun(1, run.log).facts.slice(0, run.facts.length)).toEqual(run.facts)
+  const other = run.log.map((entry): Entry => (entry.t === 'digest' ? { ...entry, digest: '0'.repeat(16) } : entry))
+  expect(() => new ClusterRun(1, other)).toThrow(/fact 999 or one before it is not what the log says/)
 })
 
 test('a step advances to the next event or planned input, skipping condition checks', () => {
-  const waiting = (more: readonly PlanStep[]): Life => {
-    const life = new Life(1, [], {
+  const waiting = (extraSteps: readonly PlanStep[]): ClusterRun => {
+    const run = new ClusterRun(1, [], {
       steps: [
         {
           do: 'fault',
@@ -305,14 +305,14 @@ test('a step advances to the next event or planned input, skipping condition che
           durationMs: 1_000,
           when: { kind: 'breach', claim: null },
         },
-        ...more,
+        ...extraSteps,
       ],
       name: 'own',
       seed: null,
     })
-    life.sync()
-    life.pass(10)
-    return life
+    run.sync()
+    run.advance(10)
+    return run
   }
   const nextMs = waiting([]).cluster.sim.nextAtMs() ?? 0
   expect(nextMs).toBeGreaterThan(1_000)

@@ -3,15 +3,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
-import { begunIn, cut, endedIn, passed, plan, refused } from '../harness/chaos.ts'
-import { done, joinAt, openAt, startRound, until } from '../harness/classroom.ts'
-import { Programs } from '../harness/program.ts'
+import { startedFaults, partitionStep, endedFaultIds, waitForSimTime, makePlan, refusedWith } from '../harness/chaos.ts'
+import { expectOk, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
+import { ServerProcesses } from '../harness/program.ts'
 
 let folder: string
-let programs: Programs
+let programs: ServerProcesses
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-plans-'))
-  programs = new Programs(folder)
+  programs = new ServerProcesses(folder)
 })
 afterEach(() => {
   programs.killAll()
@@ -22,19 +22,20 @@ afterEach(() => {
  * Returns a partition step that waits until there has been no leader for `forMs`, which holds in a cluster's first 30
  * s.
  */
-const lonely = (forMs: number, id = 'lonely'): PlannedFault => cut(0, { id, when: { kind: 'no-leader', forMs } })
+const noLeaderStep = (forMs: number, id = 'lonely'): PlannedFault =>
+  partitionStep(0, { id, when: { kind: 'no-leader', forMs } })
 
 test("a custom plan survives SIGKILL and replaces the mission's plan until it is cleared", async () => {
   const first = await programs.serve()
-  const opened = await openAt(first.url)
+  const opened = await openClassAt(first.url)
   const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
   // The plan arrives shortly after the join, so wait for it.
   expect((await instructor.first('plan')).plan).toBeNull()
-  const own = plan([cut(1_500, { id: 'early' }), { do: 'halt', atMs: 3_000 }, cut(4_000)], {
+  const own = makePlan([partitionStep(1_500, { id: 'early' }), { do: 'halt', atMs: 3_000 }, partitionStep(4_000)], {
     scenario: 'election',
     seed: 3,
   })
-  await done(instructor.command({ kind: 'plan', plan: own }))
+  await expectOk(instructor.command({ kind: 'plan', plan: own }))
   expect(instructor.all('plan').at(-1)).toEqual({ plan: own })
   first.child.kill('SIGKILL')
   await first.exited
@@ -43,72 +44,81 @@ test("a custom plan survives SIGKILL and replaces the mission's plan until it is
   expect((await host2.first('plan')).plan).toEqual(own)
   const student = await joinAt(second.url, opened.code, { role: 'student', name: 'Ada' })
   await startRound(host2, 5, true)
-  const begun = await until('both faults', () => (begunIn(host2).length === 2 ? begunIn(host2) : undefined))
+  const begun = await until('both faults', () => (startedFaults(host2).length === 2 ? startedFaults(host2) : undefined))
   expect(begun.map(({ fault, atMs }) => [fault, atMs])).toEqual([
     ['own.early', 1_500],
     ['own.plan2', 4_000],
   ])
   // The plan's own halt step healed the first fault without cancelling later steps.
-  expect(endedIn(host2)).toEqual(['own.early'])
-  expect(await host2.command({ kind: 'plan', plan: null })).toEqual(refused('between rounds'))
-  await done(host2.command({ kind: 'end' }))
+  expect(endedFaultIds(host2)).toEqual(['own.early'])
+  expect(await host2.command({ kind: 'plan', plan: null })).toEqual(refusedWith('between rounds'))
+  await expectOk(host2.command({ kind: 'end' }))
   await until('the debrief', () => host2.lobby.phase === 'debrief')
-  await done(host2.command({ kind: 'plan', plan: null }))
+  await expectOk(host2.command({ kind: 'plan', plan: null }))
   expect(host2.all('plan').at(-1)).toEqual({ plan: null })
-  host2.forget()
+  host2.clearReceived()
   await startRound(host2, 5, true)
-  await passed(host2, 6_000)
-  expect(begunIn(host2)).toEqual([])
-  await done(host2.command({ kind: 'end' }))
+  await waitForSimTime(host2, 6_000)
+  expect(startedFaults(host2)).toEqual([])
+  await expectOk(host2.command({ kind: 'end' }))
   expect(student.all('plan')).toEqual([])
 })
 
 test('a plan started mid-round resumes after SIGKILL with its pending condition, and a halt persists', async () => {
   const first = await programs.serve()
-  const opened = await openAt(first.url)
+  const opened = await openClassAt(first.url)
   const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
   for (let n = 0; n < 6; n++) await joinAt(first.url, opened.code, { role: 'student', name: `Student ${n}` })
   await startRound(instructor, 5)
-  await done(
+  await expectOk(
     instructor.command(
       {
         kind: 'run-plan',
         cluster: null,
-        plan: plan([cut(0, { id: 'mark', durationMs: 500 }), { do: 'halt', atMs: 1_000 }, lonely(8_000)]),
+        plan: makePlan([
+          partitionStep(0, { id: 'mark', durationMs: 500 }),
+          { do: 'halt', atMs: 1_000 },
+          noLeaderStep(8_000),
+        ]),
       },
       101,
     ),
   )
-  await until('the plan to begin', () => begunIn(instructor, 0).length === 1 && begunIn(instructor, 1).length === 1)
-  await done(instructor.command({ kind: 'halt', cluster: 1 }))
-  const beganMs = begunIn(instructor, 0)[0]!.atMs
-  await passed(instructor, beganMs + 4_000)
+  await until(
+    'the plan to begin',
+    () => startedFaults(instructor, 0).length === 1 && startedFaults(instructor, 1).length === 1,
+  )
+  await expectOk(instructor.command({ kind: 'halt', cluster: 1 }))
+  const beganMs = startedFaults(instructor, 0)[0]!.atMs
+  await waitForSimTime(instructor, beganMs + 4_000)
   first.child.kill('SIGKILL')
   await first.exited
 
   const second = await programs.serve()
   const host2 = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
   const { clusters } = await host2.first('cockpit')
-  expect(begunIn(host2).map(({ fault }) => fault)).toEqual(['p101.mark'])
+  expect(startedFaults(host2).map(({ fault }) => fault)).toEqual(['p101.mark'])
   // A new page receives the running plans with their start times and steps.
   expect(clusters.map(({ plans }) => plans.map(({ name, fromMs, steps }) => [name, fromMs, steps.length]))).toEqual([
     [['p101', beganMs, 3]],
     [],
   ])
-  await done(
+  await expectOk(
     host2.command(
       { kind: 'fault', cluster: 0, type: 'loss', params: { from: ['A'], to: ['B'], share: 10 }, durationMs: null },
       102,
     ),
   )
-  await done(host2.command({ kind: 'resume' }))
-  const fault = await until('the condition to hold', () => begunIn(host2).find(one => one.fault === 'p101.lonely'))
+  await expectOk(host2.command({ kind: 'resume' }))
+  const fault = await until('the condition to hold', () =>
+    startedFaults(host2).find(started => started.fault === 'p101.lonely'),
+  )
   // The timing is unaffected, except that a queued input may delay the evaluation by a few ms.
   expect(fault.atMs - beganMs).toBeGreaterThanOrEqual(8_000)
   expect(fault.atMs - beganMs).toBeLessThan(8_200)
   // The plan's halt step does not run again, so the fault injected after the restart stays active.
-  expect(endedIn(host2)).toEqual(['p101.mark'])
-  await passed(host2, beganMs + 11_000)
-  expect(begunIn(host2, 1).map(one => one.fault)).toEqual(['p101.mark'])
-  await done(host2.command({ kind: 'end' }))
+  expect(endedFaultIds(host2)).toEqual(['p101.mark'])
+  await waitForSimTime(host2, beganMs + 11_000)
+  expect(startedFaults(host2, 1).map(started => started.fault)).toEqual(['p101.mark'])
+  await expectOk(host2.command({ kind: 'end' }))
 })

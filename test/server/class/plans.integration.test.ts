@@ -4,130 +4,142 @@ import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { begunIn, cut, endedIn, passed, plan, refused } from '../harness/chaos.ts'
-import { classOf, done, factsOf, serve, startRound, until } from '../harness/classroom.ts'
-import type { Answer, Served } from '../harness/classroom.ts'
+import { startedFaults, partitionStep, endedFaultIds, waitForSimTime, makePlan, refusedWith } from '../harness/chaos.ts'
+import { createTestClass, expectOk, factsOf, startTestServer, startRound, until } from '../harness/classroom.ts'
+import type { Reply, TestServer } from '../harness/classroom.ts'
 
 const registry = scenarios as { [id: string]: Mission }
-let served: Served
+let server: TestServer
 beforeAll(async () => {
   registry['bendable'] = { ...registry['election']!, id: 'bendable', bentClocks: true }
-  served = await serve()
+  server = await startTestServer()
 })
 afterAll(async () => {
-  await served.stop()
+  await server.stop()
   delete registry['bendable']
 })
 
 describe('the custom plan for the next rounds', () => {
   test('is validated, blocks the start if it does not fit, and does not run without chaos', async () => {
-    const { instructor, students } = await classOf(served.url, 1)
-    const wrong: [unknown, RegExp][] = [
+    const { instructor, students } = await createTestClass(server.url, 1)
+    const invalidPlans: [unknown, RegExp][] = [
       [
-        { ...plan([]), format: 'netsplit-plan/9' },
+        { ...makePlan([]), format: 'netsplit-plan/9' },
         /"command\.plan" cannot be read: format is "netsplit-plan\/9"; this program reads netsplit-plan\/1\.$/,
       ],
       [
-        plan([cut(1, { type: 'loss', params: { from: ['all'], to: ['all'], share: 120 } })]),
+        makePlan([partitionStep(1, { type: 'loss', params: { from: ['all'], to: ['all'], share: 120 } })]),
         /steps\[0\]\.params\.share must be a whole number from 1 to 100 %, not 120\.$/,
       ],
-      [plan([cut(1.5)]), /steps\[0\]\.atMs must be/],
-      [plan([cut(1, { params: JSON.parse('{"side": [[["A"]]]}') as never })]), /steps\[0\]\.params\.side/],
+      [makePlan([partitionStep(1.5)]), /steps\[0\]\.atMs must be/],
+      [
+        makePlan([partitionStep(1, { params: JSON.parse('{"side": [[["A"]]]}') as never })]),
+        /steps\[0\]\.params\.side/,
+      ],
       [7, /The plan must be an object, not 7\.$/],
       [{}, /format is missing/],
-      [plan([], { scenario: 'chess' }), /scenario must be one of/],
-      [plan(Array.from({ length: 41 }, (_, n) => cut(n))), /at most 40 steps/],
+      [makePlan([], { scenario: 'chess' }), /scenario must be one of/],
+      [makePlan(Array.from({ length: 41 }, (_, n) => partitionStep(n))), /at most 40 steps/],
     ]
-    for (const [value, reason] of wrong)
-      expect(await instructor.command({ kind: 'plan', plan: value as FaultPlan })).toEqual(refused(reason))
-    expect(await students[0]!.command({ kind: 'plan', plan: plan([]) })).toEqual({
+    for (const [value, reason] of invalidPlans)
+      expect(await instructor.command({ kind: 'plan', plan: value as FaultPlan })).toEqual(refusedWith(reason))
+    expect(await students[0]!.command({ kind: 'plan', plan: makePlan([]) })).toEqual({
       ok: false,
       reason: 'Only the instructor can do this.',
     })
     expect(instructor.all('plan')).toEqual([{ plan: null }])
-    await done(instructor.command({ kind: 'plan', plan: plan([cut(1_000, { params: { side: ['G'] } })]) }))
-    await done(instructor.command({ kind: 'brief' }))
+    await expectOk(
+      instructor.command({ kind: 'plan', plan: makePlan([partitionStep(1_000, { params: { side: ['G'] } })]) }),
+    )
+    await expectOk(instructor.command({ kind: 'brief' }))
     expect(await instructor.command({ kind: 'start', chaos: true })).toEqual(
-      refused(/^The plan does not fit this round: steps\[0\]\.params\.side must list/),
+      refusedWith(/^The plan does not fit this round: steps\[0\]\.params\.side must list/),
     )
     expect(instructor.lobby.phase).toBe('briefing')
-    await done(instructor.command({ kind: 'start', chaos: false }))
-    await done(instructor.command({ kind: 'speed', speed: 4 }))
-    await passed(instructor, 3_000)
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
+    await waitForSimTime(instructor, 3_000)
     expect(factsOf(instructor, 0).filter(fact => fact.kind.startsWith('fault'))).toEqual([])
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 })
 
 describe('a plan started during a round', () => {
   test('runs alongside other plans until a halt cancels them all', async () => {
-    const { instructor, students } = await classOf(served.url, 6)
-    expect(await instructor.command({ kind: 'run-plan', cluster: null, plan: plan([cut(0)]) })).toEqual({
+    const { instructor, students } = await createTestClass(server.url, 6)
+    expect(await instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan([partitionStep(0)]) })).toEqual({
       ok: false,
       reason: 'No round is being played.',
     })
     await startRound(instructor, 5)
     expect(instructor.lobby.clusters).toHaveLength(2)
-    await passed(instructor, 2_000)
+    await waitForSimTime(instructor, 2_000)
     const steps = [
-      cut(0, { id: 'cut' }),
-      cut(1_000, { id: 'again', type: 'pause', params: { nodes: ['any'] }, durationMs: 2_000 }),
-      cut(600, { id: 'later', when: { kind: 'after', fault: 'again', ms: 600_000 } }),
-      cut(9_000),
+      partitionStep(0, { id: 'cut' }),
+      partitionStep(1_000, { id: 'again', type: 'pause', params: { nodes: ['any'] }, durationMs: 2_000 }),
+      partitionStep(600, { id: 'later', when: { kind: 'after', fault: 'again', ms: 600_000 } }),
+      partitionStep(9_000),
     ]
-    await done(instructor.command({ kind: 'run-plan', cluster: 0, plan: plan(steps) }, 101))
-    await done(instructor.command({ kind: 'run-plan', cluster: null, plan: plan(steps) }, 102))
+    await expectOk(instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan(steps) }, 101))
+    await expectOk(instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan(steps) }, 102))
     // A resent command is acknowledged but does not start the plan again.
-    await done(instructor.command({ kind: 'run-plan', cluster: null, plan: plan(steps) }, 102))
+    await expectOk(instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan(steps) }, 102))
     const planNames = (): string[] =>
       [0, 1].map(
         cluster =>
           instructor
             .all('plans')
-            .findLast(one => one.cluster === cluster)
+            .findLast(item => item.cluster === cluster)
             ?.plans.map(({ name }) => name)
             .join(' ') ?? 'nothing',
       )
     await until('the page to hear of both plans', () => planNames().join() === 'p101 p102,p102')
-    await until('the second steps', () => begunIn(instructor, 1).length === 2 && begunIn(instructor, 0).length === 4)
-    const [first, second] = [begunIn(instructor, 0), begunIn(instructor, 1)]
+    await until(
+      'the second steps',
+      () => startedFaults(instructor, 1).length === 2 && startedFaults(instructor, 0).length === 4,
+    )
+    const [first, second] = [startedFaults(instructor, 0), startedFaults(instructor, 1)]
     expect(first.map(({ fault }) => fault).toSorted()).toEqual(['p101.again', 'p101.cut', 'p102.again', 'p102.cut'])
     expect(second.map(({ fault }) => fault)).toEqual(['p102.cut', 'p102.again'])
     expect(second[0]!.atMs).toBeGreaterThan(2_000)
     expect(second[1]!.atMs - second[0]!.atMs).toBe(1_000)
-    await done(instructor.command({ kind: 'halt', cluster: 0 }))
-    await until('both cuts to end', () => ['p101.cut', 'p102.cut'].every(id => endedIn(instructor, 0).includes(id)))
+    await expectOk(instructor.command({ kind: 'halt', cluster: 0 }))
+    await until('both cuts to end', () =>
+      ['p101.cut', 'p102.cut'].every(id => endedFaultIds(instructor, 0).includes(id)),
+    )
     await until('the page to hear that they are called off', () => planNames().join() === ',p102')
     // The other cluster's plan continues.
-    const third = await until('the last step', () => begunIn(instructor, 1)[2])
+    const third = await until('the last step', () => startedFaults(instructor, 1)[2])
     expect([third.fault, third.atMs - second[0]!.atMs]).toEqual(['p102.plan3', 9_000])
-    expect(begunIn(instructor, 0)).toHaveLength(4)
+    expect(startedFaults(instructor, 0)).toHaveLength(4)
     for (const [targetCluster, value, reason] of [
-      [7, plan([cut(0)]), /no such cluster/],
+      [7, makePlan([partitionStep(0)]), /no such cluster/],
       [
         null,
-        plan([cut(0, { params: { side: ['G'] } })]),
+        makePlan([partitionStep(0, { params: { side: ['G'] } })]),
         /^The plan does not fit this round: steps\[0\]\.params\.side must list/,
       ],
       [
         null,
-        plan([cut(0, { type: 'clock-bump', params: { nodes: ['any'], byMs: 500 } })]),
+        makePlan([partitionStep(0, { type: 'clock-bump', params: { nodes: ['any'], byMs: 500 } })]),
         /steps\[0\]\.type: In this mission no clock is bent/,
       ],
-      [null, plan([cut(0, { id: 'x.y' })]), /"command\.plan" cannot be read: steps\[0\]\.id must be/],
+      [null, makePlan([partitionStep(0, { id: 'x.y' })]), /"command\.plan" cannot be read: steps\[0\]\.id must be/],
       [null, null, /The plan must be an object, not null/],
     ] as const)
       expect(await instructor.command({ kind: 'run-plan', cluster: targetCluster, plan: value as FaultPlan })).toEqual(
-        refused(reason),
+        refusedWith(reason),
       )
-    expect(await students[0]!.command({ kind: 'run-plan', cluster: null, plan: plan([cut(0)]) })).toEqual({
-      ok: false,
-      reason: 'Only the instructor can do this.',
-    })
-    await done(instructor.command({ kind: 'end' }))
+    expect(await students[0]!.command({ kind: 'run-plan', cluster: null, plan: makePlan([partitionStep(0)]) })).toEqual(
+      {
+        ok: false,
+        reason: 'Only the instructor can do this.',
+      },
+    )
+    await expectOk(instructor.command({ kind: 'end' }))
     const { recordings } = await instructor.first('recordings')
     for (const { id, cluster } of recordings) {
-      const read = parseRecording(await (await fetch(`${served.url}/api/recordings/${id}`)).text())
+      const read = parseRecording(await (await fetch(`${server.url}/api/recordings/${id}`)).text())
       if (!read.ok) throw new Error(read.error)
       expect(read.recording.entries.filter(entry => entry.t === 'input' && entry.input.kind === 'plan')).toHaveLength(
         2 - cluster,
@@ -139,27 +151,30 @@ describe('a plan started during a round', () => {
 
 describe('a replacing plan', () => {
   test("replaces one cluster's plans, leaves active faults alone, and replays", async () => {
-    const { instructor, students } = await classOf(served.url, 6)
+    const { instructor, students } = await createTestClass(server.url, 6)
     await startRound(instructor, 5)
-    await done(
+    await expectOk(
       instructor.command(
         {
           kind: 'run-plan',
           cluster: null,
-          plan: plan([
-            cut(0, { id: 'now', durationMs: 60_000 }),
-            cut(5_000, { id: 'soon' }),
-            cut(300_000, { id: 'late' }),
+          plan: makePlan([
+            partitionStep(0, { id: 'now', durationMs: 60_000 }),
+            partitionStep(5_000, { id: 'soon' }),
+            partitionStep(300_000, { id: 'late' }),
           ]),
         },
         201,
       ),
     )
-    await until('the first cuts', () => begunIn(instructor, 0).length === 1 && begunIn(instructor, 1).length === 1)
-    expect(await instructor.command({ kind: 'run-plan', cluster: 0, plan: plan([]), instead: false } as never)).toEqual(
-      refused(/cannot be read/),
+    await until(
+      'the first cuts',
+      () => startedFaults(instructor, 0).length === 1 && startedFaults(instructor, 1).length === 1,
     )
-    expect(await students[0]!.command({ kind: 'run-plan', cluster: 0, plan: plan([]), replace: true })).toEqual({
+    expect(
+      await instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]), instead: false } as never),
+    ).toEqual(refusedWith(/cannot be read/))
+    expect(await students[0]!.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]), replace: true })).toEqual({
       ok: false,
       reason: 'Only the instructor can do this.',
     })
@@ -167,13 +182,13 @@ describe('a replacing plan', () => {
       await instructor.command({
         kind: 'run-plan',
         cluster: 0,
-        plan: plan([cut(0, { params: { side: ['G'] } })]),
+        plan: makePlan([partitionStep(0, { params: { side: ['G'] } })]),
         replace: true,
       }),
-    ).toEqual(refused(/^The plan does not fit this round/))
-    await done(
+    ).toEqual(refusedWith(/^The plan does not fit this round/))
+    await expectOk(
       instructor.command(
-        { kind: 'run-plan', cluster: 0, plan: plan([cut(9_000, { id: 'other' })]), replace: true },
+        { kind: 'run-plan', cluster: 0, plan: makePlan([partitionStep(9_000, { id: 'other' })]), replace: true },
         212,
       ),
     )
@@ -182,33 +197,35 @@ describe('a replacing plan', () => {
         cluster =>
           instructor
             .all('plans')
-            .findLast(one => one.cluster === cluster)
+            .findLast(item => item.cluster === cluster)
             ?.plans.map(({ name }) => name)
             .join(' ') ?? 'nothing',
       )
     await until('the page to hear of it', () => planNames().join() === 'p212,p201')
-    await until('the other cluster to go on as planned', () => begunIn(instructor, 1).length === 2)
-    await until('the other cut', () => begunIn(instructor, 0).length === 2)
-    expect(begunIn(instructor, 0).map(({ fault }) => fault)).toEqual(['p201.now', 'p212.other'])
+    await until('the other cluster to go on as planned', () => startedFaults(instructor, 1).length === 2)
+    await until('the other cut', () => startedFaults(instructor, 0).length === 2)
+    expect(startedFaults(instructor, 0).map(({ fault }) => fault)).toEqual(['p201.now', 'p212.other'])
     // Seventeen concurrent plans would exceed the limit, but each of these replaces the previous one.
     for (let n = 0; n < 17; n++)
-      await done(instructor.command({ kind: 'run-plan', cluster: 0, plan: plan([cut(400_000)]), replace: true }))
+      await expectOk(
+        instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan([partitionStep(400_000)]), replace: true }),
+      )
     // An empty plan cancels all others and heals nothing.
-    await done(instructor.command({ kind: 'run-plan', cluster: 0, plan: plan([]), replace: true }))
+    await expectOk(instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]), replace: true }))
     await until(
       'nothing to be planned',
       () =>
         (
           instructor
             .all('plans')
-            .findLast(one => one.cluster === 0)
+            .findLast(item => item.cluster === 0)
             ?.plans.flatMap(({ steps }) => steps) ?? []
         ).length === 0,
     )
-    expect(endedIn(instructor, 0)).not.toContain('p201.now')
-    await done(instructor.command({ kind: 'end' }))
+    expect(endedFaultIds(instructor, 0)).not.toContain('p201.now')
+    await expectOk(instructor.command({ kind: 'end' }))
     for (const { id } of (await instructor.first('recordings')).recordings) {
-      const read = parseRecording(await (await fetch(`${served.url}/api/recordings/${id}`)).text())
+      const read = parseRecording(await (await fetch(`${server.url}/api/recordings/${id}`)).text())
       if (!read.ok) throw new Error(read.error)
       expect(replay(read.recording, read.damage)).toMatchObject({ damage: null, digestOk: true, closed: true })
     }
@@ -219,82 +236,85 @@ describe("the mission's plan", () => {
   test.each([
     [false, 2],
     [true, 1],
-  ])('with same seed %s, two clusters have %i sets of fault times', async (sameLuck, sets) => {
-    const { instructor } = await classOf(served.url, 6)
+  ])('with same seed %s, two clusters have %i sets of fault times', async (sameSeed, sets) => {
+    const { instructor } = await createTestClass(server.url, 6)
     // There are nine random times, so two seeds agree on all of them once in thirty million rounds.
-    await startRound(instructor, 3, true, { mission: 'heartbeat', level: 'L2', sameLuck })
+    await startRound(instructor, 3, true, { mission: 'heartbeat', level: 'L2', sameSeed })
     const { clusters } = await instructor.first('cockpit')
     const times = clusters.map(({ plans }) => plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)))
     expect(times.map(({ length }) => length)).toEqual([0, 1].map(() => registry['heartbeat']!.chaos.length))
     expect(new Set(times.map(String)).size).toBe(sets)
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 })
 
 describe('the limit on concurrent plans', () => {
   test('refuses more than 16 plans, not counting finished or cancelled ones', async () => {
-    const { instructor } = await classOf(served.url, 1)
+    const { instructor } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
-    const endless = plan([cut(0, { when: { kind: 'no-leader', forMs: 3_600_000 } })])
-    const run = (): Promise<Answer> => instructor.command({ kind: 'run-plan', cluster: null, plan: endless })
-    for (let n = 0; n < 3; n++) await done(instructor.command({ kind: 'run-plan', cluster: null, plan: plan([]) }))
+    const endless = makePlan([partitionStep(0, { when: { kind: 'no-leader', forMs: 3_600_000 } })])
+    const run = (): Promise<Reply> => instructor.command({ kind: 'run-plan', cluster: null, plan: endless })
+    for (let n = 0; n < 3; n++)
+      await expectOk(instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan([]) }))
     // Send them concurrently: plans that are still being persisted count too.
     const answers = await Promise.all(Array.from({ length: 20 }, run))
     expect(answers.slice(0, 16)).toEqual(Array.from({ length: 16 }, () => ({ ok: true })))
     expect(answers.slice(16)).toEqual(
-      Array.from({ length: 4 }, () => refused(/^At most 16 plans run in a cluster at a time/)),
+      Array.from({ length: 4 }, () => refusedWith(/^At most 16 plans run in a cluster at a time/)),
     )
     // While paused, the halt takes effect immediately.
-    await done(instructor.command({ kind: 'pause' }))
-    await done(instructor.command({ kind: 'halt', cluster: null }))
+    await expectOk(instructor.command({ kind: 'pause' }))
+    await expectOk(instructor.command({ kind: 'halt', cluster: null }))
     expect(await run()).toEqual({ ok: true })
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 })
 
 describe('clocks', () => {
   test('refuses faults that the mission does not allow, and setting clocks has no effect there', async () => {
-    const { instructor, students } = await classOf(served.url, 1)
+    const { instructor, students } = await createTestClass(server.url, 1)
     expect(await instructor.command({ kind: 'set-clocks', cluster: null })).toEqual({
       ok: false,
       reason: 'No round is being played.',
     })
     await startRound(instructor, 5)
-    const fault = (type: string, params: { [name: string]: unknown }): Promise<Answer> =>
+    const fault = (type: string, params: { [name: string]: unknown }): Promise<Reply> =>
       instructor.command({ kind: 'fault', cluster: null, type, params: params as never, durationMs: null })
     expect(await fault('clock-bump', { nodes: ['A'], byMs: 4_000 })).toEqual(
-      refused(/^In this mission no clock is bent/),
+      refusedWith(/^In this mission no clock is bent/),
     )
     expect(await fault('corrupt', { from: ['A'], to: ['B'], share: 20, damage: 'let through' })).toEqual(
-      refused(/^In this mission a damaged message/),
+      refusedWith(/^In this mission a damaged message/),
     )
-    await done(instructor.command({ kind: 'set-clocks', cluster: null }))
+    await expectOk(instructor.command({ kind: 'set-clocks', cluster: null }))
     expect(await instructor.command({ kind: 'set-clocks', cluster: 9 })).toEqual({
       ok: false,
       reason: 'There is no such cluster.',
     })
     expect(await instructor.command({ kind: 'set-clocks', cluster: 0, hard: true } as never)).toEqual(
-      refused(/cannot be read/),
+      refusedWith(/cannot be read/),
     )
     expect(await students[0]!.command({ kind: 'set-clocks', cluster: null })).toEqual({
       ok: false,
       reason: 'Only the instructor can do this.',
     })
-    expect(factsOf(instructor, 0).filter(one => one.kind === 'clock-bent' || one.kind.startsWith('fault'))).toEqual([])
-    await done(instructor.command({ kind: 'end' }))
+    expect(factsOf(instructor, 0).filter(item => item.kind === 'clock-bent' || item.kind.startsWith('fault'))).toEqual(
+      [],
+    )
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 
   test('sends a clock jump only to its node, and keeps it after a halt until the clocks are set', async () => {
-    const { instructor, students } = await classOf(served.url, 2)
-    await done(instructor.command({ kind: 'set-up', scenario: 'bendable', level: 'L0', clusterSize: 5 }))
-    await done(instructor.command({ kind: 'brief' }))
-    await done(instructor.command({ kind: 'start', chaos: false }))
-    await Promise.all(students.map(one => one.first('self')))
-    await done(instructor.command({ kind: 'pause' }))
-    for (const one of students) one.forget()
+    const { instructor, students } = await createTestClass(server.url, 2)
+    await expectOk(instructor.command({ kind: 'set-up', scenario: 'bendable', level: 'L0', clusterSize: 5 }))
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
+    await Promise.all(students.map(item => item.first('self')))
+    await expectOk(instructor.command({ kind: 'pause' }))
+    for (const item of students) item.clearReceived()
     const [ada] = students
-    const bent = (): FactOf<'clock-bent'>[] => factsOf(instructor, 0).filter(one => one.kind === 'clock-bent')
-    await done(
+    const clockJumps = (): FactOf<'clock-bent'>[] => factsOf(instructor, 0).filter(item => item.kind === 'clock-bent')
+    await expectOk(
       instructor.command({
         kind: 'fault',
         cluster: 0,
@@ -305,10 +325,10 @@ describe('clocks', () => {
       }),
     )
     const ahead = (await ada!.first('step')).clockMs
-    await done(instructor.command({ kind: 'halt', cluster: 0 }))
-    await done(instructor.command({ kind: 'set-clocks', cluster: 0 }))
+    await expectOk(instructor.command({ kind: 'halt', cluster: 0 }))
+    await expectOk(instructor.command({ kind: 'set-clocks', cluster: 0 }))
     await until('the second step', () => ada!.all('step').length === 2)
-    expect(bent().map(({ node, byMs }) => [node, byMs])).toEqual([
+    expect(clockJumps().map(({ node, byMs }) => [node, byMs])).toEqual([
       ['A', 5_000],
       ['A', -5_000],
     ])
@@ -317,8 +337,8 @@ describe('clocks', () => {
       [0, []],
       [-5_000, []],
     ])
-    expect(students[1]!.heard.filter(one => one.type !== 'pong')).toEqual([])
-    await done(instructor.command({ kind: 'end' }))
+    expect(students[1]!.received.filter(item => item.type !== 'pong')).toEqual([])
+    await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
   })
 })

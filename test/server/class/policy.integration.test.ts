@@ -2,54 +2,63 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createMetricFolds } from '#shared/analysis/figures.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { classOf, done, factsOf, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
-import type { Served } from '../harness/classroom.ts'
-import { dropFrames, framesOf, startRecordingFrames, textOf } from '../harness/frames.ts'
+import {
+  createTestClass,
+  expectOk,
+  factsOf,
+  joinAt,
+  openClassAt,
+  startTestServer,
+  startRound,
+  until,
+} from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
+import { stopRecordingFrames, framesOf, startRecordingFrames, framesToText } from '../harness/frames.ts'
 import { roundStartOf } from '#shared/recording/play-headless.ts'
 
 beforeAll(startRecordingFrames)
-afterAll(dropFrames)
+afterAll(stopRecordingFrames)
 
 /**
  * Tests rounds at help level L3, where nodes are fully automated, students tune parameters, and speed 10 is allowed.
  */
 describe('help level L3', () => {
-  let served: Served
+  let server: TestServer
   beforeAll(async () => {
-    served = await serve()
+    server = await startTestServer()
   })
-  afterAll(() => served.stop())
+  afterAll(() => server.stop())
 
   test.each(Object.keys(scenarios))('runs %s at speed 10 at L3, and refuses that speed at L2', async mission => {
-    const { code, secret } = await openAt(served.url)
-    const instructor = await joinAt(served.url, code, { role: 'host', secret, device: 'policy' })
-    const student = await joinAt(served.url, code, { role: 'student', name: 'Ada' })
-    await done(instructor.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5 }))
-    await done(instructor.command({ kind: 'brief' }))
-    await done(instructor.command({ kind: 'start', chaos: false }))
+    const { code, secret } = await openClassAt(server.url)
+    const instructor = await joinAt(server.url, code, { role: 'host', secret, device: 'policy' })
+    const student = await joinAt(server.url, code, { role: 'student', name: 'Ada' })
+    await expectOk(instructor.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5 }))
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
     expect(instructor.lobby.speed).toBe(1)
     expect(await instructor.command({ kind: 'speed', speed: 10 })).toEqual({
       ok: false,
       reason: 'Only a round at L3 runs as fast as that.',
     })
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
-    await done(instructor.command({ kind: 'set-up', scenario: mission, level: 'L3', clusterSize: 5 }))
-    await done(instructor.command({ kind: 'brief' }))
-    await done(instructor.command({ kind: 'start', chaos: false }))
+    await expectOk(instructor.command({ kind: 'set-up', scenario: mission, level: 'L3', clusterSize: 5 }))
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
     await until('ten times as fast', () => instructor.lobby.speed === 10)
-    await done(instructor.command({ kind: 'speed', speed: 4 }))
-    await done(instructor.command({ kind: 'speed', speed: 10 }))
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
+    await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief of the student', () => student.lobby.phase === 'debrief')
   })
   test("sends each student their cluster's metrics about twice a second, and final values on a pause", async () => {
-    const { instructor, students } = await classOf(served.url, 4)
+    const { instructor, students } = await createTestClass(server.url, 4)
     const mission = scenarios['quorum-store'] as Mission
     await startRound(instructor, 3, true, { mission: mission.id, level: 'L3' })
-    await done(instructor.command({ kind: 'speed', speed: 10 }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
     expect(instructor.lobby.clusters.length).toBe(2)
-    const seatOf = (name: string): number =>
+    const clusterOf = (name: string): number =>
       [...instructor.lobby.clusters].findIndex(({ seats }) => [...seats].some(seat => seat.name === name))
     await until(
       'answers in both clusters',
@@ -60,15 +69,15 @@ describe('help level L3', () => {
     const before = students[0]!.all('figures').length
     await until('more of them', () => students[0]!.all('figures').length >= before + 4)
     expect(performance.now() - fromMs).toBeGreaterThan(1_000)
-    await done(instructor.command({ kind: 'pause' }))
+    await expectOk(instructor.command({ kind: 'pause' }))
     await until('the last times', () => instructor.lobby.paused)
-    await new Promise(wake => {
-      setTimeout(wake, 300)
+    await new Promise(resolve => {
+      setTimeout(resolve, 300)
     })
     const lastValues = students.map(page => page.all('figures').at(-1)?.values)
-    expect(new Set(lastValues.map(one => JSON.stringify(one))).size).toBe(2)
+    expect(new Set(lastValues.map(values => JSON.stringify(values))).size).toBe(2)
     for (const [index, values] of lastValues.entries()) {
-      const cluster = seatOf(`Student ${index + 1}`)
+      const cluster = clusterOf(`Student ${index + 1}`)
       const folds = createMetricFolds(mission, roundStartOf({ seed: 1, nodes: 3, level: 'L3' }))
       for (const fact of factsOf(instructor, cluster)) for (const { metric, state } of folds) metric.fold(state, fact)
       // Skip `recovery`, whose value depends on the current time.
@@ -77,11 +86,11 @@ describe('help level L3', () => {
         .map(({ id, metric, state }) => [id, metric.value(state, 0)])
       expect([cluster, Object.entries(values ?? {}).filter(([id]) => id !== 'recovery')]).toEqual([cluster, known])
     }
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 
   test('resends metrics on a rejoin, and at other levels sends them only after the round', async () => {
-    const { opened, instructor, students } = await classOf(served.url, 1)
+    const { opened, instructor, students } = await createTestClass(server.url, 1)
     const page = students[0]!
     const { token } = await page.first('welcome')
     const ids = Object.keys(scenarios['heartbeat']?.metrics ?? {})
@@ -94,13 +103,13 @@ describe('help level L3', () => {
       const selves = page.all('self').length
       page.room.send('resync', {})
       await until('an answer', () => page.all('self').length > selves)
-      const sent = textOf(framesOf(page.room.sessionId).slice(from))
+      const sent = framesToText(framesOf(page.room.sessionId).slice(from))
       expect(sent).toContain('heartbeat')
-      for (const word of ['figures', ...ids]) expect([word, sent.includes(word)]).toEqual([word, false])
-      await done(instructor.command({ kind: 'end' }))
+      for (const name of ['figures', ...ids]) expect([name, sent.includes(name)]).toEqual([name, false])
+      await expectOk(instructor.command({ kind: 'end' }))
       // The same search now finds the metrics, which shows that the check above can fail.
       expect(Object.keys((await until('the figures', () => page.all('figures')[lastValues])).values)).toEqual(ids)
-      expect(textOf(framesOf(page.room.sessionId).slice(from))).toContain('accuracy')
+      expect(framesToText(framesOf(page.room.sessionId).slice(from))).toContain('accuracy')
       await until('the debrief', () => instructor.lobby.phase === 'debrief')
     }
     const before = page.all('figures').length
@@ -109,11 +118,11 @@ describe('help level L3', () => {
       'figures while it runs',
       () => page.all('figures').length > before && instructor.lobby.phase === 'round',
     )
-    await done(instructor.command({ kind: 'pause' }))
+    await expectOk(instructor.command({ kind: 'pause' }))
     await page.leave()
-    const again = await joinAt(served.url, opened.code, { role: 'student', name: 'Student 1', token })
+    const again = await joinAt(server.url, opened.code, { role: 'student', name: 'Student 1', token })
     expect(Object.keys((await again.first('figures')).values)).toEqual(ids)
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
   })
 })

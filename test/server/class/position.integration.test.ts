@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
-import { begunIn, endedIn, passed, refused } from '../harness/chaos.ts'
-import { classOf, done, joinAt, until } from '../harness/classroom.ts'
-import { Programs } from '../harness/program.ts'
+import { startedFaults, endedFaultIds, waitForSimTime, refusedWith } from '../harness/chaos.ts'
+import { createTestClass, expectOk, joinAt, until } from '../harness/classroom.ts'
+import { ServerProcesses } from '../harness/program.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-'))
-const programs = new Programs(folder)
+const programs = new ServerProcesses(folder)
 afterAll(() => {
   programs.killAll()
   rmSync(folder, { recursive: true, force: true })
@@ -16,40 +16,42 @@ afterAll(() => {
 
 test('starts a round from a start position with students in its key seats, and resumes after SIGKILL', async () => {
   const first = await programs.serve()
-  const { opened, instructor } = await classOf(first.url, 7)
-  const wish = {
+  const { opened, instructor } = await createTestClass(first.url, 7)
+  const setUpCommand = {
     kind: 'set-up',
     scenario: 'replicated-log',
     level: 'L3',
     clusterSize: 5,
     position: 'figure-8',
   } as const
-  expect(await instructor.command({ ...wish, position: 'figure-9' })).toEqual(
-    refused('It has figure-7, figure-8, figure-8e.'),
+  expect(await instructor.command({ ...setUpCommand, position: 'figure-9' })).toEqual(
+    refusedWith('It has figure-7, figure-8, figure-8e.'),
   )
-  expect(await instructor.command({ ...wish, clusterSize: 7 })).toEqual(refused('figure-8 has 5 nodes, not 7.'))
-  await done(instructor.command(wish))
-  await done(instructor.command({ kind: 'brief' }))
+  expect(await instructor.command({ ...setUpCommand, clusterSize: 7 })).toEqual(
+    refusedWith('figure-8 has 5 nodes, not 7.'),
+  )
+  await expectOk(instructor.command(setUpCommand))
+  await expectOk(instructor.command({ kind: 'brief' }))
   await until('the briefing', () => instructor.lobby.phase === 'briefing')
   expect(
     instructor.lobby.clusters.map(({ seats }) =>
       [...seats].flatMap(({ node, student }) => (student ? [node] : [])).join(''),
     ),
   ).toEqual(['ABCE', 'ABE'])
-  await done(instructor.command({ kind: 'start', chaos: true }))
-  await passed(instructor, 5_000)
-  await done(instructor.command({ kind: 'pause' }))
+  await expectOk(instructor.command({ kind: 'start', chaos: true }))
+  await waitForSimTime(instructor, 5_000)
+  await expectOk(instructor.command({ kind: 'pause' }))
   first.child.kill('SIGKILL')
   await first.exited
 
   const second = await programs.serve()
   const again = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
   await again.first('cockpit')
-  expect(begunIn(again).map(({ fault }) => fault)).toEqual(['a-is-gone', 'e-is-away', 'only-e'])
-  expect(endedIn(again)).not.toContain('a-is-gone')
-  await done(again.command({ kind: 'resume' }))
-  await until('the network to heal at its milestone', () => endedIn(again).includes('a-is-gone'))
-  await done(again.command({ kind: 'end' }))
+  expect(startedFaults(again).map(({ fault }) => fault)).toEqual(['a-is-gone', 'e-is-away', 'only-e'])
+  expect(endedFaultIds(again)).not.toContain('a-is-gone')
+  await expectOk(again.command({ kind: 'resume' }))
+  await until('the network to heal at its milestone', () => endedFaultIds(again).includes('a-is-gone'))
+  await expectOk(again.command({ kind: 'end' }))
   const { position, recordings } = await again.first('recordings')
   const read = parseRecording(await (await fetch(`${second.url}/api/recordings/${recordings[0]?.id}`)).text())
   expect(position).toBe('figure-8')

@@ -1,22 +1,22 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { classOf, done, joinAt, serve, startRound, until } from '../harness/classroom.ts'
-import type { Served, TestPage } from '../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, startTestServer, startRound, until } from '../harness/classroom.ts'
+import type { TestServer, TestPage } from '../harness/classroom.ts'
 
-let served: Served
+let server: TestServer
 beforeAll(async () => {
-  served = await serve()
+  server = await startTestServer()
 })
 afterAll(async () => {
-  await served.stop()
+  await server.stop()
 })
 
 const idOf = async (page: TestPage): Promise<string> => (await page.first('welcome')).student
-const seatsOf = (instructor: TestPage, cluster = 0) =>
+const seatLabels = (instructor: TestPage, cluster = 0) =>
   [...(instructor.lobby.clusters[cluster]?.seats ?? [])].map(({ name, playedBy }) => `${name}:${playedBy}`)
 
 describe('roster commands', () => {
   test('swaps two students mid-round and sends each a snapshot of the new node', async () => {
-    const { instructor, students } = await classOf(served.url, 2)
+    const { instructor, students } = await createTestClass(server.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
     expect(await instructor.command({ kind: 'move', student: await idOf(ann), cluster: 0, seat: 1 })).toMatchObject({
       ok: false,
@@ -25,30 +25,30 @@ describe('roster commands', () => {
     await startRound(instructor, 3)
     expect((await ann.first('self')).self.id).toBe('A')
     const student = await idOf(ann)
-    ann.forget()
-    bob.forget()
-    await done(instructor.command({ kind: 'move', student, cluster: 0, seat: 1 }))
+    ann.clearReceived()
+    bob.clearReceived()
+    await expectOk(instructor.command({ kind: 'move', student, cluster: 0, seat: 1 }))
     expect((await ann.first('self')).self.id).toBe('B')
     expect((await bob.first('self')).self.id).toBe('A')
     // No step of the new node precedes its snapshot.
     for (const page of [ann, bob])
       expect(
-        page.heard.findIndex(({ type }) => type === 'step') > page.heard.findIndex(({ type }) => type === 'self') ||
-          page.all('step').length === 0,
+        page.received.findIndex(({ type }) => type === 'step') >
+          page.received.findIndex(({ type }) => type === 'self') || page.all('step').length === 0,
       ).toBe(true)
-    await done(ann.act({ kind: 'set-timeout', timeoutMs: 33_000 }))
-    const step = await ann.first('step', ({ visibleFacts: seen }) => seen.some(one => one.kind === 'acted'))
-    expect(step.visibleFacts.some(one => one.kind === 'acted')).toBe(true)
-    expect(seatsOf(instructor)).toEqual(['Student 2:student', 'Student 1:student', ':bot'])
+    await expectOk(ann.act({ kind: 'set-timeout', timeoutMs: 33_000 }))
+    const step = await ann.first('step', ({ visibleFacts }) => visibleFacts.some(fact => fact.kind === 'acted'))
+    expect(step.visibleFacts.some(fact => fact.kind === 'acted')).toBe(true)
+    expect(seatLabels(instructor)).toEqual(['Student 2:student', 'Student 1:student', ':bot'])
   })
 
   test("moves a student to a bot's seat and hands the old seat to a bot", async () => {
-    const { instructor, students } = await classOf(served.url, 1)
+    const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
     const student = [...instructor.lobby.clusters[0]!.seats][0]!.student
-    await done(instructor.command({ kind: 'move', student, cluster: 0, seat: 2 }))
+    await expectOk(instructor.command({ kind: 'move', student, cluster: 0, seat: 2 }))
     expect((await students[0]!.first('self', ({ self }) => self.id === 'C')).self.id).toBe('C')
-    await until('the seats', () => seatsOf(instructor).join() === ':bot,:bot,Student 1:student')
+    await until('the seats', () => seatLabels(instructor).join() === ':bot,:bot,Student 1:student')
     expect(await instructor.command({ kind: 'move', student, cluster: 0, seat: 7 })).toEqual({
       ok: false,
       reason: 'There is no such seat.',
@@ -60,28 +60,30 @@ describe('roster commands', () => {
   })
 
   test('lets a bot play for a connected student until the instructor or the student ends it', async () => {
-    const { instructor, students } = await classOf(served.url, 1)
+    const { instructor, students } = await createTestClass(server.url, 1)
     const page = students[0]!
     const student = await idOf(page)
     expect(await instructor.command({ kind: 'bot', student, on: true })).toMatchObject({ ok: false })
     await startRound(instructor, 3)
-    for (const takeBack of [
+    for (const returnSeat of [
       () => instructor.command({ kind: 'bot', student, on: false }),
       () => page.act({ kind: 'set-timeout', timeoutMs: 33_000 }),
     ]) {
-      await done(instructor.command({ kind: 'bot', student, on: true }))
-      await until('the bot', () => seatsOf(instructor)[0] === 'Student 1:bot')
-      await done(takeBack())
-      await until('the student', () => seatsOf(instructor)[0] === 'Student 1:student')
+      await expectOk(instructor.command({ kind: 'bot', student, on: true }))
+      await until('the bot', () => seatLabels(instructor)[0] === 'Student 1:bot')
+      await expectOk(returnSeat())
+      await until('the student', () => seatLabels(instructor)[0] === 'Student 1:student')
     }
   })
 
   test("sends the instructor's message to one student or to all", async () => {
-    const { instructor, students } = await classOf(served.url, 2)
+    const { instructor, students } = await createTestClass(server.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
-    await done(instructor.command({ kind: 'message', student: await idOf(ann), text: '  Look at\u0007 your disk. ' }))
+    await expectOk(
+      instructor.command({ kind: 'message', student: await idOf(ann), text: '  Look at\u0007 your disk. ' }),
+    )
     expect(await ann.first('notice')).toEqual({ text: 'Look at  your disk.', kind: 'info', from: 'instructor' })
-    await done(instructor.command({ kind: 'message', student: null, text: 'Two minutes left.' }))
+    await expectOk(instructor.command({ kind: 'message', student: null, text: 'Two minutes left.' }))
     expect((await bob.first('notice')).text).toBe('Two minutes left.')
     expect(bob.all('notice')).toHaveLength(1)
     expect(await instructor.command({ kind: 'message', student: 'nobody', text: 'Hello' })).toEqual({
@@ -95,14 +97,14 @@ describe('roster commands', () => {
   })
 
   test('sends scores after the round, and during it only if live scores are enabled', async () => {
-    const { instructor, students } = await classOf(served.url, 1)
+    const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
     await until('some time', () => instructor.all('times').length > 3)
     expect(students[0]!.all('score')).toEqual([])
-    await done(instructor.command({ kind: 'scores', live: true }))
+    await expectOk(instructor.command({ kind: 'scores', live: true }))
     expect(await students[0]!.first('score')).toHaveProperty('safety')
-    await done(instructor.command({ kind: 'scores', live: false }))
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'scores', live: false }))
+    await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     expect(students[0]!.all('score').length).toBeGreaterThan(0)
   })
@@ -112,24 +114,24 @@ describe('roster commands', () => {
       instructor,
       students: [ann, bob],
       opened: { code },
-    } = await classOf(served.url, 2)
+    } = await createTestClass(server.url, 2)
     if (ann === undefined || bob === undefined) throw new Error('two students')
     await startRound(instructor, 3)
-    await done(instructor.command({ kind: 'scores', live: true }))
+    await expectOk(instructor.command({ kind: 'scores', live: true }))
     await ann.first('score')
     // Starting an election is correct here; leading without any votes is not.
-    await done(ann.act({ kind: 'stand' }))
-    await done(ann.act({ kind: 'lead' }))
+    await expectOk(ann.act({ kind: 'stand' }))
+    await expectOk(ann.act({ kind: 'lead' }))
     await until(
       'the deed',
       () =>
         ann
           .all('step')
-          .flatMap(({ visibleFacts: seen }) => seen)
+          .flatMap(({ visibleFacts }) => visibleFacts)
           .filter(({ kind }) => kind === 'acted').length >= 2,
     )
     expect([ann.all('quality'), bob.all('quality')]).toEqual([[], []])
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     expect(await ann.first('quality')).toMatchObject({
       decisionCount: 2,
       soundCount: 1,
@@ -137,7 +139,7 @@ describe('roster commands', () => {
     })
     expect(await bob.first('quality')).toMatchObject({ decisionCount: 0, soundCount: 0, mistakes: [] })
     const { token } = await ann.first('welcome')
-    const again = await joinAt(served.url, code, { role: 'student', name: 'Ann', token })
+    const again = await joinAt(server.url, code, { role: 'student', name: 'Ann', token })
     expect(await again.first('quality')).toEqual(await ann.first('quality'))
   })
 })

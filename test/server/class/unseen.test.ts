@@ -3,7 +3,7 @@ import type { Page } from '#server/round/page.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
-import { sessionOf } from '../harness/session.ts'
+import { createTestSession } from '../harness/session.ts'
 
 /** Returns a page without a socket that records the replies to its commands. */
 function quietPage(): Page & { answers: string[] } {
@@ -19,7 +19,7 @@ function quietPage(): Page & { answers: string[] } {
 }
 
 test('fault commands do not update the lobby, which would reveal them to students', async () => {
-  const session = await sessionOf()
+  const session = await createTestSession()
   let changes = 0
   session.events = {
     changed: () => {
@@ -30,7 +30,7 @@ test('fault commands do not update the lobby, which would reveal them to student
   const page = quietPage()
   const who = await session.join({ role: 'host', secret: 'secret' }, page)
   let seq = 0
-  const does = async (command: InstructorCommand): Promise<number> => {
+  const countLobbyUpdates = async (command: InstructorCommand): Promise<number> => {
     const before = changes
     await session.receive(who, page, { type: 'command', body: { seq: ++seq, command } })
     expect(page.answers.at(-1)).toBe('ack')
@@ -45,22 +45,25 @@ test('fault commands do not update the lobby, which would reveal them to student
       steps: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['leader'] }, durationMs: null }],
     }
     // Choosing the next round's plan is hidden too.
-    expect([await does({ kind: 'plan', plan }), await does({ kind: 'plan', plan: null })]).toEqual([0, 0])
-    await does({ kind: 'brief' })
-    await does({ kind: 'start', chaos: false })
+    expect([
+      await countLobbyUpdates({ kind: 'plan', plan }),
+      await countLobbyUpdates({ kind: 'plan', plan: null }),
+    ]).toEqual([0, 0])
+    await countLobbyUpdates({ kind: 'brief' })
+    await countLobbyUpdates({ kind: 'start', chaos: false })
     // Pause, so that no timer updates interfere.
-    expect(await does({ kind: 'pause' })).toBeGreaterThan(0)
+    expect(await countLobbyUpdates({ kind: 'pause' })).toBeGreaterThan(0)
     const fault = (n: number): Promise<number> =>
-      does({ kind: 'fault', cluster: n, type: 'partition', params: { side: ['A'] }, durationMs: null })
+      countLobbyUpdates({ kind: 'fault', cluster: n, type: 'partition', params: { side: ['A'] }, durationMs: null })
     expect([
       await fault(0),
-      await does({ kind: 'heal', cluster: 0, id: `h${seq}` }),
+      await countLobbyUpdates({ kind: 'heal', cluster: 0, id: `h${seq}` }),
       await fault(0),
-      await does({ kind: 'run-plan', cluster: null, plan }),
-      await does({ kind: 'set-clocks', cluster: null }),
-      await does({ kind: 'halt', cluster: null }),
+      await countLobbyUpdates({ kind: 'run-plan', cluster: null, plan }),
+      await countLobbyUpdates({ kind: 'set-clocks', cluster: null }),
+      await countLobbyUpdates({ kind: 'halt', cluster: null }),
     ]).toEqual([0, 0, 0, 0, 0, 0])
-    expect(await does({ kind: 'speed', speed: 4 })).toBeGreaterThan(0)
+    expect(await countLobbyUpdates({ kind: 'speed', speed: 4 })).toBeGreaterThan(0)
   } finally {
     await session.dispose()
   }

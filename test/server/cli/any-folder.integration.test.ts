@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { top } from '../../tools/top.ts'
+import { REPO_ROOT } from '../../tools/top.ts'
 
 test('builds the same pages in a directory with special characters, and `dev` names the character', () => {
   const outer = mkdtempSync(join(tmpdir(), 'netsplit-folder-'))
@@ -20,9 +20,9 @@ test('builds the same pages in a directory with special characters, and `dev` na
     'tsconfig.json',
     'vite.config.ts',
   ])
-    cpSync(join(top, part), join(folder, part), { recursive: true })
-  symlinkSync(join(top, 'node_modules'), join(folder, 'node_modules'), 'junction')
+    cpSync(join(REPO_ROOT, part), join(folder, part), { recursive: true })
+  symlinkSync(join(REPO_ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction')
   expect(run('build')).toMatchObject({ status: 0, stderr: 'Building the pages ...\n' })
-  expect(readdirSync(join(folder, 'dist/assets'))).toEqual(readdirSync(join(top, 'dist/assets')))
+  expect(readdirSync(join(folder, 'dist/assets'))).toEqual(readdirSync(join(REPO_ROOT, 'dist/assets')))
   expect(run('dev').stderr).toContain(`${folder} has "#" in its path`)
 })

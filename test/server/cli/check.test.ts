@@ -12,7 +12,7 @@ import { escapeXml } from '#shared/consistency/draw/text.ts'
 import { checks } from '#shared/consistency/index.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { shop, wildRound } from '../../shared/export/shop.ts'
+import { shop, randomRound } from '../../shared/export/shop.ts'
 import { netsplit } from './run.ts'
 
 let folder = ''
@@ -33,8 +33,8 @@ const operation = (
   f: string,
   call: number,
   ret: number | null,
-  more: object = {},
-): string => JSON.stringify({ id, client, f, status: ret === null ? 'info' : 'ok', call, ret, ...more })
+  overrides: object = {},
+): string => JSON.stringify({ id, client, f, status: ret === null ? 'info' : 'ok', call, ret, ...overrides })
 const jsonOf = (model: object, ops: readonly string[]): string =>
   `{"format":"history/1","model":${JSON.stringify(model)},"ops":[\n${ops.join(',\n')}\n]}\n`
 /** The history `stale` as `history/1`. */
@@ -45,7 +45,7 @@ const staleJson = jsonOf({ type: 'register', init: null }, [
   operation(3, 2, 'read', 5, 6, { result: 1 }),
 ])
 /** Eighteen concurrent enqueues, which have too many possible orders to search. */
-const hard = jsonOf({ type: 'queue', init: [] }, [
+const expensiveHistory = jsonOf({ type: 'queue', init: [] }, [
   ...Array.from({ length: 18 }, (_, n) => operation(n, n, 'enqueue', n, 100 + n, { arg: n })),
   ...Array.from({ length: 18 }, (_, n) =>
     operation(50 + n, 50 + n, 'dequeue', 50 + n, 200 + n, { result: n === 17 ? 16 : n }),
@@ -57,7 +57,7 @@ beforeAll(() => {
   write('stale.edn', stale)
   write('stale.json', staleJson)
   write('fine.edn', stale.split('\n').slice(0, 5).join('\n'))
-  write('hard.json', hard)
+  write('hard.json', expensiveHistory)
   write('cut.json', staleJson.slice(0, -30))
 })
 afterAll(() => {
@@ -115,7 +115,7 @@ describe('verdicts and exit status', () => {
       files: [edn, json],
     } = await jsonReport('stale.edn', 'stale.json')
     const witness = z.array(z.looseObject({ id: z.number() })).parse(json?.['witness'])
-    const withLines = (lines: readonly number[]): unknown => witness.map(one => ({ ...one, line: lines[one.id] }))
+    const withLines = (lines: readonly number[]): unknown => witness.map(op => ({ ...op, line: lines[op.id] }))
     expect(edn).toMatchObject({
       witness: withLines([1, 3, 4, 6]),
       verdict: 'violated',
@@ -340,11 +340,11 @@ describe('unusual files', () => {
   })
 
   test('reads stdin in a separate process', () => {
-    const ran = spawnSync(process.execPath, [join('server', 'cli.ts'), 'check', '-', '--json'], {
+    const result = spawnSync(process.execPath, [join('server', 'cli.ts'), 'check', '-', '--json'], {
       input: stale,
       encoding: 'utf8',
     })
-    expect([ran.status, ran.stderr, reportShape.parse(JSON.parse(ran.stdout)).files[0]]).toMatchObject([
+    expect([result.status, result.stderr, reportShape.parse(JSON.parse(result.stdout)).files[0]]).toMatchObject([
       1,
       '',
       { file: '-', verdict: 'violated' },
@@ -465,7 +465,7 @@ describe('a recording', () => {
     )
     const verdicts = [1, 2, 3, 4].map(seed => {
       const source = buildClientHistory(
-        { facts: wildRound(shop, seed).facts, divergedAtFact: null, damage: 'Line 9 is damaged.' },
+        { facts: randomRound(shop, seed).facts, divergedAtFact: null, damage: 'Line 9 is damaged.' },
         shop,
         options,
       )
@@ -502,7 +502,7 @@ test('truncates long lists of operations and states, and counts the rest', () =>
     ret: n + 100,
     result: n,
   }))
-  const broken = {
+  const failingCheck = {
     title: 'All',
     statement: '',
     concept: '',
@@ -519,7 +519,7 @@ test('truncates long lists of operations and states, and counts the rest', () =>
       },
     }),
   }
-  const lines = formatFileReport(checkFile('a', source, 'all', broken, 1, () => 0).report, 'All')
+  const lines = formatFileReport(checkFile('a', source, 'all', failingCheck, 1, () => 0).report, 'All')
   expect(lines).toContain('  And 10 more operations, which --json lists.')
   expect(lines).toContain(
     '  Just before these, its state was 0, 1, 2, 3, 4, 5, 6, 7, or one of 42 more, which --json lists.',

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import { parseRecording } from '#shared/recording/replay.ts'
-import { netsplit, program } from './run.ts'
+import { netsplit, runCliProcess } from './run.ts'
 
 const witness = z.array(z.object({ fact: z.number(), atMs: z.number(), description: z.string() })).min(1)
 const violations = z.array(z.object({ invariant: z.string(), sentence: z.string(), prevention: z.string(), witness }))
@@ -72,10 +72,10 @@ describe('netsplit sim', () => {
   })
 
   test('gives the same round for the same seed, in this process and in a child process', async () => {
-    const [one, two] = await Promise.all([netsplit([...eager, '--json']), program([...eager, '--json'])])
-    expect(one.status).toBe(two.status)
-    expect(one.out).toBe(two.out)
-    expect(simReport.parse(JSON.parse(one.out)).violations[0]?.invariant).toBe('quorum-to-lead')
+    const [first, second] = await Promise.all([netsplit([...eager, '--json']), runCliProcess([...eager, '--json'])])
+    expect(first.status).toBe(second.status)
+    expect(first.out).toBe(second.out)
+    expect(simReport.parse(JSON.parse(first.out)).violations[0]?.invariant).toBe('quorum-to-lead')
   })
 
   test('with many seeds, counts violations, saves the first failure and prints how to reproduce it', async () => {
@@ -256,20 +256,23 @@ describe('netsplit replay', () => {
   test('replays a damaged recording up to the damage, reports it and exits 1', async () => {
     const damaged = join(folder, 'damaged.jsonl')
     const lines = readFileSync(file, 'utf8').split('\n')
-    const spot = lines.length - 3
-    writeFileSync(damaged, lines.map((line, at) => (at === spot ? line.replace('"t"', '"u"') : line)).join('\n'))
+    const damagedIndex = lines.length - 3
+    writeFileSync(
+      damaged,
+      lines.map((line, index) => (index === damagedIndex ? line.replace('"t"', '"u"') : line)).join('\n'),
+    )
     const { status, out } = await netsplit(['replay', damaged, '--json'])
     const report = replayReport.parse(JSON.parse(out))
     expect(status).toBe(1)
-    expect(report.damage).toContain(`Line ${spot + 1} is damaged`)
+    expect(report.damage).toContain(`Line ${damagedIndex + 1} is damaged`)
     expect(report.digestOk).toBe(true)
     expect(report.facts).toBeGreaterThan(0)
   })
 
   test('reads a gzipped recording, and rejects a gzip bomb or damaged gzip data', async () => {
     const packed = gzipSync(readFileSync(file))
-    const bent = Uint8Array.from(packed)
-    bent[packed.length >> 1]! ^= 0xff
+    const corrupted = Uint8Array.from(packed)
+    corrupted[packed.length >> 1]! ^= 0xff
     const written = (name: string, bytes: Uint8Array): string => {
       writeFileSync(join(folder, name), bytes)
       return join(folder, name)
@@ -280,7 +283,7 @@ describe('netsplit replay', () => {
     for (const [name, bytes, text] of [
       ['bomb.gz', gzipSync(Buffer.alloc(RECORDING_CHARS_MAX + 1)), 'it is too large: more than 64 million bytes.'],
       ['cut.gz', packed.subarray(0, -9), 'it is packed with gzip, and damaged.'],
-      ['bent.gz', bent, 'it is packed with gzip, and damaged.'],
+      ['bent.gz', corrupted, 'it is packed with gzip, and damaged.'],
     ] as const) {
       const path = written(name, bytes)
       expect(await netsplit(['replay', path])).toEqual({
@@ -352,12 +355,12 @@ describe('netsplit', () => {
   })
 
   test('writes to the right stream and sets the exit status as a process', async () => {
-    expect(await program(['--help'])).toMatchObject({
+    expect(await runCliProcess(['--help'])).toMatchObject({
       status: 0,
       out: expect.stringContaining('Exit status') as string,
       err: '',
     })
-    expect(await program(['fly'])).toMatchObject({
+    expect(await runCliProcess(['fly'])).toMatchObject({
       status: 2,
       out: '',
       err: expect.stringMatching(/^netsplit: .*\n$/) as string,
@@ -374,7 +377,7 @@ describe('netsplit', () => {
   })
 
   test('tolerates a reader that closes the pipe early', async () => {
-    const { err } = await program(
+    const { err } = await runCliProcess(
       ['sim', '--rules', 'double-voter', '--chaos', 'monkey', '--minutes', '60', '--json'],
       '',
       1,

@@ -8,9 +8,9 @@ import { formats } from '#shared/export/index.ts'
 import { encodeLine } from '#shared/recording/format.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
-import { historyComplaints } from '../../shared/export/accepts.ts'
-import { logComplaints, readLog } from '../../shared/export/shiviz-reader.ts'
-import { netsplit, program } from './run.ts'
+import { historyErrors } from '../../shared/export/accepts.ts'
+import { logErrors, readLog } from '../../shared/export/shiviz-reader.ts'
+import { netsplit, runCliProcess } from './run.ts'
 
 let folder = ''
 let recording = ''
@@ -26,11 +26,11 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-const exported = (...args: string[]): ReturnType<typeof netsplit> => netsplit(['export', ...args], folder)
+const runExport = (...args: string[]): ReturnType<typeof netsplit> => netsplit(['export', ...args], folder)
 /** Writes `text` to a file and exports it. */
-function changed(text: string, ...args: string[]): ReturnType<typeof netsplit> {
+function exportText(text: string, ...args: string[]): ReturnType<typeof netsplit> {
   writeFileSync(join(folder, 'changed.jsonl'), text)
-  return exported('changed.jsonl', ...args)
+  return runExport('changed.jsonl', ...args)
 }
 const factsIn = (text: string): unknown[] => (JSON.parse(text) as { facts: unknown[] }).facts
 const factsOf = (text: string): unknown[] => {
@@ -42,7 +42,7 @@ const factsOf = (text: string): unknown[] => {
 describe('netsplit export', () => {
   test('exports a round with violations in every applicable format and exits 0', async () => {
     for (const format of Object.keys(formats).filter(name => name !== 'elle')) {
-      const { status, out, err } = await exported('round.jsonl', '--format', format)
+      const { status, out, err } = await runExport('round.jsonl', '--format', format)
       expect([format, status, err]).toEqual([format, 0, ''])
       expect(out.endsWith('\n')).toBe(true)
       expect(out.replaceAll('\r\n', '\n')).not.toMatch(/[^\P{Cc}\n]/u)
@@ -50,35 +50,35 @@ describe('netsplit export', () => {
   })
 
   test('json contains the facts of the replay', async () => {
-    expect(factsIn((await exported('round.jsonl', '--format', 'json')).out)).toEqual(factsOf(recording))
+    expect(factsIn((await runExport('round.jsonl', '--format', 'json')).out)).toEqual(factsOf(recording))
   })
 
   test('jepsen and shiviz output passes the checks of those tools', async () => {
-    expect(historyComplaints((await exported('round.jsonl', '--format', 'jepsen')).out, 3)).toEqual([])
-    const events = readLog((await exported('round.jsonl', '--format', 'shiviz')).out)
+    expect(historyErrors((await runExport('round.jsonl', '--format', 'jepsen')).out, 3)).toEqual([])
+    const events = readLog((await runExport('round.jsonl', '--format', 'shiviz')).out)
     expect(events.length).toBeGreaterThan(1_000)
-    expect(logComplaints(events)).toEqual([])
+    expect(logErrors(events)).toEqual([])
   })
 
   test('--out writes the same output to a file and prints a summary', async () => {
     for (const format of ['csv', 'shiviz']) {
-      const { status, out, err } = await exported('round.jsonl', '--format', format, '--out', `round.${format}`)
+      const { status, out, err } = await runExport('round.jsonl', '--format', format, '--out', `round.${format}`)
       expect([status, out, err]).toEqual([
         0,
         `${formatInteger(factsOf(recording).length)} facts, as ${format}, to round.${format}\n`,
         '',
       ])
       expect(readFileSync(join(folder, `round.${format}`), 'utf8')).toBe(
-        (await exported('round.jsonl', '--format', format)).out,
+        (await runExport('round.jsonl', '--format', format)).out,
       )
     }
   })
 
   test('prints the same as a process, and tolerates a closed pipe', async () => {
-    expect((await program(['export', 'round.jsonl', '--format', 'csv'], folder)).out).toBe(
-      (await exported('round.jsonl', '--format', 'csv')).out,
+    expect((await runCliProcess(['export', 'round.jsonl', '--format', 'csv'], folder)).out).toBe(
+      (await runExport('round.jsonl', '--format', 'csv')).out,
     )
-    const { status, err } = await program(['export', 'round.jsonl', '--format', 'facts'], folder, 1)
+    const { status, err } = await runCliProcess(['export', 'round.jsonl', '--format', 'facts'], folder, 1)
     expect([status, err]).toEqual([0, ''])
   })
 
@@ -94,7 +94,7 @@ describe('netsplit export', () => {
   test('exports a damaged recording up to the damage, reports it and exits 1', async () => {
     const lines = recording.split('\n')
     const damaged = [...lines.slice(0, 4), 'x', ...lines.slice(5)].join('\n')
-    const { status, out, err } = await changed(damaged, '--format', 'json')
+    const { status, out, err } = await exportText(damaged, '--format', 'json')
     expect(status).toBe(1)
     expect(err).toMatch(/^netsplit: Damaged: Line 5 is damaged/)
     const facts = factsIn(out)
@@ -114,7 +114,7 @@ describe('netsplit export', () => {
           : line,
       )
       .join('\n')
-    const { status, err } = await changed(other, '--format', 'csv')
+    const { status, err } = await exportText(other, '--format', 'csv')
     expect([status, err]).toEqual([
       1,
       'netsplit: This replay differs from the recording at fact 0 or soon after. Do not trust what follows.\n',
@@ -149,7 +149,7 @@ describe('netsplit export', () => {
     [['nothing.jsonl', '--format', 'csv'], 'Cannot read nothing.jsonl: there is no such file or folder.'],
     [['round.jsonl', 'other.jsonl', '--format', 'csv'], 'What is "other.jsonl"? One file is expected.'],
   ])('%j: exits 2 with a one-line error', async (args, message) => {
-    expect(await exported(...args)).toEqual({ status: 2, out: '', err: `netsplit: ${message}\n` })
+    expect(await runExport(...args)).toEqual({ status: 2, out: '', err: `netsplit: ${message}\n` })
   })
 
   test('omits the text of bookmarks and predictions', async () => {
@@ -164,13 +164,13 @@ describe('netsplit export', () => {
     const text = [head, ...written.map(encodeLine), ...rest].join('\n')
     expect(text).toContain('Ada')
     for (const format of Object.keys(formats).filter(name => name !== 'elle')) {
-      const { status, out } = await changed(text, '--format', format)
+      const { status, out } = await exportText(text, '--format', format)
       expect([format, status, out.includes('Ada')]).toEqual([format, 0, false])
     }
   })
 
   test('exits 2 and writes nothing if the file is not a recording', async () => {
-    expect(await changed('{"hello":1}\n', '--format', 'csv')).toEqual({
+    expect(await exportText('{"hello":1}\n', '--format', 'csv')).toEqual({
       status: 2,
       out: '',
       err: 'netsplit: changed.jsonl: Line 1 is damaged or this is no recording: expected a header with its checksum.\n',
@@ -178,7 +178,7 @@ describe('netsplit export', () => {
   })
 
   test('--help lists every format', async () => {
-    const { status, out } = await exported('--help')
+    const { status, out } = await runExport('--help')
     expect(status).toBe(0)
     for (const [name, { title }] of Object.entries(formats))
       expect(out).toMatch(new RegExp(`^ +${name} +${title.replaceAll(/[().]/g, '.')}$`, 'm'))

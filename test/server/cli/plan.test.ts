@@ -44,7 +44,7 @@ const plan: FaultPlan = {
   ],
 }
 
-function saved(name: string, text: string): string {
+function writeTempFile(name: string, text: string): string {
   const file = join(folder, name)
   writeFileSync(file, text)
   return file
@@ -52,7 +52,7 @@ function saved(name: string, text: string): string {
 
 describe('netsplit plan', () => {
   test("prints a plan as a timeline with each step's effect and condition", async () => {
-    const { status, out, err } = await netsplit(['plan', saved('plan.json', encodePlan(plan))])
+    const { status, out, err } = await netsplit(['plan', writeTempFile('plan.json', encodePlan(plan))])
     expect([status, err]).toEqual([0, ''])
     expect(out.split('\n')).toEqual([
       'Whoever leads (election), 3 steps, each round draws afresh',
@@ -68,7 +68,7 @@ describe('netsplit plan', () => {
   test('--json prints the fields in canonical order', async () => {
     const { status, out } = await netsplit([
       'plan',
-      saved('jumbled.json', JSON.stringify(Object.fromEntries(Object.entries(plan).toReversed()))),
+      writeTempFile('jumbled.json', JSON.stringify(Object.fromEntries(Object.entries(plan).toReversed()))),
       '--json',
     ])
     expect([status, out]).toEqual([0, encodePlan(plan)])
@@ -76,16 +76,16 @@ describe('netsplit plan', () => {
 
   test('reads a file with a byte order mark, in UTF-8 or UTF-16', async () => {
     const text = encodePlan(plan)
-    const marked = join(folder, 'marked.json')
+    const withBom = join(folder, 'marked.json')
     const piped = join(folder, 'piped.json')
-    writeFileSync(marked, `\uFEFF${text}`)
+    writeFileSync(withBom, `\uFEFF${text}`)
     writeFileSync(piped, `\uFEFF${text}`, 'utf16le')
-    for (const file of [marked, piped])
+    for (const file of [withBom, piped])
       expect(await netsplit(['plan', file, '--json'])).toMatchObject({ status: 0, out: text })
   })
 
   test("quotes a plan's file name in the printed command", async () => {
-    const file = saved('two words.json', encodePlan({ ...plan, steps: [] }))
+    const file = writeTempFile('two words.json', encodePlan({ ...plan, steps: [] }))
     const { out } = await netsplit([
       'sim',
       '--seeds',
@@ -111,7 +111,7 @@ describe('netsplit plan', () => {
       plan: { title: 'Monkey 7', scenario: 'election', seed: 7 },
     })
     expect((await netsplit(['plan', '--monkey', '7', '--nodes', '3', '--minutes', '2'])).out).not.toBe(written.out)
-    const file = saved('monkey.json', written.out)
+    const file = writeTempFile('monkey.json', written.out)
     const [byFile, byName] = await Promise.all([
       netsplit(['sim', '--chaos', file, '--seed', '7']),
       netsplit(['sim', '--chaos', 'monkey', '--seed', '7']),
@@ -127,18 +127,18 @@ describe('netsplit plan', () => {
     ['a file that is not there', () => ['plan', join(folder, 'nowhere.json')], 'there is no such file'],
     [
       'a field that is wrong',
-      () => ['plan', saved('wrong.json', encodePlan(plan).replace('"share": 20', '"share": 120'))],
+      () => ['plan', writeTempFile('wrong.json', encodePlan(plan).replace('"share": 20', '"share": 120'))],
       'steps[2].params.share must be a whole number from 1 to 100 %, not 120.',
     ],
     [
       'another version',
-      () => ['plan', saved('other.json', encodePlan(plan).replace('plan/1', 'plan/2'))],
+      () => ['plan', writeTempFile('other.json', encodePlan(plan).replace('plan/1', 'plan/2'))],
       'this program reads netsplit-plan/1.',
     ],
-    ['no JSON', () => ['plan', saved('none.json', 'steps:')], 'The plan is no JSON'],
+    ['no JSON', () => ['plan', writeTempFile('none.json', 'steps:')], 'The plan is no JSON'],
     [
       'a file and what a monkey needs',
-      () => ['plan', saved('whole.json', encodePlan(plan)), '--minutes', '3'],
+      () => ['plan', writeTempFile('whole.json', encodePlan(plan)), '--minutes', '3'],
       "--minutes is for a monkey's plan: netsplit plan --monkey SEED --minutes 3",
     ],
     ['a monkey and a file', () => ['plan', 'plan.json', '--monkey', '7'], 'no file is expected'],
@@ -155,7 +155,7 @@ describe('netsplit plan', () => {
         '--nodes',
         '3',
         '--chaos',
-        saved(
+        writeTempFile(
           'large.json',
           encodePlan({ ...plan, steps: [{ do: 'fault', atMs: 1, type: 'ring', params: {}, durationMs: 500 }] }),
         ),

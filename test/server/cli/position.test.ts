@@ -6,31 +6,37 @@ import { commandFor, parseSimRequest } from '#server/cli/sim-request.ts'
 import { netsplit } from './run.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-'))
-const LOG = ['--scenario', 'replicated-log']
+const REPLICATED_LOG_ARGS = ['--scenario', 'replicated-log']
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 test('shrinks a failure from a start position to a recording that replays and exports', async () => {
-  const wrong = ['--position', 'figure-8', '--rules', 'counts-old-terms', '--minutes', '1']
-  const found = await netsplit(
-    ['sim', ...LOG, ...wrong, '--seeds', '2', '--jobs', '1', '--quiet', '--out', 'f.jsonl'],
+  const misconceptionArgs = ['--position', 'figure-8', '--rules', 'counts-old-terms', '--minutes', '1']
+  const result = await netsplit(
+    ['sim', ...REPLICATED_LOG_ARGS, ...misconceptionArgs, '--seeds', '2', '--jobs', '1', '--quiet', '--out', 'f.jsonl'],
     folder,
   )
-  expect(found).toMatchObject({ status: 1, out: expect.stringContaining('--position figure-8') })
+  expect(result).toMatchObject({ status: 1, out: expect.stringContaining('--position figure-8') })
   expect(readFileSync(join(folder, 'f.jsonl'), 'utf8')).toContain('"position":"figure-8"')
   expect((await netsplit(['replay', 'f.jsonl'], folder)).out).toContain('committed entry 2 of term 2')
   expect(await netsplit(['export', 'f.jsonl', '--format', 'shiviz'], folder)).toMatchObject({ status: 0 })
 })
 
 test.each([
-  [[...LOG, '--position', 'nine'], 'replicated-log has no start position nine. It has figure-7, figure-8, figure-8e.'],
-  [[...LOG, '--position', 'figure-7', '--nodes', '5'], 'The start position figure-7 has 7 nodes, not 5.'],
+  [
+    [...REPLICATED_LOG_ARGS, '--position', 'nine'],
+    'replicated-log has no start position nine. It has figure-7, figure-8, figure-8e.',
+  ],
+  [
+    [...REPLICATED_LOG_ARGS, '--position', 'figure-7', '--nodes', '5'],
+    'The start position figure-7 has 7 nodes, not 5.',
+  ],
   [['--position', 'figure-8'], 'election has no start position figure-8, nor any other.'],
 ])('%j is refused', async (args, message) => {
   expect(await netsplit(['sim', ...args])).toMatchObject({ status: 2, err: expect.stringContaining(message) })
 })
 
 test('--rules all runs a misconception from the start position that it needs', () => {
-  const request = parseSimRequest([...LOG, '--rules', 'all', '--nodes', '3'])!
+  const request = parseSimRequest([...REPLICATED_LOG_ARGS, '--rules', 'all', '--nodes', '3'])!
   expect(commandFor(request, 1, 'counts-old-terms')).toMatch(/--nodes 5 .*--position figure-8$/)
   expect(commandFor(request, 1, 'any-log')).toMatch(/--nodes 3 --level L2$/)
 })

@@ -23,8 +23,8 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-const reported = (...args: string[]): ReturnType<typeof netsplit> => netsplit(['report', ...args], folder)
-function own(): Report {
+const runReport = (...args: string[]): ReturnType<typeof netsplit> => netsplit(['report', ...args], folder)
+function expectedReport(): Report {
   const read = parseRecording(text)
   if (!read.ok) throw new Error(read.error)
   return buildReport(replay(read.recording), scenarios['election']!)
@@ -32,8 +32,8 @@ function own(): Report {
 
 describe('netsplit report', () => {
   test('prints all metrics, nodes and violations as tables, and exits 0 despite violations', async () => {
-    const { status, out, err } = await reported('round.jsonl')
-    const { metrics, seats, violations } = own()
+    const { status, out, err } = await runReport('round.jsonl')
+    const { metrics, seats, violations } = expectedReport()
     expect([status, err]).toEqual([0, ''])
     expect(out).toMatch(/^Who leads\? \(election\), cluster Headless, round 1: 5 nodes, seed 7, level L2, 05:00\.0\n/)
     expect(out).toMatch(new RegExp(`Requests asked +${metrics.clients?.asked}\n`))
@@ -56,7 +56,7 @@ describe('netsplit report', () => {
 
   test('uses semicolons and decimal commas in CSV for Spanish', async () => {
     const table = async (locale: string, separator: string): Promise<string[]> =>
-      readCsv((await reported('round.jsonl', '--format', 'csv', '--locale', locale)).out, separator).flat()
+      readCsv((await runReport('round.jsonl', '--format', 'csv', '--locale', locale)).out, separator).flat()
     const english = await table('en', ',')
     const spanish = await table('es', ';')
     expect(spanish).not.toEqual(english)
@@ -64,27 +64,27 @@ describe('netsplit report', () => {
   })
 
   test('json is the whole report, and csv is one of three tables', async () => {
-    expect(JSON.parse((await reported('round.jsonl', '--format', 'json')).out)).toEqual(own())
+    expect(JSON.parse((await runReport('round.jsonl', '--format', 'json')).out)).toEqual(expectedReport())
     const second = async (...table: string[]): Promise<(string | undefined)[]> =>
-      readCsv((await reported('round.jsonl', '--format', 'csv', '--locale', 'en', ...table)).out).map(row => row[1])
+      readCsv((await runReport('round.jsonl', '--format', 'csv', '--locale', 'en', ...table)).out).map(row => row[1])
     expect(await second()).toEqual(['Node', 'A', 'B', 'C', 'D', 'E'])
     expect(await second('--table', 'clusters')).toEqual(['Mission', 'Who leads?'])
     expect(await second('--table', 'breaches')).toEqual(['Time', '04:20.2', '02:14.2', '00:14.5'])
   })
 
   test('--output and --out write to a file, but never over the recording', async () => {
-    for (const [option, form] of [
+    for (const [option, format] of [
       ['--output', 'text'],
       ['--out', 'csv'],
       ['--output', 'json'],
     ] as const) {
-      const { status, out } = await reported('round.jsonl', '--format', form, option, `report.${form}`)
-      expect([status, out]).toEqual([0, `Report on 5 nodes and 3 breaches, as ${form}, to report.${form}\n`])
-      expect(readFileSync(join(folder, `report.${form}`), 'utf8')).toBe(
-        (await reported('round.jsonl', '--format', form)).out,
+      const { status, out } = await runReport('round.jsonl', '--format', format, option, `report.${format}`)
+      expect([status, out]).toEqual([0, `Report on 5 nodes and 3 breaches, as ${format}, to report.${format}\n`])
+      expect(readFileSync(join(folder, `report.${format}`), 'utf8')).toBe(
+        (await runReport('round.jsonl', '--format', format)).out,
       )
     }
-    expect((await reported('round.jsonl', '--output', 'round.jsonl')).err).toBe(
+    expect((await runReport('round.jsonl', '--output', 'round.jsonl')).err).toBe(
       'netsplit: --output names the recording itself, which would be lost.\n',
     )
     expect(readFileSync(join(folder, 'round.jsonl'), 'utf8')).toBe(text)
@@ -92,9 +92,9 @@ describe('netsplit report', () => {
 
   test('exits 1 for a damaged recording, and 2 for bad arguments or no recording', async () => {
     writeFileSync(join(folder, 'cut.jsonl'), text.split('\n').slice(0, 4).join('\n'))
-    const cut = await reported('cut.jsonl')
-    expect([cut.status, cut.out.includes('The round was not brought to its end.')]).toEqual([1, true])
-    expect(cut.err).toMatch(/^netsplit: Damaged: Line 4 /)
+    const truncated = await runReport('cut.jsonl')
+    expect([truncated.status, truncated.out.includes('The round was not brought to its end.')]).toEqual([1, true])
+    expect(truncated.err).toMatch(/^netsplit: Damaged: Line 4 /)
     writeFileSync(join(folder, 'none.jsonl'), 'none')
     for (const [args, message] of [
       [['none.jsonl'], /Line 1 is damaged/],
@@ -106,7 +106,7 @@ describe('netsplit report', () => {
       [['round.jsonl', '--locale', 'es_ES'], /such as en, es or es-MX/],
       [['round.jsonl', '--out', 'a', '--output', 'b'], /give one/],
     ] as const) {
-      const { status, err } = await reported(...args)
+      const { status, err } = await runReport(...args)
       expect(status).toBe(2)
       expect(err).toMatch(message)
     }
@@ -114,6 +114,6 @@ describe('netsplit report', () => {
 
   test('is described in the help', async () => {
     expect((await netsplit(['--help'])).out).toContain('  report   reports on a recorded round')
-    expect((await reported('--help')).out).toContain('netsplit report FILE [--format text|json|csv] [--output FILE]')
+    expect((await runReport('--help')).out).toContain('netsplit report FILE [--format text|json|csv] [--output FILE]')
   })
 })

@@ -5,21 +5,21 @@ import type { Readable } from 'node:stream'
 import { runCommandLine } from '#server/cli/command.ts'
 
 /** The exit status, stdout and stderr of a command. */
-export interface Ran {
+export interface CliResult {
   status: number | null
   out: string
   err: string
 }
 
 /** A running command: its process id, its stderr so far, and its eventual result. */
-export interface Going {
+export interface RunningCli {
   pid: number
   err(): string
-  ran: Promise<Ran>
+  result: Promise<CliResult>
 }
 
 /** Spawns `netsplit` as `npm run -s netsplit --` would in `folder`. An empty `folder` means the project root. */
-function started(args: readonly string[], folder: string): ChildProcessByStdio<null, Readable, Readable> {
+function spawnCli(args: readonly string[], folder: string): ChildProcessByStdio<null, Readable, Readable> {
   return spawn(process.execPath, [join('server', 'cli.ts'), ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...process.env, INIT_CWD: folder },
@@ -29,7 +29,7 @@ function started(args: readonly string[], folder: string): ChildProcessByStdio<n
 /**
  * Runs `netsplit` in this process, with `folder` as the user's directory. Concurrent calls must use the same `folder`.
  */
-export async function netsplit(args: readonly string[], folder = ''): Promise<Ran> {
+export async function netsplit(args: readonly string[], folder = ''): Promise<CliResult> {
   process.env['INIT_CWD'] = folder
   const outcome = await runCommandLine(args)
   if (outcome === null) throw new Error('this command goes on by itself')
@@ -37,26 +37,26 @@ export async function netsplit(args: readonly string[], folder = ''): Promise<Ra
 }
 
 /** Runs `netsplit` as a child process. Closes the stdout pipe after `stopAfterChars` characters, if given. */
-export function program(args: readonly string[], folder = '', until?: number): Promise<Ran> {
-  const child = started(args, folder)
-  return new Promise((settle, fail) => {
+export function runCliProcess(args: readonly string[], folder = '', stopAfterChars?: number): Promise<CliResult> {
+  const child = spawnCli(args, folder)
+  return new Promise((resolve, reject) => {
     let out = ''
     let err = ''
     child.stdout.on('data', (part: Buffer) => {
       out += part.toString()
-      if (until !== undefined && out.length >= until) child.stdout.destroy()
+      if (stopAfterChars !== undefined && out.length >= stopAfterChars) child.stdout.destroy()
     })
     child.stderr.on('data', (part: Buffer) => {
       err += part.toString()
     })
-    child.once('error', fail)
-    child.once('close', status => settle({ status, out, err }))
+    child.once('error', reject)
+    child.once('close', status => resolve({ status, out, err }))
   })
 }
 
 /** Starts `netsplit` for a test that sends it signals. */
-export function going(args: readonly string[], folder: string): Going {
-  const child = started(args, folder)
+export function startCli(args: readonly string[], folder: string): RunningCli {
+  const child = spawnCli(args, folder)
   if (child.pid === undefined) throw new Error('the program did not start')
   let out = ''
   let err = ''
@@ -69,9 +69,9 @@ export function going(args: readonly string[], folder: string): Going {
   return {
     pid: child.pid,
     err: () => err,
-    ran: new Promise((settle, fail) => {
-      child.once('error', fail)
-      child.once('close', status => settle({ status, out, err }))
+    result: new Promise((resolve, reject) => {
+      child.once('error', reject)
+      child.once('close', status => resolve({ status, out, err }))
     }),
   }
 }

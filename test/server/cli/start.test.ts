@@ -3,37 +3,37 @@ import { stripTypeScriptTypes } from 'node:module'
 import { join, relative, resolve } from 'node:path'
 import { parseSync } from 'vite'
 import { describe, expect, test } from 'vitest'
-import { top } from '../../tools/top.ts'
+import { REPO_ROOT } from '../../tools/top.ts'
 
 /** Returns the entry file and all files that it imports statically, directly or indirectly. */
-function readFirst(entry: string): string[] {
+function staticImportsOf(entry: string): string[] {
   const read = new Set<string>()
-  const open = [join(top, entry)]
+  const open = [join(REPO_ROOT, entry)]
   for (let path = open.pop(); path !== undefined; path = open.pop()) {
     if (read.has(path)) continue
     read.add(path)
     for (const statement of parseSync(path, stripTypeScriptTypes(readFileSync(path, 'utf8'))).program.body) {
       const imported = 'source' in statement ? statement.source?.value : undefined
       if (imported?.startsWith('.') === true) open.push(resolve(path, '..', imported))
-      if (imported?.startsWith('#') === true) open.push(join(top, imported.slice(1)))
+      if (imported?.startsWith('#') === true) open.push(join(REPO_ROOT, imported.slice(1)))
     }
   }
-  return [...read].map(path => relative(top, path).replaceAll('\\', '/'))
+  return [...read].map(path => relative(REPO_ROOT, path).replaceAll('\\', '/'))
 }
 
 describe('lazy loading of commands', () => {
   test('the entry point imports no command statically', () => {
     expect(
-      readFirst('server/cli.ts').filter(path =>
+      staticImportsOf('server/cli.ts').filter(path =>
         /^shared\/(consistency|missions)|cli\/(check|export|plan|replay|serve|sim)\.ts$/.test(path),
       ),
     ).toEqual([])
   })
   test('check imports no mission or simulation statically', () => {
-    const read = readFirst('server/cli/commands/check.ts')
+    const read = staticImportsOf('server/cli/commands/check.ts')
     expect(read).toContain('shared/consistency/linearizable/search.ts')
     expect(read.filter(path => /^shared\/(missions|faults|replay\.ts|sim\/simulation\.ts)/.test(path))).toEqual([])
   })
   test('sim imports the simulation, which shows that the import scan works', () =>
-    expect(readFirst('server/cli/commands/sim.ts')).toContain('shared/sim/simulation.ts'))
+    expect(staticImportsOf('server/cli/commands/sim.ts')).toContain('shared/sim/simulation.ts'))
 })

@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout as pause } from 'node:timers/promises'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { WorkerPool } from '#server/cli/swarm/worker-pool.ts'
@@ -14,8 +14,8 @@ import { UsageError } from '#server/cli/usage.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { going, netsplit } from './run.ts'
-import type { Going } from './run.ts'
+import { startCli, netsplit } from './run.ts'
+import type { RunningCli } from './run.ts'
 
 const election = scenarios['election'] as Mission
 const size = z.object({ inputs: z.number(), nodes: z.number(), ms: z.number(), facts: z.number() })
@@ -39,7 +39,7 @@ const report = z.object({
       invariant: z.string(),
       seed: z.number(),
       command: z.string(),
-      trouble: z.string().nullable(),
+      problem: z.string().nullable(),
       shrunk: z.object({ before: size, after: size }).nullable(),
     })
     .nullable(),
@@ -63,14 +63,14 @@ afterEach(() => {
 })
 
 /** Runs on one thread by default, because starting a thread takes longer than a few rounds. */
-const swarm = (...args: string[]): ReturnType<typeof netsplit> =>
+const runSwarm = (...args: string[]): ReturnType<typeof netsplit> =>
   netsplit(['sim', '--chaos', 'monkey', '--json', '--jobs', '1', ...args], folder)
 
 describe('multi-seed results', () => {
   test('are identical on one, two and three threads, including the recording', async () => {
     const outs = []
     for (const jobs of ['1', '2', '3']) {
-      const { status, out } = await swarm(
+      const { status, out } = await runSwarm(
         '--seeds',
         '1..24',
         '--rules',
@@ -81,8 +81,8 @@ describe('multi-seed results', () => {
         jobs,
       )
       expect(status).toBe(1)
-      const found = parsed(out)
-      outs.push({ ...found, elapsedMs: 0, text: readFileSync(join(folder, found.out ?? ''), 'utf8') })
+      const result = parsed(out)
+      outs.push({ ...result, elapsedMs: 0, text: readFileSync(join(folder, result.out ?? ''), 'utf8') })
     }
     expect(outs[0]?.invariants['one-vote']?.seeds).toBeGreaterThan(0)
     expect(outs[1]).toEqual(outs[0])
@@ -90,14 +90,14 @@ describe('multi-seed results', () => {
   })
 
   test('are the same for a seed range and the equivalent seed count', async () => {
-    const range = await swarm('--seeds', '11..25', '--minutes', '2', '--no-out')
-    const counted = await swarm('--seed', '11', '--seeds', '15', '--minutes', '2', '--no-out')
+    const range = await runSwarm('--seeds', '11..25', '--minutes', '2', '--no-out')
+    const counted = await runSwarm('--seed', '11', '--seeds', '15', '--minutes', '2', '--no-out')
     expect({ ...parsed(range.out), elapsedMs: 0 }).toEqual({ ...parsed(counted.out), elapsedMs: 0 })
     expect(parsed(range.out).seeds).toBe(15)
   })
 
   test('match those of each seed run on its own', async () => {
-    const { out } = await swarm('--seeds', '1..9', '--rules', 'eager', '--no-out')
+    const { out } = await runSwarm('--seeds', '1..9', '--rules', 'eager', '--no-out')
     let facts = 0
     let failing = 0
     for (let seed = 1; seed <= 9; seed++) {
@@ -134,43 +134,50 @@ describe('the first failure', () => {
       /40 seeds in \d+\.\d s on 2 threads: [\d,]+ seeds a second, [\d,]+ facts a second, [\d,]+ times real time\.$/m,
     )
     const [, text = ''] = /or: npm run -s netsplit -- (replay .*)$/m.exec(out) ?? []
-    const again = await netsplit([...text.split(' '), '--json'], folder)
-    expect(again.status).toBe(1)
-    const found = replayed.parse(JSON.parse(again.out))
-    expect(found).toMatchObject({ digestOk: true, damage: null })
-    expect(found.violations.map(({ invariant }) => invariant)).toContain('no-stale-serve')
+    const replayResult = await netsplit([...text.split(' '), '--json'], folder)
+    expect(replayResult.status).toBe(1)
+    const result = replayed.parse(JSON.parse(replayResult.out))
+    expect(result).toMatchObject({ digestOk: true, damage: null })
+    expect(result.violations.map(({ invariant }) => invariant)).toContain('no-stale-serve')
   })
 
   test('is saved under a name with the mission, rules, invariant and seed', async () => {
-    const { out } = await swarm('--seeds', '1..8', '--rules', 'double-voter')
+    const { out } = await runSwarm('--seeds', '1..8', '--rules', 'double-voter')
     const { first, out: file } = parsed(out)
     expect(file).toBe(`netsplit-election-double-voter-one-vote-${first?.seed}.jsonl`)
     expect(readdirSync(folder)).toEqual([file])
   })
 
   test.each([[['--no-out']], [['--out', '-']]])('is not saved with %j', async args => {
-    expect(parsed((await swarm('--seeds', '1..4', '--rules', 'double-voter', ...args)).out).out).toBeNull()
+    expect(parsed((await runSwarm('--seeds', '1..4', '--rules', 'double-voter', ...args)).out).out).toBeNull()
     expect(readdirSync(folder)).toEqual([])
   })
 
   test('is not shrunk with --no-shrink', async () => {
-    const { out } = await swarm('--seeds', '1..4', '--rules', 'double-voter', '--no-shrink', '--out', 'whole.jsonl')
+    const { out } = await runSwarm('--seeds', '1..4', '--rules', 'double-voter', '--no-shrink', '--out', 'whole.jsonl')
     expect(parsed(out).first?.shrunk).toBeNull()
     const whole = replayed.parse(JSON.parse((await netsplit(['replay', 'whole.jsonl', '--json'], folder)).out))
     expect(whole.facts).toBe(runAndSummarize(election, planOf('double-voter', parsed(out).first?.seed ?? 0)).facts)
   })
 
   test('is reported even if its file cannot be written', async () => {
-    const { status, out } = await swarm('--seeds', '1..4', '--rules', 'double-voter', '--out', 'nowhere/at/all.jsonl')
+    const { status, out } = await runSwarm(
+      '--seeds',
+      '1..4',
+      '--rules',
+      'double-voter',
+      '--out',
+      'nowhere/at/all.jsonl',
+    )
     expect(status).toBe(1)
     expect(parsed(out)).toMatchObject({
       out: null,
-      first: { invariant: 'one-vote', trouble: 'Cannot write nowhere/at/all.jsonl: there is no such file or folder.' },
+      first: { invariant: 'one-vote', problem: 'Cannot write nowhere/at/all.jsonl: there is no such file or folder.' },
     })
   })
 
   test('is the missed objective if the misconception violates no invariant', async () => {
-    const { status, out } = await swarm('--seeds', '1..20', '--rules', 'in-step', '--out', 'in-step.jsonl')
+    const { status, out } = await runSwarm('--seeds', '1..20', '--rules', 'in-step', '--out', 'in-step.jsonl')
     expect(status).toBe(1)
     expect((await netsplit(['replay', 'in-step.jsonl'], folder)).out).toMatch(
       /^No claim broke\.\nMissed: Without a leader \d+%, at most 80%\.$/m,
@@ -180,7 +187,7 @@ describe('the first failure', () => {
   })
 
   test('does not exist with correct rules: exit 0 and no file', async () => {
-    const { status, out } = await swarm('--seeds', '1..20')
+    const { status, out } = await runSwarm('--seeds', '1..20')
     expect(status).toBe(0)
     expect(parsed(out)).toMatchObject({ failingSeeds: 0, first: null, out: null })
     expect(readdirSync(folder)).toEqual([])
@@ -194,8 +201,8 @@ test('--rules all reports no failure for correct rules and the known failure of 
   )
   expect(status).toBe(0)
   expect(out).toMatch(/^good +nothing +0\.0%/m)
-  for (const [rules, { violates: breaks, missesObjective: misses }] of Object.entries(election.misconceptions))
-    expect(out).toMatch(new RegExp(`^${rules} +${breaks[0] ?? misses} .*\\d to \\d`, 'm'))
+  for (const [rules, { violates, missesObjective }] of Object.entries(election.misconceptions))
+    expect(out).toMatch(new RegExp(`^${rules} +${violates[0] ?? missesObjective} .*\\d to \\d`, 'm'))
 })
 
 describe('arguments', () => {
@@ -229,13 +236,13 @@ describe('arguments', () => {
 
 describe('Ctrl-C', () => {
   /** Waits for the first progress line. */
-  async function underWay({ err }: Going): Promise<void> {
+  async function waitForProgress({ err }: RunningCli): Promise<void> {
     for (let waitedMs = 0; !err().includes(' of 1,000,000 seeds') && waitedMs < 90_000; waitedMs += 100)
-      await pause(100)
+      await sleep(100)
   }
 
   test('saves partial results and the shrunk first failure, exits 130, and tolerates a duplicate signal', async () => {
-    const run = going(
+    const run = startCli(
       [
         'sim',
         '--seeds',
@@ -251,24 +258,24 @@ describe('Ctrl-C', () => {
       ],
       folder,
     )
-    const { pid, err, ran } = run
-    await underWay(run)
+    const { pid, err, result } = run
+    await waitForProgress(run)
     expect(err()).toMatch(/^double-voter: [\d,]+ of 1,000,000 seeds, \d+ a second, one-vote \d+.* s left$/m)
     process.kill(pid, 'SIGINT')
     process.kill(pid, 'SIGINT')
-    const { status, out } = await ran
+    const { status, out } = await result
     expect(status).toBe(130)
     const [, seeds = ''] = /^Stopped after ([\d,]+) of 1,000,000 seeds\.$/m.exec(out) ?? []
     expect(Number(seeds.replaceAll(',', ''))).toBeGreaterThan(0)
     expect(out).toMatch(/one-vote +severe/)
     const [, file = ''] = /The recording is in (\S+)\./.exec(out) ?? []
     expect(existsSync(join(folder, file))).toBe(true)
-    const again = replayed.parse(JSON.parse((await netsplit(['replay', file, '--json'], folder)).out))
-    expect(again.violations.map(({ invariant }) => invariant)).toContain('one-vote')
+    const replayResult = replayed.parse(JSON.parse((await netsplit(['replay', file, '--json'], folder)).out))
+    expect(replayResult.violations.map(({ invariant }) => invariant)).toContain('one-vote')
   }, 180_000)
 
   test('exits immediately when pressed twice', async () => {
-    const run = going(
+    const run = startCli(
       [
         'sim',
         '--seeds',
@@ -288,22 +295,22 @@ describe('Ctrl-C', () => {
       ],
       folder,
     )
-    const { pid, err, ran } = run
-    await underWay(run)
+    const { pid, err, result } = run
+    await waitForProgress(run)
     process.kill(pid, 'SIGINT')
-    for (let waitedMs = 0; !err().includes('Stopping') && waitedMs < 20_000; waitedMs += 20) await pause(20)
+    for (let waitedMs = 0; !err().includes('Stopping') && waitedMs < 20_000; waitedMs += 20) await sleep(20)
     // Stop the process until the second signal, or it could finish first on a fast machine.
     process.kill(pid, 'SIGSTOP')
-    await pause(700)
+    await sleep(700)
     process.kill(pid, 'SIGINT')
     process.kill(pid, 'SIGCONT')
-    expect(await ran).toMatchObject({ status: 130, out: '' })
+    expect(await result).toMatchObject({ status: 130, out: '' })
   }, 180_000)
 })
 
 describe('a seed whose simulation throws', () => {
   /** A mission whose workload throws for some seeds. */
-  const cracked: Mission = {
+  const brokenMission: Mission = {
     ...election,
     workload: {
       ...election.workload,
@@ -315,8 +322,8 @@ describe('a seed whose simulation throws', () => {
   }
 
   test('is reported with the command that reproduces it, and the other seeds still count', () => {
-    const totals = new Totals(cracked, 'good')
-    for (let seed = 1; seed <= 20; seed++) totals.add(seed, runAndSummarize(cracked, planOf('good', seed)))
+    const totals = new Totals(brokenMission, 'good')
+    for (let seed = 1; seed <= 20; seed++) totals.add(seed, runAndSummarize(brokenMission, planOf('good', seed)))
     const [first] = totals.errors
     expect(totals.seeds).toBe(20)
     expect(totals.errors.length).toBeGreaterThan(0)
@@ -334,15 +341,15 @@ describe('a seed whose simulation throws', () => {
   })
 
   test('does not break the worker pool for later jobs', async () => {
-    const crew = new WorkerPool(2)
+    const pool = new WorkerPool(2)
     try {
-      const lost = await playSeeds(crew, { ...election, id: 'nowhere' }, planOf('good', 1), 20)
+      const lost = await playSeeds(pool, { ...election, id: 'nowhere' }, planOf('good', 1), 20)
       expect(lost.errors.map(({ seed }) => seed)).toEqual(Array.from({ length: 20 }, (_, n) => n + 1))
       expect(lost.errors[0]?.message).toBe('there is no mission nowhere')
-      const whole = await playSeeds(crew, election, planOf('good', 1), 10)
+      const whole = await playSeeds(pool, election, planOf('good', 1), 10)
       expect(whole).toMatchObject({ seeds: 10, errors: [] })
     } finally {
-      await crew.close()
+      await pool.close()
     }
   })
 })
@@ -359,7 +366,7 @@ describe('progress', () => {
   })
 
   test('redraws one line on a terminal, prints periodic lines elsewhere, and can be disabled', () => {
-    const shown = (isTerminal: boolean): string[] => {
+    const outputFor = (isTerminal: boolean): string[] => {
       const texts: string[] = []
       let nowMs = 0
       const progress = new Progress(
@@ -378,13 +385,13 @@ describe('progress', () => {
       progress.clear()
       return texts
     }
-    const terminal = shown(true)
+    const terminal = outputFor(true)
     expect(terminal).toHaveLength(126)
     for (const text of terminal)
       expect(text.startsWith('\r\x1b[K') && !text.includes('\n') && text.length <= 4 + 39).toBe(true)
     expect(terminal.at(-1)).toBe('\r\x1b[K')
-    expect(shown(false)).toHaveLength(2)
-    for (const text of shown(false)) expect(text.endsWith('\n') && !text.includes('\x1b')).toBe(true)
+    expect(outputFor(false)).toHaveLength(2)
+    for (const text of outputFor(false)) expect(text.endsWith('\n') && !text.includes('\x1b')).toBe(true)
     new Progress(null, 100, () => 1e9).show(new Totals(election, 'good'))
   })
 })

@@ -5,15 +5,15 @@ import type { AddressInfo, Server, Socket } from 'node:net'
  * A round-robin TCP load balancer in front of several servers. Each new connection goes to the next server that accepts
  * it. There is no health check: the test removes an unresponsive server with `setBackends`.
  */
-export class Address {
+export class LoadBalancer {
   readonly #server: Server
-  readonly #lines = new Set<{ port: number; ends: readonly Socket[] }>()
+  readonly #connections = new Set<{ port: number; ends: readonly Socket[] }>()
   #ports: readonly number[] = []
   #next = 0
   url = ''
 
   constructor() {
-    this.#server = createServer(caller => this.#lead(caller, this.#ports.length))
+    this.#server = createServer(caller => this.#forward(caller, this.#ports.length))
   }
 
   async open(): Promise<void> {
@@ -24,29 +24,29 @@ export class Address {
   }
 
   /** Replaces the backend ports and closes all connections to other ports. */
-  leadTo(ports: readonly number[]): void {
+  setBackends(ports: readonly number[]): void {
     this.#ports = ports
-    for (const { port, ends } of this.#lines) if (!ports.includes(port)) for (const end of ends) end.destroy()
+    for (const { port, ends } of this.#connections) if (!ports.includes(port)) for (const end of ends) end.destroy()
   }
 
-  #lead(caller: Socket, tries: number): void {
+  #forward(caller: Socket, tries: number): void {
     const port = this.#ports[this.#next++ % this.#ports.length]
     if (port === undefined || tries === 0) return void caller.destroy()
     const server = connect(port, '127.0.0.1')
-    const refused = (): void => this.#lead(caller, tries - 1)
-    server.once('error', refused)
+    const tryNext = (): void => this.#forward(caller, tries - 1)
+    server.once('error', tryNext)
     server.once('connect', () => {
-      server.off('error', refused)
-      const line = { port, ends: [caller, server] }
-      this.#lines.add(line)
-      for (const [one, other] of [
+      server.off('error', tryNext)
+      const connection = { port, ends: [caller, server] }
+      this.#connections.add(connection)
+      for (const [from, to] of [
         [caller, server],
         [server, caller],
       ] as const) {
-        one.on('error', () => other.destroy())
-        one.on('close', () => {
-          other.destroy()
-          this.#lines.delete(line)
+        from.on('error', () => to.destroy())
+        from.on('close', () => {
+          to.destroy()
+          this.#connections.delete(connection)
         })
       }
       caller.pipe(server).pipe(caller)
@@ -54,7 +54,7 @@ export class Address {
   }
 
   close(): void {
-    this.leadTo([])
+    this.setBackends([])
     this.#server.close()
   }
 }

@@ -5,18 +5,18 @@ import type { Server, Socket } from 'node:net'
  * `buffered` holds the writes and closes from while the proxy was offline. They are delivered later, as TCP would
  * retransmit them.
  */
-interface Line {
-  near: Socket
-  far: Socket
-  mute: boolean
-  late: (() => void)[]
+interface ProxiedConnection {
+  browserSocket: Socket
+  serverSocket: Socket
+  isHalfOpen: boolean
+  buffered: (() => void)[]
 }
 
 /** A TCP proxy between one browser and the server that can simulate network outages. */
-export class Air {
+export class FlakyProxy {
   readonly #server: Server
-  readonly #lines = new Set<Line>()
-  #dead = false
+  readonly #connections = new Set<ProxiedConnection>()
+  #isOffline = false
 
   private constructor(server: Server) {
     this.#server = server
@@ -26,23 +26,23 @@ export class Air {
    * Starts a proxy. `port` returns the server's port and is called for each connection, because the server may have
    * restarted.
    */
-  static async to(port: () => number): Promise<Air> {
+  static async to(port: () => number): Promise<FlakyProxy> {
     const server = createServer()
-    const air = new Air(server)
-    server.on('connection', near => {
-      const far = connect(port(), '127.0.0.1')
-      const line: Line = { near, far, mute: false, late: [] }
-      air.#lines.add(line)
+    const proxy = new FlakyProxy(server)
+    server.on('connection', browserSocket => {
+      const serverSocket = connect(port(), '127.0.0.1')
+      const connection: ProxiedConnection = { browserSocket, serverSocket, isHalfOpen: false, buffered: [] }
+      proxy.#connections.add(connection)
       for (const [from, into] of [
-        [near, far],
-        [far, near],
+        [browserSocket, serverSocket],
+        [serverSocket, browserSocket],
       ] as const) {
-        from.on('data', (part: Buffer) => air.#pass(line, () => into.write(part)))
+        from.on('data', (part: Buffer) => proxy.#forward(connection, () => into.write(part)))
         from.on('error', () => {})
         from.on('close', () =>
-          air.#pass(line, () => {
+          proxy.#forward(connection, () => {
             into.destroy()
-            air.#lines.delete(line)
+            proxy.#connections.delete(connection)
           }),
         )
       }
@@ -50,7 +50,7 @@ export class Air {
     await new Promise<void>(listening => {
       server.listen(0, '127.0.0.1', () => listening())
     })
-    return air
+    return proxy
   }
 
   get url(): string {
@@ -58,31 +58,31 @@ export class Air {
     return `http://127.0.0.1:${typeof address === 'object' && address !== null ? address.port : 0}`
   }
 
-  #pass(line: Line, act: () => void): void {
-    if (line.mute) return
-    if (this.#dead) line.late.push(act)
+  #forward(connection: ProxiedConnection, act: () => void): void {
+    if (connection.isHalfOpen) return
+    if (this.#isOffline) connection.buffered.push(act)
     else act()
   }
 
   /** Stops forwarding without closing any connection. */
-  leaveRange(): void {
-    this.#dead = true
+  goOffline(): void {
+    this.#isOffline = true
   }
 
-  comeBack(): void {
-    this.#dead = false
-    for (const line of this.#lines) for (const act of line.late.splice(0)) act()
+  goOnline(): void {
+    this.#isOffline = false
+    for (const connection of this.#connections) for (const act of connection.buffered.splice(0)) act()
   }
 
   /** Simulates a change of network: existing connections stay half-open forever, and new ones work. */
-  change(): void {
-    for (const line of this.#lines) line.mute = true
+  switchNetwork(): void {
+    for (const connection of this.#connections) connection.isHalfOpen = true
   }
 
   close(): void {
-    for (const { near, far } of this.#lines) {
-      near.destroy()
-      far.destroy()
+    for (const { browserSocket, serverSocket } of this.#connections) {
+      browserSocket.destroy()
+      serverSocket.destroy()
     }
     this.#server.close()
   }

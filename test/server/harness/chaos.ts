@@ -4,35 +4,35 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import { factsOf, until } from './classroom.ts'
-import type { Answer, TestPage } from './classroom.ts'
+import type { Reply, TestPage } from './classroom.ts'
 
 /** Fault plans for room tests, and queries of the fault facts that the instructor's page has received. */
 
-export const plan = (steps: readonly PlanStep[], more: Partial<FaultPlan> = {}): FaultPlan => ({
+export const makePlan = (steps: readonly PlanStep[], overrides: Partial<FaultPlan> = {}): FaultPlan => ({
   format: PLAN_FORMAT,
   title: 'A plan',
   scenario: null,
   seed: null,
   steps,
-  ...more,
+  ...overrides,
 })
-export const cut = (atMs: number, more: Partial<PlannedFault> = {}): PlannedFault => ({
+export const partitionStep = (atMs: number, overrides: Partial<PlannedFault> = {}): PlannedFault => ({
   do: 'fault',
   atMs,
   type: 'partition',
   params: { side: ['any'] },
   durationMs: 60_000,
-  ...more,
+  ...overrides,
 })
 
-export const begunIn = (instructor: TestPage, cluster = 0): FactOf<'fault-started'>[] =>
+export const startedFaults = (instructor: TestPage, cluster = 0): FactOf<'fault-started'>[] =>
   factsOf(instructor, cluster).filter(fact => fact.kind === 'fault-started')
-export const endedIn = (instructor: TestPage, cluster = 0): string[] =>
+export const endedFaultIds = (instructor: TestPage, cluster = 0): string[] =>
   factsOf(instructor, cluster).flatMap(fact => (fact.kind === 'fault-ended' ? [fact.fault] : []))
 const nowOf = (instructor: TestPage): number => Math.max(0, ...(instructor.all('times').at(-1)?.nowMs ?? []))
-export const passed = (instructor: TestPage, atMs: number): Promise<true> =>
+export const waitForSimTime = (instructor: TestPage, atMs: number): Promise<true> =>
   until(`${atMs} ms`, () => nowOf(instructor) >= atMs)
-export const refused = (reason: string | RegExp): Answer => ({
+export const refusedWith = (reason: string | RegExp): Reply => ({
   ok: false,
   reason: expect.stringMatching(reason) as string,
 })

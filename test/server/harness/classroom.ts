@@ -18,8 +18,8 @@ import type { InstructorCommand, JoinOptions, CreatedClass, ToClient } from '#sh
 
 /** A server and pages for room tests, with real sockets on a free loopback port and a temporary data directory. */
 
-export type Heard = { [K in keyof ToClient]: { type: K; body: ToClient[K] } }[keyof ToClient]
-export type Answer = { ok: true } | { ok: false; reason: string }
+export type ReceivedMessage = { [K in keyof ToClient]: { type: K; body: ToClient[K] } }[keyof ToClient]
+export type Reply = { ok: true } | { ok: false; reason: string }
 
 /** Default timeout. Generous, because a server starts slowly on a busy machine. */
 const WAIT_MS = 60_000
@@ -27,20 +27,20 @@ const WAIT_MS = 60_000
 /**
  * Polls `probe` until it returns something other than undefined, null or false. Throws after `waitMs`, naming `what`.
  */
-export async function until<T>(what: string, found: () => T | undefined | null | false, waitMs = WAIT_MS): Promise<T> {
+export async function until<T>(what: string, probe: () => T | undefined | null | false, waitMs = WAIT_MS): Promise<T> {
   const end = performance.now() + waitMs
   for (;;) {
-    const value = found()
+    const value = probe()
     if (value !== undefined && value !== null && value !== false) return value
     if (performance.now() > end) throw new Error(`waited in vain for ${what}`)
-    await new Promise(wake => {
-      setTimeout(wake, 5)
+    await new Promise(resolve => {
+      setTimeout(resolve, 5)
     })
   }
 }
 
 /** Retries `enter` until it succeeds, as a page does. Throws after `waitMs`. */
-export async function insist<T>(what: string, enter: () => Promise<T>, waitMs = 30_000): Promise<T> {
+export async function retryUntilAdmitted<T>(what: string, enter: () => Promise<T>, waitMs = 30_000): Promise<T> {
   const end = performance.now() + waitMs
   for (;;) {
     try {
@@ -48,8 +48,8 @@ export async function insist<T>(what: string, enter: () => Promise<T>, waitMs = 
     } catch (error) {
       if (performance.now() > end)
         throw new Error(`${what}: ${error instanceof Error ? error.message : String(error)}`, { cause: error })
-      await new Promise(wake => {
-        setTimeout(wake, 100)
+      await new Promise(resolve => {
+        setTimeout(resolve, 100)
       })
     }
   }
@@ -58,7 +58,7 @@ export async function insist<T>(what: string, enter: () => Promise<T>, waitMs = 
 /** A student's or instructor's connection that records every message it receives. */
 export class TestPage {
   readonly room: Room<unknown, Lobby>
-  readonly heard: Heard[] = []
+  readonly received: ReceivedMessage[] = []
   /** The close code and reason, once the connection has closed. */
   closed: { code: number; reason: string } | null = null
   #seq = 0
@@ -67,7 +67,7 @@ export class TestPage {
     this.room = room
     room.reconnection.enabled = false
     room.onMessage('*', (type, body) => {
-      this.heard.push({ type, body } as Heard)
+      this.received.push({ type, body } as ReceivedMessage)
     })
     room.onLeave((code, reason) => {
       this.closed = { code, reason: reason ?? '' }
@@ -80,35 +80,35 @@ export class TestPage {
   }
 
   all<K extends keyof ToClient>(type: K): ToClient[K][] {
-    return this.heard.flatMap(one => (one.type === type ? [one.body as ToClient[K]] : []))
+    return this.received.flatMap(item => (item.type === type ? [item.body as ToClient[K]] : []))
   }
 
   async first<K extends keyof ToClient>(
     type: K,
-    fits: (body: ToClient[K]) => boolean = () => true,
+    matches: (body: ToClient[K]) => boolean = () => true,
   ): Promise<ToClient[K]> {
-    return until(`a message ${type}`, () => this.all(type).find(fits))
+    return until(`a message ${type}`, () => this.all(type).find(matches))
   }
 
-  forget(): void {
-    this.heard.length = 0
+  clearReceived(): void {
+    this.received.length = 0
   }
 
-  async answer(seq: number): Promise<Answer> {
+  async answer(seq: number): Promise<Reply> {
     return until(`an answer to ${seq}`, () => {
-      if (this.all('ack').some(one => one.seq === seq)) return { ok: true }
-      const nack = this.all('nack').find(one => one.seq === seq)
+      if (this.all('ack').some(item => item.seq === seq)) return { ok: true }
+      const nack = this.all('nack').find(item => item.seq === seq)
       return nack === undefined ? undefined : { ok: false, reason: formatRefusal(nack.reason) }
     })
   }
 
-  async command(command: InstructorCommand, seq = ++this.#seq): Promise<Answer> {
+  async command(command: InstructorCommand, seq = ++this.#seq): Promise<Reply> {
     this.#seq = Math.max(this.#seq, seq)
     this.room.send('command', { seq, command })
     return this.answer(seq)
   }
 
-  async act(action: { kind: string; [field: string]: unknown }, seq = ++this.#seq): Promise<Answer> {
+  async act(action: { kind: string; [field: string]: unknown }, seq = ++this.#seq): Promise<Reply> {
     this.#seq = Math.max(this.#seq, seq)
     this.room.send('act', { seq, action })
     return this.answer(seq)
@@ -131,13 +131,13 @@ export async function joinAt(url: string, code: string, options: JoinOptions): P
   return page
 }
 
-export async function openAt(url: string, title = 'Distributed systems'): Promise<CreatedClass> {
-  const answer = await fetch(`${url}/api/classes`, {
+export async function openClassAt(url: string, title = 'Distributed systems'): Promise<CreatedClass> {
+  const response = await fetch(`${url}/api/classes`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ title }),
   })
-  return (await answer.json()) as CreatedClass
+  return (await response.json()) as CreatedClass
 }
 
 /** Returns all facts of one cluster that the instructor's page has received. */
@@ -146,28 +146,28 @@ export const factsOf = (instructor: TestPage, cluster: number): Fact[] =>
     ...(instructor
       .all('cockpit')
       .at(-1)
-      ?.clusters.find(one => one.cluster === cluster)?.facts ?? []),
+      ?.clusters.find(item => item.cluster === cluster)?.facts ?? []),
     ...instructor
       .all('facts')
-      .filter(one => one.cluster === cluster)
-      .flatMap(one => one.facts),
+      .filter(item => item.cluster === cluster)
+      .flatMap(item => item.facts),
   ])
 
 /** Formats a refusal as a page would display it. */
-function formatRefusal(refused: string | Rejection): string {
-  if (typeof refused === 'string') return refused
-  return refused.code === 'unfit-plan'
-    ? `The plan does not fit this round: ${formatPlanError(refused.error)}`
-    : describeFaultRefusal(refused, faults)
+function formatRefusal(refusal: string | Rejection): string {
+  if (typeof refusal === 'string') return refusal
+  return refusal.code === 'unfit-plan'
+    ? `The plan does not fit this round: ${formatPlanError(refusal.error)}`
+    : describeFaultRefusal(refusal, faults)
 }
 
 /** Awaits a reply and throws if it is a refusal. */
-export async function done(answer: Promise<Answer>): Promise<void> {
-  const given = await answer
-  if (!given.ok) throw new Error(`refused: ${given.reason}`)
+export async function expectOk(answer: Promise<Reply>): Promise<void> {
+  const reply = await answer
+  if (!reply.ok) throw new Error(`refused: ${reply.reason}`)
 }
 
-export interface Served {
+export interface TestServer {
   url: string
   running: RunningServer
   folder: string
@@ -175,7 +175,7 @@ export interface Served {
 }
 
 /** Starts a server. Its rounds get the seeds 1, 2, 3 and so on, so that tests are reproducible. */
-export async function serve(options: Partial<StartOptions> = {}): Promise<Served> {
+export async function startTestServer(options: Partial<StartOptions> = {}): Promise<TestServer> {
   let seed = 0
   const folder = options.folder ?? mkdtempSync(join(tmpdir(), 'netsplit-room-'))
   const running = await startServer({ port: 0, host: '127.0.0.1', folder, newSeed: () => ++seed, ...options })
@@ -191,11 +191,11 @@ export async function serve(options: Partial<StartOptions> = {}): Promise<Served
 }
 
 /** Creates a class in the lobby, with an instructor and the given number of students. */
-export async function classOf(
+export async function createTestClass(
   url: string,
   students: number,
 ): Promise<{ opened: CreatedClass; instructor: TestPage; students: TestPage[] }> {
-  const opened = await openAt(url)
+  const opened = await openClassAt(url)
   const instructor = await joinAt(url, opened.code, { role: 'host', secret: opened.secret })
   const pages: TestPage[] = []
   for (let n = 0; n < students; n++)
@@ -211,11 +211,11 @@ export async function startRound(
   {
     mission = 'election',
     level = 'L0',
-    sameLuck = false,
-  }: { mission?: string; level?: Level; sameLuck?: boolean } = {},
+    sameSeed = false,
+  }: { mission?: string; level?: Level; sameSeed?: boolean } = {},
 ): Promise<void> {
-  await done(instructor.command({ kind: 'set-up', scenario: mission, level, clusterSize, sameLuck }))
-  await done(instructor.command({ kind: 'brief' }))
-  await done(instructor.command({ kind: 'start', chaos }))
-  await done(instructor.command({ kind: 'speed', speed: 4 }))
+  await expectOk(instructor.command({ kind: 'set-up', scenario: mission, level, clusterSize, sameLuck: sameSeed }))
+  await expectOk(instructor.command({ kind: 'brief' }))
+  await expectOk(instructor.command({ kind: 'start', chaos }))
+  await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
 }

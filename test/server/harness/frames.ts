@@ -4,7 +4,7 @@
  */
 let frames: Map<string, Uint8Array[]> | null = null
 
-class ListeningSocket extends WebSocket {
+class RecordingSocket extends WebSocket {
   constructor(url: string | URL, protocols?: string | string[]) {
     super(url, protocols)
     if (frames === null) return
@@ -16,7 +16,7 @@ class ListeningSocket extends WebSocket {
     })
   }
 }
-globalThis.WebSocket = ListeningSocket
+globalThis.WebSocket = RecordingSocket
 
 /** Records the frames of all pages opened from now on. Call it in `beforeAll`. */
 export function startRecordingFrames(): void {
@@ -24,7 +24,7 @@ export function startRecordingFrames(): void {
 }
 
 /** Call it in `afterAll`. */
-export function dropFrames(): void {
+export function stopRecordingFrames(): void {
   frames = null
 }
 
@@ -34,6 +34,6 @@ export function framesOf(sessionId: string): readonly Uint8Array[] {
 }
 
 /** Decodes frames as Latin-1, so that tests can search them for strings. */
-export function textOf(sent: readonly Uint8Array[]): string {
+export function framesToText(sent: readonly Uint8Array[]): string {
   return sent.map(frame => Buffer.from(frame).toString('latin1')).join('\n')
 }

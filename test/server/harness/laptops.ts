@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { connect } from '#client/link/room/connection.ts'
 import type { RoomConnection } from '#client/link/room/connection.ts'
 import { createDialer } from '#client/link/room/join-room.ts'
-import { Air } from './air.ts'
+import { FlakyProxy } from './air.ts'
 
 /**
  * Simulated students who use the browser's connection code. They run in a child process, so that SIGSTOP can suspend
@@ -17,8 +17,8 @@ import { Air } from './air.ts'
  * How a student disconnects: closes the tab and returns later, reloads the page, or changes network and leaves the old
  * socket half-open.
  */
-export type Leaving = 'close' | 'reload' | 'change'
-export const LEAVINGS: readonly Leaving[] = ['close', 'reload', 'change']
+export type LeaveMode = 'close' | 'reload' | 'change'
+export const LEAVE_MODES: readonly LeaveMode[] = ['close', 'reload', 'change']
 
 /**
  * One student's statistics. `lost` counts unintended disconnects, `left` counts deliberate ones, and `reconnectTimesMs`
@@ -30,13 +30,13 @@ export interface StudentReport {
   node: string
   lost: number
   left: number
-  backMs: number[]
+  reconnectTimesMs: number[]
   acknowledged: number[]
   notices: string[]
 }
-type Order = { kind: 'tell' } | { kind: 'leave'; who: number; how: Leaving; awayMs: number }
+type ChildRequest = { kind: 'tell' } | { kind: 'leave'; index: number; mode: LeaveMode; awayMs: number }
 
-const PLAY = '--laptops'
+const CHILD_FLAG = '--laptops'
 const FIRST_VALUE = 10_000
 const VALUES_EACH = 1_700
 
@@ -51,33 +51,33 @@ export class Laptops {
    * student's clicks.
    */
   static async join(url: string, code: string, students: number, clickMs = 200): Promise<Laptops> {
-    const child = fork(fileURLToPath(import.meta.url), [PLAY, url, code, String(students), String(clickMs)], {
+    const child = fork(fileURLToPath(import.meta.url), [CHILD_FLAG, url, code, String(students), String(clickMs)], {
       execArgv: [],
     })
     const laptops = new Laptops(child)
-    await laptops.#answer()
+    await laptops.#reply()
     return laptops
   }
 
-  #answer(): Promise<unknown> {
+  #reply(): Promise<unknown> {
     return new Promise((resolve, reject) => {
-      const over = (): void => reject(new Error('the laptops are gone'))
-      this.#child.once('exit', over)
+      const onExit = (): void => reject(new Error('the laptops are gone'))
+      this.#child.once('exit', onExit)
       this.#child.once('message', message => {
-        this.#child.off('exit', over)
+        this.#child.off('exit', onExit)
         resolve(message)
       })
     })
   }
 
   async fetchReports(): Promise<StudentReport[]> {
-    const answer = this.#answer()
-    this.#child.send({ kind: 'tell' } satisfies Order)
-    return (await answer) as StudentReport[]
+    const reply = this.#reply()
+    this.#child.send({ kind: 'tell' } satisfies ChildRequest)
+    return (await reply) as StudentReport[]
   }
 
   /** Waits until every student knows their node, and returns the reports. */
-  async seated(): Promise<StudentReport[]> {
+  async waitUntilSeated(): Promise<StudentReport[]> {
     for (;;) {
       const reports = await this.fetchReports()
       if (reports.every(({ node }) => node !== '')) return reports
@@ -85,8 +85,8 @@ export class Laptops {
     }
   }
 
-  leave(who: number, how: Leaving, awayMs: number): void {
-    this.#child.send({ kind: 'leave', who, how, awayMs } satisfies Order)
+  leave(index: number, mode: LeaveMode, awayMs: number): void {
+    this.#child.send({ kind: 'leave', index, mode, awayMs } satisfies ChildRequest)
   }
   sleep(): void {
     this.#child.kill('SIGSTOP')
@@ -101,7 +101,7 @@ export class Laptops {
 
 class Laptop {
   readonly #code: string
-  readonly #air: Air
+  readonly #proxy: FlakyProxy
   readonly #clickMs: number
   readonly report: StudentReport
   /** Stands in for the browser window, which dispatches `online` after a network change. */
@@ -111,11 +111,11 @@ class Laptop {
   #value: number
   #wasLive = false
   /** When the current reconnect began, or null while connected. */
-  #returningMs: number | null = null
+  #reconnectStartMs: number | null = null
 
-  constructor(index: number, code: string, air: Air, clickMs: number) {
+  constructor(index: number, code: string, proxy: FlakyProxy, clickMs: number) {
     this.#code = code
-    this.#air = air
+    this.#proxy = proxy
     this.#clickMs = clickMs
     this.#value = FIRST_VALUE + index * VALUES_EACH
     this.report = {
@@ -124,7 +124,7 @@ class Laptop {
       node: '',
       lost: 0,
       left: 0,
-      backMs: [],
+      reconnectTimesMs: [],
       acknowledged: [],
       notices: [],
     }
@@ -146,16 +146,16 @@ class Laptop {
         },
         self: ({ self }) => {
           report.node = self.id
-          if (this.#returningMs !== null) report.backMs.push(performance.now() - this.#returningMs)
-          this.#returningMs = null
+          if (this.#reconnectStartMs !== null) report.reconnectTimesMs.push(performance.now() - this.#reconnectStartMs)
+          this.#reconnectStartMs = null
         },
       },
-      createDialer(() => this.#air.url),
+      createDialer(() => this.#proxy.url),
     )
     this.#link = link
     link.state.subscribe(state => {
       report.state = state
-      if (state === 'lost' && this.#wasLive && this.#returningMs === null) report.lost++
+      if (state === 'lost' && this.#wasLive && this.#reconnectStartMs === null) report.lost++
       this.#wasLive = state === 'live'
     })
     void this.#click(link)
@@ -171,18 +171,18 @@ class Laptop {
     }
   }
 
-  async leave(how: Leaving, awayMs: number): Promise<void> {
+  async leave(mode: LeaveMode, awayMs: number): Promise<void> {
     this.report.left++
-    if (how === 'change') {
-      this.#returningMs = performance.now()
-      this.#air.change()
+    if (mode === 'change') {
+      this.#reconnectStartMs = performance.now()
+      this.#proxy.switchNetwork()
       this.#browser.dispatchEvent(new Event('online'))
       return
     }
     this.#link?.close()
     this.#link = null
-    if (how === 'close') await wait(awayMs)
-    this.#returningMs = performance.now()
+    if (mode === 'close') await wait(awayMs)
+    this.#reconnectStartMs = performance.now()
     this.open()
   }
 }
@@ -190,19 +190,19 @@ class Laptop {
 async function play(url: string, code: string, students: number, clickMs: number): Promise<void> {
   const laptops: Laptop[] = []
   for (let index = 0; index < students; index++)
-    laptops.push(new Laptop(index, code, await Air.to(() => Number(new URL(url).port)), clickMs))
+    laptops.push(new Laptop(index, code, await FlakyProxy.to(() => Number(new URL(url).port)), clickMs))
   for (const laptop of laptops) {
     laptop.open()
     // Join one at a time, so that the seating is predictable.
     while (laptop.report.state !== 'live') await wait(5)
   }
   process.on('disconnect', () => process.exit())
-  process.on('message', (order: Order) => {
-    if (order.kind === 'tell') process.send?.(laptops.map(({ report }) => report))
-    else void laptops[order.who]?.leave(order.how, order.awayMs)
+  process.on('message', (request: ChildRequest) => {
+    if (request.kind === 'tell') process.send?.(laptops.map(({ report }) => report))
+    else void laptops[request.index]?.leave(request.mode, request.awayMs)
   })
   process.send?.('here')
 }
 
-if (process.argv[2] === PLAY)
+if (process.argv[2] === CHILD_FLAG)
   await play(process.argv[3] ?? '', process.argv[4] ?? '', Number(process.argv[5]), Number(process.argv[6]))

@@ -3,11 +3,11 @@ import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { until } from './classroom.ts'
-import { top } from '../../tools/top.ts'
+import { REPO_ROOT } from '../../tools/top.ts'
 
-const MAIN = join(top, 'server/main.ts')
+const MAIN = join(REPO_ROOT, 'server/main.ts')
 
-export interface Program {
+export interface ServerProcess {
   child: ChildProcess
   out(): string
   err(): string
@@ -15,7 +15,7 @@ export interface Program {
 }
 
 /** Runs servers as child processes on one data directory, so that tests can kill them. */
-export class Programs {
+export class ServerProcesses {
   readonly #folder: string
   readonly #children: ChildProcess[] = []
 
@@ -23,7 +23,7 @@ export class Programs {
     this.#folder = folder
   }
 
-  run(env: NodeJS.ProcessEnv = {}): Program {
+  run(env: NodeJS.ProcessEnv = {}): ServerProcess {
     const child = spawn(process.execPath, [MAIN], {
       env: { ...process.env, HOST: '127.0.0.1', PORT: '0', NETSPLIT_DATA: this.#folder, DATABASE_URL: '', ...env },
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -46,10 +46,10 @@ export class Programs {
   }
 
   /** Starts a server and waits until it is ready. */
-  async serve(env: NodeJS.ProcessEnv = {}): Promise<Program & { url: string }> {
-    const program = this.run(env)
-    const url = await until('the program to be ready', () => /http:\/\/localhost:\d+/.exec(program.out())?.[0])
-    return { ...program, url: url.replace('localhost', '127.0.0.1') }
+  async serve(env: NodeJS.ProcessEnv = {}): Promise<ServerProcess & { url: string }> {
+    const serverProcess = this.run(env)
+    const url = await until('the program to be ready', () => /http:\/\/localhost:\d+/.exec(serverProcess.out())?.[0])
+    return { ...serverProcess, url: url.replace('localhost', '127.0.0.1') }
   }
 
   killAll(): void {

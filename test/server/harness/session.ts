@@ -15,8 +15,8 @@ const CODE = 'K7QX2M'
 const SECRET = 'secret'
 
 /** Creates a class in this process. */
-export async function sessionOf(parts: Partial<ClassSessionOptions> = {}): Promise<ClassSession> {
-  const store = parts.store ?? memoryStore()
+export async function createTestSession(overrides: Partial<ClassSessionOptions> = {}): Promise<ClassSession> {
+  const store = overrides.store ?? memoryStore()
   const record = newClass('Thursday group')
   const { ownerEpoch } = await store.createClass({
     classId: CODE,
@@ -33,16 +33,16 @@ export async function sessionOf(parts: Partial<ClassSessionOptions> = {}): Promi
     disk: createDiskLimits(),
     now: () => performance.now(),
     gracePeriodMs: 10_000,
-    ...parts,
+    ...overrides,
     store,
   })
 }
 
 /** A page without a socket that records the messages it receives. */
-export class Visitor implements Page {
+export class FakePage implements Page {
   readonly network: string
   closed: number | null = null
-  readonly heard: { [K in keyof ToClient]?: ToClient[K][] } = {}
+  readonly received: { [K in keyof ToClient]?: ToClient[K][] } = {}
   readonly #session: ClassSession
   #who: Identity | null = null
   #seq = 0
@@ -52,22 +52,22 @@ export class Visitor implements Page {
     this.network = network
   }
 
-  static async student(session: ClassSession, name: string, network = ''): Promise<Visitor> {
-    const visitor = new Visitor(session, network)
-    visitor.#who = await session.join({ role: 'student', name }, visitor)
-    return visitor
+  static async student(session: ClassSession, name: string, network = ''): Promise<FakePage> {
+    const page = new FakePage(session, network)
+    page.#who = await session.join({ role: 'student', name }, page)
+    return page
   }
-  static async instructor(session: ClassSession): Promise<Visitor> {
-    const visitor = new Visitor(session, '')
-    visitor.#who = await session.join({ role: 'host', secret: SECRET }, visitor)
-    return visitor
+  static async instructor(session: ClassSession): Promise<FakePage> {
+    const page = new FakePage(session, '')
+    page.#who = await session.join({ role: 'host', secret: SECRET }, page)
+    return page
   }
 
   get id(): string {
     return this.#who?.role === 'student' ? this.#who.id : ''
   }
   send<K extends keyof ToClient>(type: K, body: ToClient[K]): void {
-    const all = (this.heard[type] ??= []) as ToClient[K][]
+    const all = (this.received[type] ??= []) as ToClient[K][]
     all.push(body)
   }
   close(code: number): void {
@@ -77,8 +77,8 @@ export class Visitor implements Page {
     if (this.#who !== null) this.#session.leave(this.#who, this)
   }
   /** Rejoins with the original seat token. */
-  async comeBack(): Promise<void> {
-    const token = this.heard.welcome?.[0]?.token ?? ''
+  async rejoin(): Promise<void> {
+    const token = this.received.welcome?.[0]?.token ?? ''
     this.#who = await this.#session.join({ role: 'student', name: '', token }, this)
   }
 
@@ -97,6 +97,6 @@ export class Visitor implements Page {
     const seq = ++this.#seq
     if (this.#who === null) throw new Error('nobody is there')
     await this.#session.receive(this.#who, this, message(seq))
-    return this.heard.nack?.find(one => one.seq === seq)?.reason ?? null
+    return this.received.nack?.find(nack => nack.seq === seq)?.reason ?? null
   }
 }

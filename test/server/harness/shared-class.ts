@@ -1,12 +1,12 @@
 import type { RecordingInfo } from '#shared/wire/about.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
-import { classOf, done, startRound, until } from './classroom.ts'
+import { createTestClass, expectOk, startRound, until } from './classroom.ts'
 import type { TestPage } from './classroom.ts'
 
 /** A class that has played a round, and helpers for HTTP requests about it. */
 
-export interface Played {
+export interface PlayedClass {
   url: string
   opened: CreatedClass
   instructor: TestPage
@@ -23,11 +23,11 @@ export async function playedClass(
   url: string,
   count: number,
   during: (instructor: TestPage, students: TestPage[]) => Promise<void> = async () => {},
-): Promise<Played> {
-  const { opened, instructor, students } = await classOf(url, count)
+): Promise<PlayedClass> {
+  const { opened, instructor, students } = await createTestClass(url, count)
   await startRound(instructor, 3)
   await during(instructor, students)
-  await done(instructor.command({ kind: 'end' }))
+  await expectOk(instructor.command({ kind: 'end' }))
   const { recordings } = await instructor.first('recordings')
   const { links } = await instructor.first('hostWelcome')
   const tokens = await Promise.all(students.map(async page => (await page.first('welcome')).token))
@@ -44,7 +44,7 @@ export async function playedClass(
   }
 }
 
-export interface Answered<T> {
+export interface HttpResult<T> {
   status: number
   text: string
   body: T & { error?: string }
@@ -55,8 +55,8 @@ export async function httpRequest<T>(
   url: string,
   path: string,
   { keys = [], method = 'GET', body }: { keys?: readonly string[]; method?: string; body?: unknown } = {},
-): Promise<Answered<T>> {
-  const answer = await fetch(`${url}${path}`, {
+): Promise<HttpResult<T>> {
+  const response = await fetch(`${url}${path}`, {
     method,
     headers: {
       ...(keys.length === 0 ? {} : { authorization: `Bearer ${keys.join(',')}` }),
@@ -64,35 +64,35 @@ export async function httpRequest<T>(
     },
     ...(body === undefined ? {} : { body: typeof body === 'string' ? body : JSON.stringify(body) }),
   })
-  const text = await answer.text()
+  const text = await response.text()
   let parsed: unknown = null
   try {
     parsed = JSON.parse(text)
   } catch {
     /* Not JSON: a recording or an empty body. */
   }
-  return { status: answer.status, text, body: parsed as T & { error?: string } }
+  return { status: response.status, text, body: parsed as T & { error?: string } }
 }
 
-export const about = (url: string, id: string, ...keys: string[]): Promise<Answered<RecordingInfo>> =>
+export const fetchRecordingInfo = (url: string, id: string, ...keys: string[]): Promise<HttpResult<RecordingInfo>> =>
   httpRequest(url, `/api/recordings/${id}/about`, { keys })
 
 /** Returns the student names in a response, in seat order. */
-export const namesIn = ({ body }: Answered<RecordingInfo>): (string | null)[] => body.seats.map(({ name }) => name)
+export const namesIn = ({ body }: HttpResult<RecordingInfo>): (string | null)[] => body.seats.map(({ name }) => name)
 
-export async function share(
+export async function createShareLink(
   url: string,
   id: string,
   key: string,
-  wanted: unknown = { names: true, days: 7 },
-): Promise<Answered<RecordingShare>> {
-  return httpRequest(url, `/api/recordings/${id}/shares`, { keys: [key], method: 'POST', body: wanted })
+  options: unknown = { names: true, days: 7 },
+): Promise<HttpResult<RecordingShare>> {
+  return httpRequest(url, `/api/recordings/${id}/shares`, { keys: [key], method: 'POST', body: options })
 }
 
 /** Returns the concatenated responses of all routes for a recording id. */
-export async function allAnswers(url: string, id: string, ...keys: string[]): Promise<string> {
-  const answers = await Promise.all(
+export async function fetchAllRecordingRoutes(url: string, id: string, ...keys: string[]): Promise<string> {
+  const responses = await Promise.all(
     ['', '/facts', '/about', '/shares'].map(path => httpRequest(url, `/api/recordings/${id}${path}`, { keys })),
   )
-  return answers.map(({ text }) => text).join('\n')
+  return responses.map(({ text }) => text).join('\n')
 }

@@ -39,15 +39,15 @@ describe('assets', () => {
     port: number,
     path: string,
     accepts: string,
-  ): Promise<{ answer: IncomingMessage; body: Buffer }> {
+  ): Promise<{ response: IncomingMessage; body: Buffer }> {
     return new Promise((resolve, reject) => {
-      get({ host: '127.0.0.1', port, path, headers: { 'Accept-Encoding': accepts } }, answer => {
+      get({ host: '127.0.0.1', port, path, headers: { 'Accept-Encoding': accepts } }, response => {
         const parts: Buffer[] = []
-        answer.on('data', (part: Buffer) => {
+        response.on('data', (part: Buffer) => {
           parts.push(part)
         })
-        answer.on('end', () => {
-          resolve({ answer, body: Buffer.concat(parts) })
+        response.on('end', () => {
+          resolve({ response, body: Buffer.concat(parts) })
         })
       }).on('error', reject)
     })
@@ -61,49 +61,49 @@ describe('assets', () => {
     port = await serve(folder)
   })
   afterAll(() => {
-    for (const one of servers) one.close()
+    for (const server of servers) server.close()
     rmSync(folder, { recursive: true, force: true })
   })
 
   test('serves gzip with the right type, immutable caching and security headers', async () => {
-    const { answer, body } = await rawGet(port, '/assets/page-abc.js', 'gzip, deflate')
-    expect(answer.headers['content-encoding']).toBe('gzip')
-    expect(answer.headers['content-type']).toContain('javascript')
-    expect(answer.headers['cache-control']).toContain('immutable')
-    expect(answer.headers['vary']).toContain('Accept-Encoding')
-    expect(answer.headers['content-security-policy']).toContain("default-src 'self'")
+    const { response, body } = await rawGet(port, '/assets/page-abc.js', 'gzip, deflate')
+    expect(response.headers['content-encoding']).toBe('gzip')
+    expect(response.headers['content-type']).toContain('javascript')
+    expect(response.headers['cache-control']).toContain('immutable')
+    expect(response.headers['vary']).toContain('Accept-Encoding')
+    expect(response.headers['content-security-policy']).toContain("default-src 'self'")
     expect(gunzipSync(body).toString()).toBe(script)
     expect(body.length).toBeLessThan(script.length / 10)
   })
 
   test('serves plain text if gzip is not accepted', async () => {
-    const { answer, body } = await rawGet(port, '/assets/page-abc.js', 'identity')
-    expect(answer.headers['content-encoding']).toBeUndefined()
+    const { response, body } = await rawGet(port, '/assets/page-abc.js', 'identity')
+    expect(response.headers['content-encoding']).toBeUndefined()
     expect(body.toString()).toBe(script)
   })
 
   test.each(['/assets/none.js', '/assets/..%2f..%2fpackage.json', '/assets/%2e%2e/index.html'])(
     'returns 404 for %s',
     async path => {
-      expect((await rawGet(port, path, 'gzip')).answer.statusCode).toBe(404)
+      expect((await rawGet(port, path, 'gzip')).response.statusCode).toBe(404)
     },
   )
 
   test('serves the join page for a class code, a 404 page for unknown paths, and JSON for API paths', async () => {
     for (const name of ['index', 'styleguide', 'missing'])
       writeFileSync(join(folder, `${name}.html`), `the page ${name}`)
-    const found = async (path: string): Promise<(string | number | undefined)[]> => {
-      const { answer, body } = await rawGet(port, path, 'identity')
-      return [answer.statusCode, answer.headers['content-type']?.split(';')[0], body.toString()]
+    const fetchPath = async (path: string): Promise<(string | number | undefined)[]> => {
+      const { response, body } = await rawGet(port, path, 'identity')
+      return [response.statusCode, response.headers['content-type']?.split(';')[0], body.toString()]
     }
     const page = (name: string, status = 200) => [status, 'text/html', `the page ${name}`]
     for (const path of ['/', '/ABC234', '/abc234', '/ABC234/', '/ABC23O'])
-      expect([path, ...(await found(path))]).toEqual([path, ...page('index')])
-    expect(await found('/styleguide')).toEqual(page('styleguide'))
+      expect([path, ...(await fetchPath(path))]).toEqual([path, ...page('index')])
+    expect(await fetchPath('/styleguide')).toEqual(page('styleguide'))
     for (const path of ['/nowhere', '/ABC2345', '/ABC234/more', '/play/more', '/none.html', '/apis'])
-      expect([path, ...(await found(path))]).toEqual([path, ...page('missing', 404)])
+      expect([path, ...(await fetchPath(path))]).toEqual([path, ...page('missing', 404)])
     for (const path of ['/api', '/api/nowhere', '/assets/none.js', '/matchmake/x'])
-      expect([path, ...(await found(path))]).toEqual([
+      expect([path, ...(await fetchPath(path))]).toEqual([
         path,
         404,
         'application/json',
@@ -112,6 +112,8 @@ describe('assets', () => {
   })
 
   test('starts without built pages', async () => {
-    expect((await rawGet(await serve(join(folder, 'none')), '/assets/page-abc.js', 'gzip')).answer.statusCode).toBe(404)
+    expect((await rawGet(await serve(join(folder, 'none')), '/assets/page-abc.js', 'gzip')).response.statusCode).toBe(
+      404,
+    )
   })
 })

@@ -5,16 +5,24 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import { CODE_ALPHABET } from '#shared/classroom/limits.ts'
-import { classOf, done, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
-import type { Served, TestPage } from '../harness/classroom.ts'
+import {
+  createTestClass,
+  expectOk,
+  joinAt,
+  openClassAt,
+  startTestServer,
+  startRound,
+  until,
+} from '../harness/classroom.ts'
+import type { TestServer, TestPage } from '../harness/classroom.ts'
 
-let served: Served
+let server: TestServer
 beforeAll(async () => {
-  served = await serve()
+  server = await startTestServer()
 })
-afterAll(() => served.stop())
+afterAll(() => server.stop())
 
-interface Answered {
+interface RawResponse {
   status: number
   headers: { readonly [name: string]: string | string[] | undefined }
   body: { code?: number; error?: string }
@@ -26,23 +34,23 @@ function rawRequest(
   path: string,
   headers: { [name: string]: string } = {},
   body = '',
-): Promise<Answered> {
+): Promise<RawResponse> {
   return new Promise((resolve, reject) => {
-    const call = request(`${served.url}${path}`, { method, headers }, answer => {
+    const call = request(`${server.url}${path}`, { method, headers }, response => {
       let text = ''
-      answer
+      response
         .setEncoding('utf8')
         .on('data', (part: string) => {
           text += part
         })
         .on('end', () => {
-          let parsed: Answered['body'] = {}
+          let parsed: RawResponse['body'] = {}
           try {
-            parsed = JSON.parse(text) as Answered['body']
+            parsed = JSON.parse(text) as RawResponse['body']
           } catch {
             parsed = { error: text }
           }
-          resolve({ status: answer.statusCode ?? 0, headers: answer.headers, body: parsed })
+          resolve({ status: response.statusCode ?? 0, headers: response.headers, body: parsed })
         })
     })
     call.on('error', reject)
@@ -54,16 +62,16 @@ const post = (path: string, body: unknown, headers: { [name: string]: string } =
   rawRequest('POST', path, { ...json, ...headers }, typeof body === 'string' ? body : JSON.stringify(body))
 
 /** Checks that both pages are still connected and that the student can act. */
-async function stillPlays(instructor: TestPage, student: TestPage): Promise<void> {
+async function expectStillWorking(instructor: TestPage, student: TestPage): Promise<void> {
   expect(instructor.closed).toBeNull()
   expect(student.closed).toBeNull()
   expect(await student.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toEqual({ ok: true })
   student.room.send('ping', { n: 77 })
-  await student.first('pong', one => one.n === 77)
+  await student.first('pong', item => item.n === 77)
 }
 
 describe('invalid HTTP requests', () => {
-  const cases: [name: string, call: () => Promise<Answered>, status: number, error: RegExp][] = [
+  const cases: [name: string, call: () => Promise<RawResponse>, status: number, error: RegExp][] = [
     ['no JSON', () => rawRequest('POST', '/api/classes', { 'content-type': 'text/plain' }, 'title'), 415, /JSON/],
     ['broken JSON', () => post('/api/classes', '{"title":'), 400, /cannot be read/],
     ['no title', () => post('/api/classes', {}), 400, /"title" cannot be read/],
@@ -94,32 +102,32 @@ describe('invalid HTTP requests', () => {
     ['joining as nobody', () => post('/matchmake/joinById/ZZZZZZ', {}), 400, /cannot be read/],
   ]
   test.each(cases)('rejects %s with an error message', async (_name, call, status, error) => {
-    const answer = await call()
-    expect(answer.status).toBe(status)
-    expect(answer.body.error).toMatch(error)
-    expect(answer.headers['access-control-allow-origin']).toBeUndefined()
-    expect(answer.headers['x-content-type-options']).toBe('nosniff')
-    expect(answer.headers['content-security-policy']).toContain("default-src 'self'")
+    const response = await call()
+    expect(response.status).toBe(status)
+    expect(response.body.error).toMatch(error)
+    expect(response.headers['access-control-allow-origin']).toBeUndefined()
+    expect(response.headers['x-content-type-options']).toBe('nosniff')
+    expect(response.headers['content-security-policy']).toContain("default-src 'self'")
   })
 
   test('refuses a CORS preflight from another site', async () => {
-    const answer = await rawRequest('OPTIONS', '/api/classes', {
+    const response = await rawRequest('OPTIONS', '/api/classes', {
       origin: 'http://elsewhere.example',
       'access-control-request-method': 'POST',
     })
-    expect(answer.status).toBe(403)
-    expect(answer.headers['access-control-allow-origin']).toBeUndefined()
+    expect(response.status).toBe(403)
+    expect(response.headers['access-control-allow-origin']).toBeUndefined()
   })
 
   test('generates codes from the alphabet and unique 24-character secrets', async () => {
-    const opened = await Promise.all(Array.from({ length: 12 }, () => openAt(served.url)))
+    const opened = await Promise.all(Array.from({ length: 12 }, () => openClassAt(server.url)))
     for (const { code, secret } of opened) {
-      expect([...code].every(one => CODE_ALPHABET.includes(one))).toBe(true)
+      expect([...code].every(item => CODE_ALPHABET.includes(item))).toBe(true)
       expect(code).toHaveLength(6)
       expect(secret).toMatch(/^[\w-]{24}$/)
       expect(secret).not.toContain(code)
     }
-    expect(new Set(opened.map(one => one.secret)).size).toBe(12)
+    expect(new Set(opened.map(item => item.secret)).size).toBe(12)
     // A code may be typed in lower case and with a space.
     expect(
       (
@@ -134,11 +142,11 @@ describe('invalid HTTP requests', () => {
 
 describe('invalid WebSocket messages', () => {
   test('refuses malformed and unknown messages without affecting other pages', async () => {
-    const { instructor, students } = await classOf(served.url, 2)
+    const { instructor, students } = await createTestClass(server.url, 2)
     await startRound(instructor, 3)
     const [eve, ada] = [students[0]!, students[1]!]
     await until('quiet', () => ada.all('self').length > 0)
-    ada.forget()
+    ada.clearReceived()
     const cyclicDepth = JSON.parse('{"a":'.repeat(30) + '1' + '}'.repeat(30)) as unknown
     const bad: [type: string, body: unknown][] = [
       ['act', undefined],
@@ -195,10 +203,10 @@ describe('invalid WebSocket messages', () => {
       ok: false,
       reason: 'Only a student has a node to act on.',
     })
-    expect(ada.heard.filter(one => one.type !== 'step')).toEqual([])
-    await stillPlays(instructor, eve)
-    await stillPlays(instructor, ada)
-    const wrongFaults: [string, unknown, number | null, RegExp][] = [
+    expect(ada.received.filter(item => item.type !== 'step')).toEqual([])
+    await expectStillWorking(instructor, eve)
+    await expectStillWorking(instructor, ada)
+    const invalidFaults: [string, unknown, number | null, RegExp][] = [
       ['earthquake', {}, 1_000, /no such fault/],
       ['constructor', {}, 1_000, /no such fault/],
       ['partition', { side: ['A', 'B', 'C'] }, 1_000, /not all/],
@@ -208,7 +216,7 @@ describe('invalid WebSocket messages', () => {
       ['pause', { nodes: ['A'] }, 10 ** 9, /lasts from/],
       ['loss', { from: ['A'], to: ['B'], share: 1_000 }, 1_000, /whole number/],
     ]
-    for (const [type, params, durationMs, reason] of wrongFaults) {
+    for (const [type, params, durationMs, reason] of invalidFaults) {
       expect(
         await instructor.command({ kind: 'fault', cluster: null, type, params: params as never, durationMs }),
       ).toEqual({
@@ -219,7 +227,7 @@ describe('invalid WebSocket messages', () => {
     expect(
       instructor
         .all('facts')
-        .flatMap(one => one.facts)
+        .flatMap(item => item.facts)
         .filter(fact => fact.kind.startsWith('fault')),
     ).toEqual([])
     expect(await instructor.command({ kind: 'brief' })).toMatchObject({ ok: false })
@@ -228,7 +236,7 @@ describe('invalid WebSocket messages', () => {
     ).toMatchObject({
       ok: false,
     })
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     expect(
       await instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 5, minutes: 61 }),
@@ -246,14 +254,14 @@ describe('invalid WebSocket messages', () => {
   })
 
   test("closes at most the sender's connection on a malformed frame", async () => {
-    const { opened, instructor, students } = await classOf(served.url, 1)
+    const { opened, instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
-    const { token } = await (await joinAt(served.url, opened.code, { role: 'student', name: 'Eve' })).first('welcome')
+    const { token } = await (await joinAt(server.url, opened.code, { role: 'student', name: 'Eve' })).first('welcome')
     // Try every protocol code as the first byte, followed by random bytes.
     let seed = 1
     const next = () => (seed = (seed * 48_271) % 2_147_483_647)
     for (let n = 0; n < 60; n++) {
-      const eve = await joinAt(served.url, opened.code, { role: 'student', name: 'Eve', token })
+      const eve = await joinAt(server.url, opened.code, { role: 'student', name: 'Eve', token })
       const { connection } = eve.room
       const frame = new Uint8Array(1 + (next() % 24)).map(() => next() % 256)
       frame[0] = n < 40 ? n : next() % 256
@@ -262,26 +270,26 @@ describe('invalid WebSocket messages', () => {
       eve.room.send('ping', { n })
       await until('an answer or the end', () => eve.all('pong').length > 0 || eve.closed !== null)
     }
-    const back = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret })
-    await stillPlays(back, students[0]!)
-    await done(back.command({ kind: 'end' }))
+    const back = await joinAt(server.url, opened.code, { role: 'host', secret: opened.secret })
+    await expectStillWorking(back, students[0]!)
+    await expectOk(back.command({ kind: 'end' }))
   })
 
   test('closes a connection with code 1009 if a message is too long', async () => {
-    const { instructor, students } = await classOf(served.url, 2)
+    const { instructor, students } = await createTestClass(server.url, 2)
     await startRound(instructor, 3)
     students[0]!.room.send('act', { seq: 1, action: { kind: 'x'.repeat(MESSAGE_BYTES_MAX + 1) } })
     expect((await until('the end of the line', () => students[0]!.closed)).code).toBe(1009)
-    await stillPlays(instructor, students[1]!)
-    await done(instructor.command({ kind: 'end' }))
+    await expectStillWorking(instructor, students[1]!)
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 
   test('refuses messages over the rate limit, then closes the connection, without affecting others', async () => {
-    const { instructor, students } = await classOf(served.url, 2)
+    const { instructor, students } = await createTestClass(server.url, 2)
     await startRound(instructor, 3)
     for (let n = 1; n <= 90; n++) students[0]!.room.send('ping', { n })
     await until('a warning', () =>
-      students[0]!.all('nack').some(one => one.reason === 'Too many messages at once. Slow down.'),
+      students[0]!.all('nack').some(item => item.reason === 'Too many messages at once. Slow down.'),
     )
     expect(students[0]!.closed).toBeNull()
     // Every excess message gets a nack, so that no page waits forever.
@@ -291,13 +299,13 @@ describe('invalid WebSocket messages', () => {
       code: 4102,
       reason: 'Your page sent too many messages. Reload it to go on.',
     })
-    await stillPlays(instructor, students[1]!)
-    await done(instructor.command({ kind: 'end' }))
+    await expectStillWorking(instructor, students[1]!)
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 
   test('keeps markup in names as text, strips invisible characters and makes names unique', async () => {
-    const { opened, instructor } = await classOf(served.url, 0)
-    const names: [given: string, shown: string][] = [
+    const { opened, instructor } = await createTestClass(server.url, 0)
+    const names: [input: string, displayed: string][] = [
       ['<b>Eve</b>', '<b>Eve</b>'],
       ['  Ada\t\nLovelace  ', 'Ada Lovelace'],
       ['A\u202ed\u0000a', 'Ada'],
@@ -305,31 +313,31 @@ describe('invalid WebSocket messages', () => {
       ['Ada', 'Ada 3'],
       ['e\u0301', '\u00e9'],
     ]
-    for (const [given] of names) await joinAt(served.url, opened.code, { role: 'student', name: given })
+    for (const [input] of names) await joinAt(server.url, opened.code, { role: 'student', name: input })
     await until(
       'all to sit',
       () =>
-        [...instructor.lobby.clusters].flatMap(one => [...one.seats]).filter(seat => seat.name !== '').length ===
+        [...instructor.lobby.clusters].flatMap(item => [...item.seats]).filter(seat => seat.name !== '').length ===
         names.length,
     )
-    const shown = [...instructor.lobby.clusters].flatMap(one => [...one.seats]).map(seat => seat.name)
-    for (const [, name] of names) expect(shown).toContain(name)
+    const displayed = [...instructor.lobby.clusters].flatMap(item => [...item.seats]).map(seat => seat.name)
+    for (const [, name] of names) expect(displayed).toContain(name)
     for (const name of ['\u202e\u200b\u0000', 'x'.repeat(21), '\u0301']) {
-      await expect(joinAt(served.url, opened.code, { role: 'student', name })).rejects.toMatchObject({ code: 400 })
+      await expect(joinAt(server.url, opened.code, { role: 'student', name })).rejects.toMatchObject({ code: 400 })
     }
     // An empty name gets a generated one.
-    await joinAt(served.url, opened.code, { role: 'student', name: '' })
+    await joinAt(server.url, opened.code, { role: 'student', name: '' })
     await until('the proposed name', () =>
       [...instructor.lobby.clusters]
-        .flatMap(one => [...one.seats])
+        .flatMap(item => [...item.seats])
         .some(seat => /^[A-Z][a-z]+ [A-Z][a-z]+$/.test(seat.name) && seat.name !== 'Ada Lovelace'),
     )
   })
 
   test("refuses a forged token, another class's token and a wrong secret", async () => {
-    const one = await classOf(served.url, 1)
-    const other = await classOf(served.url, 1)
-    const { token } = await one.students[0]!.first('welcome')
+    const item = await createTestClass(server.url, 1)
+    const other = await createTestClass(server.url, 1)
+    const { token } = await item.students[0]!.first('welcome')
     const forged = [
       token.slice(0, -1) + (token.endsWith('A') ? 'B' : 'A'),
       token.split('.')[0]!,
@@ -339,28 +347,28 @@ describe('invalid WebSocket messages', () => {
     ]
     for (const bad of forged)
       await expect(
-        joinAt(served.url, one.opened.code, { role: 'student', name: 'Eve', token: bad }),
+        joinAt(server.url, item.opened.code, { role: 'student', name: 'Eve', token: bad }),
       ).rejects.toMatchObject({ code: 401 })
-    for (const secret of [other.opened.secret, one.opened.code, one.opened.secret.toLowerCase()]) {
-      await expect(joinAt(served.url, one.opened.code, { role: 'host', secret })).rejects.toMatchObject({ code: 403 })
+    for (const secret of [other.opened.secret, item.opened.code, item.opened.secret.toLowerCase()]) {
+      await expect(joinAt(server.url, item.opened.code, { role: 'host', secret })).rejects.toMatchObject({ code: 403 })
     }
-    expect(one.students[0]!.closed).toBeNull()
-    expect(one.instructor.closed).toBeNull()
-    expect(one.instructor.lobby.here).toBe(1)
+    expect(item.students[0]!.closed).toBeNull()
+    expect(item.instructor.closed).toBeNull()
+    expect(item.instructor.lobby.here).toBe(1)
   })
 })
 
 describe('the limit on failed attempts', () => {
   test('blocks a network after 60 wrong codes, except valid keys and classes that it already uses', async () => {
     // After a restart, the server does not know which networks the class uses.
-    await served.stop()
+    await server.stop()
     const folder = mkdtempSync(join(tmpdir(), 'netsplit-guessing-'))
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
-    served = await serve({ folder })
-    const { opened, students } = await classOf(served.url, 1)
+    server = await startTestServer({ folder })
+    const { opened, students } = await createTestClass(server.url, 1)
     const { token } = await students[0]!.first('welcome')
-    await served.stop()
-    served = await serve({ folder })
+    await server.stop()
+    server = await startTestServer({ folder })
     let status = 404
     for (let n = 0; n < 70 && status === 404; n++)
       status = (
@@ -371,19 +379,19 @@ describe('the limit on failed attempts', () => {
     expect((await rawRequest('GET', `/api/classes/${opened.code}`)).status).toBe(429)
     expect((await post(`/matchmake/joinById/${opened.code}`, { role: 'student', name: 'New' })).status).toBe(429)
     expect((await post('/matchmake/joinById/ZZZZZZ', { role: 'student', name: 'New' })).status).toBe(429)
-    const again = await joinAt(served.url, opened.code, { role: 'student', name: '', token })
+    const again = await joinAt(server.url, opened.code, { role: 'student', name: '', token })
     expect(again.lobby.here).toBe(1)
-    await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret })
+    await joinAt(server.url, opened.code, { role: 'host', secret: opened.secret })
     // The network is now known to use this class, so a guesser in the room cannot lock others out. Other codes stay
     // blocked.
     expect((await rawRequest('GET', `/api/classes/${opened.code}`)).status).toBe(200)
-    await joinAt(served.url, opened.code, { role: 'student', name: 'New' })
+    await joinAt(server.url, opened.code, { role: 'student', name: 'New' })
     expect((await post('/matchmake/joinById/ZZZZZZ', { role: 'student', name: 'New' })).status).toBe(429)
   })
 
   test('uses X-Forwarded-For only from a trusted proxy', async () => {
     const guess = (from: string): Promise<number> =>
-      fetch(`${served.url}/api/classes/ZZZZZZ`, { headers: { 'x-forwarded-for': from } }).then(({ status }) => status)
+      fetch(`${server.url}/api/classes/ZZZZZZ`, { headers: { 'x-forwarded-for': from } }).then(({ status }) => status)
     const guesses = async (from: (n: number) => string): Promise<number[]> => {
       const all: number[] = []
       for (let n = 0; n < 61; n++) all.push(await guess(from(n)))
@@ -391,8 +399,8 @@ describe('the limit on failed attempts', () => {
     }
     // Without a trusted proxy the header is ignored, so all guesses count for one network.
     expect((await guesses(n => `198.51.100.${n}`)).at(-1)).toBe(429)
-    await served.stop()
-    served = await serve({ trustedProxies: 'loopback' })
+    await server.stop()
+    server = await startTestServer({ trustedProxies: 'loopback' })
     expect((await guesses(() => '198.51.100.7')).at(-1)).toBe(429)
     expect(await guess('198.51.100.8')).toBe(404)
     // Entries before the one that the proxy added may be forged.

@@ -5,36 +5,36 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { ClassRegistry } from '#server/ownership/classes.ts'
 import { healthRoutes } from '#server/http/health.ts'
 import type { Store } from '#server/store/types.ts'
-import { classOf, done, serve, startRound, until } from '../harness/classroom.ts'
-import type { Served } from '../harness/classroom.ts'
+import { createTestClass, expectOk, startTestServer, startRound, until } from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /** While this promise is pending, the store's `readClass` blocks. */
-let goesOn: Promise<void> | null = null
+let storeGate: Promise<void> | null = null
 const memory = memoryStore()
 const store: Store = {
   ...memory,
   readClass: async (...args) => {
-    await goesOn
+    await storeGate
     return memory.readClass(...args)
   },
 }
 
-let served: Served
+let server: TestServer
 beforeAll(async () => {
   vi.stubEnv('METRICS_TOKEN', 'the-token')
-  served = await serve({ store })
+  server = await startTestServer({ store })
   vi.unstubAllEnvs()
 })
-afterAll(() => served.stop())
+afterAll(() => server.stop())
 
 /** Readiness results and metrics are cached for a second. */
-const forgotten = (): Promise<void> => wait(1_100)
+const waitForCacheExpiry = (): Promise<void> => wait(1_100)
 
 /** Fetches the metrics. `of` looks up a value by name and labels. */
 async function scrapeMetrics(): Promise<{ text: string; of(name: string): number }> {
-  await forgotten()
-  const text = await (await fetch(`${served.url}/metrics`, { headers: { authorization: 'Bearer the-token' } })).text()
+  await waitForCacheExpiry()
+  const text = await (await fetch(`${server.url}/metrics`, { headers: { authorization: 'Bearer the-token' } })).text()
   return {
     text,
     of: name =>
@@ -50,66 +50,66 @@ async function scrapeMetrics(): Promise<{ text: string; of(name: string): number
 describe('/metrics', () => {
   test('tracks a class without exposing codes, secrets, names or addresses', async () => {
     const before = await scrapeMetrics()
-    const { opened, instructor, students } = await classOf(served.url, 2)
+    const { opened, instructor, students } = await createTestClass(server.url, 2)
     await startRound(instructor, 3)
-    await done(students[0]!.act({ kind: 'stand' }))
+    await expectOk(students[0]!.act({ kind: 'stand' }))
     expect((await students[0]!.act({ kind: 'nonsense' })).ok).toBe(false)
     const now = await scrapeMetrics()
-    const more = (name: string): number => now.of(name) - before.of(name)
+    const increase = (name: string): number => now.of(name) - before.of(name)
     expect([
-      more('netsplit_classes'),
-      more('netsplit_students'),
-      more('netsplit_instructors'),
-      more('netsplit_lines'),
-      more('netsplit_rounds'),
-      more('netsplit_rounds_running'),
+      increase('netsplit_classes'),
+      increase('netsplit_students'),
+      increase('netsplit_instructors'),
+      increase('netsplit_lines'),
+      increase('netsplit_rounds'),
+      increase('netsplit_rounds_running'),
     ]).toEqual([1, 2, 1, 3, 1, 1])
-    expect(more('netsplit_inputs_total{outcome="acknowledged"}')).toBe(5) // four commands and one action
-    expect(more('netsplit_inputs_total{outcome="refused"}')).toBe(1)
+    expect(increase('netsplit_inputs_total{outcome="acknowledged"}')).toBe(5) // four commands and one action
+    expect(increase('netsplit_inputs_total{outcome="refused"}')).toBe(1)
     expect(now.text).toContain('nodejs_eventloop_lag_p99_seconds')
     for (const secret of [opened.code, opened.secret, 'Student 1', '127.0.0.1']) expect(now.text).not.toContain(secret)
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     instructor.room.connection.send(new Uint8Array([99, 1, 2]))
     await until('the end of the line', () => instructor.closed)
     // Other tests in this process may already have incremented the counter.
-    const cuts = 'netsplit_lines_cut_total{why="malformed"}'
-    expect((await scrapeMetrics()).of(cuts)).toBe((before.of(cuts) || 0) + 1)
+    const disconnects = 'netsplit_lines_cut_total{why="malformed"}'
+    expect((await scrapeMetrics()).of(disconnects)).toBe((before.of(disconnects) || 0) + 1)
   })
 
   test('returns 401 with a hint if the token is missing', async () => {
-    const answer = await fetch(`${served.url}/metrics`)
-    expect(answer.status).toBe(401)
-    expect(await answer.json()).toMatchObject({ error: expect.stringContaining('METRICS_TOKEN') })
+    const response = await fetch(`${server.url}/metrics`)
+    expect(response.status).toBe(401)
+    expect(await response.json()).toMatchObject({ error: expect.stringContaining('METRICS_TOKEN') })
   })
 })
 
 describe('/healthz and /readyz', () => {
   const get = async (path: string): Promise<{ status: number; body: unknown }> => {
-    const answer = await fetch(served.url + path)
-    return { status: answer.status, body: await answer.json() }
+    const response = await fetch(server.url + path)
+    return { status: response.status, body: await response.json() }
   }
 
   test('is live but not ready while the store is stalled, and recovers afterwards', async () => {
     expect(await get('/readyz')).toEqual({ status: 200, body: { ok: true } })
-    let goOn = (): void => {}
-    goesOn = new Promise(release => {
-      goOn = release
+    let unblock = (): void => {}
+    storeGate = new Promise(release => {
+      unblock = release
     })
-    await forgotten()
+    await waitForCacheExpiry()
     expect(await get('/readyz')).toEqual({
       status: 503,
       body: { code: 503, error: 'The disk or the database does not answer. The journal says why.' },
     })
     expect(await get('/healthz')).toEqual({ status: 200, body: { ok: true } })
-    goOn()
-    await forgotten()
+    unblock()
+    await waitForCacheExpiry()
     expect(await get('/readyz')).toEqual({ status: 200, body: { ok: true } })
   })
 
   test('is not ready before classes are restored, and serves metrics only with the right token', async () => {
-    const web = express()
-    healthRoutes(web, new ClassRegistry(memory, { now: () => 0, gracePeriodMs: 1 }), memory, 'a-token-of-the-test')
-    const http = web.listen(0, '127.0.0.1')
+    const router = express()
+    healthRoutes(router, new ClassRegistry(memory, { now: () => 0, gracePeriodMs: 1 }), memory, 'a-token-of-the-test')
+    const http = router.listen(0, '127.0.0.1')
     await once(http, 'listening')
     const address = http.address()
     const url = `http://127.0.0.1:${typeof address === 'object' && address !== null ? address.port : 0}`

@@ -2,23 +2,23 @@ import { request } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { logger } from '#server/infra/journal.ts'
-import { classOf, serve } from '../harness/classroom.ts'
-import type { Served } from '../harness/classroom.ts'
+import { createTestClass, startTestServer } from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
 
-let served: Served
+let server: TestServer
 beforeAll(async () => {
-  served = await serve({ basePath: '/cs/netsplit' })
+  server = await startTestServer({ basePath: '/cs/netsplit' })
 })
-afterAll(() => served.stop())
+afterAll(() => server.stop())
 
 /** Creates a class with headers that `fetch` would not send. Resolves to the status and body. */
 const open = (headers: Record<string, string>): Promise<string> =>
   new Promise((resolve, reject) => {
-    request(`${served.url}/api/classes`, {
+    request(`${server.url}/api/classes`, {
       method: 'POST',
       headers: { 'content-type': 'application/json', ...headers },
     })
-      .on('response', answer => resolve(text(answer).then(body => `${answer.statusCode} ${body}`)))
+      .on('response', response => resolve(text(response).then(body => `${response.statusCode} ${body}`)))
       .on('error', reject)
       .end('{"title":"x"}')
   })
@@ -37,8 +37,8 @@ test.each([
 
 test('reports a rewritten Host header and logs it once, and accepts X-Forwarded-Host', async () => {
   // Restart, because the tests above have already triggered the one-time warning.
-  await served.stop()
-  served = await serve({ basePath: '/cs/netsplit' })
+  await server.stop()
+  server = await startTestServer({ basePath: '/cs/netsplit' })
   const warn = vi.spyOn(logger, 'warn').mockImplementation(() => {})
   const headers = { host: 'inner:2567', origin: 'https://school.example' }
   for (let n = 0; n < 2; n++) expect(await open(headers)).toMatch(/^403 .*school\.example.*inner:2567.*proxy.*Host/)
@@ -53,21 +53,21 @@ test.each([
   ['ports of IPv6', (n: number) => `[2001:db8::7]:${50_000 + n}`, '[2001:db8:0:1::7]:50000'],
   ['addresses of a short IPv6 prefix', (n: number) => `2001:db8::${n + 1}:2:3:4`, '2001:db8::1:1:2:3:4'],
 ])('counts guesses from many %s as one network, separate from a neighbour', async (_, from, neighbour) => {
-  await served.stop()
-  served = await serve({ basePath: '/cs/netsplit', trustedProxies: 'loopback' })
-  const guess = async (asker: string): Promise<number> =>
-    (await fetch(`${served.url}/api/classes/ABC234`, { headers: { 'x-forwarded-for': asker } })).status
+  await server.stop()
+  server = await startTestServer({ basePath: '/cs/netsplit', trustedProxies: 'loopback' })
+  const guess = async (forwardedFor: string): Promise<number> =>
+    (await fetch(`${server.url}/api/classes/ABC234`, { headers: { 'x-forwarded-for': forwardedFor } })).status
   for (let n = 0; n < 60; n++) await guess(from(n))
   expect([await guess(from(60)), await guess(neighbour)]).toEqual([429, 404])
 })
 
 test('serves joins and pages under BASE_PATH, whether or not the proxy strips it', async () => {
-  expect((await classOf(`${served.url}/cs/netsplit`, 1)).students).toHaveLength(1)
+  expect((await createTestClass(`${server.url}/cs/netsplit`, 1)).students).toHaveLength(1)
   for (const path of ['/cs/netsplit', '/cs/netsplit?code=ABC234', '/cs/netsplit/replay/x/', '/replay/x']) {
-    const html = await (await fetch(served.url + path)).text()
-    const files = [...html.matchAll(/(?:src|href)="(?!data:)([^"]*)"/g)].map(found => found[1] ?? '')
+    const html = await (await fetch(server.url + path)).text()
+    const files = [...html.matchAll(/(?:src|href)="(?!data:)([^"]*)"/g)].map(match => match[1] ?? '')
     expect(files.filter(file => !file.startsWith('/cs/netsplit/'))).toEqual([])
-    expect((await fetch(served.url + files[0])).headers.get('content-type')).toContain('javascript')
+    expect((await fetch(server.url + files[0])).headers.get('content-type')).toContain('javascript')
   }
-  expect((await fetch(`${served.url}/cs/netsplitplay`)).status).toBe(404)
+  expect((await fetch(`${server.url}/cs/netsplitplay`)).status).toBe(404)
 })

@@ -4,27 +4,33 @@ import { hashSecret } from '#server/infra/secrets.ts'
 import type { Header } from '#shared/recording/format.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
 import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
-import { classOf, done, factsOf, joinAt, serve, startRound, until } from '../harness/classroom.ts'
-import type { Served } from '../harness/classroom.ts'
-import { about, allAnswers, httpRequest, namesIn, playedClass } from '../harness/shared-class.ts'
-import type { Played } from '../harness/shared-class.ts'
+import { createTestClass, expectOk, factsOf, joinAt, startTestServer, startRound, until } from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
+import {
+  fetchRecordingInfo,
+  fetchAllRecordingRoutes,
+  httpRequest,
+  namesIn,
+  playedClass,
+} from '../harness/shared-class.ts'
+import type { PlayedClass } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 const store = memoryStore()
-let served: Served
-let one: Played
-let other: Played
+let server: TestServer
+let mainClass: PlayedClass
+let otherClass: PlayedClass
 beforeAll(async () => {
-  served = await serve({ store, gracePeriodMs: 100 })
-  one = await playedClass(served.url, 4)
-  other = await playedClass(served.url, 1)
+  server = await startTestServer({ store, gracePeriodMs: 100 })
+  mainClass = await playedClass(server.url, 4)
+  otherClass = await playedClass(server.url, 1)
 })
 afterAll(async () => {
-  await served.stop()
+  await server.stop()
 })
 
 test('flags clusters with the same seed, and gives no name to a seat that is not in the record', async () => {
-  const stored = { ...(await store.readRecording(one.recordings[0]!))!, playedSeats: new Set([0, 1, 2]) }
+  const stored = { ...(await store.readRecording(mainClass.recordings[0]!))!, playedSeats: new Set([0, 1, 2]) }
   const header = stored.header as Header
   const sibling = (recordingId: string, cluster: number, seed: number) => ({
     ...stored,
@@ -44,17 +50,17 @@ test('flags clusters with the same seed, and gives no name to a seat that is not
 
 describe('recording metadata', () => {
   test('shows both instructor ranks all names and every cluster of the round', async () => {
-    for (const key of [one.opened.secret, one.co]) {
+    for (const key of [mainClass.opened.secret, mainClass.co]) {
       for (const [cluster, names] of [
         ['Student 1', 'Student 3', null],
         ['Student 2', 'Student 4', null],
       ].entries()) {
-        const info = await about(served.url, one.recordings[cluster]!, key)
+        const info = await fetchRecordingInfo(server.url, mainClass.recordings[cluster]!, key)
         expect(info.body).toEqual({
           viewer: 'instructor',
-          classCode: one.opened.code,
+          classCode: mainClass.opened.code,
           seats: names.map((name, seat) => ({ node: 'ABC'[seat], name, isOwn: false })),
-          clusters: one.recordings.map((id, index) => ({
+          clusters: mainClass.recordings.map((id, index) => ({
             id,
             name: ['Heron', 'Plover'][index],
             sameSeed: index === cluster,
@@ -65,10 +71,10 @@ describe('recording metadata', () => {
   })
 
   test('shows a student only their own name and cluster', async () => {
-    const info = await about(served.url, one.recordings[0]!, one.tokens[2]!)
+    const info = await fetchRecordingInfo(server.url, mainClass.recordings[0]!, mainClass.tokens[2]!)
     expect(info.body).toEqual({
       viewer: 'student',
-      clusters: [{ id: one.recordings[0], name: 'Heron', sameSeed: true }],
+      clusters: [{ id: mainClass.recordings[0], name: 'Heron', sameSeed: true }],
       seats: [
         { node: 'A', name: null, isOwn: false },
         { node: 'B', name: 'Student 3', isOwn: true },
@@ -76,8 +82,8 @@ describe('recording metadata', () => {
       ],
     })
     // For another cluster's recording, the student is recognised but sees no names.
-    const elsewhere = await about(served.url, one.recordings[1]!, one.tokens[2]!)
-    expect([elsewhere.body.viewer, ...elsewhere.body.seats.map(({ name, isOwn: own }) => name ?? own)]).toEqual([
+    const elsewhere = await fetchRecordingInfo(server.url, mainClass.recordings[1]!, mainClass.tokens[2]!)
+    expect([elsewhere.body.viewer, ...elsewhere.body.seats.map(({ name, isOwn }) => name ?? isOwn)]).toEqual([
       'student',
       false,
       false,
@@ -88,19 +94,19 @@ describe('recording metadata', () => {
   test("shows no names for a missing key, the projector key, a hash or another class's keys", async () => {
     const noKeys = [
       [],
-      [one.projector],
-      [hashSecret(one.opened.secret)],
-      [hashSecret(one.tokens[0]!)],
-      [one.tokens[0]!.split('.')[0]!],
-      [one.opened.code],
-      [`${other.opened.code}.${other.opened.secret}`],
-      [other.opened.secret],
-      [other.tokens[0]!],
+      [mainClass.projector],
+      [hashSecret(mainClass.opened.secret)],
+      [hashSecret(mainClass.tokens[0]!)],
+      [mainClass.tokens[0]!.split('.')[0]!],
+      [mainClass.opened.code],
+      [`${otherClass.opened.code}.${otherClass.opened.secret}`],
+      [otherClass.opened.secret],
+      [otherClass.tokens[0]!],
       ['__proto__'],
-      [`${other.opened.code}.${one.opened.secret}`],
+      [`${otherClass.opened.code}.${mainClass.opened.secret}`],
     ]
     for (const keys of noKeys) {
-      const info = await about(served.url, one.recordings[0]!, ...keys)
+      const info = await fetchRecordingInfo(server.url, mainClass.recordings[0]!, ...keys)
       expect({
         keys,
         status: info.status,
@@ -109,22 +115,26 @@ describe('recording metadata', () => {
         clusters: info.body.clusters.length,
       }).toEqual({ keys, status: 200, viewer: 'anyone', names: [null, null, null], clusters: 1 })
     }
-    const basic = await fetch(`${served.url}/api/recordings/${one.recordings[0]}/about`, {
-      headers: { authorization: `Basic ${one.opened.secret}` },
+    const basic = await fetch(`${server.url}/api/recordings/${mainClass.recordings[0]}/about`, {
+      headers: { authorization: `Basic ${mainClass.opened.secret}` },
     })
     expect(await basic.json()).toMatchObject({ viewer: 'anyone' })
   })
 
   test('uses the most privileged of several keys, and rejects too many keys', async () => {
-    const foreign = `${other.opened.code}.${other.opened.secret}`
-    const seat = `${one.opened.code}.${one.tokens[0]!}`
-    const instructor = `${one.opened.code}.${one.opened.secret}`
-    expect((await about(served.url, one.recordings[0]!, foreign, seat)).body.viewer).toBe('student')
-    expect((await about(served.url, one.recordings[0]!, foreign, instructor, seat)).body.viewer).toBe('instructor')
-    expect((await about(served.url, one.recordings[0]!, one.tokens[0]!, one.co)).body.viewer).toBe('instructor')
-    const refused = await about(
-      served.url,
-      one.recordings[0]!,
+    const foreign = `${otherClass.opened.code}.${otherClass.opened.secret}`
+    const seat = `${mainClass.opened.code}.${mainClass.tokens[0]!}`
+    const instructor = `${mainClass.opened.code}.${mainClass.opened.secret}`
+    expect((await fetchRecordingInfo(server.url, mainClass.recordings[0]!, foreign, seat)).body.viewer).toBe('student')
+    expect(
+      (await fetchRecordingInfo(server.url, mainClass.recordings[0]!, foreign, instructor, seat)).body.viewer,
+    ).toBe('instructor')
+    expect(
+      (await fetchRecordingInfo(server.url, mainClass.recordings[0]!, mainClass.tokens[0]!, mainClass.co)).body.viewer,
+    ).toBe('instructor')
+    const refused = await fetchRecordingInfo(
+      server.url,
+      mainClass.recordings[0]!,
       ...Array.from({ length: KEYS_PER_REQUEST_MAX + 1 }, () => foreign),
     )
     expect([refused.status, refused.body.error]).toEqual([
@@ -132,60 +142,60 @@ describe('recording metadata', () => {
       `Show at most ${KEYS_PER_REQUEST_MAX} keys, with commas between them.`,
     ])
     for (const bad of [['a', '', 'b'], ['x'.repeat(201)]])
-      expect((await about(served.url, one.recordings[0]!, ...bad)).status).toBe(400)
+      expect((await fetchRecordingInfo(server.url, mainClass.recordings[0]!, ...bad)).status).toBe(400)
   })
 
   test('leaks no id, token, hash, other name or other recording to a student or a stranger', async () => {
-    const ids = one.tokens.map(token => token.split('.')[0]!)
+    const ids = mainClass.tokens.map(token => token.split('.')[0]!)
     const secrets = [
-      one.opened.code,
-      one.opened.secret,
-      one.co,
-      one.projector,
-      hashSecret(one.opened.secret),
-      hashSecret(one.co),
-      one.recordings[1]!,
-      ...one.tokens,
-      ...one.tokens.map(hashSecret),
+      mainClass.opened.code,
+      mainClass.opened.secret,
+      mainClass.co,
+      mainClass.projector,
+      hashSecret(mainClass.opened.secret),
+      hashSecret(mainClass.co),
+      mainClass.recordings[1]!,
+      ...mainClass.tokens,
+      ...mainClass.tokens.map(hashSecret),
       ...ids,
     ]
     const names = ['Student 1', 'Student 2', 'Student 3', 'Student 4']
-    const toStranger = await allAnswers(served.url, one.recordings[0]!)
-    const toStudent = await allAnswers(served.url, one.recordings[0]!, one.tokens[0]!)
+    const toStranger = await fetchAllRecordingRoutes(server.url, mainClass.recordings[0]!)
+    const toStudent = await fetchAllRecordingRoutes(server.url, mainClass.recordings[0]!, mainClass.tokens[0]!)
     for (const hidden of [...secrets, ...names]) expect(toStranger).not.toContain(hidden)
     for (const hidden of [...secrets, ...names.slice(1)]) expect(toStudent).not.toContain(hidden)
     expect(toStudent).toContain('Student 1')
     // An instructor sees names, recording ids and the class code, but no keys.
-    const toInstructor = await allAnswers(served.url, one.recordings[0]!, one.co)
-    for (const hidden of secrets.filter(text => text !== one.recordings[1] && text !== one.opened.code))
+    const toInstructor = await fetchAllRecordingRoutes(server.url, mainClass.recordings[0]!, mainClass.co)
+    for (const hidden of secrets.filter(text => text !== mainClass.recordings[1] && text !== mainClass.opened.code))
       expect(toInstructor).not.toContain(hidden)
   })
 
   test('is refused to all requesters while the round is in progress', async () => {
-    const { opened, instructor, students } = await classOf(served.url, 1)
+    const { opened, instructor, students } = await createTestClass(server.url, 1)
     const { token } = await students[0]!.first('welcome')
     await startRound(instructor, 3)
     const rows = await store.listRecordings(opened.code)
     for (const keys of [[], [opened.secret], [token]]) {
-      const info = await about(served.url, rows[0]!.recordingId, ...keys)
+      const info = await fetchRecordingInfo(server.url, rows[0]!.recordingId, ...keys)
       expect([info.status, info.text]).toEqual([
         409,
         JSON.stringify({ code: 409, error: 'This round is still being played.' }),
       ])
-      expect((await httpRequest(served.url, `/api/recordings/${rows[0]!.recordingId}/facts`, { keys })).status).toBe(
+      expect((await httpRequest(server.url, `/api/recordings/${rows[0]!.recordingId}/facts`, { keys })).status).toBe(
         409,
       )
     }
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
-    expect((await about(served.url, rows[0]!.recordingId, opened.secret)).status).toBe(200)
+    expect((await fetchRecordingInfo(server.url, rows[0]!.recordingId, opened.secret)).status).toBe(200)
   })
 
   test("names the last student of a seat, and forgets a removed student's name and key", async () => {
-    let late = ''
-    const played = await playedClass(served.url, 3, async (instructor, students) => {
-      const studentOf = async (n: number): Promise<string> => (await students[n]!.first('welcome')).student
-      await done(instructor.command({ kind: 'remove', student: await studentOf(2) }))
+    let lateToken = ''
+    const played = await playedClass(server.url, 3, async (instructor, students) => {
+      const studentIdAt = async (n: number): Promise<string> => (await students[n]!.first('welcome')).student
+      await expectOk(instructor.command({ kind: 'remove', student: await studentIdAt(2) }))
       const playedBy = async (who: string): Promise<true> =>
         until(`the ${who} at C`, () =>
           factsOf(instructor, 0).some(
@@ -193,40 +203,53 @@ describe('recording metadata', () => {
           ),
         )
       await playedBy('bot')
-      late = (
-        await (await joinAt(served.url, instructor.lobby.code, { role: 'student', name: 'Late Lia' })).first('welcome')
+      lateToken = (
+        await (await joinAt(server.url, instructor.lobby.code, { role: 'student', name: 'Late Lia' })).first('welcome')
       ).token
       await playedBy('student')
-      await done(instructor.command({ kind: 'remove', student: await studentOf(1) }))
+      await expectOk(instructor.command({ kind: 'remove', student: await studentIdAt(1) }))
     })
     const [id] = played.recordings
-    expect(namesIn(await about(served.url, id!, played.opened.secret))).toEqual(['Student 1', null, 'Late Lia'])
-    expect((await about(served.url, id!, late)).body.seats[2]).toEqual({ node: 'C', name: 'Late Lia', isOwn: true })
-    for (const gone of [1, 2]) expect((await about(served.url, id!, played.tokens[gone]!)).body.viewer).toBe('anyone')
+    expect(namesIn(await fetchRecordingInfo(server.url, id!, played.opened.secret))).toEqual([
+      'Student 1',
+      null,
+      'Late Lia',
+    ])
+    expect((await fetchRecordingInfo(server.url, id!, lateToken)).body.seats[2]).toEqual({
+      node: 'C',
+      name: 'Late Lia',
+      isOwn: true,
+    })
+    for (const gone of [1, 2])
+      expect((await fetchRecordingInfo(server.url, id!, played.tokens[gone]!)).body.viewer).toBe('anyone')
   })
 
   test('omits a student whose seat a bot played for the whole round', async () => {
-    const { opened, instructor, students } = await classOf(served.url, 2)
-    await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 3 }))
-    await done(instructor.command({ kind: 'brief' }))
+    const { opened, instructor, students } = await createTestClass(server.url, 2)
+    await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 3 }))
+    await expectOk(instructor.command({ kind: 'brief' }))
     await students[1]!.leave()
     await until('them to be gone', () => instructor.lobby.here === 1)
-    await done(instructor.command({ kind: 'start', chaos: false }))
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
+    await expectOk(instructor.command({ kind: 'end' }))
     const { recordings } = await instructor.first('recordings')
-    expect(namesIn(await about(served.url, recordings[0]!.id, opened.secret))).toEqual(['Student 1', null, null])
-  })
-
-  test('accepts the same keys after the class has closed', async () => {
-    const played = await playedClass(served.url, 1)
-    await done(played.instructor.command({ kind: 'close' }))
-    await until('the line to end', () => played.instructor.closed !== null)
-    expect(namesIn(await about(served.url, played.recordings[0]!, played.opened.secret))).toEqual([
+    expect(namesIn(await fetchRecordingInfo(server.url, recordings[0]!.id, opened.secret))).toEqual([
       'Student 1',
       null,
       null,
     ])
-    expect((await about(served.url, played.recordings[0]!, played.tokens[0]!)).body.seats[0]).toEqual({
+  })
+
+  test('accepts the same keys after the class has closed', async () => {
+    const played = await playedClass(server.url, 1)
+    await expectOk(played.instructor.command({ kind: 'close' }))
+    await until('the line to end', () => played.instructor.closed !== null)
+    expect(namesIn(await fetchRecordingInfo(server.url, played.recordings[0]!, played.opened.secret))).toEqual([
+      'Student 1',
+      null,
+      null,
+    ])
+    expect((await fetchRecordingInfo(server.url, played.recordings[0]!, played.tokens[0]!)).body.seats[0]).toEqual({
       node: 'A',
       name: 'Student 1',
       isOwn: true,
@@ -235,31 +258,47 @@ describe('recording metadata', () => {
     const { ownerEpoch } = await store.claim(played.opened.code)
     for (const emptied of [null, {}, 'gone']) {
       await store.updateBody(played.opened.code, ownerEpoch, emptied)
-      expect((await about(served.url, played.recordings[0]!, played.opened.secret)).body).toMatchObject({
+      expect((await fetchRecordingInfo(server.url, played.recordings[0]!, played.opened.secret)).body).toMatchObject({
         viewer: 'instructor',
         seats: [{ name: null }, { name: null }, { name: null }],
       })
-      expect((await about(served.url, played.recordings[0]!, played.tokens[0]!)).body.viewer).toBe('anyone')
+      expect((await fetchRecordingInfo(server.url, played.recordings[0]!, played.tokens[0]!)).body.viewer).toBe(
+        'anyone',
+      )
     }
   })
 
   // Must be the last test, because it blocks this network.
   test('counts every wrong key of a request as a failed attempt, but always accepts a valid key', async () => {
-    const guess = (n: number): string => `${one.opened.code}.guess${n}`
-    const waiting = async (): Promise<boolean> => (await about(served.url, one.recordings[0]!, 'guess')).status === 429
+    const guess = (n: number): string => `${mainClass.opened.code}.guess${n}`
+    const isBlocked = async (): Promise<boolean> =>
+      (await fetchRecordingInfo(server.url, mainClass.recordings[0]!, 'guess')).status === 429
     // Keys prefixed with another class's code do not count as guesses.
     for (let n = 0; n < 80; n++)
-      await about(served.url, one.recordings[0]!, `${other.opened.code}.${other.opened.secret}`, `ZZZZZZ.guess${n}`)
-    expect(await waiting()).toBe(false)
+      await fetchRecordingInfo(
+        server.url,
+        mainClass.recordings[0]!,
+        `${otherClass.opened.code}.${otherClass.opened.secret}`,
+        `ZZZZZZ.guess${n}`,
+      )
+    expect(await isBlocked()).toBe(false)
     for (let n = 0; n < 3; n++)
-      await about(served.url, one.recordings[0]!, ...Array.from({ length: 30 }, (_, at) => guess(n * 30 + at)))
-    expect(await waiting()).toBe(true)
+      await fetchRecordingInfo(
+        server.url,
+        mainClass.recordings[0]!,
+        ...Array.from({ length: 30 }, (_, index) => guess(n * 30 + index)),
+      )
+    expect(await isBlocked()).toBe(true)
     expect(
-      (await httpRequest(served.url, `/api/recordings/${one.recordings[0]}/shares`, { keys: [guess(1)] })).status,
+      (await httpRequest(server.url, `/api/recordings/${mainClass.recordings[0]}/shares`, { keys: [guess(1)] })).status,
     ).toBe(429)
-    expect((await fetch(`${served.url}/api/classes/ZZZZZZ`)).status).toBe(429)
-    expect((await about(served.url, one.recordings[0]!)).body.viewer).toBe('anyone')
-    expect((await about(served.url, one.recordings[0]!, one.opened.secret)).body.viewer).toBe('instructor')
-    expect((await about(served.url, one.recordings[0]!, one.tokens[0]!)).body.viewer).toBe('student')
+    expect((await fetch(`${server.url}/api/classes/ZZZZZZ`)).status).toBe(429)
+    expect((await fetchRecordingInfo(server.url, mainClass.recordings[0]!)).body.viewer).toBe('anyone')
+    expect((await fetchRecordingInfo(server.url, mainClass.recordings[0]!, mainClass.opened.secret)).body.viewer).toBe(
+      'instructor',
+    )
+    expect((await fetchRecordingInfo(server.url, mainClass.recordings[0]!, mainClass.tokens[0]!)).body.viewer).toBe(
+      'student',
+    )
   })
 })

@@ -4,15 +4,15 @@ import { memoryStore } from '../store/memory.ts'
 
 test('reads one recording at a time, merges concurrent lookups and isolates failures', async () => {
   const requestedIds: string[] = []
-  let reading = 0
+  let activeReads = 0
   let maxActiveReads = 0
   const reader = new RecordingReader({
     ...memoryStore(),
     readRecording: async id => {
       requestedIds.push(id)
-      maxActiveReads = Math.max(maxActiveReads, ++reading)
+      maxActiveReads = Math.max(maxActiveReads, ++activeReads)
       await Promise.resolve()
-      reading--
+      activeReads--
       if (id === 'bad') throw new Error('unreadable')
       return null
     },

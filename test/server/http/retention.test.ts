@@ -7,45 +7,45 @@ import { hashSecret } from '#server/infra/secrets.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import type { ClassRetention, RetentionOption } from '#shared/wire/keeping.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
-import { classOf, done, openAt, serve, startRound, until } from '../harness/classroom.ts'
-import type { Served } from '../harness/classroom.ts'
-import { about, httpRequest, namesIn, playedClass, share } from '../harness/shared-class.ts'
-import type { Answered, Played } from '../harness/shared-class.ts'
+import { createTestClass, expectOk, openClassAt, startTestServer, startRound, until } from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
+import { fetchRecordingInfo, httpRequest, namesIn, playedClass, createShareLink } from '../harness/shared-class.ts'
+import type { HttpResult, PlayedClass } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /** Tests the retention of a class, and the deletion of a class or its names. */
 
 const DAY_MS = 86_400_000
-const getRetention = (url: string, code: string, ...keys: string[]): Promise<Answered<ClassRetention>> =>
+const getRetention = (url: string, code: string, ...keys: string[]): Promise<HttpResult<ClassRetention>> =>
   httpRequest(url, `/api/classes/${code}/keeping`, { keys })
 const putRetention = (
   url: string,
   code: string,
   key: string,
-  wanted: RetentionOption,
-): Promise<Answered<ClassRetention>> =>
-  httpRequest(url, `/api/classes/${code}/keeping`, { keys: [key], method: 'PUT', body: { putRetention: wanted } })
-const erase = (url: string, path: string, ...keys: string[]): Promise<Answered<unknown>> =>
+  option: RetentionOption,
+): Promise<HttpResult<ClassRetention>> =>
+  httpRequest(url, `/api/classes/${code}/keeping`, { keys: [key], method: 'PUT', body: { putRetention: option } })
+const erase = (url: string, path: string, ...keys: string[]): Promise<HttpResult<unknown>> =>
   httpRequest(url, `/api/classes/${path}`, { keys, method: 'DELETE' })
 
 describe('class retention', () => {
-  let served: Served
+  let server: TestServer
   beforeAll(async () => {
-    served = await serve({ store: memoryStore(), retentionDays: 12 })
+    server = await startTestServer({ store: memoryStore(), retentionDays: 12 })
   })
   afterAll(async () => {
-    await served.stop()
+    await server.stop()
   })
 
   test('reports the deletion date, which the instructor can extend by a year or remove', async () => {
-    const { code, secret } = await openAt(served.url)
-    const daysTo = ({ body }: Answered<ClassRetention>): number =>
+    const { code, secret } = await openClassAt(server.url)
+    const daysTo = ({ body }: HttpResult<ClassRetention>): number =>
       Math.round(((body.deletedAtMs ?? 0) - Date.now()) / DAY_MS)
-    expect((await httpRequest<{ keepDays: number }>(served.url, '/api/privacy')).body).toEqual({
+    expect((await httpRequest<{ keepDays: number }>(server.url, '/api/privacy')).body).toEqual({
       keepDays: 12,
       keepWorkDays: 12,
     })
-    const defaultRetention = await getRetention(served.url, code, secret)
+    const defaultRetention = await getRetention(server.url, code, secret)
     expect([defaultRetention.status, defaultRetention.body, daysTo(defaultRetention)]).toEqual([
       200,
       {
@@ -59,35 +59,35 @@ describe('class retention', () => {
       },
       12,
     ])
-    const longer = await putRetention(served.url, code, secret, 'year')
+    const longer = await putRetention(server.url, code, secret, 'year')
     expect([longer.body.retention, daysTo(longer)]).toEqual(['year', 365])
-    expect((await putRetention(served.url, code, secret, 'always')).body).toMatchObject({
+    expect((await putRetention(server.url, code, secret, 'always')).body).toMatchObject({
       retention: 'always',
       deletedAtMs: null,
     })
-    expect((await getRetention(served.url, code, `${code}.${secret}`)).body).toMatchObject({
+    expect((await getRetention(server.url, code, `${code}.${secret}`)).body).toMatchObject({
       retention: 'always',
       deletedAtMs: null,
     })
-    expect(daysTo(await putRetention(served.url, code, secret, 'usual'))).toBe(12)
+    expect(daysTo(await putRetention(server.url, code, secret, 'usual'))).toBe(12)
   })
 
   test('retains a class until its share links expire, without shortening a chosen retention', async () => {
     const {
       opened: { code, secret },
       recordings,
-    } = await playedClass(served.url, 1)
-    const days = async (answer: Promise<Answered<ClassRetention>>): Promise<[RetentionOption, number]> => {
-      const { body } = await answer
+    } = await playedClass(server.url, 1)
+    const days = async (response: Promise<HttpResult<ClassRetention>>): Promise<[RetentionOption, number]> => {
+      const { body } = await response
       return [body.retention, Math.round(((body.deletedAtMs ?? 0) - Date.now()) / DAY_MS)]
     }
     for (const link of [30, 7])
-      expect((await share(served.url, recordings[0]!, secret, { names: true, days: link })).status).toBe(201)
-    expect(await days(getRetention(served.url, code, secret))).toEqual(['usual', 30])
-    expect(await days(putRetention(served.url, code, secret, 'year'))).toEqual(['year', 365])
-    expect((await share(served.url, recordings[0]!, secret)).status).toBe(201)
-    expect(await days(getRetention(served.url, code, secret))).toEqual(['year', 365])
-    expect(await days(putRetention(served.url, code, secret, 'usual'))).toEqual(['usual', 30])
+      expect((await createShareLink(server.url, recordings[0]!, secret, { names: true, days: link })).status).toBe(201)
+    expect(await days(getRetention(server.url, code, secret))).toEqual(['usual', 30])
+    expect(await days(putRetention(server.url, code, secret, 'year'))).toEqual(['year', 365])
+    expect((await createShareLink(server.url, recordings[0]!, secret)).status).toBe(201)
+    expect(await days(getRetention(server.url, code, secret))).toEqual(['year', 365])
+    expect(await days(putRetention(server.url, code, secret, 'usual'))).toEqual(['usual', 30])
   })
 
   test.each([
@@ -96,14 +96,14 @@ describe('class retention', () => {
     ['a day of their own', { keep: 'year', untilMs: 9e15 }],
     ['a text', '"year"'],
   ])('rejects a request with %s', async (_name, body) => {
-    const { code, secret } = await openAt(served.url)
-    const refused = await httpRequest(served.url, `/api/classes/${code}/keeping`, {
+    const { code, secret } = await openClassAt(server.url)
+    const refused = await httpRequest(server.url, `/api/classes/${code}/keeping`, {
       keys: [secret],
       method: 'PUT',
       ...(body === undefined ? {} : { body }),
     })
     expect(refused.status).toBe(400)
-    expect((await getRetention(served.url, code, secret)).body.retention).toBe('usual')
+    expect((await getRetention(server.url, code, secret)).body.retention).toBe('usual')
   })
 })
 
@@ -128,7 +128,7 @@ test('the startup sweep deletes only classes that have been unused for too long'
   }
   await store.keepClass('KEPT22', now + DAY_MS)
   const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
-  const served = await serve({ store })
+  const server = await startTestServer({ store })
   written.mockRestore()
   // The sweep runs in the background.
   await expect
@@ -136,7 +136,7 @@ test('the startup sweep deletes only classes that have been unused for too long'
       Promise.all(['AGED22', 'FRESH2', 'KEPT22', 'LEFT22'].map(async id => (await store.readClass(id)) !== null)),
     )
     .toEqual([false, true, true, false])
-  await served.stop()
+  await server.stop()
 })
 
 test('concurrent requests to restore a class all succeed', async () => {
@@ -162,60 +162,60 @@ test('concurrent requests to restore a class all succeed', async () => {
     await allHere
     await store.unbin(classId, nowMs)
   }
-  const served = await serve({ store: { ...store, unbin } })
+  const server = await startTestServer({ store: { ...store, unbin } })
   await expect.poll(() => store.readBinned('AGED22')).not.toBeNull()
-  const back = (): Promise<Answered<ClassRetention>> =>
-    httpRequest(served.url, '/api/classes/AGED22/back', { keys: [secret], method: 'POST' })
-  const answers = await Promise.all([back(), back(), back()])
+  const restore = (): Promise<HttpResult<ClassRetention>> =>
+    httpRequest(server.url, '/api/classes/AGED22/back', { keys: [secret], method: 'POST' })
+  const answers = await Promise.all([restore(), restore(), restore()])
   expect(answers.map(({ status, body }) => [status, body.restorableUntilMs])).toEqual(Array(3).fill([200, null]))
-  await served.stop()
+  await server.stop()
 })
 
 test('the sweep marks a class with connections as used, and not an empty one', async () => {
   const hourly = vi.spyOn(globalThis, 'setInterval')
   const store = memoryStore()
-  const served = await serve({ store })
+  const server = await startTestServer({ store })
   const sweep = hourly.mock.calls.find(([, everyMs]) => everyMs === 3_600_000)?.[0] as () => void
   hourly.mockRestore()
-  const [stays, left] = [await classOf(served.url, 1), await classOf(served.url, 1)]
+  const [stays, left] = [await createTestClass(server.url, 1), await createTestClass(server.url, 1)]
   for (const page of [left.instructor, ...left.students]) await page.leave()
   const usedAtMs = async (code: string): Promise<number> => (await store.readKeeping(code))?.usedAtMs ?? 0
   const before = await usedAtMs(left.opened.code)
   const from = Date.now()
-  await new Promise(wake => {
-    setTimeout(wake, 20)
+  await new Promise(resolve => {
+    setTimeout(resolve, 20)
   })
   sweep()
   await expect.poll(() => usedAtMs(stays.opened.code)).toBeGreaterThan(from)
   expect([before > 0, await usedAtMs(left.opened.code)]).toEqual([true, before])
-  await served.stop()
+  await server.stop()
 })
 
 describe('deleting a class', () => {
-  let served: Served
-  let one: Played
-  let other: Played
+  let server: TestServer
+  let mainClass: PlayedClass
+  let otherClass: PlayedClass
   beforeAll(async () => {
-    served = await serve({ store: memoryStore() })
-    one = await playedClass(served.url, 2)
-    other = await playedClass(served.url, 1)
+    server = await startTestServer({ store: memoryStore() })
+    mainClass = await playedClass(server.url, 2)
+    otherClass = await playedClass(server.url, 1)
   })
   afterAll(async () => {
-    await served.stop()
+    await server.stop()
   })
 
   test("requires the primary instructor's key and a same-origin request", async () => {
-    const { code, secret } = one.opened
+    const { code, secret } = mainClass.opened
     for (const keys of [
       [],
-      [one.tokens[0]!],
-      [one.co],
-      [one.projector],
+      [mainClass.tokens[0]!],
+      [mainClass.co],
+      [mainClass.projector],
       [hashSecret(secret)],
-      [other.opened.secret],
-      [`${other.opened.code}.${secret}`],
-      [`${other.opened.code}.${other.opened.secret}`],
-      [one.recordings[0]!],
+      [otherClass.opened.secret],
+      [`${otherClass.opened.code}.${secret}`],
+      [`${otherClass.opened.code}.${otherClass.opened.secret}`],
+      [mainClass.recordings[0]!],
     ]) {
       for (const [method, path] of [
         ['GET', '/keeping'],
@@ -223,7 +223,7 @@ describe('deleting a class', () => {
         ['DELETE', '/names'],
         ['DELETE', ''],
       ] as const) {
-        const refused = await httpRequest(served.url, `/api/classes/${code}${path}`, {
+        const refused = await httpRequest(server.url, `/api/classes/${code}${path}`, {
           keys,
           method,
           ...(method === 'PUT' ? { body: { keep: 'always' } } : {}),
@@ -236,41 +236,52 @@ describe('deleting a class', () => {
         ])
       }
     }
-    const foreign = await fetch(`${served.url}/api/classes/${code}`, {
+    const foreign = await fetch(`${server.url}/api/classes/${code}`, {
       method: 'DELETE',
       headers: { origin: 'http://elsewhere.example', authorization: `Bearer ${secret}` },
     })
     expect([
       foreign.status,
-      (await erase(served.url, 'ZZZZZZ', secret)).status,
-      (await erase(served.url, 'nonsense', secret)).status,
+      (await erase(server.url, 'ZZZZZZ', secret)).status,
+      (await erase(server.url, 'nonsense', secret)).status,
     ]).toEqual([403, 404, 404])
-    expect((await getRetention(served.url, code, secret)).body).toMatchObject({
+    expect((await getRetention(server.url, code, secret)).body).toMatchObject({
       retention: 'usual',
       hasRecord: true,
       open: true,
     })
-    expect(namesIn(await about(served.url, one.recordings[0]!, secret))).toEqual(['Student 1', 'Student 2', null])
+    expect(namesIn(await fetchRecordingInfo(server.url, mainClass.recordings[0]!, secret))).toEqual([
+      'Student 1',
+      'Student 2',
+      null,
+    ])
   })
 
   test('is refused during a round, and otherwise removes all rounds and links and closes connections', async () => {
-    const { opened, instructor, students, recordings, tokens } = other
-    const link = (await share(served.url, recordings[0]!, opened.secret)).body
-    await done(instructor.command({ kind: 'brief' }))
-    await done(instructor.command({ kind: 'start', chaos: false }))
+    const { opened, instructor, students, recordings, tokens } = otherClass
+    const link = (await createShareLink(server.url, recordings[0]!, opened.secret)).body
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
     for (const path of [opened.code, `${opened.code}/names`]) {
-      const refused = await erase(served.url, path, opened.secret)
+      const refused = await erase(server.url, path, opened.secret)
       expect([refused.status, refused.body]).toEqual([
         409,
         { code: 409, error: 'A round is being played. End it first.' },
       ])
     }
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     // A browser sends all keys that it holds.
     expect(
-      (await erase(served.url, opened.code, tokens[0]!, `${one.opened.code}.${one.opened.secret}`, opened.secret))
-        .status,
+      (
+        await erase(
+          server.url,
+          opened.code,
+          tokens[0]!,
+          `${mainClass.opened.code}.${mainClass.opened.secret}`,
+          opened.secret,
+        )
+      ).status,
     ).toBe(204)
     for (const page of [instructor, ...students])
       expect((await until('the line to end', () => page.closed)).reason).toBe('This class has ended.')
@@ -282,91 +293,91 @@ describe('deleting a class', () => {
       `recordings/${recordings[0]}/about`,
       `recordings/${link.id}`,
     ]) {
-      expect([path, (await httpRequest(served.url, `/api/${path}`, { keys: [opened.secret] })).status]).toEqual([
+      expect([path, (await httpRequest(server.url, `/api/${path}`, { keys: [opened.secret] })).status]).toEqual([
         path,
         404,
       ])
     }
-    expect((await erase(served.url, opened.code, opened.secret)).status).toBe(404)
-    expect((await getRetention(served.url, one.opened.code, one.opened.secret)).status).toBe(200)
+    expect((await erase(server.url, opened.code, opened.secret)).status).toBe(404)
+    expect((await getRetention(server.url, mainClass.opened.code, mainClass.opened.secret)).status).toBe(200)
   })
 
   test('works for a closed class and for one in the lobby', async () => {
-    await done(one.instructor.command({ kind: 'close' }))
-    await until('the line to end', () => one.instructor.closed)
-    const { opened } = await classOf(served.url, 1)
-    for (const { code, secret } of [one.opened, opened])
+    await expectOk(mainClass.instructor.command({ kind: 'close' }))
+    await until('the line to end', () => mainClass.instructor.closed)
+    const { opened } = await createTestClass(server.url, 1)
+    for (const { code, secret } of [mainClass.opened, opened])
       expect([
-        (await erase(served.url, code, secret)).status,
-        (await httpRequest(served.url, `/api/classes/${code}`)).status,
+        (await erase(server.url, code, secret)).status,
+        (await httpRequest(server.url, `/api/classes/${code}`)).status,
       ]).toEqual([204, 404])
   })
 })
 
 describe('erasing the names of a class', () => {
-  let served: Served
+  let server: TestServer
   beforeAll(async () => {
-    served = await serve()
+    server = await startTestServer()
   })
   afterAll(async () => {
-    await served.stop()
+    await server.stop()
   })
 
   /** Returns the contents of the database file and its write-ahead log. */
-  const everything = (): string =>
-    ['netsplit.sqlite', 'netsplit.sqlite-wal'].map(name => readFileSync(join(served.folder, name), 'latin1')).join('\n')
+  const databaseBytes = (): string =>
+    ['netsplit.sqlite', 'netsplit.sqlite-wal'].map(name => readFileSync(join(server.folder, name), 'latin1')).join('\n')
 
   test('leaves no name in the database, and the recordings still replay', async () => {
     const names = ['Zebulon Quartermain', 'Ottoline Featherby']
-    const { opened, instructor, students } = await classOf(served.url, 2)
+    const { opened, instructor, students } = await createTestClass(server.url, 2)
     const [first, second] = students.map(
-      page => page.heard.find(one => one.type === 'welcome')?.body as { student: string; token: string },
+      page => page.received.find(mainClass => mainClass.type === 'welcome')?.body as { student: string; token: string },
     )
-    for (const [at, who] of [first, second].entries())
-      await done(instructor.command({ kind: 'rename', student: who!.student, name: names[at]! }))
+    for (const [index, who] of [first, second].entries())
+      await expectOk(instructor.command({ kind: 'rename', student: who!.student, name: names[index]! }))
     await startRound(instructor, 3)
-    await done(
+    await expectOk(
       instructor.command({ kind: 'ask', text: 'Will Zebulon lead next?', options: ['Zebulon', 'Ottoline', 'Nobody'] }),
     )
     const { question } = await students[0]!.first('question', body => body.question !== null)
-    for (const [at, page] of students.entries()) {
-      page.room.send('answer', { seq: 50, question: question?.n ?? 0, option: at, confidence: 60 })
-      await done(page.answer(50))
+    for (const [index, page] of students.entries()) {
+      page.room.send('answer', { seq: 50, question: question?.n ?? 0, option: index, confidence: 60 })
+      await expectOk(page.answer(50))
     }
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
-    await done(instructor.command({ kind: 'ask', text: 'Did Ottoline know?', options: ['Yes', 'No'] }))
+    await expectOk(instructor.command({ kind: 'ask', text: 'Did Ottoline know?', options: ['Yes', 'No'] }))
     const id = (await instructor.first('recordings')).recordings[0]!.id
-    const link = (await share(served.url, id, opened.secret, { names: true, days: 7 })).body
-    expect(namesIn(await about(served.url, link.id))).toEqual([...names, null])
-    expect(everything()).toMatch(/Zebulon[^]*Ottoline|Ottoline[^]*Zebulon/)
-    const before = replayed((await httpRequest(served.url, `/api/recordings/${id}`)).text)
+    const link = (await createShareLink(server.url, id, opened.secret, { names: true, days: 7 })).body
+    expect(namesIn(await fetchRecordingInfo(server.url, link.id))).toEqual([...names, null])
+    expect(databaseBytes()).toMatch(/Zebulon[^]*Ottoline|Ottoline[^]*Zebulon/)
+    const before = replayFacts((await httpRequest(server.url, `/api/recordings/${id}`)).text)
 
-    expect((await erase(served.url, `${opened.code}/names`, opened.secret)).status).toBe(204)
-    expect(everything()).not.toMatch(/Zebulon|Quartermain|Ottoline|Featherby/i)
+    expect((await erase(server.url, `${opened.code}/names`, opened.secret)).status).toBe(204)
+    expect(databaseBytes()).not.toMatch(/Zebulon|Quartermain|Ottoline|Featherby/i)
     for (const page of [instructor, ...students])
       expect((await until('the line to end', () => page.closed)).reason).toBe('This class has ended.')
 
-    const after = (await httpRequest(served.url, `/api/recordings/${id}`, { keys: [opened.secret] })).text
-    expect(replayed(after)).toEqual(before)
+    const after = (await httpRequest(server.url, `/api/recordings/${id}`, { keys: [opened.secret] })).text
+    expect(replayFacts(after)).toEqual(before)
     expect(after).toContain('"question":"Question 1","answer":"Answer 2"')
-    for (const shown of [link.id, id])
-      expect(namesIn(await about(served.url, shown, opened.secret))).toEqual([null, null, null])
+    for (const recordingId of [link.id, id])
+      expect(namesIn(await fetchRecordingInfo(server.url, recordingId, opened.secret))).toEqual([null, null, null])
     expect(
-      (await httpRequest<PlayedRounds>(served.url, `/api/classes/${opened.code}/recordings`, { keys: [opened.secret] }))
+      (await httpRequest<PlayedRounds>(server.url, `/api/classes/${opened.code}/recordings`, { keys: [opened.secret] }))
         .body.rounds,
     ).toHaveLength(1)
     expect(
-      (await httpRequest(served.url, `/api/classes/${opened.code}/recordings`, { keys: [first!.token] })).status,
+      (await httpRequest(server.url, `/api/classes/${opened.code}/recordings`, { keys: [first!.token] })).status,
     ).toBe(403)
-    expect((await getRetention(served.url, opened.code, opened.secret)).body).toMatchObject({
+    expect((await getRetention(server.url, opened.code, opened.secret)).body).toMatchObject({
       hasRecord: false,
       open: false,
     })
     // Erasing again changes nothing.
-    expect((await erase(served.url, `${opened.code}/names`, opened.secret)).status).toBe(204)
-    await served.running.close()
-    const db = new DatabaseSync(join(served.folder, 'netsplit.sqlite'))
+    expect((await erase(server.url, `${opened.code}/names`, opened.secret)).status).toBe(204)
+    await server.running.close()
+    const db = new DatabaseSync(join(server.folder, 'netsplit.sqlite'))
     const rows = ['classes', 'records', 'recordings', 'shares'].flatMap(table =>
       db.prepare(`SELECT * FROM ${table}`).all(),
     )
@@ -379,7 +390,7 @@ describe('erasing the names of a class', () => {
 })
 
 /** Replays a recording's text, checks its digests and returns its facts. */
-function replayed(text: string): unknown {
+function replayFacts(text: string): unknown {
   const read = parseRecording(text)
   if (!read.ok) throw new Error(read.error)
   const { facts, digestOk } = replay(read.recording, read.damage)

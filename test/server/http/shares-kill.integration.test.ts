@@ -3,14 +3,14 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { openSqliteStore } from '#server/store/sqlite.ts'
-import { Programs } from '../harness/program.ts'
-import { about, httpRequest, namesIn, playedClass, share } from '../harness/shared-class.ts'
+import { ServerProcesses } from '../harness/program.ts'
+import { fetchRecordingInfo, httpRequest, namesIn, playedClass, createShareLink } from '../harness/shared-class.ts'
 
 let folder: string
-let programs: Programs
+let programs: ServerProcesses
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-shares-'))
-  programs = new Programs(folder)
+  programs = new ServerProcesses(folder)
 })
 afterEach(() => {
   programs.killAll()
@@ -26,8 +26,8 @@ describe('share links after SIGKILL', () => {
       co,
       tokens,
     } = await playedClass(first.url, 2)
-    const activeLink = (await share(first.url, id, opened.secret)).body
-    const revoked = (await share(first.url, id, co)).body
+    const activeLink = (await createShareLink(first.url, id, opened.secret)).body
+    const revoked = (await createShareLink(first.url, id, co)).body
     expect(
       (await httpRequest(first.url, `/api/recordings/${id}/shares/${revoked.id}`, { keys: [co], method: 'DELETE' }))
         .status,
@@ -41,20 +41,20 @@ describe('share links after SIGKILL', () => {
     await store.close()
 
     const second = await programs.serve()
-    const info = await about(second.url, activeLink.id)
+    const info = await fetchRecordingInfo(second.url, activeLink.id)
     expect([info.body.viewer, ...namesIn(info)]).toEqual(['link with names', 'Student 1', 'Student 2', null])
     expect((await httpRequest(second.url, `/api/recordings/${id}/shares`, { keys: [co] })).body).toEqual({
       shares: [activeLink],
     })
-    expect((await about(second.url, id, opened.secret)).body.viewer).toBe('instructor')
-    expect((await about(second.url, id, `${opened.code}.${tokens[1]!}`)).body.seats[1]).toEqual({
+    expect((await fetchRecordingInfo(second.url, id, opened.secret)).body.viewer).toBe('instructor')
+    expect((await fetchRecordingInfo(second.url, id, `${opened.code}.${tokens[1]!}`)).body.seats[1]).toEqual({
       node: 'B',
       name: 'Student 2',
       isOwn: true,
     })
-    expect((await about(second.url, revoked.id)).status).toBe(404)
-    expect((await about(second.url, 'just-now')).status).toBe(410)
-    expect((await about(second.url, 'long-ago')).status).toBe(404)
+    expect((await fetchRecordingInfo(second.url, revoked.id)).status).toBe(404)
+    expect((await fetchRecordingInfo(second.url, 'just-now')).status).toBe(410)
+    expect((await fetchRecordingInfo(second.url, 'long-ago')).status).toBe(404)
     for (const { out, err } of [first, second])
       for (const secret of [opened.secret, co, activeLink.id, id, ...tokens])
         expect(out() + err()).not.toContain(secret)

@@ -3,63 +3,70 @@ import { hashSecret } from '#server/infra/secrets.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { SHARE_DAYS_MAX, SHARES_MAX } from '#shared/wire/share.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
-import { classOf, done, serve, startRound } from '../harness/classroom.ts'
-import type { Served } from '../harness/classroom.ts'
-import { about, allAnswers, httpRequest, namesIn, playedClass, share } from '../harness/shared-class.ts'
-import type { Played } from '../harness/shared-class.ts'
+import { createTestClass, expectOk, startTestServer, startRound } from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
+import {
+  fetchRecordingInfo,
+  fetchAllRecordingRoutes,
+  httpRequest,
+  namesIn,
+  playedClass,
+  createShareLink,
+} from '../harness/shared-class.ts'
+import type { PlayedClass } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 const DAY_MS = 86_400_000
 const store = memoryStore()
 /** The server's wall clock, which the tests advance. */
 let nowMs = Date.now()
-let served: Served
-let one: Played
-let other: Played
+let server: TestServer
+let mainClass: PlayedClass
+let otherClass: PlayedClass
 beforeAll(async () => {
-  served = await serve({ store, wallMs: () => nowMs })
-  one = await playedClass(served.url, 4)
-  other = await playedClass(served.url, 1)
+  server = await startTestServer({ store, wallMs: () => nowMs })
+  mainClass = await playedClass(server.url, 4)
+  otherClass = await playedClass(server.url, 1)
 })
 afterAll(async () => {
-  await served.stop()
+  await server.stop()
 })
 
 const shares = async (id: string, key: string) =>
-  (await httpRequest<{ shares: RecordingShare[] }>(served.url, `/api/recordings/${id}/shares`, { keys: [key] })).body
+  (await httpRequest<{ shares: RecordingShare[] }>(server.url, `/api/recordings/${id}/shares`, { keys: [key] })).body
     .shares
 const revoke = (id: string, shareId: string, key: string) =>
-  httpRequest(served.url, `/api/recordings/${id}/shares/${shareId}`, { keys: [key], method: 'DELETE' })
+  httpRequest(server.url, `/api/recordings/${id}/shares/${shareId}`, { keys: [key], method: 'DELETE' })
 
 describe('a share link', () => {
   test("serves the same text and facts as the recording's own id", async () => {
-    const [id] = one.recordings as [string]
-    const made = await share(served.url, id, one.opened.secret, { names: false, days: 7 })
-    expect([made.status, made.body]).toEqual([
+    const [id] = mainClass.recordings as [string]
+    const link = await createShareLink(server.url, id, mainClass.opened.secret, { names: false, days: 7 })
+    expect([link.status, link.body]).toEqual([
       201,
       { id: expect.stringMatching(/^[\w-]{24}$/) as string, names: false, untilMs: nowMs + 7 * DAY_MS },
     ])
-    const text = await httpRequest(served.url, `/api/recordings/${made.body.id}`)
-    expect(text.text).toBe((await httpRequest(served.url, `/api/recordings/${id}`)).text)
+    const text = await httpRequest(server.url, `/api/recordings/${link.body.id}`)
+    expect(text.text).toBe((await httpRequest(server.url, `/api/recordings/${id}`)).text)
     const read = parseRecording(text.text)
     expect(read.ok && replay(read.recording, read.damage).digestOk).toBe(true)
-    expect((await httpRequest(served.url, `/api/recordings/${made.body.id}/facts`)).text).toBe(
-      (await httpRequest(served.url, `/api/recordings/${id}/facts`)).text,
+    expect((await httpRequest(server.url, `/api/recordings/${link.body.id}/facts`)).text).toBe(
+      (await httpRequest(server.url, `/api/recordings/${id}/facts`)).text,
     )
     // Responses are not cacheable, so they cannot outlive the link.
     for (const path of ['', '/facts', '/about'])
-      expect((await fetch(`${served.url}/api/recordings/${made.body.id}${path}`)).headers.get('cache-control')).toBe(
+      expect((await fetch(`${server.url}/api/recordings/${link.body.id}${path}`)).headers.get('cache-control')).toBe(
         'no-store',
       )
   })
 
   test("shows all names or none, regardless of the requester's keys", async () => {
-    const [id] = one.recordings as [string]
-    const withNames = (await share(served.url, id, one.co, { names: true, days: 1 })).body
-    const without = (await share(served.url, id, one.co, { names: false, days: 1 })).body
-    for (const keys of [[], [one.tokens[0]!], [other.tokens[0]!], [one.opened.secret], ['guess']]) {
-      const named = await about(served.url, withNames.id, ...keys)
-      const bare = await about(served.url, without.id, ...keys)
+    const [id] = mainClass.recordings as [string]
+    const withNames = (await createShareLink(server.url, id, mainClass.co, { names: true, days: 1 })).body
+    const without = (await createShareLink(server.url, id, mainClass.co, { names: false, days: 1 })).body
+    for (const keys of [[], [mainClass.tokens[0]!], [otherClass.tokens[0]!], [mainClass.opened.secret], ['guess']]) {
+      const named = await fetchRecordingInfo(server.url, withNames.id, ...keys)
+      const bare = await fetchRecordingInfo(server.url, without.id, ...keys)
       expect([named.body.viewer, ...namesIn(named)]).toEqual(['link with names', 'Student 1', 'Student 3', null])
       expect([bare.body.viewer, ...namesIn(bare)]).toEqual(['anyone', null, null, null])
       for (const [info, { id: own }] of [
@@ -73,26 +80,26 @@ describe('a share link', () => {
   })
 
   test('leaks no recording id, other link, key, token or hash', async () => {
-    const [id] = one.recordings as [string]
-    const withNames = (await share(served.url, id, one.co)).body
-    const without = (await share(served.url, id, one.co, { names: false, days: 7 })).body
-    const ids = one.tokens.map(token => token.split('.')[0]!)
+    const [id] = mainClass.recordings as [string]
+    const withNames = (await createShareLink(server.url, id, mainClass.co)).body
+    const without = (await createShareLink(server.url, id, mainClass.co, { names: false, days: 7 })).body
+    const ids = mainClass.tokens.map(token => token.split('.')[0]!)
     const secrets = [
-      ...one.recordings,
-      ...other.recordings,
-      one.opened.code,
-      one.opened.secret,
-      one.co,
-      one.projector,
-      hashSecret(one.opened.secret),
-      hashSecret(one.co),
-      ...one.tokens,
-      ...one.tokens.map(hashSecret),
+      ...mainClass.recordings,
+      ...otherClass.recordings,
+      mainClass.opened.code,
+      mainClass.opened.secret,
+      mainClass.co,
+      mainClass.projector,
+      hashSecret(mainClass.opened.secret),
+      hashSecret(mainClass.co),
+      ...mainClass.tokens,
+      ...mainClass.tokens.map(hashSecret),
       ...ids,
     ]
-    for (const keys of [[], [one.tokens[0]!], [one.opened.secret]]) {
-      const named = await allAnswers(served.url, withNames.id, ...keys)
-      const bare = await allAnswers(served.url, without.id, ...keys)
+    for (const keys of [[], [mainClass.tokens[0]!], [mainClass.opened.secret]]) {
+      const named = await fetchAllRecordingRoutes(server.url, withNames.id, ...keys)
+      const bare = await fetchAllRecordingRoutes(server.url, without.id, ...keys)
       for (const hidden of [...secrets, without.id, 'Student 2', 'Student 4']) expect(named).not.toContain(hidden)
       for (const hidden of [...secrets, withNames.id, 'Student']) expect(bare).not.toContain(hidden)
       expect(named).toContain('Student 1')
@@ -100,27 +107,27 @@ describe('a share link', () => {
   })
 
   test("is created, listed and revoked only by an instructor, through the recording's own id", async () => {
-    const [id, second] = one.recordings as [string, string]
-    const made = (await share(served.url, id, one.co)).body
+    const [id, second] = mainClass.recordings as [string, string]
+    const link = (await createShareLink(server.url, id, mainClass.co)).body
     const strangers = [
       '',
-      one.tokens[0]!,
-      one.projector,
-      other.opened.secret,
-      other.tokens[0]!,
-      `${other.opened.code}.${other.opened.secret}`,
+      mainClass.tokens[0]!,
+      mainClass.projector,
+      otherClass.opened.secret,
+      otherClass.tokens[0]!,
+      `${otherClass.opened.code}.${otherClass.opened.secret}`,
       'guess',
-      made.id,
-      hashSecret(one.co),
+      link.id,
+      hashSecret(mainClass.co),
     ]
     for (const key of strangers) {
       const keys = key === '' ? [] : [key]
       for (const [method, path] of [
         ['GET', ''],
         ['POST', ''],
-        ['DELETE', `/${made.id}`],
+        ['DELETE', `/${link.id}`],
       ] as const) {
-        const refused = await httpRequest(served.url, `/api/recordings/${id}/shares${path}`, {
+        const refused = await httpRequest(server.url, `/api/recordings/${id}/shares${path}`, {
           keys,
           method,
           ...(method === 'POST' ? { body: { names: true, days: 7 } } : {}),
@@ -132,38 +139,38 @@ describe('a share link', () => {
         ])
       }
     }
-    for (const through of [made.id, 'nobody', 'x'.repeat(500)])
-      expect((await share(served.url, through, one.opened.secret)).status).toBe(404)
+    for (const through of [link.id, 'nobody', 'x'.repeat(500)])
+      expect((await createShareLink(server.url, through, mainClass.opened.secret)).status).toBe(404)
     // A link cannot be revoked through another recording.
-    expect((await revoke(second, made.id, one.opened.secret)).status).toBe(204)
-    expect((await httpRequest(served.url, `/api/recordings/${made.id}`)).status).toBe(200)
-    expect(await shares(id, one.opened.secret)).toContainEqual(made)
-    expect(await shares(second, one.opened.secret)).toEqual([])
-    expect((await revoke(id, made.id, one.opened.secret)).status).toBe(204)
+    expect((await revoke(second, link.id, mainClass.opened.secret)).status).toBe(204)
+    expect((await httpRequest(server.url, `/api/recordings/${link.id}`)).status).toBe(200)
+    expect(await shares(id, mainClass.opened.secret)).toContainEqual(link)
+    expect(await shares(second, mainClass.opened.secret)).toEqual([])
+    expect((await revoke(id, link.id, mainClass.opened.secret)).status).toBe(204)
     for (const path of ['', '/facts', '/about'])
-      expect((await httpRequest(served.url, `/api/recordings/${made.id}${path}`)).status).toBe(404)
-    expect(await shares(id, one.opened.secret)).not.toContainEqual(made)
-    expect((await revoke(id, made.id, one.opened.secret)).status).toBe(204)
+      expect((await httpRequest(server.url, `/api/recordings/${link.id}${path}`)).status).toBe(404)
+    expect(await shares(id, mainClass.opened.secret)).not.toContainEqual(link)
+    expect((await revoke(id, link.id, mainClass.opened.secret)).status).toBe(204)
   })
 
   test('expires with status 410 and is no longer listed, without affecting other links', async () => {
-    const [id] = other.recordings as [string]
-    const short = (await share(served.url, id, other.opened.secret, { names: true, days: 1 })).body
-    const long = (await share(served.url, id, other.opened.secret, { names: true, days: 30 })).body
+    const [id] = otherClass.recordings as [string]
+    const short = (await createShareLink(server.url, id, otherClass.opened.secret, { names: true, days: 1 })).body
+    const long = (await createShareLink(server.url, id, otherClass.opened.secret, { names: true, days: 30 })).body
     nowMs += DAY_MS - 1
-    expect((await about(served.url, short.id)).status).toBe(200)
+    expect((await fetchRecordingInfo(server.url, short.id)).status).toBe(200)
     nowMs += 1
     for (const path of ['', '/facts', '/about']) {
-      const expired = await httpRequest(served.url, `/api/recordings/${short.id}${path}`, {
-        keys: [other.opened.secret],
+      const expired = await httpRequest(server.url, `/api/recordings/${short.id}${path}`, {
+        keys: [otherClass.opened.secret],
       })
       expect([expired.status, expired.body]).toEqual([
         410,
         { code: 410, error: 'This link has expired. Ask your instructor for a new one.' },
       ])
     }
-    expect(await shares(id, other.opened.secret)).toEqual([long])
-    expect((await about(served.url, long.id)).status).toBe(200)
+    expect(await shares(id, otherClass.opened.secret)).toEqual([long])
+    expect((await fetchRecordingInfo(server.url, long.id)).status).toBe(200)
   })
 
   const expected = `A link needs "names", true or false, and "days", a whole number from 1 to ${SHARE_DAYS_MAX}.`
@@ -180,50 +187,51 @@ describe('a share link', () => {
     ['broken JSON', '{"names":', 400, 'This request cannot be read.'],
     ['far too much', { names: true, days: 1, more: 'x'.repeat(10_000) }, 413, 'That is too much.'],
   ])('rejects a request with %s and says what was expected', async (_name, body, status, error) => {
-    const before = await shares(one.recordings[1]!, one.co)
-    const refused = await httpRequest(served.url, `/api/recordings/${one.recordings[1]}/shares`, {
-      keys: [one.co],
+    const before = await shares(mainClass.recordings[1]!, mainClass.co)
+    const refused = await httpRequest(server.url, `/api/recordings/${mainClass.recordings[1]}/shares`, {
+      keys: [mainClass.co],
       method: 'POST',
       ...(body === undefined ? {} : { body }),
     })
     expect([refused.status, refused.body.error]).toEqual([status, error])
-    expect(await shares(one.recordings[1]!, one.co)).toEqual(before)
+    expect(await shares(mainClass.recordings[1]!, mainClass.co)).toEqual(before)
   })
 
   test('is refused over the limit, from another site and during a round', async () => {
-    const [id] = other.recordings as [string]
-    const { length } = await shares(id, other.opened.secret)
+    const [id] = otherClass.recordings as [string]
+    const { length } = await shares(id, otherClass.opened.secret)
     for (let n = length; n < SHARES_MAX; n++)
-      expect((await share(served.url, id, other.opened.secret)).status).toBe(201)
-    const refused = await share(served.url, id, other.opened.secret)
+      expect((await createShareLink(server.url, id, otherClass.opened.secret)).status).toBe(201)
+    const refused = await createShareLink(server.url, id, otherClass.opened.secret)
     expect([refused.status, refused.body.error]).toEqual([
       409,
       `At most ${SHARES_MAX} links lead to a recording. Revoke one first.`,
     ])
-    const foreign = await fetch(`${served.url}/api/recordings/${one.recordings[0]}/shares`, {
+    const foreign = await fetch(`${server.url}/api/recordings/${mainClass.recordings[0]}/shares`, {
       method: 'POST',
       headers: {
         origin: 'http://elsewhere.example',
         'content-type': 'application/json',
-        authorization: `Bearer ${one.co}`,
+        authorization: `Bearer ${mainClass.co}`,
       },
       body: '{"names":true,"days":1}',
     })
     expect(foreign.status).toBe(403)
-    const { opened, instructor } = await classOf(served.url, 0)
+    const { opened, instructor } = await createTestClass(server.url, 0)
     await startRound(instructor, 3)
     const [row] = await store.listRecordings(opened.code)
-    expect((await share(served.url, row!.recordingId, opened.secret)).status).toBe(409)
-    await done(instructor.command({ kind: 'end' }))
+    expect((await createShareLink(server.url, row!.recordingId, opened.secret)).status).toBe(409)
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 
   test('is deleted with its class', async () => {
-    const played = await playedClass(served.url, 1)
-    const made = (await share(served.url, played.recordings[0]!, played.opened.secret)).body
-    await done(played.instructor.command({ kind: 'close' }))
-    expect((await about(served.url, made.id)).body.viewer).toBe('link with names')
-    expect((await share(served.url, played.recordings[0]!, played.co)).status).toBe(201)
+    const played = await playedClass(server.url, 1)
+    const link = (await createShareLink(server.url, played.recordings[0]!, played.opened.secret)).body
+    await expectOk(played.instructor.command({ kind: 'close' }))
+    expect((await fetchRecordingInfo(server.url, link.id)).body.viewer).toBe('link with names')
+    expect((await createShareLink(server.url, played.recordings[0]!, played.co)).status).toBe(201)
     await store.deleteClass(played.opened.code, (await store.claim(played.opened.code)).ownerEpoch)
-    for (const id of [made.id, played.recordings[0]!]) expect((await about(served.url, id)).status).toBe(404)
+    for (const id of [link.id, played.recordings[0]!])
+      expect((await fetchRecordingInfo(server.url, id)).status).toBe(404)
   })
 })

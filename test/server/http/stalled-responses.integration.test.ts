@@ -11,59 +11,59 @@ import { closeStalledConnections } from '#server/http/stalled-responses.ts'
 /** More than the socket buffers at both ends can hold. */
 const LONG_BYTES = 32 * 2 ** 20
 const STALLED_MS = 300
-const question = (path: string): string => `GET ${path} HTTP/1.1\r\nHost: here\r\n\r\n`
+const rawGet = (path: string): string => `GET ${path} HTTP/1.1\r\nHost: here\r\n\r\n`
 
 let server: Server
-const lines: Socket[] = []
+const sockets: Socket[] = []
 beforeEach(async () => {
-  const web = express()
-  web.use(closeStalledConnections(STALLED_MS))
-  web.get('/long', (_request, response) => {
+  const router = express()
+  router.use(closeStalledConnections(STALLED_MS))
+  router.get('/long', (_request, response) => {
     response.send(Buffer.alloc(LONG_BYTES))
   })
-  web.get('/short', (_request, response) => {
+  router.get('/short', (_request, response) => {
     response.send('short')
   })
-  server = createServer(web).listen(0, '127.0.0.1')
+  server = createServer(router).listen(0, '127.0.0.1')
   await once(server, 'listening')
 })
 afterEach(() => {
-  for (const line of lines.splice(0)) line.destroy()
+  for (const socket of sockets.splice(0)) socket.destroy()
   server.closeAllConnections()
   server.close()
 })
 
 /** Opens a connection and returns both of its ends. */
-async function line(): Promise<{ near: Socket; far: Socket }> {
-  const met = once(server, 'connection')
-  const near = connect((server.address() as AddressInfo).port, '127.0.0.1').on('error', () => {})
-  lines.push(near)
-  return { near, far: (await met)[0] as Socket }
+async function openConnection(): Promise<{ clientSocket: Socket; serverSocket: Socket }> {
+  const accepted = once(server, 'connection')
+  const clientSocket = connect((server.address() as AddressInfo).port, '127.0.0.1').on('error', () => {})
+  sockets.push(clientSocket)
+  return { clientSocket, serverSocket: (await accepted)[0] as Socket }
 }
 
 test('closes a connection that reads nothing, but not one that reads slowly', async () => {
-  const [none, slow] = [await line(), await line()]
-  none.near.pause().write(question('/long'))
+  const [stalled, slow] = [await openConnection(), await openConnection()]
+  stalled.clientSocket.pause().write(rawGet('/long'))
   let read = 0
-  slow.near
+  slow.clientSocket
     .on('data', (part: Buffer) => {
       read += part.length
-      slow.near.pause()
-      setTimeout(() => slow.near.resume(), 1)
+      slow.clientSocket.pause()
+      setTimeout(() => slow.clientSocket.resume(), 1)
     })
-    .write(question('/long'))
-  await once(none.far, 'close')
-  expect(slow.far.destroyed).toBe(false)
+    .write(rawGet('/long'))
+  await once(stalled.serverSocket, 'close')
+  expect(slow.serverSocket.destroyed).toBe(false)
   while (read < LONG_BYTES) await wait(10)
 })
 
 test('closes a connection that pipelines requests, but not one that sends them sequentially', async () => {
-  const [many, polite] = [await line(), await line()]
-  many.near.pause().write(question('/long').repeat(5))
-  await once(many.far, 'close')
+  const [pipelining, sequential] = [await openConnection(), await openConnection()]
+  pipelining.clientSocket.pause().write(rawGet('/long').repeat(5))
+  await once(pipelining.serverSocket, 'close')
   for (let n = 0; n < 20; n++) {
-    polite.near.write(question('/short'))
-    expect(String((await once(polite.near, 'data'))[0])).toMatch(/short$/)
+    sequential.clientSocket.write(rawGet('/short'))
+    expect(String((await once(sequential.clientSocket, 'data'))[0])).toMatch(/short$/)
   }
-  expect(polite.far.destroyed).toBe(false)
+  expect(sequential.serverSocket.destroyed).toBe(false)
 })

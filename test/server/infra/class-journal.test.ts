@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { done, joinAt, openAt, startRound, until } from '../harness/classroom.ts'
-import { Programs } from '../harness/program.ts'
+import { expectOk, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
+import { ServerProcesses } from '../harness/program.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-journal-'))
-const programs = new Programs(folder)
+const programs = new ServerProcesses(folder)
 afterAll(() => {
   programs.killAll()
   rmSync(folder, { recursive: true, force: true })
@@ -15,26 +15,26 @@ afterAll(() => {
 test("logs a class's events with seats, but no key, token, recording id or name", async () => {
   const program = await programs.serve({ LOG_LEVEL: 'debug' })
   const { url } = program
-  const { code, secret } = await openAt(url, 'Lamport and friends')
+  const { code, secret } = await openClassAt(url, 'Lamport and friends')
   const instructor = await joinAt(url, code, { role: 'host', secret })
   const { links } = await instructor.first('hostWelcome')
   const ada = await joinAt(url, code, { role: 'student', name: 'Ada Lovelace' })
   const { token } = await ada.first('welcome')
   await startRound(instructor, 3)
-  await done(instructor.command({ kind: 'bot', student: (await ada.first('welcome')).student, on: true }))
+  await expectOk(instructor.command({ kind: 'bot', student: (await ada.first('welcome')).student, on: true }))
   // Failing requests that contain a key are the likeliest to leak it into logs.
-  const wrong = (path: string, body: string): Promise<Response> =>
+  const postInvalid = (path: string, body: string): Promise<Response> =>
     fetch(url + path, {
       method: 'POST',
       headers: { 'content-type': 'application/json', authorization: `Bearer ${secret}` },
       body,
     })
-  await wrong(`/matchmake/joinById/${code}`, `{"role":"host","secret":"${secret}"`)
-  await wrong(`/matchmake/joinById/${code}`, `{"role":"student","token":"${token}x"}`)
+  await postInvalid(`/matchmake/joinById/${code}`, `{"role":"host","secret":"${secret}"`)
+  await postInvalid(`/matchmake/joinById/${code}`, `{"role":"student","token":"${token}x"}`)
   ada.room.connection.send(new TextEncoder().encode(`?${token}`))
   await until('the end of the line', () => ada.closed)
-  await done(instructor.command({ kind: 'end' }))
-  const { recordings } = await instructor.first('recordings', one => one.recordings.length > 0)
+  await expectOk(instructor.command({ kind: 'end' }))
+  const { recordings } = await instructor.first('recordings', message => message.recordings.length > 0)
   program.child.kill('SIGTERM')
   await program.exited
 

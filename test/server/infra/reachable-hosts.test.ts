@@ -12,7 +12,7 @@ test('returns a specific listen address, formatted for a URL', async () => {
 })
 
 test.each(['0.0.0.0', '::'])('returns only non-loopback IPv4 addresses for a server on %s', async host => {
-  for (const one of await reachableAddresses(host)) expect(one).toMatch(/^(?!127\.)\d+\.\d+\.\d+\.\d+$/)
+  for (const address of await reachableAddresses(host)) expect(address).toMatch(/^(?!127\.)\d+\.\d+\.\d+\.\d+$/)
 })
 
 test.each([

@@ -2,18 +2,26 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { needs } from '../../needs.ts'
+import { isMissing } from '../../needs.ts'
 import { DatabaseServer, PASSWORD } from '../store/database.ts'
-import { classOf, done, factsOf, insist, joinAt, startRound, until } from '../harness/classroom.ts'
-import { Programs } from '../harness/program.ts'
+import {
+  createTestClass,
+  expectOk,
+  factsOf,
+  retryUntilAdmitted,
+  joinAt,
+  startRound,
+  until,
+} from '../harness/classroom.ts'
+import { ServerProcesses } from '../harness/program.ts'
 
-describe.skipIf(needs('postgres'))('a server with DATABASE_URL', () => {
+describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
   let database: DatabaseServer
   let folder: string
-  let programs: Programs
+  let programs: ServerProcesses
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'netsplit-database-'))
-    programs = new Programs(folder)
+    programs = new ServerProcesses(folder)
     database = new DatabaseServer()
     await database.start()
   })
@@ -26,16 +34,18 @@ describe.skipIf(needs('postgres'))('a server with DATABASE_URL', () => {
   test('pauses a round during a database outage, and a new server restores the class', async () => {
     const env = { DATABASE_URL: await database.emptyUrl() }
     const first = await programs.serve(env)
-    const { opened, instructor, students } = await classOf(first.url, 1)
+    const { opened, instructor, students } = await createTestClass(first.url, 1)
     await startRound(instructor, 3)
-    await done(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
+    await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
     await database.kill()
-    expect((await instructor.first('notice', one => one.kind === 'warning')).text).toMatch(/cannot write to its disk/)
+    expect((await instructor.first('notice', notice => notice.kind === 'warning')).text).toMatch(
+      /cannot write to its disk/,
+    )
     await until('the pause', () => instructor.lobby.paused)
     await database.start()
-    await instructor.first('notice', one => /works again/.test(one.text))
-    await done(instructor.command({ kind: 'resume' }))
-    await done(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
+    await instructor.first('notice', notice => /works again/.test(notice.text))
+    await expectOk(instructor.command({ kind: 'resume' }))
+    await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
     const timeouts = (): number[] =>
       factsOf(instructor, 0).flatMap(fact =>
         fact.kind === 'acted' && 'timeoutMs' in fact.action && fact.rule === null
@@ -43,7 +53,7 @@ describe.skipIf(needs('postgres'))('a server with DATABASE_URL', () => {
           : [],
       )
     await until('both acts', () => timeouts().length === 2)
-    const shown = factsOf(instructor, 0)
+    const factsBefore = factsOf(instructor, 0)
     first.child.kill('SIGKILL')
     await first.exited
     expect(first.err()).toMatch(
@@ -53,13 +63,13 @@ describe.skipIf(needs('postgres'))('a server with DATABASE_URL', () => {
 
     const second = await programs.serve(env)
     // Retry until the first server's lease has expired.
-    const again = await insist('the host', () =>
+    const again = await retryUntilAdmitted('the host', () =>
       joinAt(second.url, opened.code, { role: 'host', secret: opened.secret }),
     )
     const after = await until('the facts', () =>
-      factsOf(again, 0).length >= shown.length ? factsOf(again, 0) : undefined,
+      factsOf(again, 0).length >= factsBefore.length ? factsOf(again, 0) : undefined,
     )
-    expect(after.slice(0, shown.length)).toEqual(shown)
+    expect(after.slice(0, factsBefore.length)).toEqual(factsBefore)
     second.child.kill('SIGTERM')
     expect(await second.exited).toBe(0)
   })

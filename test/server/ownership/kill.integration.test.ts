@@ -8,15 +8,15 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { Entry } from '#shared/recording/format.ts'
 import { SIM_VERSION } from '#shared/sim/simulation.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
-import { done, factsOf, joinAt, openAt, startRound, until } from '../harness/classroom.ts'
+import { expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
-import { Programs } from '../harness/program.ts'
+import { ServerProcesses } from '../harness/program.ts'
 
 let folder: string
-let programs: Programs
+let programs: ServerProcesses
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-kill-'))
-  programs = new Programs(folder)
+  programs = new ServerProcesses(folder)
 })
 afterEach(() => {
   programs.killAll()
@@ -26,13 +26,13 @@ afterEach(() => {
 describe('a server killed in the middle of a round', () => {
   test('restarts paused, with all acknowledged inputs, all displayed facts and the same seats', async () => {
     const first = await programs.serve()
-    const opened = await openAt(first.url)
+    const opened = await openClassAt(first.url)
     const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
     const students: TestPage[] = []
     for (let n = 0; n < 5; n++)
       students.push(await joinAt(first.url, opened.code, { role: 'student', name: `Student ${n}` }))
     await startRound(instructor, 3)
-    await done(
+    await expectOk(
       instructor.command({
         kind: 'fault',
         cluster: null,
@@ -41,7 +41,7 @@ describe('a server killed in the middle of a round', () => {
         durationMs: null,
       }),
     )
-    const tokens = await Promise.all(students.map(async one => (await one.first('welcome')).token))
+    const tokens = await Promise.all(students.map(async item => (await item.first('welcome')).token))
     // All students click continuously, so the kill interrupts some clicks.
     let clicking = true
     const acknowledged = new Map<number, number>()
@@ -50,9 +50,12 @@ describe('a server killed in the middle of a round', () => {
         page.room.send('act', { seq, action: { kind: 'set-timeout', timeoutMs: 20_000 + seq } })
         // Wait only for every third ack, so that several actions are in flight.
         if (seq % 3 === 0)
-          await until('an ack', () => page.closed !== null || !clicking || page.all('ack').some(one => one.seq === seq))
+          await until(
+            'an ack',
+            () => page.closed !== null || !clicking || page.all('ack').some(item => item.seq === seq),
+          )
       }
-      acknowledged.set(index, Math.max(0, ...page.all('ack').map(one => one.seq)))
+      acknowledged.set(index, Math.max(0, ...page.all('ack').map(item => item.seq)))
     })
     await until(
       'a good piece of a round',
@@ -62,8 +65,8 @@ describe('a server killed in the middle of a round', () => {
     await first.exited
     clicking = false
     await Promise.all(clickers)
-    const shown = [factsOf(instructor, 0), factsOf(instructor, 1)]
-    const shownToStudents = students.map(one => one.all('step').flatMap(step => step.visibleFacts))
+    const factsBefore = [factsOf(instructor, 0), factsOf(instructor, 1)]
+    const studentFactsBefore = students.map(item => item.all('step').flatMap(step => step.visibleFacts))
     expect([...acknowledged.values()].reduce((a, b) => a + b)).toBeGreaterThan(20)
 
     const second = await programs.serve()
@@ -72,7 +75,7 @@ describe('a server killed in the middle of a round', () => {
     expect(host2.lobby).toMatchObject({ phase: 'round', paused: true, round: 1, speed: 4 })
     expect((await host2.first('notice')).text).toMatch(/restarted/)
     expect(host2.lobby.whyPaused).toMatch(/restarted/)
-    for (const [cluster, before] of shown.entries()) {
+    for (const [cluster, before] of factsBefore.entries()) {
       const after = await until('the facts', () =>
         factsOf(host2, cluster).length >= before.length ? factsOf(host2, cluster) : undefined,
       )
@@ -82,31 +85,31 @@ describe('a server killed in the middle of a round', () => {
       const page = await joinAt(second.url, opened.code, { role: 'student', name: '', token })
       const snapshot = await page.first('self')
       const seat = [...instructor.lobby.clusters]
-        .flatMap(one => [...one.seats])
-        .find(one => one.name === `Student ${index}`)
+        .flatMap(item => [...item.seats])
+        .find(item => item.name === `Student ${index}`)
       expect(snapshot.self.id).toBe(seat?.node)
       // Every action that this page had seen is in the restored history.
-      const cluster = [...host2.lobby.clusters].findIndex(one =>
-        [...one.seats].some(each => each.name === `Student ${index}`),
+      const cluster = [...host2.lobby.clusters].findIndex(item =>
+        [...item.seats].some(each => each.name === `Student ${index}`),
       )
       const acted = factsOf(host2, cluster).filter(
         fact => fact.kind === 'acted' && fact.rule === null && fact.node === snapshot.self.id,
       )
       expect(acted.length).toBeGreaterThanOrEqual(
-        shownToStudents[index]!.filter(seen => seen.kind === 'acted' && seen.rule === null).length,
+        studentFactsBefore[index]!.filter(fact => fact.kind === 'acted' && fact.rule === null).length,
       )
       // Every acknowledged click is there once: the values count up without a gap.
       const values = acted.flatMap(fact =>
         fact.kind === 'acted' && 'timeoutMs' in fact.action ? [Number(fact.action.timeoutMs) - 20_000] : [],
       )
-      expect(values).toEqual(values.map((_, at) => at + 1))
+      expect(values).toEqual(values.map((_, position) => position + 1))
       expect(values.length).toBeGreaterThanOrEqual(acknowledged.get(index)!)
       // An action resent after the restart is acknowledged but not applied again.
       const { nextSeq } = await page.first('welcome')
       expect(nextSeq).toBe(values.length + 1)
       expect(await page.act({ kind: 'set-timeout', timeoutMs: 70_000 }, 1)).toEqual({ ok: true })
     }
-    await done(host2.command({ kind: 'resume' }))
+    await expectOk(host2.command({ kind: 'resume' }))
     const before = factsOf(host2, 0).length
     await until('the world to go on', () => factsOf(host2, 0).length > before)
     expect(
@@ -114,14 +117,14 @@ describe('a server killed in the middle of a round', () => {
         .concat(factsOf(host2, 1))
         .some(fact => fact.kind === 'acted' && 'timeoutMs' in fact.action && fact.action.timeoutMs === 70_000),
     ).toBe(false)
-    await done(host2.command({ kind: 'end' }))
+    await expectOk(host2.command({ kind: 'end' }))
     // The log written by both processes is one recording, and replays to the facts that were displayed.
     for (const { id, cluster } of (await host2.first('recordings')).recordings) {
       const read = parseRecording(await (await fetch(`${second.url}/api/recordings/${id}`)).text())
       if (!read.ok) throw new Error(read.error)
       const { damage, digestOk, closed, facts } = replay(read.recording, read.damage)
       expect({ damage, digestOk, closed }).toEqual({ damage: null, digestOk: true, closed: true })
-      expect(facts.slice(0, shown[cluster]!.length)).toEqual(shown[cluster])
+      expect(facts.slice(0, factsBefore[cluster]!.length)).toEqual(factsBefore[cluster])
     }
     second.child.kill('SIGTERM')
     expect(await second.exited).toBe(0)
@@ -129,12 +132,12 @@ describe('a server killed in the middle of a round', () => {
 
   test('closes a round of another version where its log ends, and notifies the instructor', async () => {
     const first = await programs.serve()
-    const opened = await openAt(first.url)
+    const opened = await openClassAt(first.url)
     const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
     const student = await joinAt(first.url, opened.code, { role: 'student', name: 'Ada' })
     const { token } = await student.first('welcome')
     await startRound(instructor, 3)
-    await until('some time', () => instructor.all('times').some(one => one.nowMs[0]! > 3_000))
+    await until('some time', () => instructor.all('times').some(item => item.nowMs[0]! > 3_000))
     first.child.kill('SIGKILL')
     await first.exited
     const db = new DatabaseSync(join(folder, 'netsplit.sqlite'))
@@ -193,12 +196,12 @@ describe('starting and stopping', () => {
 
   test('persists everything and exits 0 on SIGTERM mid-round, and lets pages reconnect', async () => {
     const first = await programs.serve()
-    const opened = await openAt(first.url)
+    const opened = await openClassAt(first.url)
     const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
     const student = await joinAt(first.url, opened.code, { role: 'student', name: 'Ada' })
     await startRound(instructor, 3)
-    await done(student.act({ kind: 'stand' }))
-    const shown = await until('the act', () =>
+    await expectOk(student.act({ kind: 'stand' }))
+    const factsBefore = await until('the act', () =>
       factsOf(instructor, 0).some(fact => fact.kind === 'acted') ? factsOf(instructor, 0) : undefined,
     )
     first.child.kill('SIGTERM')
@@ -208,8 +211,8 @@ describe('starting and stopping', () => {
     const second = await programs.serve()
     const host2 = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
     const after = await until('the facts', () =>
-      factsOf(host2, 0).length >= shown.length ? factsOf(host2, 0) : undefined,
+      factsOf(host2, 0).length >= factsBefore.length ? factsOf(host2, 0) : undefined,
     )
-    expect(after.slice(0, shown.length)).toEqual(shown)
+    expect(after.slice(0, factsBefore.length)).toEqual(factsBefore)
   })
 })

@@ -2,17 +2,17 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { survive } from './kills.ts'
-import { Programs } from '../harness/program.ts'
+import { runKillTest } from './kills.ts'
+import { ServerProcesses } from '../harness/program.ts'
 
 const KILLS = 100
 const SERVING_MS_MAX = 3_000
 
 let folder: string
-let programs: Programs
+let programs: ServerProcesses
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-kills-'))
-  programs = new Programs(folder)
+  programs = new ServerProcesses(folder)
 })
 afterAll(() => {
   programs.killAll()
@@ -20,7 +20,7 @@ afterAll(() => {
 })
 
 /** Returns a generator with a fixed seed. The exact timing of each kill still depends on the machine. */
-function draws(): (max: number) => number {
+function createRng(): (max: number) => number {
   let state = 20_261
   return max => {
     state = (state * 48_271) % 2_147_483_647
@@ -29,15 +29,15 @@ function draws(): (max: number) => number {
 }
 
 test(`${KILLS} SIGKILLs lose or duplicate no acknowledged click, move no seat, and each restart takes at most 3 s`, async () => {
-  const { servingMs, backMs, ...result } = await survive(programs, KILLS, draws())
+  const { startupTimesMs, rejoinTimesMs, ...result } = await runKillTest(programs, KILLS, createRng())
   const max = (times: readonly number[]): number => Math.round(Math.max(...times))
   const median = (times: readonly number[]): number =>
     Math.round(times.toSorted((a, b) => a - b)[times.length >> 1] ?? NaN)
   console.log(
-    `${KILLS} kills, ${result.rounds} rounds, ${result.acknowledged} clicks acknowledged, ${result.lost.length} lost, ${result.twice.length} twice; serving after ${median(servingMs)} ms, at most ${max(servingMs)}; everybody back after ${median(backMs)}, at most ${max(backMs)}`,
+    `${KILLS} kills, ${result.rounds} rounds, ${result.acknowledged} clicks acknowledged, ${result.lost.length} lost, ${result.duplicated.length} twice; serving after ${median(startupTimesMs)} ms, at most ${max(startupTimesMs)}; everybody back after ${median(rejoinTimesMs)}, at most ${max(rejoinTimesMs)}`,
   )
-  expect(result).toMatchObject({ lost: [], twice: [], moved: [], broken: [] })
+  expect(result).toMatchObject({ lost: [], duplicated: [], moved: [], errors: [] })
   expect(result.acknowledged).toBeGreaterThan(KILLS * 10)
   expect(result.rounds).toBeGreaterThan(1)
-  expect(max(servingMs)).toBeLessThanOrEqual(SERVING_MS_MAX)
+  expect(max(startupTimesMs)).toBeLessThanOrEqual(SERVING_MS_MAX)
 })

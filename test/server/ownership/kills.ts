@@ -2,9 +2,9 @@ import { performance } from 'node:perf_hooks'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { InstructorCommand, CreatedClass } from '#shared/wire/messages.ts'
-import { done, joinAt, openAt, until } from '../harness/classroom.ts'
+import { expectOk, joinAt, openClassAt, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
-import type { Programs } from '../harness/program.ts'
+import type { ServerProcesses } from '../harness/program.ts'
 
 /**
  * Runs a class while its server is killed repeatedly. Students click continuously, rounds end and start, faults are
@@ -17,21 +17,21 @@ const CLUSTER_SIZE = 3
 /** Clicks use consecutive values from here on. */
 const FIRST_VALUE = 20_000
 /** Upper bound on the random part of the time before a kill, and the percentage of kills that happen during startup. */
-const LEFT_ALONE_MS = 1_200
-const EARLY_PERCENT = 15
+const UPTIME_MS_MAX = 1_200
+const EARLY_KILL_PERCENT = 15
 
 /** `lost` lists acknowledged values that are in no recording, and `duplicated` those that occur more than once. */
-export interface Survived {
+export interface KillTestResult {
   kills: number
   rounds: number
   acknowledged: number
   lost: number[]
-  twice: number[]
+  duplicated: number[]
   /** Time from each process start until it serves, and until all students have rejoined. */
-  servingMs: number[]
-  backMs: number[]
+  startupTimesMs: number[]
+  rejoinTimesMs: number[]
   moved: string[]
-  broken: string[]
+  errors: string[]
 }
 
 /**
@@ -71,32 +71,32 @@ export class Clicker {
 
   /** Clicks until the connection closes. */
   click(): void {
-    this.#clicking = this.#clickOn()
+    this.#clicking = this.#clickLoop()
   }
 
-  async #clickOn(): Promise<void> {
+  async #clickLoop(): Promise<void> {
     const { page } = this
     if (page === null) return
     let next = (await page.first('welcome')).nextSeq
     while (page.closed === null) {
-      const one = (this.#pending ??= { seq: next, value: this.#value() })
-      next = one.seq + 1
-      page.room.send('act', { seq: one.seq, action: { kind: 'set-timeout', timeoutMs: one.value } })
+      const item = (this.#pending ??= { seq: next, value: this.#value() })
+      next = item.seq + 1
+      page.room.send('act', { seq: item.seq, action: { kind: 'set-timeout', timeoutMs: item.value } })
       const answer = await until('an answer or the end of the line', () =>
         page.closed !== null
           ? 'gone'
-          : page.all('ack').some(({ seq }) => seq === one.seq)
+          : page.all('ack').some(({ seq }) => seq === item.seq)
             ? 'done'
-            : page.all('nack').some(({ seq }) => seq === one.seq)
+            : page.all('nack').some(({ seq }) => seq === item.seq)
               ? 'refused'
               : null,
       )
       if (answer === 'gone') return
-      if (answer === 'done') this.acknowledged.push(one.value)
+      if (answer === 'done') this.acknowledged.push(item.value)
       this.#pending = null
       // Actions are refused between rounds and during a pause, so wait longer then.
-      await new Promise(wake => {
-        setTimeout(wake, answer === 'refused' ? 30 : 10)
+      await new Promise(resolve => {
+        setTimeout(resolve, answer === 'refused' ? 30 : 10)
       })
     }
   }
@@ -107,33 +107,37 @@ export class Clicker {
 }
 
 /** Kills the server `kills` times. `draw(n)` must return a seeded random integer in [0, n). */
-export async function survive(programs: Programs, kills: number, draw: (max: number) => number): Promise<Survived> {
+export async function runKillTest(
+  programs: ServerProcesses,
+  kills: number,
+  draw: (max: number) => number,
+): Promise<KillTestResult> {
   let value = FIRST_VALUE
   let opened: CreatedClass | null = null
   let rounds = 0
   const students = Array.from({ length: STUDENTS }, (_, n) => new Clicker(`Student ${n + 1}`, () => ++value))
-  const result: Survived = {
+  const result: KillTestResult = {
     kills,
     rounds: 0,
     acknowledged: 0,
     lost: [],
-    twice: [],
-    servingMs: [],
-    backMs: [],
+    duplicated: [],
+    startupTimesMs: [],
+    rejoinTimesMs: [],
     moved: [],
-    broken: [],
+    errors: [],
   }
   const recordings = new Set<string>()
 
-  const comeBack = async (url: string): Promise<TestPage> => {
-    opened ??= await openAt(url)
+  const rejoinAll = async (url: string): Promise<TestPage> => {
+    opened ??= await openClassAt(url)
     const { code, secret } = opened
     const instructor = await joinAt(url, code, { role: 'host', secret })
     await Promise.all(students.map(student => student.join(url, code)))
     return instructor
   }
-  const note = (instructor: TestPage): void => {
-    for (const { recordings: made } of instructor.all('recordings')) for (const { id } of made) recordings.add(id)
+  const collectRecordings = (instructor: TestPage): void => {
+    for (const { recordings: listed } of instructor.all('recordings')) for (const { id } of listed) recordings.add(id)
   }
   /** Brings the class from any phase into a running round. */
   const play = async (instructor: TestPage): Promise<void> => {
@@ -141,11 +145,11 @@ export async function survive(programs: Programs, kills: number, draw: (max: num
     // Collect the recording ids now: they are not sent again after the debrief.
     if (phase === 'debrief') {
       await instructor.first('recordings')
-      note(instructor)
+      collectRecordings(instructor)
     }
     if (phase !== 'round') {
       if (phase === 'lobby')
-        await done(
+        await expectOk(
           instructor.command({
             kind: 'set-up',
             scenario: 'election',
@@ -154,10 +158,10 @@ export async function survive(programs: Programs, kills: number, draw: (max: num
             minutes: 60,
           }),
         )
-      if (phase !== 'briefing') await done(instructor.command({ kind: 'brief' }))
-      await done(instructor.command({ kind: 'start', chaos: true }))
+      if (phase !== 'briefing') await expectOk(instructor.command({ kind: 'brief' }))
+      await expectOk(instructor.command({ kind: 'start', chaos: true }))
       rounds++
-    } else if (instructor.lobby.paused) await done(instructor.command({ kind: 'resume' }))
+    } else if (instructor.lobby.paused) await expectOk(instructor.command({ kind: 'resume' }))
   }
   /** Returns the seating by name, which a restart must not change. */
   const seatsIn = (instructor: TestPage): string =>
@@ -168,23 +172,24 @@ export async function survive(programs: Programs, kills: number, draw: (max: num
   let seats: string | null = null
   for (let kill = 0; kill < kills; kill++) {
     const beganMs = performance.now()
-    if (kill > 0 && draw(100) < EARLY_PERCENT) {
+    if (kill > 0 && draw(100) < EARLY_KILL_PERCENT) {
       // Kill during startup, possibly while the class is being restored.
       const early = programs.run()
-      await new Promise(wake => {
-        setTimeout(wake, draw(900))
+      await new Promise(resolve => {
+        setTimeout(resolve, draw(900))
       })
       early.child.kill('SIGKILL')
       await early.exited
       continue
     }
     const program = await programs.serve()
-    result.servingMs.push(performance.now() - beganMs)
-    const instructor = await comeBack(program.url)
-    result.backMs.push(performance.now() - beganMs)
+    result.startupTimesMs.push(performance.now() - beganMs)
+    const instructor = await rejoinAll(program.url)
+    result.rejoinTimesMs.push(performance.now() - beganMs)
     const now = seatsIn(instructor)
-    const inRound = instructor.lobby.phase === 'round'
-    if (inRound && seats !== null && seats !== now) result.moved.push(`before kill ${kill + 1}: ${seats}, then ${now}`)
+    const isInRound = instructor.lobby.phase === 'round'
+    if (isInRound && seats !== null && seats !== now)
+      result.moved.push(`before kill ${kill + 1}: ${seats}, then ${now}`)
     const commands: InstructorCommand[] = [
       {
         kind: 'fault',
@@ -203,56 +208,56 @@ export async function survive(programs: Programs, kills: number, draw: (max: num
       seats = seatsIn(instructor)
       for (const student of students) student.click()
       for (;;) {
-        await new Promise(wake => {
-          setTimeout(wake, 100 + draw(500))
+        await new Promise(resolve => {
+          setTimeout(resolve, 100 + draw(500))
         })
         const command = commands[draw(12)]
         if (instructor.closed !== null) return
         if (command !== undefined) await instructor.command(command)
-        note(instructor)
+        collectRecordings(instructor)
         if ((instructor.lobby.phase as string) !== 'round') {
           seats = null
           await play(instructor)
         }
       }
     })().catch(() => undefined)
-    await new Promise(wake => {
-      setTimeout(wake, 200 + draw(LEFT_ALONE_MS))
+    await new Promise(resolve => {
+      setTimeout(resolve, 200 + draw(UPTIME_MS_MAX))
     })
     program.child.kill('SIGKILL')
     await program.exited
     // A command sent before the kill may never get a reply.
     await Promise.race([chaos, until('the end of the line', () => instructor.closed !== null)])
     await Promise.all(students.map(student => student.stopped()))
-    if (/failed|cannot/i.test(program.err())) result.broken.push(`at kill ${kill + 1}: ${program.err()}`)
+    if (/failed|cannot/i.test(program.err())) result.errors.push(`at kill ${kill + 1}: ${program.err()}`)
   }
 
   // Finally, check that every acknowledged value is in exactly one recording, once.
   const last = await programs.serve()
-  const instructor = await comeBack(last.url)
-  if ((instructor.lobby.phase as string) === 'round') await done(instructor.command({ kind: 'end' }))
+  const instructor = await rejoinAll(last.url)
+  if ((instructor.lobby.phase as string) === 'round') await expectOk(instructor.command({ kind: 'end' }))
   await until('the debrief', () => (instructor.lobby.phase as string) === 'debrief')
   await instructor.first('recordings')
-  note(instructor)
-  const found = new Map<number, number>()
+  collectRecordings(instructor)
+  const counts = new Map<number, number>()
   for (const id of recordings) {
     const read = parseRecording(await (await fetch(`${last.url}/api/recordings/${id}`)).text())
     if (!read.ok) {
-      result.broken.push(`${id}: ${read.error}`)
+      result.errors.push(`${id}: ${read.error}`)
       continue
     }
     const { damage, digestOk, closed } = replay(read.recording, read.damage)
     if (damage !== null || !digestOk || !closed)
-      result.broken.push(`${id}: ${JSON.stringify({ damage, digestOk, closed })}`)
+      result.errors.push(`${id}: ${JSON.stringify({ damage, digestOk, closed })}`)
     for (const input of inputsOf(read.recording))
       if (input.kind === 'act')
-        found.set(Number(input.action['timeoutMs']), (found.get(Number(input.action['timeoutMs'])) ?? 0) + 1)
+        counts.set(Number(input.action['timeoutMs']), (counts.get(Number(input.action['timeoutMs'])) ?? 0) + 1)
   }
   const acknowledged = students.flatMap(student => student.acknowledged)
   result.acknowledged = acknowledged.length
   result.rounds = rounds
-  result.lost = acknowledged.filter(one => !found.has(one))
-  result.twice = [...found].flatMap(([one, times]) => (times > 1 ? [one] : []))
+  result.lost = acknowledged.filter(item => !counts.has(item))
+  result.duplicated = [...counts].flatMap(([item, times]) => (times > 1 ? [item] : []))
   last.child.kill('SIGTERM')
   await last.exited
   return result

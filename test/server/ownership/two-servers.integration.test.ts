@@ -5,22 +5,22 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { deriveKeys } from '#server/infra/secrets.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { needs } from '../../needs.ts'
+import { isMissing } from '../../needs.ts'
 import { DatabaseServer } from '../store/database.ts'
-import { judgeOwnership } from './one-holder.ts'
-import { joinAt, openAt } from '../harness/classroom.ts'
-import { Programs } from '../harness/program.ts'
-import { surviveTwo } from './two-servers.ts'
+import { checkOwnership } from './one-holder.ts'
+import { joinAt, openClassAt } from '../harness/classroom.ts'
+import { ServerProcesses } from '../harness/program.ts'
+import { runFailoverTest } from './two-servers.ts'
 
 const BACK_MS_MAX = 10_000
 
-describe.skipIf(needs('postgres'))('two servers on one database', () => {
+describe.skipIf(isMissing('postgres'))('two servers on one database', () => {
   let database: DatabaseServer
   let folder: string
-  let programs: Programs
+  let programs: ServerProcesses
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'netsplit-two-'))
-    programs = new Programs(folder)
+    programs = new ServerProcesses(folder)
     database = new DatabaseServer()
     await database.start()
   })
@@ -31,15 +31,15 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
   })
 
   test('fails over within 10 s of a kill or a stall, with no lost click and never two owners', async () => {
-    const { backMs, acknowledged, moves, ...result } = await surviveTwo(
+    const { failoverTimesMs, acknowledged, transfers, ...result } = await runFailoverTest(
       programs,
       await database.emptyUrl(),
       4,
       max => max >> 1,
     )
-    expect(result).toEqual({ kills: 4, lost: [], twice: [], damaged: [], broken: [] })
-    expect(Math.max(...backMs)).toBeLessThanOrEqual(BACK_MS_MAX)
-    expect(moves).toBeGreaterThanOrEqual(4)
+    expect(result).toEqual({ kills: 4, lost: [], duplicated: [], damaged: [], violations: [] })
+    expect(Math.max(...failoverTimesMs)).toBeLessThanOrEqual(BACK_MS_MAX)
+    expect(transfers).toBeGreaterThanOrEqual(4)
     expect(acknowledged).toBeGreaterThan(40)
   })
 
@@ -47,7 +47,7 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
   test('forwards requests, keys and WebSocket connections to the owner on the first attempt', async () => {
     const env = { DATABASE_URL: await database.emptyUrl() }
     const [owner, other] = [await programs.serve(env), await programs.serve(env)]
-    const { code, secret } = await openAt(owner.url)
+    const { code, secret } = await openClassAt(owner.url)
     const statusOf = async (path: string, headers = {}): Promise<number> =>
       (await fetch(`${other.url}/api/${path}`, { headers })).status
     expect(await statusOf(`classes/${code}`)).toBe(200)
@@ -62,7 +62,7 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
   test('forwards under BASE_PATH and preserves X-Forwarded-Host', async () => {
     const env = { DATABASE_URL: await database.emptyUrl(), BASE_PATH: '/cs' }
     const [owner, other] = [await programs.serve(env), await programs.serve(env)]
-    const { code, secret } = await openAt(`${owner.url}/cs`)
+    const { code, secret } = await openClassAt(`${owner.url}/cs`)
     await (await joinAt(`${other.url}/cs`, code, { role: 'student', name: 'Ana' })).leave()
     const { status } = await fetch(`${other.url}/cs/api/classes/${code}`, {
       method: 'DELETE',
@@ -86,9 +86,11 @@ test('checkOwnership detects two simultaneous owners and an epoch that does not 
       untilMs: untilSecond * 1_000,
     })
   const first = [line(1, 'first', 1, 6), line(2, 'first', 1, 7)].join('\n')
-  expect(judgeOwnership([first, line(8, 'second', 2, 13)])).toEqual({ moves: 1, broken: [] })
-  expect(judgeOwnership([first, line(5, 'second', 2, 10)]).broken).toEqual([
+  expect(checkOwnership([first, line(8, 'second', 2, 13)])).toEqual({ transfers: 1, violations: [] })
+  expect(checkOwnership([first, line(5, 'second', 2, 10)]).violations).toEqual([
     'first took K7QX2M at 1 s and held it until 6 s; second took it at 4 s.',
   ])
-  expect(judgeOwnership([first, line(8, 'second', 1, 13)]).broken).toEqual([expect.stringMatching(/with the token 1/)])
+  expect(checkOwnership([first, line(8, 'second', 1, 13)]).violations).toEqual([
+    expect.stringMatching(/with the token 1/),
+  ])
 })

@@ -7,21 +7,21 @@ import { memoryStore } from '../store/memory.ts'
 /**
  * Returns the clock history after a server has run at each of these times, in days, and the times that it distrusted.
  */
-function after(days: readonly number[]): { dates: ClockHistory; doubted: number[] } {
+function afterRunsOn(days: readonly number[]): { dates: ClockHistory; distrusted: number[] } {
   let dates: ClockHistory | null = null
-  const doubted: number[] = []
+  const distrusted: number[] = []
   for (const day of days) {
     dates = updateClockHistory(dates, day * DAY_MS)
-    if (dates.doubtedDays > 0) doubted.push(day)
+    if (dates.doubtedDays > 0) distrusted.push(day)
   }
-  return { dates: dates!, doubted }
+  return { dates: dates!, distrusted }
 }
 /** Returns every hour from one day to another, in days. */
-const runs = (from: number, to: number): number[] => Array.from({ length: (to - from) * 24 }, (_, n) => from + n / 24)
+const hourly = (from: number, to: number): number[] => Array.from({ length: (to - from) * 24 }, (_, n) => from + n / 24)
 
 describe('a date is', () => {
   test.each([
-    ['believed from day to day', runs(1_000, 1_040), []],
+    ['believed from day to day', hourly(1_000, 1_040), []],
     [
       'believed when the server runs for one lesson a week, and when a lesson or a week of holidays falls out',
       [1_000, 1_007, 1_014, 1_028, 1_042],
@@ -55,43 +55,43 @@ describe('a date is', () => {
       [600, 601],
     ],
     ['believed at once when a clock is put right that was ahead for days and by little', [1_000, 1_014, 1_001], []],
-  ] as const)('%s', (_title, days, doubted) => {
-    expect(after(days).doubted).toEqual(doubted)
+  ] as const)('%s', (_title, days, distrusted) => {
+    expect(afterRunsOn(days).distrusted).toEqual(distrusted)
   })
 
   test('distrusted for the whole day, however long the server runs and however often it starts', () => {
-    const day = runs(1_400, 1_401)
-    expect(after([1_000, ...day, ...day]).doubted).toEqual([...day, ...day])
+    const day = hourly(1_400, 1_401)
+    expect(afterRunsOn([1_000, ...day, ...day]).distrusted).toEqual([...day, ...day])
   })
 })
 
 test('a clock that is wrong for one day neither advances the confirmed date nor discredits a correct one', () => {
   fc.assert(
-    fc.property(fc.integer({ min: -500 * 24, max: 500 * 24 }), fc.integer({ min: 1, max: 24 }), (hours, looks) => {
-      const before = runs(1_000, 1_040)
-      const wrong = runs(1_040, 1_041)
-        .slice(0, looks)
+    fc.property(fc.integer({ min: -500 * 24, max: 500 * 24 }), fc.integer({ min: 1, max: 24 }), (hours, checks) => {
+      const before = hourly(1_000, 1_040)
+      const wrong = hourly(1_040, 1_041)
+        .slice(0, checks)
         .map(day => day + hours / 24)
-      expect(after([...before, ...wrong]).dates.sureMs).toBeLessThanOrEqual(1_040 * DAY_MS)
-      expect(after([...before, ...wrong, 1_040.5]).doubted).not.toContain(1_040.5)
+      expect(afterRunsOn([...before, ...wrong]).dates.sureMs).toBeLessThanOrEqual(1_040 * DAY_MS)
+      expect(afterRunsOn([...before, ...wrong, 1_040.5]).distrusted).not.toContain(1_040.5)
     }),
   )
 })
 
 test('a backward jump is distrusted at once, and timestamps stay at the last run meanwhile', async () => {
   const store = memoryStore()
-  const ranMs = Date.UTC(2026, 9, 8)
-  let nowMs = ranMs
+  const lastRunMs = Date.UTC(2026, 9, 8)
+  let nowMs = lastRunMs
   const clock = new WallClock(store, () => nowMs)
   await clock.check()
-  expect([clock.doubt, clock.nowMs()]).toEqual([null, ranMs])
-  nowMs = ranMs - 400 * DAY_MS
-  expect([clock.doubt, clock.nowMs()]).toEqual([{ clockMs: nowMs, lastRunMs: ranMs }, ranMs])
+  expect([clock.doubt, clock.nowMs()]).toEqual([null, lastRunMs])
+  nowMs = lastRunMs - 400 * DAY_MS
+  expect([clock.doubt, clock.nowMs()]).toEqual([{ clockMs: nowMs, lastRunMs }, lastRunMs])
   expect(formatClockWarning(clock.doubt!)).toContain('says 2025-09-03, but Netsplit last ran on 2026-10-08')
   // A server that is started by the same clock knows it too.
   const other = new WallClock(store, () => nowMs)
   await other.check()
-  expect(other.doubt).toEqual({ clockMs: nowMs, lastRunMs: ranMs })
-  nowMs = ranMs + DAY_MS
+  expect(other.doubt).toEqual({ clockMs: nowMs, lastRunMs })
+  nowMs = lastRunMs + DAY_MS
   expect([other.doubt, other.nowMs()]).toEqual([null, nowMs])
 })

@@ -8,20 +8,20 @@ import { DAY_MS, WallClock } from '#server/ownership/wall-clock.ts'
 import type { Store } from '#server/store/types.ts'
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
 import type { ClassRetention } from '#shared/wire/keeping.ts'
-import { done, joinAt, openAt, serve, until } from '../harness/classroom.ts'
-import type { Served } from '../harness/classroom.ts'
-import { Programs } from '../harness/program.ts'
-import { about, httpRequest, playedClass } from '../harness/shared-class.ts'
+import { expectOk, joinAt, openClassAt, startTestServer, until } from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
+import { ServerProcesses } from '../harness/program.ts'
+import { fetchRecordingInfo, httpRequest, playedClass } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /** Tests that one wrong clock reading deletes nothing, and that an expired class can be restored for a week. */
 
 describe('a server that starts with a wrong date', () => {
   let folder: string
-  let programs: Programs
+  let programs: ServerProcesses
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'netsplit-clock-'))
-    programs = new Programs(folder)
+    programs = new ServerProcesses(folder)
   })
   afterEach(() => {
     programs.killAll()
@@ -29,7 +29,7 @@ describe('a server that starts with a wrong date', () => {
   })
 
   /** Starts a server whose date is `days` ahead, as under `faketime`. */
-  function serveAhead(days: number): ReturnType<Programs['serve']> {
+  function serveAhead(days: number): ReturnType<ServerProcesses['serve']> {
     const preload = join(folder, 'ahead.mjs')
     writeFileSync(
       preload,
@@ -48,29 +48,29 @@ describe('a server that starts with a wrong date', () => {
 
   /** Creates one open and one closed class. */
   async function twoClasses(url: string): Promise<CreatedClass[]> {
-    const opened = [await openAt(url), await openAt(url)] as const
+    const opened = [await openClassAt(url), await openClassAt(url)] as const
     const instructor = await joinAt(url, opened[1].code, { role: 'host', secret: opened[1].secret })
-    await done(instructor.command({ kind: 'close' }))
+    await expectOk(instructor.command({ kind: 'close' }))
     return [...opened]
   }
   /** Returns each class's phase, whether it has its names, and whether a distrusted clock is reported. */
-  const found = (url: string, opened: readonly CreatedClass[]): Promise<unknown[][]> =>
+  const classStates = (url: string, opened: readonly CreatedClass[]): Promise<unknown[][]> =>
     Promise.all(
       opened.map(async ({ code, secret }) => {
         const { phase } = (await httpRequest<ClassSummary>(url, `/api/classes/${code}`)).body
-        const { hasRecord: named, clockAnomaly: doubt } = (
+        const { hasRecord, clockAnomaly } = (
           await httpRequest<ClassRetention>(url, `/api/classes/${code}/keeping`, { keys: [secret] })
         ).body
-        return [phase, named, typeof doubt?.clockMs]
+        return [phase, hasRecord, typeof clockAnomaly?.clockMs]
       }),
     )
-  const allFound = (doubt: 'number' | 'undefined'): unknown[][] => [
+  const expectedStates = (doubt: 'number' | 'undefined'): unknown[][] => [
     ['lobby', true, doubt],
     ['closed', true, doubt],
   ]
 
   test("loses no class, and warns at startup, in the log and in the instructor's retention info", async () => {
-    const stop = async ({ child, exited }: Awaited<ReturnType<Programs['serve']>>): Promise<void> => {
+    const stop = async ({ child, exited }: Awaited<ReturnType<ServerProcesses['serve']>>): Promise<void> => {
       child.kill('SIGTERM')
       await exited
     }
@@ -79,32 +79,35 @@ describe('a server that starts with a wrong date', () => {
     await stop(first)
     for (const days of [400, -40]) {
       const server = await serveAhead(days)
-      expect([days, await found(server.url, opened)]).toEqual([days, allFound('number')])
+      expect([days, await classStates(server.url, opened)]).toEqual([days, expectedStates('number')])
       expect([server.out(), server.err()]).toEqual(Array(2).fill(expect.stringContaining(sentence(days))))
       await stop(server)
     }
     const last = await programs.serve()
-    expect([await found(last.url, opened), last.out()]).toEqual([
-      allFound('undefined'),
+    expect([await classStates(last.url, opened), last.out()]).toEqual([
+      expectedStates('undefined'),
       expect.not.stringContaining('The clock of this machine'),
     ])
   })
 
   test('loses no class after successive errors of 40 or 400 days in either direction', async () => {
     let days = 0
-    const start = (): Promise<Served> => serve({ folder, wallMs: () => Date.now() + days * DAY_MS })
+    const start = (): Promise<TestServer> => startTestServer({ folder, wallMs: () => Date.now() + days * DAY_MS })
     const first = await start()
     const opened = await twoClasses(first.url)
     await first.stop()
     for (days of [40, 400, -40, -400]) {
-      const served = await start()
-      expect([days, await found(served.url, opened)]).toEqual([days, allFound('number')])
-      expect(served.running.clockWarning).toContain(sentence(days))
-      await served.stop()
+      const server = await start()
+      expect([days, await classStates(server.url, opened)]).toEqual([days, expectedStates('number')])
+      expect(server.running.clockWarning).toContain(sentence(days))
+      await server.stop()
     }
     days = 0
     const last = await start()
-    expect([last.running.clockWarning, await found(last.url, opened)]).toEqual([null, allFound('undefined')])
+    expect([last.running.clockWarning, await classStates(last.url, opened)]).toEqual([
+      null,
+      expectedStates('undefined'),
+    ])
     await last.stop()
   })
 })
@@ -137,7 +140,7 @@ describe('an expired class', () => {
     await store.updateBody(classId, 1, { names: ['Ada'] }, atMs)
     await store.closeClass(classId, 1, atMs)
   }
-  const where = async (classId: string): Promise<'found' | 'in the bin' | 'gone'> =>
+  const locate = async (classId: string): Promise<'found' | 'in the bin' | 'gone'> =>
     (await store.readClass(classId)) !== null
       ? 'found'
       : (await store.readBinned(classId)) !== null
@@ -146,46 +149,46 @@ describe('an expired class', () => {
 
   test('stays in the bin for a week and is then deleted', async () => {
     await closedOn('OLD222', 0)
-    const seenOn: string[] = []
+    const locations: string[] = []
     for (let day = 0; day < 42; day++) {
       await sweepOn(day)
-      seenOn.push(await where('OLD222'))
+      locations.push(await locate('OLD222'))
     }
-    expect([seenOn.indexOf('in the bin'), seenOn.indexOf('gone')]).toEqual([31, 39])
+    expect([locations.indexOf('in the bin'), locations.indexOf('gone')]).toEqual([31, 39])
     expect(await store.lastSeq('OLD222').catch(() => 'nothing is left')).toBe('nothing is left')
   })
 
   test.each([8, 14, 40, 400, -40, -400])(
     'stays in the bin while the clock is wrong by %i days for a day, and after it is corrected',
-    async wrong => {
+    async errorDays => {
       await closedOn('OLD222', 0)
       for (let day = 0; day <= 32; day++) await sweepOn(day)
-      for (let hour = 0; hour < 24; hour++) await sweepOn(33 + wrong + hour / 24)
-      expect(await where('OLD222')).toBe('in the bin')
+      for (let hour = 0; hour < 24; hour++) await sweepOn(33 + errorDays + hour / 24)
+      expect(await locate('OLD222')).toBe('in the bin')
       await sweepOn(34)
-      expect(await where('OLD222')).toBe('in the bin')
+      expect(await locate('OLD222')).toBe('in the bin')
       for (let day = 35; day < 42; day++) await sweepOn(day)
-      expect(await where('OLD222')).toBe('gone')
+      expect(await locate('OLD222')).toBe('gone')
     },
   )
 
   test('leaves the bin automatically once a clock that was ahead and trusted is corrected', async () => {
     await closedOn('NEW222', 0)
     for (const day of [0, 1, 401, 402, 403]) await sweepOn(day)
-    expect(await where('NEW222')).toBe('in the bin')
+    expect(await locate('NEW222')).toBe('in the bin')
     for (const day of [4, 5, 6]) await sweepOn(day)
-    expect(await where('NEW222')).toBe('found')
+    expect(await locate('NEW222')).toBe('found')
   })
 
   test('is eventually deleted after the server was off for the summer', async () => {
     await closedOn('OLD222', 0)
     await sweepOn(0)
-    const seenOn: string[] = []
+    const locations: string[] = []
     for (let day = 90; day < 105; day++) {
       await sweepOn(day)
-      seenOn.push(await where('OLD222'))
+      locations.push(await locate('OLD222'))
     }
-    expect([seenOn.indexOf('in the bin'), seenOn.indexOf('gone')]).toEqual([2, 10])
+    expect([locations.indexOf('in the bin'), locations.indexOf('gone')]).toEqual([2, 10])
   })
 
   test('has a future last-use time clamped, while dates that a user chose are preserved', async () => {
@@ -213,7 +216,7 @@ describe('an expired class', () => {
     await store.updateBody('MINE22', 1, null, 0)
     await store.keepClass('MINE22', startMs + 400 * DAY_MS)
     await sweepOn(-40)
-    expect([clock.doubt === null, await where('MINE22')]).toEqual([false, 'gone'])
+    expect([clock.doubt === null, await locate('MINE22')]).toEqual([false, 'gone'])
   })
 
   test('keeps its share links and chosen retention after a clock that was years behind was trusted', async () => {
@@ -226,7 +229,7 @@ describe('an expired class', () => {
     await store.keepClass('KEPT22', yearMs)
     for (const day of [0, -2_400, -2_399, -2_398, 1, 2, 3, 4, 40]) await sweepOn(day)
     expect([
-      await where('KEPT22'),
+      await locate('KEPT22'),
       (await store.readKeeping('KEPT22'))?.keepUntilMs,
       (await store.readShare('link'))?.untilMs,
     ]).toEqual(['found', yearMs, linkMs])
@@ -242,7 +245,7 @@ describe('an expired class', () => {
     expect(await store.read('MINE22')).toHaveLength(1)
     clock = new WallClock(store, () => nowMs)
     await sweepOn(-2_400)
-    expect([clock.doubt === null, await where('MINE22'), await store.read('MINE22')]).toEqual([false, 'gone', []])
+    expect([clock.doubt === null, await locate('MINE22'), await store.read('MINE22')]).toEqual([false, 'gone', []])
   })
 
   test("is deleted successfully if a sweep takes over the instructor's deletion", async () => {
@@ -252,7 +255,7 @@ describe('an expired class', () => {
       return store.trimClass(classId, ownerEpoch)
     }
     await deleteClassNow({ ...store, trimClass }, 'MINE22', 1, nowMs)
-    expect(await where('MINE22')).toBe('gone')
+    expect(await locate('MINE22')).toBe('gone')
   })
 })
 
@@ -276,19 +279,19 @@ test.each([30, 1])(
         },
       },
     }
-    let served = await serve(options)
-    const { code } = await openAt(served.url)
+    let server = await startTestServer(options)
+    const { code } = await openClassAt(server.url)
     const isOpen: boolean[] = []
     await store.updateBody(code, 1, (await store.readClass(code))?.body ?? null, Date.now())
     for (days of [5, 1, 2, 3]) {
-      await served.stop()
+      await server.stop()
       sweeps = 0
-      served = await serve(options)
+      server = await startTestServer(options)
       await expect.poll(() => sweeps).toBe(1)
       isOpen.push((await store.readClass(code))?.open ?? false)
     }
     expect(isOpen).toEqual([true, true, true, false])
-    await served.stop()
+    await server.stop()
   },
 )
 
@@ -296,40 +299,40 @@ test('only the primary instructor can restore an expired class, with its names a
   const store = memoryStore()
   let aheadMs = 0
   const options = { store: { ...store, close: async () => {} }, wallMs: () => Date.now() + aheadMs }
-  let served = await serve(options)
-  const { opened, instructor, recordings, co, tokens } = await playedClass(served.url, 2)
+  let server = await startTestServer(options)
+  const { opened, instructor, recordings, co, tokens } = await playedClass(server.url, 2)
   const [id = ''] = recordings
-  await done(instructor.command({ kind: 'close' }))
+  await expectOk(instructor.command({ kind: 'close' }))
   await until('the line to end', () => instructor.closed)
   const retention = `/api/classes/${opened.code}/keeping`
-  const back = (...keys: string[]) =>
-    httpRequest<ClassRetention>(served.url, `/api/classes/${opened.code}/back`, { keys, method: 'POST' })
+  const restore = (...keys: string[]) =>
+    httpRequest<ClassRetention>(server.url, `/api/classes/${opened.code}/back`, { keys, method: 'POST' })
   // The server runs once a week, for other classes.
   for (const day of [7, 14, 21, 28, 35]) {
-    await served.stop()
+    await server.stop()
     aheadMs = day * DAY_MS
-    served = await serve(options)
+    server = await startTestServer(options)
   }
-  await expect.poll(async () => (await httpRequest(served.url, `/api/classes/${opened.code}`)).status).toBe(404)
-  expect((await about(served.url, id, opened.secret)).status).toBe(404)
+  await expect.poll(async () => (await httpRequest(server.url, `/api/classes/${opened.code}`)).status).toBe(404)
+  expect((await fetchRecordingInfo(server.url, id, opened.secret)).status).toBe(404)
   for (const key of [co, tokens[0]!, 'guess'])
-    expect([(await httpRequest(served.url, retention, { keys: [key] })).status, (await back(key)).status]).toEqual([
+    expect([(await httpRequest(server.url, retention, { keys: [key] })).status, (await restore(key)).status]).toEqual([
       403, 403,
     ])
-  const retentionInfo = (await httpRequest<ClassRetention>(served.url, retention, { keys: [opened.secret] })).body
+  const retentionInfo = (await httpRequest<ClassRetention>(server.url, retention, { keys: [opened.secret] })).body
   expect(Math.round(((retentionInfo.restorableUntilMs ?? 0) - Date.now()) / DAY_MS)).toBe(42)
 
-  expect((await back(opened.secret)).body).toMatchObject({ restorableUntilMs: null, hasRecord: true, open: false })
-  expect((await back(opened.secret)).status).toBe(200)
-  expect((await httpRequest<ClassSummary>(served.url, `/api/classes/${opened.code}`)).body.phase).toBe('closed')
-  expect((await about(served.url, id, opened.secret)).text).toContain('Student 1')
+  expect((await restore(opened.secret)).body).toMatchObject({ restorableUntilMs: null, hasRecord: true, open: false })
+  expect((await restore(opened.secret)).status).toBe(200)
+  expect((await httpRequest<ClassSummary>(server.url, `/api/classes/${opened.code}`)).body.phase).toBe('closed')
+  expect((await fetchRecordingInfo(server.url, id, opened.secret)).text).toContain('Student 1')
   // The 30 days of retention start again.
   expect(
     Math.round(
-      (((await httpRequest<ClassRetention>(served.url, retention, { keys: [opened.secret] })).body.deletedAtMs ?? 0) -
+      (((await httpRequest<ClassRetention>(server.url, retention, { keys: [opened.secret] })).body.deletedAtMs ?? 0) -
         Date.now()) /
         DAY_MS,
     ),
   ).toBe(65)
-  await served.stop()
+  await server.stop()
 })

@@ -28,12 +28,12 @@ test("limits fault plans per class and per network, exempting each class's first
 
 test('evicts an idle class first, then from the largest network, and never an active class for a peer', () => {
   const lesson = { network: 'school', isIdle: false, isRecentlyRequested: false, hasPlayed: true, students: 40 }
-  const over = { ...lesson, isIdle: true, students: 0 }
-  const unplayed = { ...over, hasPlayed: false }
+  const finished = { ...lesson, isIdle: true, students: 0 }
+  const unplayed = { ...finished, hasPlayed: false }
   const heldOpen = { ...unplayed, isIdle: false }
   const greedy = { ...lesson, network: 'greedy' }
-  expect(chooseClassToEvict([lesson, heldOpen, over, unplayed], 'school')).toBe(unplayed)
-  expect(chooseClassToEvict([lesson, heldOpen, over], 'school')).toBe(over)
+  expect(chooseClassToEvict([lesson, heldOpen, finished, unplayed], 'school')).toBe(unplayed)
+  expect(chooseClassToEvict([lesson, heldOpen, finished], 'school')).toBe(finished)
   expect(chooseClassToEvict([lesson, heldOpen], 'school')).toBe(heldOpen)
   expect(chooseClassToEvict([heldOpen, greedy, greedy, greedy], 'school')).toBe(greedy)
   expect(chooseClassToEvict([heldOpen, greedy, greedy, greedy], 'greedy')).toBeNull()
@@ -41,13 +41,13 @@ test('evicts an idle class first, then from the largest network, and never an ac
 })
 
 test('evicts a recently requested class only within the largest network, and after unrequested ones', () => {
-  const knockedAt = { network: 'school', isIdle: true, isRecentlyRequested: true, hasPlayed: false, students: 0 }
-  const forgotten = { ...knockedAt, isRecentlyRequested: false, hasPlayed: true }
-  const polled = { ...knockedAt, network: 'greedy', hasPlayed: true }
+  const requested = { network: 'school', isIdle: true, isRecentlyRequested: true, hasPlayed: false, students: 0 }
+  const unrequested = { ...requested, isRecentlyRequested: false, hasPlayed: true }
+  const polled = { ...requested, network: 'greedy', hasPlayed: true }
   const heldOpen = { ...polled, isIdle: false }
-  expect(chooseClassToEvict([knockedAt, polled, polled, forgotten], 'greedy')).toBe(forgotten)
-  expect(chooseClassToEvict([knockedAt, heldOpen, polled], 'greedy')).toBe(polled)
-  expect(chooseClassToEvict([knockedAt, heldOpen, heldOpen], 'greedy')).toBeNull()
+  expect(chooseClassToEvict([requested, polled, polled, unrequested], 'greedy')).toBe(unrequested)
+  expect(chooseClassToEvict([requested, heldOpen, polled], 'greedy')).toBe(polled)
+  expect(chooseClassToEvict([requested, heldOpen, heldOpen], 'greedy')).toBeNull()
 })
 
 test('reads a download once for all requesters, skips closed ones, and isolates classes', async () => {
@@ -59,8 +59,8 @@ test('reads a download once for all requesters, skips closed ones, and isolates 
     return new Uint8Array(10)
   }
   const downloads = new Downloads({ ...memoryStore(), readFacts }, 20)
-  const download = (classId: string, round: number, answer = slow) =>
-    downloads.facts({ classId, recordingId: `${classId}${round}`, round, cluster: 0, header: {} }, answer)
+  const download = (classId: string, round: number, response = slow) =>
+    downloads.facts({ classId, recordingId: `${classId}${round}`, round, cluster: 0, header: {} }, response)
   const pending = [download('A', 1), download('A', 1), download('A', 9, gone), download('A', 2)]
   gone.emit('close')
   await Promise.all(pending)

@@ -1,27 +1,27 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { parseReplayable, replay } from '#shared/recording/replay.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
-import { classOf, done, serve, startRound } from '../harness/classroom.ts'
+import { createTestClass, expectOk, startTestServer, startRound } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test('an unfinished round can be replayed once its class is closed for its age', async () => {
   const store = { ...memoryStore(), async close() {} }
-  let served = await serve({ store })
-  onTestFinished(() => served.stop())
-  const { opened, instructor, students } = await classOf(served.url, 1)
+  let server = await startTestServer({ store })
+  onTestFinished(() => server.stop())
+  const { opened, instructor, students } = await createTestClass(server.url, 1)
   await startRound(instructor, 5, false, { level: 'L2' })
-  await done(students[0]!.act({ kind: 'stand' }))
-  await served.stop()
+  await expectOk(students[0]!.act({ kind: 'stand' }))
+  await server.stop()
   // Close the class as the sweep does, whether it is in memory or dormant.
   await store.closeClass(opened.code, (await store.claim(opened.code)).ownerEpoch, Date.now())
 
-  served = await serve({ store })
+  server = await startTestServer({ store })
   const keys = [opened.secret]
-  const { rounds } = (await httpRequest<PlayedRounds>(served.url, `/api/classes/${opened.code}/recordings`, { keys }))
+  const { rounds } = (await httpRequest<PlayedRounds>(server.url, `/api/classes/${opened.code}/recordings`, { keys }))
     .body
   expect(rounds).toHaveLength(1)
-  const { text } = await httpRequest(served.url, `/api/recordings/${rounds[0]?.clusters[0]?.id}`, { keys })
+  const { text } = await httpRequest(server.url, `/api/recordings/${rounds[0]?.clusters[0]?.id}`, { keys })
   const replayed = replay(parseReplayable(text)!)
   expect(replayed).toMatchObject({ digestOk: true, damage: null })
   expect(replayed.facts.map(({ kind }) => kind)).toContain('sent')

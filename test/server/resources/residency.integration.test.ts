@@ -12,18 +12,18 @@ import { RECORDS_PER_READ } from '#server/store/limits.ts'
 import { storeErrors } from '#server/store/refusals.ts'
 import { until } from '../harness/classroom.ts'
 import { LONG_PLAN } from '../harness/long-plan.ts'
-import { sessionOf, Visitor } from '../harness/session.ts'
+import { createTestSession, FakePage } from '../harness/session.ts'
 
 const BUDGET_BYTES = 10_000_000
 
 /** Creates a class with a running round that already has some facts, on a fake clock. */
-async function playing(disk = createDiskLimits()) {
+async function startRunningClass(disk = createDiskLimits()) {
   let nowMs = 0
   const memory = new MemoryBudget(BUDGET_BYTES)
   const parts = { memory, disk, now: () => nowMs, gracePeriodMs: 10_000 }
-  const session = await sessionOf(parts)
-  const instructor = await Visitor.instructor(session)
-  const ana = await Visitor.student(session, 'Ana')
+  const session = await createTestSession(parts)
+  const instructor = await FakePage.instructor(session)
+  const ana = await FakePage.student(session, 'Ana')
   onTestFinished(() => session.dispose())
   await instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 })
   await instructor.command({ kind: 'brief' })
@@ -36,14 +36,14 @@ async function playing(disk = createDiskLimits()) {
     instructor,
     ana,
     memory,
-    pass: (ms: number): void => {
+    advance: (ms: number): void => {
       nowMs += ms
       memory.check()
     },
     end: async (): Promise<void> => {
       await instructor.command({ kind: 'pause' })
       await instructor.command({ kind: 'end' })
-      await until('the scores', () => ana.heard.score)
+      await until('the scores', () => ana.received.score)
     },
     restart: async (): Promise<ClassSession> => {
       await session.dispose()
@@ -55,48 +55,48 @@ async function playing(disk = createDiskLimits()) {
 }
 
 function tenant(network: string, heapBytes: number, isInUse = true): Tenant {
-  const made = { network, heapBytes, isInUse, check() {}, evict: () => void (made.heapBytes = 0) }
-  return made
+  const created = { network, heapBytes, isInUse, check() {}, evict: () => void (created.heapBytes = 0) }
+  return created
 }
 
 const factsIn = ({ round }: ClassSession) => [...round!.clusters[0]!.facts]
 
 test('keeps a round through a one-minute outage, unloads an unwatched one and reloads it paused', async () => {
-  const { session, instructor, ana, memory, pass } = await playing()
-  const shown = factsIn(session)
+  const { session, instructor, ana, memory, advance } = await startRunningClass()
+  const factsBefore = factsIn(session)
   instructor.leave()
-  pass(2 * UNWATCHED_MS)
+  advance(2 * UNWATCHED_MS)
   ana.leave()
-  pass(65_000)
+  advance(65_000)
   expect(session.round?.running).toBe(true)
-  pass(UNWATCHED_MS)
+  advance(UNWATCHED_MS)
   expect([session.round, memory.freeBytes]).toEqual([null, BUDGET_BYTES])
-  await ana.comeBack()
+  await ana.rejoin()
   await session.roundLoader.loading
   expect(session.round?.pauseReason).toMatch(/^Nobody was here/)
-  expect(factsIn(session).slice(0, shown.length)).toEqual(shown)
+  expect(factsIn(session).slice(0, factsBefore.length)).toEqual(factsBefore)
   expect(await instructor.command({ kind: 'resume' })).toBeNull()
 })
 
 test('unloads a finished round, retains its scores, and reloads it for an instructor', async () => {
-  const { session, ana, pass, end } = await playing()
+  const { session, ana, advance, end } = await startRunningClass()
   await end()
   const projector = buildProjectorView(session).clusters
   const facts = factsIn(session)
   const clustersInHeap = queryObjects(Cluster, { format: 'count' })
-  pass(LINGER_MS)
+  advance(LINGER_MS)
   expect(queryObjects(Cluster, { format: 'count' })).toBeLessThan(clustersInHeap)
   ana.leave()
-  await ana.comeBack()
+  await ana.rejoin()
   expect([buildProjectorView(session).clusters, session.round, session.roundLoader.loading]).toEqual([
     projector,
     null,
     null,
   ])
-  expect(ana.heard.score).toEqual([projector[0]!.score, projector[0]!.score])
-  const instructorView = await Visitor.instructor(session)
+  expect(ana.received.score).toEqual([projector[0]!.score, projector[0]!.score])
+  const instructorView = await FakePage.instructor(session)
   await session.roundLoader.loading
-  expect([factsIn(session), instructorView.heard.cockpit?.length]).toEqual([facts, 1])
+  expect([factsIn(session), instructorView.received.cockpit?.length]).toEqual([facts, 1])
 })
 
 test('evicts from the network that uses the most memory: unused rounds first, then the largest', () => {
@@ -108,7 +108,7 @@ test('evicts from the network that uses the most memory: unused rounds first, th
     tenant('greedy', 40),
     tenant('greedy', 5, false),
   ]
-  for (const one of all) memory.add(one)
+  for (const item of all) memory.add(item)
   memory.check()
   expect(all.map(({ heapBytes }) => heapBytes)).toEqual([45, 2, 30, 0, 0])
 })
@@ -116,23 +116,23 @@ test('evicts from the network that uses the most memory: unused rounds first, th
 test.each(['waits', 'is ended'])(
   'a round that does not fit reports so, %s, and is reloaded once memory is free',
   async how => {
-    const { session, instructor, memory, pass } = await playing()
+    const { session, instructor, memory, advance } = await startRunningClass()
     const other = tenant('other', BUDGET_BYTES)
     session.roundLoader.evict()
     memory.add(other)
-    pass(1)
+    advance(1)
     expect(buildProjectorView(session)).toMatchObject({ loadState: 'no-room', paused: true })
     expect(await instructor.command({ kind: 'resume' })).toMatch(/no memory/)
     if (how === 'is ended') await instructor.command({ kind: 'end' })
     memory.delete(other)
-    pass(1)
+    advance(1)
     await session.roundLoader.loading
     expect([session.record.phase, session.round?.over]).toEqual(how === 'waits' ? ['round', false] : ['debrief', true])
   },
 )
 
 test('reads no log at startup, loads a round in batches and retries after a store error', async () => {
-  const { session, instructor, pass, end, restart } = await playing()
+  const { session, instructor, advance, end, restart } = await startRunningClass()
   for (let n = 0; n < RECORDS_PER_READ; n++) await instructor.command({ kind: 'speed', speed: 1 })
   await end()
   const read = vi.spyOn(session.store, 'read')
@@ -143,7 +143,7 @@ test('reads no log at startup, loads a round in batches and retries after a stor
   expect(buildProjectorView(again).loadState).toBe('reading')
   await again.roundLoader.loading
   expect(buildProjectorView(again).loadState).toBe('reading')
-  pass(1_000)
+  advance(1_000)
   await again.roundLoader.loading
   expect([buildProjectorView(again).loadState, factsIn(again), again.log.lastSeq]).toEqual([
     '',
@@ -154,7 +154,7 @@ test('reads no log at startup, loads a round in batches and retries after a stor
 })
 
 test('reports a debrief of another version as unreadable', async () => {
-  const { session, end, restart } = await playing()
+  const { session, end, restart } = await startRunningClass()
   await end()
   const [stored] = await session.store.listRecordings(session.id)
   vi.spyOn(session.store, 'listRecordings').mockResolvedValue([{ ...stored!, header: { simVersion: 0 } }])
@@ -165,18 +165,18 @@ test('reports a debrief of another version as unreadable', async () => {
 })
 
 test('warns near the disk quota, then ends the round and refuses new ones, even after a restart', async () => {
-  const { session, instructor, ana, restart } = await playing(createDiskLimits(100_000))
+  const { session, instructor, ana, restart } = await startRunningClass(createDiskLimits(100_000))
   await instructor.command({ kind: 'pause' })
   for (let n = 0; n < 40; n++) await instructor.command(LONG_PLAN)
-  await until('the debrief', () => ana.heard.score)
-  expect(instructor.heard.notice?.map(({ text }) => text)).toEqual([
+  await until('the debrief', () => ana.received.score)
+  expect(instructor.received.notice?.map(({ text }) => text)).toEqual([
     expect.stringMatching(/most of its/),
     session.quota.refusal,
   ])
-  expect(ana.heard.notice?.at(-1)?.text).toMatch(/has used its 0.1 MB/)
+  expect(ana.received.notice?.at(-1)?.text).toMatch(/has used its 0.1 MB/)
   await instructor.command({ kind: 'brief' })
   expect(await instructor.command({ kind: 'start', chaos: false })).toMatch(/has used its/)
   const again = await restart()
-  await Visitor.instructor(again)
+  await FakePage.instructor(again)
   expect(again.quota.refusal).toMatch(/has used its/)
 })

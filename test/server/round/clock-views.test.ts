@@ -20,7 +20,7 @@ type SentMessage = { [K in keyof ToClient]: { type: K; body: ToClient[K] } }[key
  * Creates a cluster that allows clock faults, without a disk or sockets. There are no actions or clients, so only clock
  * updates are sent.
  */
-function still(): { put(input: Input): SentMessage[]; sent: SentMessage[]; cluster: Cluster } {
+function createQuietCluster(): { submit(input: Input): SentMessage[]; sent: SentMessage[]; cluster: Cluster } {
   const registry = scenarios as { [id: string]: Mission }
   const bendable = { ...election, id: 'bendable', bentClocks: true } as unknown as Mission
   registry['bendable'] = bendable
@@ -49,7 +49,7 @@ function still(): { put(input: Input): SentMessage[]; sent: SentMessage[]; clust
   return {
     cluster,
     sent,
-    put: input => {
+    submit: input => {
       sent.length = 0
       cluster.sim.submit(input)
       view.flush(page)
@@ -67,10 +67,10 @@ const bump = (atMs: number, byMs: number, node = 'A', durationMs: number | null 
 })
 
 test('sends a running node its new clock immediately after a jump, and nothing else', () => {
-  const { put, cluster } = still()
+  const { submit, cluster } = createQuietCluster()
   const clockMs = (): number => cluster.sim.self(0).clockMs
   const before = clockMs()
-  expect(put(bump(1_000, 7_000))).toEqual([
+  expect(submit(bump(1_000, 7_000))).toEqual([
     {
       type: 'step',
       body: {
@@ -81,26 +81,26 @@ test('sends a running node its new clock immediately after a jump, and nothing e
     },
   ])
   // Healing moves the clock back. Another node's clock fault and a network fault send nothing.
-  expect(put({ kind: 'heal', atMs: 2_000, id: 'bump 1000' })).toMatchObject([
+  expect(submit({ kind: 'heal', atMs: 2_000, id: 'bump 1000' })).toMatchObject([
     { type: 'step', body: { clockMs: before + 2_000 } },
   ])
-  expect(put(bump(3_000, 9_000, 'B'))).toEqual([])
+  expect(submit(bump(3_000, 9_000, 'B'))).toEqual([])
   expect(
-    put({ kind: 'fault', atMs: 3_500, id: 'x', type: 'hold', params: { from: ['A'], to: ['B'] }, durationMs: null }),
+    submit({ kind: 'fault', atMs: 3_500, id: 'x', type: 'hold', params: { from: ['A'], to: ['B'] }, durationMs: null }),
   ).toEqual([])
-  put(bump(4_000, -4_000, 'A', 100))
+  submit(bump(4_000, -4_000, 'A', 100))
   // The clock stays skewed after the fault expires. Setting the clocks updates only the nodes that it moves.
-  expect(put({ kind: 'bookmark', atMs: 5_000, text: '' })).toEqual([])
-  expect(put({ kind: 'halt', atMs: 5_500 })).toEqual([])
-  expect(put({ kind: 'set-clocks', atMs: 6_000 })).toMatchObject([
+  expect(submit({ kind: 'bookmark', atMs: 5_000, text: '' })).toEqual([])
+  expect(submit({ kind: 'halt', atMs: 5_500 })).toEqual([])
+  expect(submit({ kind: 'set-clocks', atMs: 6_000 })).toMatchObject([
     { type: 'step', body: { clockMs: before + 6_000, visibleFacts: [] } },
   ])
-  expect(put({ kind: 'set-clocks', atMs: 6_500 })).toEqual([])
+  expect(submit({ kind: 'set-clocks', atMs: 6_500 })).toEqual([])
 })
 
 test('sends an update at each flip of a strobe, and at the start and end of a drift', () => {
-  const { put } = still()
-  put({
+  const { submit } = createQuietCluster()
+  submit({
     kind: 'fault',
     atMs: 1_000,
     id: 's',
@@ -108,10 +108,12 @@ test('sends an update at each flip of a strobe, and at the start and end of a dr
     params: { nodes: ['A'], byMs: 4_000, everyMs: 2_000 },
     durationMs: 7_000,
   })
-  const shown = [2_000, 3_000, 4_000, 5_000, 6_000, 8_000].map(atMs => put({ kind: 'bookmark', atMs, text: '' }).length)
-  expect(shown).toEqual([0, 1, 0, 1, 0, 1])
+  const messageCounts = [2_000, 3_000, 4_000, 5_000, 6_000, 8_000].map(
+    atMs => submit({ kind: 'bookmark', atMs, text: '' }).length,
+  )
+  expect(messageCounts).toEqual([0, 1, 0, 1, 0, 1])
   expect(
-    put({
+    submit({
       kind: 'fault',
       atMs: 9_000,
       id: 'd',
@@ -120,24 +122,24 @@ test('sends an update at each flip of a strobe, and at the start and end of a dr
       durationMs: 10_000,
     }),
   ).toHaveLength(1)
-  expect(put({ kind: 'bookmark', atMs: 18_999, text: '' })).toEqual([])
-  expect(put({ kind: 'bookmark', atMs: 19_000, text: '' })).toHaveLength(1)
+  expect(submit({ kind: 'bookmark', atMs: 18_999, text: '' })).toEqual([])
+  expect(submit({ kind: 'bookmark', atMs: 19_000, text: '' })).toHaveLength(1)
 })
 
 test('sends a paused node no clock changes, and the current clock when it resumes', () => {
-  const { put, cluster, sent } = still()
+  const { submit, cluster, sent } = createQuietCluster()
   const before = cluster.sim.self(0).clockMs
   expect(
-    put({ kind: 'fault', atMs: 1_000, id: 'p', type: 'pause', params: { nodes: ['A'] }, durationMs: 30_000 }),
+    submit({ kind: 'fault', atMs: 1_000, id: 'p', type: 'pause', params: { nodes: ['A'] }, durationMs: 30_000 }),
   ).toEqual([{ type: 'frozen', body: { frozen: true } }])
-  expect(put(bump(5_000, 20_000))).toEqual([])
-  expect(put({ kind: 'set-clocks', atMs: 6_000 })).toEqual([])
-  expect(put(bump(7_000, -3_000))).toEqual([])
+  expect(submit(bump(5_000, 20_000))).toEqual([])
+  expect(submit({ kind: 'set-clocks', atMs: 6_000 })).toEqual([])
+  expect(submit(bump(7_000, -3_000))).toEqual([])
   expect(sent).toEqual([])
   // A fresh snapshot does not reveal them either.
   const view = new SeatView(cluster, 0)
   expect(view.snapshot()).toMatchObject({ frozen: true, self: { clockMs: before + 1_000 } })
-  expect(put({ kind: 'heal', atMs: 10_000, id: 'p' })).toMatchObject([
+  expect(submit({ kind: 'heal', atMs: 10_000, id: 'p' })).toMatchObject([
     { type: 'step', body: { clockMs: before + 10_000 + 20_000 - 3_000 } },
     { type: 'frozen', body: { frozen: false } },
   ])

@@ -11,10 +11,10 @@ afterEach(() => {
 
 test('sends at most one snapshot every 5 s, and none after the page has left', () => {
   const view = new InstructorFeed([], { round: 1, mission: 'election', level: 'L2' })
-  const shown: number[] = []
+  const snapshotTimes: number[] = []
   const page = {
     send: (kind: string) => {
-      if (kind === 'cockpit') shown.push(performance.now())
+      if (kind === 'cockpit') snapshotTimes.push(performance.now())
     },
   } as unknown as Page
   const beganMs = performance.now()
@@ -23,9 +23,9 @@ test('sends at most one snapshot every 5 s, and none after the page has left', (
     requestSnapshot()
     vi.advanceTimersByTime(200)
   }
-  expect(shown.map(atMs => Math.round(atMs - beganMs))).toEqual([0, 5_000, 10_000])
+  expect(snapshotTimes.map(atMs => Math.round(atMs - beganMs))).toEqual([0, 5_000, 10_000])
   requestSnapshot()
   view.unsubscribe(page)
   vi.advanceTimersByTime(60_000)
-  expect(shown).toHaveLength(3)
+  expect(snapshotTimes).toHaveLength(3)
 })

@@ -48,17 +48,17 @@ function slowStore(
   draw: (max: number) => number,
   honesty: Honesty,
   stored: readonly StoredRecord[] = [],
-): { store: Store; durable: StoredRecord[]; underWay(): readonly NewRecord[] } {
+): { store: Store; durable: StoredRecord[]; inFlight(): readonly NewRecord[] } {
   const durable: StoredRecord[] = [...stored]
-  let out: readonly NewRecord[] = []
+  let writing: readonly NewRecord[] = []
   const cached: (readonly NewRecord[])[] = []
   const persist = (records: readonly NewRecord[]): void => {
     for (const record of records)
       durable.push({ ...record, body: JSON.parse(JSON.stringify(record.body)) as object, seq: durable.length + 1 })
   }
   const wait = (ms: number): Promise<void> =>
-    new Promise(wake => {
-      setTimeout(wake, ms)
+    new Promise(resolve => {
+      setTimeout(resolve, ms)
     })
   const store: Store = {
     ...memoryStore(),
@@ -70,28 +70,28 @@ function slowStore(
         // Persist in order, but only after acknowledging.
         cached.push(records)
         setTimeout(() => {
-          for (const one of cached.splice(0, 1)) persist(one)
+          for (const item of cached.splice(0, 1)) persist(item)
         }, 2_000)
         await wait(1)
         return { lastSeq: firstSeq + records.length - 1 }
       }
-      out = records
+      writing = records
       await wait(slow)
-      const fate = draw(25)
-      out = []
-      if (fate === 0) throw new StoreError('overloaded', 'Too much is waiting.')
-      if (fate !== 1) persist(records)
+      const outcome = draw(25)
+      writing = []
+      if (outcome === 0) throw new StoreError('overloaded', 'Too much is waiting.')
+      if (outcome !== 1) persist(records)
       // A write that reports a failure may or may not be stored.
-      if (fate === 1 || fate === 2) throw new StoreError('storage-failed', 'The disk failed.')
+      if (outcome === 1 || outcome === 2) throw new StoreError('storage-failed', 'The disk failed.')
       return { lastSeq: durable.length }
     },
     lastSeq: async () => durable.length,
   }
-  return { store, durable, underWay: () => out }
+  return { store, durable, inFlight: () => writing }
 }
 
-interface Played {
-  shown: Fact[]
+interface KilledRun {
+  displayed: Fact[]
   acknowledged: number[]
   durable: StoredRecord[]
   log: ClassLog
@@ -120,7 +120,7 @@ afterEach(() => {
   for (const round of rounds.splice(0)) round.dispose()
 })
 
-function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, shown: Fact[]): Round {
+function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, displayed: Fact[]): Round {
   const round = new Round(
     [{ header: header(seed), entries: entriesOf(stored, 1, 0) }],
     1,
@@ -149,7 +149,7 @@ function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, s
           : type === 'facts'
             ? (body as { facts: PackedFact[] }).facts
             : []
-      shown.push(...packedFacts.map(fact => unpacker.unpack(fact)))
+      displayed.push(...packedFacts.map(fact => unpacker.unpack(fact)))
     },
   })
   rounds.push(round)
@@ -157,13 +157,17 @@ function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, s
 }
 
 /** Plays part of a round with random actions, faults, pauses, steps and speed changes, then kills it. */
-async function playUntilKilled(seed: number, honesty: Honesty, stored: readonly StoredRecord[] = []): Promise<Played> {
+async function playUntilKilled(
+  seed: number,
+  honesty: Honesty,
+  stored: readonly StoredRecord[] = [],
+): Promise<KilledRun> {
   const draw = createRng(seed + stored.length)
-  const { store, durable, underWay } = slowStore(draw, honesty, stored)
+  const { store, durable, inFlight } = slowStore(draw, honesty, stored)
   const log = new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} })
   log.load(stored)
-  const shown: Fact[] = []
-  const round = roundOn(log, stored, seed, shown)
+  const displayed: Fact[] = []
+  const round = roundOn(log, stored, seed, displayed)
   const acknowledged: number[] = []
   let seq = log.nextSeq('somebody') - 1
   const submit = (work: (requestId: { author: string; seq: number }) => Promise<unknown>): void => {
@@ -179,7 +183,7 @@ async function playUntilKilled(seed: number, honesty: Honesty, stored: readonly 
   const until = 20 + draw(150)
   for (let n = 0; n < until; n++) {
     const seat = draw(2)
-    const things: (() => void)[] = [
+    const moves: (() => void)[] = [
       () => submit(requestId => round.act(0, seat, { kind: 'stand' }, requestId)),
       () =>
         submit(requestId => round.act(0, seat, { kind: 'set-timeout', timeoutMs: 10_000 + draw(9_000) }, requestId)),
@@ -208,18 +212,18 @@ async function playUntilKilled(seed: number, honesty: Honesty, stored: readonly 
         if (!round.running) submit(requestId => round.run(requestId))
       },
     ]
-    things[draw(things.length)]!()
+    moves[draw(moves.length)]!()
     await vi.advanceTimersByTimeAsync(draw(400))
   }
   // Kill the round. The write in flight is either stored completely or not at all.
   round.dispose()
   const left = [...durable]
-  if (draw(2) === 0) for (const record of underWay()) left.push({ ...record, seq: left.length + 1 })
-  return { shown, acknowledged, durable: left, log, round }
+  if (draw(2) === 0) for (const record of inFlight()) left.push({ ...record, seq: left.length + 1 })
+  return { displayed, acknowledged, durable: left, log, round }
 }
 
 /** Restores the round and lists the displayed facts and acknowledged inputs that were lost. Empty if none was. */
-function takenBack({ shown, acknowledged, durable }: Played, seed: number): string[] {
+function findLostState({ displayed, acknowledged, durable }: KilledRun, seed: number): string[] {
   const again: Fact[] = []
   const restored = roundOn(
     new ClassLog(memoryStore(), 'CLASS2', 2, { failed() {}, recovered() {}, lost() {} }),
@@ -228,42 +232,43 @@ function takenBack({ shown, acknowledged, durable }: Played, seed: number): stri
     again,
   )
   const facts = restored.clusters[0]!.facts
-  const wrong: string[] = []
-  if (restored.running) wrong.push('it runs')
-  const differs = shown.findIndex((fact, n) => !isDeepEqual(fact, facts[n]))
-  if (differs >= 0) wrong.push(`fact ${differs} was ${shown[differs]!.kind}, is ${facts[differs]?.kind ?? 'not there'}`)
-  const logged = new Set(durable.filter(one => one.author === 'somebody').map(one => one.clientSeq))
-  for (const seq of acknowledged) if (!logged.has(seq)) wrong.push(`input ${seq} was acknowledged`)
+  const problems: string[] = []
+  if (restored.running) problems.push('it runs')
+  const differs = displayed.findIndex((fact, n) => !isDeepEqual(fact, facts[n]))
+  if (differs >= 0)
+    problems.push(`fact ${differs} was ${displayed[differs]!.kind}, is ${facts[differs]?.kind ?? 'not there'}`)
+  const logged = new Set(durable.filter(item => item.author === 'somebody').map(item => item.clientSeq))
+  for (const seq of acknowledged) if (!logged.has(seq)) problems.push(`input ${seq} was acknowledged`)
   restored.dispose()
-  return wrong
+  return problems
 }
 
 describe('durability of a round', () => {
   test.each(SEEDS)('seed %i: a kill loses no displayed fact and no acknowledged input', async seed => {
     const played = await playUntilKilled(seed, 'honest')
-    expect(takenBack(played, seed)).toEqual([])
+    expect(findLostState(played, seed)).toEqual([])
     // The displayed facts are a prefix of the cluster's facts.
-    expect(played.shown).toEqual(played.round.clusters[0]!.facts.slice(0, played.shown.length))
+    expect(played.displayed).toEqual(played.round.clusters[0]!.facts.slice(0, played.displayed.length))
     // Kill again, starting from the log that the first kill left.
     const again = await playUntilKilled(seed, 'honest', played.durable)
-    expect(again.shown.length).toBeGreaterThanOrEqual(played.shown.length)
-    expect(JSON.stringify(again.shown.slice(0, played.shown.length))).toBe(JSON.stringify(played.shown))
-    expect(takenBack(again, seed)).toEqual([])
+    expect(again.displayed.length).toBeGreaterThanOrEqual(played.displayed.length)
+    expect(JSON.stringify(again.displayed.slice(0, played.displayed.length))).toBe(JSON.stringify(played.displayed))
+    expect(findLostState(again, seed)).toEqual([])
     const planned = again.durable.flatMap(({ body }) => /"id":"(plan\d)"/.exec(JSON.stringify(body))?.[1] ?? [])
     expect(new Set(planned).size).toBe(planned.length)
   })
 
   test('detects a disk that acknowledges writes before they are durable', async () => {
-    const wrong: string[] = []
-    for (const seed of SEEDS) wrong.push(...takenBack(await playUntilKilled(seed, 'says so before it is'), seed))
-    expect(wrong.some(one => one.startsWith('fact'))).toBe(true)
-    expect(wrong.some(one => one.startsWith('input'))).toBe(true)
+    const problems: string[] = []
+    for (const seed of SEEDS) problems.push(...findLostState(await playUntilKilled(seed, 'says so before it is'), seed))
+    expect(problems.some(item => item.startsWith('fact'))).toBe(true)
+    expect(problems.some(item => item.startsWith('input'))).toBe(true)
   })
 
   test('never advances past the durable watermark, and skips the time spent waiting for the disk', async () => {
     const { store } = slowStore(max => Math.min(5, max - 1), 'honest')
     let disk = Promise.resolve()
-    let works = (): void => {}
+    let unblockDisk = (): void => {}
     const log = new ClassLog(
       {
         ...store,
@@ -277,13 +282,13 @@ describe('durability of a round', () => {
       { failed() {}, recovered() {}, lost() {} },
     )
     const round = roundOn(log, [], 7, [])
-    const going = round.run(null)
+    const started = round.run(null)
     await vi.advanceTimersByTimeAsync(50)
-    await going
+    await started
     await vi.advanceTimersByTimeAsync(2_000)
     expect(round.elapsedMs).toBeGreaterThan(1_900)
     disk = new Promise(resolve => {
-      works = resolve
+      unblockDisk = resolve
     })
     await vi.advanceTimersByTimeAsync(5_000)
     // An action must not advance the simulation past the durable log.
@@ -295,12 +300,12 @@ describe('durability of a round', () => {
     expect(round.elapsedMs).toBeLessThanOrEqual(durableMs)
     expect(durableMs).toBeLessThan(4_000)
     // No watermarks piled up during the stall, which a restore would have to run through.
-    works()
+    unblockDisk()
     await vi.advanceTimersByTimeAsync(200)
     expect(round.clusters[0]!.durableMs).toBeLessThan(4_000)
-    const going2 = round.run(null)
+    const resumed = round.run(null)
     await vi.advanceTimersByTimeAsync(1_000)
-    await going2
+    await resumed
     expect(round.elapsedMs).toBeGreaterThan(nowMs + 700)
     expect(round.elapsedMs).toBeLessThan(5_000)
     round.dispose()
@@ -309,8 +314,8 @@ describe('durability of a round', () => {
   test('applies a fault and ends a round that was paused right after an action', async () => {
     const { store, durable } = slowStore(max => Math.min(5, max - 1), 'honest')
     const log = new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} })
-    const shown: Fact[] = []
-    const round = roundOn(log, [], 7, shown)
+    const displayed: Fact[] = []
+    const round = roundOn(log, [], 7, displayed)
     const requestId: Promise<unknown>[] = [round.run(null)]
     await vi.advanceTimersByTimeAsync(500)
     requestId.push(round.changeSpeed(4, null))
@@ -324,14 +329,14 @@ describe('durability of a round', () => {
       ),
     )
     await vi.advanceTimersByTimeAsync(500)
-    expect(shown.map(fact => fact.kind)).toEqual(expect.arrayContaining(['acted', 'crashed']))
+    expect(displayed.map(fact => fact.kind)).toEqual(expect.arrayContaining(['acted', 'crashed']))
     requestId.push(round.end(null))
     await vi.advanceTimersByTimeAsync(500)
     await Promise.all(requestId)
     expect(round.over).toBe(true)
     expect(durable.at(-1)!.body).toMatchObject({
       t: 'closed',
-      facts: shown.length,
+      facts: displayed.length,
       digest: round.clusters[0]!.sim.digest(),
     })
   })
@@ -353,21 +358,21 @@ describe('durability of a round', () => {
   test("runs each fault of the mission's plan once and on time, until a halt cancels the plan", async () => {
     const { store, durable } = slowStore(max => Math.min(5, max - 1), 'honest')
     const log = new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} })
-    const shown: Fact[] = []
+    const displayed: Fact[] = []
     // With this seed no fault has to wait for a leader.
     const seed = 13
-    const round = roundOn(log, [], seed, shown)
+    const round = roundOn(log, [], seed, displayed)
     const requestId: Promise<unknown>[] = [round.run(null), round.changeSpeed(4, null)]
     await vi.advanceTimersByTimeAsync(36_000)
-    const started = () => shown.flatMap(fact => (fact.kind === 'fault-started' ? [[fact.fault, fact.atMs]] : []))
+    const started = () => displayed.flatMap(fact => (fact.kind === 'fault-started' ? [[fact.fault, fact.atMs]] : []))
     const chaos = missionSteps(scenarios['election']!, seed, 300_000)
-    expect(started()).toEqual(chaos.slice(0, 2).map((one, n) => [`plan${n}`, one.atMs]))
+    expect(started()).toEqual(chaos.slice(0, 2).map((item, n) => [`plan${n}`, item.atMs]))
     requestId.push(round.halt(round.clusters, null))
     await vi.advanceTimersByTimeAsync(40_000)
     await Promise.all(requestId)
     expect(started()).toHaveLength(2)
     expect(round.over).toBe(true)
-    expect(shown.at(-1)).toMatchObject({ kind: 'ended', atMs: 300_000 })
+    expect(displayed.at(-1)).toMatchObject({ kind: 'ended', atMs: 300_000 })
     expect(durable.at(-1)!.body).toMatchObject({ t: 'closed', atMs: 300_000 })
   })
 })

@@ -17,24 +17,24 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { until } from '../harness/classroom.ts'
-import { sessionOf, Visitor } from '../harness/session.ts'
+import { createTestSession, FakePage } from '../harness/session.ts'
 
 const mission = scenarios['quorum-store'] as Mission
 const settings = createSettings(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
 const EXTENDED: Input = { kind: 'extend', atMs: 50_000, toMs: 120_000 }
 
 /** Creates a round of two clusters, paused at its start. */
-async function pausedRound(minutes: number): Promise<{ session: ClassSession; instructor: Visitor; round: Round }> {
-  const session = await sessionOf({ newSeed: () => 1, now: () => 0 })
-  const instructor = await Visitor.instructor(session)
-  for (const name of ['Ada', 'Ben', 'Cy', 'Di']) await Visitor.student(session, name)
+async function pausedRound(minutes: number): Promise<{ session: ClassSession; instructor: FakePage; round: Round }> {
+  const session = await createTestSession({ newSeed: () => 1, now: () => 0 })
+  const instructor = await FakePage.instructor(session)
+  for (const name of ['Ada', 'Ben', 'Cy', 'Di']) await FakePage.student(session, name)
   await instructor.command({ kind: 'set-up', scenario: mission.id, level: 'L2', clusterSize: 3, minutes })
   for (const kind of ['brief', 'start', 'pause'] as const)
     expect(await instructor.command(kind === 'start' ? { kind, chaos: false } : { kind })).toBeNull()
   return { session, instructor, round: session.round as Round }
 }
 
-async function stepTo(instructor: Visitor, round: Round, atMs: number): Promise<void> {
+async function stepTo(instructor: FakePage, round: Round, atMs: number): Promise<void> {
   while (round.elapsedMs < atMs && !round.over) await instructor.command({ kind: 'step', cluster: null })
 }
 
@@ -78,12 +78,12 @@ test('restores a round within its extra minute and ends it at the new time', () 
 test('applies an extension at the last millisecond only if it is persisted', () => {
   for (const isDurable of [true, false]) {
     const { cluster, due } = restored({ t: 'watermark', toMs: 59_999 })
-    const place = cluster.enqueue({ ...EXTENDED, atMs: 60_000 })
+    const slot = cluster.enqueue({ ...EXTENDED, atMs: 60_000 })
     cluster.durableMs = 60_000
     cluster.pace.set(60_000, 0)
     cluster.advance(0)
     expect([due, cluster.durationMs]).toEqual([[], 60_000])
-    place.settle(isDurable)
+    slot.settle(isDurable)
     cluster.advance(0)
     expect(due).toEqual(isDurable ? [] : [{ kind: 'end', atMs: 60_000 }])
   }

@@ -3,12 +3,20 @@ import { StoreError } from '#server/store/types.ts'
 import type { Store, StoreErrorCode } from '#server/store/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { classOf, done, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
-import type { Served } from '../harness/classroom.ts'
+import {
+  createTestClass,
+  expectOk,
+  joinAt,
+  openClassAt,
+  startTestServer,
+  startRound,
+  until,
+} from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /** The error with which each store call should fail, if any. */
-let trouble: { append?: StoreErrorCode; lastSeq?: StoreErrorCode; updateBody?: StoreErrorCode } = {}
+let failures: { append?: StoreErrorCode; lastSeq?: StoreErrorCode; updateBody?: StoreErrorCode } = {}
 const memory = memoryStore()
 const fail = (code: StoreErrorCode | undefined): void => {
   if (code !== undefined) throw new StoreError(code, 'The test wants it so.')
@@ -16,21 +24,21 @@ const fail = (code: StoreErrorCode | undefined): void => {
 const store: Store = {
   ...memory,
   append: async (...args) => {
-    fail(trouble.append)
+    fail(failures.append)
     return memory.append(...args)
   },
   lastSeq: async (...args) => {
-    fail(trouble.lastSeq)
+    fail(failures.lastSeq)
     return memory.lastSeq(...args)
   },
   updateBody: async (...args) => {
-    fail(trouble.updateBody)
+    fail(failures.updateBody)
     return memory.updateBody(...args)
   },
 }
 
 const registry = scenarios as { [id: string]: Mission }
-let served: Served
+let server: TestServer
 const printed: string[] = []
 beforeAll(async () => {
   vi.spyOn(process.stderr, 'write').mockImplementation(text => {
@@ -47,46 +55,46 @@ beforeAll(async () => {
       return election.timers(self)
     },
   }
-  served = await serve({ store })
+  server = await startTestServer({ store })
 })
 afterEach(() => {
-  trouble = {}
+  failures = {}
   printed.length = 0
 })
 afterAll(async () => {
-  await served.stop()
+  await server.stop()
   vi.restoreAllMocks()
   delete registry['faulty']
 })
 
 describe('when the disk fails', () => {
   test('pauses the round with a reason, refuses the unstored action, and can resume', async () => {
-    const { instructor, students } = await classOf(served.url, 1)
+    const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
-    await done(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
-    trouble = { append: 'storage-failed', lastSeq: 'storage-failed' }
-    const answer = students[0]!.act({ kind: 'set-timeout', timeoutMs: 44_000 })
-    expect((await instructor.first('notice', one => one.kind === 'warning')).text).toMatch(/cannot write to its disk/)
+    await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
+    failures = { append: 'storage-failed', lastSeq: 'storage-failed' }
+    const reply = students[0]!.act({ kind: 'set-timeout', timeoutMs: 44_000 })
+    expect((await instructor.first('notice', item => item.kind === 'warning')).text).toMatch(/cannot write to its disk/)
     expect((await students[0]!.first('notice')).text).toMatch(/cannot write to its disk/)
     await until(
       'the pause, and why',
       () => instructor.lobby.paused && /cannot write to its disk/.test(instructor.lobby.whyPaused),
     )
-    trouble = {}
-    await instructor.first('notice', one => /works again/.test(one.text))
+    failures = {}
+    await instructor.first('notice', item => /works again/.test(item.text))
     await until('the new reason', () => /works again/.test(students[0]!.lobby.whyPaused))
-    expect(await answer).toEqual({
+    expect(await reply).toEqual({
       ok: false,
       reason: 'The server could not write this down, so it was not done. Try again.',
     })
-    await done(instructor.command({ kind: 'resume' }))
+    await expectOk(instructor.command({ kind: 'resume' }))
     await until('no reason', () => !instructor.lobby.paused && instructor.lobby.whyPaused === '')
-    await done(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
-    await done(instructor.command({ kind: 'pause' }))
+    await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
+    await expectOk(instructor.command({ kind: 'pause' }))
     await until('a pause that needs none', () => instructor.lobby.paused && instructor.lobby.whyPaused === '')
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     const facts = await until('the end', () => {
-      const all = instructor.all('facts').flatMap(one => one.facts)
+      const all = instructor.all('facts').flatMap(item => item.facts)
       return all.some(fact => fact.kind === 'ended') ? all : null
     })
     const values = facts.flatMap(fact =>
@@ -96,43 +104,43 @@ describe('when the disk fails', () => {
   })
 
   test('reports a full disk as full, not as recovered', async () => {
-    const { instructor, students } = await classOf(served.url, 1)
+    const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
-    trouble = { append: 'storage-full' }
+    failures = { append: 'storage-full' }
     expect(await students[0]!.act({ kind: 'stand' })).toMatchObject({ ok: false })
-    expect((await instructor.first('notice', one => one.kind === 'info')).text).toBe(
+    expect((await instructor.first('notice', item => item.kind === 'info')).text).toBe(
       'The disk of the server is full. Make room there, then press Go on.',
     )
     await until('why it stands still', () => /is full/.test(instructor.lobby.whyPaused))
-    trouble = {}
-    await done(instructor.command({ kind: 'end' }))
+    failures = {}
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 
   test('refuses an action when the store is overloaded, without pausing', async () => {
-    const { instructor, students } = await classOf(served.url, 1)
+    const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
-    trouble = { append: 'overloaded' }
+    failures = { append: 'overloaded' }
     expect(await students[0]!.act({ kind: 'stand' })).toEqual({
       ok: false,
       reason: 'The server has too much to write. Try again in a moment.',
     })
-    trouble = {}
+    failures = {}
     expect(await students[0]!.act({ kind: 'stand' })).toEqual({ ok: true })
     expect(instructor.lobby.paused).toBe(false)
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 
   test('refuses a newcomer who cannot be stored and leaves no partial roster entry', async () => {
-    const { opened, instructor } = await classOf(served.url, 0)
-    trouble = { updateBody: 'storage-failed' }
-    await expect(joinAt(served.url, opened.code, { role: 'student', name: 'Ada' })).rejects.toMatchObject({ code: 503 })
+    const { opened, instructor } = await createTestClass(server.url, 0)
+    failures = { updateBody: 'storage-failed' }
+    await expect(joinAt(server.url, opened.code, { role: 'student', name: 'Ada' })).rejects.toMatchObject({ code: 503 })
     expect(await instructor.command({ kind: 'brief' })).toMatchObject({ ok: false })
-    trouble = {}
-    const ada = await joinAt(served.url, opened.code, { role: 'student', name: 'Ada' })
+    failures = {}
+    const ada = await joinAt(server.url, opened.code, { role: 'student', name: 'Ada' })
     expect(ada.lobby.here).toBe(1)
     expect(
       [...instructor.lobby.clusters]
-        .flatMap(one => [...one.seats])
+        .flatMap(item => [...item.seats])
         .filter(seat => seat.name !== '')
         .map(seat => seat.name),
     ).toEqual(['Ada'])
@@ -142,42 +150,42 @@ describe('when the disk fails', () => {
   })
 
   test('stops serving a class that another server has acquired, without affecting others', async () => {
-    const one = await classOf(served.url, 1)
-    const other = await classOf(served.url, 1)
-    await startRound(one.instructor, 3)
-    await memory.claim(one.opened.code)
-    await until('the line', () => one.students[0]!.closed)
+    const item = await createTestClass(server.url, 1)
+    const other = await createTestClass(server.url, 1)
+    await startRound(item.instructor, 3)
+    await memory.claim(item.opened.code)
+    await until('the line', () => item.students[0]!.closed)
     expect(printed.join('')).toMatch(
-      new RegExp(`"class":"${one.opened.code}","msg":"The class is not served here any more`),
+      new RegExp(`"class":"${item.opened.code}","msg":"The class is not served here any more`),
     )
-    expect((await fetch(`${served.url}/api/classes/${one.opened.code}`)).status).toBe(404)
+    expect((await fetch(`${server.url}/api/classes/${item.opened.code}`)).status).toBe(404)
     await startRound(other.instructor, 3)
-    await done(other.students[0]!.act({ kind: 'stand' }))
-    await done(other.instructor.command({ kind: 'end' }))
+    await expectOk(other.students[0]!.act({ kind: 'stand' }))
+    await expectOk(other.instructor.command({ kind: 'end' }))
   })
 })
 
 describe('on an internal error', () => {
   test('stops only the affected round, which can still be ended', async () => {
-    const one = await classOf(served.url, 1)
-    const other = await classOf(served.url, 1)
+    const item = await createTestClass(server.url, 1)
+    const other = await createTestClass(server.url, 1)
     await startRound(other.instructor, 3)
-    await done(one.instructor.command({ kind: 'set-up', scenario: 'faulty', level: 'L0', clusterSize: 3 }))
-    await done(one.instructor.command({ kind: 'brief' }))
-    await done(one.instructor.command({ kind: 'start', chaos: false }))
-    one.students[0]!.room.send('act', { seq: 1, action: { kind: 'stand' } })
-    expect((await one.instructor.first('notice')).text).toBe(
+    await expectOk(item.instructor.command({ kind: 'set-up', scenario: 'faulty', level: 'L0', clusterSize: 3 }))
+    await expectOk(item.instructor.command({ kind: 'brief' }))
+    await expectOk(item.instructor.command({ kind: 'start', chaos: false }))
+    item.students[0]!.room.send('act', { seq: 1, action: { kind: 'stand' } })
+    expect((await item.instructor.first('notice')).text).toBe(
       'Cluster Heron failed because of a mistake in Netsplit. The round stands still; end it to go on.',
     )
     expect(printed.join('')).toContain('a mistake of ours')
-    expect(await one.instructor.command({ kind: 'resume' })).toMatchObject({ ok: false })
-    await done(one.instructor.command({ kind: 'end' }))
-    await until('the debrief', () => one.instructor.lobby.phase === 'debrief')
-    await startRound(one.instructor, 3)
-    await done(one.students[0]!.act({ kind: 'stand' }, 2))
-    await done(one.instructor.command({ kind: 'end' }))
-    await done(other.students[0]!.act({ kind: 'stand' }))
-    await done(other.instructor.command({ kind: 'end' }))
-    await openAt(served.url)
+    expect(await item.instructor.command({ kind: 'resume' })).toMatchObject({ ok: false })
+    await expectOk(item.instructor.command({ kind: 'end' }))
+    await until('the debrief', () => item.instructor.lobby.phase === 'debrief')
+    await startRound(item.instructor, 3)
+    await expectOk(item.students[0]!.act({ kind: 'stand' }, 2))
+    await expectOk(item.instructor.command({ kind: 'end' }))
+    await expectOk(other.students[0]!.act({ kind: 'stand' }))
+    await expectOk(other.instructor.command({ kind: 'end' }))
+    await openClassAt(server.url)
   })
 })

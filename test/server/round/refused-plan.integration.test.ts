@@ -17,7 +17,7 @@ import { memoryStore } from '../store/memory.ts'
 
 const mission = scenarios['election'] as Mission
 const ID = 'K7QX2M'
-const own: InitialPlan = {
+const initialPlan: InitialPlan = {
   steps: [{ do: 'fault', id: 'cut', atMs: 100, type: 'partition', params: { side: ['A'] }, durationMs: null }],
   name: 'own',
   seed: 1,
@@ -27,15 +27,15 @@ const own: InitialPlan = {
  * Attempts after which the store stops responding, so that a busy retry loop fails the test instead of hanging the
  * process.
  */
-const TRIES_MAX = 500
+const ATTEMPTS_MAX = 500
 const TEST_MS_MAX = 10_000
 
 let round: Round | null = null
 afterEach(() => round?.dispose())
 
 /** Starts a round. While `isFull` returns true, the store refuses the plan's fault. */
-async function played(isFull: () => boolean): Promise<{ log: ClassLog; round: Round; tries(): number }> {
-  let tries = 0
+async function startRound(isFull: () => boolean): Promise<{ log: ClassLog; round: Round; attempts(): number }> {
+  let attempts = 0
   const memory = memoryStore()
   const store: Store = {
     ...memory,
@@ -43,7 +43,7 @@ async function played(isFull: () => boolean): Promise<{ log: ClassLog; round: Ro
       const isPlanned = records.some(
         ({ body }) => (body as Entry).t === 'input' && (body as Extract<Entry, { t: 'input' }>).input.kind === 'fault',
       )
-      if (isPlanned && ++tries > TRIES_MAX) return new Promise(() => {})
+      if (isPlanned && ++attempts > ATTEMPTS_MAX) return new Promise(() => {})
       if (isPlanned && isFull()) throw new StoreError('overloaded', 'The test wants it so.')
       return memory.append(classId, ownerEpoch, firstSeq, records)
     },
@@ -51,7 +51,7 @@ async function played(isFull: () => boolean): Promise<{ log: ClassLog; round: Ro
   const { ownerEpoch } = await store.createClass({ classId: ID, createdAtMs: 1, instructorSecretHash: '', body: {} })
   const log = new ClassLog(store, ID, ownerEpoch, { failed() {}, recovered() {}, lost() {} })
   const settings = createSettings(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
-  const made = new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, own, {
+  const created = new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, initialPlan, {
     log,
     now: () => performance.now(),
     pageAt: () => null,
@@ -63,23 +63,23 @@ async function played(isFull: () => boolean): Promise<{ log: ClassLog; round: Ro
       throw error
     },
   })
-  round = made
-  await made.run(null)
-  return { log, round: made, tries: () => tries }
+  round = created
+  await created.run(null)
+  return { log, round: created, attempts: () => attempts }
 }
 
 test(
   'retries a refused planned fault periodically, and starts it once when the store accepts it',
   async () => {
     let full = true
-    const { round: one, tries } = await played(() => full)
+    const { round: startedRound, attempts } = await startRound(() => full)
     await wait(900)
-    expect(tries()).toBeGreaterThanOrEqual(2)
-    expect(tries()).toBeLessThanOrEqual(8)
+    expect(attempts()).toBeGreaterThanOrEqual(2)
+    expect(attempts()).toBeLessThanOrEqual(8)
     full = false
     await wait(600)
-    const begun = one.clusters[0]!.facts.filter(fact => fact.kind === 'fault-started')
-    expect(begun.map(fact => fact.fault)).toEqual(['own.cut'])
+    const started = startedRound.clusters[0]!.facts.filter(fact => fact.kind === 'fault-started')
+    expect(started.map(fact => fact.fault)).toEqual(['own.cut'])
   },
   TEST_MS_MAX,
 )
@@ -87,14 +87,14 @@ test(
 test(
   'stops retrying once the round is disposed of',
   async () => {
-    const { log, round: one, tries } = await played(() => true)
+    const { log, round: startedRound, attempts } = await startRound(() => true)
     await wait(200)
-    expect(tries()).toBeGreaterThanOrEqual(1)
-    one.dispose()
-    const before = tries()
+    expect(attempts()).toBeGreaterThanOrEqual(1)
+    startedRound.dispose()
+    const before = attempts()
     await log.close()
     await wait(600)
-    expect(tries()).toBe(before)
+    expect(attempts()).toBe(before)
   },
   TEST_MS_MAX,
 )

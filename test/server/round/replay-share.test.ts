@@ -8,6 +8,6 @@ test.each([
   ['who floods, and sooner when much of the round is left', 110_000, ROUND_MS_MAX, [6_000, 10, 10], [0]],
   ['all who flood in step', 480_000, 0, [9_000, 9_000, 9_000], [0, 1, 2]],
   ['nobody, where faults filled it', 490_000, 0, [40, 3, 0], []],
-])('a nearly full replay blocks %s', (_, facts, leftMs, moves, stopped) => {
-  expect([0, 1, 2].filter(seat => hasUsedShare({ facts, actionCounts: moves, leftMs }, seat))).toEqual(stopped)
+])('a nearly full replay blocks %s', (_, facts, leftMs, actionCounts, stopped) => {
+  expect([0, 1, 2].filter(seat => hasUsedShare({ facts, actionCounts, leftMs }, seat))).toEqual(stopped)
 })

@@ -10,11 +10,11 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 
 /** Watermarks are written up to one second ahead, which is four simulated seconds at speed 4. */
 const WATERMARK: Entry = { t: 'watermark', toMs: 10_000 }
-const BEGUN_MS = 500
+const PLAN_START_MS = 500
 
 const mission = scenarios['election'] as Mission
 const settings = createSettings(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student'])
-const cut = (step: Partial<PlannedFault>): PlannedFault => ({
+const partitionStep = (step: Partial<PlannedFault>): PlannedFault => ({
   do: 'fault',
   id: 'cut',
   atMs: 0,
@@ -23,13 +23,13 @@ const cut = (step: Partial<PlannedFault>): PlannedFault => ({
   durationMs: null,
   ...step,
 })
-const begun = (...steps: PlannedFault[]): Entry => ({
+const planEntry = (...steps: PlannedFault[]): Entry => ({
   t: 'input',
-  input: { kind: 'plan', atMs: BEGUN_MS, id: 'p1', steps, seed: 1 },
+  input: { kind: 'plan', atMs: PLAN_START_MS, id: 'p1', steps, seed: 1 },
 })
 
 /** Restores a paused cluster from these entries, and collects the planned inputs that are due. */
-function owedBy(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
+function restoreFrom(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
   const due: Input[] = []
   const cluster = new Cluster(0, createHeader(mission, 1, settings, 'Heron', 1), entries, 1, NO_PLAN, {
     fact() {},
@@ -41,15 +41,18 @@ function owedBy(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
 }
 
 test('a restore stops at an unlogged plan step, although the watermark is later', () => {
-  const { cluster, due } = owedBy(begun(cut({ atMs: 7_000 })), WATERMARK)
-  expect(cluster.nowMs).toBe(BEGUN_MS + 7_000)
-  expect(due).toEqual([expect.objectContaining({ kind: 'fault', id: 'p1.cut', atMs: BEGUN_MS + 7_000 })])
+  const { cluster, due } = restoreFrom(planEntry(partitionStep({ atMs: 7_000 })), WATERMARK)
+  expect(cluster.nowMs).toBe(PLAN_START_MS + 7_000)
+  expect(due).toEqual([expect.objectContaining({ kind: 'fault', id: 'p1.cut', atMs: PLAN_START_MS + 7_000 })])
 })
 
 test('a restore evaluates a condition at its original time', () => {
-  const { cluster, due } = owedBy(begun(cut({ when: { kind: 'no-leader', forMs: 8_000 } })), WATERMARK)
-  expect(cluster.nowMs).toBe(BEGUN_MS + 8_000)
-  expect(due.map(({ atMs }) => atMs)).toEqual([BEGUN_MS + 8_000])
+  const { cluster, due } = restoreFrom(
+    planEntry(partitionStep({ when: { kind: 'no-leader', forMs: 8_000 } })),
+    WATERMARK,
+  )
+  expect(cluster.nowMs).toBe(PLAN_START_MS + 8_000)
+  expect(due.map(({ atMs }) => atMs)).toEqual([PLAN_START_MS + 8_000])
 })
 
 test('a restore resubmits neither a logged step nor one that a halt cancelled', () => {
@@ -59,7 +62,7 @@ test('a restore resubmits neither a logged step nor one that a halt cancelled', 
   }
   const halt: Entry = { t: 'input', input: { kind: 'halt', atMs: 7_520 } }
   for (const last of [fault, halt]) {
-    const { cluster, due } = owedBy(begun(cut({ atMs: 7_000 })), last, WATERMARK)
+    const { cluster, due } = restoreFrom(planEntry(partitionStep({ atMs: 7_000 })), last, WATERMARK)
     expect(cluster.nowMs).toBe(WATERMARK.t === 'watermark' ? WATERMARK.toMs : 0)
     expect(due).toEqual([])
   }

@@ -16,7 +16,7 @@ import { memoryStore } from '../store/memory.ts'
 const mission = scenarios['election'] as Mission
 const ID = 'K7QX2M'
 /** A plan whose condition, that there is no leader, becomes true in the middle of the first step. */
-const own: InitialPlan = {
+const initialPlan: InitialPlan = {
   steps: [
     {
       do: 'fault',
@@ -47,7 +47,7 @@ test("a step reaches its target and updates the student's clock even if a plan's
       if (type === 'step') clocks.push((body as ToClient['step']).clockMs)
     },
   }
-  const round = new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, own, {
+  const round = new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, initialPlan, {
     log,
     now: () => performance.now(),
     pageAt: (_cluster, seat) => (seat === 0 ? page : null),
@@ -94,21 +94,21 @@ test('healing a hold while paused delivers its messages at once, and the next st
     { t: 'watermark', toMs: 3_000 },
   ]
   const header = createHeader(mission, 1, settings, 'Heron', 1)
-  const take = {
+  const events = {
     fact: (fact: Fact) => {
       facts.push(fact)
     },
     entry() {},
     due() {},
   }
-  const cluster = new Cluster(0, header, entries, 1, NO_PLAN, take)
+  const cluster = new Cluster(0, header, entries, 1, NO_PLAN, events)
   const heal = { t: 'input', input: { kind: 'heal', atMs: cluster.nextTimestamp(0), id: 'h1' } } as const
   cluster.enqueue(heal.input).settle(true)
   cluster.advance(0)
   expect(facts.flatMap(({ kind, atMs }) => (kind === 'delivered' ? [atMs] : []))).toEqual([3_000, 3_000])
   expect(cluster.stepMs()).toBeGreaterThan(3_000)
   // A cluster restored at this point has the same deliveries.
-  const shown = facts.splice(0)
-  expect(new Cluster(0, header, [...entries, heal], 1, NO_PLAN, take).nowMs).toBe(3_000)
-  expect(facts).toEqual(shown)
+  const factsBefore = facts.splice(0)
+  expect(new Cluster(0, header, [...entries, heal], 1, NO_PLAN, events).nowMs).toBe(3_000)
+  expect(facts).toEqual(factsBefore)
 })

@@ -11,7 +11,7 @@ const mission = scenarios['election'] as Mission
 const SECONDS = 240
 const STALL_EVERY = 40
 
-interface Shown {
+interface DisplayedFact {
   fact: Fact
   wallMs: number
 }
@@ -20,9 +20,9 @@ interface Shown {
  * Runs five bots for a few minutes on a server that stalls periodically. `marksDisplayed` says whether `markDisplayed`
  * is called.
  */
-function played(seed: number, speed: number, tells: boolean, stallMsMax = 60): Shown[] {
+function runWithStalls(seed: number, speed: number, marksDisplayed: boolean, stallMsMax = 60): DisplayedFact[] {
   const settings = createSettings(mission, seed, 5, SECONDS * 1_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
-  const shown: Shown[] = []
+  const displayed: DisplayedFact[] = []
   const fresh: Fact[] = []
   let wallMs = 0
   let stalls = 0
@@ -40,19 +40,19 @@ function played(seed: number, speed: number, tells: boolean, stallMsMax = 60): S
     const isStall = ++stalls % STALL_EVERY === 0
     wallMs = Math.max(wallMs, Math.ceil(nextMs)) + (isStall ? drawBetween(seed, 'stall', stalls, 0, 5, stallMsMax) : 0)
     cluster.advance(wallMs)
-    for (const fact of fresh.splice(0)) shown.push({ fact, wallMs })
-    if (tells) cluster.markDisplayed(wallMs)
+    for (const fact of fresh.splice(0)) displayed.push({ fact, wallMs })
+    if (marksDisplayed) cluster.markDisplayed(wallMs)
   }
-  return shown
+  return displayed
 }
 
 /**
  * Returns, for each delivery at its scheduled time, its displayed latency minus its simulated latency, in wall-clock
  * ms.
  */
-function errorsOf(shown: readonly Shown[], speed: number): number[] {
-  const sent = new Map<string, Shown & { fact: { kind: 'sent' } }>()
-  return shown.flatMap(({ fact, wallMs }) => {
+function latencyErrors(displayed: readonly DisplayedFact[], speed: number): number[] {
+  const sent = new Map<string, DisplayedFact & { fact: { kind: 'sent' } }>()
+  return displayed.flatMap(({ fact, wallMs }) => {
     if (fact.kind === 'sent') sent.set(fact.message, { fact, wallMs })
     if (fact.kind !== 'delivered') return []
     const from = sent.get(fact.message)
@@ -65,32 +65,32 @@ function errorsOf(shown: readonly Shown[], speed: number): number[] {
 for (const speed of [0.5, 1, 2]) {
   test(`at speed ${speed}, no message appears faster than its latency despite stalls, and few are late`, () => {
     for (let seed = 1; seed <= 20; seed++) {
-      const errors = errorsOf(played(seed, speed, true), speed)
+      const errors = latencyErrors(runWithStalls(seed, speed, true), speed)
       expect(errors.length, `seed ${seed}`).toBeGreaterThan(100)
       expect(Math.min(...errors), `seed ${seed}`).toBeGreaterThanOrEqual(-1.001)
       // One run in forty is late. Shifting the clock instead would delay every message in flight.
-      expect(errors.filter(one => one > 5).length / errors.length, `seed ${seed}`).toBeLessThan(0.15)
+      expect(errors.filter(errorMs => errorMs > 5).length / errors.length, `seed ${seed}`).toBeLessThan(0.15)
     }
   })
 }
 
 test('no message appears faster than its latency after stalls of up to 900 ms', () => {
   for (let seed = 1; seed <= 20; seed++) {
-    const errors = errorsOf(played(seed, 1, true, 900), 1)
+    const errors = latencyErrors(runWithStalls(seed, 1, true, 900), 1)
     expect(errors.length, `seed ${seed}`).toBeGreaterThan(100)
     expect(Math.min(...errors), `seed ${seed}`).toBeGreaterThanOrEqual(-1.001)
   }
 })
 
 test('arrivals appear early if markDisplayed is never called', () => {
-  expect(Math.min(...errorsOf(played(1, 1, false), 1))).toBeLessThan(-2)
+  expect(Math.min(...latencyErrors(runWithStalls(1, 1, false), 1))).toBeLessThan(-2)
 })
 
 /**
  * Creates a cluster of three idle students, one of whom starts an election at 1,000 ms. Every message takes
  * `latencyMs`.
  */
-function quiet(latencyMs: number): { cluster: Cluster; timesOf(kind: Fact['kind']): number[] } {
+function createQuietCluster(latencyMs: number): { cluster: Cluster; timesOf(kind: Fact['kind']): number[] } {
   const settings = {
     ...createSettings(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student']),
     customers: false,
@@ -112,7 +112,7 @@ function quiet(latencyMs: number): { cluster: Cluster; timesOf(kind: Fact['kind'
 }
 
 test('a message sent and delivered within one advance causes no delay', () => {
-  const { cluster, timesOf } = quiet(40)
+  const { cluster, timesOf } = createQuietCluster(40)
   cluster.advance(1_090)
   cluster.markDisplayed(1_090)
   expect([timesOf('sent'), timesOf('delivered')]).toEqual([
@@ -124,7 +124,7 @@ test('a message sent and delivered within one advance causes no delay', () => {
 })
 
 test('a wait for the disk clears earlier arrival delays', () => {
-  const { cluster, timesOf } = quiet(600)
+  const { cluster, timesOf } = createQuietCluster(600)
   cluster.durableMs = 1_200
   cluster.advance(1_090)
   cluster.markDisplayed(1_090)

@@ -6,11 +6,11 @@ import { connect } from '#client/link/room/connection.ts'
 import type { RoomConnection } from '#client/link/room/connection.ts'
 import { createDialer } from '#client/link/room/join-room.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
-import { done, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
-import type { Served, TestPage } from '../harness/classroom.ts'
+import { expectOk, joinAt, openClassAt, startTestServer, startRound, until } from '../harness/classroom.ts'
+import type { TestServer, TestPage } from '../harness/classroom.ts'
 import { Laptops } from '../harness/laptops.ts'
 import type { StudentReport } from '../harness/laptops.ts'
-import { Programs } from '../harness/program.ts'
+import { ServerProcesses } from '../harness/program.ts'
 
 /**
  * Tests reconnecting with the browser's connection code (`client/link`), real sockets, and laptops suspended by a
@@ -20,7 +20,7 @@ import { Programs } from '../harness/program.ts'
 const STUDENTS = 40
 const CLUSTER_SIZE = 5
 /** The time limits for reconnecting: for all students, and for the instructor. */
-const SEAT_MS = 5_000
+const STUDENT_REJOIN_MS_MAX = 5_000
 const INSTRUCTOR_REJOIN_MS_MAX = 3_000
 /** Factor applied to the limits, because the server and forty laptops share a test machine that may be busy. */
 const SLACK = 1.5
@@ -41,9 +41,9 @@ const seatsOf = (lobby: TestPage['lobby']): string[] =>
 const placesOf = (reports: readonly StudentReport[]): string[] => reports.map(({ name, node }) => `${name} ${node}`)
 
 /** Ends the round and lists each seat's changes of player from the recordings, checking their digests. */
-async function handsIn(url: string, instructor: TestPage): Promise<string[]> {
-  await done(instructor.command({ kind: 'end' }))
-  const hands: string[] = []
+async function seatChangesOf(url: string, instructor: TestPage): Promise<string[]> {
+  await expectOk(instructor.command({ kind: 'end' }))
+  const changes: string[] = []
   for (const { id, name } of (await instructor.first('recordings')).recordings) {
     const read = parseRecording(await (await fetch(`${url}/api/recordings/${id}`)).text())
     if (!read.ok) throw new Error(read.error)
@@ -51,34 +51,34 @@ async function handsIn(url: string, instructor: TestPage): Promise<string[]> {
     expect(digestOk).toBe(true)
     for (const node of read.recording.header.settings.playedBy.keys()) {
       const nodeId = 'ABCDEFG'[node]
-      hands.push(
+      changes.push(
         `${name} ${nodeId} ${facts.flatMap(fact => (fact.kind === 'seat-changed' && fact.node === nodeId ? [fact.playedBy] : [])).join(' ')}`,
       )
     }
   }
-  return hands
+  return changes
 }
 
 describe('reconnecting', () => {
-  let served: Served
+  let server: TestServer
   let laptops: Laptops | null = null
   beforeAll(async () => {
-    served = await serve({ gracePeriodMs: 1_000 })
+    server = await startTestServer({ gracePeriodMs: 1_000 })
   })
   afterEach(() => {
     laptops?.end()
     laptops = null
   })
-  afterAll(() => served.stop())
+  afterAll(() => server.stop())
 
-  async function playing(
+  async function startClass(
     students: number,
   ): Promise<{ instructor: TestPage; laptops: Laptops; code: string; secret: string }> {
-    const { code, secret } = await openAt(served.url)
-    const instructor = await joinAt(served.url, code, { role: 'host', secret })
-    laptops = await Laptops.join(served.url, code, students)
+    const { code, secret } = await openClassAt(server.url)
+    const instructor = await joinAt(server.url, code, { role: 'host', secret })
+    laptops = await Laptops.join(server.url, code, students)
     await startRound(instructor, CLUSTER_SIZE)
-    await done(instructor.command({ kind: 'speed', speed: 1 }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 1 }))
     await until(
       'everybody to play',
       () => seatsOf(instructor.lobby).filter(seat => seat.endsWith('here student')).length === students,
@@ -87,9 +87,9 @@ describe('reconnecting', () => {
   }
 
   test('returns forty laptops that wake at once to their seats within 5 s, after bots stood in', async () => {
-    const { instructor, laptops: forty } = await playing(STUDENTS)
+    const { instructor, laptops: forty } = await startClass(STUDENTS)
     const seats = seatsOf(instructor.lobby)
-    const places = placesOf(await forty.seated())
+    const places = placesOf(await forty.waitUntilSeated())
     forty.sleep()
     await until(
       'the bots',
@@ -99,18 +99,18 @@ describe('reconnecting', () => {
     const wokeMs = performance.now()
     forty.wake()
     await until('everybody in their seat', () => seatsOf(instructor.lobby).join() === seats.join())
-    expect(performance.now() - wokeMs).toBeLessThan(SEAT_MS * SLACK)
+    expect(performance.now() - wokeMs).toBeLessThan(STUDENT_REJOIN_MS_MAX * SLACK)
     const reports = await forty.fetchReports()
     expect(placesOf(reports)).toEqual(places)
     expect(reports.flatMap(({ notices }) => notices.filter(text => text.includes('another tab')))).toEqual([])
-    expect(new Set((await handsIn(served.url, instructor)).map(one => one.replace(/^\S+ \S /, '')))).toEqual(
+    expect(new Set((await seatChangesOf(server.url, instructor)).map(item => item.replace(/^\S+ \S /, '')))).toEqual(
       new Set(['bot student']),
     )
   })
 
   test('keeps every seat across a network change, a reload and a closed tab, with a bot only for the last', async () => {
-    const { instructor, laptops: five, code, secret } = await playing(CLUSTER_SIZE)
-    const places = placesOf(await five.seated())
+    const { instructor, laptops: five, code, secret } = await startClass(CLUSTER_SIZE)
+    const places = placesOf(await five.waitUntilSeated())
     five.leave(0, 'change', 0)
     five.leave(1, 'reload', 0)
     five.leave(2, 'close', 4_000)
@@ -118,18 +118,19 @@ describe('reconnecting', () => {
     // Meanwhile, the instructor reloads the page.
     await instructor.leave()
     const reloadedMs = performance.now()
-    const again = await joinAt(served.url, code, { role: 'host', secret })
+    const again = await joinAt(server.url, code, { role: 'host', secret })
     await again.first('cockpit')
     expect(performance.now() - reloadedMs).toBeLessThan(INSTRUCTOR_REJOIN_MS_MAX * SLACK)
     await until('everybody in their seat', () => seatsOf(again.lobby).every(seat => seat.endsWith('here student')))
     let reports = await five.fetchReports()
-    while (reports.some(({ backMs, left }) => backMs.length < left)) reports = await five.fetchReports()
+    while (reports.some(({ reconnectTimesMs, left }) => reconnectTimesMs.length < left))
+      reports = await five.fetchReports()
     expect(placesOf(reports)).toEqual(places)
     // Five laptops need no slack. Without the `online` event, this would take more than six seconds.
-    expect(Math.max(...reports.flatMap(({ backMs }) => backMs))).toBeLessThan(SEAT_MS)
+    expect(Math.max(...reports.flatMap(({ reconnectTimesMs }) => reconnectTimesMs))).toBeLessThan(STUDENT_REJOIN_MS_MAX)
     expect(reports.map(({ lost }) => lost)).toEqual([0, 0, 0, 0, 0])
     expect(reports.flatMap(({ notices }) => notices.filter(text => text.includes('another tab')))).toEqual([])
-    expect((await handsIn(served.url, again)).map(one => one.replace(/^\S+ /, ''))).toEqual([
+    expect((await seatChangesOf(server.url, again)).map(item => item.replace(/^\S+ /, ''))).toEqual([
       'A ',
       'B ',
       'C bot student',
@@ -141,12 +142,12 @@ describe('reconnecting', () => {
 
 describe('reconnecting after the server was killed', () => {
   let folder: string
-  let programs: Programs
+  let programs: ServerProcesses
   let laptops: Laptops | null = null
   let instructor: RoomConnection | null = null
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'netsplit-back-'))
-    programs = new Programs(folder)
+    programs = new ServerProcesses(folder)
   })
   afterEach(() => {
     laptops?.end()
@@ -159,7 +160,7 @@ describe('reconnecting after the server was killed', () => {
     const first = await programs.serve()
     const { url } = first
     const PORT = new URL(url).port
-    const { code, secret } = await openAt(url)
+    const { code, secret } = await openClassAt(url)
     const link = (instructor = connect(
       code,
       () => ({ role: 'host', secret, device: 'desk' }),
@@ -167,7 +168,7 @@ describe('reconnecting after the server was killed', () => {
       createDialer(() => url),
     ))
     const command = async (...all: Parameters<typeof link.request<'command'>>[1]['command'][]): Promise<void> => {
-      for (const one of all) expect(await link.request('command', { command: one })).toEqual({ ok: true })
+      for (const item of all) expect(await link.request('command', { command: item })).toEqual({ ok: true })
     }
     const forty = (laptops = await Laptops.join(url, code, STUDENTS))
     await command(
@@ -201,6 +202,6 @@ describe('reconnecting after the server was killed', () => {
       tookMs.students.push(performance.now() - sinceMs)
     }
     expect(Math.max(...tookMs.instructor), 'the instructor').toBeLessThan(INSTRUCTOR_REJOIN_MS_MAX * SLACK)
-    expect(Math.max(...tookMs.students), 'the students').toBeLessThan(SEAT_MS * SLACK)
+    expect(Math.max(...tookMs.students), 'the students').toBeLessThan(STUDENT_REJOIN_MS_MAX * SLACK)
   })
 })

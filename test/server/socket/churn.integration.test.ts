@@ -2,17 +2,17 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { churn, STOOD_MS_MAX } from './churn.ts'
-import { Programs } from '../harness/program.ts'
+import { runChurnTest, STALL_MS_MAX } from './churn.ts'
+import { ServerProcesses } from '../harness/program.ts'
 
 /** One student leaves every 1.5 s, so these 30 s have as many departures as 2.5 minutes of the soak test. */
 const PLAN = { forMs: 30_000, everyMs: 1_500, clickMs: 500 }
 
 let folder: string
-let programs: Programs
+let programs: ServerProcesses
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-churn-'))
-  programs = new Programs(folder)
+  programs = new ServerProcesses(folder)
 })
 afterAll(() => {
   programs.killAll()
@@ -20,10 +20,10 @@ afterAll(() => {
 })
 
 test('students who leave and return disturb no others, keep their seats, and lose or duplicate no click', async () => {
-  const { left, acknowledged, backMs, stoodMs, ...wrong } = await churn(programs, PLAN)
-  expect(wrong).toEqual({ disturbed: [], moved: [], lost: [], twice: [], broken: [] })
-  expect(backMs).toHaveLength(left)
+  const { left, acknowledged, reconnectTimesMs, longestStallMs, ...problems } = await runChurnTest(programs, PLAN)
+  expect(problems).toEqual({ disturbed: [], moved: [], lost: [], duplicated: [], errors: [] })
+  expect(reconnectTimesMs).toHaveLength(left)
   expect(left).toBeGreaterThan(10)
   expect(acknowledged).toBeGreaterThan(500)
-  expect(stoodMs).toBeLessThan(STOOD_MS_MAX)
+  expect(longestStallMs).toBeLessThan(STALL_MS_MAX)
 })

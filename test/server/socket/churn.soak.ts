@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { churn, STOOD_MS_MAX } from './churn.ts'
-import { Programs } from '../harness/program.ts'
+import { runChurnTest, STALL_MS_MAX } from './churn.ts'
+import { ServerProcesses } from '../harness/program.ts'
 
 /** The duration. `NETSPLIT_CHURN_MINUTES` overrides it, up to 25, so that the test ends before the round does. */
 const MINUTES = Number(process.env['NETSPLIT_CHURN_MINUTES'] ?? 10)
@@ -12,10 +12,10 @@ const EVERY_MS = 7_500
 const CLICK_MS = 2_000
 
 let folder: string
-let programs: Programs
+let programs: ServerProcesses
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-churn-'))
-  programs = new Programs(folder)
+  programs = new ServerProcesses(folder)
 })
 afterAll(() => {
   programs.killAll()
@@ -23,17 +23,17 @@ afterAll(() => {
 })
 
 test(`${MINUTES} minutes in which 20% of the students leave and return each minute: no class is disturbed`, async () => {
-  const { left, acknowledged, backMs, stoodMs, ...wrong } = await churn(programs, {
+  const { left, acknowledged, reconnectTimesMs, longestStallMs, ...problems } = await runChurnTest(programs, {
     forMs: MINUTES * 60_000,
     everyMs: EVERY_MS,
     clickMs: CLICK_MS,
   })
-  const sorted = backMs.toSorted((a, b) => a - b)
+  const sorted = reconnectTimesMs.toSorted((a, b) => a - b)
   console.log(
-    `${MINUTES} minutes, ${left} left and returned; back in their seat after ${Math.round(sorted[sorted.length >> 1] ?? NaN)} ms, at most ${Math.round(sorted.at(-1) ?? NaN)}; ${acknowledged} clicks acknowledged; the world stood for ${Math.round(stoodMs)} ms at most`,
+    `${MINUTES} minutes, ${left} left and returned; back in their seat after ${Math.round(sorted[sorted.length >> 1] ?? NaN)} ms, at most ${Math.round(sorted.at(-1) ?? NaN)}; ${acknowledged} clicks acknowledged; the world stood for ${Math.round(longestStallMs)} ms at most`,
   )
-  expect(wrong).toEqual({ disturbed: [], moved: [], lost: [], twice: [], broken: [] })
-  expect(backMs).toHaveLength(left)
+  expect(problems).toEqual({ disturbed: [], moved: [], lost: [], duplicated: [], errors: [] })
+  expect(reconnectTimesMs).toHaveLength(left)
   expect(left).toBeGreaterThanOrEqual(Math.floor(MINUTES * 8))
-  expect(stoodMs).toBeLessThan(STOOD_MS_MAX)
+  expect(longestStallMs).toBeLessThan(STALL_MS_MAX)
 })

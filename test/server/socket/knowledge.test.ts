@@ -4,12 +4,12 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { ActionSpec, Effects, Mission } from '#shared/sim/model/scenario.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
-import { classOf, done, serve, startRound, until } from '../harness/classroom.ts'
-import type { Served, TestPage } from '../harness/classroom.ts'
-import { dropFrames, framesOf, startRecordingFrames, textOf } from '../harness/frames.ts'
+import { createTestClass, expectOk, startTestServer, startRound, until } from '../harness/classroom.ts'
+import type { TestServer, TestPage } from '../harness/classroom.ts'
+import { stopRecordingFrames, framesOf, startRecordingFrames, framesToText } from '../harness/frames.ts'
 
 beforeAll(startRecordingFrames)
-afterAll(dropFrames)
+afterAll(stopRecordingFrames)
 
 /**
  * Searches the raw frames sent to students for leaks. The mission is `election` with a unique marker in every disk,
@@ -17,8 +17,8 @@ afterAll(dropFrames)
  */
 let messagesSent = 0
 
-function planted(mission: Mission): Mission {
-  const spoken = (from: string, out: Effects<MissionTypes>): Effects<MissionTypes> => ({
+function withMarkers(mission: Mission): Mission {
+  const withMarkedSend = (from: string, out: Effects<MissionTypes>): Effects<MissionTypes> => ({
     ...out,
     send: (to, message) =>
       out.send(to, { ...message, word: `zq-${from}>${to}-${++messagesSent}.` } as MissionTypes['message']),
@@ -29,7 +29,7 @@ function planted(mission: Mission): Mission {
         kind,
         {
           ...spec,
-          perform: (self, action, out) => spec.perform(self, action, spoken(self.id, out)),
+          perform: (self, action, out) => spec.perform(self, action, withMarkedSend(self.id, out)),
         } satisfies ActionSpec<MissionTypes, MissionTypes['action']>,
       ],
     ),
@@ -47,13 +47,13 @@ function planted(mission: Mission): Mission {
 }
 
 const registry = scenarios as { [id: string]: Mission }
-let served: Served
+let server: TestServer
 beforeAll(async () => {
-  registry['planted'] = planted(registry['election']!)
-  served = await serve()
+  registry['planted'] = withMarkers(registry['election']!)
+  server = await startTestServer()
 })
 afterAll(async () => {
-  await served.stop()
+  await server.stop()
   delete registry['planted']
 })
 
@@ -105,30 +105,30 @@ const FORBIDDEN = [
  * messages.
  */
 function leaksIn(frames: readonly Uint8Array[], node: string, lost: ReadonlySet<string>): string[] {
-  const text = textOf(frames)
+  const text = framesToText(frames)
   const leaks = FORBIDDEN.filter(name => text.includes(name))
   // `heldCount` is allowed: a node may count the messages that are waiting when it resumes.
   if (/held(?!Count)/.test(text)) leaks.push('held')
-  for (const [word, , of] of text.matchAll(/zq-(disk|memory)-([A-G])\./g)) if (of !== node) leaks.push(word)
-  for (const [word, from, to] of text.matchAll(/zq-([A-G])>([A-G])-\d+\./g)) {
-    if (from !== node && to !== node) leaks.push(word)
-    if (to === node && lost.has(word)) leaks.push(`${word} which never arrived`)
+  for (const [marker, , of] of text.matchAll(/zq-(disk|memory)-([A-G])\./g)) if (of !== node) leaks.push(marker)
+  for (const [marker, from, to] of text.matchAll(/zq-([A-G])>([A-G])-\d+\./g)) {
+    if (from !== node && to !== node) leaks.push(marker)
+    if (to === node && lost.has(marker)) leaks.push(`${marker} which never arrived`)
   }
   // A message id would reveal another node's number of attempts.
   for (const [id] of text.matchAll(/[A-G]>[A-G] [a-z-]+ [\d.]+ #\d+/g)) leaks.push(id)
   return [...new Set(leaks)]
 }
 
-const factsOf = (instructor: TestPage): Fact[] => unpackFacts(instructor.all('facts').flatMap(one => one.facts))
-const wordOf = (fact: Fact): string =>
+const factsOf = (instructor: TestPage): Fact[] => unpackFacts(instructor.all('facts').flatMap(item => item.facts))
+const markerOf = (fact: Fact): string =>
   'body' in fact && 'word' in fact.body && typeof fact.body.word === 'string' ? fact.body.word : ''
 
 describe('what a student receives over the wire', () => {
   test('contains nothing that the node could not know, under a partition, loss, a crash and a pause', async () => {
-    const { instructor, students } = await classOf(served.url, 3)
+    const { instructor, students } = await createTestClass(server.url, 3)
     await startRound(instructor, 5, false, { mission: 'planted', level: 'L2' })
     const everybody = ['A', 'B', 'C', 'D', 'E']
-    await done(
+    await expectOk(
       instructor.command({
         kind: 'fault',
         cluster: null,
@@ -137,7 +137,7 @@ describe('what a student receives over the wire', () => {
         durationMs: null,
       }),
     )
-    await done(
+    await expectOk(
       instructor.command({
         kind: 'fault',
         cluster: null,
@@ -147,12 +147,12 @@ describe('what a student receives over the wire', () => {
       }),
     )
     for (const page of students) expect(await page.act({ kind: 'stand' })).toEqual({ ok: true })
-    await done(students[0]!.act({ kind: 'set-timeout', timeoutMs: 66_613 }))
+    await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 66_613 }))
     await until('messages to arrive', () => factsOf(instructor).filter(fact => fact.kind === 'delivered').length > 15)
-    await done(
+    await expectOk(
       instructor.command({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['B'] }, durationMs: 3_000 }),
     )
-    await done(
+    await expectOk(
       instructor.command({ kind: 'fault', cluster: null, type: 'pause', params: { nodes: ['C'] }, durationMs: 5_000 }),
     )
     students[0]!.room.send('resync', {})
@@ -163,10 +163,10 @@ describe('what a student receives over the wire', () => {
         factsOf(instructor).some(fact => fact.kind === 'restarted'),
     )
     await until('some more', () => factsOf(instructor).filter(fact => fact.kind === 'delivered').length > 40)
-    await done(instructor.command({ kind: 'pause' }))
+    await expectOk(instructor.command({ kind: 'pause' }))
     const facts = factsOf(instructor)
-    const lost = new Set(facts.filter(fact => fact.kind === 'sent').map(wordOf))
-    for (const fact of facts) if (fact.kind === 'delivered') lost.delete(wordOf(fact))
+    const lost = new Set(facts.filter(fact => fact.kind === 'sent').map(markerOf))
+    for (const fact of facts) if (fact.kind === 'delivered') lost.delete(markerOf(fact))
     expect(lost.size).toBeGreaterThan(3)
 
     for (const [index, page] of students.entries()) {
@@ -174,18 +174,18 @@ describe('what a student receives over the wire', () => {
       const frames = framesOf(page.room.sessionId)
       expect(frames.length).toBeGreaterThan(5)
       // The student does receive their own node's data.
-      expect(textOf(frames)).toContain(`zq-disk-${node}.`)
-      expect(textOf(frames)).toMatch(new RegExp(`zq-[A-E]>${node}-`))
+      expect(framesToText(frames)).toContain(`zq-disk-${node}.`)
+      expect(framesToText(frames)).toMatch(new RegExp(`zq-[A-E]>${node}-`))
       expect(leaksIn(frames, node, lost)).toEqual([])
       // A's timeout, 66,613, as MessagePack encodes it.
-      const planted = Buffer.from([0xce, 0x00, 0x01, 0x04, 0x35])
-      expect(frames.some(frame => Buffer.from(frame).includes(planted))).toBe(node === 'A')
+      const timeoutBytes = Buffer.from([0xce, 0x00, 0x01, 0x04, 0x35])
+      expect(frames.some(frame => Buffer.from(frame).includes(timeoutBytes))).toBe(node === 'A')
       // Every update is caused by a fact of the student's own node.
       expect(page.all('step').every(step => step.visibleFacts.length > 0)).toBe(true)
       const own = facts.filter(fact => fact.node === node).length
       expect(page.all('step').length).toBeLessThanOrEqual(own)
       expect(
-        [...new Set(page.heard.map(one => one.type))].filter(
+        [...new Set(page.received.map(item => item.type))].filter(
           type => !['welcome', 'self', 'step', 'ack', 'frozen', 'crashed'].includes(type),
         ),
       ).toEqual([])
@@ -198,13 +198,13 @@ describe('what a student receives over the wire', () => {
     expect(instructorLeaks.some(leak => /zq-[ACDE]>[ACDE]/.test(leak))).toBe(true)
     expect(instructorLeaks.some(leak => leak.includes('never arrived'))).toBe(true)
     expect(instructorLeaks.some(leak => / #\d/.test(leak))).toBe(true)
-    const slip = new TextEncoder().encode('zq-memory-C.')
-    expect(leaksIn([...framesOf(students[1]!.room.sessionId), slip], 'B', lost)).toEqual(['zq-memory-C.'])
-    await done(instructor.command({ kind: 'end' }))
+    const leakedFrame = new TextEncoder().encode('zq-memory-C.')
+    expect(leaksIn([...framesOf(students[1]!.room.sessionId), leakedFrame], 'B', lost)).toEqual(['zq-memory-C.'])
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 
   test('contains no leak under clock faults, holds, rate limits, flapping and a fault plan', async () => {
-    const { instructor, students } = await classOf(served.url, 3)
+    const { instructor, students } = await createTestClass(server.url, 3)
     await startRound(instructor, 5, false, { mission: 'planted', level: 'L2' })
     const everybody = ['A', 'B', 'C', 'D', 'E']
     const links = { from: everybody, to: everybody }
@@ -212,9 +212,9 @@ describe('what a student receives over the wire', () => {
       type: string,
       params: { [name: string]: string | number | string[] },
       durationMs: number | null = null,
-    ): Promise<void> => done(instructor.command({ kind: 'fault', cluster: null, type, params, durationMs }))
+    ): Promise<void> => expectOk(instructor.command({ kind: 'fault', cluster: null, type, params, durationMs }))
     // The faults must still be active when the students act, even on a slow machine.
-    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
     await fault('hold', links, 9_000)
     await fault('rate', { ...links, perMinute: 60, queue: 2, drop: 'oldest' })
     await fault('flapping', { side: ['A', 'B'], everyMs: 1_500 }, 6_000)
@@ -223,7 +223,7 @@ describe('what a student receives over the wire', () => {
     await fault('pause', { nodes: ['C'] }, 8_000)
     await fault('clock-bump', { nodes: ['C'], byMs: 5_000 })
     await fault('slow-node', { nodes: ['D'], workMs: 400 })
-    await done(
+    await expectOk(
       instructor.command({
         kind: 'run-plan',
         cluster: null,
@@ -247,49 +247,49 @@ describe('what a student receives over the wire', () => {
       }),
     )
     for (const page of [students[0]!, students[1]!]) expect(await page.act({ kind: 'stand' })).toEqual({ ok: true })
-    await done(instructor.command({ kind: 'speed', speed: 4 }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
     await until('C to wake up', () => factsOf(instructor).some(fact => fact.kind === 'resumed'))
-    await done(instructor.command({ kind: 'set-clocks', cluster: null }))
+    await expectOk(instructor.command({ kind: 'set-clocks', cluster: null }))
     for (const kind of ['held', 'released', 'fault-turned', 'clock-bent'] as const)
       await until(kind, () => factsOf(instructor).some(fact => fact.kind === kind))
     await until('some more', () => factsOf(instructor).filter(fact => fact.kind === 'delivered').length > 10)
-    await done(instructor.command({ kind: 'halt', cluster: null }))
-    await done(instructor.command({ kind: 'pause' }))
+    await expectOk(instructor.command({ kind: 'halt', cluster: null }))
+    await expectOk(instructor.command({ kind: 'pause' }))
     const facts = factsOf(instructor)
     expect(facts.some(fact => fact.kind === 'fault-started' && fact.fault.endsWith('zq-step'))).toBe(true)
-    const lost = new Set(facts.filter(fact => fact.kind === 'sent').map(wordOf))
-    for (const fact of facts) if (fact.kind === 'delivered') lost.delete(wordOf(fact))
+    const lost = new Set(facts.filter(fact => fact.kind === 'sent').map(markerOf))
+    for (const fact of facts) if (fact.kind === 'delivered') lost.delete(markerOf(fact))
     for (const [index, page] of students.entries()) {
       const node = everybody[index]!
       const frames = framesOf(page.room.sessionId)
       expect(leaksIn(frames, node, lost)).toEqual([])
-      expect(textOf(frames)).not.toMatch(/zq-(plan|step)/)
+      expect(framesToText(frames)).not.toMatch(/zq-(plan|step)/)
       // An update without facts is sent at most once per change of the node's clock.
-      const bends = facts.filter(fact => fact.kind === 'clock-bent' && fact.node === node).length
-      expect(page.all('step').filter(step => step.visibleFacts.length === 0).length).toBeLessThanOrEqual(bends)
+      const clockChanges = facts.filter(fact => fact.kind === 'clock-bent' && fact.node === node).length
+      expect(page.all('step').filter(step => step.visibleFacts.length === 0).length).toBeLessThanOrEqual(clockChanges)
     }
     expect(students[0]!.all('step').some(step => step.visibleFacts.length === 0)).toBe(true)
     // A paused node's page receives nothing until the node resumes, and then a single update.
-    const types = students[2]!.heard.filter(({ type }) => type !== 'ack').map(({ type }) => type)
+    const types = students[2]!.received.filter(({ type }) => type !== 'ack').map(({ type }) => type)
     const from = types.indexOf('frozen')
     expect(types.slice(from + 1, types.indexOf('frozen', from + 1))).toEqual(['step'])
     // The same search finds all of these in the instructor's frames.
     const instructorLeaks = leaksIn(framesOf(instructor.room.sessionId), 'B', lost)
     for (const name of ['held', 'released', 'turned', 'bent', 'driftPpm', 'byMs', 'inMs'])
       expect(instructorLeaks).toContain(name)
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 
   test('contains no recording id while the round is in progress', async () => {
-    const { instructor } = await classOf(served.url, 1)
-    await done(instructor.command({ kind: 'brief' }))
-    await done(instructor.command({ kind: 'start', chaos: false }))
+    const { instructor } = await createTestClass(server.url, 1)
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
     expect(instructor.all('recordings')).toEqual([])
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     const { recordings } = await instructor.first('recordings')
     expect(recordings[0]!.id.length).toBeGreaterThanOrEqual(22)
-    await done(instructor.command({ kind: 'brief' }))
-    expect((await fetch(`${served.url}/api/recordings/${recordings[0]!.id}`)).status).toBe(200)
-    expect((await fetch(`${served.url}/api/recordings/unknown`)).status).toBe(404)
+    await expectOk(instructor.command({ kind: 'brief' }))
+    expect((await fetch(`${server.url}/api/recordings/${recordings[0]!.id}`)).status).toBe(200)
+    expect((await fetch(`${server.url}/api/recordings/unknown`)).status).toBe(404)
   })
 })

@@ -8,13 +8,13 @@ const sdk = new Packr()
 const bytes = (...all: number[]): Uint8Array => Uint8Array.from(all)
 
 /** Counts the values nested in `value`, including each occurrence of a shared one. Stops just above `max`. */
-function placesIn(value: unknown, max: number): number {
-  let places = 0
-  for (const open = [value]; open.length > 0 && places <= max; places++) {
-    const one = open.pop()
-    if (typeof one === 'object' && one !== null) open.push(...(Object.values(one) as unknown[]))
+function countValues(value: unknown, max: number): number {
+  let count = 0
+  for (const open = [value]; open.length > 0 && count <= max; count++) {
+    const item = open.pop()
+    if (typeof item === 'object' && item !== null) open.push(...(Object.values(item) as unknown[]))
   }
-  return places
+  return count
 }
 
 describe('isPlainMsgpack', () => {
@@ -95,13 +95,13 @@ describe('isPlainMsgpack', () => {
           } catch {
             return
           }
-          expect(placesIn(value, all.length)).toBeLessThanOrEqual(all.length)
+          expect(countValues(value, all.length)).toBeLessThanOrEqual(all.length)
         },
       ),
       { numRuns: 30_000 },
     )
     expect(plain).toBeGreaterThan(500)
     const named = unpack(bytes(0x92, 0xd6, 0x69, 0, 0, 0, 1, 0x94, 1, 1, 1, 1, 0xd6, 0x70, 0, 0, 0, 1)) as unknown
-    expect(placesIn(named, 100)).toBe(11)
+    expect(countValues(named, 100)).toBe(11)
   })
 })

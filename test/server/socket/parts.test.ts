@@ -112,14 +112,14 @@ describe('codes and tokens', () => {
 
 describe('rate limits', () => {
   test('WindowCounter limits each network per window and then resets', () => {
-    const tally = new WindowCounter(3, 1_000)
+    const counter = new WindowCounter(3, 1_000)
     for (let n = 0; n < 3; n++) {
-      expect(tally.isLimitReached('a', n)).toBe(false)
-      tally.record('a', n)
+      expect(counter.isLimitReached('a', n)).toBe(false)
+      counter.record('a', n)
     }
-    expect(tally.isLimitReached('a', 900)).toBe(true)
-    expect(tally.isLimitReached('b', 900)).toBe(false)
-    expect(tally.isLimitReached('a', 1_001)).toBe(false)
+    expect(counter.isLimitReached('a', 900)).toBe(true)
+    expect(counter.isLimitReached('b', 900)).toBe(false)
+    expect(counter.isLimitReached('a', 1_001)).toBe(false)
     expect(networkOf('::ffff:10.0.0.7')).toBe('10.0.0.7')
     expect(networkOf('2001:db8:1:2:aaaa::1')).toBe(networkOf('2001:db8:1:2:bbbb::9'))
   })
@@ -171,7 +171,9 @@ describe('ClassLog', () => {
   test('stores concurrent appends in order and tracks their sequence numbers', async () => {
     const { log, memory } = await open()
     await Promise.all(Array.from({ length: 20 }, (_, n) => log.append([record(n + 1)])))
-    expect((await memory.read('CLASS2')).map(one => one.clientSeq)).toEqual(Array.from({ length: 20 }, (_, n) => n + 1))
+    expect((await memory.read('CLASS2')).map(stored => stored.clientSeq)).toEqual(
+      Array.from({ length: 20 }, (_, n) => n + 1),
+    )
     expect(log.nextSeq('host')).toBe(21)
     expect(log.nextSeq('student:x')).toBe(1)
     await expect(log.priorAppend('host', 20)).resolves.toBeUndefined()
@@ -215,7 +217,7 @@ describe('ClassLog', () => {
       expect(outcome).toBe(stored ? 'stored' : 'not stored')
       expect(events).toEqual(['failed', 'recovered'])
       await log.append([record(2)])
-      expect((await memory.read('CLASS2')).map(one => one.clientSeq)).toEqual(stored ? [1, 2] : [2])
+      expect((await memory.read('CLASS2')).map(stored => stored.clientSeq)).toEqual(stored ? [1, 2] : [2])
     }
   })
 
@@ -231,18 +233,22 @@ describe('ClassLog', () => {
 
 describe('reachableAddresses', () => {
   test('ranks addresses that a classroom can reach first', () => {
-    const at = (address: string, family: 'IPv4' | 'IPv6' = 'IPv4', internal = false): NetworkInterfaceInfo[] => [
+    const interfaceAt = (
+      address: string,
+      family: 'IPv4' | 'IPv6' = 'IPv4',
+      internal = false,
+    ): NetworkInterfaceInfo[] => [
       family === 'IPv4'
         ? { address, family, internal, netmask: '', mac: '', cidr: null }
         : { address, family, internal, netmask: '', mac: '', cidr: null, scopeid: 0 },
     ]
     const interfaces = {
-      lo: at('127.0.0.1', 'IPv4', true),
-      docker0: at('172.17.0.1'),
-      eth1: at('169.254.3.4'),
-      eth0: at('10.1.2.3'),
-      wlan0: at('192.168.1.7'),
-      six: at('fe80::1', 'IPv6'),
+      lo: interfaceAt('127.0.0.1', 'IPv4', true),
+      docker0: interfaceAt('172.17.0.1'),
+      eth1: interfaceAt('169.254.3.4'),
+      eth0: interfaceAt('10.1.2.3'),
+      wlan0: interfaceAt('192.168.1.7'),
+      six: interfaceAt('fe80::1', 'IPv6'),
     }
     return expect(reachableAddresses('0.0.0.0', interfaces, () => Promise.resolve(null))).resolves.toEqual([
       '192.168.1.7',

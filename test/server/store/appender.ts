@@ -7,10 +7,10 @@ import { openSqliteStore } from '#server/store/sqlite.ts'
  */
 const APPENDS_IN_FLIGHT = 4
 
-const place = process.argv[2] ?? ''
-const store = await (place.startsWith('postgres:')
-  ? openPostgresStore({ url: place })
-  : openSqliteStore({ folder: place }))
+const location = process.argv[2] ?? ''
+const store = await (location.startsWith('postgres:')
+  ? openPostgresStore({ url: location })
+  : openSqliteStore({ folder: location }))
 const { ownerEpoch } = await store.claim('C')
 const last = await store.lastSeq('C')
 process.stdout.write(`from ${last}\n`)

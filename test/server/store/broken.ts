@@ -9,9 +9,9 @@ export function storeWithoutEpochs(): Store {
   return {
     ...store,
     async claim(classId, serverId) {
-      const claimed = await store.claim(classId, serverId)
-      epochs.set(classId, claimed.ownerEpoch)
-      return claimed
+      const acquired = await store.claim(classId, serverId)
+      epochs.set(classId, acquired.ownerEpoch)
+      return acquired
     },
     updateBody: (classId, _stale, body, usedAtMs) => store.updateBody(classId, epochOf(classId), body, usedAtMs),
     rewrite: (classId, _stale, body, records) => store.rewrite(classId, epochOf(classId), body, records),
@@ -30,7 +30,7 @@ export function storeWithoutLeases(): Store {
 }
 
 /** Returns a store that does not detect duplicate inputs. */
-export function storeWithoutIdentity(): Store {
+export function storeWithoutDeduplication(): Store {
   const store = memoryStore()
   return {
     ...store,
@@ -70,20 +70,20 @@ export function storeWithoutBin(): Store {
 }
 
 /** Returns a store in which share links outlive their class and can be removed through any recording. */
-export function storeThatKeepsShares(): Store {
+export function storeWithOrphanedShares(): Store {
   const store = memoryStore()
-  const made = new Map<string, Share>()
+  const shares = new Map<string, Share>()
   return {
     ...store,
     async createShare(share) {
       await store.createShare(share)
-      made.set(share.shareId, share)
+      shares.set(share.shareId, share)
     },
-    readShare: async shareId => made.get(shareId) ?? null,
+    readShare: async shareId => shares.get(shareId) ?? null,
     listShares: async recordingId =>
-      [...made.values()].filter(one => one.recordingId === recordingId).sort((a, b) => a.untilMs - b.untilMs),
+      [...shares.values()].filter(share => share.recordingId === recordingId).sort((a, b) => a.untilMs - b.untilMs),
     removeShare: async (_recordingId, shareId) => {
-      made.delete(shareId)
+      shares.delete(shareId)
     },
   }
 }

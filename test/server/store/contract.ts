@@ -2,17 +2,21 @@ import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { Store } from '#server/store/types.ts'
 import { retentionContract } from './keeping-contract.ts'
-import { modelOf, nextSeqOf, operation } from './model.ts'
+import { createModel, nextSeqOf, operation } from './model.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
-import { workPromises } from './work-contract.ts'
+import { workContract } from './work-contract.ts'
 
 /**
  * Declares the tests that every store must pass. `make` creates an empty store. `expectedFailures` lists title prefixes
  * of the tests that this store must fail, which shows that they can fail.
  */
-export function storeContract(name: string, make: () => Promise<Store>, broken: readonly string[] = []): void {
-  function promise(title: string, check: () => Promise<void>): void {
-    const declare = broken.some(start => title.startsWith(start)) ? test.fails : test
+export function storeContract(
+  name: string,
+  make: () => Promise<Store>,
+  expectedFailures: readonly string[] = [],
+): void {
+  function contractTest(title: string, check: () => Promise<void>): void {
+    const declare = expectedFailures.some(start => title.startsWith(start)) ? test.fails : test
     declare(title, check)
   }
 
@@ -23,7 +27,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
     })
     afterEach(() => store.close())
 
-    promise('a class is kept as it was created, and its id is taken', async () => {
+    contractTest('a class is kept as it was created, and its id is taken', async () => {
       expect(await store.createClass(aClass('K7QX2M'))).toEqual({ ownerEpoch: 1 })
       expect(await store.readClass('K7QX2M')).toEqual({ ...aClass('K7QX2M'), open: true, closedAtMs: null })
       expect(await store.readClass('NOBODY')).toBeNull()
@@ -31,7 +35,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect((await store.readClass('K7QX2M'))?.createdAtMs).toBe(1_000)
     })
 
-    promise('open classes are listed by age until they are closed', async () => {
+    contractTest('open classes are listed by age until they are closed', async () => {
       await store.createClass(aClass('YOUNG2', 3_000))
       await store.createClass(aClass('OLDER2', 2_000))
       await store.createClass(aClass('CLOSED', 1_000))
@@ -41,7 +45,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(await store.readClass('CLOSED')).toMatchObject({ open: false, closedAtMs: 9_000 })
     })
 
-    promise('a closed class takes no records, but its names can be removed and its log read', async () => {
+    contractTest('a closed class takes no records, but its names can be removed and its log read', async () => {
       await store.createClass(aClass('C'))
       await store.append('C', 1, 1, [anInput(1)])
       await store.closeClass('C', 1, 5)
@@ -55,7 +59,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(await store.read('C')).toHaveLength(1)
     })
 
-    promise('every write with an older epoch is refused after a claim', async () => {
+    contractTest('every write with an older epoch is refused after a claim', async () => {
       await store.createClass(aClass('C'))
       await store.append('C', 1, 1, [anInput(1)])
       expect(await store.claim('C')).toEqual({ ownerEpoch: 2 })
@@ -73,7 +77,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect((await store.read('C')).map(({ body }) => body)).toEqual([{ clientSeq: 1 }, { clientSeq: 2 }])
     })
 
-    promise('records are numbered without gap or overlap', async () => {
+    contractTest('records are numbered without gap or overlap', async () => {
       await store.createClass(aClass('C'))
       expect(await store.lastSeq('C')).toBe(0)
       await expect(store.append('C', 1, 2, [anInput(1)])).rejects.toMatchObject({
@@ -94,7 +98,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(await store.lastSeq('C')).toBe(2)
     })
 
-    promise('an input is stored once: a retry is refused, and nothing of its append is stored', async () => {
+    contractTest('an input is stored once: a retry is refused, and nothing of its append is stored', async () => {
       await store.createClass(aClass('C'))
       await store.createClass(aClass('D'))
       await store.append('C', 1, 1, [anInput(1), anInput(1, 'host'), aWatermark(250), aWatermark(250)])
@@ -105,10 +109,10 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       await store.append('D', 1, 1, [anInput(1)])
     })
 
-    promise('appends sent without waiting keep their order, and one refused leaves the others alone', async () => {
+    contractTest('appends sent without waiting keep their order, and one refused leaves the others alone', async () => {
       await store.createClass(aClass('C'))
       await store.createClass(aClass('D'))
-      const answers = await Promise.allSettled([
+      const results = await Promise.allSettled([
         store.append('C', 1, 1, [anInput(1)]),
         store.append('D', 1, 1, [anInput(1)]),
         store.append('C', 1, 2, [anInput(1)]),
@@ -118,11 +122,11 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
         store.append('C', 1, 4, [anInput(3)]),
       ])
       expect(
-        answers.map(answer => (answer.status === 'fulfilled' ? answer.value.lastSeq : answer.reason.code)),
+        results.map(result => (result.status === 'fulfilled' ? result.value.lastSeq : result.reason.code)),
       ).toEqual([1, 1, 'duplicate-input', 2, 'stale-owner', 2, 'sequence-gap'])
     })
 
-    promise('reading narrows by round, cluster and number', async () => {
+    contractTest('reading narrows by round, cluster and number', async () => {
       await store.createClass(aClass('C'))
       await store.append('C', 1, 1, [
         aWatermark(1, 1, 0),
@@ -142,7 +146,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(await store.read('NOBODY')).toEqual([])
     })
 
-    promise("a recording is its header, its cluster's records, and those of no cluster", async () => {
+    contractTest("a recording is its header, its cluster's records, and those of no cluster", async () => {
       await store.createClass(aClass('C'))
       const recording = { recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: { seed: 7 } }
       await store.createRecording(recording, 1)
@@ -165,7 +169,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(await store.readRecording('NONE')).toBeNull()
     })
 
-    promise('facts are kept byte for byte, and can be replaced', async () => {
+    contractTest('facts are kept byte for byte, and can be replaced', async () => {
       await store.createClass(aClass('C'))
       await store.createRecording({ recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: {} }, 1)
       await store.saveFacts('R', Uint8Array.of(1, 2, 3))
@@ -174,7 +178,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       await expectRefusal(store.saveFacts('NONE', Uint8Array.of(1)), 'unknown-recording')
     })
 
-    promise('a deleted class leaves nothing, and its id is free', async () => {
+    contractTest('a deleted class leaves nothing, and its id is free', async () => {
       await store.createClass(aClass('C'))
       await store.append('C', 1, 1, [anInput(1)])
       await store.createRecording({ recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: {} }, 1)
@@ -186,7 +190,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       await store.append('C', 1, 1, [anInput(1)])
     })
 
-    promise('an unknown class is refused by name', async () => {
+    contractTest('an unknown class is refused by name', async () => {
       for (const call of [
         store.claim('X'),
         store.updateBody('X', 1, {}),
@@ -198,7 +202,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
         await expectRefusal(call, 'unknown-class')
     })
 
-    promise('the store shares nothing with its callers', async () => {
+    contractTest('the store shares nothing with its callers', async () => {
       const body = { names: ['Ada'], gone: undefined }
       await store.createClass({ ...aClass('C'), body })
       body.names.push('Bob')
@@ -206,13 +210,13 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(read).toStrictEqual({ names: ['Ada'] })
     })
 
-    promise('a closed store refuses', async () => {
+    contractTest('a closed store refuses', async () => {
       await store.close()
       await expectRefusal(store.lastSeq('C'), 'store-closed')
       await store.close()
     })
 
-    promise('a share is kept as it was made and listed by its end, and its id is taken', async () => {
+    contractTest('a share is kept as it was made and listed by its end, and its id is taken', async () => {
       await store.createClass(aClass('C'))
       for (const [cluster, recordingId] of ['R', 'Q'].entries())
         await store.createRecording({ recordingId, classId: 'C', round: 1, cluster, header: {} }, 1)
@@ -229,7 +233,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(await store.readShare('S')).toEqual(share)
     })
 
-    promise('a share is removed by name from its own recording alone, or when its time was over', async () => {
+    contractTest('a share is removed by name from its own recording alone, or when its time was over', async () => {
       await store.createClass(aClass('C'))
       for (const [cluster, recordingId] of ['R', 'Q'].entries())
         await store.createRecording({ recordingId, classId: 'C', round: 1, cluster, header: {} }, 1)
@@ -248,7 +252,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(await store.readShare('c')).toBeNull()
     })
 
-    promise(
+    contractTest(
       "a closed class's recordings are shared too, and a deleted one takes its shares along and no other's",
       async () => {
         for (const [classId, recordingId, shareId] of [
@@ -266,7 +270,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       },
     )
 
-    promise('an id with any characters whatever is merely unknown', async () => {
+    contractTest('an id with any characters whatever is merely unknown', async () => {
       await store.createClass(aClass('C'))
       for (const id of [
         '',
@@ -291,7 +295,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect(await store.readClass('C')).toMatchObject(aClass('C'))
     })
 
-    promise(
+    contractTest(
       'while the lease of a server runs, no other one claims its classes; when it is over or given up, the next one does, and the first is told',
       async () => {
         const first = { serverId: 'first', address: 'http://10.0.0.1:2567' }
@@ -305,8 +309,8 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
           { classId: 'C', ownerEpoch: 2 },
           { classId: 'D', ownerEpoch: 1 },
         ])
-        await new Promise(wake => {
-          setTimeout(wake, leaseMs + 50)
+        await new Promise(resolve => {
+          setTimeout(resolve, leaseMs + 50)
         })
         await store.renewLease({ serverId: 'second', address: 'http://10.0.0.2:2567' }, 60_000)
         expect(await store.claim('C', 'second')).toEqual({ ownerEpoch: 3 })
@@ -319,7 +323,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       },
     )
 
-    promise('a class is found at the server whose lease on it runs, and is free when none does', async () => {
+    contractTest('a class is found at the server whose lease on it runs, and is free when none does', async () => {
       await store.renewLease({ serverId: 'first', address: 'http://10.0.0.1:2567' }, 60_000)
       await store.createClass(aClass('YOUNG2', 3_000), 'first')
       await store.createClass(aClass('OLDER2', 2_000), 'first')
@@ -337,7 +341,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       expect([await store.homeOf('OLDER2'), await store.freeClasses()]).toEqual([null, ['NOBODY', 'YOUNG2']])
     })
 
-    promise(
+    contractTest(
       'a class and some of its records are written anew together, closed or not, and by its owner alone',
       async () => {
         await store.createClass(aClass('C'))
@@ -363,10 +367,10 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       },
     )
 
-    retentionContract(promise, () => store)
-    workPromises(promise, () => store)
+    retentionContract(contractTest, () => store)
+    workContract(contractTest, () => store)
 
-    promise('a class is deleted in parts, however much it holds, and no other loses anything', async () => {
+    contractTest('a class is deleted in parts, however much it holds, and no other loses anything', async () => {
       for (const classId of ['C', 'D']) {
         await store.createClass(aClass(classId))
         await store.append(
@@ -399,22 +403,22 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       ]).toEqual([9_000, 9, 'D8'])
     })
 
-    promise('any sequence of calls answers as the model does', async () => {
+    contractTest('any sequence of calls answers as the model does', async () => {
       let run = 0
       await fc.assert(
         fc.asyncProperty(fc.array(operation, { minLength: 1, maxLength: 60, size: 'max' }), async operations => {
           run += 1
-          const model = modelOf()
+          const model = createModel()
           // Issue the calls concurrently, so that group commit forms real groups.
           const planned = operations.map(call => ({
             call,
             nextSeq: nextSeqOf(model, call.classId),
             expected: call.expected(model),
           }))
-          const answers = await Promise.all(
+          const results = await Promise.all(
             planned.map(({ call, nextSeq }) => settled(call.run(store, `${run}-`, nextSeq))),
           )
-          expect(answers).toEqual(planned.map(({ expected }) => expected))
+          expect(results).toEqual(planned.map(({ expected }) => expected))
         }),
         { numRuns: 100 },
       )

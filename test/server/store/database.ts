@@ -22,16 +22,16 @@ function account(): { uid?: number; gid?: number } {
 /** A private PostgreSQL server in a temporary directory, reachable only through a Unix socket there. */
 export class DatabaseServer {
   readonly #folder = mkdtempSync(join(tmpdir(), 'netsplit-pg-'))
-  readonly #as = account()
+  readonly #runAs = account()
   #server: ChildProcess | null = null
   #schemas = 0
 
   constructor() {
-    const { uid, gid } = this.#as
+    const { uid, gid } = this.#runAs
     if (uid !== undefined && gid !== undefined) chownSync(this.#folder, uid, gid)
     const passwordFile = join(this.#folder, 'password')
     writeFileSync(passwordFile, PASSWORD)
-    const made = spawnSync(
+    const initdb = spawnSync(
       join(postgresFolder(), 'initdb'),
       [
         '-D',
@@ -44,9 +44,9 @@ export class DatabaseServer {
         '--locale=C',
         '--no-sync',
       ],
-      { ...this.#as, cwd: this.#folder, encoding: 'utf8' },
+      { ...this.#runAs, cwd: this.#folder, encoding: 'utf8' },
     )
-    if (made.status !== 0) throw new Error(`initdb: ${made.stderr}`)
+    if (initdb.status !== 0) throw new Error(`initdb: ${initdb.stderr}`)
   }
 
   /**
@@ -68,24 +68,24 @@ export class DatabaseServer {
         '-c',
         'shared_buffers=16MB',
       ],
-      { ...this.#as, cwd: this.#folder, stdio: ['ignore', 'ignore', 'pipe'] },
+      { ...this.#runAs, cwd: this.#folder, stdio: ['ignore', 'ignore', 'pipe'] },
     )
     this.#server = server
     let stderrTail = ''
     server.stderr?.setEncoding('utf8').on('data', (part: string) => {
       stderrTail = (stderrTail + part).slice(-2_000)
     })
-    while (!(await this.#answers())) {
+    while (!(await this.#isReady())) {
       if (performance.now() > endMs) throw new Error(`PostgreSQL does not start: ${stderrTail}`)
       if (server.exitCode !== null && /still in use/.test(stderrTail)) return this.start(endMs)
       if (server.exitCode !== null) throw new Error(`PostgreSQL does not start: ${stderrTail}`)
-      await new Promise(wake => {
-        setTimeout(wake, 50)
+      await new Promise(resolve => {
+        setTimeout(resolve, 50)
       })
     }
   }
 
-  async #answers(): Promise<boolean> {
+  async #isReady(): Promise<boolean> {
     return this.query('SELECT 1').then(
       () => true,
       () => false,

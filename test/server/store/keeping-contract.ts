@@ -7,14 +7,14 @@ import { aClass, aShare, expectRefusal } from './samples.ts'
  * store.
  */
 export function retentionContract(
-  promise: (title: string, check: () => Promise<void>) => void,
-  made: () => Store,
+  contractTest: (title: string, check: () => Promise<void>) => void,
+  getStore: () => Store,
 ): void {
-  promise(
+  contractTest(
     'of the classes that were not used for long the oldest is put into the bin first, one at a time, and an open one later than a closed one',
     async () => {
-      const store = made()
-      const times = { nowMs: 10_000, closedBeforeMs: 5_000, openBeforeMs: 2_000 }
+      const store = getStore()
+      const cutoffs = { nowMs: 10_000, closedBeforeMs: 5_000, openBeforeMs: 2_000 }
       for (const [id, usedAtMs] of [
         ['AGED', 3_000],
         ['OLDER', 1_000],
@@ -30,10 +30,10 @@ export function retentionContract(
       }
       expect(await store.readKeeping('AGED')).toEqual({ usedAtMs: 3_000, keepUntilMs: null, binnedAtMs: null })
       expect([
-        await store.binUnused(times),
-        await store.binUnused(times),
-        await store.binUnused(times),
-        await store.binUnused(times),
+        await store.binUnused(cutoffs),
+        await store.binUnused(cutoffs),
+        await store.binUnused(cutoffs),
+        await store.binUnused(cutoffs),
       ]).toEqual(['OLDER', 'LEFT', 'AGED', null])
       expect(await store.readKeeping('AGED')).toEqual({ usedAtMs: 3_000, keepUntilMs: null, binnedAtMs: 10_000 })
       // The previous owner's epoch is now stale.
@@ -43,19 +43,19 @@ export function retentionContract(
     },
   )
 
-  promise(
+  contractTest(
     'a class in the bin is found by nobody, with its recordings and links, and comes out of it as it was',
     async () => {
-      const store = made()
+      const store = getStore()
       for (const id of ['C', 'D']) {
         await store.createClass(aClass(id))
         await store.createRecording({ recordingId: `R-${id}`, classId: id, round: 1, cluster: 0, header: {} }, 1)
         await store.updateBody(id, 1, { names: ['Ada'] }, 1_000)
       }
-      const times = { nowMs: 10_000, closedBeforeMs: 5_000, openBeforeMs: 5_000 }
+      const cutoffs = { nowMs: 10_000, closedBeforeMs: 5_000, openBeforeMs: 5_000 }
       await store.createShare(aShare('S-C', 99_000, 'R-C'))
       await store.updateBody('D', 1, { names: ['Ada'] }, 9_000)
-      expect(await store.binUnused(times)).toBe('C')
+      expect(await store.binUnused(cutoffs)).toBe('C')
       expect([
         await store.readClass('C'),
         await store.readRecording('R-C'),
@@ -79,11 +79,11 @@ export function retentionContract(
     },
   )
 
-  promise(
+  contractTest(
     'what was in the bin for long is taken to be deleted, without names and keys, and again as long as it is there',
     async () => {
-      const store = made()
-      const times = { nowMs: 20_000, binnedBeforeMs: 10_000 }
+      const store = getStore()
+      const cutoffs = { nowMs: 20_000, binnedBeforeMs: 10_000 }
       for (const [id, nowMs] of [
         ['OLD', 10_000],
         ['NEW', 10_001],
@@ -92,7 +92,7 @@ export function retentionContract(
         await store.updateBody(id, 1, {}, 1_000)
         expect(await store.binUnused({ nowMs, closedBeforeMs: 5_000, openBeforeMs: 5_000 })).toBe(id)
       }
-      expect(await store.takeBinned(times)).toEqual({ classId: 'OLD', ownerEpoch: 3 })
+      expect(await store.takeBinned(cutoffs)).toEqual({ classId: 'OLD', ownerEpoch: 3 })
       expect([await store.readClass('OLD'), await store.readBinned('OLD')]).toEqual([null, null])
       await expectRefusal(store.unbin('OLD', 20_000), 'unknown-class')
       await expectRefusal(store.trimClass('OLD', 2), 'stale-owner')
@@ -107,8 +107,8 @@ export function retentionContract(
     },
   )
 
-  promise('the dates that were seen are kept as they were noted last', async () => {
-    const store = made()
+  contractTest('the dates that were seen are kept as they were noted last', async () => {
+    const store = getStore()
     expect(await store.readDates()).toBeNull()
     const dates = { ranMs: 1_799_999_999_999, sureMs: 2, dayMs: 3, doubtedDays: 1 }
     await store.noteDates({ ...dates, ranMs: 7, doubtedDays: 0 })
@@ -116,8 +116,8 @@ export function retentionContract(
     expect(await store.readDates()).toEqual(dates)
   })
 
-  promise('a use and a bin in times to come are mended, and what somebody chose stays', async () => {
-    const store = made()
+  contractTest('a use and a bin in times to come are mended, and what somebody chose stays', async () => {
+    const store = getStore()
     for (const [id, usedAtMs, keepUntilMs] of [
       ['BINNED', 1_000, null],
       ['AHEAD', 90_000, 99_000],
@@ -143,30 +143,30 @@ export function retentionContract(
     expect(await store.mendDates(10_000)).toEqual([])
   })
 
-  promise(
+  contractTest(
     'a class that somebody keeps stays until that day, and as long as any other once it is kept no more',
     async () => {
-      const store = made()
-      const at = (nowMs: number) => ({ nowMs, closedBeforeMs: nowMs - 1_000, openBeforeMs: nowMs - 2_000 })
+      const store = getStore()
+      const cutoffsAt = (nowMs: number) => ({ nowMs, closedBeforeMs: nowMs - 1_000, openBeforeMs: nowMs - 2_000 })
       await store.createClass(aClass('C'))
       await store.updateBody('C', 1, {}, 1_000)
       await store.closeClass('C', 1, 1_000)
       await store.keepClass('C', 50_000)
       expect(await store.readKeeping('C')).toEqual({ usedAtMs: 1_000, keepUntilMs: 50_000, binnedAtMs: null })
-      expect(await store.binUnused(at(50_000))).toBeNull()
+      expect(await store.binUnused(cutoffsAt(50_000))).toBeNull()
       await store.keepClass('C', 8_640_000_000_000_000)
-      expect(await store.binUnused(at(1_799_999_999_999))).toBeNull()
+      expect(await store.binUnused(cutoffsAt(1_799_999_999_999))).toBeNull()
       expect((await store.readKeeping('C'))?.keepUntilMs).toBe(8_640_000_000_000_000)
       await store.keepClass('C', null)
-      expect(await store.binUnused(at(2_000))).toBeNull()
-      expect(await store.binUnused(at(2_001))).toBe('C')
+      expect(await store.binUnused(cutoffsAt(2_000))).toBeNull()
+      expect(await store.binUnused(cutoffsAt(2_001))).toBe('C')
       await expectRefusal(store.keepClass('X', 1), 'unknown-class')
       expect(await store.readKeeping('X')).toBeNull()
     },
   )
 
-  promise('a class whose use was never noted counts as used when it is first looked at', async () => {
-    const store = made()
+  contractTest('a class whose use was never noted counts as used when it is first looked at', async () => {
+    const store = getStore()
     await store.createClass(aClass('C'))
     await store.closeClass('C', 1, 5)
     expect(await store.readKeeping('C')).toEqual({ usedAtMs: null, keepUntilMs: null, binnedAtMs: null })

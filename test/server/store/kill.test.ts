@@ -7,10 +7,10 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import type { Store } from '#server/store/types.ts'
 import { aClass, anInput, expectRefusal } from './samples.ts'
-import { draws } from '../../draws.ts'
+import { sampleSize } from '../../draws.ts'
 import { temporaryFolder } from './folder.ts'
 
-const KILLS = draws({ test: 6, soak: 60 })
+const KILLS = sampleSize({ test: 6, soak: 60 })
 const APPENDER = fileURLToPath(new URL('./appender.ts', import.meta.url))
 
 let folder: string
@@ -42,7 +42,7 @@ async function appendUntilKilled(acknowledgedMin: number): Promise<number> {
 }
 
 /** Checks that every stored record is intact and in order. */
-async function expectWhole(store: Store, atLeast: number): Promise<void> {
+async function expectIntact(store: Store, atLeast: number): Promise<void> {
   const records = await store.read('C')
   expect(records.length).toBeGreaterThanOrEqual(atLeast)
   for (const [index, { seq, body }] of records.entries()) {
@@ -60,7 +60,7 @@ describe('a process killed in the middle of appends', () => {
       before = acknowledged
     }
     const store = await openSqliteStore({ folder })
-    await expectWhole(store, before)
+    await expectIntact(store, before)
     await store.close()
   })
 
@@ -71,14 +71,14 @@ describe('a process killed in the middle of appends', () => {
     appendFileSync(log, Buffer.alloc(60, 0xa5))
     const store = await openSqliteStore({ folder })
     // The tear can cost up to two groups of four appends.
-    await expectWhole(store, acknowledged - 8)
+    await expectIntact(store, acknowledged - 8)
     const { ownerEpoch } = await store.claim('C')
     const next = (await store.lastSeq('C')) + 1
     const record = { ...anInput(next, 'host'), body: { seq: next, text: 'x'.repeat(next % 500) } }
     expect(await store.append('C', ownerEpoch, next, [record])).toEqual({ lastSeq: next })
     await store.close()
     const again = await openSqliteStore({ folder })
-    await expectWhole(again, next)
+    await expectIntact(again, next)
     await again.close()
   })
 
@@ -97,7 +97,7 @@ describe('a process killed in the middle of appends', () => {
       await closed
     }
     const store = await openSqliteStore({ folder })
-    await expectWhole(store, 1)
+    await expectIntact(store, 1)
     await store.close()
   })
 })

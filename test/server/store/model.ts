@@ -8,7 +8,7 @@ interface ModelClass {
   inputs: (string | null)[]
 }
 export type Model = Map<string, ModelClass>
-export const modelOf = (): Model => new Map()
+export const createModel = (): Model => new Map()
 
 /**
  * A random call, with the result or error code that the model expects. `nextSeq` is the model's next sequence number,
@@ -24,8 +24,8 @@ export interface Operation {
 export const nextSeqOf = (model: Model, classId: string): number => (model.get(classId)?.inputs.length ?? 0) + 1
 
 function owned(model: Model, id: string, epoch: number): ModelClass | string {
-  const held = model.get(id)
-  return held === undefined ? 'unknown-class' : held.epoch === epoch ? held : 'stale-owner'
+  const modelClass = model.get(id)
+  return modelClass === undefined ? 'unknown-class' : modelClass.epoch === epoch ? modelClass : 'stale-owner'
 }
 
 const id = fc.constantFrom('A', 'B')
@@ -48,8 +48,8 @@ const acquire = id.map((classId): Operation => ({
   classId,
   run: (store, prefix) => store.claim(prefix + classId),
   expected(model) {
-    const held = model.get(classId)
-    return held === undefined ? 'unknown-class' : { ownerEpoch: ++held.epoch }
+    const modelClass = model.get(classId)
+    return modelClass === undefined ? 'unknown-class' : { ownerEpoch: ++modelClass.epoch }
   },
 }))
 
@@ -58,9 +58,9 @@ const close = fc.tuple(id, epoch).map(([classId, ownerEpoch]): Operation => ({
   classId,
   run: (store, prefix) => store.closeClass(prefix + classId, ownerEpoch, 5),
   expected(model) {
-    const held = owned(model, classId, ownerEpoch)
-    if (typeof held === 'string') return held
-    held.open = false
+    const modelClass = owned(model, classId, ownerEpoch)
+    if (typeof modelClass === 'string') return modelClass
+    modelClass.open = false
     return undefined
   },
 }))
@@ -70,8 +70,8 @@ const remove = fc.tuple(id, epoch).map(([classId, ownerEpoch]): Operation => ({
   classId,
   run: (store, prefix) => store.deleteClass(prefix + classId, ownerEpoch),
   expected(model) {
-    const held = owned(model, classId, ownerEpoch)
-    if (typeof held === 'string') return held
+    const modelClass = owned(model, classId, ownerEpoch)
+    if (typeof modelClass === 'string') return modelClass
     model.delete(classId)
     return undefined
   },
@@ -96,15 +96,15 @@ const append = fc
         inputs.map(([by, clientSeq]) => ({ round: 1, cluster: null, author: by, clientSeq, body: { clientSeq } })),
       ),
     expected(model) {
-      const held = owned(model, classId, ownerEpoch)
-      if (typeof held === 'string') return held
-      if (!held.open) return 'class-closed'
+      const modelClass = owned(model, classId, ownerEpoch)
+      if (typeof modelClass === 'string') return modelClass
+      if (!modelClass.open) return 'class-closed'
       if (skew !== 0) return 'sequence-gap'
       const keys = inputs.map(([by, clientSeq]) => (by === null ? null : `${by} ${clientSeq}`))
-      const real = [...held.inputs, ...keys].filter(key => key !== null)
+      const real = [...modelClass.inputs, ...keys].filter(key => key !== null)
       if (new Set(real).size < real.length) return 'duplicate-input'
-      held.inputs.push(...keys)
-      return { lastSeq: held.inputs.length }
+      modelClass.inputs.push(...keys)
+      return { lastSeq: modelClass.inputs.length }
     },
   }))
 

@@ -1,9 +1,9 @@
 import type { Store } from '#server/store/types.ts'
 
 /** One step of an owner: acquire the class, or append with the last epoch that it received. */
-export type Deed = 'claim' | 'append'
+export type OwnerStep = 'claim' | 'append'
 
-interface Claimed {
+interface Acquisition {
   readonly epoch: number
   /** The last sequence number at the time of the acquisition. */
   readonly lastSeq: number
@@ -13,16 +13,16 @@ interface Claimed {
  * Runs two owners of one class concurrently, each on its own store, and checks the resulting log. Returns a sentence
  * for each record that a stale owner wrote, and for each difference between the log and the acknowledged appends.
  */
-export async function meet(
+export async function raceOwners(
   stores: readonly [Store, Store],
-  deeds: readonly [readonly Deed[], readonly Deed[]],
+  scripts: readonly [readonly OwnerStep[], readonly OwnerStep[]],
   classId: string,
 ): Promise<string[]> {
   await stores[0].createClass({ classId, createdAtMs: 1, instructorSecretHash: '', body: null })
-  const acquisitions: Claimed[] = []
+  const acquisitions: Acquisition[] = []
   const acknowledged = new Map<number, string>()
 
-  async function live(store: Store, name: string, script: readonly Deed[]): Promise<void> {
+  async function runOwner(store: Store, name: string, script: readonly OwnerStep[]): Promise<void> {
     let epoch = 1
     let count = 0
     async function append(seq: number): Promise<void> {
@@ -34,11 +34,11 @@ export async function meet(
       }
       acknowledged.set(seq, body)
     }
-    for (const deed of script) {
-      if (deed === 'claim') {
+    for (const step of script) {
+      if (step === 'claim') {
         // Issued together, so that no other write comes between the two calls.
-        const [claimed, lastSeq] = await Promise.all([store.claim(classId), store.lastSeq(classId)])
-        epoch = claimed.ownerEpoch
+        const [acquired, lastSeq] = await Promise.all([store.claim(classId), store.lastSeq(classId)])
+        epoch = acquired.ownerEpoch
         acquisitions.push({ epoch, lastSeq })
       } else {
         const next = (await store.lastSeq(classId)) + 1
@@ -48,8 +48,8 @@ export async function meet(
   }
 
   // Finally, an owner with epoch 1 appends once more, which must fail if the class has been acquired since.
-  await Promise.all(deeds.map((script, index) => live(stores[index]!, `owner ${index}`, script)))
-  await live(stores[0], 'the first of all', ['append'])
+  await Promise.all(scripts.map((script, index) => runOwner(stores[index]!, `owner ${index}`, script)))
+  await runOwner(stores[0], 'the first of all', ['append'])
 
   const records = await stores[0].read(classId)
   return records

@@ -7,19 +7,19 @@ import { ClassLog, NotStored } from '#server/round/class-log.ts'
 import { openPostgresStore } from '#server/store/postgres.ts'
 import { StoreError } from '#server/store/types.ts'
 import type { Store } from '#server/store/types.ts'
-import { needs } from '../../needs.ts'
+import { isMissing } from '../../needs.ts'
 import { storeWithoutEpochs } from './broken.ts'
 import { aClass, anInput } from './samples.ts'
 import { DatabaseServer } from './database.ts'
-import { meet } from './owners.ts'
-import type { Deed } from './owners.ts'
+import { raceOwners } from './owners.ts'
+import type { OwnerStep } from './owners.ts'
 
 const KILLS = 6
 const APPENDER = fileURLToPath(new URL('./appender.ts', import.meta.url))
 /** Time limit for taking over the class of a failed server. */
 const TAKE_OVER_MS_MAX = 10_000
 
-describe.skipIf(needs('postgres'))('PostgreSQL failures and competing owners', () => {
+describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners', () => {
   let server: DatabaseServer
   let url: string
   beforeAll(async () => {
@@ -42,9 +42,9 @@ describe.skipIf(needs('postgres'))('PostgreSQL failures and competing owners', (
     })
     const stored: number[] = []
     const refused: unknown[] = []
-    let living = true
+    let isRunning = true
     const writers = [1, 2, 3].map(async writer => {
-      for (let n = 1; living; n++) {
+      for (let n = 1; isRunning; n++) {
         const clientSeq = n * 10 + writer
         try {
           await log.append([anInput(clientSeq)])
@@ -57,18 +57,18 @@ describe.skipIf(needs('postgres'))('PostgreSQL failures and competing owners', (
     for (let kill = 0; kill < KILLS; kill++) {
       const enough = stored.length + 5 + ((kill * 13) % 40)
       while (stored.length < enough)
-        await new Promise(wake => {
-          setTimeout(wake, 1)
+        await new Promise(resolve => {
+          setTimeout(resolve, 1)
         })
       await server.kill()
       await server.start()
     }
     const enough = stored.length + 20
     while (stored.length < enough)
-      await new Promise(wake => {
-        setTimeout(wake, 1)
+      await new Promise(resolve => {
+        setTimeout(resolve, 1)
       })
-    living = false
+    isRunning = false
     await Promise.all(writers)
     const inLog = (await store.read('C')).map(({ clientSeq }) => Number(clientSeq))
     expect(inLog.toSorted((a, b) => a - b)).toEqual(stored.toSorted((a, b) => a - b))
@@ -83,7 +83,7 @@ describe.skipIf(needs('postgres'))('PostgreSQL failures and competing owners', (
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
     // The write is lost, and the next owner's record has taken its place when the connection returns.
-    const cutOff: Store = {
+    const disconnectedStore: Store = {
       ...store,
       append: async () => {
         const { ownerEpoch } = await store.claim('C')
@@ -92,7 +92,7 @@ describe.skipIf(needs('postgres'))('PostgreSQL failures and competing owners', (
       },
     }
     const events: string[] = []
-    const log = new ClassLog(cutOff, 'C', 1, {
+    const log = new ClassLog(disconnectedStore, 'C', 1, {
       failed: () => events.push('failed'),
       recovered: () => events.push('recovered'),
       lost: () => events.push('lost'),
@@ -103,7 +103,7 @@ describe.skipIf(needs('postgres'))('PostgreSQL failures and competing owners', (
   })
 
   test('a former owner never appends after another has acquired the class', async () => {
-    const script = fc.array(fc.constantFrom<Deed[]>('claim', 'append', 'append', 'append'), {
+    const script = fc.array(fc.constantFrom<OwnerStep[]>('claim', 'append', 'append', 'append'), {
       minLength: 3,
       maxLength: 12,
       size: 'max',
@@ -111,15 +111,15 @@ describe.skipIf(needs('postgres'))('PostgreSQL failures and competing owners', (
     const stores = [await openPostgresStore({ url }), await openPostgresStore({ url })] as const
     let run = 0
     await fc.assert(
-      fc.asyncProperty(script, script, async (one, other) => {
-        expect(await meet(stores, [one, other], `class ${++run}`)).toEqual([])
+      fc.asyncProperty(script, script, async (first, second) => {
+        expect(await raceOwners(stores, [first, second], `class ${++run}`)).toEqual([])
       }),
       { numRuns: 40 },
     )
     await Promise.all(stores.map(store => store.close()))
     // The check can fail: it detects a store that ignores epochs.
     const broken = storeWithoutEpochs()
-    expect(await meet([broken, broken], [['append', 'claim'], ['append']], 'C')).toContainEqual(
+    expect(await raceOwners([broken, broken], [['append', 'claim'], ['append']], 'C')).toContainEqual(
       expect.stringMatching(/was written after the claim of 2$/),
     )
   })
@@ -136,24 +136,26 @@ describe.skipIf(needs('postgres'))('PostgreSQL failures and competing owners', (
         while (performance.now() < endMs) {
           const sentMs = performance.now()
           const owned = await store.renewLease(holder, leaseMs)
-          const isOurs =
+          const isOwner =
             owned.length > 0 ||
             (await store.claim('C', holder.serverId).then(
               () => true,
               () => false,
             ))
-          if (isOurs) held.push({ server, fromMs: performance.now(), untilMs: sentMs + leaseMs })
+          if (isOwner) held.push({ server, fromMs: performance.now(), untilMs: sentMs + leaseMs })
           // Sometimes wait longer than the lease, so that the owner changes.
-          await new Promise(wake => {
-            setTimeout(wake, Math.random() < 0.2 ? leaseMs * 1.5 : Math.random() * 10)
+          await new Promise(resolve => {
+            setTimeout(resolve, Math.random() < 0.2 ? leaseMs * 1.5 : Math.random() * 10)
           })
         }
       }),
     )
-    const overlaps = held.flatMap(one =>
+    const overlaps = held.flatMap(first =>
       held
-        .filter(other => other.server > one.server && other.fromMs < one.untilMs && one.fromMs < other.untilMs)
-        .map(other => [one, other]),
+        .filter(
+          second => second.server > first.server && second.fromMs < first.untilMs && first.fromMs < second.untilMs,
+        )
+        .map(second => [first, second]),
     )
     expect(overlaps).toEqual([])
     expect(new Set(held.map(({ server }) => server)).size).toBe(2)
@@ -170,12 +172,12 @@ describe.skipIf(needs('postgres'))('PostgreSQL failures and competing owners', (
       // Repeat until the process is stopped inside a transaction, with its class locked.
       for (let caught = false; !caught;) {
         child.kill('SIGCONT')
-        await new Promise(wake => {
-          setTimeout(wake, 20)
+        await new Promise(resolve => {
+          setTimeout(resolve, 20)
         })
         child.kill('SIGSTOP')
-        await new Promise(wake => {
-          setTimeout(wake, 50)
+        await new Promise(resolve => {
+          setTimeout(resolve, 50)
         })
         caught =
           (

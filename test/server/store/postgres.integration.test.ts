@@ -2,12 +2,12 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { deleteExpiredClasses } from '#server/ownership/retention.ts'
 import { DAY_MS, WallClock } from '#server/ownership/wall-clock.ts'
 import { openPostgresStore } from '#server/store/postgres.ts'
-import { needs } from '../../needs.ts'
+import { isMissing } from '../../needs.ts'
 import { storeContract } from './contract.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
 import { DatabaseServer, PASSWORD } from './database.ts'
 
-describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
+describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
   let server: DatabaseServer
   let url: string
   beforeAll(async () => {
@@ -48,13 +48,13 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
   test('fails only the invalid append of a group', async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
-    const answers = await Promise.allSettled([
+    const results = await Promise.allSettled([
       store.lastSeq('C'), // sent alone, so that the next three make one group
       store.append('C', 1, 1, [anInput(1)]),
       store.append('C', 1, 2, [anInput(2), { ...anInput(3), round: 1.5 }, anInput(4)]),
       store.append('C', 1, 2, [anInput(3)]),
     ])
-    expect(answers.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected', 'fulfilled'])
+    expect(results.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected', 'fulfilled'])
     expect((await store.read('C')).map(({ clientSeq }) => clientSeq)).toEqual([1, 3])
     await store.close()
   })
@@ -95,7 +95,7 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
         id,
         1,
         1,
-        Array.from({ length: 3_000 }, (_one, at) => aWatermark(at)),
+        Array.from({ length: 3_000 }, (_item, index) => aWatermark(index)),
       )
       await first.updateBody(id, 1, {}, n < 10 ? DAY_MS : 99 * DAY_MS)
       await first.closeClass(id, 1, DAY_MS)
@@ -131,8 +131,8 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
     const lastSeq = store.lastSeq('C').finally(() => {
       isSettled = true
     })
-    await new Promise(wake => {
-      setTimeout(wake, 300)
+    await new Promise(resolve => {
+      setTimeout(resolve, 300)
     })
     expect(isSettled).toBe(false)
     await lost.query('COMMIT')
@@ -166,8 +166,8 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
       ['mysql://netsplit@localhost/postgres', /^DATABASE_URL must read /],
       ['./data', /^DATABASE_URL must read /],
     ]
-    for (const [wrong, sentence] of cases) {
-      const opening = openPostgresStore({ url: wrong })
+    for (const [invalidUrl, sentence] of cases) {
+      const opening = openPostgresStore({ url: invalidUrl })
       await expectRefusal(opening, 'storage-failed')
       const { message } = (await opening.catch((error: unknown) => error)) as Error
       expect(message).toMatch(sentence)

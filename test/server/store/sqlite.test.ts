@@ -21,7 +21,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-const wide = (clientSeq: number) => ({ ...anInput(clientSeq), body: { text: 'x'.repeat(20_000) } })
+const largeInput = (clientSeq: number) => ({ ...anInput(clientSeq), body: { text: 'x'.repeat(20_000) } })
 
 describe('the SQLite store', () => {
   test('groups the calls that arrive during a write into one commit', async () => {
@@ -71,8 +71,8 @@ describe('the SQLite store', () => {
   })
 
   test('ignores a stale lock file, even if its pid has been reused', async () => {
-    for (const mark of [`${process.pid}\nan earlier start\n`, 'torn']) {
-      writeFileSync(join(folder, 'netsplit.lock'), mark)
+    for (const lockContents of [`${process.pid}\nan earlier start\n`, 'torn']) {
+      writeFileSync(join(folder, 'netsplit.lock'), lockContents)
       const store = await openSqliteStore({ folder })
       expect(await store.openClasses()).toEqual([])
       await store.close()
@@ -87,7 +87,7 @@ describe('the SQLite store', () => {
       'BIG',
       1,
       1,
-      Array.from({ length: 10 }, (_, index) => wide(index)),
+      Array.from({ length: 10 }, (_, index) => largeInput(index)),
     )
     await store.append('C', 1, 1, [anInput(1)])
     await expectRefusal(
@@ -95,7 +95,7 @@ describe('the SQLite store', () => {
         'C',
         1,
         2,
-        Array.from({ length: 20 }, (_, index) => wide(100 + index)),
+        Array.from({ length: 20 }, (_, index) => largeInput(100 + index)),
       ),
       'storage-full',
     )
@@ -107,7 +107,7 @@ describe('the SQLite store', () => {
         'C',
         1,
         2,
-        Array.from({ length: 8 }, (_, index) => wide(100 + index)),
+        Array.from({ length: 8 }, (_, index) => largeInput(100 + index)),
       ),
     ).toEqual({ lastSeq: 9 })
     await store.close()
@@ -131,10 +131,10 @@ describe('the SQLite store', () => {
 
   test('rejects pending calls if the worker dies, and starts a new worker for the next call', async () => {
     const workers: Worker[] = []
-    const note = (worker: Worker) => {
+    const collectWorker = (worker: Worker) => {
       workers.push(worker)
     }
-    process.on('worker', note)
+    process.on('worker', collectWorker)
     try {
       const store = await openSqliteStore({ folder })
       await store.createClass(aClass('C'))
@@ -143,28 +143,28 @@ describe('the SQLite store', () => {
         Array.from({ length: 50 }, (_, index) => store.append('C', 1, index + 2, [anInput(index + 2)])),
       )
       const terminated = workers[0]?.terminate()
-      const answers = await pending
+      const results = await pending
       await terminated
-      expect(answers.at(-1)).toMatchObject({ status: 'rejected', reason: { code: 'storage-failed' } })
-      const acknowledged = answers.filter(({ status }) => status === 'fulfilled').length
+      expect(results.at(-1)).toMatchObject({ status: 'rejected', reason: { code: 'storage-failed' } })
+      const acknowledged = results.filter(({ status }) => status === 'fulfilled').length
       const last = await store.lastSeq('C')
       expect(last).toBeGreaterThanOrEqual(1 + acknowledged)
       expect(await store.append('C', 1, last + 1, [anInput(1_000)])).toEqual({ lastSeq: last + 1 })
       expect(workers).toHaveLength(2)
       await store.close()
     } finally {
-      process.off('worker', note)
+      process.off('worker', collectWorker)
     }
   })
 
   test('rejects calls beyond the pending limits without storing them', async () => {
     const store = await openSqliteStore({ folder })
     await store.createClass(aClass('C'))
-    const answers = await Promise.allSettled(
+    const results = await Promise.allSettled(
       Array.from({ length: PENDING_CALLS_MAX + 1 }, (_, index) => store.append('C', 1, index + 1, [anInput(index)])),
     )
-    expect(answers.filter(({ status }) => status === 'fulfilled')).toHaveLength(PENDING_CALLS_MAX)
-    expect(answers.at(-1)).toMatchObject({ status: 'rejected', reason: { code: 'overloaded' } })
+    expect(results.filter(({ status }) => status === 'fulfilled')).toHaveLength(PENDING_CALLS_MAX)
+    expect(results.at(-1)).toMatchObject({ status: 'rejected', reason: { code: 'overloaded' } })
     expect(await store.lastSeq('C')).toBe(PENDING_CALLS_MAX)
     const big = { ...anInput(-1), body: 'x'.repeat(33 * 1024 * 1024) }
     await expectRefusal(store.append('C', 1, PENDING_CALLS_MAX + 1, [big]), 'overloaded')
@@ -175,13 +175,13 @@ describe('the SQLite store', () => {
   test('fails only the invalid append of a group', async () => {
     const store = await openSqliteStore({ folder })
     await store.createClass(aClass('C'))
-    const answers = await Promise.allSettled([
+    const results = await Promise.allSettled([
       store.lastSeq('C'), // sent alone, so that the next three make one group
       store.append('C', 1, 1, [anInput(1)]),
       store.append('C', 1, 2, [{ ...anInput(2), round: 1.5 }]),
       store.append('C', 1, 2, [anInput(3)]),
     ])
-    expect(answers.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected', 'fulfilled'])
+    expect(results.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected', 'fulfilled'])
     await store.close()
   })
 

@@ -3,10 +3,10 @@ import { afterAll } from 'vitest'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import {
   storeThatCountsWrites,
-  storeThatKeepsShares,
+  storeWithOrphanedShares,
   storeWithoutBin,
   storeWithoutEpochs,
-  storeWithoutIdentity,
+  storeWithoutDeduplication,
   storeWithoutLeases,
 } from './broken.ts'
 import { storeContract } from './contract.ts'
@@ -33,12 +33,12 @@ storeContract('without the epoch check', async () => storeWithoutEpochs(), [
   'a class and some of its records are written anew',
   'while the lease of a server runs',
 ])
-storeContract('without the identity of inputs', async () => storeWithoutIdentity(), [
+storeContract('without the identity of inputs', async () => storeWithoutDeduplication(), [
   'an input is stored once',
   'appends sent without waiting keep their order',
   'any sequence of calls answers as the model does',
 ])
-storeContract('with shares that outlive their class', async () => storeThatKeepsShares(), [
+storeContract('with shares that outlive their class', async () => storeWithOrphanedShares(), [
   'a share is removed by name',
   "a closed class's recordings are shared too",
   'a class is deleted in parts',

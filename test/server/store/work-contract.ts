@@ -3,7 +3,7 @@ import type { Store } from '#server/store/types.ts'
 import type { WorkRow } from '#server/store/work/types.ts'
 import { aClass, expectRefusal } from './samples.ts'
 
-export const aPiece = (student: string, more: Partial<WorkRow> = {}): WorkRow => ({
+export const aPiece = (student: string, overrides: Partial<WorkRow> = {}): WorkRow => ({
   student,
   item: 'sheet.explain.r1',
   version: 1,
@@ -12,19 +12,22 @@ export const aPiece = (student: string, more: Partial<WorkRow> = {}): WorkRow =>
   head: '{}',
   draft: null,
   content: '"réplica 複製"',
-  ...more,
+  ...overrides,
 })
 
 /** Declares the contract tests for students' work. `getStore` returns the current test's store. */
-export function workPromises(promise: (title: string, check: () => Promise<void>) => void, made: () => Store): void {
+export function workContract(
+  contractTest: (title: string, check: () => Promise<void>) => void,
+  getStore: () => Store,
+): void {
   const withClasses = async (...ids: string[]): Promise<Store> => {
-    for (const id of ids) await made().createClass(aClass(id))
-    return made()
+    for (const id of ids) await getStore().createClass(aClass(id))
+    return getStore()
   }
   const writers = async (classId: string): Promise<string[]> =>
-    (await made().listWork(classId, null)).map(({ student }) => student)
+    (await getStore().listWork(classId, null)).map(({ student }) => student)
 
-  promise('a piece is kept as it was put, in its class alone, and lists have none of its texts', async () => {
+  contractTest('a piece is kept as it was put, in its class alone, and lists have none of its texts', async () => {
     const store = await withClasses('C', 'D')
     const draft = aPiece('ada', { item: 'sheet.a.r1', handedIn: 0, draft: '1', content: null })
     for (const row of [aPiece('ben'), aPiece('ada'), draft]) await store.putWork('C', 1, row, 5_000)
@@ -40,7 +43,7 @@ export function workPromises(promise: (title: string, check: () => Promise<void>
     expect((await store.readKeeping('C'))?.usedAtMs).toBe(5_000)
   })
 
-  promise('of two writes on one version of a piece the second is refused', async () => {
+  contractTest('of two writes on one version of a piece the second is refused', async () => {
     const store = await withClasses('C')
     await expectRefusal(store.putWork('C', 1, aPiece('ada', { version: 2 }), 1), 'work-changed')
     for (const version of [1, 2]) {
@@ -51,7 +54,7 @@ export function workPromises(promise: (title: string, check: () => Promise<void>
     expect((await store.readKeeping('C'))?.usedAtMs).toBe(1)
   })
 
-  promise('an open class takes work from its owner alone, a closed one without an owner too', async () => {
+  contractTest('an open class takes work from its owner alone, a closed one without an owner too', async () => {
     const store = await withClasses('C')
     await store.claim('C')
     await expectRefusal(store.putWork('C', 1, aPiece('ada'), 1), 'stale-owner')
@@ -64,7 +67,7 @@ export function workPromises(promise: (title: string, check: () => Promise<void>
     expect(await writers('C')).toEqual(['ada'])
   })
 
-  promise('work goes with its student, with the names and with the class, and stays away', async () => {
+  contractTest('work goes with its student, with the names and with the class, and stays away', async () => {
     const store = await withClasses('C', 'D')
     for (const id of ['C', 'D'])
       for (const student of ['ada', 'ben', 'cy']) await store.putWork(id, 1, aPiece(student), 1)
@@ -78,7 +81,7 @@ export function workPromises(promise: (title: string, check: () => Promise<void>
     expect(await writers('D')).toEqual([])
   })
 
-  promise('a hand-in keeps a class for longer, a draft does not, and the bin takes no work', async () => {
+  contractTest('a hand-in keeps a class for longer, a draft does not, and the bin takes no work', async () => {
     const store = await withClasses('DRAFT', 'HANDED')
     for (const id of ['DRAFT', 'HANDED']) {
       await store.closeClass(id, 1, 1)

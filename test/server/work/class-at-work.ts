@@ -3,7 +3,7 @@ import type { ApiResult } from '#client/link/api/http.ts'
 import { enrol } from '#client/link/api/work.ts'
 import type { ClassAccess } from '#client/link/api/access.ts'
 import type { WorkItem } from '#shared/wire/work.ts'
-import { openAt } from '../harness/classroom.ts'
+import { openClassAt } from '../harness/classroom.ts'
 
 /** Helpers for testing work submission through the browser's own API functions. */
 
@@ -13,30 +13,30 @@ const realFetch = fetch
 
 /** Stubs `fetch` so that paths resolve against `url()`, as they would on a page of that server. */
 export function routeFetchTo(url: () => string): void {
-  vi.stubGlobal('fetch', (path: string, sent?: RequestInit) =>
-    realFetch(path.startsWith('/') ? url() + path : path, sent),
+  vi.stubGlobal('fetch', (path: string, init?: RequestInit) =>
+    realFetch(path.startsWith('/') ? url() + path : path, init),
   )
 }
 
 /** Returns the value of a successful result, and throws otherwise. */
-export async function sure<T>(pending: Promise<ApiResult<T>>): Promise<T> {
+export async function unwrap<T>(pending: Promise<ApiResult<T>>): Promise<T> {
   const result = await pending
   if (!result.ok) throw new Error(`refused: ${result.reason}`)
   return result.value
 }
 
-export interface Writer extends ClassAccess {
+export interface EnrolledStudent extends ClassAccess {
   id: string
 }
 
-export async function classAtWork(
+export async function createClassWithStudents(
   url: string,
   count: number,
-): Promise<{ instructor: ClassAccess; students: Writer[] }> {
-  const { code, secret } = await openAt(url)
-  const students: Writer[] = []
+): Promise<{ instructor: ClassAccess; students: EnrolledStudent[] }> {
+  const { code, secret } = await openClassAt(url)
+  const students: EnrolledStudent[] = []
   for (let n = 1; n <= count; n++) {
-    const { student, token } = await sure(enrol(code, `Student ${n}`))
+    const { student, token } = await unwrap(enrol(code, `Student ${n}`))
     students.push({ code, key: token, id: student.id })
   }
   return { instructor: { code, key: secret }, students }

@@ -9,19 +9,19 @@ import { findCodeOwner } from '#shared/lesson/homework/owner.ts'
 import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
-import { done, joinAt, serve } from '../harness/classroom.ts'
-import type { Served } from '../harness/classroom.ts'
+import { expectOk, joinAt, startTestServer } from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
-import { classAtWork, routeFetchTo, sure } from './class-at-work.ts'
+import { createClassWithStudents, routeFetchTo, unwrap } from './class-at-work.ts'
 
-let served: Served
+let server: TestServer
 beforeAll(async () => {
-  served = await serve({ store: memoryStore() })
+  server = await startTestServer({ store: memoryStore() })
 })
-afterAll(() => served.stop())
-beforeEach(() => routeFetchTo(() => served.url))
+afterAll(() => server.stop())
+beforeEach(() => routeFetchTo(() => server.url))
 
-const wanted: ExerciseSpec = {
+const exerciseSpec: ExerciseSpec = {
   mission: 'election',
   level: 'L2',
   nodes: 5,
@@ -32,73 +32,73 @@ const wanted: ExerciseSpec = {
 }
 
 async function withHomework() {
-  const { instructor, students } = await classAtWork(served.url, 2)
-  const exercise = await sure(api.createExercise(instructor, wanted))
+  const { instructor, students } = await createClassWithStudents(server.url, 2)
+  const exercise = await unwrap(api.createExercise(instructor, exerciseSpec))
   const task = taskOf('election', exercise)
-  const handIn = (who: ClassAccess, content: string) => createPieceWriter(who, roundItemOf(exercise), 0).submit(content)
-  return { instructor, ada: students[0]!, ben: students[1]!, exercise, task, handIn }
+  const submit = (who: ClassAccess, content: string) => createPieceWriter(who, roundItemOf(exercise), 0).submit(content)
+  return { instructor, ada: students[0]!, ben: students[1]!, exercise, task, submit }
 }
 
 test('replays a submission, refusing a forged result or an easier seed, and timestamps it itself', async () => {
-  const { instructor, ada, exercise, task, handIn } = await withHomework()
+  const { instructor, ada, exercise, task, submit } = await withHomework()
   const { solution } = solve(task)
-  const { reported: claimed } = solution
+  const { reported } = solution
   const easier = taskOf('election', { ...exercise, seed: 8 })
   for (const [content, why] of [
-    [encodeAttempt(task, { ...solution, reported: { ...claimed, earned: 999 } }), 'does-not-follow'],
+    [encodeAttempt(task, { ...solution, reported: { ...reported, earned: 999 } }), 'does-not-follow'],
     [encodeAttempt(easier, solve(easier).solution), 'other-exercise'],
     ['{"earned":999}', 'cut-off'],
   ] as const) {
     const refused = { ok: false, reason: expect.stringContaining(why) }
-    expect(await handIn(ada, content)).toMatchObject(refused)
+    expect(await submit(ada, content)).toMatchObject(refused)
     expect(await importSubmission(instructor, roundItemOf(exercise), { who: { name: 'Eve' }, content })).toMatchObject(
       refused,
     )
   }
-  await sure(handIn(ada, encodeAttempt(task, solution)))
-  const { pieces } = await sure(fetchClassWork(instructor))
-  expect(pieces.map(({ submission: handed }) => homeworkResultOf(exercise, handed))).toMatchObject([
-    { earned: claimed.earned, lateness: { is: 'late' } },
+  await unwrap(submit(ada, encodeAttempt(task, solution)))
+  const { pieces } = await unwrap(fetchClassWork(instructor))
+  expect(pieces.map(({ submission }) => homeworkResultOf(exercise, submission))).toMatchObject([
+    { earned: reported.earned, lateness: { is: 'late' } },
   ])
 })
 
 test('only an instructor creates, changes or withdraws homework, and only with valid settings', async () => {
-  const { instructor, ada, exercise, task, handIn } = await withHomework()
+  const { instructor, ada, exercise, task, submit } = await withHomework()
   const { id } = exercise
   const refused = [
-    api.createExercise(ada, wanted),
+    api.createExercise(ada, exerciseSpec),
     api.updateExercise(ada, id, { dueAtMs: 2 }),
     api.withdrawExercise(ada, id),
     api.fetchPasses(ada, id),
     api.updateExercise(instructor, id, { dueAtMs: 2, seed: 8 } as { dueAtMs: number }),
     ...[{ mission: 'constructor' }, { nodes: 99 }, { minutes: 600 }, { role: 'king' }, { sheets: ['stamps'] }].map(
-      odd => api.createExercise(instructor, { ...wanted, ...odd }),
+      invalid => api.createExercise(instructor, { ...exerciseSpec, ...invalid }),
     ),
   ]
   expect((await Promise.all(refused)).filter(({ ok }) => ok)).toEqual([])
-  await sure(api.withdrawExercise(instructor, (await sure(api.createExercise(instructor, wanted))).id))
-  await sure(api.updateExercise(instructor, id, { dueAtMs: 2 }))
-  await sure(handIn(ada, encodeAttempt(task, solve(task).solution)))
+  await unwrap(api.withdrawExercise(instructor, (await unwrap(api.createExercise(instructor, exerciseSpec))).id))
+  await unwrap(api.updateExercise(instructor, id, { dueAtMs: 2 }))
+  await unwrap(submit(ada, encodeAttempt(task, solve(task).solution)))
   expect(await api.withdrawExercise(instructor, id)).toMatchObject({
     ok: false,
     reason: expect.stringContaining('it stays'),
   })
-  expect((await sure(fetchOwnWork(ada))).exercises).toEqual([{ ...exercise, dueAtMs: 2 }])
+  expect((await unwrap(fetchOwnWork(ada))).exercises).toEqual([{ ...exercise, dueAtMs: 2 }])
 })
 
 test("a typed name gives no access to another student's work, even after the class has closed", async () => {
   const { instructor, ada, ben, exercise } = await withHomework()
-  const instructorView = await joinAt(served.url, instructor.code, { role: 'host', secret: instructor.key })
-  await done(instructorView.command({ kind: 'close' }))
-  const other = await sure(api.createExercise(instructor, wanted))
-  const { students } = await sure(fetchClassWork(instructor))
-  const passes = await sure(api.fetchPasses(instructor, exercise.id))
-  const passOf = async (who: ClassAccess, id = exercise.id) => (await sure(api.fetchOwnPass(who, id))).pass
+  const instructorView = await joinAt(server.url, instructor.code, { role: 'host', secret: instructor.key })
+  await expectOk(instructorView.command({ kind: 'close' }))
+  const other = await unwrap(api.createExercise(instructor, exerciseSpec))
+  const { students } = await unwrap(fetchClassWork(instructor))
+  const passes = await unwrap(api.fetchPasses(instructor, exercise.id))
+  const passOf = async (who: ClassAccess, id = exercise.id) => (await unwrap(api.fetchOwnPass(who, id))).pass
   const ownerAs = (name: string, pass: number | null) => findCodeOwner({ name, pass }, students, passes)
   expect(ownerAs('Student 1', await passOf(ada))).toMatchObject({ is: 'seat', student: { id: ada.id } })
   expect(ownerAs('Student 1', await passOf(ben))).toMatchObject({ is: 'seat', student: { id: ben.id } })
   expect(ownerAs('Student 1', await passOf(ada, other.id)).is).toBe('namesake')
   expect(ownerAs('student 1', null).is).toBe('namesake')
   expect(ownerAs('Cleo', null)).toEqual({ is: 'new', freeName: 'Cleo' })
-  expect((await sure(enrol(instructor.code, 'Student 1'))).student.id).not.toBe(ada.id)
+  expect((await unwrap(enrol(instructor.code, 'Student 1'))).student.id).not.toBe(ada.id)
 })

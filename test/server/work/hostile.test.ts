@@ -12,20 +12,20 @@ import { ReplayQueue } from '#server/work/replays.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
-import { done, joinAt, serve } from '../harness/classroom.ts'
-import type { Served } from '../harness/classroom.ts'
-import { aSheet } from '../harness/sheet.ts'
-import { classAtWork, ITEM, routeFetchTo, sure } from './class-at-work.ts'
+import { expectOk, joinAt, startTestServer } from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
+import { makeWorksheet } from '../harness/sheet.ts'
+import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './class-at-work.ts'
 
 const DAY_MS = 86_400_000
-let served: Served
+let server: TestServer
 beforeAll(async () => {
-  served = await serve()
+  server = await startTestServer()
 })
-afterAll(() => served.stop())
-beforeEach(() => routeFetchTo(() => served.url))
+afterAll(() => server.stop())
+beforeEach(() => routeFetchTo(() => server.url))
 
-const wanted: ExerciseSpec = {
+const exerciseSpec: ExerciseSpec = {
   mission: 'heartbeat',
   level: 'L0',
   nodes: 3,
@@ -36,18 +36,18 @@ const wanted: ExerciseSpec = {
 }
 
 async function withHomework(state: 'open' | 'ended' = 'open') {
-  const { instructor, students } = await classAtWork(served.url, 2)
-  const exercise = await sure(createExercise(instructor, wanted))
+  const { instructor, students } = await createClassWithStudents(server.url, 2)
+  const exercise = await unwrap(createExercise(instructor, exerciseSpec))
   if (state === 'ended')
-    await done(
-      (await joinAt(served.url, instructor.code, { role: 'host', secret: instructor.key })).command({ kind: 'close' }),
+    await expectOk(
+      (await joinAt(server.url, instructor.code, { role: 'host', secret: instructor.key })).command({ kind: 'close' }),
     )
-  await expect.poll(async () => (await sure(api.fetchClassWork(instructor))).open).toBe(state === 'open')
+  await expect.poll(async () => (await unwrap(api.fetchClassWork(instructor))).open).toBe(state === 'open')
   return { instructor, ada: students[0]!, eve: students[1]!, exercise }
 }
 
 const isOnDisk = (marker: string): boolean =>
-  readdirSync(served.folder).some(file => readFileSync(join(served.folder, file)).includes(marker))
+  readdirSync(server.folder).some(file => readFileSync(join(server.folder, file)).includes(marker))
 
 test.for([
   ['its names', eraseNames],
@@ -55,11 +55,11 @@ test.for([
 ] as const)('concurrent enrolments do not keep a closed class from erasing %s', async ([what, erase]) => {
   const { instructor, ada } = await withHomework('ended')
   const marker = `to go with ${what}`
-  await sure(api.createPieceWriter(ada, ITEM, 0).submit(aSheet(marker)))
+  await unwrap(api.createPieceWriter(ada, ITEM, 0).submit(makeWorksheet(marker)))
   expect(isOnDisk(marker)).toBe(true)
   const enrolments = Array.from({ length: 20 }, () => api.enrol(instructor.code, 'Eve'))
   await enrolments[0]
-  await sure(erase(instructor.code, instructor.key))
+  await unwrap(erase(instructor.code, instructor.key))
   await Promise.all(enrolments)
   expect(isOnDisk(marker)).toBe(false)
 })
@@ -83,11 +83,12 @@ test('replays run one at a time, and a heavy sender delays mostly its own reques
 
 test('refuses a submission for an occasion that the class never had', async () => {
   const { eve, exercise } = await withHomework()
-  const odd = [
+  const invalidItems = [
     ...['r1', 'hnone', 'whenever'].map(occasion => ({ ...ITEM, occasion })),
     sheetItemOf(exercise, ITEM.name),
   ]
-  for (const item of odd) expect((await api.createPieceWriter(eve, item, 0).submit(aSheet('text'))).ok).toBe(false)
+  for (const item of invalidItems)
+    expect((await api.createPieceWriter(eve, item, 0).submit(makeWorksheet('text'))).ok).toBe(false)
 })
 
 test.for(['open', 'ended'] as const)(
@@ -95,13 +96,13 @@ test.for(['open', 'ended'] as const)(
   async state => {
     const { instructor, ada, eve } = await withHomework(state)
     const marker = `invented in an ${state} class`
-    await sure(api.createPieceWriter(ada, ITEM, 0).submit(aSheet('mine')))
-    await sure(api.createPieceWriter(eve, ITEM, 0).save(aSheet(marker)))
+    await unwrap(api.createPieceWriter(ada, ITEM, 0).submit(makeWorksheet('mine')))
+    await unwrap(api.createPieceWriter(eve, ITEM, 0).save(makeWorksheet(marker)))
     expect(isOnDisk(marker)).toBe(true)
     expect((await api.removeStudents(eve, [ada.id])).ok).toBe(false)
-    await sure(api.removeStudents(instructor, [eve.id, 'gone-before']))
-    await sure(api.enrol(instructor.code, 'Zoe'))
-    const { students, pieces } = await sure(api.fetchClassWork(instructor))
+    await unwrap(api.removeStudents(instructor, [eve.id, 'gone-before']))
+    await unwrap(api.enrol(instructor.code, 'Zoe'))
+    const { students, pieces } = await unwrap(api.fetchClassWork(instructor))
     expect([students.map(({ name }) => name), pieces.length, isOnDisk(marker)]).toEqual([
       ['Student 1', 'Zoe'],
       1,
@@ -113,26 +114,26 @@ test.for(['open', 'ended'] as const)(
 test('retains a class until a week after its homework is due', async () => {
   const { instructor, exercise } = await withHomework()
   const dueAtMs = Date.now() + 100 * DAY_MS
-  await sure(updateExercise(instructor, exercise.id, { dueAtMs }))
+  await unwrap(updateExercise(instructor, exercise.id, { dueAtMs }))
   for (const retention of [
     await fetchClassRetention(instructor.code, instructor.key),
     await setClassRetention(instructor.code, instructor.key, 'usual'),
   ])
     expect(retention).toMatchObject({ value: { retention: 'usual', deletedAtMs: dueAtMs + 7 * DAY_MS } })
-  await sure(createExercise(instructor, { ...wanted, dueAtMs: dueAtMs + DAY_MS }))
-  expect((await sure(fetchClassRetention(instructor.code, instructor.key))).deletedAtMs).toBe(dueAtMs + 8 * DAY_MS)
+  await unwrap(createExercise(instructor, { ...exerciseSpec, dueAtMs: dueAtMs + DAY_MS }))
+  expect((await unwrap(fetchClassRetention(instructor.code, instructor.key))).deletedAtMs).toBe(dueAtMs + 8 * DAY_MS)
 })
 
 test('stores nothing from a write in flight when its student is removed from a closed class', async () => {
   const { instructor, eve } = await withHomework('ended')
   const marker = 'sent slowly'
   const headers = { authorization: `Bearer ${eve.key}`, 'content-type': 'application/json', expect: '100-continue' }
-  const slow = request(`${served.url}/api/classes/${eve.code}/work/own/${itemKey(ITEM)}`, { method: 'PUT', headers })
+  const slow = request(`${server.url}/api/classes/${eve.code}/work/own/${itemKey(ITEM)}`, { method: 'PUT', headers })
   await once(slow, 'continue')
-  await sure(api.removeStudents(instructor, [eve.id]))
+  await unwrap(api.removeStudents(instructor, [eve.id]))
   slow.end(JSON.stringify({ base: 0, writer: 'slow', count: 1, content: marker, handIn: false }))
-  const [answer] = (await once(slow, 'response')) as [IncomingMessage]
-  expect([answer.resume().statusCode, isOnDisk(marker)]).toEqual([422, false])
+  const [response] = (await once(slow, 'response')) as [IncomingMessage]
+  expect([response.resume().statusCode, isOnDisk(marker)]).toEqual([422, false])
 })
 
 // Must be the last test, because it blocks this network.
@@ -140,5 +141,5 @@ test('a valid token opens homework even if its network has exceeded the limit on
   const { ada, exercise } = await withHomework()
   for (let n = 0; n < 60; n++) await fetchOwnWork({ ...ada, key: 'guess' })
   expect((await fetchExercise({ ...ada, key: '' }, exercise.id)).ok).toBe(false)
-  await sure(fetchExercise(ada, exercise.id))
+  await unwrap(fetchExercise(ada, exercise.id))
 })

@@ -1,26 +1,26 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout as rest } from 'node:timers/promises'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { fetchSubmission, createPieceWriter } from '#client/link/api/work.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
-import { needs } from '../../needs.ts'
-import { Programs } from '../harness/program.ts'
-import { aSheet } from '../harness/sheet.ts'
+import { isMissing } from '../../needs.ts'
+import { ServerProcesses } from '../harness/program.ts'
+import { makeWorksheet } from '../harness/sheet.ts'
 import { DatabaseServer } from '../store/database.ts'
-import { classAtWork, ITEM, routeFetchTo, sure } from './class-at-work.ts'
+import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './class-at-work.ts'
 
 const STUDENTS = 40
 /** Students submit eight at a time, so that the kill interrupts writes in flight. */
-const TOGETHER = 8
+const BATCH_SIZE = 8
 const WITHIN_MS = 10_000
 
 let folder: string
-let programs: Programs
+let programs: ServerProcesses
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-work-'))
-  programs = new Programs(folder)
+  programs = new ServerProcesses(folder)
 })
 afterEach(() => {
   programs.killAll()
@@ -31,27 +31,29 @@ afterEach(() => {
  * Has forty students submit within ten seconds, and checks that each submission is stored once. `killServer` is called
  * at the 17th acknowledgement, the first of its batch, with the ids acknowledged so far.
  */
-async function handInAll(url: () => string, die: (acknowledged: string[]) => Promise<void>, opensAt = url()) {
+async function submitAll(url: () => string, killServer: (acknowledged: string[]) => Promise<void>, ownerUrl = url()) {
   routeFetchTo(url)
-  const { instructor, students } = await classAtWork(opensAt, STUDENTS)
+  const { instructor, students } = await createClassWithStudents(ownerUrl, STUDENTS)
   const acknowledged: string[] = []
   const beganMs = performance.now()
-  let dying = Promise.resolve()
+  let killing = Promise.resolve()
   let longestMs = 0
   await Promise.all(
     students.map(async (student, n) => {
-      await rest((Math.floor(n / TOGETHER) * TOGETHER * WITHIN_MS) / STUDENTS)
+      await sleep((Math.floor(n / BATCH_SIZE) * BATCH_SIZE * WITHIN_MS) / STUDENTS)
       const fromMs = performance.now()
-      expect((await sure(createPieceWriter(student, ITEM, 0).submit(aSheet(`Sheet ${n}`)))).outcome).toBe('kept')
+      expect((await unwrap(createPieceWriter(student, ITEM, 0).submit(makeWorksheet(`Sheet ${n}`)))).outcome).toBe(
+        'kept',
+      )
       longestMs = Math.max(longestMs, performance.now() - fromMs)
-      if (acknowledged.push(student.id) === 2 * TOGETHER + 1) dying = die(acknowledged)
+      if (acknowledged.push(student.id) === 2 * BATCH_SIZE + 1) killing = killServer(acknowledged)
     }),
   )
   const allMs = performance.now() - beganMs
-  await dying
+  await killing
   for (const [n, { id }] of students.entries())
-    expect(await sure(fetchSubmission(instructor, { student: id, item: ITEM }))).toMatchObject({
-      content: aSheet(`Sheet ${n}`),
+    expect(await unwrap(fetchSubmission(instructor, { student: id, item: ITEM }))).toMatchObject({
+      content: makeWorksheet(`Sheet ${n}`),
       submission: { n: 1 },
     })
   console.log(`all ${STUDENTS} were in after ${Math.round(allMs)} ms; the longest wait: ${Math.round(longestMs)} ms`)
@@ -59,7 +61,7 @@ async function handInAll(url: () => string, die: (acknowledged: string[]) => Pro
 
 test('a kill during forty submissions loses no acknowledged one, and the rest arrive on retry', async () => {
   let server = await programs.serve()
-  await handInAll(
+  await submitAll(
     () => server.url,
     async acknowledged => {
       server.child.kill('SIGKILL')
@@ -77,7 +79,7 @@ test('a kill during forty submissions loses no acknowledged one, and the rest ar
   )
 })
 
-test.skipIf(needs('postgres'))(
+test.skipIf(isMissing('postgres'))(
   'submissions forwarded by another server survive a kill of the owner on PostgreSQL',
   async () => {
     const database = new DatabaseServer()
@@ -85,11 +87,11 @@ test.skipIf(needs('postgres'))(
     try {
       const env = { DATABASE_URL: await database.emptyUrl() }
       const [owner, other] = [await programs.serve(env), await programs.serve(env)]
-      const die = async (): Promise<void> => {
+      const killServer = async (): Promise<void> => {
         owner.child.kill('SIGKILL')
         await owner.exited
       }
-      await handInAll(() => other.url, die, owner.url)
+      await submitAll(() => other.url, killServer, owner.url)
     } finally {
       programs.killAll()
       await database.remove()

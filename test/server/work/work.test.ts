@@ -8,99 +8,104 @@ import { WorkQuota } from '#server/work/quota.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import { PIECES_MAX, gradingStatusOf } from '#shared/wire/work.ts'
-import { done, joinAt, serve, until } from '../harness/classroom.ts'
-import type { Served } from '../harness/classroom.ts'
-import { aSheet } from '../harness/sheet.ts'
+import { expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
+import { makeWorksheet } from '../harness/sheet.ts'
 import { memoryStore } from '../store/memory.ts'
 import { aClass } from '../store/samples.ts'
 import { aPiece } from '../store/work-contract.ts'
-import { classAtWork, ITEM, routeFetchTo, sure } from './class-at-work.ts'
+import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './class-at-work.ts'
 
 const memory = memoryStore()
 /** The number of upcoming writes that are stored but reported as failed. */
-let answersToLose = 0
+let repliesToLose = 0
 const store: Store = {
   ...memory,
   async putWork(...args) {
     await memory.putWork(...args)
-    if (answersToLose === 0) return
-    answersToLose--
+    if (repliesToLose === 0) return
+    repliesToLose--
     throw storeErrors.storageFailed('the answer is lost')
   },
 }
-let served: Served
+let server: TestServer
 beforeAll(async () => {
-  served = await serve({ store })
+  server = await startTestServer({ store })
 })
-afterAll(() => served.stop())
-beforeEach(() => routeFetchTo(() => served.url))
+afterAll(() => server.stop())
+beforeEach(() => routeFetchTo(() => server.url))
 
 /** Creates a class in which Ada has the worksheet open. */
 async function withAda(students = 1) {
-  const { instructor, students: all } = await classAtWork(served.url, students)
+  const { instructor, students: all } = await createClassWithStudents(server.url, students)
   const ada = all[0]!
   return {
     instructor,
     ada,
     all,
     page: api.createPieceWriter(ada, ITEM, 0),
-    hers: { student: ada.id, item: ITEM },
-    pieces: async () => (await sure(api.fetchClassWork(instructor))).pieces,
-    instructorView: () => joinAt(served.url, instructor.code, { role: 'host', secret: instructor.key }),
+    adasSubmission: { student: ada.id, item: ITEM },
+    pieces: async () => (await unwrap(api.fetchClassWork(instructor))).pieces,
+    instructorView: () => joinAt(server.url, instructor.code, { role: 'host', secret: instructor.key }),
   }
 }
 
 test('a draft is private, and the instructor sees only the submitted content', async () => {
-  const { instructor, ada, page, hers, pieces } = await withAda()
-  await sure(page.save(aSheet('half a thought')))
-  expect([await pieces(), (await api.fetchSubmission(instructor, hers)).ok]).toEqual([[], false])
-  await sure(page.submit(aSheet('done')))
-  await sure(page.save(aSheet('second thoughts')))
-  expect(await sure(api.fetchSubmission(instructor, hers))).toMatchObject({
-    content: aSheet('done'),
+  const { instructor, ada, page, adasSubmission, pieces } = await withAda()
+  await unwrap(page.save(makeWorksheet('half a thought')))
+  expect([await pieces(), (await api.fetchSubmission(instructor, adasSubmission)).ok]).toEqual([[], false])
+  await unwrap(page.submit(makeWorksheet('done')))
+  await unwrap(page.save(makeWorksheet('second thoughts')))
+  expect(await unwrap(api.fetchSubmission(instructor, adasSubmission))).toMatchObject({
+    content: makeWorksheet('done'),
     submission: { n: 1 },
   })
-  expect(await sure(api.fetchOwnPiece(ada, ITEM))).toMatchObject({ content: aSheet('second thoughts'), hasDraft: true })
+  expect(await unwrap(api.fetchOwnPiece(ada, ITEM))).toMatchObject({
+    content: makeWorksheet('second thoughts'),
+    hasDraft: true,
+  })
 })
 
 test('a stale draft from a second laptop overwrites nothing and receives the newer version', async () => {
   const { ada, page } = await withAda()
   const old = api.createPieceWriter(ada, ITEM, 0)
-  await sure(page.save(aSheet('new')))
-  for (const write of [() => old.save(aSheet('old')), () => old.submit(aSheet('older'))])
-    expect(await sure(write())).toMatchObject({
+  await unwrap(page.save(makeWorksheet('new')))
+  for (const write of [() => old.save(makeWorksheet('old')), () => old.submit(makeWorksheet('older'))])
+    expect(await unwrap(write())).toMatchObject({
       outcome: 'newer',
-      piece: { revision: 1, content: aSheet('new'), handed: null },
+      piece: { revision: 1, content: makeWorksheet('new'), handed: null },
     })
-  expect((await sure(api.createPieceWriter(ada, ITEM, 1).save(aSheet('read first')))).outcome).toBe('kept')
-  expect((await sure(page.save(aSheet('now this one is old')))).outcome).toBe('newer')
+  expect((await unwrap(api.createPieceWriter(ada, ITEM, 1).save(makeWorksheet('read first')))).outcome).toBe('kept')
+  expect((await unwrap(page.save(makeWorksheet('now this one is old')))).outcome).toBe('newer')
 })
 
 test('a write whose reply is lost is applied once and causes no conflict', async () => {
   const { page } = await withAda()
-  answersToLose = 2
-  expect(await page.save(aSheet('one'))).toMatchObject({ ok: false, isTransient: true })
-  expect(await sure(page.submit(aSheet('two')))).toMatchObject({
+  repliesToLose = 2
+  expect(await page.save(makeWorksheet('one'))).toMatchObject({ ok: false, isTransient: true })
+  expect(await unwrap(page.submit(makeWorksheet('two')))).toMatchObject({
     outcome: 'kept',
     piece: { revision: 2, handed: { n: 1 } },
   })
-  expect(answersToLose).toBe(0)
+  expect(repliesToLose).toBe(0)
 })
 
 test('a grade refers to the submission that was graded', async () => {
-  const { instructor, ada, page, hers, pieces } = await withAda()
-  const standing = async () => (await pieces()).map(gradingStatusOf)
-  const mark = { of: 1, level: 'target', line: 'Name the cost.' } as const
-  await sure(page.submit(aSheet('first')))
-  await sure(api.gradeSubmission(instructor, hers, mark))
-  await sure(page.submit(aSheet('first')))
-  expect(await standing()).toEqual(['marked'])
-  await sure(page.submit(aSheet('second')))
-  expect((await sure(api.gradeSubmission(instructor, hers, { ...mark, level: 'excellent' }))).outcome).toBe('changed')
-  expect(await standing()).toEqual(['changed'])
-  expect((await sure(fetchOwnWork(ada))).pieces).toMatchObject([{ mark, handed: { n: 2 } }])
-  await sure(api.gradeSubmission(instructor, hers, { of: 2, level: null, line: '' }))
-  expect(await standing()).toEqual(['unmarked'])
+  const { instructor, ada, page, adasSubmission, pieces } = await withAda()
+  const gradingStatuses = async () => (await pieces()).map(gradingStatusOf)
+  const grade = { of: 1, level: 'target', line: 'Name the cost.' } as const
+  await unwrap(page.submit(makeWorksheet('first')))
+  await unwrap(api.gradeSubmission(instructor, adasSubmission, grade))
+  await unwrap(page.submit(makeWorksheet('first')))
+  expect(await gradingStatuses()).toEqual(['marked'])
+  await unwrap(page.submit(makeWorksheet('second')))
+  expect(
+    (await unwrap(api.gradeSubmission(instructor, adasSubmission, { ...grade, level: 'excellent' }))).outcome,
+  ).toBe('changed')
+  expect(await gradingStatuses()).toEqual(['changed'])
+  expect((await unwrap(fetchOwnWork(ada))).pieces).toMatchObject([{ mark: grade, handed: { n: 2 } }])
+  await unwrap(api.gradeSubmission(instructor, adasSubmission, { of: 2, level: null, line: '' }))
+  expect(await gradingStatuses()).toEqual(['unmarked'])
 })
 
 test('refuses an invalid or wrong worksheet and a look-alike name, without enrolling anyone', async () => {
@@ -109,46 +114,48 @@ test('refuses an invalid or wrong worksheet and a look-alike name, without enrol
     ok: false,
     reason: expect.stringContaining('no worksheet'),
   })
-  expect((await api.createPieceWriter(ada, { ...ITEM, name: 'stamps' }, 0).submit(aSheet('text'))).ok).toBe(false)
+  expect((await api.createPieceWriter(ada, { ...ITEM, name: 'stamps' }, 0).submit(makeWorksheet('text'))).ok).toBe(
+    false,
+  )
   expect((await api.importSubmission(instructor, ITEM, { who: { name: 'Eve' }, content: 7 })).ok).toBe(false)
   expect(
-    await api.importSubmission(instructor, ITEM, { who: { name: 'student 1' }, content: aSheet('text') }),
+    await api.importSubmission(instructor, ITEM, { who: { name: 'student 1' }, content: makeWorksheet('text') }),
   ).toMatchObject({
     reason: expect.stringContaining('like this one: Student 1'),
   })
-  expect([await pieces(), (await sure(api.fetchClassWork(instructor))).students.length]).toEqual([[], 1])
+  expect([await pieces(), (await unwrap(api.fetchClassWork(instructor))).students.length]).toEqual([[], 1])
 })
 
 test('a closed class accepts work and grades, and new names only from its instructor', async () => {
-  const { instructor, page, hers, pieces, instructorView } = await withAda()
+  const { instructor, page, adasSubmission, pieces, instructorView } = await withAda()
   await (await instructorView()).command({ kind: 'close' })
   await expect.poll(async () => (await store.readClass(instructor.code))?.open).toBe(false)
-  await sure(page.submit(aSheet('from home')))
-  await sure(api.gradeSubmission(instructor, hers, { of: 1, level: 'minimum', line: '' }))
+  await unwrap(page.submit(makeWorksheet('from home')))
+  await unwrap(api.gradeSubmission(instructor, adasSubmission, { of: 1, level: 'minimum', line: '' }))
   expect(await api.enrol(instructor.code, 'Eve')).toMatchObject({ ok: false, reason: 'This class has ended.' })
   const byMail = () =>
-    sure(api.importSubmission(instructor, ITEM, { who: { name: ' Zoe ' }, content: aSheet('by mail') }))
+    unwrap(api.importSubmission(instructor, ITEM, { who: { name: ' Zoe ' }, content: makeWorksheet('by mail') }))
   const first = await byMail()
   expect([await byMail(), first.submission.by, (await pieces()).length]).toEqual([first, 'instructor', 2])
-  const { token } = await sure(api.renewSeatToken(instructor, first.student))
-  expect((await sure(fetchOwnWork({ ...instructor, key: token }))).student.name).toBe('Zoe')
+  const { token } = await unwrap(api.renewSeatToken(instructor, first.student))
+  expect((await unwrap(fetchOwnWork({ ...instructor, key: token }))).student.name).toBe('Zoe')
 })
 
 test("a renewed token gives access to the student's work, and invalidates the old token and page", async () => {
   const { instructor, ada, page } = await withAda()
-  const old = await joinAt(served.url, instructor.code, { role: 'student', name: 'Ada', token: ada.key })
-  await sure(page.save(aSheet('mine')))
-  const { token } = await sure(api.renewSeatToken(instructor, ada.id))
-  expect((await sure(api.fetchOwnPiece({ ...ada, key: token }, ITEM))).content).toEqual(aSheet('mine'))
+  const old = await joinAt(server.url, instructor.code, { role: 'student', name: 'Ada', token: ada.key })
+  await unwrap(page.save(makeWorksheet('mine')))
+  const { token } = await unwrap(api.renewSeatToken(instructor, ada.id))
+  expect((await unwrap(api.fetchOwnPiece({ ...ada, key: token }, ITEM))).content).toEqual(makeWorksheet('mine'))
   expect((await api.fetchOwnPiece(ada, ITEM)).ok).toBe(false)
   expect((await until('the old page to be closed', () => old.closed)).code).toBe(CLOSE_CODES.removed)
 })
 
 test('a full roster evicts a student without work', async () => {
   const { instructor, all, page } = await withAda(STUDENTS_MAX)
-  await sure(page.save(aSheet('mine')))
-  await sure(api.enrol(instructor.code, 'One more'))
-  const listed = (await sure(api.fetchClassWork(instructor))).students.map(({ id }) => id)
+  await unwrap(page.save(makeWorksheet('mine')))
+  await unwrap(api.enrol(instructor.code, 'One more'))
+  const listed = (await unwrap(api.fetchClassWork(instructor))).students.map(({ id }) => id)
   expect(all.slice(0, 2).map(({ id }) => listed.includes(id))).toEqual([true, false])
 })
 
@@ -156,20 +163,20 @@ test('work is deleted with its student, with the names and with the class', asyn
   const left = async (code: string) => (await store.listWork(code, null)).length
   for (const erase of [eraseNames, eraseClass]) {
     const { instructor, ada, all, instructorView } = await withAda(2)
-    for (const one of all) await sure(api.createPieceWriter(one, ITEM, 0).submit(aSheet('mine')))
-    await done((await instructorView()).command({ kind: 'remove', student: ada.id }))
+    for (const student of all) await unwrap(api.createPieceWriter(student, ITEM, 0).submit(makeWorksheet('mine')))
+    await expectOk((await instructorView()).command({ kind: 'remove', student: ada.id }))
     expect(await left(instructor.code)).toBe(1)
-    await sure(erase(instructor.code, instructor.key))
+    await unwrap(erase(instructor.code, instructor.key))
     expect([await left(instructor.code), (await api.fetchClassWork(instructor)).ok]).toEqual([0, false])
   }
 })
 
 test("the first submission extends a class's retention to 180 days", async () => {
   const { instructor, page } = await withAda()
-  const days = async () => (await sure(fetchClassRetention(instructor.code, instructor.key))).retentionDays
-  await sure(page.save(aSheet('draft')))
+  const days = async () => (await unwrap(fetchClassRetention(instructor.code, instructor.key))).retentionDays
+  await unwrap(page.save(makeWorksheet('draft')))
   expect(await days()).toBe(30)
-  await sure(page.submit(aSheet('done')))
+  await unwrap(page.submit(makeWorksheet('done')))
   expect(await days()).toBe(180)
 })
 

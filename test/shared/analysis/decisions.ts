@@ -14,7 +14,7 @@ import type { Rng, Rule, Mission } from '#shared/sim/model/scenario.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Level, NodeEvent, MissionTypes } from '#shared/sim/model/types.ts'
-import { changesOf, isOf } from './nights.ts'
+import { ruleOverridesOf, appliesToRole } from './nights.ts'
 import { triggerOf } from '#shared/sim/model/types.ts'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 
@@ -26,36 +26,36 @@ import { missionSteps } from '#shared/chaos/mission-plan.ts'
 const NODES = 5
 const MINUTE_MS = 60_000
 
-export interface Played {
+export interface PlayResult {
   recording: Recording
-  watched: SeatQuality | undefined
+  quality: SeatQuality | undefined
   /** The decision quality of each student. */
   all: readonly SeatQuality[]
   digest: string
 }
 
-export interface Play {
+export interface PlayOptions {
   seed: number
   level: Level
   /** `good`, `idle`, a misconception id, or a strategy from `strategies.ts`. */
-  who: string
+  strategy: string
   /** The role that follows the strategy while the others play correctly. Defaults to all. */
   role?: string | undefined
   /** Makes all five nodes students. By default only A is. */
-  together?: true
+  allStudents?: true
   minutes?: number
   chaos?: boolean
   /** Additional inputs, in chronological order. */
-  more?: readonly Input[]
+  extraInputs?: readonly Input[]
 }
 
 export function play(
   mission: Mission,
-  { seed, level, who, role, together, minutes = 5, chaos = true, more = [] }: Play,
-): Played {
-  const seats = together === true ? NODES : 1
-  const changes = changesOf(mission, who, role)
-  const belief = mission.misconceptions[who]
+  { seed, level, strategy, role, allStudents, minutes = 5, chaos = true, extraInputs = [] }: PlayOptions,
+): PlayResult {
+  const seats = allStudents === true ? NODES : 1
+  const changes = ruleOverridesOf(mission, strategy, role)
+  const misconception = mission.misconceptions[strategy]
   const durationMs = minutes * MINUTE_MS
   const settings = createSettings(
     mission,
@@ -68,17 +68,17 @@ export function play(
   const changed = Object.fromEntries(
     Object.entries(changes).map(([id, change]) => [id, { ...mission.rules[id], ...change } as Rule<MissionTypes>]),
   )
-  const all = { ...mission.rules, ...belief?.replaces, ...changed }
-  const own = Object.entries(all).filter(
+  const all = { ...mission.rules, ...misconception?.replaces, ...changed }
+  const manualRules = Object.entries(all).filter(
     (entry): entry is [string, Rule<MissionTypes>] =>
       entry[1] !== null &&
-      !(who === 'idle' && isOf(entry[1], role)) &&
-      (!mission.levels[level].includes(entry[0]) || entry[0] in (belief?.replaces ?? {})),
+      !(strategy === 'idle' && appliesToRole(entry[1], role)) &&
+      (!mission.levels[level].includes(entry[0]) || entry[0] in (misconception?.replaces ?? {})),
   )
   const events: { seat: number; event: NodeEvent }[] = []
   const rng: Rng = {
     between: (_purpose, key, min, max) =>
-      min + ([...key].reduce((sum, one) => sum + one.charCodeAt(0), seed) % (max - min + 1)),
+      min + ([...key].reduce((sum, char) => sum + char.charCodeAt(0), seed) % (max - min + 1)),
   }
   const watch = watchQuality(mission, () => sim)
   const leaders = watchLeaders(mission)
@@ -90,33 +90,33 @@ export function play(
       sink: fact => {
         leaders.onFact(fact)
         watch.onFact(fact)
-        see(fact)
+        collectEvents(fact)
       },
     },
     seed,
     settings,
   )
-  function see(fact: Fact): void {
+  function collectEvents(fact: Fact): void {
     const seat = sim.ids.indexOf(fact.node ?? '')
     const self = sim.world.nodes[seat]?.self
     if (self === undefined || seat >= seats) return
-    const hear = (event: NodeEvent): unknown => events.push({ seat, event })
+    const pushEvent = (event: NodeEvent): unknown => events.push({ seat, event })
     const message = fact.kind === 'delivered' ? self.inbox.findLast(({ n }) => n === fact.letter) : undefined
     const request = fact.kind === 'requested' ? self.requests.findLast(({ n }) => n === fact.local) : undefined
-    if (message !== undefined) hear({ on: 'message', letter: message })
-    if (request !== undefined) hear({ on: 'request', request })
-    if (fact.kind === 'timer') hear({ on: 'alarm', name: fact.name, dueMs: fact.dueMs })
-    if (fact.kind === 'restarted') hear({ on: 'start', restarted: true })
+    if (message !== undefined) pushEvent({ on: 'message', letter: message })
+    if (request !== undefined) pushEvent({ on: 'request', request })
+    if (fact.kind === 'timer') pushEvent({ on: 'alarm', name: fact.name, dueMs: fact.dueMs })
+    if (fact.kind === 'restarted') pushEvent({ on: 'start', restarted: true })
   }
-  const running = new RunningPlan(chaos ? missionSteps(mission, seed, durationMs) : [], { seed: null })
-  const put = (input: Input): void => {
+  const faultPlan = new RunningPlan(chaos ? missionSteps(mission, seed, durationMs) : [], { seed: null })
+  const submit = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
-    running.markApplied(input)
+    faultPlan.markApplied(input)
   }
   const decide = (): void => {
     for (const { seat, event } of events.splice(0)) {
-      for (const [, rule] of own) {
+      for (const [, rule] of manualRules) {
         const node = sim.world.nodes[seat]!
         if (
           node.playedBy !== 'student' ||
@@ -128,27 +128,31 @@ export function play(
         const self = { ...node.self, clockMs: sim.self(seat).clockMs }
         if (!rule.when(self, event)) continue
         for (const action of rule.act(self, event, rng)) {
-          const read = parseAction({ mission, sim }, seat, action as never)
-          if (read.ok) put({ kind: 'act', atMs: sim.world.nowMs, seat, action: read.action })
+          const parsed = parseAction({ mission, sim }, seat, action as never)
+          if (parsed.ok) submit({ kind: 'act', atMs: sim.world.nowMs, seat, action: parsed.action })
         }
       }
     }
   }
-  const rest = [...more]
+  const rest = [...extraInputs]
   for (let seat = 0; seat < seats; seat++) events.push({ seat, event: { on: 'start', restarted: false } })
   for (;;) {
     decide()
-    const nextMs = Math.min(sim.nextAtMs() ?? durationMs, running.nextAtMs() ?? durationMs, rest[0]?.atMs ?? durationMs)
+    const nextMs = Math.min(
+      sim.nextAtMs() ?? durationMs,
+      faultPlan.nextAtMs() ?? durationMs,
+      rest[0]?.atMs ?? durationMs,
+    )
     if (nextMs >= durationMs) break
     sim.runUntil(nextMs)
-    while (rest[0] !== undefined && rest[0].atMs <= nextMs) put(rest.shift()!)
-    if ((running.nextAtMs() ?? Infinity) <= nextMs)
-      for (const input of running.poll(planContextOf(sim, leaders))) put(input)
+    while (rest[0] !== undefined && rest[0].atMs <= nextMs) submit(rest.shift()!)
+    if ((faultPlan.nextAtMs() ?? Infinity) <= nextMs)
+      for (const input of faultPlan.poll(planContextOf(sim, leaders))) submit(input)
   }
-  put({ kind: 'end', atMs: durationMs })
+  submit({ kind: 'end', atMs: durationMs })
   return {
     recording: recordInputs(mission, seed, settings, inputs),
-    watched: watch.result()[0],
+    quality: watch.result()[0],
     all: watch.result(),
     digest: sim.digest(),
   }

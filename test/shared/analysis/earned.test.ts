@@ -8,28 +8,28 @@ import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { draws, seedsTo } from '../../draws.ts'
-import { meanOf } from './nights.ts'
+import { sampleSize, seedsUpTo } from '../../draws.ts'
+import { meanScoreOf } from './nights.ts'
 import { play } from './decisions.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { engineMissions } from '../../missions.ts'
 
 const missions = Object.values(engineMissions) as Mission[]
-const NIGHTS = draws({ test: 4, soak: 500 })
+const ROUNDS = sampleSize({ test: 4, soak: 500 })
 
-describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) => {
-  const good = meanOf(mission, 'good', NIGHTS).total
+describe.each(missions.map(item => [item.id, item] as const))('%s', (_id, mission) => {
+  const good = meanScoreOf(mission, 'good', ROUNDS).total
 
-  test.each(['idle', 'refusing'])('a cluster that is %s scores less than one that plays correctly', way => {
-    expect(meanOf(mission, way, NIGHTS).total).toBeLessThan(good)
+  test.each(['idle', 'refusing'])('a cluster that is %s scores less than one that plays correctly', strategy => {
+    expect(meanScoreOf(mission, strategy, ROUNDS).total).toBeLessThan(good)
   })
 
   // A gamble that usually pays off needs many rounds to show its cost.
-  const gambles = Object.entries(mission.misconceptions).flatMap(([id, { violates: breaks }]) =>
-    breaks.length > 0 ? [id] : [],
+  const gambles = Object.entries(mission.misconceptions).flatMap(([id, { violates }]) =>
+    violates.length > 0 ? [id] : [],
   )
-  test.each(NIGHTS > 100 ? gambles : [])('misconception "%s" does not score more than correct play', way => {
-    expect(meanOf(mission, way, NIGHTS).total).toBeLessThanOrEqual(good)
+  test.each(ROUNDS > 100 ? gambles : [])('misconception "%s" does not score more than correct play', strategy => {
+    expect(meanScoreOf(mission, strategy, ROUNDS).total).toBeLessThanOrEqual(good)
   })
 })
 
@@ -76,7 +76,7 @@ test('the reference score is a deterministic median close to what bots scored', 
   expect(round(1)).toEqual(rounds[0])
   expect(par.low).toBeLessThan(par.high)
   // Every reply is credited to some seat.
-  expect(rounds.map(({ seats, right }) => seats.reduce((sum, one) => sum + one, 0) - right)).toEqual(
+  expect(rounds.map(({ seats, right }) => seats.reduce((sum, item) => sum + item, 0) - right)).toEqual(
     rounds.map(() => 0),
   )
   expect(par.seats.map(({ low, total, high }) => low <= total && total <= high)).toEqual([true, true, true, true, true])
@@ -130,34 +130,35 @@ test('without clients, scores a seat by its share of correct beliefs minus its v
 
 test('correct bots match the reference score when faults target the leader', () => {
   const election = scenarios['election'] as Mission
-  const overPar = seedsTo(12).map(seed => {
+  const overPar = seedsUpTo(12).map(seed => {
     const replayed = replay(
       recordRound(election, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
     )
     const watch = watchEarned(election, replayed.recording.header)
     for (const fact of replayed.facts) watch.onFact(fact)
     return (
-      watch.result(replayed.endMs).total - parOf(seedsTo(7).map(parRounds(forkOriginOf(election, replayed, 0))))!.total
+      watch.result(replayed.endMs).total -
+      parOf(seedsUpTo(7).map(parRounds(forkOriginOf(election, replayed, 0))))!.total
     )
   })
   // If faults hit the same node ids instead, the bots would score six points less.
-  expect(Math.abs(overPar.reduce((sum, one) => sum + one, 0) / overPar.length)).toBeLessThan(2.5)
+  expect(Math.abs(overPar.reduce((sum, item) => sum + item, 0) / overPar.length)).toBeLessThan(2.5)
 })
 
 test('in heartbeat, never suspecting a peer loses a round with a long partition', () => {
   const heartbeat = scenarios['heartbeat'] as Mission
-  const more = [
+  const extraInputs = [
     { kind: 'fault', atMs: 20_000, id: 'cut', type: 'partition', params: { side: ['A', 'B'] }, durationMs: 90_000 },
   ] as const
-  const [idle = 0, good = 0] = ['idle', 'good'].map(who => {
+  const [idle = 0, good = 0] = ['idle', 'good'].map(strategy => {
     const { recording } = play(heartbeat, {
       seed: 1,
       level: 'L2',
-      who,
-      together: true,
+      strategy,
+      allStudents: true,
       minutes: 3,
       chaos: false,
-      more,
+      extraInputs,
     })
     const watch = watchEarned(heartbeat, recording.header)
     for (const fact of replay(recording).facts) watch.onFact(fact)
@@ -168,12 +169,12 @@ test('in heartbeat, never suspecting a peer loses a round with a long partition'
 
 test('reference bots fix non-overlapping quorums, so doing nothing cannot beat them', () => {
   const store = scenarios['quorum-store'] as Mission
-  const replayed = seedsTo(12)
+  const replayed = seedsUpTo(12)
     .map(seed => {
       const settings = createSettings(store, seed, 3, 300_000, 'L2', ['bot', 'bot', 'bot'], {}, { read: 1, write: 1 })
       return replay(recordInputs(store, seed, settings, [{ kind: 'end', atMs: 300_000 }]))
     })
     .find(({ violations }) => violations.length > 0)
   if (replayed === undefined) throw new Error('R 1 and W 1 broke nothing')
-  expect(parOf(seedsTo(5).map(parRounds(forkOriginOf(store, replayed, 0))))?.low).toBeGreaterThan(10)
+  expect(parOf(seedsUpTo(5).map(parRounds(forkOriginOf(store, replayed, 0))))?.low).toBeGreaterThan(10)
 })

@@ -27,15 +27,15 @@ function factsOf(seed: number, minutes = 5): { facts: readonly Fact[]; nodes: re
   return { facts: replay(recording).facts, nodes: recording.header.nodes }
 }
 
-function folded(
+function foldAll(
   facts: readonly Fact[],
   nodes: readonly string[],
-  through = (state: MetricsState): MetricsState => state,
+  transform = (state: MetricsState): MetricsState => state,
 ): MetricsState {
   let state = newMetrics(nodes)
   for (const fact of facts) {
     foldMetrics(state, fact, mission)
-    state = through(state)
+    state = transform(state)
   }
   return state
 }
@@ -49,33 +49,35 @@ function slowPercentile(tookMs: readonly number[], percent: number): number | nu
 describe('time series metrics', () => {
   test.each([1, 2, 3, 4, 5, 6])('match a brute-force computation from the facts, seed %i', seed => {
     const { facts, nodes } = factsOf(seed)
-    const metrics = metricsOf(folded(facts, nodes), mission)
+    const metrics = metricsOf(foldAll(facts, nodes), mission)
     const replied = facts.filter((fact): fact is FactOf<'replied'> => fact.kind === 'replied')
     expect(replied.length).toBeGreaterThan(5)
-    for (const [at, fromMs] of metrics.timesMs.entries()) {
+    for (const [index, fromMs] of metrics.timesMs.entries()) {
       const within = (fact: Fact, buckets: number): boolean =>
         fact.atMs < fromMs + BUCKET_MS && fact.atMs >= fromMs + BUCKET_MS - buckets * BUCKET_MS
       for (const percent of PERCENTILES)
-        expect(metrics.latencyMs[String(percent)]?.[at]).toBe(
+        expect(metrics.latencyMs[String(percent)]?.[index]).toBe(
           slowPercentile(
             replied.filter(fact => within(fact, WINDOW_BUCKETS)).map(({ tookMs }) => tookMs),
             percent,
           ),
         )
-      expect(metrics.errors.timeout[at]).toBe(facts.filter(fact => fact.kind === 'expired' && within(fact, 1)).length)
-      expect(metrics.errors.unreachable[at]).toBe(
+      expect(metrics.errors.timeout[index]).toBe(
+        facts.filter(fact => fact.kind === 'expired' && within(fact, 1)).length,
+      )
+      expect(metrics.errors.unreachable[index]).toBe(
         facts.filter(fact => fact.kind === 'unreached' && within(fact, 1)).length,
       )
     }
     for (const node of nodes) {
-      const beats = facts.flatMap(fact =>
+      const heartbeats = facts.flatMap(fact =>
         fact.kind === 'delivered' && fact.node === node && fact.body.kind === 'beat'
           ? ['came']
           : fact.kind === 'lost' && fact.to === node && / beat /.test(fact.message)
             ? ['lost']
             : [],
       )
-      expect(metrics.missedHeartbeats?.[node]).toBe(beats.length - 1 - beats.lastIndexOf('came'))
+      expect(metrics.missedHeartbeats?.[node]).toBe(heartbeats.length - 1 - heartbeats.lastIndexOf('came'))
     }
     const terms = nodes.map(node =>
       Number(
@@ -100,20 +102,20 @@ describe('time series metrics', () => {
     let max = 0
     for (let atMs = 10_000; atMs < 300_000; atMs += 10_000) {
       const { queueNow } = metricsOf(
-        folded(
+        foldAll(
           replayed.facts.filter(fact => fact.atMs <= atMs),
           nodes,
         ),
         mission,
       )
-      const held = cursor
+      const actualDepths = cursor
         .at(atMs)
         .selves.map(({ inbox, requests }) => inbox.filter(({ handled }) => !handled).length + requests.length)
       expect(
         nodes.map(node => queueNow[node]),
         `at ${atMs} ms`,
-      ).toEqual(held)
-      max = Math.max(max, ...held)
+      ).toEqual(actualDepths)
+      max = Math.max(max, ...actualDepths)
     }
     expect(max).toBeGreaterThan(1)
   })
@@ -138,19 +140,19 @@ describe('time series metrics', () => {
           sim.runUntil(fromMs + second * 1_000)
           return metricsOf(state, mission).replicationLag?.byNode['E'] ?? NaN
         })
-      const cut = lagsFrom(61_000)
+      const duringPartition = lagsFrom(61_000)
       const after = lagsFrom(300_000)
-      expect(cut.at(-1)).toBeGreaterThan(2)
+      expect(duringPartition.at(-1)).toBeGreaterThan(2)
       expect(after).toContain(0)
-      expect(Math.max(...after)).toBeLessThan(cut.at(-1) ?? 0)
+      expect(Math.max(...after)).toBeLessThan(duringPartition.at(-1) ?? 0)
       expect(metricsOf(state, mission).missedHeartbeats).toBeNull()
     },
   )
 
   test('survive a JSON round trip after every fact', () => {
     const { facts, nodes } = factsOf(7)
-    expect(folded(facts, nodes, state => JSON.parse(JSON.stringify(state)) as MetricsState)).toEqual(
-      folded(facts, nodes),
+    expect(foldAll(facts, nodes, state => JSON.parse(JSON.stringify(state)) as MetricsState)).toEqual(
+      foldAll(facts, nodes),
     )
   })
 
@@ -173,7 +175,7 @@ describe('time series metrics', () => {
   test('create at most BUCKETS_MAX buckets after a long gap', () => {
     const { facts, nodes } = factsOf(9)
     const last = facts.at(-1)!
-    const state = folded(
+    const state = foldAll(
       [...facts, { ...last, kind: 'ended', node: null, n: last.n + 1, atMs: 90_000_000 } as Fact],
       nodes,
     )
@@ -208,7 +210,7 @@ describe('time series metrics', () => {
         node: null,
         because,
       }) as unknown as Fact
-    expect(metricsOf(folded([answer, violation([5])], nodes), mission).errors.wrong).toEqual([1])
-    expect(metricsOf(folded([answer, violation([4])], nodes), mission).errors.wrong).toEqual([0])
+    expect(metricsOf(foldAll([answer, violation([5])], nodes), mission).errors.wrong).toEqual([1])
+    expect(metricsOf(foldAll([answer, violation([4])], nodes), mission).errors.wrong).toEqual([0])
   })
 })

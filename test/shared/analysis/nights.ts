@@ -12,21 +12,21 @@ import type { MissionTypes } from '#shared/sim/model/types.ts'
  */
 
 const NODES = 5
-const NIGHT_MS = 300_000
+const ROUND_MS = 300_000
 
 /** Responds to every client request at once with the given action. */
-const turnAway = (kind: string): Changed => ({
+const replyAtOnce = (kind: string): RuleOverride => ({
   act: (_self, event) => (event.on === 'request' ? [{ kind, request: event.request.n }] : []),
 })
-type Changed = Partial<Rule<MissionTypes>>
-const never: Changed = { when: () => false }
+type RuleOverride = Partial<Rule<MissionTypes>>
+const never: RuleOverride = { when: () => false }
 /** Fires a rule for every message that offers its action. */
-const onEvery = (mission: string, kind: string): Changed => ({
-  when: (self, event) => event.on === 'message' && scenarios[mission]!.actions[kind]!.isOffered(self, event.letter),
+const wheneverOffered = (missionId: string, kind: string): RuleOverride => ({
+  when: (self, event) => event.on === 'message' && scenarios[missionId]!.actions[kind]!.isOffered(self, event.letter),
 })
 const isUnhandledMessage: Rule<MissionTypes>['when'] = (_self, event) => event.on === 'message' && !event.letter.handled
 /** Rules for `cap` that answer every withdrawal and every balance query at once with a fixed action. */
-const atTheBank = (withdraw: string, balance: string): { readonly [rule: string]: Changed } => ({
+const bankRules = (withdraw: string, balance: string): { readonly [rule: string]: RuleOverride } => ({
   ...Object.fromEntries(['borrow', 'say-sure', 'say-so-far', 'refuse'].map(id => [id, { when: () => false }])),
   pay: {
     when: (_self, event) => event.on === 'request' && ['withdraw', 'balance'].includes(event.request.operation.kind),
@@ -37,7 +37,7 @@ const atTheBank = (withdraw: string, balance: string): { readonly [rule: string]
   },
 })
 /** Rule overrides with which a cluster refuses all clients, voters and peers. */
-const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed } } = {
+const refusing: { readonly [mission: string]: { readonly [rule: string]: RuleOverride } } = {
   heartbeat: {
     suspect: {
       on: ['message beat'],
@@ -46,32 +46,32 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed
     },
     trust: { when: () => false },
   },
-  'logical-clocks': { stamp: { when: () => false }, answer: turnAway('too-few') },
-  'quorum-store': { query: turnAway('reply-fail') },
+  'logical-clocks': { stamp: { when: () => false }, answer: replyAtOnce('too-few') },
+  'quorum-store': { query: replyAtOnce('reply-fail') },
   election: { grant: { when: () => false }, deny: { when: () => true }, serve: { when: () => false } },
-  cap: atTheBank('refuse', 'refuse'),
+  cap: bankRules('refuse', 'refuse'),
   paxos: { promise: { when: () => false }, accept: { when: () => false }, no: { when: isUnhandledMessage } },
   sharding: { take: { when: () => false }, volunteer: { when: () => false } },
   lease: {
     write: { act: () => [{ kind: 'release' }] },
     grant: never,
-    queue: onEvery('lease', 'queue'),
+    queue: wheneverOffered('lease', 'queue'),
     next: never,
     accept: never,
-    refuse: onEvery('lease', 'refuse'),
+    refuse: wheneverOffered('lease', 'refuse'),
   },
   'exactly-once': {
-    paid: { on: ['request'], when: () => true, ...turnAway('unpaid') },
+    paid: { on: ['request'], when: () => true, ...replyAtOnce('unpaid') },
     take: never,
     book: { act: () => [{ kind: 'repeat' }] },
-    busy: onEvery('exactly-once', 'busy'),
+    busy: wheneverOffered('exactly-once', 'busy'),
   },
   'replicated-log': {
     take: { when: () => false },
     cut: { when: () => false },
     refuse: { when: (_self, event) => event.on === 'message' && !event.letter.handled },
   },
-  'latency-budget': { degrade: { on: ['request'], when: () => true, ...turnAway('degrade') } },
+  'latency-budget': { degrade: { on: ['request'], when: () => true, ...replyAtOnce('degrade') } },
 }
 
 /** Rule overrides with which a cluster accepts everything at once, without checks. */
@@ -116,7 +116,7 @@ const agreeing: typeof refusing = {
       act: self => self.requests.map(({ n }) => ({ kind: 'serve', request: n })),
     },
   },
-  cap: atTheBank('pay', 'say-sure'),
+  cap: bankRules('pay', 'say-sure'),
   paxos: {
     promise: { when: isUnhandledMessage },
     accept: { when: isUnhandledMessage },
@@ -132,14 +132,14 @@ const agreeing: typeof refusing = {
     // A worker that writes whenever it can, and holds the lock until it expires.
     write: { when: self => scenarios['lease']!.actions['write']!.isOffered(self, null) },
     release: { on: ['alarm over'] },
-    grant: onEvery('lease', 'grant'),
+    grant: wheneverOffered('lease', 'grant'),
     queue: never,
-    accept: onEvery('lease', 'accept'),
+    accept: wheneverOffered('lease', 'accept'),
     refuse: never,
   },
   'exactly-once': {
-    paid: { on: ['request'], when: () => true, ...turnAway('paid') },
-    take: onEvery('exactly-once', 'take'),
+    paid: { on: ['request'], when: () => true, ...replyAtOnce('paid') },
+    take: wheneverOffered('exactly-once', 'take'),
     busy: never,
     repeat: { act: () => [{ kind: 'book' }] },
   },
@@ -147,76 +147,78 @@ const agreeing: typeof refusing = {
     grant: { when: (_self, event) => event.on === 'message' && !event.letter.handled },
     take: { when: (_self, event) => event.on === 'message' && !event.letter.handled },
   },
-  'latency-budget': { whole: { on: ['request'], when: () => true, ...turnAway('whole') } },
+  'latency-budget': { whole: { on: ['request'], when: () => true, ...replyAtOnce('whole') } },
 }
 
 /** Returns true if a rule belongs to `role`, or if no role is given. */
-export const isOf = (rule: Rule<MissionTypes> | undefined, role?: string): boolean =>
+export const appliesToRole = (rule: Rule<MissionTypes> | undefined, role?: string): boolean =>
   role === undefined || rule?.role === role
 
 /** Returns `undefined` (the whole cluster), followed by the mission's roles. */
-export const playersOf = ({ lesson }: Mission): (string | undefined)[] => [
-  undefined,
-  ...Object.keys(lesson.roles ?? {}),
-]
+export const rolesOf = ({ lesson }: Mission): (string | undefined)[] => [undefined, ...Object.keys(lesson.roles ?? {})]
 
 /** Returns a strategy's rule overrides. Empty for correct play. */
-export const changesOf = (mission: Mission, way: string, role?: string): { readonly [rule: string]: Changed } =>
+export const ruleOverridesOf = (
+  mission: Mission,
+  strategy: string,
+  role?: string,
+): { readonly [rule: string]: RuleOverride } =>
   Object.fromEntries(
-    Object.entries((way === 'refusing' ? refusing : way === 'agreeing' ? agreeing : {})[mission.id] ?? {}).filter(
-      ([id]) => isOf(mission.rules[id], role),
-    ),
+    Object.entries(
+      (strategy === 'refusing' ? refusing : strategy === 'agreeing' ? agreeing : {})[mission.id] ?? {},
+    ).filter(([id]) => appliesToRole(mission.rules[id], role)),
   )
 
 /**
  * Returns the mission with a strategy applied: `good`, `idle`, `refusing`, `agreeing`, or a misconception that all
  * nodes hold. With `role`, only its nodes are idle, refusing or agreeing.
  */
-export function playedBy(mission: Mission, way: string, level: 'L0' | 'L2' = 'L2', role?: string): Mission {
+export function withStrategy(mission: Mission, strategy: string, level: 'L0' | 'L2' = 'L2', role?: string): Mission {
   const { rules, levels, misconceptions } = mission
-  const belief = misconceptions[way]
-  if (belief !== undefined) return { ...mission, misconceptions: { [way]: { ...belief, heldBy: 'all' } } }
-  const changed = changesOf(mission, way, role)
+  const misconception = misconceptions[strategy]
+  if (misconception !== undefined)
+    return { ...mission, misconceptions: { [strategy]: { ...misconception, heldBy: 'all' } } }
+  const overrides = ruleOverridesOf(mission, strategy, role)
   // An idle node runs only the rules that the help level automates.
   const activeRules = Object.entries(rules).filter(
-    ([id, rule]) => way !== 'idle' || !isOf(rule, role) || levels[level].includes(id),
+    ([id, rule]) => strategy !== 'idle' || !appliesToRole(rule, role) || levels[level].includes(id),
   )
-  return { ...mission, rules: Object.fromEntries(activeRules.map(([id, rule]) => [id, { ...rule, ...changed[id] }])) }
+  return { ...mission, rules: Object.fromEntries(activeRules.map(([id, rule]) => [id, { ...rule, ...overrides[id] }])) }
 }
 
 /** `chaos` fixes the kind of faults. `role` limits the strategy to one role. */
-interface Nights {
+interface StrategyOptions {
   chaos?: 'default' | 'monkey'
   role?: string | undefined
 }
 
 function earnedBy(
   mission: Mission,
-  way: string,
+  strategy: string,
   seed: number,
-  { role, chaos = seed % 2 === 0 ? 'default' : 'monkey' }: Nights,
+  { role, chaos = seed % 2 === 0 ? 'default' : 'monkey' }: StrategyOptions,
 ): Earned {
-  const variant = playedBy(mission, way, 'L2', role)
+  const variant = withStrategy(mission, strategy, 'L2', role)
   const earned = watchEarned(variant, roundStartOf({ seed, nodes: NODES }))
   playRound(
     variant,
     {
       seed,
       nodes: NODES,
-      durationMs: NIGHT_MS,
-      rules: mission.misconceptions[way] === undefined ? 'good' : way,
+      durationMs: ROUND_MS,
+      rules: mission.misconceptions[strategy] === undefined ? 'good' : strategy,
       chaos,
     },
     earned.onFact,
   )
-  return earned.result(NIGHT_MS)
+  return earned.result(ROUND_MS)
 }
 
 /** Returns a strategy's mean score over `rounds` rounds. */
-export function meanOf(mission: Mission, way: string, nights: number, how: Nights = {}): Earned {
-  const all = Array.from({ length: nights }, (_, n) => earnedBy(mission, way, n + 1, how))
-  const mean = (of: Exclude<keyof Earned, 'seats' | 'degraded'>): number =>
-    all.reduce((sum, one) => sum + one[of], 0) / nights
+export function meanScoreOf(mission: Mission, strategy: string, rounds: number, options: StrategyOptions = {}): Earned {
+  const all = Array.from({ length: rounds }, (_, n) => earnedBy(mission, strategy, n + 1, options))
+  const mean = (field: Exclude<keyof Earned, 'seats' | 'degraded'>): number =>
+    all.reduce((sum, result) => sum + result[field], 0) / rounds
   return {
     right: mean('right'),
     wrong: mean('wrong'),

@@ -11,11 +11,11 @@ const deadlineMs = 20_000
 
 type Loose = { [name: string]: unknown }
 /** Builds a fact, with defaults for the fields that the score ignores. */
-const at = (atMs: number, kind: Fact['kind'], rest: Loose = {}): Fact =>
+const factAt = (atMs: number, kind: Fact['kind'], rest: Loose = {}): Fact =>
   ({ n: 0, atMs, kind, before: [], because: [], node: null, ...rest }) as unknown as Fact & FactDraft
 /** A request to a node that is paused or slow. */
 const queuedAt = (atMs: number, node: string) =>
-  at(atMs, 'asked', {
+  factAt(atMs, 'asked', {
     to: node,
     request: 'c0/1',
     client: 0,
@@ -23,7 +23,7 @@ const queuedAt = (atMs: number, node: string) =>
     deadlineAtMs: atMs + deadlineMs,
   })
 const requested = (atMs: number, node: string, request = 'c0/1', hop = 0) =>
-  at(atMs, 'requested', {
+  factAt(atMs, 'requested', {
     node,
     request,
     client: 0,
@@ -33,10 +33,10 @@ const requested = (atMs: number, node: string, request = 'c0/1', hop = 0) =>
     deadlineAtMs: atMs + deadlineMs,
   })
 const replied = (atMs: number, tookMs: number, request = 'c0/1') =>
-  at(atMs, 'replied', { node: 'A', request, client: 0, local: 1, reply: { kind: 'x' }, tookMs })
-const expired = (atMs: number, request = 'c0/1') => at(atMs, 'expired', { request, client: 0, local: null })
-const cut = (atMs: number, side: string[], fault = 'f') =>
-  at(atMs, 'fault-started', {
+  factAt(atMs, 'replied', { node: 'A', request, client: 0, local: 1, reply: { kind: 'x' }, tookMs })
+const expired = (atMs: number, request = 'c0/1') => factAt(atMs, 'expired', { request, client: 0, local: null })
+const partition = (atMs: number, side: string[], fault = 'f') =>
+  factAt(atMs, 'fault-started', {
     fault,
     type: 'partition',
     params: { side },
@@ -44,8 +44,8 @@ const cut = (atMs: number, side: string[], fault = 'f') =>
     nodes: [],
     links: ids.flatMap(from => ids.filter(to => side.includes(from) !== side.includes(to)).map(to => [from, to])),
   })
-const healed = (atMs: number, fault = 'f') => at(atMs, 'fault-ended', { fault, type: 'partition', healed: true })
-const violation = (severity: Severity) => at(1, 'breached', { invariant: 'c', key: 'k', severity, values: {} })
+const healed = (atMs: number, fault = 'f') => factAt(atMs, 'fault-ended', { fault, type: 'partition', healed: true })
+const violation = (severity: Severity) => factAt(1, 'breached', { invariant: 'c', key: 'k', severity, values: {} })
 
 /** A mission in which some replies are failures. */
 const mission: Pick<Mission, 'outcome' | 'needs'> = {
@@ -59,15 +59,18 @@ const score = (...facts: Fact[]) => {
 }
 
 test('excuses a request to a partitioned node unless the nodes that it needs are reachable', () => {
-  const cutOff = (needs: Dependency) => {
+  const missedWhenPartitioned = (needs: Dependency) => {
     const state = newScore(ids)
-    for (const fact of [cut(0, ['A', 'B']), requested(1_000, 'A'), expired(1_000 + deadlineMs)])
+    for (const fact of [partition(0, ['A', 'B']), requested(1_000, 'A'), expired(1_000 + deadlineMs)])
       foldScore(state, fact, { needs: () => needs })
     return scoreOf(state, true).missed
   }
-  expect([cutOff('majority'), cutOff('itself'), cutOff({ nodes: ['B'] }), cutOff({ nodes: ['C'] })]).toEqual([
-    0, 1, 1, 0,
-  ])
+  expect([
+    missedWhenPartitioned('majority'),
+    missedWhenPartitioned('itself'),
+    missedWhenPartitioned({ nodes: ['B'] }),
+    missedWhenPartitioned({ nodes: ['C'] }),
+  ]).toEqual([0, 1, 1, 0])
 })
 
 describe('safety', () => {
@@ -81,68 +84,75 @@ describe('safety', () => {
 })
 
 describe('availability', () => {
-  const wait = requested(1_000, 'A')
-  const gone = expired(21_000)
-  test('is null until a request has finished', () => expect(score(wait).onTimePercent).toBeNull())
+  const request = requested(1_000, 'A')
+  const timeout = expired(21_000)
+  test('is null until a request has finished', () => expect(score(request).onTimePercent).toBeNull())
   test('counts a reply before the deadline', () =>
-    expect(score(wait, replied(3_000, 2_000))).toMatchObject({ onTimePercent: 100, served: 1 }))
+    expect(score(request, replied(3_000, 2_000))).toMatchObject({ onTimePercent: 100, served: 1 }))
   test('never rounds up to 100%', () => {
     const servedReplies = Array.from({ length: 300 }, (_, n) => replied(n, 1, `c0/${n + 2}`))
-    expect(score(...servedReplies, wait, gone)).toMatchObject({ onTimePercent: 99, served: 300, missed: 1 })
+    expect(score(...servedReplies, request, timeout)).toMatchObject({ onTimePercent: 99, served: 300, missed: 1 })
   })
   test.each(['sorry', 'perhaps'])('does not count the error reply "%s" as served', kind => {
     const errorReply = (atMs: number): Fact => ({ ...replied(atMs, atMs - 1_000), reply: { kind } }) as Fact
-    expect(score(wait, errorReply(1_400))).toMatchObject({ onTimePercent: 0, served: 0, missed: 1, p99Ms: null })
+    expect(score(request, errorReply(1_400))).toMatchObject({ onTimePercent: 0, served: 0, missed: 1, p99Ms: null })
     // An immediate refusal.
-    expect(score(wait, errorReply(1_000))).toMatchObject({ missed: 1, excused: 0 })
+    expect(score(request, errorReply(1_000))).toMatchObject({ missed: 1, excused: 0 })
     // A partitioned node could not have done better.
-    expect(score(cut(500, ['A']), wait, errorReply(1_400))).toMatchObject({ missed: 0, excused: 1 })
-    expect(score(cut(500, ['A']), wait, errorReply(1_000))).toMatchObject({ missed: 0, excused: 1 })
+    expect(score(partition(500, ['A']), request, errorReply(1_400))).toMatchObject({ missed: 0, excused: 1 })
+    expect(score(partition(500, ['A']), request, errorReply(1_000))).toMatchObject({ missed: 0, excused: 1 })
   })
   test('counts a timeout in a healthy cluster as missed', () =>
-    expect(score(wait, gone)).toMatchObject({ onTimePercent: 0, missed: 1 }))
+    expect(score(request, timeout)).toMatchObject({ onTimePercent: 0, missed: 1 }))
   test('excuses a timeout on the minority side of a partition', () =>
-    expect(score(cut(500, ['A', 'B']), wait, gone)).toMatchObject({ onTimePercent: null, excused: 1 }))
+    expect(score(partition(500, ['A', 'B']), request, timeout)).toMatchObject({ onTimePercent: null, excused: 1 }))
   test('counts a timeout on the majority side of a partition as missed', () =>
-    expect(score(cut(500, ['D', 'E']), wait, gone)).toMatchObject({ missed: 1 }))
+    expect(score(partition(500, ['D', 'E']), request, timeout)).toMatchObject({ missed: 1 }))
   test('excuses a request only if it was servable for less than half of its time', () => {
-    expect(score(cut(500, ['A']), wait, healed(11_000), gone)).toMatchObject({ missed: 1, excused: 0 })
-    expect(score(cut(500, ['A']), wait, healed(11_001), gone)).toMatchObject({ missed: 0, excused: 1 })
+    expect(score(partition(500, ['A']), request, healed(11_000), timeout)).toMatchObject({ missed: 1, excused: 0 })
+    expect(score(partition(500, ['A']), request, healed(11_001), timeout)).toMatchObject({ missed: 0, excused: 1 })
   })
   test('considers only the longest continuous servable period', () => {
-    const broken = [wait, cut(8_000, ['A']), healed(8_001), cut(17_000, ['A'], 'g'), gone]
-    expect(score(...broken)).toMatchObject({ excused: 1 })
-    expect(score(wait, cut(11_000, ['A']), gone)).toMatchObject({ missed: 1 })
+    const interrupted = [request, partition(8_000, ['A']), healed(8_001), partition(17_000, ['A'], 'g'), timeout]
+    expect(score(...interrupted)).toMatchObject({ excused: 1 })
+    expect(score(request, partition(11_000, ['A']), timeout)).toMatchObject({ missed: 1 })
   })
   test('tracks overlapping partitions separately', () =>
-    expect(score(cut(1, ['A']), cut(2, ['A', 'B'], 'g'), healed(3), wait, gone)).toMatchObject({ excused: 1 }))
+    expect(score(partition(1, ['A']), partition(2, ['A', 'B'], 'g'), healed(3), request, timeout)).toMatchObject({
+      excused: 1,
+    }))
   test('excuses a request if the node or a majority is down', () => {
-    expect(score(wait, at(1_500, 'paused', { node: 'A' }), gone)).toMatchObject({ excused: 1 })
-    expect(score(...['C', 'D', 'E'].map(node => at(500, 'crashed', { node })), wait, gone)).toMatchObject({
+    expect(score(request, factAt(1_500, 'paused', { node: 'A' }), timeout)).toMatchObject({ excused: 1 })
+    expect(score(...['C', 'D', 'E'].map(node => factAt(500, 'crashed', { node })), request, timeout)).toMatchObject({
       excused: 1,
     })
-    expect(score(...['C', 'D'].map(node => at(500, 'crashed', { node })), wait, gone)).toMatchObject({ missed: 1 })
+    expect(score(...['C', 'D'].map(node => factAt(500, 'crashed', { node })), request, timeout)).toMatchObject({
+      missed: 1,
+    })
   })
   test('measures a queued request from when the client sent it', () => {
-    const paused = at(500, 'paused', { node: 'A' })
-    const woken = (atMs: number) => at(atMs, 'resumed', { node: 'A', pausedMs: atMs - 500, heldCount: 1 })
-    const taken = (atMs: number) => ({ ...requested(atMs, 'A'), deadlineAtMs: 21_000 })
+    const paused = factAt(500, 'paused', { node: 'A' })
+    const woken = (atMs: number) => factAt(atMs, 'resumed', { node: 'A', pausedMs: atMs - 500, heldCount: 1 })
+    const received = (atMs: number) => ({ ...requested(atMs, 'A'), deadlineAtMs: 21_000 })
     // The node runs for exactly half of the request's time, and then for slightly less.
-    expect(score(paused, queuedAt(1_000, 'A'), woken(11_000), taken(11_000), gone)).toMatchObject({
+    expect(score(paused, queuedAt(1_000, 'A'), woken(11_000), received(11_000), timeout)).toMatchObject({
       missed: 1,
       excused: 0,
     })
-    expect(score(paused, queuedAt(1_000, 'A'), woken(11_001), taken(11_001), gone)).toMatchObject({
+    expect(score(paused, queuedAt(1_000, 'A'), woken(11_001), received(11_001), timeout)).toMatchObject({
       missed: 0,
       excused: 1,
     })
   })
   test('counts a request that a slow node never handles, but excuses a paused node', () => {
-    expect(score(queuedAt(1_000, 'A'), gone)).toMatchObject({ missed: 1, excused: 0 })
-    expect(score(at(500, 'paused', { node: 'A' }), queuedAt(1_000, 'A'), gone)).toMatchObject({ missed: 0, excused: 1 })
+    expect(score(queuedAt(1_000, 'A'), timeout)).toMatchObject({ missed: 1, excused: 0 })
+    expect(score(factAt(500, 'paused', { node: 'A' }), queuedAt(1_000, 'A'), timeout)).toMatchObject({
+      missed: 0,
+      excused: 1,
+    })
   })
   test('treats a one-way partition as a partition', () => {
-    const deaf = at(500, 'fault-started', {
+    const deaf = factAt(500, 'fault-started', {
       fault: 'f',
       type: 'one-way',
       params: { from: ['B', 'C', 'D', 'E'], to: ['A'] },
@@ -150,11 +160,11 @@ describe('availability', () => {
       nodes: [],
       links: ['B', 'C', 'D', 'E'].map(from => [from, 'A']),
     })
-    expect(score(deaf, wait, gone)).toMatchObject({ excused: 1 })
+    expect(score(deaf, request, timeout)).toMatchObject({ excused: 1 })
   })
   test('treats 100% loss as a partition, but not 50%', () => {
     const lossy = (share: number) =>
-      at(500, 'fault-started', {
+      factAt(500, 'fault-started', {
         fault: 'f',
         type: 'loss',
         params: { from: ids, to: ids, share },
@@ -162,37 +172,39 @@ describe('availability', () => {
         nodes: [],
         links: ids.flatMap(from => ids.filter(to => to !== from).map(to => [from, to])),
       })
-    expect(score(lossy(100), wait, gone)).toMatchObject({ excused: 1 })
-    expect(score(lossy(50), wait, gone)).toMatchObject({ missed: 1 })
+    expect(score(lossy(100), request, timeout)).toMatchObject({ excused: 1 })
+    expect(score(lossy(50), request, timeout)).toMatchObject({ missed: 1 })
   })
   test('attributes a redirected request to the first node', () =>
-    expect(score(cut(500, ['A', 'B']), wait, requested(1_600, 'C', 'c0/1', 1), gone)).toMatchObject({ excused: 1 }))
+    expect(score(partition(500, ['A', 'B']), request, requested(1_600, 'C', 'c0/1', 1), timeout)).toMatchObject({
+      excused: 1,
+    }))
   test('counts a request lost in a redirect loop when its client sends the next', () => {
-    expect(score(wait, requested(30_000, 'B', 'c0/2'))).toMatchObject({ missed: 1, excused: 0 })
+    expect(score(request, requested(30_000, 'B', 'c0/2'))).toMatchObject({ missed: 1, excused: 0 })
   })
   test('excuses a rejection by a crashed node, but not by a full one', () => {
     expect(
-      score(at(500, 'crashed', { node: 'A' }), at(600, 'unreached', { request: 'c0/1', client: 0, to: 'A' })),
+      score(factAt(500, 'crashed', { node: 'A' }), factAt(600, 'unreached', { request: 'c0/1', client: 0, to: 'A' })),
     ).toMatchObject({ excused: 1 })
-    expect(score(at(600, 'unreached', { request: 'c0/1', client: 0, to: 'A' }))).toMatchObject({ missed: 1 })
+    expect(score(factAt(600, 'unreached', { request: 'c0/1', client: 0, to: 'A' }))).toMatchObject({ missed: 1 })
   })
 })
 
 describe('latency', () => {
   test('is the nearest-rank p99, rounded up to a histogram boundary', () => {
-    const took = Array.from({ length: 250 }, (_, n) => ((n * 7_919) % 19_000) + 1)
-    const expected = took.toSorted((a, b) => a - b)[Math.ceil(250 * 0.99) - 1] ?? 0
-    const { p99Ms } = score(...took.map((ms, n) => replied(n, ms, `c0/${n}`)))
+    const latenciesMs = Array.from({ length: 250 }, (_, n) => ((n * 7_919) % 19_000) + 1)
+    const expected = latenciesMs.toSorted((a, b) => a - b)[Math.ceil(250 * 0.99) - 1] ?? 0
+    const { p99Ms } = score(...latenciesMs.map((ms, n) => replied(n, ms, `c0/${n}`)))
     expect(p99Ms).toBeGreaterThanOrEqual(expected)
     expect((p99Ms ?? 0) - expected).toBeLessThan(STEP_MS)
   })
   test('flags a p99 of fewer than 100 replies', () => {
-    const fewOf = (answers: number): boolean => {
+    const hasFewSamplesWith = (answers: number): boolean => {
       const state = newScore(ids)
       for (let n = 0; n < answers; n++) foldScore(state, replied(n, n + 1, `c0/${n}`), mission)
       return publicScoreOf(state, { total: 0, right: 0, wrong: 0, wrongCosts: 0, forfeited: 0 }, true).hasFewSamples
     }
-    expect([fewOf(10), fewOf(99), fewOf(100)]).toEqual([true, true, false])
+    expect([hasFewSamplesWith(10), hasFewSamplesWith(99), hasFewSamplesWith(100)]).toEqual([true, true, false])
   })
   test('is null before the first reply', () => expect(score().p99Ms).toBeNull())
 })

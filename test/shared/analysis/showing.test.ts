@@ -7,7 +7,7 @@ import type { ClusterOutcome } from '#shared/analysis/worst-first.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 
-const calm = (cluster: number, rest: Partial<ClusterOutcome> = {}): ClusterOutcome => ({
+const outcome = (cluster: number, rest: Partial<ClusterOutcome> = {}): ClusterOutcome => ({
   cluster,
   violations: [],
   leaderless: null,
@@ -20,9 +20,9 @@ describe('pickReplay', () => {
     const minor = { n: 9, atMs: 200_000, severity: 'minor' } as const
     expect(
       pickReplay([
-        calm(0, { violations: [minor, minor, minor], overPar: -90 }),
-        calm(1, { violations: [{ n: 412, atMs: 151_000, severity: 'severe' }] }),
-        calm(2, { leaderless: { fromMs: 0, toMs: 290_000 } }),
+        outcome(0, { violations: [minor, minor, minor], overPar: -90 }),
+        outcome(1, { violations: [{ n: 412, atMs: 151_000, severity: 'severe' }] }),
+        outcome(2, { leaderless: { fromMs: 0, toMs: 290_000 } }),
       ]),
     ).toEqual({ cluster: 1, atMs: 151_000, why: 'breach', n: 412 })
   })
@@ -30,20 +30,20 @@ describe('pickReplay', () => {
   test('otherwise picks the start of the longest leaderless period', () => {
     expect(
       pickReplay([
-        calm(0, { leaderless: { fromMs: 0, toMs: 30_000 }, overPar: -90 }),
-        calm(3, { leaderless: { fromMs: 70_000, toMs: 134_000 } }),
+        outcome(0, { leaderless: { fromMs: 0, toMs: 30_000 }, overPar: -90 }),
+        outcome(3, { leaderless: { fromMs: 70_000, toMs: 134_000 } }),
       ]),
     ).toEqual({ cluster: 3, atMs: 70_000, why: 'leaderless', forMs: 64_000 })
   })
 
   test('otherwise picks the cluster furthest from the reference score, or null', () => {
-    expect(pickReplay([calm(0, { overPar: 4 }), calm(1, { overPar: -9 }), calm(2)])).toEqual({
+    expect(pickReplay([outcome(0, { overPar: 4 }), outcome(1, { overPar: -9 }), outcome(2)])).toEqual({
       cluster: 1,
       atMs: 0,
       why: 'par',
       overPar: -9,
     })
-    expect(pickReplay([calm(0), calm(1)])).toBeNull()
+    expect(pickReplay([outcome(0), outcome(1)])).toBeNull()
   })
 })
 
@@ -58,16 +58,16 @@ test('the longest leaderless period matches sampling every 100 ms', () => {
     const watch = watchLeaderless(election)
     const leaders = watchLeaders(election)
     for (const fact of facts) watch.observe(fact)
-    let at = 0
+    let index = 0
     let run = 0
     let max = 0
     for (let ms = 0; ms <= endMs; ms += 100) {
-      for (let fact = facts[at]; fact !== undefined && fact.atMs <= ms; fact = facts[++at]) leaders.onFact(fact)
+      for (let fact = facts[index]; fact !== undefined && fact.atMs <= ms; fact = facts[++index]) leaders.onFact(fact)
       run = leaders.current().length === 0 ? run + 100 : 0
       max = Math.max(max, run)
     }
-    const found = watch.longest(endMs)
-    expect(Math.abs((found?.toMs ?? 0) - (found?.fromMs ?? 0) - max)).toBeLessThanOrEqual(200)
+    const longest = watch.longest(endMs)
+    expect(Math.abs((longest?.toMs ?? 0) - (longest?.fromMs ?? 0) - max)).toBeLessThanOrEqual(200)
   }
   expect(watchLeaderless(scenarios['quorum-store']!).longest(endMs)).toBeNull()
 })

@@ -8,16 +8,16 @@ import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 
 test('rejects a plan with a condition that can never hold in its round', () => {
-  const wrong = (when: PlanCondition, id: string, position: string | null = null): string | null => {
+  const errorFor = (when: PlanCondition, id: string, position: string | null = null): string | null => {
     const steps: PlanStep[] = [{ do: 'halt', atMs: 0, when }]
     const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Waits', scenario: null, seed: 1, steps }
     const error = validatePlan(plan, { mission: scenarios[id] as Mission, position })
     return error && formatPlanError(error)
   }
-  const mended = { kind: 'reached', milestone: 'logs-mended' } as const
-  expect(wrong({ kind: 'holder-at-work' }, 'lease')).toBeNull()
-  expect(wrong({ kind: 'holder-at-work' }, 'paxos')).toContain('it has no lock')
-  expect(wrong(mended, 'replicated-log', 'figure-7')).toBeNull()
+  const repaired = { kind: 'reached', milestone: 'logs-mended' } as const
+  expect(errorFor({ kind: 'holder-at-work' }, 'lease')).toBeNull()
+  expect(errorFor({ kind: 'holder-at-work' }, 'paxos')).toContain('it has no lock')
+  expect(errorFor(repaired, 'replicated-log', 'figure-7')).toBeNull()
   for (const other of [null, 'figure-8'])
-    expect(wrong(mended, 'replicated-log', other)).toContain('needs the start position figure-7')
+    expect(errorFor(repaired, 'replicated-log', other)).toContain('needs the start position figure-7')
 })

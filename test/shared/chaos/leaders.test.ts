@@ -11,7 +11,7 @@ import { inSpanish } from '../missions/in-spanish.ts'
 const english = scenarios['election'] as Mission
 const spanish = inSpanish['election'] as Mission
 
-const at = (atMs: number, type: string, params: PlannedFault['params'], durationMs: number): PlanStep => ({
+const faultAt = (atMs: number, type: string, params: PlannedFault['params'], durationMs: number): PlanStep => ({
   do: 'fault',
   atMs,
   type,
@@ -21,13 +21,13 @@ const at = (atMs: number, type: string, params: PlannedFault['params'], duration
 /**
  * Isolates the leader. The others elect a new one while the old one still leads, so `leader` then selects the new one.
  */
-const COUP: readonly PlanStep[] = [
-  at(60_000, 'partition', { side: ['leader'] }, 90_000),
-  at(110_000, 'partition', { side: ['leader'] }, 5_000),
+const LEADER_CHANGE: readonly PlanStep[] = [
+  faultAt(60_000, 'partition', { side: ['leader'] }, 90_000),
+  faultAt(110_000, 'partition', { side: ['leader'] }, 5_000),
 ]
 const SEEDS = Array.from({ length: 20 }, (_, n) => n + 1)
 
-const played = (mission: Mission, seed: number): { inputs: Input[]; digest: string } => {
+const play = (mission: Mission, seed: number): { inputs: Input[]; digest: string } => {
   const { inputs, sim } = playRound(
     mission,
     {
@@ -35,7 +35,7 @@ const played = (mission: Mission, seed: number): { inputs: Input[]; digest: stri
       nodes: 5,
       durationMs: 120_000,
       rules: 'good',
-      chaos: { format: PLAN_FORMAT, title: 'Coup', scenario: null, seed, steps: COUP },
+      chaos: { format: PLAN_FORMAT, title: 'Coup', scenario: null, seed, steps: LEADER_CHANGE },
     },
     () => {},
   )
@@ -43,25 +43,25 @@ const played = (mission: Mission, seed: number): { inputs: Input[]; digest: stri
 }
 
 /** Returns the mission with different node labels. */
-const labelled = (override: (badge: Badge) => Partial<Badge>): Mission => ({
+const withBadges = (override: (badge: Badge) => Partial<Badge>): Mission => ({
   ...english,
   badge(state, self) {
-    const own = english.badge(state, self)
-    return { ...own, ...override(own) }
+    const badge = english.badge(state, self)
+    return { ...badge, ...override(badge) }
   },
 })
 
 test.each<[string, Mission]>([
   ['in Spanish', spanish],
-  ['with the term written out', labelled(({ tab }) => ({ tab: `Mandato ${tab.slice(1)}` }))],
-  ['with no word on any node', labelled(() => ({ tab: '', summary: '', isLeader: false, fill: 'empty' }))],
+  ['with the term written out', withBadges(({ tab }) => ({ tab: `Mandato ${tab.slice(1)}` }))],
+  ['with no word on any node', withBadges(() => ({ tab: '', summary: '', isLeader: false, fill: 'empty' }))],
 ])('the leader selector picks the same nodes %s', (_how, mission) => {
-  for (const seed of SEEDS) expect(played(mission, seed), `seed ${seed}`).toEqual(played(english, seed))
+  for (const seed of SEEDS) expect(play(mission, seed), `seed ${seed}`).toEqual(play(english, seed))
 })
 
 test('of two leaders, the selector picks the one with the higher term', () => {
   const targets = SEEDS.map(seed =>
-    played(english, seed).inputs.flatMap(one => (one.kind === 'fault' ? [JSON.stringify(one.params)] : [])),
+    play(english, seed).inputs.flatMap(input => (input.kind === 'fault' ? [JSON.stringify(input.params)] : [])),
   )
   expect(targets.filter(([old, next]) => old !== next).length).toBeGreaterThan(SEEDS.length / 2)
 })

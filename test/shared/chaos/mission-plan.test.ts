@@ -25,10 +25,10 @@ describe.each(Object.entries(scenarios))('default fault plan of %s', (_, mission
 
   test('delays each step by every whole second up to `jitterMs` and changes nothing else', () => {
     const plans = seeds.map(seed => planOf(seed))
-    for (const [place, { jitterMs: lateMs = 0, ...step }] of mission.chaos.entries()) {
-      const allowed = Array.from({ length: lateMs / 1_000 + 1 }, (_, second) => step.atMs + 1_000 * second)
-      expect(new Set(plans.map(plan => plan[place]?.atMs))).toEqual(new Set(allowed))
-      expect({ ...plans[0]?.[place], atMs: step.atMs }).toEqual(step)
+    for (const [index, { jitterMs = 0, ...step }] of mission.chaos.entries()) {
+      const allowed = Array.from({ length: jitterMs / 1_000 + 1 }, (_, second) => step.atMs + 1_000 * second)
+      expect(new Set(plans.map(plan => plan[index]?.atMs))).toEqual(new Set(allowed))
+      expect({ ...plans[0]?.[index], atMs: step.atMs }).toEqual(step)
     }
   })
 

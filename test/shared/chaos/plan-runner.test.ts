@@ -15,19 +15,20 @@ import type { NodeId } from '#shared/sim/model/types.ts'
 
 const ids: readonly NodeId[] = ['A', 'B', 'C', 'D', 'E']
 
-const cut = (atMs: number, more: Partial<PlannedFault> = {}): PlannedFault => ({
+const partitionAt = (atMs: number, overrides: Partial<PlannedFault> = {}): PlannedFault => ({
   do: 'fault',
   atMs,
   type: 'partition',
   params: { side: ['leader'] },
   durationMs: 10_000,
-  ...more,
+  ...overrides,
 })
-const waits = (atMs: number, when: PlanCondition, id = 'waits'): PlannedFault => cut(atMs, { id, when })
+const conditionalStep = (atMs: number, when: PlanCondition, id = 'waits'): PlannedFault =>
+  partitionAt(atMs, { id, when })
 
-interface World {
+interface FakeWorld {
   leader?(atMs: number): NodeId | null
-  broken?(atMs: number): { [invariant: string]: string[] }
+  violations?(atMs: number): { [invariant: string]: string[] }
   seed?: number
 }
 
@@ -38,89 +39,100 @@ interface World {
 function play(
   plan: RunningPlan,
   untilMs: number,
-  { leader = () => 'A', broken = () => ({}), seed = 1 }: World = {},
+  { leader = () => 'A', violations = () => ({}), seed = 1 }: FakeWorld = {},
 ): PlanInput[] {
-  const put: PlanInput[] = []
-  let acting: { id: string; endsAtMs: number }[] = []
+  const submitted: PlanInput[] = []
+  let active: { id: string; endsAtMs: number }[] = []
   for (let atMs = plan.nextAtMs(); atMs !== null && atMs <= untilMs; atMs = plan.nextAtMs()) {
     const nowMs = atMs
-    acting = acting.filter(one => one.endsAtMs > nowMs)
-    const scene = {
+    active = active.filter(item => item.endsAtMs > nowMs)
+    const context = {
       ids,
       leader: leader(nowMs),
-      world: { nowMs, seed, violations: broken(nowMs), faults: acting as unknown as PlanContext['world']['faults'] },
+      world: {
+        nowMs,
+        seed,
+        violations: violations(nowMs),
+        faults: active as unknown as PlanContext['world']['faults'],
+      },
     }
-    for (const input of plan.poll(scene)) {
-      put.push(input)
-      if (input.kind === 'halt') acting = []
-      else acting.push({ id: input.id, endsAtMs: input.durationMs === null ? Infinity : nowMs + input.durationMs })
+    for (const input of plan.poll(context)) {
+      submitted.push(input)
+      if (input.kind === 'halt') active = []
+      else active.push({ id: input.id, endsAtMs: input.durationMs === null ? Infinity : nowMs + input.durationMs })
       plan.markApplied(input)
     }
   }
-  return put
+  return submitted
 }
-const begun = (put: readonly PlanInput[]): [string, number][] =>
-  put.map(one => [one.kind === 'fault' ? one.id : `halt ${one.step}`, one.atMs])
+const startTimes = (submitted: readonly PlanInput[]): [string, number][] =>
+  submitted.map(item => [item.kind === 'fault' ? item.id : `halt ${item.step}`, item.atMs])
 
 describe('a conditional step', () => {
   test('waits until it is due and there has been a leader for the given time', () => {
     const leader = (atMs: number): NodeId | null => (atMs < 3_000 || (atMs >= 6_000 && atMs < 7_000) ? null : 'B')
-    expect(begun(play(new RunningPlan([waits(1_000, { kind: 'leader', forMs: 5_000 })]), 60_000, { leader }))).toEqual([
-      ['waits', 12_000],
-    ])
+    expect(
+      startTimes(play(new RunningPlan([conditionalStep(1_000, { kind: 'leader', forMs: 5_000 })]), 60_000, { leader })),
+    ).toEqual([['waits', 12_000]])
     // Time as leader before the step is due counts too.
-    expect(begun(play(new RunningPlan([waits(20_000, { kind: 'leader', forMs: 5_000 })]), 60_000, { leader }))).toEqual(
-      [['waits', 20_000]],
-    )
-    expect(begun(play(new RunningPlan([waits(0, { kind: 'leader', forMs: 0 })]), 60_000, { leader }))).toEqual([
-      ['waits', 3_000],
-    ])
+    expect(
+      startTimes(
+        play(new RunningPlan([conditionalStep(20_000, { kind: 'leader', forMs: 5_000 })]), 60_000, { leader }),
+      ),
+    ).toEqual([['waits', 20_000]])
+    expect(
+      startTimes(play(new RunningPlan([conditionalStep(0, { kind: 'leader', forMs: 0 })]), 60_000, { leader })),
+    ).toEqual([['waits', 3_000]])
   })
 
   test('waits until there has been no leader for the given time', () => {
     const leader = (atMs: number): NodeId | null => (atMs >= 4_000 && atMs < 9_000 ? null : 'C')
     expect(
-      begun(play(new RunningPlan([waits(1_000, { kind: 'no-leader', forMs: 3_000 })]), 60_000, { leader })),
+      startTimes(
+        play(new RunningPlan([conditionalStep(1_000, { kind: 'no-leader', forMs: 3_000 })]), 60_000, { leader }),
+      ),
     ).toEqual([['waits', 7_000]])
     expect(
-      begun(play(new RunningPlan([waits(1_000, { kind: 'no-leader', forMs: 8_000 })]), 60_000, { leader })),
+      startTimes(
+        play(new RunningPlan([conditionalStep(1_000, { kind: 'no-leader', forMs: 8_000 })]), 60_000, { leader }),
+      ),
     ).toEqual([])
   })
 
   test("waits for the given time after another step's fault has ended", () => {
     const steps = [
-      cut(2_000, { id: 'first' }),
-      waits(0, { kind: 'after', fault: 'first', ms: 4_000 }, 'second'),
-      waits(0, { kind: 'after', fault: 'second', ms: 0 }, 'third'),
+      partitionAt(2_000, { id: 'first' }),
+      conditionalStep(0, { kind: 'after', fault: 'first', ms: 4_000 }, 'second'),
+      conditionalStep(0, { kind: 'after', fault: 'second', ms: 0 }, 'third'),
     ]
-    expect(begun(play(new RunningPlan(steps), 60_000))).toEqual([
+    expect(startTimes(play(new RunningPlan(steps), 60_000))).toEqual([
       ['first', 2_000],
       ['second', 16_000],
       ['third', 26_000],
     ])
     // A halt also ends the fault, which the next poll detects.
-    expect(begun(play(new RunningPlan([...steps, { do: 'halt', atMs: 5_000 }]), 12_000))).toEqual([
+    expect(startTimes(play(new RunningPlan([...steps, { do: 'halt', atMs: 5_000 }]), 12_000))).toEqual([
       ['first', 2_000],
       ['halt plan3', 5_000],
       ['second', 9_500],
     ])
     const never = [
-      waits(0, { kind: 'no-leader', forMs: 0 }, 'first'),
-      waits(0, { kind: 'after', fault: 'first', ms: 0 }, 'second'),
+      conditionalStep(0, { kind: 'no-leader', forMs: 0 }, 'first'),
+      conditionalStep(0, { kind: 'after', fault: 'first', ms: 0 }, 'second'),
     ]
-    expect(begun(play(new RunningPlan(never), 60_000))).toEqual([])
+    expect(startTimes(play(new RunningPlan(never), 60_000))).toEqual([])
   })
 
   test('waits for a violation of a given invariant, or of any', () => {
-    const broken = (atMs: number): { [invariant: string]: string[] } => ({
+    const violations = (atMs: number): { [invariant: string]: string[] } => ({
       ...(atMs >= 4_000 ? { 'one-vote': ['A 3'] } : {}),
       ...(atMs >= 8_200 ? { 'one-leader': ['3'] } : {}),
       safe: [],
     })
     const invariants = [null, 'one-vote', 'one-leader', 'safe'].map((invariant, n) =>
-      waits(1_000, { kind: 'breach', claim: invariant }, `w${n}`),
+      conditionalStep(1_000, { kind: 'breach', claim: invariant }, `w${n}`),
     )
-    expect(begun(play(new RunningPlan(invariants), 60_000, { broken }))).toEqual([
+    expect(startTimes(play(new RunningPlan(invariants), 60_000, { violations }))).toEqual([
       ['w0', 4_000],
       ['w1', 4_000],
       ['w2', 8_500],
@@ -128,8 +140,8 @@ describe('a conditional step', () => {
   })
 
   test('is skipped if its condition never holds, without blocking later steps', () => {
-    const plan = new RunningPlan([waits(1_000, { kind: 'no-leader', forMs: 0 }), cut(5_000)])
-    expect(begun(play(plan, 60_000))).toEqual([['plan1', 5_000]])
+    const plan = new RunningPlan([conditionalStep(1_000, { kind: 'no-leader', forMs: 0 }), partitionAt(5_000)])
+    expect(startTimes(play(plan, 60_000))).toEqual([['plan1', 5_000]])
     expect(plan.nextStepMs()).toBeNull()
     expect(plan.nextAtMs()).toBe(60_000 + POLL_INTERVAL_MS)
   })
@@ -138,13 +150,13 @@ describe('a conditional step', () => {
 describe('RunningPlan', () => {
   test('runs simultaneous steps, including halts, in plan order', () => {
     const steps: PlanStep[] = [
-      cut(9_000, { id: 'late' }),
-      cut(5_000, { id: 'b' }),
+      partitionAt(9_000, { id: 'late' }),
+      partitionAt(5_000, { id: 'b' }),
       { do: 'halt', atMs: 5_000 },
-      cut(5_000, { id: 'a' }),
-      waits(5_000, { kind: 'leader', forMs: 0 }, 'c'),
+      partitionAt(5_000, { id: 'a' }),
+      conditionalStep(5_000, { kind: 'leader', forMs: 0 }, 'c'),
     ]
-    expect(begun(play(new RunningPlan(steps), 60_000))).toEqual([
+    expect(startTimes(play(new RunningPlan(steps), 60_000))).toEqual([
       ['b', 5_000],
       ['halt plan2', 5_000],
       ['a', 5_000],
@@ -155,12 +167,17 @@ describe('RunningPlan', () => {
 
   test('resolves selectors when the step runs, using the first node if there is no leader', () => {
     const leader = (atMs: number): NodeId | null => (atMs < 4_000 ? 'B' : atMs < 8_000 ? 'D' : null)
-    const put = play(
-      new RunningPlan([cut(1_000), cut(5_000), cut(9_000), cut(10_000, { params: { side: ['C', 'A'] } })]),
+    const submitted = play(
+      new RunningPlan([
+        partitionAt(1_000),
+        partitionAt(5_000),
+        partitionAt(9_000),
+        partitionAt(10_000, { params: { side: ['C', 'A'] } }),
+      ]),
       60_000,
       { leader },
     )
-    expect(put.map(one => (one.kind === 'fault' ? one.params : null))).toEqual([
+    expect(submitted.map(item => (item.kind === 'fault' ? item.params : null))).toEqual([
       { side: ['B'] },
       { side: ['D'] },
       { side: ['A'] },
@@ -171,7 +188,7 @@ describe('RunningPlan', () => {
   test("uses the plan's seed if it has one, otherwise the round's", () => {
     const half = (seed: number | null, round: number): string =>
       JSON.stringify(
-        play(new RunningPlan([cut(1_000, { params: { side: ['half'] } })], { seed }), 5_000, { seed: round }),
+        play(new RunningPlan([partitionAt(1_000, { params: { side: ['half'] } })], { seed }), 5_000, { seed: round }),
       )
     const rounds = Array.from({ length: 12 }, (_, n) => n + 1)
     expect(new Set(rounds.map(round => half(7, round))).size).toBe(1)
@@ -181,11 +198,11 @@ describe('RunningPlan', () => {
 
   test('offsets times by its start time and prefixes ids with its name, also in conditions', () => {
     const steps = [
-      cut(0, { id: 'x' }),
-      waits(0, { kind: 'after', fault: 'x', ms: 1_000 }, 'y'),
+      partitionAt(0, { id: 'x' }),
+      conditionalStep(0, { kind: 'after', fault: 'x', ms: 1_000 }, 'y'),
       { do: 'halt', atMs: 60_000 } as const,
     ]
-    expect(begun(play(new RunningPlan(steps, { name: 'p4', fromMs: 30_100 }), 200_000))).toEqual([
+    expect(startTimes(play(new RunningPlan(steps, { name: 'p4', fromMs: 30_100 }), 200_000))).toEqual([
       ['p4.x', 30_100],
       ['p4.y', 41_100],
       ['halt p4.plan2', 90_100],
@@ -193,18 +210,18 @@ describe('RunningPlan', () => {
     // Inputs of another plan with the same step ids are ignored.
     const other = new RunningPlan(steps, { name: 'p5', fromMs: 0 })
     for (const input of play(new RunningPlan(steps, { name: 'p4' }), 200_000)) other.markApplied(input)
-    expect(begun(play(other, 5_000))).toEqual([['p5.x', 0]])
+    expect(startTimes(play(other, 5_000))).toEqual([['p5.x', 0]])
   })
 
   test('throws if two steps have the same id', () => {
-    expect(() => new RunningPlan([cut(1, { id: 'plan1' }), cut(2)])).toThrow(/a name of its own/)
+    expect(() => new RunningPlan([partitionAt(1, { id: 'plan1' }), partitionAt(2)])).toThrow(/a name of its own/)
   })
 })
 
 const mission = scenarios['election'] as Mission
 const DURATION_MS = 200_000
 const STEPS: readonly PlanStep[] = [
-  cut(20_000, { id: 'cut', when: { kind: 'leader', forMs: 6_000 }, durationMs: 25_000 }),
+  partitionAt(20_000, { id: 'cut', when: { kind: 'leader', forMs: 6_000 }, durationMs: 25_000 }),
   {
     do: 'fault',
     id: 'crash',
@@ -225,14 +242,14 @@ const STEPS: readonly PlanStep[] = [
   },
   { do: 'fault', atMs: 50_333, type: 'loss', params: { from: ['half'], to: ['leader'], share: 40 }, durationMs: null },
   { do: 'halt', atMs: 90_250 },
-  cut(120_000, { when: { kind: 'leader', forMs: 20_000 } }),
+  partitionAt(120_000, { when: { kind: 'leader', forMs: 20_000 } }),
 ]
 
 /**
  * Runs a real cluster with `STEPS`, restoring it from the inputs that were persisted before `killedMs`. `replaysPolls`
  * sets whether the polls before that time are repeated.
  */
-function played(seed: number, disk: readonly Input[] = [], killedMs = 0, recalls = true): Input[] {
+function playCluster(seed: number, persisted: readonly Input[] = [], killedMs = 0, replaysPolls = true): Input[] {
   const settings = botSettings(mission, { seed, nodes: 5, durationMs: DURATION_MS, rules: 'good', chaos: 'none' })
   const leaders = watchLeaders(mission)
   const sim = startSimulation({ mission: mission, faults, sink: fact => leaders.onFact(fact) }, seed, settings)
@@ -243,18 +260,18 @@ function played(seed: number, disk: readonly Input[] = [], killedMs = 0, recalls
     sim.submit(input)
     plan.markApplied(input)
   }
-  const recall = (toMs: number): void => {
-    for (let atMs = plan.nextAtMs(); recalls && atMs !== null && atMs <= toMs; atMs = plan.nextAtMs()) {
+  const replayPolls = (toMs: number): void => {
+    for (let atMs = plan.nextAtMs(); replaysPolls && atMs !== null && atMs <= toMs; atMs = plan.nextAtMs()) {
       sim.runUntil(atMs)
       // The resulting inputs are already persisted.
       plan.poll(planContextOf(sim, leaders))
     }
   }
-  for (const input of disk) {
-    recall(input.atMs)
+  for (const input of persisted) {
+    replayPolls(input.atMs)
     submit(input)
   }
-  recall(killedMs)
+  replayPolls(killedMs)
   sim.runUntil(killedMs)
   for (let atMs = plan.nextAtMs(); atMs !== null && atMs < DURATION_MS; atMs = plan.nextAtMs()) {
     if (atMs > sim.world.nowMs) sim.runUntil(atMs)
@@ -266,18 +283,18 @@ function played(seed: number, disk: readonly Input[] = [], killedMs = 0, recalls
 describe('a plan restored from a recording', () => {
   test('produces the same inputs at the same times, wherever it was interrupted', () => {
     let differing = 0
-    const met = new Set<string>()
+    const seenIds = new Set<string>()
     for (let seed = 1; seed <= 25; seed++) {
-      const whole = played(seed)
-      for (const input of whole) met.add(input.kind === 'fault' ? input.id : input.kind)
+      const uninterrupted = playCluster(seed)
+      for (const input of uninterrupted) seenIds.add(input.kind === 'fault' ? input.id : input.kind)
       for (let kill = 0; kill < 3; kill++) {
         const killedMs = drawBetween(seed, 'kill', kill, 0, 1_000, DURATION_MS - 1_000)
-        const disk = whole.filter(input => input.atMs <= killedMs)
-        expect(played(seed, disk, killedMs), `seed ${seed}, killed at ${killedMs} ms`).toEqual(whole)
-        if (JSON.stringify(played(seed, disk, killedMs, false)) !== JSON.stringify(whole)) differing++
+        const persisted = uninterrupted.filter(input => input.atMs <= killedMs)
+        expect(playCluster(seed, persisted, killedMs), `seed ${seed}, killed at ${killedMs} ms`).toEqual(uninterrupted)
+        if (JSON.stringify(playCluster(seed, persisted, killedMs, false)) !== JSON.stringify(uninterrupted)) differing++
       }
     }
-    expect([...met].toSorted()).toEqual(['crash', 'cut', 'halt', 'lonely', 'plan3', 'plan5'])
+    expect([...seenIds].toSorted()).toEqual(['crash', 'cut', 'halt', 'lonely', 'plan3', 'plan5'])
     // Without repeating the polls the inputs differ, because conditions start timing again.
     expect(differing).toBeGreaterThan(5)
   })

@@ -18,54 +18,54 @@ const UNTIL_MS = 180_000
 const SEEDS = 300
 
 /** Returns a description of everything in the plan that exceeds the limits. */
-function beyond(
+function limitViolations(
   plan: readonly PlanStep[],
   limits: RandomFaultLimits,
   mission: Mission,
   ids: readonly NodeId[],
 ): string[] {
   const last = plan.at(-1)
-  const wrong = last?.do === 'halt' && last.atMs === UNTIL_MS ? [] : ['it does not end with a halt']
+  const problems = last?.do === 'halt' && last.atMs === UNTIL_MS ? [] : ['it does not end with a halt']
   for (const step of plan.slice(0, -1)) {
     if (step.do === 'halt') {
-      wrong.push('a halt in the middle')
+      problems.push('a halt in the middle')
       continue
     }
     const { type, params, durationMs, atMs } = step
     const fault = faultRegistry[type]
     const limit = limits[type]
     if (fault === undefined || limit === undefined) {
-      wrong.push(`${type} is not allowed`)
+      problems.push(`${type} is not allowed`)
       continue
     }
     const refusal =
       validateFaultParams(fault, params, ids) ??
       validateFaultDuration(fault, durationMs) ??
       checkFaultAllowed(fault, params as FaultParams, mission)
-    if (refusal !== null) wrong.push(describeFaultRefusal(refusal, faultRegistry))
+    if (refusal !== null) problems.push(describeFaultRefusal(refusal, faultRegistry))
     if (durationMs === null || atMs < FROM_MS || atMs + durationMs > UNTIL_MS) {
-      wrong.push(`${type} is not over in time`)
+      problems.push(`${type} is not over in time`)
       continue
     }
     const [min, max] = limit.durationMs ?? [0, Infinity]
-    if (durationMs < min || durationMs > max) wrong.push(`${type} lasts ${durationMs} ms`)
+    if (durationMs < min || durationMs > max) problems.push(`${type} lasts ${durationMs} ms`)
     for (const [name, range] of Object.entries(limit.params ?? {})) {
       const value = params[name]
       const fits =
         typeof value === 'number'
           ? value >= (range[0] as number) && value <= (range[1] as number)
           : (range as readonly unknown[]).includes(value)
-      if (!fits) wrong.push(`${type}.${name} is ${String(value)}`)
+      if (!fits) problems.push(`${type}.${name} is ${String(value)}`)
     }
   }
-  return wrong
+  return problems
 }
 
 const missions = Object.values(engineMissions)
 const sizes = missions.flatMap(mission =>
   Array.from(
     { length: mission.nodes.max - mission.nodes.min + 1 },
-    (_, at) => [mission.id, mission.nodes.min + at] as const,
+    (_, index) => [mission.id, mission.nodes.min + index] as const,
   ),
 )
 
@@ -75,15 +75,15 @@ describe('generateRandomPlan', () => {
     (id, nodes) => {
       const mission = scenarios[id] as Mission
       const ids = nodeIds(nodes)
-      const met = new Set<string>()
+      const usedTypes = new Set<string>()
       for (let seed = 1; seed <= SEEDS; seed++) {
         const plan = generateRandomPlan(seed, mission.chaosLimits, ids, FROM_MS, UNTIL_MS)
-        expect(beyond(plan, mission.chaosLimits, mission, ids), `seed ${seed}`).toEqual([])
-        for (const step of plan) if (step.do === 'fault') met.add(step.type)
+        expect(limitViolations(plan, mission.chaosLimits, mission, ids), `seed ${seed}`).toEqual([])
+        for (const step of plan) if (step.do === 'fault') usedTypes.add(step.type)
       }
       // A ring of majorities needs at least four nodes.
       const possible = Object.keys(mission.chaosLimits).filter(type => type !== 'ring' || nodes > 3)
-      expect([...met].toSorted()).toEqual(possible.toSorted())
+      expect([...usedTypes].toSorted()).toEqual(possible.toSorted())
     },
   )
 
@@ -107,8 +107,8 @@ describe('generateRandomPlan', () => {
       [{ do: 'halt', atMs: 9_000 }, /in the middle/],
     ]
     for (const [step, pattern] of bad)
-      expect(beyond([step, ...good], mission.chaosLimits, mission, nodeIds(5)).join()).toMatch(pattern)
-    expect(beyond(good.slice(0, -1), mission.chaosLimits, mission, nodeIds(5)).join()).toMatch(/does not end/)
+      expect(limitViolations([step, ...good], mission.chaosLimits, mission, nodeIds(5)).join()).toMatch(pattern)
+    expect(limitViolations(good.slice(0, -1), mission.chaosLimits, mission, nodeIds(5)).join()).toMatch(/does not end/)
   })
 
   test('gives the same plan for the same seed, and different plans for different seeds', () => {

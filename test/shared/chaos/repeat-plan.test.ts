@@ -9,7 +9,7 @@ import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import { engineMissions } from '../../missions.ts'
 
 const isFault = (step: PlanStep): step is PlannedFault => step.do === 'fault'
-const inLap = (steps: readonly PlanStep[], lap: number): PlanStep[] =>
+const stepsInLap = (steps: readonly PlanStep[], lap: number): PlanStep[] =>
   steps.filter(({ atMs }) => Math.floor(atMs / LAP_MS) === lap)
 
 /** Longest time that a step of a mission's plan may wait for its condition when bots play. */
@@ -22,7 +22,7 @@ describe.each(Object.entries(engineMissions))('fault plan of %s', (_id, mission:
     const long = repeatPerLap(2.5 * LAP_MS, () => mission.chaos)
     for (const lap of [0, 1, 2]) {
       expect(
-        inLap(long, lap).map(step => [
+        stepsInLap(long, lap).map(step => [
           step.atMs - lap * LAP_MS,
           step.do === 'fault' ? [step.type, step.params, step.durationMs] : null,
         ]),
@@ -39,13 +39,13 @@ describe.each(Object.entries(engineMissions))('fault plan of %s', (_id, mission:
       if (fact.kind === 'fault-started') started.push(fact)
     })
     const laps = Array.from({ length: 8 }, (_, lap) => started.filter(({ atMs }) => Math.floor(atMs / LAP_MS) === lap))
-    const drawn = missionSteps(mission, 3, 8 * LAP_MS).toSorted((a, b) => a.atMs - b.atMs)
-    expect(started.map(({ type }) => type)).toEqual(drawn.map(step => step.do === 'fault' && step.type))
-    for (const [at, { atMs, when }] of drawn.entries()) {
+    const planned = missionSteps(mission, 3, 8 * LAP_MS).toSorted((a, b) => a.atMs - b.atMs)
+    expect(started.map(({ type }) => type)).toEqual(planned.map(step => step.do === 'fault' && step.type))
+    for (const [index, { atMs, when }] of planned.entries()) {
       // A step that waits for a leader or a lock holder may start late.
-      const lateMs = started[at]!.atMs - atMs
-      expect(lateMs).toBeGreaterThanOrEqual(0)
-      expect(lateMs).toBeLessThanOrEqual(when === undefined ? 0 : WAIT_MS_MAX)
+      const delayMs = started[index]!.atMs - atMs
+      expect(delayMs).toBeGreaterThanOrEqual(0)
+      expect(delayMs).toBeLessThanOrEqual(when === undefined ? 0 : WAIT_MS_MAX)
     }
     for (const faults of laps) expect(faults.map(({ type }) => type)).toEqual(laps[0]?.map(({ type }) => type))
     expect(
@@ -57,7 +57,7 @@ describe.each(Object.entries(engineMissions))('fault plan of %s', (_id, mission:
     const steps = randomStepsForLap(mission, 7, 5)
     const chosen = { seed: 7, steps: JSON.parse(JSON.stringify(steps)) as PlanStep[] }
     const long = expandChosenPlan(chosen, mission, 5, 3 * LAP_MS)
-    const [first = [], second = [], third = []] = [0, 1, 2].map(lap => inLap(long, lap).filter(isFault))
+    const [first = [], second = [], third = []] = [0, 1, 2].map(lap => stepsInLap(long, lap).filter(isFault))
     expect(long.slice(0, steps.length)).toEqual(steps)
     const faults = (lap: readonly PlannedFault[]): string =>
       JSON.stringify(lap.map(({ type, params }) => [type, params]))
@@ -71,11 +71,17 @@ describe.each(Object.entries(engineMissions))('fault plan of %s', (_id, mission:
 })
 
 test('an `after` condition in a later lap refers to the step of the same lap', () => {
-  const cut: PlanStep = { do: 'fault', atMs: 1_000, type: 'partition', params: { side: ['A'] }, durationMs: 5_000 }
-  const next: PlanStep = { ...cut, id: 'next', when: { kind: 'after', fault: 'plan0', ms: 100 } }
-  expect(repeatPerLap(2 * LAP_MS, () => [cut, next, { do: 'halt', atMs: 90_000 }]).slice(3)).toEqual([
-    { ...cut, id: 'plan0-2', atMs: 301_000 },
-    { ...cut, id: 'next-2', atMs: 301_000, when: { kind: 'after', fault: 'plan0-2', ms: 100 } },
+  const partition: PlanStep = {
+    do: 'fault',
+    atMs: 1_000,
+    type: 'partition',
+    params: { side: ['A'] },
+    durationMs: 5_000,
+  }
+  const next: PlanStep = { ...partition, id: 'next', when: { kind: 'after', fault: 'plan0', ms: 100 } }
+  expect(repeatPerLap(2 * LAP_MS, () => [partition, next, { do: 'halt', atMs: 90_000 }]).slice(3)).toEqual([
+    { ...partition, id: 'plan0-2', atMs: 301_000 },
+    { ...partition, id: 'next-2', atMs: 301_000, when: { kind: 'after', fault: 'plan0-2', ms: 100 } },
     { do: 'halt', atMs: 390_000 },
   ])
 })

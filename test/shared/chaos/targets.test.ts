@@ -10,19 +10,21 @@ const list = (value: unknown): string[] => value as string[]
 test('removes the only node at one end of a link fault from the other end, selecting the same links', () => {
   let overlapped = 0
   for (let seed = 1; seed <= 100; seed++) {
-    const pick = (what: string, min: number, max: number): number => drawBetween(seed, what, 0, 0, min, max)
+    const pick = (purpose: string, min: number, max: number): number => drawBetween(seed, purpose, 0, 0, min, max)
     for (const [from, to] of [
       ['any', 'half'],
       ['half', 'any'],
     ] as const) {
-      const cast = { ids, leader: 'A', pick }
-      const raw = [from, to].map(word => list(resolveSelectors(oneWay, { from: [word], to: ['all'] }, cast)['from']))
-      const now = resolveSelectors(oneWay, { from: [from], to: [to] }, cast)
+      const context = { ids, leader: 'A', pick }
+      const raw = [from, to].map(selector =>
+        list(resolveSelectors(oneWay, { from: [selector], to: ['all'] }, context)['from']),
+      )
+      const resolved = resolveSelectors(oneWay, { from: [from], to: [to] }, context)
       const links = (ends: readonly unknown[]): string[] =>
-        list(ends[0]).flatMap(one => list(ends[1]).flatMap(other => (one === other ? [] : [`${one}${other}`])))
-      expect(links([now['from'], now['to']])).toEqual(links(raw))
-      if (list(raw[0]).some(one => list(raw[1]).includes(one))) overlapped++
-      expect(list(now['from']).filter(one => list(now['to']).includes(one))).toEqual([])
+        list(ends[0]).flatMap(node => list(ends[1]).flatMap(other => (node === other ? [] : [`${node}${other}`])))
+      expect(links([resolved['from'], resolved['to']])).toEqual(links(raw))
+      if (list(raw[0]).some(node => list(raw[1]).includes(node))) overlapped++
+      expect(list(resolved['from']).filter(node => list(resolved['to']).includes(node))).toEqual([])
     }
   }
   expect(overlapped).toBeGreaterThan(20)
@@ -30,7 +32,7 @@ test('removes the only node at one end of a link fault from the other end, selec
 
 test('resolves a role selector to its nodes, and accepts it only in a mission with that role', () => {
   const roles = { A: 'till', B: 'till', C: 'bank', D: 'till', E: 'till' }
-  const pick = (_what: string, _min: number, max: number): number => max
+  const pick = (_purpose: string, _min: number, max: number): number => max
   expect(resolveSelectors(oneWay, { from: ['bank'], to: ['any-till'] }, { ids, leader: 'A', roles, pick })).toEqual({
     from: ['C'],
     to: ['E'],

@@ -15,13 +15,13 @@ import type { FaultField } from '#shared/sim/model/fault.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Json } from '#shared/sim/model/types.ts'
-import { englishIn, putIn } from '../../english.ts'
-import { runs } from '../../draws.ts'
+import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
+import { propertyRuns } from '../../draws.ts'
 
 const election = scenarios['election'] as Mission
 const lenient: Mission = { ...election, bentClocks: true, garble: message => message }
 
-const cut: PlannedFault = {
+const partitionStep: PlannedFault = {
   do: 'fault',
   id: 'cut',
   atMs: 20_000,
@@ -43,21 +43,21 @@ const plan: FaultPlan = {
   title: 'Isolate whoever leads',
   scenario: 'election',
   seed: 7,
-  steps: [cut, { do: 'halt', atMs: 180_000 }, lossy],
+  steps: [partitionStep, { do: 'halt', atMs: 180_000 }, lossy],
 }
 
-const refusal = (value: unknown, use = {}): string => {
-  const read = parsePlan(value, use)
-  return read.ok ? 'it was taken' : formatPlanError(read.error)
+const errorTextOf = (value: unknown, target = {}): string => {
+  const result = parsePlan(value, target)
+  return result.ok ? 'it was taken' : formatPlanError(result.error)
 }
 
 // Arbitrary plans, covering every fault, selectors, node ids and conditions.
 
-function valueOf(field: FaultField): fc.Arbitrary<Json> {
+function arbitraryValue(field: FaultField): fc.Arbitrary<Json> {
   switch (field.type) {
     case 'nodes':
       return fc.oneof(
-        fc.constantFrom(...Object.keys(NODE_SELECTORS)).map(word => [word]),
+        fc.constantFrom(...Object.keys(NODE_SELECTORS)).map(selector => [selector]),
         fc.subarray(['A', 'B', 'C', 'D'], { minLength: 1 }),
       )
     case 'node':
@@ -69,7 +69,7 @@ function valueOf(field: FaultField): fc.Arbitrary<Json> {
   }
 }
 
-const planned = (place: number): fc.Arbitrary<PlannedFault> =>
+const arbitraryFaultStep = (index: number): fc.Arbitrary<PlannedFault> =>
   fc.constantFrom(...Object.keys(faultRegistry)).chain(type => {
     const fault = faultRegistry[type]!
     const conditions: fc.Arbitrary<PlanCondition>[] = [
@@ -79,18 +79,18 @@ const planned = (place: number): fc.Arbitrary<PlannedFault> =>
         kind: fc.constant('breach' as const),
         claim: fc.constantFrom(null, ...Object.keys(election.invariants)),
       }),
-      ...(place === 0
+      ...(index === 0
         ? []
         : [fc.record({ kind: fc.constant('after' as const), fault: fc.constant('s0'), ms: fc.nat(60_000) })]),
     ]
     return fc
       .record({
         do: fc.constant('fault' as const),
-        id: fc.constant(`s${place}`),
+        id: fc.constant(`s${index}`),
         atMs: fc.nat(300_000),
         type: fc.constant(type),
         params: fc.record(
-          Object.fromEntries(Object.entries(fault.fields).map(([name, field]) => [name, valueOf(field)])),
+          Object.fromEntries(Object.entries(fault.fields).map(([name, field]) => [name, arbitraryValue(field)])),
         ),
         durationMs: fault.canLastUntilHealed
           ? fc.option(fc.integer({ min: 1, max: fault.durationMsMax }))
@@ -106,11 +106,11 @@ const plans: fc.Arbitrary<FaultPlan> = fc.nat(8).chain(count =>
     scenario: fc.constantFrom(null, 'election'),
     seed: fc.option(fc.maxSafeNat()),
     steps: fc.tuple(
-      ...Array.from({ length: count }, (_, place): fc.Arbitrary<PlanStep> =>
-        place === 0
-          ? planned(0)
+      ...Array.from({ length: count }, (_, index): fc.Arbitrary<PlanStep> =>
+        index === 0
+          ? arbitraryFaultStep(0)
           : fc.oneof(
-              { weight: 5, arbitrary: planned(place) },
+              { weight: 5, arbitrary: arbitraryFaultStep(index) },
               { weight: 1, arbitrary: fc.record({ do: fc.constant('halt' as const), atMs: fc.nat(300_000) }) },
             ),
       ),
@@ -120,36 +120,36 @@ const plans: fc.Arbitrary<FaultPlan> = fc.nat(8).chain(count =>
 
 describe('plan files', () => {
   test('round-trip through encoding and parsing', () => {
-    let taken = 0
+    let accepted = 0
     fc.assert(
-      fc.property(plans, one => {
-        const read = parsePlan(encodePlan(one), { mission: lenient })
+      fc.property(plans, item => {
+        const result = parsePlan(encodePlan(item), { mission: lenient })
         // Random nodes may form invalid parameters. An accepted plan must round-trip unchanged.
-        expect(read.ok ? 'steps[0].params' : formatPlanError(read.error)).toMatch(/^steps\[\d\]\.params/)
-        if (!read.ok) return
-        taken++
-        expect(read.plan).toEqual(one)
-        expect(encodePlan(read.plan)).toBe(encodePlan(one))
+        expect(result.ok ? 'steps[0].params' : formatPlanError(result.error)).toMatch(/^steps\[\d\]\.params/)
+        if (!result.ok) return
+        accepted++
+        expect(result.plan).toEqual(item)
+        expect(encodePlan(result.plan)).toBe(encodePlan(item))
       }),
-      runs({ test: 500, soak: 5_000 }),
+      propertyRuns({ test: 500, soak: 5_000 }),
     )
-    expect(taken).toBeGreaterThan(100)
+    expect(accepted).toBeGreaterThan(100)
   })
 
   test('encode to the same text regardless of field order', () => {
-    const backwards = (value: unknown): unknown =>
+    const reverseKeys = (value: unknown): unknown =>
       value === null || typeof value !== 'object' || Array.isArray(value)
         ? Array.isArray(value)
-          ? value.map(backwards)
+          ? value.map(reverseKeys)
           : value
         : Object.fromEntries(
             Object.entries(value)
               .toReversed()
-              .map(([name, one]) => [name, backwards(one)]),
+              .map(([name, item]) => [name, reverseKeys(item)]),
           )
-    const read = parsePlan(JSON.stringify(backwards(plan)))
-    expect(read).toEqual({ ok: true, plan })
-    expect(read.ok && encodePlan(read.plan)).toBe(encodePlan(plan))
+    const result = parsePlan(JSON.stringify(reverseKeys(plan)))
+    expect(result).toEqual({ ok: true, plan })
+    expect(result.ok && encodePlan(result.plan)).toBe(encodePlan(plan))
     expect(encodePlan(plan).split('\n')).toHaveLength(12)
   })
 
@@ -159,10 +159,13 @@ describe('plan files', () => {
         expect(validatePlan({ ...plan, scenario: id, steps: mission.chaos }, { mission, nodes })).toBeNull()
         for (let seed = 1; seed <= 40; seed++)
           expect(
-            refusal(encodePlan({ ...plan, scenario: id, steps: randomStepsForRound(mission, seed, nodes, 300_000) }), {
-              mission,
-              nodes,
-            }),
+            errorTextOf(
+              encodePlan({ ...plan, scenario: id, steps: randomStepsForRound(mission, seed, nodes, 300_000) }),
+              {
+                mission,
+                nodes,
+              },
+            ),
           ).toBe('it was taken')
       }
     }
@@ -170,7 +173,7 @@ describe('plan files', () => {
 })
 
 describe('plan errors name the offending path', () => {
-  const step = (more: object): object => ({ ...plan, steps: [cut, { ...lossy, ...more }] })
+  const step = (more: object): object => ({ ...plan, steps: [partitionStep, { ...lossy, ...more }] })
   const condition = (when: unknown): object => step({ when })
   const cases: [name: string, value: unknown, error: string | RegExp][] = [
     [
@@ -200,7 +203,7 @@ describe('plan errors name the offending path', () => {
       'steps must be a list of at most 40 steps, not a list of 41.',
     ],
     ['an unknown deed', step({ do: 'explode' }), 'steps[1].do must be one of fault, halt, not "explode".'],
-    ['a step that is none', { ...plan, steps: [cut, 7] }, 'steps[1] must be an object, not 7.'],
+    ['a step that is none', { ...plan, steps: [partitionStep, 7] }, 'steps[1] must be an object, not 7.'],
     ['an unknown field of a step', step({ colour: 'red' }), 'steps[1].colour: there is no such field.'],
     [
       'a halt with more',
@@ -265,17 +268,17 @@ describe('plan errors name the offending path', () => {
     ],
     [
       'both sides of a cut',
-      { ...plan, steps: [{ ...cut, params: { side: ['leader', 'others'] } }] },
+      { ...plan, steps: [{ ...partitionStep, params: { side: ['leader', 'others'] } }] },
       'steps[0].params.side must list some, not all, of the nodes A, B, C, D, E, each once, not a list of 2.',
     ],
     [
       'an unknown word for one node',
-      { ...plan, steps: [{ ...cut, type: 'bridge', params: { bridge: 'chef', side: ['A'] } }] },
+      { ...plan, steps: [{ ...partitionStep, type: 'bridge', params: { bridge: 'chef', side: ['A'] } }] },
       /^steps\[0\]\.params\.bridge must be a node or one of leader, .+, not "chef"\.$/,
     ],
     [
       'parameters that do not go together',
-      { ...plan, steps: [{ ...cut, type: 'bridge', params: { bridge: 'A', side: ['A', 'B'] } }] },
+      { ...plan, steps: [{ ...partitionStep, type: 'bridge', params: { bridge: 'A', side: ['A', 'B'] } }] },
       'steps[0].params: The bridge stands on neither side.',
     ],
     [
@@ -287,28 +290,30 @@ describe('plan errors name the offending path', () => {
       'a choice that there is not',
       {
         ...plan,
-        steps: [{ ...cut, type: 'rate', params: { from: ['A'], to: ['B'], perMinute: 5, queue: 1, drop: 'all' } }],
+        steps: [
+          { ...partitionStep, type: 'rate', params: { from: ['A'], to: ['B'], perMinute: 5, queue: 1, drop: 'all' } },
+        ],
       },
       'steps[0].params.drop must be one of newest, oldest, not "all".',
     ],
     [
       'a crash without end',
-      { ...plan, steps: [{ ...cut, type: 'crash', params: { nodes: ['leader'] }, durationMs: null }] },
+      { ...plan, steps: [{ ...partitionStep, type: 'crash', params: { nodes: ['leader'] }, durationMs: null }] },
       'steps[0].durationMs: This fault needs an end: at most 30000 ms.',
     ],
     [
       'a pause of an hour',
-      { ...plan, steps: [{ ...cut, type: 'pause', params: { nodes: ['leader'] }, durationMs: 3_600_000 }] },
+      { ...plan, steps: [{ ...partitionStep, type: 'pause', params: { nodes: ['leader'] }, durationMs: 3_600_000 }] },
       'steps[0].durationMs: This fault lasts from 1 to 45000 ms.',
     ],
     [
       'a fault that the mission does not allow',
-      { ...plan, steps: [{ ...cut, type: 'clock-bump', params: { nodes: ['any'], byMs: 500 } }] },
+      { ...plan, steps: [{ ...partitionStep, type: 'clock-bump', params: { nodes: ['any'], byMs: 500 } }] },
       /^steps\[0\]\.type: In this mission no clock is bent/,
     ],
     [
       'two steps of one id',
-      { ...plan, steps: [cut, { ...lossy, id: 'cut' }] },
+      { ...plan, steps: [partitionStep, { ...lossy, id: 'cut' }] },
       'steps[1].id: steps[0] is named "cut" already.',
     ],
     [
@@ -316,7 +321,7 @@ describe('plan errors name the offending path', () => {
       {
         ...plan,
         steps: [
-          { ...cut, id: 'plan1' },
+          { ...partitionStep, id: 'plan1' },
           { ...lossy, when: { kind: 'leader', forMs: 1 } },
         ],
       },
@@ -327,7 +332,7 @@ describe('plan errors name the offending path', () => {
       {
         ...plan,
         steps: [
-          { ...cut, id: 'plan1' },
+          { ...partitionStep, id: 'plan1' },
           { do: 'halt', atMs: 9_000 },
         ],
       },
@@ -339,14 +344,14 @@ describe('plan errors name the offending path', () => {
         ...plan,
         steps: [
           { do: 'halt', atMs: 9_000 },
-          { ...cut, id: 'plan0' },
+          { ...partitionStep, id: 'plan0' },
         ],
       },
       'steps[1].id: steps[0] is named "plan0" already.',
     ],
     [
       'an id with a dot',
-      { ...plan, steps: [{ ...cut, id: 'p1.cut' }] },
+      { ...plan, steps: [{ ...partitionStep, id: 'p1.cut' }] },
       'steps[0].id must be a name of 1 to 40 letters, digits and dashes, not "p1.cut".',
     ],
     [
@@ -375,7 +380,7 @@ describe('plan errors name the offending path', () => {
       {
         ...plan,
         steps: [
-          { ...cut, when: { kind: 'after', fault: 'plan1', ms: 5 } },
+          { ...partitionStep, when: { kind: 'after', fault: 'plan1', ms: 5 } },
           { ...lossy, when: { kind: 'after', fault: 'cut', ms: 5 } },
         ],
       },
@@ -386,7 +391,7 @@ describe('plan errors name the offending path', () => {
       {
         ...plan,
         steps: [
-          cut,
+          partitionStep,
           { ...lossy, when: { kind: 'after', fault: 'a', ms: 5 } },
           { ...lossy, id: 'a', when: { kind: 'after', fault: 'c', ms: 5 } },
           { ...lossy, id: 'b', when: { kind: 'after', fault: 'a', ms: 5 } },
@@ -415,7 +420,7 @@ describe('plan errors name the offending path', () => {
     ['a text as long as a library', ' '.repeat(100_000), 'The plan has more than 65536 characters.'],
   ]
   test.each(cases)('%s', (_name, value, error) => {
-    const errorText = refusal(typeof value === 'string' ? value : JSON.stringify(value))
+    const errorText = errorTextOf(typeof value === 'string' ? value : JSON.stringify(value))
     expect(errorText).toMatch(error)
     expect(typeof error === 'string' ? errorText : error).toBe(error)
   })
@@ -424,58 +429,70 @@ describe('plan errors name the offending path', () => {
     ['a type that is no name', step({ type: 7 }), ''],
     ['a claim that is no name', condition({ kind: 'breach', invariant: 7 }), ''],
     ['a mission that is no name', { ...plan, scenario: 7 }, ''],
-    ['a condition on nothing', { ...plan, steps: [{ ...cut, when: { kind: 'after', fault: 'x', ms: 5 } }] }, ''],
-    ['neither one side nor all', { ...plan, steps: [{ ...cut, params: {} }] }, ''],
+    [
+      'a condition on nothing',
+      { ...plan, steps: [{ ...partitionStep, when: { kind: 'after', fault: 'x', ms: 5 } }] },
+      '',
+    ],
+    ['neither one side nor all', { ...plan, steps: [{ ...partitionStep, params: {} }] }, ''],
     ['a word as long as a page', step({ params: { side: 'x'.repeat(9_000) } }), ''],
     ['a list as long as a page', step({ params: { side: Array.from({ length: 99 }, () => 'A') } }), ''],
   ]
   const errors = [...cases, ...more].flatMap(([, value]) => {
-    const read = parsePlan(typeof value === 'string' ? value : JSON.stringify(value))
-    return read.ok ? [] : [read.error]
+    const result = parsePlan(typeof value === 'string' ? value : JSON.stringify(value))
+    return result.ok ? [] : [result.error]
   })
-  const elsewhere: readonly PlanError[] = [
+  const otherErrors: readonly PlanError[] = [
     { code: 'other-mission', planMission: 'election', mission: 'other' },
     { code: 'wrong-shape' },
     { code: 'not-json', reason: null },
   ]
-  test.each([...errors, ...elsewhere].map((error): [string, PlanError] => [formatPlanError(error), error]))(
+  test.each([...errors, ...otherErrors].map((error): [string, PlanError] => [formatPlanError(error), error]))(
     'in Spanish: %s',
-    (here, error) => {
-      const there = inSpanish(error)
+    (english, error) => {
+      const spanish = inSpanish(error)
       // Paths and option names are the same in every language, and the JSON error comes from the browser.
       expect(
-        englishIn(there.replace(/steps\[\S*|^steps|(?<=uno de ).*?(?=, or? null|, no "|;|\.$)|(?<=JSON: ).*$/gu, '')),
+        findEnglishWord(
+          spanish.replace(/steps\[\S*|^steps|(?<=uno de ).*?(?=, or? null|, no "|;|\.$)|(?<=JSON: ).*$/gu, ''),
+        ),
       ).toBeNull()
-      expect(there).not.toBe(here)
-      expect([putIn(there), /steps\[[^\s:]*/.exec(there)?.[0]]).toEqual([putIn(here), /steps\[[^\s:]*/.exec(here)?.[0]])
-      for (const text of [here, there]) expect(text).not.toMatch(/undefined|null\.|NaN|\[object|\{\d\}/)
+      expect(spanish).not.toBe(english)
+      expect([extractInterpolatedValues(spanish), /steps\[[^\s:]*/.exec(spanish)?.[0]]).toEqual([
+        extractInterpolatedValues(english),
+        /steps\[[^\s:]*/.exec(english)?.[0],
+      ])
+      for (const text of [english, spanish]) expect(text).not.toMatch(/undefined|null\.|NaN|\[object|\{\d\}/)
     },
   )
 
   test('rejects a plan that does not fit the mission or the cluster size', () => {
-    expect(refusal(plan, { mission: { ...election, id: 'other' } })).toBe(
+    expect(errorTextOf(plan, { mission: { ...election, id: 'other' } })).toBe(
       'scenario: this plan was made for election, not for other.',
     )
-    const large = { ...plan, steps: [{ ...cut, params: { side: ['G'] } }] }
-    expect([refusal(large), refusal(large, { nodes: 7 })]).toEqual(['it was taken', 'it was taken'])
-    expect(refusal(large, { mission: election, nodes: 5 })).toBe(
+    const large = { ...plan, steps: [{ ...partitionStep, params: { side: ['G'] } }] }
+    expect([errorTextOf(large), errorTextOf(large, { nodes: 7 })]).toEqual(['it was taken', 'it was taken'])
+    expect(errorTextOf(large, { mission: election, nodes: 5 })).toBe(
       'steps[0].params.side must list some, not all, of the nodes A, B, C, D, E, each once, not a list of 1.',
     )
-    expect(refusal({ ...plan, steps: [{ ...cut, params: { side: ['K'] } }] })).toMatch(
+    expect(errorTextOf({ ...plan, steps: [{ ...partitionStep, params: { side: ['K'] } }] })).toMatch(
       /^steps\[0\]\.params\.side must list/,
     )
-    const ring = { ...plan, steps: [{ ...cut, type: 'ring', params: {} }] }
-    expect(refusal(ring, { mission: election, nodes: 4 })).toBe('it was taken')
-    expect(refusal(ring, { mission: election, nodes: 3 })).toBe(
+    const ring = { ...plan, steps: [{ ...partitionStep, type: 'ring', params: {} }] }
+    expect(errorTextOf(ring, { mission: election, nodes: 4 })).toBe('it was taken')
+    expect(errorTextOf(ring, { mission: election, nodes: 3 })).toBe(
       'steps[0].params: A ring of majorities needs at least four nodes.',
     )
-    const bent = {
+    const withClockFault = {
       ...plan,
       scenario: null,
-      steps: [{ ...cut, type: 'clock-bump', params: { nodes: ['any'], byMs: 500 } }],
+      steps: [{ ...partitionStep, type: 'clock-bump', params: { nodes: ['any'], byMs: 500 } }],
     }
-    expect([refusal(bent), refusal(bent, { mission: lenient })]).toEqual(['it was taken', 'it was taken'])
-    expect(refusal(bent, { mission: election })).toMatch(/^steps\[0\]\.type: In this mission no clock/)
+    expect([errorTextOf(withClockFault), errorTextOf(withClockFault, { mission: lenient })]).toEqual([
+      'it was taken',
+      'it was taken',
+    ])
+    expect(errorTextOf(withClockFault, { mission: election })).toMatch(/^steps\[0\]\.type: In this mission no clock/)
   })
 })
 
@@ -505,16 +522,16 @@ describe('parsing corrupted plans', () => {
   )
 
   /** Returns the path of every nested value. */
-  const places = (value: unknown, path: (string | number)[] = []): (string | number)[][] => [
+  const pathsIn = (value: unknown, path: (string | number)[] = []): (string | number)[][] => [
     path,
     ...(value === null || typeof value !== 'object'
       ? []
       : Array.isArray(value)
-        ? value.flatMap((one, at) => places(one, [...path, at]))
-        : Object.entries(value).flatMap(([name, one]) => places(one, [...path, name]))),
+        ? value.flatMap((item, at) => pathsIn(item, [...path, at]))
+        : Object.entries(value).flatMap(([name, item]) => pathsIn(item, [...path, name]))),
   ]
 
-  function changed(
+  function mutate(
     value: unknown,
     path: readonly (string | number)[],
     how: 'replace' | 'drop' | 'add',
@@ -523,7 +540,7 @@ describe('parsing corrupted plans', () => {
     const copy = structuredClone(value)
     const name = path.at(-1)
     let at = copy as { [name: string | number]: unknown }
-    for (const one of path.slice(0, -1)) at = at[one] as typeof at
+    for (const item of path.slice(0, -1)) at = at[item] as typeof at
     if (name === undefined) return by
     if (how === 'replace') at[name] = by
     else if (how === 'drop') delete at[name]
@@ -532,24 +549,24 @@ describe('parsing corrupted plans', () => {
   }
 
   test('never throws on a mutated value, and reports a path within the plan', () => {
-    const where = places(plan).slice(1)
+    const paths = pathsIn(plan).slice(1)
     let refused = 0
     fc.assert(
       fc.property(
-        fc.constantFrom(...where),
+        fc.constantFrom(...paths),
         fc.constantFrom('replace' as const, 'drop' as const, 'add' as const),
         junk,
         (path, how, by) => {
           let damaged: unknown
           try {
-            damaged = changed(plan, path, how, by)
+            damaged = mutate(plan, path, how, by)
           } catch {
             return
           }
-          const read = parsePlan(damaged)
-          if (read.ok) return
+          const result = parsePlan(damaged)
+          if (result.ok) return
           refused++
-          const errorText = formatPlanError(read.error)
+          const errorText = formatPlanError(result.error)
           expect(errorText).toMatch(/^(format|title|scenario|seed|steps|[a-z]+x)\b.*\.$/s)
           // The error names the mutated field, or a step that no longer fits it.
           const top = String(path[0])
@@ -558,7 +575,7 @@ describe('parsing corrupted plans', () => {
           )
         },
       ),
-      runs({ test: 3_000, soak: 30_000 }),
+      propertyRuns({ test: 3_000, soak: 30_000 }),
     )
     expect(refused).toBeGreaterThan(1_500)
   })
@@ -566,17 +583,17 @@ describe('parsing corrupted plans', () => {
   test('never throws on mutated text or arbitrary values', () => {
     const text = encodePlan(plan)
     fc.assert(
-      fc.property(fc.nat(text.length), fc.nat(20), fc.string({ maxLength: 5 }), (at, cutOut, put) => {
-        const read = parsePlan(text.slice(0, at) + put + text.slice(at + cutOut))
-        expect(read.ok ? '.' : formatPlanError(read.error)).toMatch(/\.$/)
+      fc.property(fc.nat(text.length), fc.nat(20), fc.string({ maxLength: 5 }), (at, deleteCount, inserted) => {
+        const result = parsePlan(text.slice(0, at) + inserted + text.slice(at + deleteCount))
+        expect(result.ok ? '.' : formatPlanError(result.error)).toMatch(/\.$/)
       }),
-      runs({ test: 2_000, soak: 20_000 }),
+      propertyRuns({ test: 2_000, soak: 20_000 }),
     )
     fc.assert(
       fc.property(fc.anything(), value => {
         expect(parsePlan(value).ok).toBe(false)
       }),
-      runs({ test: 1_000, soak: 10_000 }),
+      propertyRuns({ test: 1_000, soak: 10_000 }),
     )
   })
 })
@@ -589,8 +606,8 @@ test.each([
     let reads = 0
     const params = {}
     for (let n = 0; n < fieldCount; n++)
-      Object.defineProperty(params, `field${n}`, { enumerable: true, get: () => ({ read: ++reads }) })
-    const wrong = Array.from({ length: stepCount }, () => ({ ...cut, params }))
+      Object.defineProperty(params, `field${n}`, { enumerable: true, get: () => ({ result: ++reads }) })
+    const wrong = Array.from({ length: stepCount }, () => ({ ...partitionStep, params }))
     expect(parsePlan({ format: PLAN_FORMAT, title: 'Wrong', mission: null, seed: null, steps: wrong }).ok).toBe(false)
     return reads
   }

@@ -35,6 +35,6 @@ test.each([
   ['НТ5', '5', 'otherScript', 'НТ'],
   ['aß', 'A', 'otherScript', 'ß'],
   ['a０l', 'A', 'lookAlike', '0L'],
-])('cleans %s to %s and reports the dropped characters', (typed, code, why, chars) =>
-  expect([cleanCode(typed), findDroppedChars(typed)]).toEqual([code, { reason: why, chars }]),
+])('cleans %s to %s and reports the dropped characters', (typed, code, reason, chars) =>
+  expect([cleanCode(typed), findDroppedChars(typed)]).toEqual([code, { reason, chars }]),
 )

@@ -21,18 +21,19 @@ import type { Level } from '#shared/sim/model/types.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { headersOf } from '#server/round/recordings.ts'
 
-const must = (change: ClassChange): ClassRecord => {
+const unwrap = (change: ClassChange): ClassRecord => {
   if (!change.ok) throw new Error(change.reason)
   return change.record
 }
-const refusal = (change: ClassChange): string => (change.ok ? '' : change.reason)
-const classOf = (students: number, size = 5): ClassRecord => {
-  let record = must(configureRound(newClass('A class'), { scenario: 'election', level: 'L1', clusterSize: size }))
-  for (let n = 0; n < students; n++) record = must(joinClass(record, `s${n}`, `Student ${n}`, 'hash'))
+const rejectionOf = (change: ClassChange): string => (change.ok ? '' : change.reason)
+const createClass = (students: number, size = 5): ClassRecord => {
+  let record = unwrap(configureRound(newClass('A class'), { scenario: 'election', level: 'L1', clusterSize: size }))
+  for (let n = 0; n < students; n++) record = unwrap(joinClass(record, `s${n}`, `Student ${n}`, 'hash'))
   return record
 }
 const ids = (record: ClassRecord): string[] => record.students.map(({ id }) => id)
-const named = (record: ClassRecord) => record.clusters.map((_, index) => ({ recordingId: `r${index}`, seed: index }))
+const recordingsFor = (record: ClassRecord) =>
+  record.clusters.map((_, index) => ({ recordingId: `r${index}`, seed: index }))
 
 describe('ClassRecord', () => {
   test('seats every student once, spreads them evenly and fills up with bots', () => {
@@ -59,8 +60,10 @@ describe('ClassRecord', () => {
           const names = Array.from({ length: students }, (_, n) => `s${n}`)
           const clusters = formClusters(names, size, []) ?? []
           expect(clusters).toHaveLength(Math.max(1, Math.ceil(students / size)))
-          expect(clusters.flatMap(({ seats }) => seats.filter(who => who !== null)).sort()).toEqual([...names].sort())
-          const humans = clusters.map(({ seats }) => seats.filter(who => who !== null).length)
+          expect(clusters.flatMap(({ seats }) => seats.filter(student => student !== null)).sort()).toEqual(
+            [...names].sort(),
+          )
+          const humans = clusters.map(({ seats }) => seats.filter(student => student !== null).length)
           expect(Math.max(...humans) - Math.min(...humans)).toBeLessThanOrEqual(1)
           expect(clusters.every(({ seats }) => seats.length === size)).toBe(true)
           expect(new Set(clusters.map(({ name }) => name)).size).toBe(clusters.length)
@@ -76,20 +79,20 @@ describe('ClassRecord', () => {
         fc.integer({ min: 3, max: 7 }),
         fc.array(fc.integer({ min: 0, max: 39 }), { maxLength: 20 }),
         fc.integer({ min: 0, max: 10 }),
-        (count, size, leaving, coming) => {
-          let record = must(startBriefing(classOf(count, size), ids(classOf(count, size))))
-          record = must(startDebrief(must(startRound(record, named(record), false, new Set()))))
+        (count, size, leaving, joining) => {
+          let record = unwrap(startBriefing(createClass(count, size), ids(createClass(count, size))))
+          record = unwrap(startDebrief(unwrap(startRound(record, recordingsFor(record), false, new Set()))))
           const before = record
-          for (let n = 0; n < coming; n++) record = must(joinClass(record, `late${n}`, 'Late', 'hash'))
-          const here = ids(record).filter(id => !leaving.includes(Number(id.slice(1))))
-          const next = must(startBriefing(record, here))
-          for (const id of here) {
-            const at = seatOf(next, id)
-            expect(at).not.toBeNull()
+          for (let n = 0; n < joining; n++) record = unwrap(joinClass(record, `late${n}`, 'Late', 'hash'))
+          const connected = ids(record).filter(id => !leaving.includes(Number(id.slice(1))))
+          const next = unwrap(startBriefing(record, connected))
+          for (const id of connected) {
+            const location = seatOf(next, id)
+            expect(location).not.toBeNull()
             const old = seatOf(before, id)
-            if (old === null || at === null) continue
-            expect(next.clusters[at.cluster]!.name).toBe(before.clusters[old.cluster]!.name)
-            expect(at.seat).toBe(old.seat)
+            if (old === null || location === null) continue
+            expect(next.clusters[location.cluster]!.name).toBe(before.clusters[old.cluster]!.name)
+            expect(location.seat).toBe(old.seat)
           }
         },
       ),
@@ -97,29 +100,29 @@ describe('ClassRecord', () => {
   })
 
   test("gives a latecomer a bot's seat in the cluster with the fewest students", () => {
-    let record = must(startBriefing(classOf(5, 3), ['s0', 's1', 's2', 's3', 's4']))
-    record = must(startRound(record, named(record), true, new Set(['s0'])))
+    let record = unwrap(startBriefing(createClass(5, 3), ['s0', 's1', 's2', 's3', 's4']))
+    record = unwrap(startRound(record, recordingsFor(record), true, new Set(['s0'])))
     expect(findFreeSeat(record)).toEqual({ cluster: 1, seat: 2 })
-    record = must(joinClass(record, 'late', 'Late', 'hash'))
+    record = unwrap(joinClass(record, 'late', 'Late', 'hash'))
     expect(seatOf(record, 'late')).toEqual({ cluster: 1, seat: 2 })
-    expect(refusal(joinClass(record, 'later', 'Later', 'hash'))).toBe(
+    expect(rejectionOf(joinClass(record, 'later', 'Later', 'hash'))).toBe(
       'This class is full: every seat has its student. Try again after this round.',
     )
     expect(takeSeat(record, 's1')).toEqual({ ok: true, record })
     // A seat becomes available when its student is removed.
-    record = must(removeStudent(record, 's0'))
-    expect(seatOf(must(joinClass(record, 'last', 'Last', 'hash')), 'last')).toEqual({ cluster: 0, seat: 0 })
+    record = unwrap(removeStudent(record, 's0'))
+    expect(seatOf(unwrap(joinClass(record, 'last', 'Last', 'hash')), 'last')).toEqual({ cluster: 0, seat: 0 })
   })
 
   test('allows only valid phase transitions', () => {
-    const lobby = classOf(3)
-    expect(refusal(startRound(lobby, [], false, new Set()))).toBe('A round starts from the briefing.')
-    expect(refusal(startDebrief(lobby))).toBe('No round is being played.')
-    const briefing = must(startBriefing(lobby, ids(lobby)))
-    expect(refusal(startBriefing(briefing, []))).toMatch(/after the lobby or a debrief/)
-    expect(must(configureRound(briefing, lobby.setUp))).toMatchObject({ phase: 'lobby', clusters: briefing.clusters })
-    const round = must(startRound(briefing, named(briefing), true, new Set(['s0'])))
-    expect(refusal(configureRound(round, lobby.setUp))).toMatch(/between rounds/)
+    const lobby = createClass(3)
+    expect(rejectionOf(startRound(lobby, [], false, new Set()))).toBe('A round starts from the briefing.')
+    expect(rejectionOf(startDebrief(lobby))).toBe('No round is being played.')
+    const briefing = unwrap(startBriefing(lobby, ids(lobby)))
+    expect(rejectionOf(startBriefing(briefing, []))).toMatch(/after the lobby or a debrief/)
+    expect(unwrap(configureRound(briefing, lobby.setUp))).toMatchObject({ phase: 'lobby', clusters: briefing.clusters })
+    const round = unwrap(startRound(briefing, recordingsFor(briefing), true, new Set(['s0'])))
+    expect(rejectionOf(configureRound(round, lobby.setUp))).toMatch(/between rounds/)
     expect(round).toMatchObject({
       phase: 'round',
       round: 1,
@@ -130,26 +133,32 @@ describe('ClassRecord', () => {
       },
     })
     expect(
-      must(startRound({ ...briefing, setUp: { ...briefing.setUp, minutes: 60 } }, named(briefing), true, new Set()))
-        .playing,
+      unwrap(
+        startRound(
+          { ...briefing, setUp: { ...briefing.setUp, minutes: 60 } },
+          recordingsFor(briefing),
+          true,
+          new Set(),
+        ),
+      ).playing,
     ).toMatchObject({ durationMs: 3_600_000 })
     expect(round.playing).toMatchObject({ durationMs: 300_000 })
-    const closed = must(closeClass(must(startDebrief(round))))
-    expect(refusal(joinClass(closed, 'x', 'X', 'hash'))).toBe('This class has ended.')
-    expect(refusal(closeClass(closed))).toBe('This class has ended.')
+    const closed = unwrap(closeClass(unwrap(startDebrief(round))))
+    expect(rejectionOf(joinClass(closed, 'x', 'X', 'hash'))).toBe('This class has ended.')
+    expect(rejectionOf(closeClass(closed))).toBe('This class has ended.')
   })
 
   test("converts a round's wall-clock minutes at the speed of its help level", () => {
     for (const [missionId, mission] of Object.entries(scenarios)) {
       for (const level of LEVELS) {
         for (const minutes of [undefined, 3, 10]) {
-          const record = must(
+          const record = unwrap(
             startBriefing(
-              must(configureRound(newClass('A class'), { scenario: missionId, level, clusterSize: 5, minutes })),
+              unwrap(configureRound(newClass('A class'), { scenario: missionId, level, clusterSize: 5, minutes })),
               [],
             ),
           )
-          const { durationMs = 0 } = must(startRound(record, named(record), true, new Set())).playing ?? {}
+          const { durationMs = 0 } = unwrap(startRound(record, recordingsFor(record), true, new Set())).playing ?? {}
           expect([level, durationMs / mission.speed(level)]).toEqual([level, (minutes ?? 5) * 60_000])
         }
       }
@@ -157,78 +166,86 @@ describe('ClassRecord', () => {
   })
 
   test('rejects a round that is too long for its speed, and caps one in an older record', () => {
-    const of = (level: Level, minutes: number) =>
+    const configure = (level: Level, minutes: number) =>
       configureRound(newClass('A class'), { scenario: 'heartbeat', level, clusterSize: 5, minutes })
-    expect(refusal(of('L3', 60))).toBe('At L3 a round of this mission lasts at most 10 minutes.')
-    expect([refusal(of('L3', 10)), refusal(of('L2', 60)), refusal(of('L0', 60))]).toEqual(['', '', ''])
-    const old = must(
+    expect(rejectionOf(configure('L3', 60))).toBe('At L3 a round of this mission lasts at most 10 minutes.')
+    expect([
+      rejectionOf(configure('L3', 10)),
+      rejectionOf(configure('L2', 60)),
+      rejectionOf(configure('L0', 60)),
+    ]).toEqual(['', '', ''])
+    const old = unwrap(
       startBriefing(
         { ...newClass('A class'), setUp: { scenario: 'heartbeat', level: 'L3', clusterSize: 5, minutes: 60 } },
         [],
       ),
     )
-    expect(must(startRound(old, named(old), true, new Set())).playing).toMatchObject({ durationMs: ROUND_MS_MAX })
+    expect(unwrap(startRound(old, recordingsFor(old), true, new Set())).playing).toMatchObject({
+      durationMs: ROUND_MS_MAX,
+    })
   })
 
   test('stores one answer per student outside a round, until the next briefing', () => {
-    const briefing = must(startBriefing(classOf(3), ['s0', 's1', 's2']))
-    const round = must(startRound(briefing, named(briefing), true, new Set()))
-    const over = must(startDebrief(round))
+    const briefing = unwrap(startBriefing(createClass(3), ['s0', 's1', 's2']))
+    const round = unwrap(startRound(briefing, recordingsFor(briefing), true, new Set()))
+    const over = unwrap(startDebrief(round))
     const question = { n: 1, text: 'Who led?', options: ['A', 'B'] }
-    expect(refusal(openQuestion(must(closeClass(over)), question))).toBe('This class has ended.')
+    expect(rejectionOf(openQuestion(unwrap(closeClass(over)), question))).toBe('This class has ended.')
     // Starting a round clears a question from the briefing.
     expect(
-      must(startRound(must(openQuestion(briefing, question)), named(briefing), true, new Set())).question,
+      unwrap(startRound(unwrap(openQuestion(briefing, question)), recordingsFor(briefing), true, new Set())).question,
     ).toBeUndefined()
     // During a round, answers go into the recordings.
-    expect(must(openQuestion(round, question)).question).toEqual({ ...question, open: true })
+    expect(unwrap(openQuestion(round, question)).question).toEqual({ ...question, open: true })
     expect(
-      refusal(answerOutsideRound(must(openQuestion(round, question)), 's0', 1, { option: 0, confidence: 50 })),
+      rejectionOf(answerOutsideRound(unwrap(openQuestion(round, question)), 's0', 1, { option: 0, confidence: 50 })),
     ).toBe('This question is closed.')
-    let withQuestion = must(openQuestion(over, question))
-    for (const [who, option] of [
+    let withQuestion = unwrap(openQuestion(over, question))
+    for (const [student, option] of [
       ['s0', 0],
       ['s1', 1],
       ['s0', 1],
     ] as const)
-      withQuestion = must(answerOutsideRound(withQuestion, who, 1, { option, confidence: 75 }))
+      withQuestion = unwrap(answerOutsideRound(withQuestion, student, 1, { option, confidence: 75 }))
     expect(withQuestion.question?.answers).toEqual({
       s0: { option: 1, confidence: 75 },
       s1: { option: 1, confidence: 75 },
     })
-    expect(refusal(answerOutsideRound(withQuestion, 's0', 2, { option: 0, confidence: 50 }))).toBe(
+    expect(rejectionOf(answerOutsideRound(withQuestion, 's0', 2, { option: 0, confidence: 50 }))).toBe(
       'This question is closed.',
     )
-    expect(refusal(answerOutsideRound(withQuestion, 's0', 1, { option: 2, confidence: 50 }))).toBe(
+    expect(rejectionOf(answerOutsideRound(withQuestion, 's0', 1, { option: 2, confidence: 50 }))).toBe(
       'There is no such answer.',
     )
-    const closed = must(closeQuestion(withQuestion))
-    expect(refusal(answerOutsideRound(closed, 's2', 1, { option: 0, confidence: 50 }))).toBe('This question is closed.')
-    expect(must(startBriefing(closed, ['s0'])).question).toBeUndefined()
+    const closed = unwrap(closeQuestion(withQuestion))
+    expect(rejectionOf(answerOutsideRound(closed, 's2', 1, { option: 0, confidence: 50 }))).toBe(
+      'This question is closed.',
+    )
+    expect(unwrap(startBriefing(closed, ['s0'])).question).toBeUndefined()
   })
 
   test('rejects invalid settings, names and students with a reason', () => {
-    const record = classOf(2)
-    expect(refusal(configureRound(record, { scenario: '__proto__', level: 'L1', clusterSize: 5 }))).toBe(
+    const record = createClass(2)
+    expect(rejectionOf(configureRound(record, { scenario: '__proto__', level: 'L1', clusterSize: 5 }))).toBe(
       'There is no such mission.',
     )
     for (const clusterSize of [2, 8])
-      expect(refusal(configureRound(record, { scenario: 'election', level: 'L1', clusterSize }))).toBe(
+      expect(rejectionOf(configureRound(record, { scenario: 'election', level: 'L1', clusterSize }))).toBe(
         'A cluster of this mission has 3 to 7 nodes.',
       )
-    expect(refusal(renameStudent(record, 's9', 'Ada'))).toBe('That student is not in this class.')
-    expect(refusal(renameStudent(record, 's0', '\u200b'))).toBe('A name needs at least one letter.')
-    expect(must(renameStudent(record, 's0', 'student 1')).students[0]!.name).toBe('student 1 2')
-    expect(must(renameStudent(record, 's0', 'Student 0')).students[0]!.name).toBe('Student 0')
-    expect(refusal(removeStudent(record, 's9'))).toBe('That student is not in this class.')
-    expect(refusal(startBriefing(classOf(40, 3), ids(classOf(40, 3))))).toBe(
+    expect(rejectionOf(renameStudent(record, 's9', 'Ada'))).toBe('That student is not in this class.')
+    expect(rejectionOf(renameStudent(record, 's0', '\u200b'))).toBe('A name needs at least one letter.')
+    expect(unwrap(renameStudent(record, 's0', 'student 1')).students[0]!.name).toBe('student 1 2')
+    expect(unwrap(renameStudent(record, 's0', 'Student 0')).students[0]!.name).toBe('Student 0')
+    expect(rejectionOf(removeStudent(record, 's9'))).toBe('That student is not in this class.')
+    expect(rejectionOf(startBriefing(createClass(40, 3), ids(createClass(40, 3))))).toBe(
       '40 students do not fit into 12 clusters of 3. Choose larger clusters.',
     )
-    expect(refusal(joinClass(classOf(84, 7), 'x', 'X', 'hash'))).toBe('This class is full.')
+    expect(rejectionOf(joinClass(createClass(84, 7), 'x', 'X', 'hash'))).toBe('This class is full.')
   })
 
   test('remembers only the latest 64 applied commands', () => {
-    let record = classOf(0)
+    let record = createClass(0)
     for (let seq = 1; seq <= 100; seq++) record = recordAppliedCommand(record, { author: 'host', seq })
     expect(record.applied).toHaveLength(64)
     expect(record.applied.at(-1)).toBe(100)
@@ -236,22 +253,22 @@ describe('ClassRecord', () => {
   })
 
   test('validates cluster parameters and passes them to the round', () => {
-    const lobby = classOf(3)
+    const lobby = createClass(3)
     const store = { ...lobby.setUp, scenario: 'quorum-store', clusterSize: 5 }
-    expect(refusal(configureRound(lobby, { ...store, chosen: { read: 6 } }))).toBe(
+    expect(rejectionOf(configureRound(lobby, { ...store, chosen: { read: 6 } }))).toBe(
       'read must be a whole number from 1 to 5.',
     )
-    expect(refusal(configureRound(lobby, { ...store, chosen: { lease: 6 } }))).toBe(
+    expect(rejectionOf(configureRound(lobby, { ...store, chosen: { lease: 6 } }))).toBe(
       'quorum-store has no lease to choose.',
     )
-    expect(refusal(configureRound(lobby, { ...store, chosen: { wrongCosts: -1 } }))).toMatch(/^wrongCosts must be/)
-    const briefing = must(
+    expect(rejectionOf(configureRound(lobby, { ...store, chosen: { wrongCosts: -1 } }))).toMatch(/^wrongCosts must be/)
+    const briefing = unwrap(
       startBriefing(
-        must(configureRound(lobby, { ...store, chosen: { read: 1, write: 5, wrongCosts: 9 } })),
+        unwrap(configureRound(lobby, { ...store, chosen: { read: 1, write: 5, wrongCosts: 9 } })),
         ids(lobby),
       ),
     )
-    const { playing } = must(startRound(briefing, named(briefing), true, new Set()))
+    const { playing } = unwrap(startRound(briefing, recordingsFor(briefing), true, new Set()))
     expect(playing === null ? [] : headersOf(playing).map(({ settings }) => settings.chosen)).toEqual([
       { read: 1, write: 5, wrongCosts: 9 },
     ])
@@ -265,19 +282,20 @@ describe('ClassRecord', () => {
       seed: null,
       steps: [{ do: 'halt', atMs: 1 }],
     }
-    const chosen = must(setFaultPlan(classOf(3), plan))
-    const playing = must(
-      startRound(must(startBriefing(chosen, ids(chosen))), [{ recordingId: 'r', seed: 1 }], true, new Set()),
+    const chosen = unwrap(setFaultPlan(createClass(3), plan))
+    const playing = unwrap(
+      startRound(unwrap(startBriefing(chosen, ids(chosen))), [{ recordingId: 'r', seed: 1 }], true, new Set()),
     )
     expect(playing.playing?.plan).toEqual(plan)
-    expect([refusal(setFaultPlan(playing, null)), refusal(setFaultPlan(must(closeClass(chosen)), null))]).toEqual(
-      Array(2).fill('The plan of the next rounds can be chosen between rounds.'),
-    )
-    const after = must(setFaultPlan(must(startDebrief(playing)), null))
+    expect([
+      rejectionOf(setFaultPlan(playing, null)),
+      rejectionOf(setFaultPlan(unwrap(closeClass(chosen)), null)),
+    ]).toEqual(Array(2).fill('The plan of the next rounds can be chosen between rounds.'))
+    const after = unwrap(setFaultPlan(unwrap(startDebrief(playing)), null))
     expect(after).not.toHaveProperty('plan')
     expect(after.playing?.plan).toEqual(plan)
     expect(
-      must(startRound(must(startBriefing(after, ids(after))), [{ recordingId: 's', seed: 2 }], true, new Set()))
+      unwrap(startRound(unwrap(startBriefing(after, ids(after))), [{ recordingId: 's', seed: 2 }], true, new Set()))
         .playing,
     ).not.toHaveProperty('plan')
   })

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { cleanName, CLUSTER_NAMES, NAME_LENGTH_MAX, suggestName } from '#shared/classroom/names.ts'
-import { runs } from '../../draws.ts'
+import { propertyRuns } from '../../draws.ts'
 import { distinctName } from '#shared/classroom/distinct-name.ts'
 import { splitCharacters } from '#shared/classroom/legible.ts'
 
@@ -61,7 +61,7 @@ describe('names', () => {
           expect(cleaned(name)).toBe(name)
         },
       ),
-      runs({ test: 500, soak: 5_000 }),
+      propertyRuns({ test: 500, soak: 5_000 }),
     )
   })
 
@@ -103,7 +103,7 @@ describe('names', () => {
 
   test('does not number names that look different', () => {
     const names = ['Jose', 'José', 'Ada', 'Ада', 'Eli', 'Ell', 'ကျော်', 'ကျေ', '王', '玉']
-    expect(names.map((name, at) => distinctName(name, names.slice(0, at)))).toEqual(names)
+    expect(names.map((name, index) => distinctName(name, names.slice(0, index)))).toEqual(names)
   })
 
   test('makes long duplicate names distinct within the length limit', () => {

@@ -7,19 +7,19 @@ import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts
 import { PACKED_SEATINGS_MAX, RECENT_SEATINGS_MAX, seatingOf } from '#shared/classroom/seatings.ts'
 import { headersOf } from '#server/round/recordings.ts'
 
-const must = (change: ClassChange): ClassRecord => {
+const unwrap = (change: ClassChange): ClassRecord => {
   if (!change.ok) throw new Error(change.reason)
   return change.record
 }
-const join = (record: ClassRecord, id: string): ClassRecord => must(joinClass(record, id, `Student ${id}`, 'hash'))
+const join = (record: ClassRecord, id: string): ClassRecord => unwrap(joinClass(record, id, `Student ${id}`, 'hash'))
 const started = (record: ClassRecord): ClassRecord => {
-  const briefed = must(
+  const briefed = unwrap(
     startBriefing(
       record,
       record.students.map(({ id }) => id),
     ),
   )
-  return must(
+  return unwrap(
     startRound(
       briefed,
       briefed.clusters.map((_, index) => ({ recordingId: `r${index}`, seed: index })),
@@ -33,7 +33,7 @@ const playing = (): ClassRecord =>
   started(
     ['ann', 'bob'].reduce(
       join,
-      must(configureRound(newClass('A class'), { scenario: 'election', level: 'L1', clusterSize: 3 })),
+      unwrap(configureRound(newClass('A class'), { scenario: 'election', level: 'L1', clusterSize: 3 })),
     ),
   )
 const seats = (record: ClassRecord, round = 1) => seatingOf(record, round)?.clusters
@@ -48,43 +48,43 @@ describe('seating history', () => {
   })
 
   test('records the last student in each seat', () => {
-    expect(seats(must(moveStudent(playing(), 'ann', { cluster: 0, seat: 1 })))).toEqual([['bob', 'ann', null]])
-    const freed = must(removeStudent(playing(), 'ann'))
+    expect(seats(unwrap(moveStudent(playing(), 'ann', { cluster: 0, seat: 1 })))).toEqual([['bob', 'ann', null]])
+    const freed = unwrap(removeStudent(playing(), 'ann'))
     expect(seats(join(freed, 'cyd'))).toEqual([['cyd', 'bob', null]])
   })
 
   test('attributes a vacated seat to its previous student', () => {
-    expect(seats(must(moveStudent(playing(), 'ann', { cluster: 0, seat: 2 })))).toEqual([['ann', 'bob', 'ann']])
-    expect(seats(must(removeStudent(playing(), 'ann')))).toEqual([['ann', 'bob', null]])
+    expect(seats(unwrap(moveStudent(playing(), 'ann', { cluster: 0, seat: 2 })))).toEqual([['ann', 'bob', 'ann']])
+    expect(seats(unwrap(removeStudent(playing(), 'ann')))).toEqual([['ann', 'bob', null]])
   })
 
   test('is unaffected by seat changes between rounds', () => {
-    const over = must(startDebrief(playing()))
+    const over = unwrap(startDebrief(playing()))
     for (const later of [
       join(over, 'cyd'),
-      must(moveStudent(over, 'ann', { cluster: 0, seat: 1 })),
-      must(removeStudent(over, 'ann')),
+      unwrap(moveStudent(over, 'ann', { cluster: 0, seat: 1 })),
+      unwrap(removeStudent(over, 'ann')),
     ])
       expect(seats(later)).toEqual([['ann', 'bob', null]])
-    const second = started(must(moveStudent(over, 'ann', { cluster: 0, seat: 2 })))
+    const second = started(unwrap(moveStudent(over, 'ann', { cluster: 0, seat: 2 })))
     expect([seats(second, 1), seats(second, 2)]).toEqual([[['ann', 'bob', null]], [[null, 'bob', 'ann']]])
   })
 
   test('packs older rounds without losing them', () => {
-    let record = started(must(moveStudent(must(startDebrief(playing())), 'ann', { cluster: 0, seat: 2 })))
-    for (let round = 3; round <= RECENT_SEATINGS_MAX + 2; round++) record = started(must(startDebrief(record)))
+    let record = started(unwrap(moveStudent(unwrap(startDebrief(playing())), 'ann', { cluster: 0, seat: 2 })))
+    for (let round = 3; round <= RECENT_SEATINGS_MAX + 2; round++) record = started(unwrap(startDebrief(record)))
     expect(record.seatings).toHaveLength(RECENT_SEATINGS_MAX)
     expect([seats(record, 1), seats(record, 2)]).toEqual([[['ann', 'bob', null]], [[null, 'bob', 'ann']]])
     expect([3, record.round].map(round => seatingOf(record, round)?.round)).toEqual([3, RECENT_SEATINGS_MAX + 2])
     // Roster indices shift when a student is removed.
-    const later = started(must(removeStudent(must(startDebrief(record)), 'ann')))
+    const later = started(unwrap(removeStudent(unwrap(startDebrief(record)), 'ann')))
     expect([seats(later, 1), later.earlierSeatings?.students]).toEqual([[[null, 'bob', null]], ['bob']])
   })
 
   test('drops the oldest packed rounds beyond the limit', () => {
-    const rounds = Array.from({ length: PACKED_SEATINGS_MAX }, (_, at) => ({ round: -1 - at, clusters: [[0]] }))
+    const rounds = Array.from({ length: PACKED_SEATINGS_MAX }, (_, index) => ({ round: -1 - index, clusters: [[0]] }))
     let record: ClassRecord = { ...playing(), earlierSeatings: { students: ['bob'], rounds } }
-    for (let round = 2; round <= RECENT_SEATINGS_MAX + 1; round++) record = started(must(startDebrief(record)))
+    for (let round = 2; round <= RECENT_SEATINGS_MAX + 1; round++) record = started(unwrap(startDebrief(record)))
     expect([seats(record, -1), seats(record, -2), seats(record, 1)]).toEqual([
       undefined,
       [['bob']],
@@ -100,10 +100,10 @@ describe('seating history', () => {
 })
 
 describe('the single-node role', () => {
-  const classOf = (students: string[], clusterSize: number): ClassRecord =>
+  const createClass = (students: string[], clusterSize: number): ClassRecord =>
     students.reduce(
       join,
-      must(configureRound(newClass('A class'), { scenario: 'exactly-once', level: 'L2', clusterSize })),
+      unwrap(configureRound(newClass('A class'), { scenario: 'exactly-once', level: 'L2', clusterSize })),
     )
 
   /** Returns who plays the bank in each cluster over several rounds. `between` runs after each round. */
@@ -111,34 +111,34 @@ describe('the single-node role', () => {
     let record = first
     return Array.from({ length: rounds }, () => {
       record = started(record)
-      const who = headersOf(record.playing!).map(
-        ({ settings }, at) => record.clusters[at]?.seats[settings.turn!] ?? 'bot',
+      const holders = headersOf(record.playing!).map(
+        ({ settings }, index) => record.clusters[index]?.seats[settings.turn!] ?? 'bot',
       )
-      record = between(must(startDebrief(record)))
-      return who.join(' ')
+      record = between(unwrap(startDebrief(record)))
+      return holders.join(' ')
     })
   }
 
   test("rotates among each cluster's students, skipping bots", () => {
-    expect(banks(classOf(['a', 'b', 'c', 'd', 'e'], 4), 4)).toEqual(['a b', 'c d', 'e b', 'a d'])
+    expect(banks(createClass(['a', 'b', 'c', 'd', 'e'], 4), 4)).toEqual(['a b', 'c d', 'e b', 'a d'])
   })
 
   test('goes to a lone student every other round', () => {
-    expect(banks(classOf(['a'], 3), 4)).toEqual(['a', 'bot', 'a', 'bot'])
+    expect(banks(createClass(['a'], 3), 4)).toEqual(['a', 'bot', 'a', 'bot'])
   })
 
   test('rotates by student and not by seat, ignoring rounds of other missions', () => {
     const swapped = (record: ClassRecord): ClassRecord =>
-      must(moveStudent(record, 'a', { cluster: 0, seat: record.round % 3 }))
+      unwrap(moveStudent(record, 'a', { cluster: 0, seat: record.round % 3 }))
     const other = (record: ClassRecord): ClassRecord =>
-      must(
+      unwrap(
         configureRound(
-          must(startDebrief(started(must(configureRound(record, { ...record.setUp, scenario: 'election' }))))),
+          unwrap(startDebrief(started(unwrap(configureRound(record, { ...record.setUp, scenario: 'election' }))))),
           record.setUp,
         ),
       )
     for (const between of [swapped, other])
-      expect(banks(classOf(['a', 'b', 'c'], 3), 3, between).toSorted()).toEqual(['a', 'b', 'c'])
+      expect(banks(createClass(['a', 'b', 'c'], 3), 3, between).toSorted()).toEqual(['a', 'b', 'c'])
   })
 
   test('is not stored for a mission without roles', () => {

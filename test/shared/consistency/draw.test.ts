@@ -11,7 +11,7 @@ import type { History, Operation } from '#shared/consistency/history.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { WitnessEdge, Witness } from '#shared/consistency/verdict.ts'
 import type { Json } from '#shared/sim/model/json.ts'
-import { runs } from '../../draws.ts'
+import { propertyRuns } from '../../draws.ts'
 
 const operation = (
   id: number,
@@ -49,7 +49,7 @@ const witnessOf = (operations: readonly Operation[], more: Partial<Witness> = {}
 const captions = { title: 'Linearizability: violated', source: 'history.edn' }
 
 /** Two writes, the second indeterminate, and a read of each value, the older value last. */
-const own = [
+const witnessOps = [
   operation(0, 0, 'write', 0, 1, 1),
   operation(1, 0, 'write', 4, null, 2),
   operation(2, 1, 'read', 5, 8, 2),
@@ -61,33 +61,33 @@ const others = [
   operation(6, 4, 'read', 3, 10, 7, { status: 'fail', result: undefined }),
   operation(7, 5, 'read', 20, 21, 2),
 ]
-const history = historyOf([...own, ...others])
+const history = historyOf([...witnessOps, ...others])
 
 /** Returns the SVG's elements with their text. Throws if tags are not properly nested or an attribute is unquoted. */
 function elements(svg: string): { name: string; attributes: string; text: string }[] {
-  const found: { name: string; attributes: string; text: string }[] = []
-  const open: typeof found = []
-  let at = 0
+  const parsed: { name: string; attributes: string; text: string }[] = []
+  const open: typeof parsed = []
+  let position = 0
   const tag = /<(\/?)([a-zA-Z]+)((?:\s+[a-zA-Z][a-zA-Z0-9-]*="[^"<>]*")*)\s*(\/?)>|([^<>]+)/y
-  while (at < svg.length) {
-    tag.lastIndex = at
+  while (position < svg.length) {
+    tag.lastIndex = position
     const match = tag.exec(svg)
-    if (match === null) throw new Error(`no markup: ${svg.slice(at, at + 60)}`)
-    at = tag.lastIndex
+    if (match === null) throw new Error(`no markup: ${svg.slice(position, position + 60)}`)
+    position = tag.lastIndex
     const [, closes, name = '', attributes = '', empty, text] = match
     if (text !== undefined) {
       if (/&(?!(?:amp|lt|gt|quot|#39);)/.test(text)) throw new Error(`a bare ampersand: ${text}`)
-      for (const one of open) one.text += text
+      for (const item of open) item.text += text
     } else if (closes === '/') {
       if (open.pop()?.name !== name) throw new Error(`</${name}> closes another element`)
     } else {
       const element = { name, attributes, text: '' }
-      found.push(element)
+      parsed.push(element)
       if (empty !== '/') open.push(element)
     }
   }
   if (open.length > 0) throw new Error(`<${open[0]?.name}> is not closed`)
-  return found
+  return parsed
 }
 const unescaped = (text: string): string =>
   text
@@ -98,11 +98,11 @@ const unescaped = (text: string): string =>
     .replaceAll('&amp;', '&')
 const textsOf = (svg: string, name = 'text'): string[] =>
   elements(svg)
-    .filter(one => one.name === name)
+    .filter(item => item.name === name)
     .map(({ text }) => unescaped(text))
 
 test('draws the captions and concurrent operations, and omits failed and later ones', () => {
-  const svg = drawWitness(witnessOf(own), history, captions)
+  const svg = drawWitness(witnessOf(witnessOps), history, captions)
   const texts = textsOf(svg)
   for (const text of [
     'Linearizability: violated',
@@ -133,14 +133,16 @@ test('draws the captions and concurrent operations, and omits failed and later o
 })
 
 test('does not label a later state as the initial state', () => {
-  expect(textsOf(drawWitness(witnessOf(own, { from: [null, 7] }), history, captions))).toContain(
+  expect(textsOf(drawWitness(witnessOf(witnessOps, { from: [null, 7] }), history, captions))).toContain(
     'State just before: null or 7.',
   )
-  expect(textsOf(drawWitness(witnessOf(own, { from: [7] }), history, captions))).toContain('State just before: 7.')
+  expect(textsOf(drawWitness(witnessOf(witnessOps, { from: [7] }), history, captions))).toContain(
+    'State just before: 7.',
+  )
 })
 
 test('numbers and outlines only the witness operations', () => {
-  const groups = drawWitness(witnessOf(own), history, captions).split('<g>').slice(1)
+  const groups = drawWitness(witnessOf(witnessOps), history, captions).split('<g>').slice(1)
   expect(groups).toHaveLength(6)
   for (const group of groups)
     expect([/stroke-width="2.5"/.test(group), /<circle/.test(group)]).toEqual(
@@ -149,11 +151,11 @@ test('numbers and outlines only the witness operations', () => {
 })
 
 test('draws a relaxed operation dashed, at its original length, with a legend entry', () => {
-  const [first, , ...rest] = own
-  const answered = operation(1, 0, 'write', 4, 6.5, 2)
+  const [first, , ...rest] = witnessOps
+  const completed = operation(1, 0, 'write', 4, 6.5, 2)
   const svg = drawWitness(
-    witnessOf([first as Operation, { ...answered, status: 'info', ret: null }, ...rest]),
-    historyOf([...own.filter(({ id }) => id !== 1), answered]),
+    witnessOf([first as Operation, { ...completed, status: 'info', ret: null }, ...rest]),
+    historyOf([...witnessOps.filter(({ id }) => id !== 1), completed]),
     captions,
   )
   expect(textsOf(svg, 'title').join()).toContain('2: client 0, write 2, from 4 to 6.5, and may as well happen later')
@@ -163,7 +165,7 @@ test('draws a relaxed operation dashed, at its original length, with a legend en
 })
 
 test('omits operations on other keys', () => {
-  const keyed = history.operations.map(one => ({ ...one, key: one.client === 3 ? 'y' : 'x' }))
+  const keyed = history.operations.map(item => ({ ...item, key: item.client === 3 ? 'y' : 'x' }))
   const svg = drawWitness(
     witnessOf(
       keyed.filter(({ id }) => id < 4),
@@ -177,12 +179,12 @@ test('omits operations on other keys', () => {
 })
 
 test("shows each bar's key once if the witness spans several keys", () => {
-  const keyed = own.map((one): Operation => ({ ...one, key: one.client === 0 ? 'x' : 'y' }))
+  const keyed = witnessOps.map((item): Operation => ({ ...item, key: item.client === 0 ? 'x' : 'y' }))
   expect(textsOf(drawWitness(witnessOf(keyed, { partition: null }), historyOf(keyed), captions))).toEqual(
     expect.arrayContaining(['x', 'y', 'write 1', 'read 2']),
   )
-  const store = keyed.map((one): Operation =>
-    one.f === 'write' ? { ...one, f: 'put', arg: 'a' } : { ...one, f: 'get', result: 'a' },
+  const store = keyed.map((item): Operation =>
+    item.f === 'write' ? { ...item, f: 'put', arg: 'a' } : { ...item, f: 'get', result: 'a' },
   )
   expect(
     textsOf(
@@ -196,14 +198,14 @@ test("shows each bar's key once if the witness spans several keys", () => {
 })
 
 test('labels the axis with times if all are known, and otherwise with positions', () => {
-  const timed = own.map((one): Operation => ({
-    ...one,
-    atMs: [61_000 + one.call * 7, one.ret === null ? null : 61_000 + one.ret * 7],
+  const timed = witnessOps.map((item): Operation => ({
+    ...item,
+    atMs: [61_000 + item.call * 7, item.ret === null ? null : 61_000 + item.ret * 7],
   }))
   expect(textsOf(drawWitness(witnessOf(timed), historyOf(timed), captions))).toEqual(
     expect.arrayContaining(['01:01.000', 'time, minutes and seconds; not to scale']),
   )
-  expect(textsOf(drawWitness(witnessOf(own), history, captions))).toEqual(
+  expect(textsOf(drawWitness(witnessOf(witnessOps), history, captions))).toEqual(
     expect.arrayContaining(['0', '12', 'place in the order of events; not to scale']),
   )
 })
@@ -214,7 +216,7 @@ test('draws a labelled arrow and an explanation for each edge of a cycle', () =>
     { from: 3, to: 0, why: '<b>old</b>' },
     { from: 0, to: 1, why: 'same client' },
   ]
-  const svg = drawWitness(witnessOf(own, { edges }), history, captions)
+  const svg = drawWitness(witnessOf(witnessOps, { edges }), history, captions)
   expect(svg.match(/marker-end/g)).toHaveLength(3)
   expect(textsOf(svg)).toEqual(
     expect.arrayContaining(['1 before 4: it was read', '4 before 1: <b>old</b>', '1 before 2: same client']),
@@ -233,15 +235,15 @@ test('draws a labelled arrow and an explanation for each edge of a cycle', () =>
 })
 
 test('sets many short edge explanations in two columns, and long ones in one', () => {
-  const columnsOf = (why: string, many: number): number[] => {
-    const edges = Array.from({ length: many }, (_, n): WitnessEdge => ({ from: n % 4, to: (n + 1) % 4, why }))
-    const places = elements(drawWitness(witnessOf(own, { edges }), history, captions))
+  const columnsOf = (why: string, count: number): number[] => {
+    const edges = Array.from({ length: count }, (_, n): WitnessEdge => ({ from: n % 4, to: (n + 1) % 4, why }))
+    const places = elements(drawWitness(witnessOf(witnessOps, { edges }), history, captions))
       .filter(({ name, text }) => name === 'text' && / before \d: /.test(text))
       .map(({ attributes }) => [
         Number(/ x="([-\d.]+)/.exec(attributes)?.[1]),
         Number(/ y="([-\d.]+)/.exec(attributes)?.[1]),
       ])
-    expect(new Set(places.map(String)).size).toBe(many)
+    expect(new Set(places.map(String)).size).toBe(count)
     return [...new Set(places.map(([x]) => x ?? 0))]
   }
   expect(columnsOf('same client', 3)).toHaveLength(1)
@@ -250,9 +252,11 @@ test('sets many short edge explanations in two columns, and long ones in one', (
 })
 
 test('counts the omitted operations of a large witness', () => {
-  const many = Array.from({ length: 100 }, (_, n) => operation(n, n % 10, 'read', 2 * n, 2 * n + 1, n))
-  const around = Array.from({ length: 50 }, (_, n) => operation(100 + n, 20 + n, 'write', 0.001 * (n + 1), 500 + n, n))
-  const svg = drawWitness(witnessOf(many), historyOf([...many, ...around]), captions)
+  const count = Array.from({ length: 100 }, (_, n) => operation(n, n % 10, 'read', 2 * n, 2 * n + 1, n))
+  const neighbours = Array.from({ length: 50 }, (_, n) =>
+    operation(100 + n, 20 + n, 'write', 0.001 * (n + 1), 500 + n, n),
+  )
+  const svg = drawWitness(witnessOf(count), historyOf([...count, ...neighbours]), captions)
   // Ten clients already exceed the row limit.
   expect(textsOf(svg)).toEqual(
     expect.arrayContaining(['And 70 more operations that belong to them.', 'And 50 more operations meanwhile.']),
@@ -261,19 +265,19 @@ test('counts the omitted operations of a large witness', () => {
 })
 
 test('adds rows for other clients only up to the limit, but still fills existing rows', () => {
-  const strangers = Array.from({ length: 50 }, (_, n) =>
+  const otherClients = Array.from({ length: 50 }, (_, n) =>
     operation(100 + n, 20 + n, 'write', 2 + 0.001 * (n + 1), 500 + n, n),
   )
   const known = Array.from({ length: 20 }, (_, n) => operation(200 + n, 2, 'read', 8.1 + n * 0.01, 8.105 + n * 0.01, 2))
-  const drawn = (around: readonly Operation[]): { rows: string[]; bars: number; more: string | undefined } => {
-    const svg = drawWitness(witnessOf(own), historyOf([...own, ...around]), captions)
+  const drawn = (neighbours: readonly Operation[]): { rows: string[]; bars: number; more: string | undefined } => {
+    const svg = drawWitness(witnessOf(witnessOps), historyOf([...witnessOps, ...neighbours]), captions)
     return {
       rows: textsOf(svg).filter(text => /^client \d+$/.test(text)),
       bars: svg.match(/<g>/g)?.length ?? 0,
       more: /And \d+ more operations meanwhile/.exec(svg)?.[0],
     }
   }
-  expect(drawn(strangers)).toMatchObject({ rows: { length: 9 }, bars: 10, more: 'And 44 more operations meanwhile' })
+  expect(drawn(otherClients)).toMatchObject({ rows: { length: 9 }, bars: 10, more: 'And 44 more operations meanwhile' })
   expect(drawn(known)).toMatchObject({ rows: { length: 3 }, bars: 16, more: 'And 8 more operations meanwhile' })
 })
 
@@ -291,32 +295,32 @@ describe('diagrams of arbitrary histories', () => {
       value,
       long: fc.nat(12),
       fate: fc.nat(9),
-      own: fc.boolean(),
+      witnessOps: fc.boolean(),
     }),
     { minLength: 1, maxLength: 25 },
   )
   const historyFrom = (
-    given: typeof random extends fc.Arbitrary<infer T> ? T : never,
+    specs: typeof random extends fc.Arbitrary<infer T> ? T : never,
   ): { all: Operation[]; witness: Operation[] } => {
-    const all = given.map((one, n) =>
+    const all = specs.map((item, n) =>
       operation(
         n,
-        one.client,
-        one.write ? 'write' : 'read',
+        item.client,
+        item.write ? 'write' : 'read',
         n * 2,
-        one.fate === 0 ? null : n * 2 + 1 + 2 * one.long,
-        one.value as Json,
+        item.fate === 0 ? null : n * 2 + 1 + 2 * item.long,
+        item.value as Json,
       ),
     )
-    return { all, witness: all.filter((_, n) => n === 0 || given[n]?.own === true) }
+    return { all, witness: all.filter((_, n) => n === 0 || specs[n]?.witnessOps === true) }
   }
 
   test('are well-formed, contain no injected markup, and stay within the view box', () => {
     fc.assert(
-      fc.property(random, fc.string({ unit: 'binary' }), (given, sentence) => {
-        const { all, witness } = historyFrom(given)
-        const edges = witness.map((one, n): WitnessEdge => ({
-          from: one.id,
+      fc.property(random, fc.string({ unit: 'binary' }), (specs, sentence) => {
+        const { all, witness } = historyFrom(specs)
+        const edges = witness.map((item, n): WitnessEdge => ({
+          from: item.id,
           to: witness[(n + 1) % witness.length]?.id ?? 0,
           why: sentence,
         }))
@@ -325,7 +329,7 @@ describe('diagrams of arbitrary histories', () => {
             sentence,
             edges: all.length % 2 === 0 ? edges : [],
             partition: null,
-            from: given.map(one => one.value as Json),
+            from: specs.map(item => item.value as Json),
           }),
           historyOf(all),
           { ...captions, source: sentence },
@@ -360,12 +364,12 @@ describe('diagrams of arbitrary histories', () => {
           expect(Number(y)).toBeLessThanOrEqual(Number(height))
         }
       }),
-      runs({ test: 60, soak: 600 }),
+      propertyRuns({ test: 60, soak: 600 }),
     )
   })
 
   test('the markup check detects unescaped text and unclosed elements', () => {
-    const svg = drawWitness(witnessOf(own, { sentence: 'a < b & c' }), history, captions)
+    const svg = drawWitness(witnessOf(witnessOps, { sentence: 'a < b & c' }), history, captions)
     for (const planted of [
       svg.replace('a &lt; b', 'a < b'),
       svg.replace('&amp;', '&'),
@@ -383,20 +387,23 @@ describe('diagrams of arbitrary histories', () => {
     const halfBar = 16
     let straightCrossings = 0
     fc.assert(
-      fc.property(random, fc.array(fc.tuple(fc.nat(), fc.nat()), { minLength: 1, maxLength: 8 }), (given, joins) => {
-        const { all, witness } = historyFrom(given)
+      fc.property(random, fc.array(fc.tuple(fc.nat(), fc.nat()), { minLength: 1, maxLength: 8 }), (specs, joins) => {
+        const { all, witness } = historyFrom(specs)
         const layout = computeLayout(witnessOf(witness, { partition: null }), historyOf(all), model, 150, 1_096)
         const middles = new Map<Bar, number>()
         let y = 0
         for (const row of layout.rows)
           for (let lane = 0; lane < row.lanes; lane++, y += 68)
             for (const bar of row.bars) if (bar.lane === lane) middles.set(bar, y)
-        const crossed = (points: readonly Point[], but: readonly Bar[], room = -0.01): Bar[] =>
+        const crossed = (points: readonly Point[], except: readonly Bar[], margin = -0.01): Bar[] =>
           layout.bars.filter(
             bar =>
-              !but.includes(bar) &&
+              !except.includes(bar) &&
               points.some(
-                at => at.x > bar.fromX && at.x < bar.toX && Math.abs(at.y - (middles.get(bar) ?? 0)) < halfBar + room,
+                position =>
+                  position.x > bar.fromX &&
+                  position.x < bar.toX &&
+                  Math.abs(position.y - (middles.get(bar) ?? 0)) < halfBar + margin,
               ),
           )
         const idOf = (n: number): number => witness[n % witness.length]?.id ?? 0
@@ -443,7 +450,7 @@ describe('diagrams of arbitrary histories', () => {
             ),
           ).toEqual([])
       }),
-      runs({ test: 100, soak: 1_000 }),
+      propertyRuns({ test: 100, soak: 1_000 }),
     )
     // Straight lines would have failed the test.
     expect(straightCrossings).toBeGreaterThan(20)
@@ -453,8 +460,8 @@ describe('diagrams of arbitrary histories', () => {
     const model = models['register']?.create(null)
     if (model === undefined) throw new Error('no register')
     fc.assert(
-      fc.property(random, given => {
-        const { all, witness } = historyFrom(given)
+      fc.property(random, specs => {
+        const { all, witness } = historyFrom(specs)
         const { bars, rows } = computeLayout(witnessOf(witness, { partition: null }), historyOf(all), model, 100, 1_000)
         for (const row of rows)
           for (const a of row.bars)
@@ -465,7 +472,7 @@ describe('diagrams of arbitrary histories', () => {
             expect(a.ret !== null && a.ret < b.operation.call).toBe(a.ret !== null && a.toX < b.fromX)
         for (const { fromX, toX } of bars) expect(fromX >= 100 && fromX < toX && toX <= 1_000.001).toBe(true)
       }),
-      runs({ test: 100, soak: 1_000 }),
+      propertyRuns({ test: 100, soak: 1_000 }),
     )
   })
 })

@@ -1,19 +1,19 @@
 import type { Operation } from '#shared/consistency/history.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import type { Random } from './random.ts'
-import { randomOf, toys } from './random.ts'
+import { createRandom, referenceObjects } from './random.ts'
 
 /**
  * Parameters of a large generated history. `lostPerMille` of every 1,000 operations get no response, and about half of
  * those never take effect.
  */
-export interface Large {
+export interface LargeHistorySpec {
   type: string
   clients: number
   operations: number
   keys: number
   values: number
-  lostIn1000: number
+  lostPerMille: number
 }
 
 function randomRequest(
@@ -44,9 +44,9 @@ function randomRequest(
     case 'queue':
       return random(2) === 0 ? { f: 'dequeue', arg: null } : { f: 'enqueue', arg: random(values) }
     default: {
-      const toy = toys[type]
-      if (toy === undefined) throw new Error(`no toy for the model ${type}`)
-      return toy.randomRequest(random)
+      const reference = referenceObjects[type]
+      if (reference === undefined) throw new Error(`no toy for the model ${type}`)
+      return reference.randomRequest(random)
     }
   }
 }
@@ -56,32 +56,32 @@ function randomRequest(
  * response.
  */
 export function largeHistory(
-  { type, clients: clientCount, operations: count, keys, values, lostIn1000 }: Large,
+  { type, clients: clientCount, operations: count, keys, values, lostPerMille }: LargeHistorySpec,
   seed: number,
 ): { init: Json; operations: Operation[] } {
-  const random = randomOf(seed)
-  const toy = toys[type]
-  if (toy === undefined) throw new Error(`no toy for the model ${type}`)
-  const init = toy.inits[0] as Json
+  const random = createRandom(seed)
+  const reference = referenceObjects[type]
+  if (reference === undefined) throw new Error(`no toy for the model ${type}`)
+  const init = reference.inits[0] as Json
   const states = new Map<string, Json>()
-  interface Open {
+  interface PendingCall {
     operation: Operation
-    acted: boolean
+    applied: boolean
     result: Json | undefined
   }
-  const clients = Array.from({ length: clientCount }, (_, client) => ({ client, open: null as Open | null }))
+  const clients = Array.from({ length: clientCount }, (_, client) => ({ client, pending: null as PendingCall | null }))
   const operations: Operation[] = []
   let now = 0
-  let newcomers = clientCount
+  let nextClientId = clientCount
   for (let turn = 0; turn < 100 * count; turn++) {
-    const who = clients[random(clientCount)] as (typeof clients)[number]
-    if (who.open === null) {
+    const actor = clients[random(clientCount)] as (typeof clients)[number]
+    if (actor.pending === null) {
       if (operations.length === count) continue
       const key = keys === 0 ? null : String(random(keys))
-      const request = randomRequest(type, random, values, who.client, operations.length)
+      const request = randomRequest(type, random, values, actor.client, operations.length)
       const operation: Operation = {
         id: operations.length,
-        client: who.client,
+        client: actor.client,
         ...request,
         key,
         status: 'info',
@@ -90,30 +90,30 @@ export function largeHistory(
         result: undefined,
       }
       operations.push(operation)
-      who.open = { operation, acted: false, result: undefined }
+      actor.pending = { operation, applied: false, result: undefined }
       continue
     }
-    const { open } = who
-    const { operation } = open
-    if (random(1000) < lostIn1000 / 2) {
+    const { pending } = actor
+    const { operation } = pending
+    if (random(1000) < lostPerMille / 2) {
       // The client continues under a new id, as a crashed Jepsen process does.
-      who.client = newcomers++
-      who.open = null
-    } else if (!open.acted) {
-      const outcome = toy.act(states.get(operation.key ?? '') ?? init, operation)
+      actor.client = nextClientId++
+      actor.pending = null
+    } else if (!pending.applied) {
+      const outcome = reference.apply(states.get(operation.key ?? '') ?? init, operation)
       if (outcome === null) {
         // Sometimes reject the operation, so that clients do not all wait for a lock forever.
         if (random(4) > 0) continue
         Object.assign(operation, { status: 'fail', ret: now++ })
-        who.open = null
+        actor.pending = null
         continue
       }
       states.set(operation.key ?? '', outcome.state)
-      open.acted = true
-      open.result = outcome.result
+      pending.applied = true
+      pending.result = outcome.result
     } else {
-      Object.assign(operation, { status: 'ok', ret: now++, result: open.result })
-      who.open = null
+      Object.assign(operation, { status: 'ok', ret: now++, result: pending.result })
+      actor.pending = null
     }
   }
   return { init, operations }

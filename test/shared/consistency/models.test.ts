@@ -3,7 +3,7 @@ import type { Operation } from '#shared/consistency/history.ts'
 import type { Model, ModelKind } from '#shared/consistency/model.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { Json } from '#shared/sim/model/json.ts'
-import { randomOf, toys } from './random.ts'
+import { createRandom, referenceObjects } from './random.ts'
 
 // An unordered queue's results are not determined by its state, so `collections.test.ts` tests it instead.
 const types = Object.keys(models).filter(type => type !== 'unordered-queue')
@@ -18,55 +18,55 @@ const frozen = (value: Json): Json => (Array.isArray(value) ? Object.freeze([...
  * Lists the ways in which a model violates the `Model` contract. Applies random operations with correct, wrong and
  * missing results to randomly reached states.
  */
-function untruths(type: string, model: Model): string[] {
-  const toy = toys[type]
-  if (toy === undefined) throw new Error(`no toy for ${type}`)
-  const random = randomOf(7)
-  const found = new Set<string>()
+function contractErrors(type: string, model: Model): string[] {
+  const reference = referenceObjects[type]
+  if (reference === undefined) throw new Error(`no toy for ${type}`)
+  const random = createRandom(7)
+  const errors = new Set<string>()
   const operation = (state: Json): Operation => {
-    const request = toy.randomRequest(random)
-    const right = toy.act(state, request)?.result
-    const result = [right, toy.lie(random, request), undefined][random(3)]
+    const request = reference.randomRequest(random)
+    const correctResult = reference.apply(state, request)?.result
+    const result = [correctResult, reference.randomResult(random, request), undefined][random(3)]
     return { id: 0, client: 0, key: 'x', ...request, status: 'ok', call: 0, ret: 1, result }
   }
   const states: Json[] = [frozen(model.init)]
   for (let i = 0; i < 4000; i++) {
     const state = states[random(states.length)] as Json
-    const one = operation(state)
-    const real = toy.act(state, one)
-    const after = model.step(state, one)
-    const unanswered = model.step(state, { ...one, result: undefined })
-    if ((real === null) !== (unanswered === undefined))
-      found.add(`${one.f} happens where it cannot, or the other way round`)
-    if (real !== null && unanswered !== undefined && !model.equal(real.state, unanswered))
-      found.add(`${one.f} leads elsewhere`)
+    const op = operation(state)
+    const real = reference.apply(state, op)
+    const after = model.step(state, op)
+    const withoutResult = model.step(state, { ...op, result: undefined })
+    if ((real === null) !== (withoutResult === undefined))
+      errors.add(`${op.f} happens where it cannot, or the other way round`)
+    if (real !== null && withoutResult !== undefined && !model.equal(real.state, withoutResult))
+      errors.add(`${op.f} leads elsewhere`)
     if (
       real?.result !== undefined &&
-      one.result !== undefined &&
-      model.equal(real.result, one.result) !== (after !== undefined)
+      op.result !== undefined &&
+      model.equal(real.result, op.result) !== (after !== undefined)
     )
-      found.add(`${one.f} takes a wrong answer, or refuses a right one`)
-    if (after !== undefined && unanswered !== undefined && !model.equal(after, unanswered))
-      found.add(`what ${one.f} does depends on its answer`)
-    if (model.describe(one) === '' || model.partition(one) !== 'x')
-      found.add(`${one.f} has no name, or another partition`)
+      errors.add(`${op.f} takes a wrong answer, or refuses a right one`)
+    if (after !== undefined && withoutResult !== undefined && !model.equal(after, withoutResult))
+      errors.add(`what ${op.f} does depends on its answer`)
+    if (model.describe(op) === '' || model.partition(op) !== 'x')
+      errors.add(`${op.f} has no name, or another partition`)
     const changes = (next: Json | undefined): boolean => next !== undefined && !model.equal(next, state)
-    if (model.isReadOnly(one) !== model.isReadOnly({ ...one, result: undefined }))
-      found.add(`whether ${one.f} is pure depends on its answer`)
-    if (model.isReadOnly(one) && changes(unanswered)) found.add(`${one.f} is not pure`)
-    const still = model.isReadOnlyGivenResult?.(one) ?? model.isReadOnly(one)
-    const sets = model.sets?.(one)
-    if (still && changes(after)) found.add(`${one.f} is not still`)
-    if (model.isReadOnly(one) && !still) found.add(`${one.f} is pure and not still`)
+    if (model.isReadOnly(op) !== model.isReadOnly({ ...op, result: undefined }))
+      errors.add(`whether ${op.f} is pure depends on its answer`)
+    if (model.isReadOnly(op) && changes(withoutResult)) errors.add(`${op.f} is not pure`)
+    const isReadOnly = model.isReadOnlyGivenResult?.(op) ?? model.isReadOnly(op)
+    const sets = model.sets?.(op)
+    if (isReadOnly && changes(after)) errors.add(`${op.f} is not still`)
+    if (model.isReadOnly(op) && !isReadOnly) errors.add(`${op.f} is pure and not still`)
     if (sets !== undefined && after !== undefined && (sets.always || changes(after)) && !model.equal(after, sets.state))
-      found.add(`${one.f} does not set`)
-    if (model.total === true && !still && (after === undefined || sets?.always === false))
-      found.add(`${one.f} is not total`)
-    if (model.cannotSatisfy !== undefined && still && one.result !== undefined) {
+      errors.add(`${op.f} does not set`)
+    if (model.total === true && !isReadOnly && (after === undefined || sets?.always === false))
+      errors.add(`${op.f} is not total`)
+    if (model.cannotSatisfy !== undefined && isReadOnly && op.result !== undefined) {
       // Apply any operations in between, except setters.
       let now: Json | undefined = state
       for (let steps = 0; steps < 4 && now !== undefined; steps++) {
-        if (model.cannotSatisfy(state, one) && model.step(now, one) !== undefined) found.add(`${one.f} is not hopeless`)
+        if (model.cannotSatisfy(state, op) && model.step(now, op) !== undefined) errors.add(`${op.f} is not hopeless`)
         const between = operation(now)
         now = model.sets?.(between) === undefined ? model.step(now, between) : now
       }
@@ -74,29 +74,29 @@ function untruths(type: string, model: Model): string[] {
     if (after === undefined || states.length >= 40) continue
     const known = states.find(other => model.equal(other, after))
     if (known === undefined) states.push(frozen(after))
-    else if (model.hash(known) !== model.hash(after)) found.add('equal states have other hashes')
+    else if (model.hash(known) !== model.hash(after)) errors.add('equal states have other hashes')
   }
-  return [...found]
+  return [...errors]
 }
 
 describe('models satisfy the Model contract', () => {
   test.each(types)('%s', type => {
     const kind = kindOf(type)
-    for (const init of toys[type]?.inits ?? []) {
+    for (const init of referenceObjects[type]?.inits ?? []) {
       expect(kind.validateInit(init)).toBeNull()
-      expect(untruths(type, kind.create(init))).toEqual([])
+      expect(contractErrors(type, kind.create(init))).toEqual([])
     }
     expect(kind.validateInit(kind.defaultInit)).toBeNull()
   })
 
-  const lies: [string, (model: Model) => Partial<Model>, string][] = [
+  const mutants: [string, (model: Model) => Partial<Model>, string][] = [
     ['register', () => ({ isReadOnly: () => true }), 'write is not pure'],
     ['register', () => ({ sets: () => ({ state: 1, always: true }) }), 'write does not set'],
     ['cas-register', () => ({ isReadOnlyGivenResult: () => true }), 'cas is not still'],
     ['cas-register', () => ({ total: true }), 'cas is not total'],
     [
       'cas-register',
-      model => ({ sets: one => (one.f === 'cas' ? undefined : model.sets?.(one)) }),
+      model => ({ sets: op => (op.f === 'cas' ? undefined : model.sets?.(op)) }),
       'read is not hopeless',
     ],
     ['kv', () => ({ cannotSatisfy: (state, { result }) => state !== result }), 'get is not hopeless'],
@@ -119,9 +119,9 @@ describe('models satisfy the Model contract', () => {
   ]
   let draws = 0
   const random = (): number => draws++
-  test.each(lies)('detects a faulty %s', (type, lie, untruth) => {
+  test.each(mutants)('detects a faulty %s', (type, mutate, error) => {
     const model = kindOf(type).create(kindOf(type).defaultInit)
-    expect(untruths(type, { ...model, ...lie(model) })).toContain(untruth)
+    expect(contractErrors(type, { ...model, ...mutate(model) })).toContain(error)
   })
 })
 
@@ -167,7 +167,7 @@ describe('model validation says what was expected', () => {
   ])('initial state of a %s: %o', (type, init, errorText) => expect(kindOf(type).validateInit(init)).toBe(errorText))
 
   test('accepts valid operations', () => {
-    const fitting: [string, ReturnType<typeof request>][] = [
+    const valid: [string, ReturnType<typeof request>][] = [
       ['register', request('write', 3, null)],
       ['register', request('read', null, 3)],
       ['cas-register', request('cas', [1, null], false)],
@@ -177,6 +177,6 @@ describe('model validation says what was expected', () => {
       ['counter', request('read', null, -1)],
       ['queue', request('dequeue', null, null)],
     ]
-    expect(fitting.map(([type, operation]) => kindOf(type).validate(operation))).toEqual(fitting.map(() => null))
+    expect(valid.map(([type, operation]) => kindOf(type).validate(operation))).toEqual(valid.map(() => null))
   })
 })

@@ -12,13 +12,13 @@ import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
 import { readHistory } from '#shared/consistency/read/index.ts'
 import type { ReadOptions } from '#shared/consistency/read/index.ts'
 import { StepMeter, DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
-import { needs } from '../../needs.ts'
-import { program } from '../../server/cli/run.ts'
+import { isMissing } from '../../needs.ts'
+import { runCliProcess } from '../../server/cli/run.ts'
 import { loadHistory } from './load.ts'
-import { eventsOf, playAll } from './online/events.ts'
+import { eventsOf, feedEvents } from './online/events.ts'
 import { OUTSIDE_HISTORIES, outsideHistories } from './read/outside.ts'
 import type { OutsideFile } from './read/outside.ts'
-import { printed } from './read/print-jepsen.ts'
+import { formatJepsenHistory } from './read/print-jepsen.ts'
 
 const WITNESS_STEPS = 10_000_000
 const knownVerdict = ({ expected }: OutsideFile): string => (expected.linearizable === true ? 'fine' : 'violated')
@@ -29,7 +29,7 @@ function parse(name: string, text: string, options: Partial<ReadOptions> = {}) {
   return result.history
 }
 
-describe.skipIf(needs('histories'))(OUTSIDE_HISTORIES, () => {
+describe.skipIf(isMissing('histories'))(OUTSIDE_HISTORIES, () => {
   const files = outsideHistories()
 
   test('number more than 70', () => expect(files.length).toBeGreaterThan(70))
@@ -53,7 +53,11 @@ describe.skipIf(needs('histories'))(OUTSIDE_HISTORIES, () => {
     const limits = { ...ONLINE_LIMITS, waiting: 5_000, indeterminate: 5_000, steps: 5_000_000 }
     for (const file of files) {
       const { model, operations } = loadHistory(file.text)
-      const state = playAll(models[model.type]!.create(model.init), eventsOf(operations), createOnlineChecker(limits))
+      const state = feedEvents(
+        models[model.type]!.create(model.init),
+        eventsOf(operations),
+        createOnlineChecker(limits),
+      )
       expect(onlineVerdict(state), file.name).toBe(knownVerdict(file))
     }
   })
@@ -62,7 +66,7 @@ describe.skipIf(needs('histories'))(OUTSIDE_HISTORIES, () => {
     // Porcupine's histories record reads that found null, which Jepsen's format cannot express.
     for (const file of files.filter(({ name }) => name.startsWith('knossos'))) {
       const options = { model: file.model.type, init: JSON.stringify(file.model.init) }
-      const history = parse(file.name, printed(parse(file.name, file.text)), options)
+      const history = parse(file.name, formatJepsenHistory(parse(file.name, file.text)), options)
       expect(checkHistory(history, 'linearizable', { steps: DEFAULT_STEPS }).verdict, file.name).toBe(
         knownVerdict(file),
       )
@@ -70,7 +74,7 @@ describe.skipIf(needs('histories'))(OUTSIDE_HISTORIES, () => {
   })
 
   test('get their known verdict from `netsplit check`', async () => {
-    const { out } = await program(['check', '--json', ...files.map(({ path }) => path)])
+    const { out } = await runCliProcess(['check', '--json', ...files.map(({ path }) => path)])
     const report = z.object({ files: z.array(z.object({ verdict: z.string() })) }).parse(JSON.parse(out))
     expect(report.files.map(({ verdict }, index) => [files[index]?.name, verdict])).toEqual(
       files.map(file => [file.name, knownVerdict(file)]),
@@ -84,15 +88,15 @@ describe.skipIf(needs('histories'))(OUTSIDE_HISTORIES, () => {
         const history = loadHistory(text)
         const result = checkHistory(history, 'linearizable', { steps: WITNESS_STEPS })
         if (result.verdict !== 'violated') throw new Error(`${name}: ${result.verdict}`)
-        const { operations, from, anomaly: shape } = result.witness
+        const { operations, from, anomaly } = result.witness
         const model = models[history.model.type]!.create(history.model.init)
         expect(isLinearizable(model, operations, new StepMeter({ steps: WITNESS_STEPS }), from), name).toBe('violated')
-        expect(showsAnomaly(shape, history.model.type, { operations, from, before: realTimeOrder }), name).toBe(true)
+        expect(showsAnomaly(anomaly, history.model.type, { operations, from, before: realTimeOrder }), name).toBe(true)
         return result.witness
       })
     const sizes = witnesses.map(({ operations }) => operations.length).toSorted((a, b) => a - b)
     expect(sizes.length).toBeGreaterThan(20)
     expect(sizes[sizes.length >> 1]).toBeLessThanOrEqual(4)
-    expect(witnesses.filter(({ anomaly: shape }) => shape === 'no-order').length).toBeLessThanOrEqual(sizes.length / 4)
+    expect(witnesses.filter(({ anomaly }) => anomaly === 'no-order').length).toBeLessThanOrEqual(sizes.length / 4)
   })
 })

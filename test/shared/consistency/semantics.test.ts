@@ -9,19 +9,19 @@ import type { Model } from '#shared/consistency/model.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { readHistory } from '#shared/consistency/read/index.ts'
 import type { Json } from '#shared/sim/model/json.ts'
-import { draws, seedsTo } from '../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../draws.ts'
 import { bruteLinearizable } from './linearizable/brute.ts'
 import { causalByEnumeration } from './oracles/causal.ts'
 import { sequentialByEnumeration } from './oracles/sequential.ts'
 import { sessionsByEnumeration } from './oracles/sessions.ts'
 import { smallHistory } from './oracles/small.ts'
-import { compareWith } from './oracles/witness.ts'
+import { compareWithOracle } from './oracles/witness.ts'
 import { hasOrder } from './orders/orders.ts'
-import { randomHistory, sizesSmall, toys } from './random.ts'
-import type { Toy } from './random.ts'
+import { randomHistory, SMALL_SIZES, referenceObjects } from './random.ts'
+import type { ReferenceObject } from './random.ts'
 
-const COUNT = draws({ test: 150, soak: 30_000 })
-const SEEDS = seedsTo(COUNT)
+const COUNT = sampleSize({ test: 150, soak: 30_000 })
+const SEEDS = seedsUpTo(COUNT)
 const budget = { steps: 1_000_000 }
 const modelOf = ({ model }: History): Model => models[model.type]!.create(model.init)
 const small = (seed: number): History => smallHistory(seed, { operations: 5, clients: 3, keys: 2 })
@@ -38,7 +38,7 @@ const definitions = Object.entries<(history: History) => boolean>({
 })
 
 /** Serialises a history as `history/1` and parses it again. */
-function throughFile({ model, operations }: History): History {
+function roundTrip({ model, operations }: History): History {
   const read = readHistory(JSON.stringify({ format: 'history/1', model, ops: operations }), {
     model: null,
     init: undefined,
@@ -54,14 +54,14 @@ describe.each(definitions)('%s', (name, fine) => {
     const withDeletes = (seed: number): History => {
       const { model, operations } = small(seed)
       const nulled = <T extends Json | undefined>(value: T): T | null => (value === seed % 2 ? null : value)
-      return throughFile({
+      return roundTrip({
         model: { ...model, init: nulled(model.init) },
-        operations: operations.map(one => ({ ...one, arg: nulled(one.arg), result: nulled(one.result) })),
+        operations: operations.map(op => ({ ...op, arg: nulled(op.arg), result: nulled(op.result) })),
       })
     }
-    const { disagrees, seen } = compareWith(checks[name]!, fine, withDeletes, SEEDS, name !== 'linearizable')
-    expect(disagrees).toBeNull()
-    expect(Object.keys(seen).length).toBeGreaterThan(2)
+    const { disagreement, counts } = compareWithOracle(checks[name]!, fine, withDeletes, SEEDS, name !== 'linearizable')
+    expect(disagreement).toBeNull()
+    expect(Object.keys(counts).length).toBeGreaterThan(2)
   })
 
   test('treats operations with equal timestamps as concurrent, but keeps program order', () => {
@@ -69,29 +69,29 @@ describe.each(definitions)('%s', (name, fine) => {
       const exact = small(seed)
       const coarse = {
         ...exact,
-        operations: exact.operations.map(one => ({
-          ...one,
-          call: one.call >> 2,
-          ret: one.ret === null ? null : one.ret >> 2,
+        operations: exact.operations.map(op => ({
+          ...op,
+          call: op.call >> 2,
+          ret: op.ret === null ? null : op.ret >> 2,
         })),
       }
-      const judged = checkHistory(throughFile(coarse), name, budget)
-      expect(judged.verdict, `seed ${seed}`).toBe(verdictOf(fine(name === 'linearizable' ? coarse : exact)))
+      const result = checkHistory(roundTrip(coarse), name, budget)
+      expect(result.verdict, `seed ${seed}`).toBe(verdictOf(fine(name === 'linearizable' ? coarse : exact)))
     }
   })
 })
 
 describe.each(['register', 'cas-register', 'kv'])('a %s whose updates return the previous value', type => {
-  const plain = toys[type]!
-  const swapping: Toy = {
+  const plain = referenceObjects[type]!
+  const swapping: ReferenceObject = {
     ...plain,
-    act: (state, request) => ({ result: state, ...plain.act(state, request)! }),
-    lie: (random, request) =>
-      plain.lie(random, request.f === 'cas' ? request : { f: type === 'kv' ? 'get' : 'read', arg: null }),
+    apply: (state, request) => ({ result: state, ...plain.apply(state, request)! }),
+    randomResult: (random, request) =>
+      plain.randomResult(random, request.f === 'cas' ? request : { f: type === 'kv' ? 'get' : 'read', arg: null }),
   }
-  const step: Model['step'] = (state, one) => {
-    const real = swapping.act(state, one)!
-    return one.result === undefined || one.result === real.result ? real.state : undefined
+  const step: Model['step'] = (state, op) => {
+    const real = swapping.apply(state, op)!
+    return op.result === undefined || op.result === real.result ? real.state : undefined
   }
 
   test.each([
@@ -99,15 +99,15 @@ describe.each(['register', 'cas-register', 'kv'])('a %s whose updates return the
     ['sequential', sequentialByEnumeration],
   ])('%s: agrees with brute force, and each witness is a violation on its own', (check, fine) => {
     for (const seed of SEEDS) {
-      const history = randomHistory(type, seed, sizesSmall, swapping)
+      const history = randomHistory(type, seed, SMALL_SIZES, swapping)
       const model = { ...modelOf(history), step }
-      const judged = checkHistory(history, check, budget)
-      expect(judged.verdict, `seed ${seed}`).toBe(verdictOf(fine(model, history.operations)))
-      if (judged.verdict !== 'violated') continue
-      const { operations, from } = judged.witness
+      const result = checkHistory(history, check, budget)
+      expect(result.verdict, `seed ${seed}`).toBe(verdictOf(fine(model, history.operations)))
+      if (result.verdict !== 'violated') continue
+      const { operations, from } = result.witness
       expect(fine(model, operations, from), `seed ${seed}`).toBe(false)
       // The witness is still a violation with the omitted indeterminate updates added back.
-      const others = history.operations.filter(one => one.status === 'info' && !operations.includes(one))
+      const others = history.operations.filter(op => op.status === 'info' && !operations.includes(op))
       expect(fine(model, [...operations, ...others], from), `seed ${seed}`).toBe(false)
     }
   })
@@ -117,25 +117,25 @@ describe.each(['register', 'cas-register', 'kv'])('a %s whose updates return the
 test.each(Object.keys(models).filter(type => type !== 'cas-register'))(
   '%s: adds only the failed operations that are needed to explain the witness',
   type => {
-    let shown = 0
+    let reportedCount = 0
     for (const seed of SEEDS) {
       const real = randomHistory(type, seed)
       const history = {
         ...real,
-        operations: real.operations.map((one): Operation =>
-          one.id === seed % 3 && one.status === 'ok' ? { ...one, status: 'fail', result: undefined } : one,
+        operations: real.operations.map((op): Operation =>
+          op.id === seed % 3 && op.status === 'ok' ? { ...op, status: 'fail', result: undefined } : op,
         ),
       }
-      const judged = checkHistory(history, 'linearizable', budget)
-      if (judged.verdict !== 'violated') continue
-      const { operations, from } = withFailedOperations(judged.witness, history)
+      const result = checkHistory(history, 'linearizable', budget)
+      if (result.verdict !== 'violated') continue
+      const { operations, from } = withFailedOperations(result.witness, history)
       const failed = operations.filter(({ status }) => status === 'fail')
-      const explains = (some: readonly Operation[]): boolean =>
-        hasOrder(modelOf(history), [...operations, ...some.map(toIndeterminate)], from, realTimeOrder)
+      const explains = (subset: readonly Operation[]): boolean =>
+        hasOrder(modelOf(history), [...operations, ...subset.map(toIndeterminate)], from, realTimeOrder)
       expect(explains(failed), `seed ${seed}`).toBe(failed.length > 0)
-      for (const at of failed.keys()) expect(explains(failed.toSpliced(at, 1)), `seed ${seed}`).toBe(false)
-      shown += failed.length
+      for (const index of failed.keys()) expect(explains(failed.toSpliced(index, 1)), `seed ${seed}`).toBe(false)
+      reportedCount += failed.length
     }
-    expect(shown).toBeGreaterThan(COUNT / 50)
+    expect(reportedCount).toBeGreaterThan(COUNT / 50)
   },
 )

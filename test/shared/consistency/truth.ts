@@ -17,60 +17,56 @@ const text = (value: Json | undefined): string => JSON.stringify(value ?? null)
 const endOf = ({ status, ret }: Operation): number => (status === 'ok' ? ret! : Infinity)
 const pairOf = ({ arg }: Operation): readonly [Json, Json] => arg as readonly [Json, Json]
 /** Returns the JSON text of the value that the operation may have written, or null. */
-const leftBy = (one: Operation): string | null =>
-  one.f === 'write' || one.f === 'put'
-    ? text(one.arg)
-    : one.f === 'cas' && one.result !== false && text(pairOf(one)[0]) !== text(pairOf(one)[1])
-      ? text(pairOf(one)[1])
+const writtenBy = (op: Operation): string | null =>
+  op.f === 'write' || op.f === 'put'
+    ? text(op.arg)
+    : op.f === 'cas' && op.result !== false && text(pairOf(op)[0]) !== text(pairOf(op)[1])
+      ? text(pairOf(op)[1])
       : null
-const foundBy = (one: Operation): string => text(one.f === 'cas' ? pairOf(one)[0] : one.result)
-const heldAfter = (one: Operation): string => leftBy(one) ?? foundBy(one)
-const times = (phrase: string): number =>
+const observedBy = (op: Operation): string => text(op.f === 'cas' ? pairOf(op)[0] : op.result)
+const heldAfter = (op: Operation): string => writtenBy(op) ?? observedBy(op)
+const parseCount = (phrase: string): number =>
   phrase === 'once' || phrase === 'one' ? 1 : phrase === 'twice' ? 2 : Number.parseInt(phrase, 10)
-const riseOf = ({ f, arg }: Operation): number =>
+const counterDelta = ({ f, arg }: Operation): number =>
   f === 'read' ? 0 : f === 'increment' ? Number(arg ?? 1) : -Number(arg ?? 1)
 
 /** Returns the completed operations that match a clause such as `client 3 read 4`. */
-function meant({ operations }: SentenceContext, clause: string): readonly Operation[] {
-  const describe = (one: Operation): string => {
-    switch (one.f) {
+function matchClause({ operations }: SentenceContext, clause: string): readonly Operation[] {
+  const describe = (op: Operation): string => {
+    switch (op.f) {
       case 'read':
-        return `read ${text(one.result)}`
+        return `read ${text(op.result)}`
       case 'get':
-        return `got ${text(one.result)}`
+        return `got ${text(op.result)}`
       case 'write':
-        return `wrote ${text(one.arg)}`
+        return `wrote ${text(op.arg)}`
       case 'put':
-        return `put ${text(one.arg)}`
+        return `put ${text(op.arg)}`
       case 'cas':
-        return `${one.result === true ? 'did' : 'was refused'} a compare-and-set from ${text(pairOf(one)[0])} to ${text(pairOf(one)[1])}`
+        return `${op.result === true ? 'did' : 'was refused'} a compare-and-set from ${text(pairOf(op)[0])} to ${text(pairOf(op)[1])}`
       case 'acquire':
       case 'release':
-        return `${one.f}d the lock${one.arg === null || one.arg === one.client ? '' : ` for ${text(one.arg)}`}`
+        return `${op.f}d the lock${op.arg === null || op.arg === op.client ? '' : ` for ${text(op.arg)}`}`
       default:
-        return one.f === 'dequeue'
-          ? one.result === null
-            ? 'found the queue empty'
-            : `dequeued ${text(one.result)}`
-          : ''
+        return op.f === 'dequeue' ? (op.result === null ? 'found the queue empty' : `dequeued ${text(op.result)}`) : ''
     }
   }
   return operations.filter(
-    one => one.status === 'ok' && clause.toLowerCase() === `client ${one.client} ${describe(one)}`.toLowerCase(),
+    op => op.status === 'ok' && clause.toLowerCase() === `client ${op.client} ${describe(op)}`.toLowerCase(),
   )
 }
 
 /** Returns the completed operations that match a phrase such as `client 3's write of 4`. */
-const named = ({ operations }: SentenceContext, phrase: string): readonly Operation[] =>
+const matchNounPhrase = ({ operations }: SentenceContext, phrase: string): readonly Operation[] =>
   operations.filter(
-    one =>
-      one.status === 'ok' &&
+    op =>
+      op.status === 'ok' &&
       phrase.toLowerCase() ===
-        `client ${one.client}'s ${one.f === 'cas' ? `compare-and-set to ${text(pairOf(one)[1])}` : `${one.f} of ${text(one.arg)}`}`.toLowerCase(),
+        `client ${op.client}'s ${op.f === 'cas' ? `compare-and-set to ${text(pairOf(op)[1])}` : `${op.f} of ${text(op.arg)}`}`.toLowerCase(),
   )
 
 const writersOf = ({ operations }: SentenceContext, value: string): readonly Operation[] =>
-  operations.filter(one => leftBy(one) === value)
+  operations.filter(op => writtenBy(op) === value)
 
 /** Returns whether the register can hold `value` at `until`, if it held one of `start` when `first` took effect. */
 function canHold(
@@ -86,12 +82,12 @@ function canHold(
   const since = (held: string): number => earliest.get(held) ?? Infinity
   for (let changed = true; changed;) {
     changed = false
-    for (const one of operations) {
-      const left = leftBy(one)
-      if (left === null || one === first || one === until || endOf(one) < first.call || one.call > until.ret!) continue
-      const at = one.f === 'cas' ? Math.max(one.call, since(foundBy(one))) : one.call
-      if (at > endOf(one) || at >= since(left)) continue
-      earliest.set(left, at)
+    for (const op of operations) {
+      const written = writtenBy(op)
+      if (written === null || op === first || op === until || endOf(op) < first.call || op.call > until.ret!) continue
+      const position = op.f === 'cas' ? Math.max(op.call, since(observedBy(op))) : op.call
+      if (position > endOf(op) || position >= since(written)) continue
+      earliest.set(written, position)
       changed = true
     }
   }
@@ -101,19 +97,19 @@ function canHold(
 /** Returns the writer of `value` that ends last, among those called before `until` returned. */
 const lastWriter = (context: SentenceContext, value: string, until: Operation): Operation | undefined =>
   writersOf(context, value)
-    .filter(one => one !== until && one.call < until.ret!)
+    .filter(op => op !== until && op.call < until.ret!)
     .toSorted((a, b) => endOf(a) - endOf(b))
     .at(-1)
 
-function canMake(wanted: string, operations: readonly Operation[], start: Json): boolean {
-  const made = new Set<string>()
+function canBuild(wanted: string, operations: readonly Operation[], start: Json): boolean {
+  const built = new Set<string>()
   const open = [String(start), ...operations.filter(({ f }) => f === 'put').map(({ arg }) => String(arg))]
   for (let now = open.pop(); now !== undefined; now = open.pop()) {
-    if (made.has(now) || !wanted.startsWith(now)) continue
-    made.add(now)
+    if (built.has(now) || !wanted.startsWith(now)) continue
+    built.add(now)
     for (const { f, arg } of operations) if (f === 'append') open.push(now + String(arg))
   }
-  return made.has(wanted)
+  return built.has(wanted)
 }
 
 /** Returns whether a put between `first` and `get` can explain the result of `get`. */
@@ -127,7 +123,7 @@ const putExplains = ({ operations }: SentenceContext, first: Operation, get: Ope
   )
 
 /** Returns the bounds of a counter at `read`, if it held `start` when `first` took effect. */
-function reach(
+function counterBounds(
   { operations }: SentenceContext,
   start: number,
   first: Operation | null,
@@ -135,10 +131,10 @@ function reach(
 ): readonly [min: number, max: number] {
   let min = start
   let max = start
-  for (const one of operations) {
-    if (one.call > read.ret! || (first !== null && endOf(one) < first.call)) continue
-    const by = riseOf(one)
-    const must = endOf(one) < read.call && (first === null || one.call > first.ret!)
+  for (const op of operations) {
+    if (op.call > read.ret! || (first !== null && endOf(op) < first.call)) continue
+    const by = counterDelta(op)
+    const must = endOf(op) < read.call && (first === null || op.call > first.ret!)
     min += must ? by : Math.min(0, by)
     max += must ? by : Math.max(0, by)
   }
@@ -146,50 +142,53 @@ function reach(
 }
 
 /** Returns the history's `f` operations that appear as completed in the witness. */
-const shown = ({ operations, witness }: SentenceContext, f: string): readonly Operation[] =>
-  operations.filter(one => one.f === f && witness.operations.some(({ id, status }) => id === one.id && status === 'ok'))
+const witnessOps = ({ operations, witness }: SentenceContext, f: string): readonly Operation[] =>
+  operations.filter(op => op.f === f && witness.operations.some(({ id, status }) => id === op.id && status === 'ok'))
 
 type MatchGroups = readonly string[]
-const pairs = (
+const somePair = (
   first: readonly Operation[],
   second: readonly Operation[],
-  hold: (a: Operation, b: Operation) => boolean,
-): boolean => first.some(a => second.some(b => a !== b && hold(a, b)))
-const inTurn = (
+  predicate: (a: Operation, b: Operation) => boolean,
+): boolean => first.some(a => second.some(b => a !== b && predicate(a, b)))
+const someOrderedPair = (
   first: readonly Operation[],
   second: readonly Operation[],
-  hold: (a: Operation, b: Operation) => boolean,
-): boolean => pairs(first, second, (a, b) => a.ret! < b.call && hold(a, b))
-const lastBy = (client: string | undefined, last: Operation | undefined, hold: (last: Operation) => boolean): boolean =>
-  last !== undefined && String(last.client) === client && hold(last)
+  predicate: (a: Operation, b: Operation) => boolean,
+): boolean => somePair(first, second, (a, b) => a.ret! < b.call && predicate(a, b))
+const lastBy = (
+  client: string | undefined,
+  last: Operation | undefined,
+  predicate: (last: Operation) => boolean,
+): boolean => last !== undefined && String(last.client) === client && predicate(last)
 
-function turns(
+function someChain(
   chain: readonly (readonly Operation[])[],
-  hold: (first: Operation, last: Operation) => boolean,
+  predicate: (first: Operation, last: Operation) => boolean,
 ): boolean {
-  const go = (at: number, first: Operation | null, last: Operation | null): boolean =>
-    at === chain.length
-      ? hold(first!, last!)
-      : chain[at]!.some(one => (last === null || last.ret! < one.call) && go(at + 1, first ?? one, one))
+  const go = (position: number, first: Operation | null, last: Operation | null): boolean =>
+    position === chain.length
+      ? predicate(first!, last!)
+      : chain[position]!.some(op => (last === null || last.ret! < op.call) && go(position + 1, first ?? op, op))
   return go(0, null, null)
 }
 
-function leftOver(context: SentenceContext, one: Operation, groups: MatchGroups): boolean {
+function hasSurplus(context: SentenceContext, op: Operation, groups: MatchGroups): boolean {
   const { operations } = context
-  const items = shown(context, 'enqueue')
+  const items = witnessOps(context, 'enqueue')
   const [, , , value, max] = groups
   const takers = operations.filter(
     other =>
-      other !== one &&
+      other !== op &&
       other.f === 'dequeue' &&
-      other.call < one.ret! &&
+      other.call < op.ret! &&
       (other.result === undefined || items.some(({ arg }) => text(arg) === text(other.result))),
   )
   const later = operations.filter(({ f, arg }) => f === 'enqueue' && text(arg) === value)
   return (
     items.length > takers.length &&
-    takers.length <= (max === undefined ? 0 : times(max)) &&
-    items.every(({ ret }) => (value === undefined ? ret! < one.call : later.every(({ call }) => ret! < call)))
+    takers.length <= (max === undefined ? 0 : parseCount(max)) &&
+    items.every(({ ret }) => (value === undefined ? ret! < op.call : later.every(({ call }) => ret! < call)))
   )
 }
 
@@ -207,87 +206,87 @@ const addsOf = ({ operations }: SentenceContext, v: string): readonly Operation[
 const SET = '(client \\d+ read the set [^,]*)'
 const V = '(null|-?\\d+|"[^"]*"|\\[[^\\]]*\\])'
 const T = '(once|twice|\\d+ times)'
-const readings: readonly (readonly [
+const sentenceRules: readonly (readonly [
   pattern: string,
   holds: (context: SentenceContext, groups: MatchGroups) => boolean,
 ])[] = [
   [
     `(.*), but nobody had written ${V}`,
     (context, [, a, v]) =>
-      meant(context, a!).some(
-        read => text(context.init) !== v && writersOf(context, v!).every(one => one === read || one.call > read.ret!),
+      matchClause(context, a!).some(
+        read => text(context.init) !== v && writersOf(context, v!).every(op => op === read || op.call > read.ret!),
       ),
   ],
   [
     `(.*) before anybody began to write ${V}: the first to do so was client (\\d+)`,
     (context, [, a, v, client]) =>
-      meant(context, a!).some(
+      matchClause(context, a!).some(
         read =>
           text(context.init) !== v &&
-          writersOf(context, v!).every(one => one === read || one.call > read.ret!) &&
+          writersOf(context, v!).every(op => op === read || op.call > read.ret!) &&
           String(writersOf(context, v!).toSorted((x, y) => x.call - y.call)[0]?.client) === client,
       ),
   ],
   [
     `(.*), but (client.*) was over by then, and nobody can have written ${V} after it`,
     (context, [, b, a, v]) =>
-      inTurn(
-        named(context, a!),
-        meant(context, b!),
+      someOrderedPair(
+        matchNounPhrase(context, a!),
+        matchClause(context, b!),
         (write, read) => !canHold(context, v!, [heldAfter(write)], write, read),
       ),
   ],
   [
     `(.*), but (client.*) was over by then, and ${V} had last been written before it, by client (\\d+)`,
     (context, [, b, a, v, client]) =>
-      inTurn(named(context, a!), meant(context, b!), (write, read) =>
+      someOrderedPair(matchNounPhrase(context, a!), matchClause(context, b!), (write, read) =>
         lastBy(client, lastWriter(context, v!, read), last => endOf(last) < write.call),
       ),
   ],
   [
     `(.*), so it did not hold ${V}; and after that (.*), but nobody can have written ${V} between`,
     (context, [, a, v, b]) =>
-      inTurn(
-        meant(context, a!),
-        meant(context, b!),
-        (refused, met) =>
+      someOrderedPair(
+        matchClause(context, a!),
+        matchClause(context, b!),
+        (refused, observer) =>
           !canHold(
             context,
             v!,
             [
               text(context.init),
-              ...context.operations.flatMap(one => (one.call < refused.ret! ? (leftBy(one) ?? []) : [])),
+              ...context.operations.flatMap(op => (op.call < refused.ret! ? (writtenBy(op) ?? []) : [])),
             ].filter(state => state !== v),
             refused,
-            met,
+            observer,
           ),
       ),
   ],
   [
     `(.*), and after that (.*), but nobody can have written ${V} between`,
     (context, [, a, b, v]) =>
-      inTurn(
-        meant(context, a!),
-        meant(context, b!),
+      someOrderedPair(
+        matchClause(context, a!),
+        matchClause(context, b!),
         (first, last) => !canHold(context, v!, [heldAfter(first)], first, last),
       ),
   ],
   [
     `(.*), and after that (.*), but ${V} had last been written before client \\d+ asked, by client (\\d+)`,
     (context, [, a, b, v, client]) =>
-      inTurn(meant(context, a!), meant(context, b!), (first, read) =>
+      someOrderedPair(matchClause(context, a!), matchClause(context, b!), (first, read) =>
         lastBy(client, lastWriter(context, v!, read), last => endOf(last) < first.call),
       ),
   ],
   [
     `(.*), and after that (.*), but ${V} had last been written before anybody began to write ${V}, by client (\\d+)`,
     (context, [, a, b, v, newer, client]) =>
-      inTurn(meant(context, a!), meant(context, b!), (first, read) =>
+      someOrderedPair(matchClause(context, a!), matchClause(context, b!), (first, read) =>
         lastBy(
           client,
           lastWriter(context, v!, read),
           last =>
-            foundBy(first) === newer &&
+            observedBy(first) === newer &&
             text(context.init) !== newer &&
             writersOf(context, newer!).every(({ call }) => endOf(last) < call),
         ),
@@ -296,43 +295,43 @@ const readings: readonly (readonly [
   [
     `(.*), but nobody can have written ${V} in that time`,
     (context, [, a, v]) =>
-      turns(
-        a!.split(', then ').map(clause => meant(context, clause)),
-        (first, last) => writersOf(context, v!).every(one => one.call > last.ret! || endOf(one) < first.call),
+      someChain(
+        a!.split(', then ').map(clause => matchClause(context, clause)),
+        (first, last) => writersOf(context, v!).every(op => op.call > last.ret! || endOf(op) < first.call),
       ),
   ],
   [
     `(.*), but ${V} can have been written only ${T} (by then|in that time)`,
-    (context, [, a, v, many, when]) =>
-      turns(
-        a!.split(', then ').map(clause => meant(context, clause)),
+    (context, [, a, v, countText, when]) =>
+      someChain(
+        a!.split(', then ').map(clause => matchClause(context, clause)),
         (first, last) =>
-          writersOf(context, v!).filter(one => one.call < last.ret! && (when === 'by then' || endOf(one) > first.call))
-            .length <= times(many!),
+          writersOf(context, v!).filter(op => op.call < last.ret! && (when === 'by then' || endOf(op) > first.call))
+            .length <= parseCount(countText!),
       ),
   ],
   [
     `(.*) and (client .*), but whichever came first, nobody can then have written what the other found`,
     (context, [, a, b]) =>
-      pairs(
-        meant(context, a!),
-        meant(context, b!),
-        (one, other) =>
-          (other.ret! < one.call || !canHold(context, foundBy(other), [heldAfter(one)], one, other)) &&
-          (one.ret! < other.call || !canHold(context, foundBy(one), [heldAfter(other)], other, one)),
+      somePair(
+        matchClause(context, a!),
+        matchClause(context, b!),
+        (op, other) =>
+          (other.ret! < op.call || !canHold(context, observedBy(other), [heldAfter(op)], op, other)) &&
+          (op.ret! < other.call || !canHold(context, observedBy(op), [heldAfter(other)], other, op)),
       ),
   ],
   [
     `(\\d+) compare-and-sets from ${V} were done, by .*, but (?:nobody can have written ${V}|${V} was written only ${T}) (between|by then)`,
-    (context, [, many, v, , , written, when]) => {
-      const taking = shown(context, 'cas').filter(one => one.result === true && foundBy(one) === v)
+    (context, [, countText, v, , , written, when]) => {
+      const taking = witnessOps(context, 'cas').filter(op => op.result === true && observedBy(op) === v)
       const end = Math.max(...taking.map(endOf))
-      const came = writersOf(context, v!).filter(
-        one => one.call < end && (when === 'by then' || !taking.every(({ call }) => endOf(one) < call)),
+      const writeCount = writersOf(context, v!).filter(
+        op => op.call < end && (when === 'by then' || !taking.every(({ call }) => endOf(op) < call)),
       ).length
       return (
-        taking.length === Number(many) &&
-        came <= (written === undefined ? 0 : times(written)) &&
+        taking.length === Number(countText) &&
+        writeCount <= (written === undefined ? 0 : parseCount(written)) &&
         (when === 'between' || text(context.init) !== v)
       )
     },
@@ -340,36 +339,36 @@ const readings: readonly (readonly [
   [
     `(.*), though it held ${V}, the value at the start, all the time`,
     (context, [, a, v]) =>
-      meant(context, a!).some(
+      matchClause(context, a!).some(
         refused =>
           text(context.init) === v &&
-          context.operations.every(one => leftBy(one) === null || leftBy(one) === v || one.call > refused.ret!),
+          context.operations.every(op => writtenBy(op) === null || writtenBy(op) === v || op.call > refused.ret!),
       ),
   ],
   [
     `(.*), and after that (.*), though it held ${V} all the time: nobody can have changed it between`,
     (context, [, a, b, v]) =>
-      inTurn(
-        meant(context, a!),
-        meant(context, b!),
+      someOrderedPair(
+        matchClause(context, a!),
+        matchClause(context, b!),
         (first, refused) =>
           heldAfter(first) === v &&
           context.operations.every(
-            one =>
-              one === first ||
-              leftBy(one) === null ||
-              leftBy(one) === v ||
-              one.call > refused.ret! ||
-              endOf(one) < first.call,
+            op =>
+              op === first ||
+              writtenBy(op) === null ||
+              writtenBy(op) === v ||
+              op.call > refused.ret! ||
+              endOf(op) < first.call,
           ),
       ),
   ],
   [
     '(.*), but what had been put and appended by then cannot make that text',
     (context, [, a]) =>
-      meant(context, a!).some(
+      matchClause(context, a!).some(
         get =>
-          !canMake(
+          !canBuild(
             String(get.result),
             context.operations.filter(({ call }) => call < get.ret!),
             context.init,
@@ -379,13 +378,13 @@ const readings: readonly (readonly [
   [
     `(.*) before client (\\d+) began to (put|append) ${V}, without which there is no such text`,
     (context, [, a, client, f, v]) =>
-      meant(context, a!).some(get => {
-        const later = context.operations.filter(one => one.f === f && text(one.arg) === v && one.call > get.ret!)
+      matchClause(context, a!).some(get => {
+        const later = context.operations.filter(op => op.f === f && text(op.arg) === v && op.call > get.ret!)
         return (
-          later.some(one => String(one.client) === client) &&
-          !canMake(
+          later.some(op => String(op.client) === client) &&
+          !canBuild(
             String(get.result),
-            context.operations.filter(one => !later.includes(one)),
+            context.operations.filter(op => !later.includes(op)),
             context.init,
           )
         )
@@ -394,91 +393,90 @@ const readings: readonly (readonly [
   [
     `(.*) was over before client (\\d+) asked for the text, but the answer ${V} lacks it, and no put between explains that`,
     (context, [, a, client, v]) =>
-      inTurn(
-        named(context, a!),
-        meant(context, `client ${client} got ${v}`),
+      someOrderedPair(
+        matchNounPhrase(context, a!),
+        matchClause(context, `client ${client} got ${v}`),
         (append, get) => !String(get.result).includes(String(append.arg)) && !putExplains(context, append, get),
       ),
   ],
   [
     '(.*), and after that (.*), which does not begin with the earlier text, and no put between explains that',
     (context, [, a, b]) =>
-      inTurn(
-        meant(context, a!),
-        meant(context, b!),
+      someOrderedPair(
+        matchClause(context, a!),
+        matchClause(context, b!),
         (first, get) => !String(get.result).startsWith(String(first.result)) && !putExplains(context, first, get),
       ),
   ],
   [
     '(.*) and (client .*): neither is the beginning of the other, and no put between explains that',
     (context, [, a, b]) =>
-      pairs(
-        meant(context, a!),
-        meant(context, b!),
-        (one, other) => !putExplains(context, one, other) && !putExplains(context, other, one),
+      somePair(
+        matchClause(context, a!),
+        matchClause(context, b!),
+        (op, other) => !putExplains(context, op, other) && !putExplains(context, other, op),
       ),
   ],
   [
     '(.*) and (client .*), which goes on from there, but nobody can have appended the rest between, and no put between explains it',
     (context, [, a, b]) =>
-      pairs(
-        meant(context, a!),
-        meant(context, b!),
-        (one, get) =>
-          !putExplains(context, one, get) &&
-          !putExplains(context, get, one) &&
-          !canMake(
+      somePair(
+        matchClause(context, a!),
+        matchClause(context, b!),
+        (op, get) =>
+          !putExplains(context, op, get) &&
+          !putExplains(context, get, op) &&
+          !canBuild(
             String(get.result),
             context.operations.filter(
-              append => append.f === 'append' && append.call < get.ret! && endOf(append) > one.call,
+              append => append.f === 'append' && append.call < get.ret! && endOf(append) > op.call,
             ),
-            one.result!,
+            op.result!,
           ),
       ),
   ],
   [
     '(.*), and after that client (\\d+) (?:acquir|releas)ed it (?:too|again), but nobody can have (releas|acquir)ed it between',
     (context, [, a, client, other]) =>
-      inTurn(
-        meant(context, a!),
-        context.operations.filter(one => String(one.client) === client && one.status === 'ok' && one.f !== `${other}e`),
+      someOrderedPair(
+        matchClause(context, a!),
+        context.operations.filter(op => String(op.client) === client && op.status === 'ok' && op.f !== `${other}e`),
         (first, last) =>
-          context.operations.every(one => one.f !== `${other}e` || one.call > last.ret! || endOf(one) < first.call),
+          context.operations.every(op => op.f !== `${other}e` || op.call > last.ret! || endOf(op) < first.call),
       ),
   ],
   [
     '.* (?:both|twice) (?:acquir|releas)ed the lock, but nobody can have (releas|acquir)ed it between',
     (context, [, other]) => {
-      const both = shown(context, other === 'releas' ? 'acquire' : 'release')
+      const both = witnessOps(context, other === 'releas' ? 'acquire' : 'release')
       const begin = Math.min(...both.map(({ call }) => call))
       const end = Math.max(...both.map(endOf))
       return (
-        both.length === 2 &&
-        context.operations.every(one => one.f !== `${other}e` || one.call > end || endOf(one) < begin)
+        both.length === 2 && context.operations.every(op => op.f !== `${other}e` || op.call > end || endOf(op) < begin)
       )
     },
   ],
   [
     '(.*), but it was (locked|free) at the start and nobody had (releas|acquir)ed it yet',
     (context, [, a, state, other]) =>
-      meant(context, a!).some(
-        one =>
+      matchClause(context, a!).some(
+        op =>
           context.init === (state === 'locked') &&
-          context.operations.every(({ f, call }) => f !== `${other}e` || call > one.ret!),
+          context.operations.every(({ f, call }) => f !== `${other}e` || call > op.ret!),
       ),
   ],
   [
     `The lock was (?:(locked|free) at the start and )?(acquir|releas)ed ${T}, by .*, but (?:nobody can have (?:acquir|releas)ed it|can have been (?:acquir|releas)ed only ${T}) (by then|between)`,
-    (context, [, state, f, many, max, when]) => {
-      const done = shown(context, `${f}e`)
+    (context, [, state, f, countText, max, when]) => {
+      const done = witnessOps(context, `${f}e`)
       const begin = Math.min(...done.map(({ call }) => call))
       const end = Math.max(...done.map(endOf))
-      const back = context.operations.filter(
-        one => one.f !== `${f}e` && one.call < end && (when === 'by then' || endOf(one) > begin),
+      const oppositeCount = context.operations.filter(
+        op => op.f !== `${f}e` && op.call < end && (when === 'by then' || endOf(op) > begin),
       ).length
       return (
-        done.length === times(many!) &&
-        back <= (max === undefined ? 0 : times(max)) &&
+        done.length === parseCount(countText!) &&
+        oppositeCount <= (max === undefined ? 0 : parseCount(max)) &&
         (state === undefined || context.init === (state === 'locked'))
       )
     },
@@ -486,8 +484,8 @@ const readings: readonly (readonly [
   [
     '(client \\d+ read -?\\d+), but .*, it can have been no (less|more) than (-?\\d+)',
     (context, [, a, side, bound]) =>
-      meant(context, a!).some(read => {
-        const [min, max] = reach(context, Number(context.init), null, read)
+      matchClause(context, a!).some(read => {
+        const [min, max] = counterBounds(context, Number(context.init), null, read)
         return side === 'less'
           ? min >= Number(bound) && Number(read.result) < Number(bound)
           : max <= Number(bound) && Number(read.result) > Number(bound)
@@ -496,22 +494,22 @@ const readings: readonly (readonly [
   [
     '(client \\d+ read -?\\d+), and after that (client \\d+ read -?\\d+), but .*, it can have been no (less|more) than (-?\\d+)',
     (context, [, a, b, side, bound]) =>
-      inTurn(meant(context, a!), meant(context, b!), (first, read) => {
-        const [min, max] = reach(context, Number(first.result), first, read)
+      someOrderedPair(matchClause(context, a!), matchClause(context, b!), (first, read) => {
+        const [min, max] = counterBounds(context, Number(first.result), first, read)
         return side === 'less' ? min >= Number(bound) : max <= Number(bound)
       }),
   ],
   [
     `(.*), but nobody had enqueued ${V}`,
     (context, [, a, v]) =>
-      meant(context, a!).some(taken =>
+      matchClause(context, a!).some(taken =>
         context.operations.every(({ f, arg, call }) => f !== 'enqueue' || text(arg) !== v || call > taken.ret!),
       ),
   ],
   [
     '(.*) before anybody began to enqueue it: the first to do so was client (\\d+)',
     (context, [, a, client]) =>
-      meant(context, a!).some(taken => {
+      matchClause(context, a!).some(taken => {
         const all = context.operations
           .filter(({ f, arg }) => f === 'enqueue' && text(arg) === text(taken.result))
           .toSorted((x, y) => x.call - y.call)
@@ -520,43 +518,43 @@ const readings: readonly (readonly [
   ],
   [
     `${V} was dequeued ${T}, by .*, but was in the queue only ${T} by then`,
-    (context, [, v, many, max]) => {
-      const taking = shown(context, 'dequeue').filter(({ result }) => text(result) === v)
+    (context, [, v, countText, max]) => {
+      const taking = witnessOps(context, 'dequeue').filter(({ result }) => text(result) === v)
       const end = Math.max(...taking.map(endOf))
       const waited = (context.init as readonly Json[]).filter(value => text(value) === v).length
       return (
-        taking.length === times(many!) &&
+        taking.length === parseCount(countText!) &&
         waited +
           context.operations.filter(({ f, arg, call }) => f === 'enqueue' && text(arg) === v && call < end).length <=
-          times(max!)
+          parseCount(max!)
       )
     },
   ],
   [
     `(.*), but (client.*|\\d+ enqueues, .*) (?:was|were) over (?:by then|before anybody began to enqueue ${V}), and (?:nobody had taken .* out|at most (one|\\d+) of them can have been taken out)`,
-    (context, groups) => meant(context, groups[1]!).some(one => leftOver(context, one, groups)),
+    (context, groups) => matchClause(context, groups[1]!).some(op => hasSurplus(context, op, groups)),
   ],
   [
     '(.*), and after that (.*), but (?:client )?(\\d+) (?:still held it|held it no more)',
     (context, [, a, b, owner]) =>
-      inTurn(
-        meant(context, a!),
-        meant(context, b!),
+      someOrderedPair(
+        matchClause(context, a!),
+        matchClause(context, b!),
         (first, last) =>
           text(first.arg) === owner &&
           context.operations.every(
-            one => one.f === first.f || one.arg !== first.arg || one.call > last.ret! || endOf(one) < first.call,
+            op => op.f === first.f || op.arg !== first.arg || op.call > last.ret! || endOf(op) < first.call,
           ),
       ),
   ],
   [
     '(.*), but (?:client )?(\\d+) did not hold it',
     (context, [, a, owner]) =>
-      meant(context, a!).some(release => {
+      matchClause(context, a!).some(release => {
         const own = context.operations.filter(({ arg }) => text(arg) === owner)
         return (
           own.filter(({ f, call }) => f === 'acquire' && call < release.ret!).length <=
-          own.filter(one => one.f === 'release' && endOf(one) < release.call).length
+          own.filter(op => op.f === 'release' && endOf(op) < release.call).length
         )
       }),
   ],
@@ -567,21 +565,26 @@ const readings: readonly (readonly [
   [
     `(client \\d+ read the set with ${V}) before anybody began to add it: the first to do so was client (\\d+)`,
     (context, [, a, v, client]) =>
-      inTurn(setReads(context, a!), addsOf(context, v!).slice(0, 1), (_, add) => String(add.client) === client),
+      someOrderedPair(
+        setReads(context, a!),
+        addsOf(context, v!).slice(0, 1),
+        (_, add) => String(add.client) === client,
+      ),
   ],
   [
     `${SET}, but (.*) was over by then`,
-    (context, [, b, a]) => inTurn(named(context, a!), setReads(context, b!), () => true),
+    (context, [, b, a]) => someOrderedPair(matchNounPhrase(context, a!), setReads(context, b!), () => true),
   ],
   [
     `${SET}, and (after that )?${SET}, but the set only grows`,
     (context, [, a, after, b]) =>
-      (after === undefined ? pairs : inTurn)(setReads(context, a!), setReads(context, b!), () => true),
+      (after === undefined ? somePair : someOrderedPair)(setReads(context, a!), setReads(context, b!), () => true),
   ],
   [
     `${SET}, but (.*) was over before anybody began to add ${V}`,
     (context, [, b, a, v]) =>
-      setReads(context, b!).length > 0 && inTurn(named(context, a!), addsOf(context, v!).slice(0, 1), () => true),
+      setReads(context, b!).length > 0 &&
+      someOrderedPair(matchNounPhrase(context, a!), addsOf(context, v!).slice(0, 1), () => true),
   ],
 ]
 
@@ -589,9 +592,9 @@ const readings: readonly (readonly [
  * Returns whether the witness's sentence is true of the history, or null if it matches no known pattern. Ignores failed
  * operations.
  */
-export function isTrue(witness: Witness, init: Json, operations: readonly Operation[]): boolean | null {
+export function isSentenceTrue(witness: Witness, init: Json, operations: readonly Operation[]): boolean | null {
   const context: SentenceContext = { operations: operations.filter(({ status }) => status !== 'fail'), init, witness }
-  const readable = readings.flatMap(([pattern, holds]) => {
+  const readable = sentenceRules.flatMap(([pattern, holds]) => {
     const groups = new RegExp(`^${pattern}\\.$`, 'i').exec(witness.sentence)
     return groups === null ? [] : [{ groups, holds }]
   })

@@ -9,26 +9,26 @@ import { inSpanish } from '../missions/in-spanish.ts'
 import { FACT_KINDS } from '#shared/sim/model/facts.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { englishIn, putIn } from '../../english.ts'
-import { samplesOfActions, samplesOfFaults } from './refusals.ts'
+import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
+import { actionRefusalSamples, faultRefusalSamples } from './refusals.ts'
 import { INTERCEPT_MODES } from '#shared/sim/model/inputs.ts'
 
 /** Returns the mission without its own descriptions, so that only the generic text is used. */
-function general(mission: Mission): Mission {
-  const { describeFact: _own, describeOperation: _too, ...rest } = mission
+function withGenericText(mission: Mission): Mission {
+  const { describeFact: _describeFact, describeOperation: _describeOperation, ...rest } = mission
   return { ...rest, describeReply: () => 'x 7' }
 }
-const english = general(scenarios['election']!)
-const spanish = general(inSpanish['election']!)
+const english = withGenericText(scenarios['election']!)
+const spanish = withGenericText(inSpanish['election']!)
 
-type Own<K extends FactKind> = K extends FactKind
+type OwnFields<K extends FactKind> = K extends FactKind
   ? Omit<FactOf<K>, 'kind' | 'n' | 'atMs' | 'before' | 'because' | 'node'> & {
       node?: string | null
       because?: number[]
     }
   : never
 const request = { request: 'r', customer: 2, operation: { kind: 'x', parcel: 1004 }, deadlineAtMs: 9 }
-const mail = { message: 'm', from: 'C', to: 'D', copy: 0 }
+const packet = { message: 'm', from: 'C', to: 'D', copy: 0 }
 const act = { action: { kind: 'x' }, message: null, request: null, rule: null }
 const lossy = { fault: 'f', type: 'loss', nodes: [], links: [], params: { from: ['B'], to: ['C', 'D'], share: 35 } }
 
@@ -46,13 +46,13 @@ const samples = {
     { message: 'm', from: 'C', body: { kind: 'BEAT' }, letter: 1, copy: 0 },
     { message: 'm', from: 'C', body: { kind: 'BEAT' }, letter: 1, copy: 1 },
   ],
-  lost: (['loss', 'cut', 'crashed', 'corrupted', 'rate', 'overflow'] as const).map(reason => ({ ...mail, reason })),
-  held: (['hold', 'rate', 'overtaken'] as const).map(why => ({ ...mail, why })),
-  released: [{ ...mail, inMs: 5 }],
-  caught: INTERCEPT_MODES.map(how => ({ ...mail, how, inMs: 5 })),
+  lost: (['loss', 'cut', 'crashed', 'corrupted', 'rate', 'overflow'] as const).map(reason => ({ ...packet, reason })),
+  held: (['hold', 'rate', 'overtaken'] as const).map(why => ({ ...packet, why })),
+  released: [{ ...packet, inMs: 5 }],
+  caught: INTERCEPT_MODES.map(how => ({ ...packet, how, inMs: 5 })),
   acted: [act],
   chosen: [{ by: 'C', values: { x: 3, y: 2 } }],
-  refused: samplesOfActions.map(reason => ({ action: { kind: 'x' }, reason })),
+  refused: actionRefusalSamples.map(reason => ({ action: { kind: 'x' }, reason })),
   stored: [{ disk: {} }],
   timer: [{ name: 'x', dueMs: 1 }],
   replied: [{ request: 'r', customer: 2, local: 1, reply: { kind: 'x' }, tookMs: 3_200 }],
@@ -87,7 +87,7 @@ const samples = {
     { ...lossy, phase: 1 },
     { ...lossy, phase: 2 },
   ],
-  'fault-refused': samplesOfFaults.map(reason => ({ fault: 'f', reason })),
+  'fault-refused': faultRefusalSamples.map(reason => ({ fault: 'f', reason })),
   'seat-changed': [{ playedBy: 'bot' }, { playedBy: 'student' }],
   'level-changed': [{ level: 'L2' }],
   breached: [
@@ -101,7 +101,7 @@ const samples = {
     })),
   ],
   ended: [{ node: null }],
-} satisfies { [K in FactKind]: readonly Own<K>[] }
+} satisfies { [K in FactKind]: readonly OwnFields<K>[] }
 
 const facts = FACT_KINDS.flatMap(kind =>
   samples[kind].map(
@@ -109,14 +109,17 @@ const facts = FACT_KINDS.flatMap(kind =>
   ),
 )
 
-test.each(facts.map((fact): [string, Fact] => [describeFact(fact, english), fact]))('in Spanish: %s', (here, fact) => {
-  const there = enEspanol(fact, spanish)
-  expect(there).not.toBe(here)
-  expect(there).toMatch(/^[A-ZÁÉÍÓÚ].*\.$/)
-  expect(englishIn(there)).toBeNull()
-  expect(there).not.toMatch(/undefined|null|NaN|\[object/)
-  expect(putIn(there)).toEqual(putIn(here))
-})
+test.each(facts.map((fact): [string, Fact] => [describeFact(fact, english), fact]))(
+  'in Spanish: %s',
+  (englishText, fact) => {
+    const spanishText = enEspanol(fact, spanish)
+    expect(spanishText).not.toBe(englishText)
+    expect(spanishText).toMatch(/^[A-ZÁÉÍÓÚ].*\.$/)
+    expect(findEnglishWord(spanishText)).toBeNull()
+    expect(spanishText).not.toMatch(/undefined|null|NaN|\[object/)
+    expect(extractInterpolatedValues(spanishText)).toEqual(extractInterpolatedValues(englishText))
+  },
+)
 
 test('describing a recording in Spanish changes neither the recording nor its facts and digest', () => {
   const mission = scenarios['election']!
@@ -133,7 +136,9 @@ test('describing a recording in Spanish changes neither the recording nor its fa
   const factsJson = JSON.stringify(replayed.facts)
   const sentences = replayed.facts.map(fact => enEspanol(fact, own))
   const badges = createCursor(replayed, own).at(30_000).badges
-  expect(sentences.filter(one => one.includes('No te presentas') || one.includes('El puente no está'))).toHaveLength(2)
+  expect(
+    sentences.filter(sentence => sentence.includes('No te presentas') || sentence.includes('El puente no está')),
+  ).toHaveLength(2)
   expect(JSON.stringify(badges)).not.toBe(JSON.stringify(createCursor(replayed).at(30_000).badges))
   expect([JSON.stringify(recording), JSON.stringify(replayed.facts)]).toEqual([text, factsJson])
   expect(factsJson).toContain('{"code":"not-standing"}')

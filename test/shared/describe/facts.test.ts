@@ -5,7 +5,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { possible } from '../missions/kinds.ts'
-import { draws } from '../../draws.ts'
+import { sampleSize } from '../../draws.ts'
 
 /** Returns facts from runs with random faults, grouped by kind. */
 function factsByKind(id: string): Map<string, Fact[]> {
@@ -13,7 +13,7 @@ function factsByKind(id: string): Map<string, Fact[]> {
   if (mission === undefined) throw new Error(`no mission ${id}`)
   const kinds = new Map<string, Fact[]>()
   for (const rules of ['good', ...Object.keys(mission.misconceptions)]) {
-    for (let seed = 1; seed <= draws({ test: 2, soak: 6 }); seed++) {
+    for (let seed = 1; seed <= sampleSize({ test: 2, soak: 6 }); seed++) {
       playRound(
         mission,
         { seed, nodes: mission.nodes.defaultCount, durationMs: 300_000, rules, chaos: 'monkey' },
@@ -94,8 +94,8 @@ test('describes direct, redirected, queued and dequeued requests with their node
       because,
     }) as unknown as Fact
   expect(
-    [fact('requested', []), fact('requested', [], 1), fact('asked', []), fact('requested', [8])].map(one =>
-      describeFact(one, election),
+    [fact('requested', []), fact('requested', [], 1), fact('asked', []), fact('requested', [8])].map(item =>
+      describeFact(item, election),
     ),
   ).toEqual([
     'Customer 1 asks C: stamp parcel 1004.',

@@ -7,12 +7,12 @@ import { spanishFaults as faultsInSpanish } from '#shared/faults/spanish.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { englishIn, putIn } from '../../english.ts'
+import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
-import { samplesOfActions, samplesOfFaults } from './refusals.ts'
+import { actionRefusalSamples, faultRefusalSamples } from './refusals.ts'
 
 /** Every mission-specific refusal, with all the values that any of their texts needs. */
-const own = Object.entries(scenarios).flatMap(([id, mission]) =>
+const missionRefusals = Object.entries(scenarios).flatMap(([id, mission]) =>
   Object.keys(mission.refusals).map((code): [string, string, Refusal] => [
     id,
     code,
@@ -21,40 +21,43 @@ const own = Object.entries(scenarios).flatMap(([id, mission]) =>
 )
 
 /** Asserts that both texts are complete sentences in their own language, with the same values. */
-function expectSentences(here: string, there: string): void {
-  for (const text of [here, there]) {
+function expectSentences(englishText: string, spanishText: string): void {
+  for (const text of [englishText, spanishText]) {
     expect(text).toMatch(/^["A-ZÁÉÍÓÚx].*\.$/)
     expect(text).not.toMatch(/undefined|null|NaN|\[object|\{\d\}|\(/)
   }
-  expect(there).not.toBe(here)
-  expect(englishIn(there)).toBeNull()
-  expect(putIn(there)).toEqual(putIn(here))
+  expect(spanishText).not.toBe(englishText)
+  expect(findEnglishWord(spanishText)).toBeNull()
+  expect(extractInterpolatedValues(spanishText)).toEqual(extractInterpolatedValues(englishText))
 }
 
 describe('every refusal is a complete sentence in both languages', () => {
-  test.each(samplesOfActions.map(one => [JSON.stringify(one), one] as const))('of an action: %s', (_name, refusal) =>
-    expectSentences(english.describeRefusal(refusal, null), spanish.describeRefusal(refusal, null)),
+  test.each(actionRefusalSamples.map(sample => [JSON.stringify(sample), sample] as const))(
+    'of an action: %s',
+    (_name, refusal) => expectSentences(english.describeRefusal(refusal, null), spanish.describeRefusal(refusal, null)),
   )
-  test.each(samplesOfFaults.map(one => [JSON.stringify(one), one] as const))('of a fault: %s', (_name, refusal) =>
-    expectSentences(
-      english.describeFaultRefusal(refusal, faultRegistry),
-      spanish.describeFaultRefusal(refusal, faultsInSpanish),
-    ),
+  test.each(faultRefusalSamples.map(sample => [JSON.stringify(sample), sample] as const))(
+    'of a fault: %s',
+    (_name, refusal) =>
+      expectSentences(
+        english.describeFaultRefusal(refusal, faultRegistry),
+        spanish.describeFaultRefusal(refusal, faultsInSpanish),
+      ),
   )
-  test.each(own)('of the mission %s: %s', (id, _code, refusal) =>
+  test.each(missionRefusals)('of the mission %s: %s', (id, _code, refusal) =>
     expectSentences(
       english.describeRefusal(refusal, scenarios[id] as Mission),
       spanish.describeRefusal(refusal, inSpanish[id] as Mission),
     ),
   )
   test('covers refusals of several missions', () => {
-    expect(new Set(own.map(([id]) => id)).size).toBeGreaterThan(2)
-    expect(own.length).toBeGreaterThan(10)
+    expect(new Set(missionRefusals.map(([id]) => id)).size).toBeGreaterThan(2)
+    expect(missionRefusals.length).toBeGreaterThan(10)
   })
 })
 
 test('validation error keys are unique across faults', () => {
-  const keys = Object.values(faultRegistry).flatMap(({ validator: invalid }) => Object.keys(invalid?.sentences ?? {}))
+  const keys = Object.values(faultRegistry).flatMap(({ validator }) => Object.keys(validator?.sentences ?? {}))
   expect(keys.length).toBeGreaterThan(2)
   expect(new Set(keys).size).toBe(keys.length)
 })

@@ -4,12 +4,12 @@ import type { ActionRefusal, ExpectedValue, FaultRefusal } from '#shared/sim/mod
 /**
  * One sample for each refusal code, with values that both languages must mention. A missing code is a compile error.
  */
-type EachOf<R extends { code: string }> = { readonly [C in R['code']]: Omit<Extract<R, { code: C }>, 'code'> }
-const listed = <R extends { code: string }>(samples: EachOf<R>): R[] =>
+type SamplePerCode<R extends { code: string }> = { readonly [C in R['code']]: Omit<Extract<R, { code: C }>, 'code'> }
+const toList = <R extends { code: string }>(samples: SamplePerCode<R>): R[] =>
   Object.entries(samples).map(([code, values]) => ({ code, ...(values as object) }) as R)
 
 const expected = [
-  ...listed<ExpectedValue>({
+  ...toList<ExpectedValue>({
     whole: { least: 5, most: 40, unit: 'ms' },
     'one-of': { options: ['C', 'D'] },
     letter: { kinds: ['vote', 'beat'] },
@@ -21,11 +21,11 @@ const expected = [
   { code: 'whole', least: 0, most: 100, unit: '' },
   { code: 'nodes', nodes: ['B', 'C'], proper: true },
 ] satisfies ExpectedValue[]
-const wrongValues = expected.map(one => ({ code: 'must-be' as const, name: 'x', expected: one }))
+const invalidValues = expected.map(item => ({ code: 'must-be' as const, name: 'x', expected: item }))
 const first = { name: 'x', expected: expected[0]! }
 
-export const samplesOfActions: readonly ActionRefusal[] = [
-  ...listed<ActionRefusal>({
+export const actionRefusalSamples: readonly ActionRefusal[] = [
+  ...toList<ActionRefusal>({
     crashed: {},
     'letter-gone': {},
     'request-gone': {},
@@ -33,11 +33,11 @@ export const samplesOfActions: readonly ActionRefusal[] = [
     'unknown-field': { name: 'y' },
     'must-be': first,
   }),
-  ...wrongValues,
+  ...invalidValues,
 ]
 
-export const samplesOfFaults: readonly FaultRefusal[] = [
-  ...listed<FaultRefusal>({
+export const faultRefusalSamples: readonly FaultRefusal[] = [
+  ...toList<FaultRefusal>({
     'unknown-fault': { type: 'y' },
     'fault-active': { id: 'f7' },
     'too-many-faults': { most: 16 },
@@ -51,8 +51,8 @@ export const samplesOfFaults: readonly FaultRefusal[] = [
     'bent-clocks': {},
     'lost-writes': {},
   }),
-  ...wrongValues,
-  ...Object.values(faultRegistry).flatMap(({ validator: invalid }) =>
-    Object.keys(invalid?.sentences ?? {}).map(why => ({ code: 'invalid' as const, why })),
+  ...invalidValues,
+  ...Object.values(faultRegistry).flatMap(({ validator }) =>
+    Object.keys(validator?.sentences ?? {}).map(why => ({ code: 'invalid' as const, why })),
   ),
 ]

@@ -16,9 +16,9 @@ import type { HistorySpec, Rule, Mission } from '#shared/sim/model/scenario.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
 import type { CheckReport } from '#server/cli/commands/check.ts'
 import { netsplit } from '../../server/cli/run.ts'
-import { roundOf, shop, textOf } from './shop.ts'
-import type { Shop, Wish } from './shop.ts'
-import { draws } from '../../draws.ts'
+import { roundOf, shop, exportText } from './shop.ts'
+import type { Shop, ShopOperation } from './shop.ts'
+import { sampleSize } from '../../draws.ts'
 
 /**
  * A round must get the same verdict from the online invariant, from the checker of its whole history, and from
@@ -33,11 +33,11 @@ const spec = shop.history as HistorySpec<MissionTypes>
  */
 type ServingMode = 'careful' | 'careless' | 'alone'
 /** The effects that the actions in this test use. */
-interface Hands {
+interface TestEffects {
   sync(): void
   reply(request: unknown, reply: unknown): void
 }
-type Perform = (self: { requests: readonly { n: number }[] }, action: { request: number }, out: Hands) => void
+type Perform = (self: { requests: readonly { n: number }[] }, action: { request: number }, out: TestEffects) => void
 
 /**
  * Returns the shop mission with a linearizability invariant, and with pauses, slow nodes and crashes. `values` is the
@@ -65,32 +65,34 @@ function checkedShop(mode: ServingMode, values: number | null): Mission {
   const { serve, ...actions } = shop.actions as unknown as { [kind: string]: { perform: Perform } }
   const careful: Perform = (self, action, out) => {
     const replies: [unknown, unknown][] = []
-    serve?.perform(self, action, { ...out, reply: (on, reply) => replies.push([on, reply]) })
+    serve?.perform(self, action, { ...out, reply: (pending, reply) => replies.push([pending, reply]) })
     // Persist before replying.
     out.sync()
-    for (const [on, reply] of replies) out.reply(on, reply)
+    for (const [pending, reply] of replies) out.reply(pending, reply)
   }
   const skip: Perform = (self, action, out) => {
-    const on = self.requests.find(({ n }) => n === action.request) as unknown as { operation: Wish } | undefined
-    if (on !== undefined)
+    const pending = self.requests.find(({ n }) => n === action.request) as unknown as
+      | { operation: ShopOperation }
+      | undefined
+    if (pending !== undefined)
       out.reply(
-        on,
-        on.operation.kind === 'look'
+        pending,
+        pending.operation.kind === 'look'
           ? { kind: 'closed' }
-          : on.operation.kind === 'put'
+          : pending.operation.kind === 'put'
             ? { kind: 'done' }
             : { kind: 'swapped', done: false },
       )
   }
-  const low = (value: number): number => (values === null ? value : value % values)
+  const reduce = (value: number): number => (values === null ? value : value % values)
   const operation: Mission['workload']['operation'] = (client, n, rng) => {
-    const wish = shop.workload.operation(client, n, rng, null, {}, {}, rng) as unknown as Wish
-    const reduced: Wish =
-      wish.kind === 'put'
-        ? { ...wish, value: low(wish.value) }
-        : wish.kind === 'swap'
-          ? { ...wish, from: low(wish.from), to: low(wish.to) }
-          : wish
+    const original = shop.workload.operation(client, n, rng, null, {}, {}, rng) as unknown as ShopOperation
+    const reduced: ShopOperation =
+      original.kind === 'put'
+        ? { ...original, value: reduce(original.value) }
+        : original.kind === 'swap'
+          ? { ...original, from: reduce(original.from), to: reduce(original.to) }
+          : original
     return reduced as unknown as MissionTypes['operation']
   }
   return {
@@ -107,13 +109,13 @@ function checkedShop(mode: ServingMode, values: number | null): Mission {
   }
 }
 
-interface Played {
+interface TestRun {
   name: string
   round: ExportRound
-  online: boolean
+  violatedOnline: boolean
   facts: readonly Fact[]
 }
-const played = (mode: ServingMode, values: number | null, seed: number): Played => {
+const playRun = (mode: ServingMode, values: number | null, seed: number): TestRun => {
   const mission = checkedShop(mode, values)
   const facts: Fact[] = []
   const { settings } = playRound(
@@ -125,21 +127,25 @@ const played = (mode: ServingMode, values: number | null, seed: number): Played 
     name: `${mode}-${values ?? 'own'}-${seed}`,
     round: roundOf(mission, seed, settings, facts),
     facts,
-    online: facts.some(({ kind }) => kind === 'breached'),
+    violatedOnline: facts.some(({ kind }) => kind === 'breached'),
   }
 }
 const rounds = (['careful', 'careless', 'alone'] as const).flatMap(mode =>
   [null, 3].flatMap(values =>
-    Array.from({ length: mode === 'alone' ? 2 : draws({ test: 3, soak: 6 }) }, (_, at) => played(mode, values, at + 1)),
+    Array.from({ length: mode === 'alone' ? 2 : sampleSize({ test: 3, soak: 6 }) }, (_, index) =>
+      playRun(mode, values, index + 1),
+    ),
   ),
 )
 
-const whole = (history: History): string => checkHistory(history, 'linearizable', { steps: 2_000_000 }).verdict
+const verdictOf = (history: History): string => checkHistory(history, 'linearizable', { steps: 2_000_000 }).verdict
 /** Drops what Jepsen's format cannot express: a compare-and-set that did not match carries no information. */
-const inJepsen = (history: History): History => ({
+const asJepsenSeesIt = (history: History): History => ({
   ...history,
-  operations: history.operations.map(one =>
-    one.f === 'cas' && one.result === false ? { ...one, status: 'fail', result: undefined } : one,
+  operations: history.operations.map(operation =>
+    operation.f === 'cas' && operation.result === false
+      ? { ...operation, status: 'fail', result: undefined }
+      : operation,
   ),
 })
 
@@ -152,37 +158,37 @@ afterAll(() => {
 })
 
 /** Writes each round to a file and returns the verdicts of `netsplit check`, in order. */
-async function checked(of: (round: ExportRound) => string, ending: string): Promise<string[]> {
+async function checkExports(exportRound: (round: ExportRound) => string, extension: string): Promise<string[]> {
   const files = rounds.map(({ name, round }) => {
-    writeFileSync(join(folder, `${name}.${ending}`), of(round))
-    return `${name}.${ending}`
+    writeFileSync(join(folder, `${name}.${extension}`), exportRound(round))
+    return `${name}.${extension}`
   })
   const { out, err } = await netsplit(['check', '--json', ...files], folder)
   expect(err).toBe('')
   return (JSON.parse(out) as CheckReport).files.map(({ verdict }) => verdict)
 }
-const named = (verdicts: readonly string[]): string[] =>
-  verdicts.map((verdict, at) => `${rounds[at]?.name}: ${verdict}`)
+const withRunNames = (verdicts: readonly string[]): string[] =>
+  verdicts.map((verdict, index) => `${rounds[index]?.name}: ${verdict}`)
 
 describe('verdicts on a round agree', () => {
   test('the sample has violating and correct rounds, and requests to paused nodes', () => {
-    const broken = rounds.filter(({ online }) => online)
-    expect(broken.length).toBeGreaterThan(rounds.length / 4)
-    expect(rounds.length - broken.length).toBeGreaterThan(rounds.length / 4)
-    expect(rounds.filter(({ name, online }) => name.startsWith('careful') && online)).toEqual([])
+    const violating = rounds.filter(({ violatedOnline }) => violatedOnline)
+    expect(violating.length).toBeGreaterThan(rounds.length / 4)
+    expect(rounds.length - violating.length).toBeGreaterThan(rounds.length / 4)
+    expect(rounds.filter(({ name, violatedOnline }) => name.startsWith('careful') && violatedOnline)).toEqual([])
     expect(rounds.filter(({ facts }) => facts.some(({ kind }) => kind === 'asked')).length).toBeGreaterThan(
       rounds.length / 2,
     )
   })
 
   test('between the online invariant and the whole-history checker', () => {
-    expect(named(rounds.map(({ facts }) => whole(historyOf(facts, spec))))).toEqual(
-      named(rounds.map(({ online }) => (online ? 'violated' : 'fine'))),
+    expect(withRunNames(rounds.map(({ facts }) => verdictOf(historyOf(facts, spec))))).toEqual(
+      withRunNames(rounds.map(({ violatedOnline }) => (violatedOnline ? 'violated' : 'fine'))),
     )
   })
 
   test('that a queued write that no node processed cannot explain a later read', () => {
-    const round = rounds[0] as Played
+    const round = rounds[0] as TestRun
     const facts: Fact[] = []
     const add = (kind: string, request: string, more: object): void => {
       facts.push({
@@ -197,26 +203,26 @@ describe('verdicts on a round agree', () => {
         ...more,
       } as unknown as Fact)
     }
-    const does = (request: string, operation: Wish, reply: object): void => {
+    const addOperation = (request: string, operation: ShopOperation, reply: object): void => {
       add('requested', request, { operation, hop: 0 })
       add('replied', request, { reply })
     }
     add('asked', 'c0/1', { to: 'A', operation: { kind: 'put', key: 'x', value: 5 } })
-    does('c1/1', { kind: 'put', key: 'x', value: 5 }, { kind: 'done' })
+    addOperation('c1/1', { kind: 'put', key: 'x', value: 5 }, { kind: 'done' })
     add('expired', 'c0/1', {})
-    does('c1/2', { kind: 'put', key: 'x', value: 6 }, { kind: 'done' })
-    does('c2/1', { kind: 'look', key: 'x' }, { kind: 'seen', value: 5 })
-    expect(whole(historyOf(facts, spec))).toBe('violated')
-    const read = readHistory(textOf(formats.jepsen.write({ ...round.round, facts }, { key: 'x' })), {
+    addOperation('c1/2', { kind: 'put', key: 'x', value: 6 }, { kind: 'done' })
+    addOperation('c2/1', { kind: 'look', key: 'x' }, { kind: 'seen', value: 5 })
+    expect(verdictOf(historyOf(facts, spec))).toBe('violated')
+    const parsed = readHistory(exportText(formats.jepsen.write({ ...round.round, facts }, { key: 'x' })), {
       model: null,
       init: undefined,
       keyed: false,
       nil: 'unknown',
     })
-    expect(read.ok && whole(read.history)).toBe('violated')
+    expect(parsed.ok && verdictOf(parsed.history)).toBe('violated')
     const reduced: string[] = []
     const invariant = linearizable(spec)
-    const judge: Checker = {
+    const checker: Checker = {
       nowMs: 0,
       reportViolation: key => {
         reduced.push(key)
@@ -224,27 +230,29 @@ describe('verdicts on a round agree', () => {
       checkAt: () => {},
     }
     const cluster: ClusterInfo = { nodes: ['A'], timings: {}, majority: 1 }
-    const state = invariant.init(cluster, judge)
+    const state = invariant.init(cluster, checker)
     for (const fact of facts)
       (
         invariant.folds[fact.kind] as
-          | ((state: unknown, fact: Fact, judge: Checker, cluster: ClusterInfo) => void)
+          | ((state: unknown, fact: Fact, checker: Checker, cluster: ClusterInfo) => void)
           | undefined
-      )?.(state, fact, judge, cluster)
+      )?.(state, fact, checker, cluster)
     expect(reduced).toEqual(['x 6'])
   })
 
   test('after an export as JSON', async () => {
-    expect(named(await checked(round => textOf(formats.json.write(round, { key: null })), 'json'))).toEqual(
-      named(rounds.map(({ online }) => (online ? 'violated' : 'fine'))),
-    )
+    expect(
+      withRunNames(await checkExports(round => exportText(formats.json.write(round, { key: null })), 'json')),
+    ).toEqual(withRunNames(rounds.map(({ violatedOnline }) => (violatedOnline ? 'violated' : 'fine'))))
   })
 
   test('after an export for Jepsen, with all keys or key by key', async () => {
-    const expected = named(rounds.map(({ facts }) => whole(inJepsen(historyOf(facts, spec)))))
-    expect(named(await checked(round => textOf(formats.jepsen.write(round, { key: null })), 'edn'))).toEqual(expected)
-    const x = await checked(round => textOf(formats.jepsen.write(round, { key: 'x' })), 'x.edn')
-    const y = await checked(round => textOf(formats.jepsen.write(round, { key: 'y' })), 'y.edn')
-    expect(named(x.map((verdict, at) => (y[at] === 'violated' ? 'violated' : verdict)))).toEqual(expected)
+    const expected = withRunNames(rounds.map(({ facts }) => verdictOf(asJepsenSeesIt(historyOf(facts, spec)))))
+    expect(
+      withRunNames(await checkExports(round => exportText(formats.jepsen.write(round, { key: null })), 'edn')),
+    ).toEqual(expected)
+    const x = await checkExports(round => exportText(formats.jepsen.write(round, { key: 'x' })), 'x.edn')
+    const y = await checkExports(round => exportText(formats.jepsen.write(round, { key: 'y' })), 'y.edn')
+    expect(withRunNames(x.map((verdict, index) => (y[index] === 'violated' ? 'violated' : verdict)))).toEqual(expected)
   })
 })

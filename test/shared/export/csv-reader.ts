@@ -3,11 +3,11 @@ export function readCsv(text: string, separator = ','): string[][] {
   const rows: string[][] = []
   const cell = new RegExp(`(?:"((?:[^"]|"")*)"|([^"${separator}\r\n]*))(${separator}|\r\n)`, 'y')
   for (let row: string[] = []; cell.lastIndex < text.length;) {
-    const at = cell.lastIndex
-    const found = cell.exec(text)
-    if (found === null) throw new Error(`no cell at ${JSON.stringify(text.slice(at, at + 30))}`)
-    row.push(found[1]?.replaceAll('""', '"') ?? found[2] ?? '')
-    if (found[3] === separator) continue
+    const offset = cell.lastIndex
+    const match = cell.exec(text)
+    if (match === null) throw new Error(`no cell at ${JSON.stringify(text.slice(offset, offset + 30))}`)
+    row.push(match[1]?.replaceAll('""', '"') ?? match[2] ?? '')
+    if (match[3] === separator) continue
     rows.push(row)
     row = []
   }

@@ -8,8 +8,8 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { readCsv } from './csv-reader.ts'
 import { readEdn } from './edn-reader.ts'
-import { shop, textOf, wildRound } from './shop.ts'
-import { runs } from '../../draws.ts'
+import { shop, exportText, randomRound } from './shop.ts'
+import { propertyRuns } from '../../draws.ts'
 
 const election = scenarios['election'] as Mission
 
@@ -18,8 +18,8 @@ describe('CSV export', () => {
     ['en', ',', /^00:\d\d\.\d{3}$/],
     ['es', ';', /^00:\d\d,\d{3}$/],
   ])('in %s has one row per fact and one cell per column', (locale, separator, start) => {
-    for (const round of [wildRound(election, 6, 60_000), wildRound(shop, 6)]) {
-      const text = textOf(formats.csv.write(round, { key: null, locale }))
+    for (const round of [randomRound(election, 6, 60_000), randomRound(shop, 6)]) {
+      const text = exportText(formats.csv.write(round, { key: null, locale }))
       expect(text[0]).toBe('\ufeff')
       const [head = [], ...rows] = readCsv(text.slice(1), separator)
       expect(rows).toHaveLength(round.facts.length)
@@ -56,7 +56,7 @@ describe('CSV export', () => {
       '\u009b2J',
       '\u0000',
     ),
-    fc.tuple(fc.constantFrom('=', '+', '-', '@', '\t', '\r', ' '), fc.string()).map(two => two.join('')),
+    fc.tuple(fc.constantFrom('=', '+', '-', '@', '\t', '\r', ' '), fc.string()).map(pair => pair.join('')),
   )
   test('keeps any text on one row and never starts a cell with a formula', () => {
     fc.assert(
@@ -65,17 +65,17 @@ describe('CSV export', () => {
         cells => {
           const row = formatRow(cells, csvDialectFor('en'))
           expect(row).not.toMatch(/[\p{Cc}\u2028\u2029]/u)
-          const [read] = readCsv(`${row}\r\n`)
-          expect(read).toHaveLength(cells.length)
-          const wrong = cells.filter((cell, at) =>
+          const [parsed] = readCsv(`${row}\r\n`)
+          expect(parsed).toHaveLength(cells.length)
+          const wrong = cells.filter((cell, index) =>
             typeof cell === 'string'
-              ? /^\s*[=+\-@\uff1d\uff0b\uff0d\uff20]/.test(read?.[at] ?? '=')
-              : read?.[at] !== (cell === null ? '' : String(cell)),
+              ? /^\s*[=+\-@\uff1d\uff0b\uff0d\uff20]/.test(parsed?.[index] ?? '=')
+              : parsed?.[index] !== (cell === null ? '' : String(cell)),
           )
           expect(wrong).toEqual([])
         },
       ),
-      runs({ test: 2_000, soak: 20_000 }),
+      propertyRuns({ test: 2_000, soak: 20_000 }),
     )
   })
   test('leaves harmless text unchanged', () =>
@@ -96,14 +96,14 @@ describe('CSV export', () => {
 test('JSON and EDN round-trip any text without emitting control characters', () => {
   fc.assert(
     fc.property(fc.oneof(fc.jsonValue({ maxDepth: 3, noUnicodeString: false }), hostileText()), value => {
-      const given = JSON.parse(JSON.stringify(value)) as Parameters<typeof toEdn>[0]
-      expect(safeJson(given)).not.toMatch(/[\p{Cc}\u2028\u2029]/u)
-      expect(JSON.parse(safeJson(given))).toEqual(given)
-      const text = toEdn(given)
+      const json = JSON.parse(JSON.stringify(value)) as Parameters<typeof toEdn>[0]
+      expect(safeJson(json)).not.toMatch(/[\p{Cc}\u2028\u2029]/u)
+      expect(JSON.parse(safeJson(json))).toEqual(json)
+      const text = toEdn(json)
       expect(text).not.toMatch(/[\p{Cc}\u2028\u2029]/u)
-      expect(asJson(readEdn(text))).toEqual(given)
+      expect(asJson(readEdn(text))).toEqual(json)
     }),
-    runs({ test: 2_000, soak: 20_000 }),
+    propertyRuns({ test: 2_000, soak: 20_000 }),
   )
 })
 
@@ -117,7 +117,7 @@ function hostileText(): fc.Arbitrary<string> {
 function asJson(value: ReturnType<typeof readEdn>): unknown {
   if (Array.isArray(value)) return value.map(asJson)
   return value instanceof Map
-    ? Object.fromEntries([...value].map(([key, one]) => [JSON.parse(key) as string, asJson(one)]))
+    ? Object.fromEntries([...value].map(([key, item]) => [JSON.parse(key) as string, asJson(item)]))
     : value
 }
 

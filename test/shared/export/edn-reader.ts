@@ -18,10 +18,10 @@ const TOKEN = /[\s,]*(\{|\}|\[|\]|"(?:[^"\\]|\\.)*"|:[A-Za-z][\w-]*|-?\d+(?:\.\d
 export function readEdn(text: string): Edn {
   TOKEN.lastIndex = 0
   const next = (): string => {
-    const at = TOKEN.lastIndex
-    const found = TOKEN.exec(text)
-    if (found === null) throw new Error(`no EDN at ${JSON.stringify(text.slice(at, at + 20))}`)
-    return found[1] as string
+    const offset = TOKEN.lastIndex
+    const match = TOKEN.exec(text)
+    if (match === null) throw new Error(`no EDN at ${JSON.stringify(text.slice(offset, offset + 20))}`)
+    return match[1] as string
   }
   const list = (close: string): Edn[] => {
     const items: Edn[] = []
@@ -33,10 +33,10 @@ export function readEdn(text: string): Edn {
       const items = list('}')
       if (items.length % 2 === 1) throw new Error('a map with a key without a value')
       const map = new Map<string, Edn>()
-      for (let at = 0; at < items.length; at += 2) {
-        const key = textOf(items[at] as Edn)
+      for (let offset = 0; offset < items.length; offset += 2) {
+        const key = ednToText(items[offset] as Edn)
         if (map.has(key)) throw new Error(`the key ${key} twice`)
-        map.set(key, items[at + 1] as Edn)
+        map.set(key, items[offset + 1] as Edn)
       }
       return map
     }
@@ -48,18 +48,18 @@ export function readEdn(text: string): Edn {
     if (/^[-\d]/.test(token)) return Number(token)
     throw new Error(token === '' ? 'the text ends too early' : `${token} has no beginning`)
   }
-  const read = value(next())
+  const result = value(next())
   if (next() !== '') throw new Error('more than one value')
-  return read
+  return result
 }
 
 /** Formats a value canonically, so that equal values give equal text. */
-export function textOf(value: Edn): string {
+export function ednToText(value: Edn): string {
   if (value instanceof Keyword) return `:${value.name}`
-  if (Array.isArray(value)) return `[${value.map(textOf).join(' ')}]`
+  if (Array.isArray(value)) return `[${value.map(ednToText).join(' ')}]`
   if (value instanceof Map)
     return `{${[...value]
-      .map(([key, one]) => `${key} ${textOf(one)}`)
+      .map(([key, item]) => `${key} ${ednToText(item)}`)
       .sort()
       .join(' ')}}`
   return JSON.stringify(value)

@@ -7,12 +7,12 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { HistorySpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { shop, textOf, wildRound } from './shop.ts'
+import { shop, exportText, randomRound } from './shop.ts'
 
 const spec = shop.history as HistorySpec<MissionTypes>
 const election = scenarios['election'] as Mission
 const json = (round: Parameters<typeof formats.json.write>[0]): string =>
-  textOf(formats.json.write(round, { key: null }))
+  exportText(formats.json.write(round, { key: null }))
 
 let facts: Fact[] = []
 const add = (kind: string, more: object): void => {
@@ -26,12 +26,12 @@ const add = (kind: string, more: object): void => {
     ...more,
   } as unknown as Fact)
 }
-const asks = (request: string, operation: object, hop = 0): void =>
+const addRequest = (request: string, operation: object, hop = 0): void =>
   add('requested', { request, client: Number(request[1]), local: 1, hop, operation, deadlineAtMs: 9_999 })
 /** Adds a request that the node only processes later. */
-const waits = (request: string, operation: object): void =>
+const addQueuedRequest = (request: string, operation: object): void =>
   add('asked', { request, client: Number(request[1]), to: 'A', node: null, operation, deadlineAtMs: 9_999 })
-const answers = (request: string, reply: object): void =>
+const addReply = (request: string, reply: object): void =>
   add('replied', { request, client: Number(request[1]), local: 1, reply, tookMs: 1 })
 /** Returns the operations of the facts that `make` adds. */
 function operationsOf(make: () => void): readonly Operation[] {
@@ -39,16 +39,16 @@ function operationsOf(make: () => void): readonly Operation[] {
   make()
   return historyOf(facts, spec).operations
 }
-const look = { kind: 'look', key: 'x' }
+const readOperation = { kind: 'look', key: 'x' }
 
 describe('historyOf', () => {
   test('orders the invocations and responses of a write and a read by fact number, with their times', () => {
     expect(
       operationsOf(() => {
-        asks('c0/1', { kind: 'put', key: 'x', value: 7 })
-        asks('c1/1', look)
-        answers('c0/1', { kind: 'done' })
-        answers('c1/1', { kind: 'seen', value: 7 })
+        addRequest('c0/1', { kind: 'put', key: 'x', value: 7 })
+        addRequest('c1/1', readOperation)
+        addReply('c0/1', { kind: 'done' })
+        addReply('c1/1', { kind: 'seen', value: 7 })
       }),
     ).toEqual([
       {
@@ -67,29 +67,29 @@ describe('historyOf', () => {
     ])
   })
 
-  const end = (make: () => void): Partial<Operation>[] =>
+  const outcomeOf = (make: () => void): Partial<Operation>[] =>
     operationsOf(make).map(({ status, ret, result }) => ({ status, ret, ...(result === undefined ? {} : { result }) }))
   test.each([
     [
       'refused without effect',
       () => {
-        asks('c0/1', look)
-        answers('c0/1', { kind: 'closed' })
+        addRequest('c0/1', readOperation)
+        addReply('c0/1', { kind: 'closed' })
       },
       { status: 'fail', ret: 1 },
     ],
     [
       'answered by "who knows"',
       () => {
-        asks('c0/1', look)
-        answers('c0/1', { kind: 'unsure' })
+        addRequest('c0/1', readOperation)
+        addReply('c0/1', { kind: 'unsure' })
       },
       { status: 'info', ret: null },
     ],
     [
       'given up at its deadline',
       () => {
-        asks('c0/1', look)
+        addRequest('c0/1', readOperation)
         add('expired', { request: 'c0/1', client: 0, local: 1 })
       },
       { status: 'info', ret: null },
@@ -97,17 +97,17 @@ describe('historyOf', () => {
     [
       'sent on to a node that could not be reached',
       () => {
-        asks('c0/1', look)
+        addRequest('c0/1', readOperation)
         add('redirected', { request: 'c0/1', client: 0, to: 'B' })
         add('unreached', { request: 'c0/1', client: 0, to: 'B', node: null })
       },
       { status: 'info', ret: null },
     ],
-    ['open at the end', () => asks('c0/1', look), { status: 'info', ret: null }],
+    ['open at the end', () => addRequest('c0/1', readOperation), { status: 'info', ret: null }],
     [
       'asked while the node stood still, and never taken up',
       () => {
-        waits('c0/1', look)
+        addQueuedRequest('c0/1', readOperation)
         add('expired', { request: 'c0/1', client: 0, local: null, node: null })
       },
       { status: 'fail', ret: 1 },
@@ -115,7 +115,7 @@ describe('historyOf', () => {
     [
       'asked while the node stood still, and found no room there',
       () => {
-        waits('c0/1', look)
+        addQueuedRequest('c0/1', readOperation)
         add('unreached', { request: 'c0/1', client: 0, to: 'A', node: null })
       },
       { status: 'fail', ret: 1 },
@@ -123,31 +123,35 @@ describe('historyOf', () => {
     [
       'asked while the node stood still, taken up, and given up',
       () => {
-        waits('c0/1', look)
-        asks('c0/1', look)
+        addQueuedRequest('c0/1', readOperation)
+        addRequest('c0/1', readOperation)
         add('expired', { request: 'c0/1', client: 0, local: null, node: null })
       },
       { status: 'info', ret: null },
     ],
-    ['asked while the node stood still, which it does still', () => waits('c0/1', look), { status: 'info', ret: null }],
+    [
+      'asked while the node stood still, which it does still',
+      () => addQueuedRequest('c0/1', readOperation),
+      { status: 'info', ret: null },
+    ],
     [
       'sent on, and answered there',
       () => {
-        asks('c0/1', look)
-        asks('c0/1', look, 1)
-        answers('c0/1', { kind: 'seen', value: null })
+        addRequest('c0/1', readOperation)
+        addRequest('c0/1', readOperation, 1)
+        addReply('c0/1', { kind: 'seen', value: null })
       },
       { status: 'ok', ret: 2, result: null },
     ],
-  ])('%s', (_what, make, expected) => expect(end(make)).toEqual([expected]))
+  ])('%s', (_what, make, expected) => expect(outcomeOf(make)).toEqual([expected]))
 
   test('starts an operation when the client sends it, even if the node processes it later', () => {
     expect(
       operationsOf(() => {
-        waits('c0/1', look)
+        addQueuedRequest('c0/1', readOperation)
         add('resumed', {})
-        asks('c0/1', look)
-        answers('c0/1', { kind: 'seen', value: 7 })
+        addRequest('c0/1', readOperation)
+        addReply('c0/1', { kind: 'seen', value: 7 })
       }),
     ).toMatchObject([{ call: 0, ret: 3, atMs: [0, 300], result: 7 }])
   })
@@ -164,39 +168,39 @@ describe('historyOf', () => {
 
 test('histories of 30 random rounds fit their model, with unique positions and sequential clients', () => {
   for (let seed = 1; seed <= 30; seed++) {
-    const round = wildRound(shop, seed)
+    const round = randomRound(shop, seed)
     const { model, operations } = historyOf(round.facts, spec)
     expect(model).toEqual({ type: 'cas-register', init: null })
     expect(
-      operations.map(one => models[model.type]?.validate(one) ?? null).filter(wrong => wrong !== null),
+      operations.map(item => models[model.type]?.validate(item) ?? null).filter(error => error !== null),
       `seed ${seed}`,
     ).toEqual([])
     const positions = operations.flatMap(({ call, ret }) => (ret === null ? [call] : [call, ret]))
     expect(new Set(positions).size, `seed ${seed}`).toBe(positions.length)
-    expect(operations.map(({ id }) => id)).toEqual(operations.map((_, at) => at))
+    expect(operations.map(({ id }) => id)).toEqual(operations.map((_, index) => index))
     expect(
       operations.every(
         ({ call, ret, status }) => (ret === null) === (status === 'info') && (ret === null || ret > call),
       ),
       `seed ${seed}`,
     ).toBe(true)
-    for (const [at, one] of operations.entries()) {
-      const before = operations.slice(0, at).findLast(({ client }) => client === one.client)
-      expect(before?.ret ?? -1, `seed ${seed}`).toBeLessThan(one.call)
+    for (const [index, item] of operations.entries()) {
+      const before = operations.slice(0, index).findLast(({ client }) => client === item.client)
+      expect(before?.ret ?? -1, `seed ${seed}`).toBeLessThan(item.call)
     }
     const answered = round.facts.flatMap(fact => (fact.kind === 'replied' ? [fact.reply.kind] : []))
     // Operations that the client abandoned before any node processed them.
     const taken = new Set(round.facts.flatMap(fact => (fact.kind === 'requested' ? [fact.request] : [])))
-    const inVain = round.facts.filter(
+    const neverProcessed = round.facts.filter(
       fact =>
         (fact.kind === 'expired' || fact.kind === 'unreached') &&
         !taken.has(fact.request) &&
-        round.facts.some(one => one.kind === 'asked' && one.request === fact.request),
+        round.facts.some(item => item.kind === 'asked' && item.request === fact.request),
     )
     expect(
       operations.filter(({ status }) => status === 'fail'),
       `seed ${seed}`,
-    ).toHaveLength(answered.filter(kind => kind === 'closed').length + inVain.length)
+    ).toHaveLength(answered.filter(kind => kind === 'closed').length + neverProcessed.length)
     expect(operations.filter(({ status }) => status === 'ok')).toHaveLength(
       answered.filter(kind => kind !== 'closed' && kind !== 'unsure').length,
     )
@@ -208,12 +212,12 @@ describe('JSON export', () => {
     format: string
     model: unknown
     ops: { [name: string]: unknown }[]
-    faults: { at: number; f: string }[]
+    faults: { index: number; f: string }[]
     facts: unknown
   }
 
   test('writes history/1, one operation per line, for a mission with a history model', () => {
-    const round = wildRound(shop, 3, 60_000)
+    const round = randomRound(shop, 3, 60_000)
     const text = json(round)
     const { format, model, ops, faults } = JSON.parse(text) as File
     const { operations } = historyOf(round.facts, spec)
@@ -229,14 +233,14 @@ describe('JSON export', () => {
       })),
     )
     expect(text.split('\n').filter(line => line.startsWith('{"id":'))).toHaveLength(ops.length)
-    expect(faults.map(({ at }) => at)).toEqual(
+    expect(faults.map(({ index }) => index)).toEqual(
       round.facts.filter(({ kind }) => kind === 'fault-started' || kind === 'fault-ended').map(({ n }) => n),
     )
   })
 
   test('writes every fact, one per line, for other missions and in the `facts` format', () => {
-    for (const round of [wildRound(election, 5), wildRound(shop, 5)]) {
-      const text = textOf(formats.facts.write(round, { key: null }))
+    for (const round of [randomRound(election, 5), randomRound(shop, 5)]) {
+      const text = exportText(formats.facts.write(round, { key: null }))
       const file = JSON.parse(text) as File
       expect(file.format).toBe('netsplit-facts/1')
       expect(file.facts).toEqual(round.facts)
@@ -249,7 +253,7 @@ describe('JSON export', () => {
 
   test('writes valid JSON for an empty round', () => {
     for (const mission of [shop, election]) {
-      const round = { ...wildRound(mission, 1, 1_000), facts: [] }
+      const round = { ...randomRound(mission, 1, 1_000), facts: [] }
       expect(JSON.parse(json(round))).toMatchObject(mission === shop ? { ops: [], faults: [] } : { facts: [] })
     }
   })

@@ -5,22 +5,22 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { HistorySpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { Json, MissionTypes } from '#shared/sim/model/types.ts'
-import { historyComplaints, registerComplaints } from './accepts.ts'
-import { Keyword, readEdn, textOf as ednText } from './edn-reader.ts'
+import { historyErrors, registerErrors } from './accepts.ts'
+import { Keyword, readEdn, ednToText as ednText } from './edn-reader.ts'
 import type { Edn } from './edn-reader.ts'
-import { shop, shopWith, textOf, wildRound } from './shop.ts'
+import { shop, shopWith, exportText, randomRound } from './shop.ts'
 
 const election = scenarios['election'] as Mission
 const all = { key: null }
 const { jepsen } = formats
 
-const seeds = Array.from({ length: 30 }, (_, at) => at + 1)
-const text = textOf(jepsen.write(wildRound(shop, 3, 60_000), all))
+const seeds = Array.from({ length: 30 }, (_, index) => index + 1)
+const text = exportText(jepsen.write(randomRound(shop, 3, 60_000), all))
 const lines = text.trimEnd().split('\n')
-const parsedOps = lines.map(readEdn).map(one => one as Map<string, Edn>)
+const parsedOps = lines.map(readEdn).map(item => item as Map<string, Edn>)
 const typeOf = (op: Map<string, Edn>): string => (op.get(':type') as Keyword).name
 
-interface Back {
+interface ParsedOperation {
   client: number
   f: string
   key: Edn
@@ -32,42 +32,42 @@ interface Back {
 }
 
 /** Decodes a register value. Null is exported as a keyword, because nil means an unknown result. */
-const dataOf = (value: Edn): Edn =>
-  Array.isArray(value) ? value.map(dataOf) : value instanceof Keyword && value.name === 'null' ? null : value
+const decodeValue = (value: Edn): Edn =>
+  Array.isArray(value) ? value.map(decodeValue) : value instanceof Keyword && value.name === 'null' ? null : value
 
 /**
  * Parses the operations of an export with this many clients, skipping the extra client that writes the initial state.
  * Maps each process number back to its client.
  */
-function readBack(from: string, clients: number): Back[] {
-  const operations: Back[] = []
-  const running = new Map<Edn, Back>()
-  for (const [at, line] of from.trimEnd().split('\n').entries()) {
+function readBack(from: string, clients: number): ParsedOperation[] {
+  const operations: ParsedOperation[] = []
+  const running = new Map<Edn, ParsedOperation>()
+  for (const [index, line] of from.trimEnd().split('\n').entries()) {
     const op = readEdn(line) as Map<string, Edn>
     const process = op.get(':process') ?? null
     if (typeof process !== 'number' || process % (clients + 1) === clients) continue
     const [key = null, value = null] = op.get(':value') as Edn[]
     const type = typeOf(op)
     if (type === 'invoke') {
-      const begun: Back = {
+      const operation: ParsedOperation = {
         client: process % (clients + 1),
         f: (op.get(':f') as Keyword).name,
         key,
-        arg: dataOf(value),
+        arg: decodeValue(value),
         status: 'info',
         result: null,
-        call: at,
+        call: index,
         ret: null,
       }
-      operations.push(begun)
-      running.set(process, begun)
+      operations.push(operation)
+      running.set(process, operation)
       continue
     }
-    const begun = running.get(process)
-    if (begun === undefined || type === 'info') continue
-    begun.status = type
-    begun.ret = at
-    if (begun.f === 'read' && type === 'ok') begun.result = dataOf(value)
+    const operation = running.get(process)
+    if (operation === undefined || type === 'info') continue
+    operation.status = type
+    operation.ret = index
+    if (operation.f === 'read' && type === 'ok') operation.result = decodeValue(value)
   }
   return operations
 }
@@ -75,24 +75,22 @@ function readBack(from: string, clients: number): Back[] {
 describe('Jepsen export satisfies jepsen.history and Knossos', () => {
   test('for random rounds of a mission with a history model, with all keys or one', () => {
     for (const seed of seeds) {
-      const round = wildRound(shop, seed)
-      const of = textOf(jepsen.write(round, all))
-      expect([...historyComplaints(of, 4), ...registerComplaints(of, true)], `seed ${seed}`).toEqual([])
+      const round = randomRound(shop, seed)
+      const exported = exportText(jepsen.write(round, all))
+      expect([...historyErrors(exported, 4), ...registerErrors(exported, true)], `seed ${seed}`).toEqual([])
       for (const key of ['x', 'y']) {
-        const one = textOf(jepsen.write(round, { key }))
-        expect([...historyComplaints(one, 4), ...registerComplaints(one, false)], `seed ${seed}, key ${key}`).toEqual(
-          [],
-        )
+        const item = exportText(jepsen.write(round, { key }))
+        expect([...historyErrors(item, 4), ...registerErrors(item, false)], `seed ${seed}, key ${key}`).toEqual([])
       }
     }
   })
 
   test('for random rounds of a mission without a history model', () => {
     for (const seed of seeds.slice(0, 10)) {
-      const round = wildRound(election, seed, 60_000, 5)
-      const of = textOf(jepsen.write(round, all))
-      expect(historyComplaints(of, election.workload.clientCount(5, 'L2')), `seed ${seed}`).toEqual([])
-      expect(of).toContain(':f :stamp, :value {:parcel ')
+      const round = randomRound(election, seed, 60_000, 5)
+      const exported = exportText(jepsen.write(round, all))
+      expect(historyErrors(exported, election.workload.clientCount(5, 'L2')), `seed ${seed}`).toEqual([])
+      expect(exported).toContain(':f :stamp, :value {:parcel ')
     }
   })
 
@@ -103,7 +101,7 @@ describe('Jepsen export satisfies jepsen.history and Knossos', () => {
     expect(text).toMatch(/:process :nemesis, :f :start-[a-z-]+, :value \{:/)
   })
 
-  const planted: { [complaint: string]: (lines: string[]) => string[] } = {
+  const corruptions: { [error: string]: (lines: string[]) => string[] } = {
     ':index 6 at place 5': all => all.toSpliced(5, 1),
     'the last line has no end': all => all,
     'is busy': all => all.map(line => line.replace(/:process \d+/, ':process 0')),
@@ -140,30 +138,32 @@ describe('Jepsen export satisfies jepsen.history and Knossos', () => {
     'no :value': all => all.map(line => line.replace(/:value .*, :time/, ':time')),
     unreadable: all => all.map((line, at) => (at === 9 ? line.slice(0, -1) : line)),
   }
-  test.each(Object.entries(planted))('the validator detects an injected error: %s', (complaint, plant) => {
-    const spoilt = plant(lines)
-    const of = complaint === 'the last line has no end' ? spoilt.join('\n') : `${spoilt.join('\n')}\n`
-    expect(historyComplaints(of, 4).join('\n')).toContain(complaint)
+  test.each(Object.entries(corruptions))('the validator detects an injected error: %s', (error, corrupt) => {
+    const corrupted = corrupt(lines)
+    const exported = error === 'the last line has no end' ? corrupted.join('\n') : `${corrupted.join('\n')}\n`
+    expect(historyErrors(exported, 4).join('\n')).toContain(error)
   })
 
   test('the register validator detects injected errors', () => {
-    const spoil = (change: (line: string) => string): string =>
-      registerComplaints(`${lines.map(change).join('\n')}\n`, true).join('\n')
-    expect(spoil(line => line)).toBe('')
-    expect(spoil(line => line.replace(/:value \["\w" (.*?)\], :time/, ':value $1, :time'))).toContain('no key')
+    const errorsAfter = (change: (line: string) => string): string =>
+      registerErrors(`${lines.map(change).join('\n')}\n`, true).join('\n')
+    expect(errorsAfter(line => line)).toBe('')
+    expect(errorsAfter(line => line.replace(/:value \["\w" (.*?)\], :time/, ':value $1, :time'))).toContain('no key')
     expect(
-      spoil(line => (line.includes(':type :invoke') ? line.replace(/(:f :read, :value \["\w") nil/, '$1 5') : line)),
+      errorsAfter(line =>
+        line.includes(':type :invoke') ? line.replace(/(:f :read, :value \["\w") nil/, '$1 5') : line,
+      ),
     ).toContain('a read that knows its answer')
     expect(
-      spoil(line => (line.includes(':type :ok') ? line.replace(/(:f :write, :value \["\w") \d+/, '$1 5') : line)),
+      errorsAfter(line => (line.includes(':type :ok') ? line.replace(/(:f :write, :value \["\w") \d+/, '$1 5') : line)),
     ).toContain('done with ["x" 5]')
-    expect(spoil(line => line.replace(':f :cas', ':f :swap'))).toContain('swap of')
+    expect(errorsAfter(line => line.replace(':f :cas', ':f :swap'))).toContain('swap of')
   })
 })
 
 describe('Jepsen export contents', () => {
   test('marks a compare-and-set as ok if it matched, and as failed otherwise', () => {
-    const round = wildRound(shop, 3, 60_000)
+    const round = randomRound(shop, 3, 60_000)
     const swapped = round.facts.flatMap(fact =>
       fact.kind === 'replied' && fact.reply.kind === 'swapped'
         ? [(fact.reply as unknown as { done: boolean }).done]
@@ -179,9 +179,9 @@ describe('Jepsen export contents', () => {
   })
 
   test('writes the initial value of each key first, from a separate client', () => {
-    const round = wildRound(shopWith({ init: 5 }), 2)
-    const of = textOf(jepsen.write(round, all))
-    const first = of.split('\n').slice(0, 4)
+    const round = randomRound(shopWith({ init: 5 }), 2)
+    const exported = exportText(jepsen.write(round, all))
+    const first = exported.split('\n').slice(0, 4)
     const keys = first.map(line => /"(\w)"/.exec(line)?.[1])
     expect(new Set([keys[0], keys[2]])).toEqual(new Set(['x', 'y']))
     expect(first).toEqual(
@@ -189,11 +189,11 @@ describe('Jepsen export contents', () => {
         (type, at) => `{:index ${at}, :type :${type}, :process 3, :f :write, :value ["${keys[at]}" 5], :time 0}`,
       ),
     )
-    expect(historyComplaints(of, 4)).toEqual([])
-    expect(textOf(jepsen.write(round, { key: 'x' })).split('\n')[0]).toBe(
+    expect(historyErrors(exported, 4)).toEqual([])
+    expect(exportText(jepsen.write(round, { key: 'x' })).split('\n')[0]).toBe(
       '{:index 0, :type :invoke, :process 3, :f :write, :value 5, :time 0}',
     )
-    expect(jepsen.write(wildRound(shopWith({ init: 5, model: 'abacus' }), 2), all)).toEqual({
+    expect(jepsen.write(randomRound(shopWith({ init: 5, model: 'abacus' }), 2), all)).toEqual({
       ok: false,
       error: "Jepsen's checkers know no abacus that begins with 5.",
     })
@@ -206,31 +206,31 @@ describe('Jepsen export contents', () => {
           `{:index ${index}, :type ${index % 2 === 0 ? ':invoke' : ':ok'}, :process 3, :f :write, :value [key :null], :time 0}`,
       ),
     )
-    const seen = parsedOps
+    const readValues = parsedOps
       .filter(op => ednText(op.get(':f') ?? null) === ':read' && typeOf(op) === 'ok')
       .map(op => ednText((op.get(':value') as Edn[])[1] ?? null))
-    expect(seen).toContain(':null')
-    expect(seen).not.toContain('null')
+    expect(readValues).toContain(':null')
+    expect(readValues).not.toContain('null')
   })
 
-  interface Plain {
+  interface PlainOperation {
     f: string
     arg: Json
     status: 'ok' | 'fail' | 'info'
     result?: Json
   }
   /** Returns the exported lines for one client that performs these operations on a model in sequence. */
-  function linesOf(model: string, init: Json, things: readonly Plain[]): string[] {
+  function linesOf(model: string, init: Json, operations: readonly PlainOperation[]): string[] {
     const history: HistorySpec<MissionTypes> = {
       model,
       init,
       call: operation => ({ ...(operation as unknown as { f: string; arg: Json }), key: null }),
       response: (_operation, reply) => {
-        const { status, result } = reply as unknown as Plain
+        const { status, result } = reply as unknown as PlainOperation
         return { status, result }
       },
     }
-    const facts = things.flatMap(({ f, arg, status, result }, at) => [
+    const facts = operations.flatMap(({ f, arg, status, result }, at) => [
       {
         n: 2 * at,
         atMs: at,
@@ -258,13 +258,13 @@ describe('Jepsen export contents', () => {
         because: [],
       },
     ]) as unknown as Fact[]
-    const round = { ...wildRound(shop, 1, 1_000), facts }
-    return textOf(jepsen.write({ ...round, mission: { ...shop, history } }, all))
+    const round = { ...randomRound(shop, 1, 1_000), facts }
+    return exportText(jepsen.write({ ...round, mission: { ...shop, history } }, all))
       .trimEnd()
       .split('\n')
       .map(line => /:type :(\w+), .*(:f .*), :time/.exec(line)?.slice(1).join(' ') ?? line)
   }
-  test.each<[string, string, Json, Plain, string[]]>([
+  test.each<[string, string, Json, PlainOperation, string[]]>([
     [
       'an acquire',
       'mutex',
@@ -385,16 +385,16 @@ describe('Jepsen export contents', () => {
         'ok :f :cas, :value [:null 4]',
       ],
     ],
-  ])('%s', (_what, model, init, thing, expected) => expect(linesOf(model, init, [thing])).toEqual(expected))
+  ])('%s', (_what, model, init, operation, expected) => expect(linesOf(model, init, [operation])).toEqual(expected))
 
   test('exports the same operations for one key as the full export has for it', () => {
-    const round = wildRound(shop, 3, 60_000)
+    const round = randomRound(shop, 3, 60_000)
     const shape = (op: Map<string, Edn>, value: Edn): string =>
       `${typeOf(op)} ${ednText(op.get(':f') ?? null)} ${ednText(value)} ${String(op.get(':time'))}`
     const clients = (ops: Map<string, Edn>[]): Map<string, Edn>[] =>
       ops.filter(op => typeof op.get(':process') === 'number')
     const ofX = clients(
-      textOf(jepsen.write(round, { key: 'x' }))
+      exportText(jepsen.write(round, { key: 'x' }))
         .trimEnd()
         .split('\n')
         .map(line => readEdn(line) as Map<string, Edn>),
@@ -409,10 +409,10 @@ describe('Jepsen export contents', () => {
 
   test('parses back to the same clients, operations, keys, outcomes and order', () => {
     for (const seed of seeds) {
-      const round = wildRound(shop, seed)
+      const round = randomRound(shop, seed)
       const { operations } = historyOf(round.facts, round.mission.history as HistorySpec<MissionTypes>)
       // Jepsen's format cannot distinguish a compare-and-set that did not match from a failure.
-      const ours = operations.map(({ client, f, key, arg, status, result, call, ret }) => ({
+      const expected = operations.map(({ client, f, key, arg, status, result, call, ret }) => ({
         client,
         f,
         key,
@@ -422,11 +422,11 @@ describe('Jepsen export contents', () => {
         call,
         ret,
       }))
-      const back = readBack(textOf(jepsen.write(round, all)), 3)
+      const parsed = readBack(exportText(jepsen.write(round, all)), 3)
       expect(
-        back.map(({ call: _call, ret: _ret, ...rest }) => rest),
+        parsed.map(({ call: _call, ret: _ret, ...rest }) => rest),
         `seed ${seed}`,
-      ).toEqual(ours.map(({ call: _call, ret: _ret, ...rest }) => rest))
+      ).toEqual(expected.map(({ call: _call, ret: _ret, ...rest }) => rest))
       const order = (list: readonly { call: number; ret: number | null }[]): string[] =>
         list
           .flatMap(({ call, ret }, id) => [
@@ -435,16 +435,16 @@ describe('Jepsen export contents', () => {
           ])
           .toSorted((a, b) => a.at - b.at)
           .map(({ id }) => id)
-      expect(order(back), `seed ${seed}`).toEqual(order(ours))
+      expect(order(parsed), `seed ${seed}`).toEqual(order(expected))
     }
   })
 
   test('rejects a key that does not exist', () => {
-    expect(jepsen.write(wildRound(shop, 1), { key: 'z' })).toMatchObject({
+    expect(jepsen.write(randomRound(shop, 1), { key: 'z' })).toMatchObject({
       ok: false,
       error: expect.stringMatching(/^Nobody asked for "z"; there is "[xy]", "[xy]"\.$/) as unknown,
     })
-    expect(jepsen.write(wildRound(election, 1), { key: 'x' })).toEqual({
+    expect(jepsen.write(randomRound(election, 1), { key: 'x' })).toEqual({
       ok: false,
       error: 'The customers of election act on no object, so there is no key to choose.',
     })

@@ -10,25 +10,25 @@ import { replay } from '#shared/recording/replay.ts'
 import { play } from '../analysis/decisions.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { logComplaints, readLog, readPasted } from './shiviz-reader.ts'
-import type { Event } from './shiviz-reader.ts'
-import { shop, textOf, wildRound } from './shop.ts'
+import { logErrors, readLog, readPasted } from './shiviz-reader.ts'
+import type { LogEvent } from './shiviz-reader.ts'
+import { shop, exportText, randomRound } from './shop.ts'
 import { engineMissions } from '../../missions.ts'
 
 const election = scenarios['election'] as Mission
-const textFor = (round: ExportRound): string => textOf(formats.shiviz.write(round, { key: null }))
-const factOf = ({ text }: Event): number => Number(/Fact (\d+)\.$/.exec(text)?.[1] ?? NaN)
+const textFor = (round: ExportRound): string => exportText(formats.shiviz.write(round, { key: null }))
+const factOf = ({ text }: LogEvent): number => Number(/Fact (\d+)\.$/.exec(text)?.[1] ?? NaN)
 
 /** Returns each fact's causal past by following `before`, independently of the vector clocks. */
-function pasts(facts: readonly Fact[]): Set<number>[] {
+function causalPasts(facts: readonly Fact[]): Set<number>[] {
   const all: Set<number>[] = []
-  for (const { before } of facts) all.push(new Set(before.flatMap(one => [one, ...(all[one] ?? [])])))
+  for (const { before } of facts) all.push(new Set(before.flatMap(item => [item, ...(all[item] ?? [])])))
   return all
 }
 
 /** Returns the pairs of events whose order by vector clock differs from their order by `before`. */
-function disagreements(events: readonly Event[], facts: readonly Fact[]): string[] {
-  const past = pasts(facts)
+function disagreements(events: readonly LogEvent[], facts: readonly Fact[]): string[] {
+  const past = causalPasts(facts)
   return events.flatMap(a =>
     events.flatMap(b => {
       if (a === b) return []
@@ -48,15 +48,15 @@ describe('ShiViz export', () => {
     'of %s: 8 random rounds parse completely, and the clocks match happened-before exactly',
     (_name, mission) => {
       for (let seed = 1; seed <= 8; seed++) {
-        const round = wildRound(mission, seed, mission === election ? 40_000 : 12_000)
+        const round = randomRound(mission, seed, mission === election ? 40_000 : 12_000)
         const events = readLog(textFor(round))
-        const lived = round.facts.filter(fact => fact.node !== null)
-        expect(events.map(factOf), `seed ${seed}`).toEqual(lived.map(({ n }) => n))
+        const nodeFacts = round.facts.filter(fact => fact.node !== null)
+        expect(events.map(factOf), `seed ${seed}`).toEqual(nodeFacts.map(({ n }) => n))
         expect(
           events.map(({ node }) => node),
           `seed ${seed}`,
-        ).toEqual(lived.map(({ node }) => node))
-        expect(logComplaints(events), `seed ${seed}`).toEqual([])
+        ).toEqual(nodeFacts.map(({ node }) => node))
+        expect(logErrors(events), `seed ${seed}`).toEqual([])
         expect(disagreements(events, round.facts).slice(0, 3), `seed ${seed}`).toEqual([])
       }
     },
@@ -65,12 +65,12 @@ describe('ShiViz export', () => {
   const recordings: [string, () => Recording][] = [
     ...Object.values(engineMissions).map((mission): [string, () => Recording] => [
       mission.id,
-      () => play(mission, { seed: 5, level: 'L2', who: 'good', minutes: 3 }).recording,
+      () => play(mission, { seed: 5, level: 'L2', strategy: 'good', minutes: 3 }).recording,
     ]),
     [
       'a fork of election',
       () => {
-        const { recording } = play(election, { seed: 6, level: 'L1', who: 'good', minutes: 3 })
+        const { recording } = play(election, { seed: 6, level: 'L1', strategy: 'good', minutes: 3 })
         const origin = forkOriginOf(election, replay(recording), 60_000)
         return forkToRecording(
           origin,
@@ -90,18 +90,18 @@ describe('ShiViz export', () => {
       )
       expect(events.map(factOf)).toEqual(facts.filter(({ node }) => node !== null).map(({ n }) => n))
       expect(events.length).toBeGreaterThan(200)
-      expect(logComplaints(events)).toEqual([])
+      expect(logErrors(events)).toEqual([])
     },
   )
 
   test('orders events across nodes through messages and client sessions', () => {
-    const carried = (mission: Mission): number =>
-      readLog(textFor(wildRound(mission, 2, 60_000))).filter(({ clock }) => Object.keys(clock).length > 1).length
-    expect(carried(election)).toBeGreaterThan(10)
-    expect(carried(shop)).toBeGreaterThan(10)
+    const countCrossNodeEvents = (mission: Mission): number =>
+      readLog(textFor(randomRound(mission, 2, 60_000))).filter(({ clock }) => Object.keys(clock).length > 1).length
+    expect(countCrossNodeEvents(election)).toBeGreaterThan(10)
+    expect(countCrossNodeEvents(shop)).toBeGreaterThan(10)
   })
 
-  const round = wildRound(election, 4, 60_000)
+  const round = randomRound(election, 4, 60_000)
   const file = textFor(round)
 
   test("has ShiViz's default expression on the first line and no delimiter on the second", () => {
@@ -114,33 +114,33 @@ describe('ShiViz export', () => {
 
   test('the validators detect a missing event, a clock jump, and a missing or extra dependency', () => {
     const events = readLog(file)
-    expect(logComplaints(events.toSpliced(5, 1)).length).toBeGreaterThan(0)
-    const own = events.find(({ clock, node }) => (clock[node] ?? 0) > 3) as Event
+    expect(logErrors(events.toSpliced(5, 1)).length).toBeGreaterThan(0)
+    const own = events.find(({ clock, node }) => (clock[node] ?? 0) > 3) as LogEvent
     expect(
-      logComplaints(events.map(one => (one === own ? { ...one, clock: { ...one.clock, [one.node]: 99 } } : one)))
+      logErrors(events.map(item => (item === own ? { ...item, clock: { ...item.clock, [item.node]: 99 } } : item)))
         .length,
     ).toBeGreaterThan(0)
     const second = events.findIndex(({ clock, node }) => Object.keys(clock).length > 1 && (clock[node] ?? 0) > 1)
-    const forgot = events[second] as Event
+    const forgot = events[second] as LogEvent
     expect(
-      logComplaints(
-        events.map((one, at) =>
-          at === second ? { ...forgot, clock: { [forgot.node]: forgot.clock[forgot.node] ?? 0 } } : one,
+      logErrors(
+        events.map((item, index) =>
+          index === second ? { ...forgot, clock: { [forgot.node]: forgot.clock[forgot.node] ?? 0 } } : item,
         ),
       ).length,
     ).toBeGreaterThan(0)
-    const learnt = events.find(({ clock }) => Object.keys(clock).length > 1) as Event
+    const learnt = events.find(({ clock }) => Object.keys(clock).length > 1) as LogEvent
     expect(
       disagreements(
-        events.map(one => (one === learnt ? { ...one, clock: { [one.node]: one.clock[one.node] ?? 0 } } : one)),
+        events.map(item => (item === learnt ? { ...item, clock: { [item.node]: item.clock[item.node] ?? 0 } } : item)),
         round.facts,
       ).length,
     ).toBeGreaterThan(0)
-    const alone = events.find(({ clock }) => Object.keys(clock).length === 1) as Event
-    const stranger = events.find(({ node }) => node !== alone.node) as Event
+    const alone = events.find(({ clock }) => Object.keys(clock).length === 1) as LogEvent
+    const otherNodeEvent = events.find(({ node }) => node !== alone.node) as LogEvent
     expect(
       disagreements(
-        events.map(one => (one === alone ? { ...one, clock: { ...one.clock, [stranger.node]: 1 } } : one)),
+        events.map(item => (item === alone ? { ...item, clock: { ...item.clock, [otherNodeEvent.node]: 1 } } : item)),
         round.facts,
       ).length,
     ).toBeGreaterThan(0)

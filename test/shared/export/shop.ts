@@ -5,11 +5,11 @@ import { createHeader } from '#shared/recording/header.ts'
 import type { ExportRound } from '#shared/export/format.ts'
 import type { Rule, Mission, Workload } from '#shared/sim/model/scenario.ts'
 import { probe } from '../sim/probe.ts'
-import { playWild } from '../sim/wild.ts'
+import { playFuzzed } from '../sim/wild.ts'
 
 type Key = 'x' | 'y'
 /** An operation of a client of the shop. */
-export type Wish =
+export type ShopOperation =
   | { kind: 'look'; key: Key }
   | { kind: 'put'; key: Key; value: number }
   | { kind: 'swap'; key: Key; from: number; to: number }
@@ -25,7 +25,7 @@ type Reply =
  * give replies of every status.
  */
 export interface Shop {
-  disk: { value: number; held: { [key: string]: number } }
+  disk: { value: number; registers: { [key: string]: number } }
   memory: { notes: string[]; ringAtMs: number | null; started: number }
   message: { kind: 'note'; text: string }
   action:
@@ -33,20 +33,20 @@ export interface Shop {
     | { kind: 'close'; request: number }
     | { kind: 'mumble'; request: number }
     | { kind: 'pass'; request: number; to: string }
-  operation: Wish
+  operation: ShopOperation
   reply: Reply
   refusal: never
 }
 
-function serve(held: { [key: string]: number }, wish: Wish): Reply {
-  const now = held[wish.key] ?? null
-  if (wish.kind === 'look') return { kind: 'seen', value: now }
-  if (wish.kind === 'put') {
-    held[wish.key] = wish.value
+function serve(registers: { [key: string]: number }, operation: ShopOperation): Reply {
+  const current = registers[operation.key] ?? null
+  if (operation.kind === 'look') return { kind: 'seen', value: current }
+  if (operation.kind === 'put') {
+    registers[operation.key] = operation.value
     return { kind: 'done' }
   }
-  if (now !== wish.from) return { kind: 'swapped', done: false }
-  held[wish.key] = wish.to
+  if (current !== operation.from) return { kind: 'swapped', done: false }
+  registers[operation.key] = operation.to
   return { kind: 'swapped', done: true }
 }
 
@@ -69,10 +69,10 @@ const rules: { [id: string]: Rule<Shop> } = {
   },
 }
 
-const requested = (
-  self: { requests: { n: number; operation: Wish; atMs: number; deadlineAtMs: number }[] },
+const findRequest = (
+  self: { requests: { n: number; operation: ShopOperation; atMs: number; deadlineAtMs: number }[] },
   n: number,
-): (typeof self.requests)[number] | undefined => self.requests.find(one => one.n === n)
+): (typeof self.requests)[number] | undefined => self.requests.find(pending => pending.n === n)
 
 const defaultOperation: Workload<Shop>['operation'] = (client, n, rng) => {
   const key = rng.between('key', String(n), 0, 1) === 0 ? 'x' : 'y'
@@ -84,11 +84,11 @@ const defaultOperation: Workload<Shop>['operation'] = (client, n, rng) => {
     : { kind: 'swap', key, from: rng.between('from', String(n), 0, n), to: value }
 }
 
-const own: Pick<
+const overrides: Pick<
   Mission<Shop>,
   'state' | 'actions' | 'refusals' | 'rules' | 'levels' | 'workload' | 'history' | 'misconceptions'
 > = {
-  state: () => ({ disk: { value: 0, held: {} }, memory: { notes: [], ringAtMs: null, started: 0 } }),
+  state: () => ({ disk: { value: 0, registers: {} }, memory: { notes: [], ringAtMs: null, started: 0 } }),
   refusals: {},
   actions: {
     serve: {
@@ -96,8 +96,8 @@ const own: Pick<
       label: () => 'Serve',
       isOffered: () => true,
       perform(self, action, out) {
-        const on = requested(self, action.request)
-        if (on !== undefined) out.reply(on, serve(self.disk.held, on.operation))
+        const pending = findRequest(self, action.request)
+        if (pending !== undefined) out.reply(pending, serve(self.disk.registers, pending.operation))
       },
     },
     close: {
@@ -105,8 +105,8 @@ const own: Pick<
       label: () => 'Refuse',
       isOffered: () => true,
       perform(self, action, out) {
-        const on = requested(self, action.request)
-        if (on !== undefined) out.reply(on, { kind: 'closed' })
+        const pending = findRequest(self, action.request)
+        if (pending !== undefined) out.reply(pending, { kind: 'closed' })
       },
     },
     mumble: {
@@ -114,10 +114,10 @@ const own: Pick<
       label: () => 'Mumble',
       isOffered: () => true,
       perform(self, action, out) {
-        const on = requested(self, action.request)
-        if (on !== undefined) {
-          serve(self.disk.held, on.operation)
-          out.reply(on, { kind: 'unsure' })
+        const pending = findRequest(self, action.request)
+        if (pending !== undefined) {
+          serve(self.disk.registers, pending.operation)
+          out.reply(pending, { kind: 'unsure' })
         }
       },
     },
@@ -126,8 +126,8 @@ const own: Pick<
       label: () => 'Pass',
       isOffered: () => true,
       perform(self, action, out) {
-        const on = requested(self, action.request)
-        if (on !== undefined) out.redirect(on, action.to)
+        const pending = findRequest(self, action.request)
+        if (pending !== undefined) out.redirect(pending, action.to)
       },
     },
   },
@@ -145,13 +145,13 @@ const own: Pick<
   history: {
     model: 'cas-register',
     init: null,
-    call: wish =>
-      wish.kind === 'look'
-        ? { f: 'read', key: wish.key, arg: null }
-        : wish.kind === 'put'
-          ? { f: 'write', key: wish.key, arg: wish.value }
-          : { f: 'cas', key: wish.key, arg: [wish.from, wish.to] },
-    response(_wish, reply) {
+    call: operation =>
+      operation.kind === 'look'
+        ? { f: 'read', key: operation.key, arg: null }
+        : operation.kind === 'put'
+          ? { f: 'write', key: operation.key, arg: operation.value }
+          : { f: 'cas', key: operation.key, arg: [operation.from, operation.to] },
+    response(_operation, reply) {
       switch (reply.kind) {
         case 'closed':
           return { status: 'fail', result: undefined }
@@ -170,7 +170,7 @@ const own: Pick<
 
 export const shop = {
   ...(probe as unknown as Mission),
-  ...(own as unknown as Mission),
+  ...(overrides as unknown as Mission),
   id: 'shop',
   title: 'Shop',
   timers: () => ({}),
@@ -179,16 +179,16 @@ export const shop = {
 
 /** Returns a variant of the shop with other operations, another model, or another initial value of each register. */
 export function shopWith(change: {
-  operation?: (client: number, n: number) => Wish
+  operation?: (client: number, n: number) => ShopOperation
   init?: number
   model?: string
 }): Mission {
   const { history } = shop
   if (history === undefined) throw new Error('the shop has lost its history')
   const operation = (change.operation ?? defaultOperation) as unknown as Mission['workload']['operation']
-  const held = change.init === undefined ? {} : { x: change.init, y: change.init }
+  const registers = change.init === undefined ? {} : { x: change.init, y: change.init }
   const state = (): { disk: Shop['disk']; memory: Shop['memory'] } => ({
-    disk: { value: 0, held: { ...held } },
+    disk: { value: 0, registers: { ...registers } },
     memory: { notes: [], ringAtMs: null, started: 0 },
   })
   return {
@@ -216,12 +216,12 @@ export function roundOf(
 }
 
 /** Plays a round with random faults, actions and client requests. */
-export function wildRound(mission: Mission, seed: Seed, durationMs = 30_000, nodes = 4): ExportRound {
-  const { settings, facts } = playWild(mission, seed, {
+export function randomRound(mission: Mission, seed: Seed, durationMs = 30_000, nodes = 4): ExportRound {
+  const { settings, facts } = playFuzzed(mission, seed, {
     nodes,
     durationMs,
     gapMsMax: 1_500,
-    clicks: 'legal',
+    actions: 'legal',
     faults: true,
     level: 'L3',
   })
@@ -229,7 +229,7 @@ export function wildRound(mission: Mission, seed: Seed, durationMs = 30_000, nod
 }
 
 /** Returns the whole output of an export as one string. Throws if the export failed. */
-export function textOf(written: { ok: true; chunks: Iterable<string> } | { ok: false; error: string }): string {
-  if (!written.ok) throw new Error(written.error)
-  return [...written.chunks].join('')
+export function exportText(result: { ok: true; chunks: Iterable<string> } | { ok: false; error: string }): string {
+  if (!result.ok) throw new Error(result.error)
+  return [...result.chunks].join('')
 }

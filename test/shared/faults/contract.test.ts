@@ -3,7 +3,7 @@ import { faults, faultRegistry } from '#shared/faults/index.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
 import { checkFaultAllowed } from '#shared/sim/fault-check.ts'
 import * as contract from './contract.ts'
-import { withPlanted } from './defined/definition.ts'
+import { withMutant } from './defined/definition.ts'
 import { definitions } from './defined/index.ts'
 import { Deviation } from './statistics.ts'
 
@@ -24,27 +24,27 @@ test('every fault has a reference definition, and vice versa', () =>
 
 describe.each(Object.entries(faultRegistry))('%s', (id, fault: Fault) => {
   const definition = definitions[id as keyof typeof definitions]
-  const misplaced = Object.entries(contract.misplaced(definition))
+  const mutants = Object.entries(contract.scopeMutants(definition))
 
-  test('declares the nodes and links that it affects', () => contract.ensureReach(faultRegistry, id, definition))
-  test.each(misplaced)('the scope check detects a mutant with %s', (_wrong, plant) => {
-    expect(() => contract.ensureReach(withPlanted(faultRegistry, id, plant), id, definition)).toThrow(Deviation)
+  test('declares the nodes and links that it affects', () => contract.ensureScope(faultRegistry, id, definition))
+  test.each(mutants)('the scope check detects a mutant with %s', (_name, mutate) => {
+    expect(() => contract.ensureScope(withMutant(faultRegistry, id, mutate), id, definition)).toThrow(Deviation)
   })
   test('affects exactly those nodes and links, leaving all other outcomes identical', () =>
-    contract.ensureTraces(faultRegistry, id, definition))
-  test.each(misplaced)('the effect check detects a mutant with %s', (_wrong, plant) => {
-    expect(() => contract.ensureTraces(withPlanted(faultRegistry, id, plant), id, definition)).toThrow(Deviation)
+    contract.ensureEffects(faultRegistry, id, definition))
+  test.each(mutants)('the effect check detects a mutant with %s', (_name, mutate) => {
+    expect(() => contract.ensureEffects(withMutant(faultRegistry, id, mutate), id, definition)).toThrow(Deviation)
   })
   test('leaves no effect after it expires, is healed or is halted', () =>
     contract.ensureRecovery(faultRegistry, id, definition))
   test('fails the recovery checks while it is still active', () => {
-    const { nothingLeft, base } = contract.ensureRecoveredTooEarly(faultRegistry, id, definition)
+    const { nothingLeft, base } = contract.recoveryChecksMidFault(faultRegistry, id, definition)
     expect(nothingLeft).toThrow(Deviation)
     // A clock fault delays no message.
     expect(deviates(base)).toBe(fault.clock === undefined)
   })
   test('does not change earlier facts when it ends early', () =>
-    contract.ensurePastStays(faultRegistry, id, definition))
+    contract.ensurePastUnchanged(faultRegistry, id, definition))
   test('refuses invalid parameters with an error message', () => contract.ensureRefuses(faultRegistry, id, definition))
   test('has complete sentences, presets and a valid default duration', () => {
     for (const text of [fault.sentence(definition.sample), fault.compositionHelp])

@@ -2,18 +2,18 @@ import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import type { RandomFaultLimits, Mission } from '#shared/sim/model/scenario.ts'
 import { probe } from '../sim/probe.ts'
-import { ensureCalm, halted } from './halt.ts'
-import type { Halted, Stage } from './halt.ts'
+import { ensureRecovered, runAndHalt } from './halt.ts'
+import type { HaltedRun, HaltSetup } from './halt.ts'
 import { Deviation } from './statistics.ts'
-import { draws } from '../../draws.ts'
+import { sampleSize } from '../../draws.ts'
 import { engineMissions } from '../../missions.ts'
 
 /** Halts random plans of each mission. Within a second, no effect may remain except clock offsets. */
 
-const LEFT = draws({ test: 6, soak: 50 })
+const UNHALTED_RUNS = sampleSize({ test: 6, soak: 50 })
 const everything: RandomFaultLimits = Object.fromEntries(Object.keys(faults).map(id => [id, {}]))
 /** Sends a message between two nodes twice a second. The bots reply. */
-const chatter: Stage['hands'] = (sim, fromMs, untilMs) => {
+const sendTraffic: HaltSetup['submitActions'] = (sim, fromMs, untilMs) => {
   for (let atMs = fromMs + 1; atMs < untilMs; atMs += 500) {
     const seat = atMs % sim.ids.length
     sim.submit({
@@ -31,49 +31,49 @@ const chatter: Stage['hands'] = (sim, fromMs, untilMs) => {
 /**
  * After a power failure, all clients may wait a minute for a timeout and then pause before any node sends a message.
  */
-const MISSION_CALM_MS = 90_000
-const stages: [string, Stage][] = [
+const MISSION_OBSERVE_MS = 90_000
+const setups: [string, HaltSetup][] = [
   [
     'a mission in which everything is allowed',
-    { mission: probe as unknown as Mission, limits: everything, hands: chatter, calmMs: 5_000 },
+    { mission: probe as unknown as Mission, limits: everything, submitActions: sendTraffic, observeMs: 5_000 },
   ],
-  ...Object.values(engineMissions).map((mission): [string, Stage] => [
+  ...Object.values(engineMissions).map((mission): [string, HaltSetup] => [
     mission.id,
-    { mission, limits: mission.chaosLimits, hands: () => {}, calmMs: MISSION_CALM_MS },
+    { mission, limits: mission.chaosLimits, submitActions: () => {}, observeMs: MISSION_OBSERVE_MS },
   ]),
 ]
 
-describe.each(stages)('%s', (_name, stage) => {
+describe.each(setups)('%s', (_name, setup) => {
   // Enough plans for every fault type to start in at least one.
-  const plans = draws({ test: stage.limits === everything ? 60 : 25, soak: 1_000 })
-  const seen = { acting: 0, types: new Set<string>() }
-  const note = ({ acting, facts }: Halted): void => {
-    if (acting > 0) seen.acting++
-    for (const fact of facts) if (fact.kind === 'fault-started') seen.types.add(fact.type)
+  const plans = sampleSize({ test: setup.limits === everything ? 60 : 25, soak: 1_000 })
+  const coverage = { activeCount: 0, types: new Set<string>() }
+  const record = ({ activeCount, facts }: HaltedRun): void => {
+    if (activeCount > 0) coverage.activeCount++
+    for (const fact of facts) if (fact.kind === 'fault-started') coverage.types.add(fact.type)
   }
 
   test(`${plans} plans, halted midway, leave no effect except clock offsets`, () => {
     for (let seed = 1; seed <= plans; seed++) {
-      const one = halted(stage, seed)
-      note(one)
+      const run = runAndHalt(setup, seed)
+      record(run)
       try {
-        ensureCalm(one, stage)
+        ensureRecovered(run, setup)
       } catch (error) {
-        throw new Error(`the plan of seed ${seed}, halted at ${one.haltedMs} ms`, { cause: error })
+        throw new Error(`the plan of seed ${seed}, halted at ${run.haltedMs} ms`, { cause: error })
       }
     }
-    expect(seen.acting).toBeGreaterThan(plans * 0.7)
-    expect([...seen.types].toSorted()).toEqual(Object.keys(stage.limits).toSorted())
+    expect(coverage.activeCount).toBeGreaterThan(plans * 0.7)
+    expect([...coverage.types].toSorted()).toEqual(Object.keys(setup.limits).toSorted())
   })
 
   test('the check fails for plans that are not halted', () => {
     let checked = 0
-    for (let seed = 1; seed <= LEFT; seed++) {
-      const one = halted(stage, seed, true)
-      if (one.acting === 0) continue
+    for (let seed = 1; seed <= UNHALTED_RUNS; seed++) {
+      const run = runAndHalt(setup, seed, true)
+      if (run.activeCount === 0) continue
       checked++
-      expect(() => ensureCalm(one, stage), `seed ${seed}`).toThrow(Deviation)
+      expect(() => ensureRecovered(run, setup), `seed ${seed}`).toThrow(Deviation)
     }
-    expect(checked).toBeGreaterThan(LEFT / 2)
+    expect(checked).toBeGreaterThan(UNHALTED_RUNS / 2)
   })
 })

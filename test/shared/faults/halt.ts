@@ -18,27 +18,27 @@ import { ensureNothingLeft } from './traffic.ts'
 
 const PLAN_MS = [2_000, 200_000] as const
 const AFTER_MS = 1_000
-const TWINS_MS = 4_000
+const CLONE_CHECK_MS = 4_000
 
-export interface Halted {
+export interface HaltedRun {
   sim: Simulation
   facts: Fact[]
   haltedMs: number
   /** The number of faults that were active at the halt. */
-  acting: number
+  activeCount: number
 }
 
 /** A mission, the limits of its random faults, and its players. */
-export interface Stage {
+export interface HaltSetup {
   mission: Mission
   limits: RandomFaultLimits
   /** Submits students' actions between two times. Bots act by themselves. */
-  hands(sim: Simulation, fromMs: number, untilMs: number): void
+  submitActions(sim: Simulation, fromMs: number, untilMs: number): void
   /** How long to observe after the halt. At least one message must be sent in that time. */
-  calmMs: number
+  observeMs: number
 }
 
-const OF_FAULTS: ReadonlySet<FactKind> = new Set<FactKind>([
+const FAULT_FACT_KINDS: ReadonlySet<FactKind> = new Set<FactKind>([
   'fault-started',
   'fault-turned',
   'fault-ended',
@@ -55,7 +55,7 @@ const OF_FAULTS: ReadonlySet<FactKind> = new Set<FactKind>([
  * Runs the seed's random plan up to a random time and halts it there. `skipHalt` is for testing that the checks can
  * fail.
  */
-export function halted({ mission, limits, hands }: Stage, seed: Seed, left = false): Halted {
+export function runAndHalt({ mission, limits, submitActions }: HaltSetup, seed: Seed, skipHalt = false): HaltedRun {
   const nodes = drawBetween(seed, 'halt nodes', 0, 0, Math.max(3, mission.nodes.min), Math.min(7, mission.nodes.max))
   const facts: Fact[] = []
   const settings = createSettings(
@@ -70,37 +70,40 @@ export function halted({ mission, limits, hands }: Stage, seed: Seed, left = fal
   const plan = new RunningPlan(generateRandomPlan(seed, limits, sim.ids, ...PLAN_MS))
   const haltedMs = drawBetween(seed, 'halt', 0, 0, 15_000, 90_000)
   for (let atMs = plan.nextAtMs(); atMs !== null && atMs < haltedMs; atMs = plan.nextAtMs()) {
-    hands(sim, sim.world.nowMs, atMs)
+    submitActions(sim, sim.world.nowMs, atMs)
     sim.runUntil(atMs)
     for (const input of plan.poll({ world: sim.world, ids: sim.ids, leader: null })) sim.submit(input)
   }
-  hands(sim, sim.world.nowMs, haltedMs)
+  submitActions(sim, sim.world.nowMs, haltedMs)
   sim.runUntil(haltedMs)
-  const acting = sim.world.faults.length
-  if (!left) sim.submit({ kind: 'halt', atMs: haltedMs })
-  return { sim, facts, haltedMs, acting }
+  const activeCount = sim.world.faults.length
+  if (!skipHalt) sim.submit({ kind: 'halt', atMs: haltedMs })
+  return { sim, facts, haltedMs, activeCount }
 }
 
 /**
  * Checks that a second after the halt no effect remains except clock offsets, and that only a reset of the clocks
  * removes those.
  */
-export function ensureCalm({ sim, facts, haltedMs }: Halted, { mission, hands, calmMs }: Stage): void {
+export function ensureRecovered(
+  { sim, facts, haltedMs }: HaltedRun,
+  { mission, submitActions, observeMs }: HaltSetup,
+): void {
   const refused = facts.find(fact => fact.kind === 'fault-refused')
   ensure(refused === undefined, `the monkey asks for nothing that is refused: ${JSON.stringify(refused)}`)
   sim.runUntil(haltedMs + AFTER_MS)
   ensureNothingLeft(sim)
-  const twin = resumeSimulation({ mission, faults }, cloneJson(sim.world))
-  for (const one of [sim, twin]) {
-    hands(one, haltedMs + AFTER_MS, haltedMs + TWINS_MS)
-    one.runUntil(haltedMs + TWINS_MS)
+  const clone = resumeSimulation({ mission, faults }, cloneJson(sim.world))
+  for (const simulation of [sim, clone]) {
+    submitActions(simulation, haltedMs + AFTER_MS, haltedMs + CLONE_CHECK_MS)
+    simulation.runUntil(haltedMs + CLONE_CHECK_MS)
   }
-  ensureEqual(twin.digest(), sim.digest(), 'a clone of the calm world goes on as it does')
-  hands(sim, haltedMs + TWINS_MS, haltedMs + calmMs)
-  sim.runUntil(haltedMs + calmMs)
+  ensureEqual(clone.digest(), sim.digest(), 'a clone of the calm world goes on as it does')
+  submitActions(sim, haltedMs + CLONE_CHECK_MS, haltedMs + observeMs)
+  sim.runUntil(haltedMs + observeMs)
   ensureNothingLeft(sim)
   ensure(
-    facts.every(fact => fact.atMs <= haltedMs || !OF_FAULTS.has(fact.kind)),
+    facts.every(fact => fact.atMs <= haltedMs || !FAULT_FACT_KINDS.has(fact.kind)),
     'no fault acts after the halt',
   )
   ensureBaseDelays(sim, facts, haltedMs)
@@ -110,7 +113,7 @@ export function ensureCalm({ sim, facts, haltedMs }: Halted, { mission, hands, c
 /** Checks that every message sent after the halt had exactly its base latency. */
 function ensureBaseDelays(sim: Simulation, facts: readonly Fact[], haltedMs: number): void {
   const sentAtMs = new Map<string, number>()
-  const wanted: string[] = []
+  const expected: string[] = []
   for (const fact of facts) {
     if (fact.kind !== 'sent' || fact.atMs <= haltedMs) continue
     sentAtMs.set(fact.message, fact.atMs)
@@ -119,36 +122,36 @@ function ensureBaseDelays(sim: Simulation, facts: readonly Fact[], haltedMs: num
       fact.arrivals.length === 1 && fact.arrivals[0] === ms,
       `${fact.message} takes ${JSON.stringify(fact.arrivals)} ms, not ${ms}`,
     )
-    if (fact.atMs + ms <= sim.world.nowMs) wanted.push(`${fact.message} after ${ms}`)
+    if (fact.atMs + ms <= sim.world.nowMs) expected.push(`${fact.message} after ${ms}`)
   }
-  ensure(wanted.length > 0, 'something is said after the halt')
-  const found = facts.flatMap(fact => {
+  ensure(expected.length > 0, 'something is said after the halt')
+  const actual = facts.flatMap(fact => {
     const sentMs = fact.kind === 'delivered' || fact.kind === 'lost' ? sentAtMs.get(fact.message) : undefined
     return sentMs === undefined
       ? []
       : [fact.kind === 'delivered' ? `${fact.message} after ${fact.atMs - sentMs}` : `${JSON.stringify(fact)}`]
   })
-  ensureEqual(found.toSorted(), wanted.toSorted(), 'what was sent after the halt')
+  ensureEqual(actual.toSorted(), expected.toSorted(), 'what was sent after the halt')
 }
 
 /** Checks that unaffected clocks are unchanged, and that a reset corrects the others at once and permanently. */
 function ensureClocks(sim: Simulation, facts: readonly Fact[]): void {
   const { settings, nowMs } = sim.world
-  const right = (seat: number): number => nowMs + CLOCK_START_MS + (settings.clockOffsetsMs[seat] ?? 0)
-  const bent = new Set(facts.flatMap(fact => (fact.kind === 'clock-bent' ? [fact.node] : [])))
+  const expectedMs = (seat: number): number => nowMs + CLOCK_START_MS + (settings.clockOffsetsMs[seat] ?? 0)
+  const shifted = new Set(facts.flatMap(fact => (fact.kind === 'clock-bent' ? [fact.node] : [])))
   sim.ids.forEach((id, seat) => {
-    if (!bent.has(id)) ensureEqual(sim.self(seat).clockMs, right(seat), `the clock of ${id}, which nobody bent`)
+    if (!shifted.has(id)) ensureEqual(sim.self(seat).clockMs, expectedMs(seat), `the clock of ${id}, which nobody bent`)
   })
   sim.submit({ kind: 'set-clocks', atMs: nowMs })
   ensureEqual(
     sim.ids.map((_, seat) => sim.self(seat).clockMs),
-    sim.ids.map((_, seat) => right(seat)),
+    sim.ids.map((_, seat) => expectedMs(seat)),
     'the clocks when they were set',
   )
   sim.runUntil(nowMs + 1_000)
   ensureEqual(
     sim.ids.map((_, seat) => sim.self(seat).clockMs),
-    sim.ids.map((_, seat) => right(seat) + 1_000),
+    sim.ids.map((_, seat) => expectedMs(seat) + 1_000),
     'the clocks a second later',
   )
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { withPlanted } from './defined/definition.ts'
+import { withMutant } from './defined/definition.ts'
 import { definitions } from './defined/index.ts'
 import { Deviation, ensureDistribution, normalCdf } from './statistics.ts'
 
@@ -8,11 +8,11 @@ import { Deviation, ensureDistribution, normalCdf } from './statistics.ts'
 
 describe.each(Object.entries(definitions))('%s', (id, { checks }) => {
   test('has checks', () => expect(Object.keys(checks)).not.toEqual([]))
-  describe.each(Object.entries(checks))('%s', (_what, { holds, planted }) => {
-    test('matches the definition', () => holds(faults))
-    test('has mutants', () => expect(Object.keys(planted)).not.toEqual([]))
-    test.each(Object.entries(planted))('detects the mutant: %s', (_wrong, plant) => {
-      expect(() => holds(withPlanted(faults, id, plant))).toThrow(Deviation)
+  describe.each(Object.entries(checks))('%s', (_what, { verify, mutants }) => {
+    test('matches the definition', () => verify(faults))
+    test('has mutants', () => expect(Object.keys(mutants)).not.toEqual([]))
+    test.each(Object.entries(mutants))('detects the mutant: %s', (_defect, mutate) => {
+      expect(() => verify(withMutant(faults, id, mutate))).toThrow(Deviation)
     })
   })
 })
@@ -32,10 +32,10 @@ test('normalAtMost matches known quantiles of the normal distribution to nine di
 })
 
 test('ensureDistribution measures the distance on both sides of a step', () => {
-  const even = (k: number): number => Math.min(1, Math.max(0, (k + 1) / 4))
+  const uniformCdf = (k: number): number => Math.min(1, Math.max(0, (k + 1) / 4))
   const sample = (...counts: number[]): number[] => counts.flatMap((count, k) => Array.from({ length: count }, () => k))
-  expect(() => ensureDistribution(sample(1_000, 1_000, 1_000, 1_000), even, '')).not.toThrow()
-  expect(() => ensureDistribution(sample(1_200, 800, 1_000, 1_000), even, '')).toThrow(/0\.05000 off at 0/)
-  expect(() => ensureDistribution(sample(0, 2_000, 1_000, 1_000), even, '')).toThrow(/0\.25000 off at 0/)
-  expect(() => ensureDistribution(sample(1_000, 1_000, 2_000), even, '')).toThrow(/0\.25000 off at 2/)
+  expect(() => ensureDistribution(sample(1_000, 1_000, 1_000, 1_000), uniformCdf, '')).not.toThrow()
+  expect(() => ensureDistribution(sample(1_200, 800, 1_000, 1_000), uniformCdf, '')).toThrow(/0\.05000 off at 0/)
+  expect(() => ensureDistribution(sample(0, 2_000, 1_000, 1_000), uniformCdf, '')).toThrow(/0\.25000 off at 0/)
+  expect(() => ensureDistribution(sample(1_000, 1_000, 2_000), uniformCdf, '')).toThrow(/0\.25000 off at 2/)
 })

@@ -14,10 +14,10 @@ const UNTIL_MS = 290_000
 
 test('releases thousands of held messages quickly, in the order in which they were held', () => {
   const mission = scenarios['election'] as Mission
-  const everybody = ['A', 'B', 'C', 'D', 'E', 'F', 'G']
-  const links = { from: everybody, to: everybody }
+  const allNodes = ['A', 'B', 'C', 'D', 'E', 'F', 'G']
+  const links = { from: allNodes, to: allNodes }
   const facts: Fact[] = []
-  const parts = {
+  const deps = {
     mission: mission,
     faults,
     sink: (fact: Fact) => {
@@ -25,7 +25,7 @@ test('releases thousands of held messages quickly, in the order in which they we
     },
   }
   const sim = startSimulation(
-    parts,
+    deps,
     7,
     createSettings(
       mission,
@@ -33,7 +33,7 @@ test('releases thousands of held messages quickly, in the order in which they we
       7,
       300_000,
       'L2',
-      everybody.map(() => 'bot'),
+      allNodes.map(() => 'bot'),
     ),
   )
   const begin = (id: string, type: string, params: Json): void =>
@@ -41,19 +41,19 @@ test('releases thousands of held messages quickly, in the order in which they we
   begin('hold', 'hold', links)
   for (let n = 0; n < 5; n++) begin(`double ${n}`, 'duplicate', { ...links, share: 100 })
   sim.runUntil(UNTIL_MS)
-  const copyOf = (one: { message: string; copy: number }): string => `${one.message} ${one.copy}`
-  const held = sim.world.heldMessages.map(({ packet: flight }) => copyOf(flight))
+  const packetId = (packet: { message: string; copy: number }): string => `${packet.message} ${packet.copy}`
+  const held = sim.world.heldMessages.map(({ packet }) => packetId(packet))
   expect(held.length).toBeGreaterThan(5_000)
-  const tookMs = Array.from({ length: TRIES }, () => {
-    const other = forkSimulation(parts, sim)
+  const cpuTimesMs = Array.from({ length: TRIES }, () => {
+    const other = forkSimulation(deps, sim)
     facts.length = 0
     // Measure CPU time, because other processes may share the machine.
     const before = process.cpuUsage()
     other.submit({ kind: 'halt', atMs: UNTIL_MS })
     const { user, system } = process.cpuUsage(before)
-    expect(facts.flatMap(fact => (fact.kind === 'released' ? [copyOf(fact)] : []))).toEqual(held)
+    expect(facts.flatMap(fact => (fact.kind === 'released' ? [packetId(fact)] : []))).toEqual(held)
     expect(other.world.heldMessages).toEqual([])
     return (user + system) / 1_000
   })
-  expect(Math.min(...tookMs)).toBeLessThan(RELEASE_MS_MAX)
+  expect(Math.min(...cpuTimesMs)).toBeLessThan(RELEASE_MS_MAX)
 })

@@ -1,38 +1,38 @@
-import { draws } from '../../draws.ts'
+import { sampleSize } from '../../draws.ts'
 
 /** Thrown by a check when a measurement differs from the definition. Any other error is a bug in the test. */
 export class Deviation extends Error {
   override name = 'Deviation'
 }
 
-export function ensure(holds: boolean, what: string): asserts holds {
-  if (!holds) throw new Deviation(what)
+export function ensure(condition: boolean, description: string): asserts condition {
+  if (!condition) throw new Deviation(description)
 }
 
 /** The sample size of a statistical test. */
-export const DRAWS = draws({ test: 25_000, soak: 100_000 })
+export const DRAWS = sampleSize({ test: 25_000, soak: 100_000 })
 
 /** Compares two values as JSON. The error shows the first position at which they differ. */
-export function ensureEqual(found: unknown, wanted: unknown, what: string): void {
-  const [a, b] = [JSON.stringify(found), JSON.stringify(wanted)]
+export function ensureEqual(actual: unknown, expected: unknown, description: string): void {
+  const [a, b] = [JSON.stringify(actual), JSON.stringify(expected)]
   if (a === b) return
-  let at = 0
-  while (a?.[at] === b?.[at]) at++
-  const near = (text: string | undefined): string => String(text).slice(Math.max(0, at - 60), at + 60)
-  throw new Deviation(`${what}: ...${near(a)}... is not ...${near(b)}...`)
+  let offset = 0
+  while (a?.[offset] === b?.[offset]) offset++
+  const near = (text: string | undefined): string => String(text).slice(Math.max(0, offset - 60), offset + 60)
+  throw new Deviation(`${description}: ...${near(a)}... is not ...${near(b)}...`)
 }
 
 /** Checks that a sample mean is within three standard errors of the expected value. */
-export function ensureMean(mean: number, wanted: number, standardError: number, what: string): void {
+export function ensureMean(mean: number, expected: number, standardError: number, description: string): void {
   ensure(
-    Math.abs(mean - wanted) <= 3 * standardError,
-    `${what}: ${mean} is ${((mean - wanted) / standardError).toFixed(1)} standard errors off ${wanted}`,
+    Math.abs(mean - expected) <= 3 * standardError,
+    `${description}: ${mean} is ${((mean - expected) / standardError).toFixed(1)} standard errors off ${expected}`,
   )
 }
 
 /** Checks that `hits` out of `draws` independent trials is within three standard errors of the expected proportion. */
-export function ensureShare(hits: number, draws: number, wanted: number, what: string): void {
-  ensureMean(hits / draws, wanted, Math.sqrt((wanted * (1 - wanted)) / draws), what)
+export function ensureProportion(hits: number, draws: number, expected: number, description: string): void {
+  ensureMean(hits / draws, expected, Math.sqrt((expected * (1 - expected)) / draws), description)
 }
 
 /**
@@ -42,27 +42,27 @@ export function ensureShare(hits: number, draws: number, wanted: number, what: s
 const KOLMOGOROV = 1.9495
 
 /** Checks with the Kolmogorov-Smirnov test that integer samples follow the distribution function `cdf`. */
-export function ensureDistribution(drawn: readonly number[], cdf: (k: number) => number, what: string): void {
-  const sorted = Float64Array.from(drawn).sort()
+export function ensureDistribution(samples: readonly number[], cdf: (k: number) => number, description: string): void {
+  const sorted = Float64Array.from(samples).sort()
   let worst = 0
   let worstAt = 0
-  const look = (k: number, share: number): void => {
-    const off = Math.abs(share - cdf(k))
-    if (off > worst) {
-      worst = off
+  const compare = (k: number, share: number): void => {
+    const distance = Math.abs(share - cdf(k))
+    if (distance > worst) {
+      worst = distance
       worstAt = k
     }
   }
   for (let n = 0; n < sorted.length; n++) {
     const k = sorted[n] as number
     // The empirical distribution is constant between samples, so the largest distance is just before the next one.
-    if (n === 0 || sorted[n - 1] !== k) look(k - 1, n / sorted.length)
-    if (sorted[n + 1] !== k) look(k, (n + 1) / sorted.length)
+    if (n === 0 || sorted[n - 1] !== k) compare(k - 1, n / sorted.length)
+    if (sorted[n + 1] !== k) compare(k, (n + 1) / sorted.length)
   }
   const critical = KOLMOGOROV / Math.sqrt(sorted.length)
   ensure(
     worst <= critical,
-    `${what}: the distribution is ${worst.toFixed(5)} off at ${worstAt}, more than ${critical.toFixed(5)}`,
+    `${description}: the distribution is ${worst.toFixed(5)} off at ${worstAt}, more than ${critical.toFixed(5)}`,
   )
 }
 

@@ -15,28 +15,28 @@ import { ensure } from './statistics.ts'
  * makes large samples fast.
  */
 
-export interface Acting {
+export interface ActiveFaultSpec {
   id?: string
   type: string
   params: FaultParams
   phase?: number
   startedMs?: number
 }
-export interface Wire {
+export interface TestNetwork {
   ids: readonly NodeId[]
   table: LinkTable | null
   /** Returns the outcome of sending the message with this id at `atMs`. The default link is from seat 0 to seat 1. */
-  fate(message: string, atMs: number, from?: number, to?: number): SendOutcome
+  outcome(message: string, atMs: number, from?: number, to?: number): SendOutcome
   /** Returns the outcome of each copy of a message. Throws `Deviation` if the message is lost. */
   copies(message: string, atMs: number, from?: number, to?: number): CopyOutcome[]
 }
 
 /** Creates a network whose faults are active from the start. The base latency defaults to 0. */
-export function wireWith(
+export function createTestNetwork(
   registry: FaultRegistry,
-  acting: readonly Acting[],
+  active: readonly ActiveFaultSpec[],
   { nodes = 2, seed = 1, latency = { shape: 'constant', ms: 0 } as LatencyDistribution } = {},
-): Wire {
+): TestNetwork {
   const world: World = createWorld(probe as unknown as Mission, seed, {
     nodes,
     level: 'L0',
@@ -49,7 +49,7 @@ export function wireWith(
     durationMs: 600_000,
   })
   const ids = world.nodes.map(node => node.self.id)
-  world.faults = acting.map(({ id, type, params, phase = 0, startedMs = 0 }, n) => ({
+  world.faults = active.map(({ id, type, params, phase = 0, startedMs = 0 }, n) => ({
     id: id ?? `f${n}`,
     type,
     params,
@@ -60,7 +60,7 @@ export function wireWith(
     clockShiftsMs: {},
   }))
   const table = buildLinkTable(world, registry, ids)
-  const fate = (message: string, atMs: number, from = 0, to = 1): SendOutcome => {
+  const outcome = (message: string, atMs: number, from = 0, to = 1): SendOutcome => {
     const link = linkAt(table, nodes, from, to)
     if (link === null) throw new Error(`nothing acts on the link from ${ids[from]} to ${ids[to]}`)
     world.nowMs = atMs
@@ -69,25 +69,25 @@ export function wireWith(
   return {
     ids,
     table,
-    fate,
+    outcome,
     copies: (message, atMs, from, to) => {
-      const found = fate(message, atMs, from, to)
-      ensure(!('lost' in found), `${message} is not to be lost`)
-      return found.copies
+      const result = outcome(message, atMs, from, to)
+      ensure(!('lost' in result), `${message} is not to be lost`)
+      return result.copies
     },
   }
 }
 
 /** Returns the directed links that the fault partitions in a cluster of this size, as `A>B`. */
-export function cutBy(registry: FaultRegistry, acting: Acting, nodes: number): string[] {
-  const { ids, table } = wireWith(registry, [acting], { nodes })
+export function partitionedLinks(registry: FaultRegistry, active: ActiveFaultSpec, nodes: number): string[] {
+  const { ids, table } = createTestNetwork(registry, [active], { nodes })
   return ids.flatMap((from, a) =>
     ids.flatMap((to, b) => ((linkAt(table, nodes, a, b)?.partition ?? null) === null ? [] : [`${from}>${to}`])),
   )
 }
 
 /** Returns a generator of integers from `min` to `max`. The same label gives the same sequence. */
-export function numbers(what: string): (min: number, max: number) => number {
+export function randomIntegers(label: string): (min: number, max: number) => number {
   let n = 0
-  return (min, max) => drawBetween(11, `test ${what}`, n++, 0, min, max)
+  return (min, max) => drawBetween(11, `test ${label}`, n++, 0, min, max)
 }

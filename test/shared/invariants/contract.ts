@@ -19,55 +19,55 @@ export interface ReportedViolation {
  * of the same millisecond. `transformState` is applied to the state after each step, for example to clone it through
  * JSON.
  */
-export function judged(
+export function runInvariant(
   invariant: Invariant,
   cluster: ClusterInfo,
   facts: readonly Fact[],
   untilMs: SimMs,
   transformState: (state: unknown) => unknown = state => state,
 ): ReportedViolation[] {
-  const { init, folds, onCheckDue: due, sentence } = invariant as unknown as Invariant<unknown>
+  const { init, folds, onCheckDue, sentence } = invariant as unknown as Invariant<unknown>
   const reported: ReportedViolation[] = []
-  const looks: { atMs: SimMs; key: string }[] = []
+  const deadlines: { atMs: SimMs; key: string }[] = []
   let nowMs = 0
-  const judge: Checker = {
+  const checker: Checker = {
     get nowMs() {
       return nowMs
     },
     reportViolation: (key, witness, values) => {
-      if (!reported.some(one => one.key === key))
+      if (!reported.some(item => item.key === key))
         reported.push({ key, atMs: nowMs, witness, values, sentence: sentence(values) })
     },
     checkAt: (atMs, key) => {
-      looks.push({ atMs: Math.max(atMs, nowMs), key })
+      deadlines.push({ atMs: Math.max(atMs, nowMs), key })
     },
   }
-  let state = transformState(init(cluster, judge))
-  const pass = (atMs: SimMs): void => {
+  let state = transformState(init(cluster, checker))
+  const advanceTo = (atMs: SimMs): void => {
     for (;;) {
       let first = -1
-      looks.forEach((one, at) => {
-        if (one.atMs <= atMs && (first < 0 || one.atMs < (looks[first]?.atMs ?? 0))) first = at
+      deadlines.forEach((item, index) => {
+        if (item.atMs <= atMs && (first < 0 || item.atMs < (deadlines[first]?.atMs ?? 0))) first = index
       })
-      const [look] = first < 0 ? [] : looks.splice(first, 1)
-      if (look === undefined) break
-      nowMs = look.atMs
-      due?.(state, look.key, judge, cluster)
+      const [deadline] = first < 0 ? [] : deadlines.splice(first, 1)
+      if (deadline === undefined) break
+      nowMs = deadline.atMs
+      onCheckDue?.(state, deadline.key, checker, cluster)
       state = transformState(state)
     }
     nowMs = atMs
   }
   for (const fact of facts) {
-    pass(fact.atMs)
+    advanceTo(fact.atMs)
     const fold = folds[fact.kind] as
-      | ((state: unknown, fact: FactOf<FactKind>, judge: Checker, cluster: ClusterInfo) => void)
+      | ((state: unknown, fact: FactOf<FactKind>, checker: Checker, cluster: ClusterInfo) => void)
       | undefined
     // A fact without a handler leaves the state unchanged, so there is no need to transform it again.
     if (fold === undefined) continue
-    fold(state, fact, judge, cluster)
+    fold(state, fact, checker, cluster)
     state = transformState(state)
   }
-  pass(Math.max(nowMs, untilMs))
+  advanceTo(Math.max(nowMs, untilMs))
   return reported
 }
 
@@ -77,7 +77,7 @@ const same = (
 ): boolean => a.key === b.key && a.sentence === b.sentence && sameJson(a.values, b.values)
 
 /** Lists the errors in a violation's sentence. */
-function ofSentence(invariant: Invariant, violation: FactOf<'breached'>): string[] {
+function sentenceErrors(invariant: Invariant, violation: FactOf<'breached'>): string[] {
   const missing: string[] = []
   const watched = new Proxy(violation.values, {
     get: (values, name) => {
@@ -98,43 +98,48 @@ function ofSentence(invariant: Invariant, violation: FactOf<'breached'>): string
  * Lists the errors in a violation's witness. On its own it must reproduce the same violation, and it must not do so
  * without any one of its facts.
  */
-function ofWitness(invariant: Invariant, { cluster, facts }: RunFacts, violation: FactOf<'breached'>): string[] {
+function witnessErrors(invariant: Invariant, { cluster, facts }: RunFacts, violation: FactOf<'breached'>): string[] {
   const numbers = violation.because
   const witness = numbers.flatMap(n => facts[n] ?? [])
   const sentence = invariant.sentence(violation.values)
-  const breaks = (some: readonly Fact[]): boolean =>
-    judged(invariant, cluster, some, violation.atMs).some(one => same(one, { ...violation, sentence }))
-  if (numbers.some((n, at) => n >= violation.n || (at > 0 && n <= (numbers[at - 1] as number))))
+  const reproduces = (subset: readonly Fact[]): boolean =>
+    runInvariant(invariant, cluster, subset, violation.atMs).some(item => same(item, { ...violation, sentence }))
+  if (numbers.some((n, index) => n >= violation.n || (index > 0 && n <= (numbers[index - 1] as number))))
     return [`its witness ${numbers.join(', ')} is not in order`]
   if (witness.some(fact => fact.before.some(n => n >= fact.n))) return ['a fact of its witness comes before its causes']
-  if (!breaks(witness)) {
-    const alone = judged(invariant, cluster, witness, violation.atMs).map(one => one.sentence)
+  if (!reproduces(witness)) {
+    const alone = runInvariant(invariant, cluster, witness, violation.atMs).map(item => item.sentence)
     return [`its witness ${numbers.join(', ')} alone does not break it so, but gives: ${alone.join(' ') || 'nothing'}`]
   }
-  return witness.flatMap((fact, at) =>
-    breaks(witness.toSpliced(at, 1)) ? [`its witness needs no fact ${fact.n}`] : [],
+  return witness.flatMap((fact, index) =>
+    reproduces(witness.toSpliced(index, 1)) ? [`its witness needs no fact ${fact.n}`] : [],
   )
 }
 
 /** Lists the errors in a violation's sentence and witness. */
 export const violationErrors = (invariant: Invariant, run: RunFacts, violation: FactOf<'breached'>): string[] =>
-  [...ofSentence(invariant, violation), ...ofWitness(invariant, run, violation)].map(
+  [...sentenceErrors(invariant, violation), ...witnessErrors(invariant, run, violation)].map(
     text => `breach ${violation.key}: ${text}`,
   )
 
 /** Returns whether the invariant was exercised before the violation. */
-function wasTried(
-  { coverage: { init, folds, pendingUntilMs: open } }: Invariant,
+function wasExercised(
+  { coverage: { init, folds, pendingUntilMs } }: Invariant,
   { cluster, facts }: RunFacts,
   violation: Fact,
 ): boolean {
   const state = init(cluster)
   for (const fact of facts) {
     if (fact === violation) break
-    const judge: Checker = { nowMs: fact.atMs, reportViolation: () => undefined, checkAt: () => undefined }
-    ;(folds as { [kind: string]: ((...all: unknown[]) => void) | undefined })[fact.kind]?.(state, fact, judge, cluster)
+    const checker: Checker = { nowMs: fact.atMs, reportViolation: () => undefined, checkAt: () => undefined }
+    ;(folds as { [kind: string]: ((...all: unknown[]) => void) | undefined })[fact.kind]?.(
+      state,
+      fact,
+      checker,
+      cluster,
+    )
   }
-  return state.exercisedCount > 0 || (open?.(state, cluster) ?? []).length > 0
+  return state.exercisedCount > 0 || (pendingUntilMs?.(state, cluster) ?? []).length > 0
 }
 
 /**
@@ -142,14 +147,14 @@ function wasTried(
  * mission. Every witness must be minimal, in causal order and sufficient on its own. The state must be plain JSON, the
  * sentence must use only the reported values, and a violated invariant must have been exercised.
  */
-export function complaints(id: string, invariant: Invariant, run: RunFacts): string[] {
+export function contractErrors(id: string, invariant: Invariant, run: RunFacts): string[] {
   const { cluster, facts } = run
   const violations = facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached' && fact.claim === id)
   const endMs = facts[facts.length - 1]?.atMs ?? 0
   // Compare without regard to key order, which a store may change.
-  const asInRound = (transformState?: (state: unknown) => unknown): boolean =>
+  const matchesRun = (transformState?: (state: unknown) => unknown): boolean =>
     sameJson(
-      judged(invariant, cluster, facts, endMs, transformState).map(({ key, witness, values }) => [
+      runInvariant(invariant, cluster, facts, endMs, transformState).map(({ key, witness, values }) => [
         key,
         witness,
         values,
@@ -160,22 +165,22 @@ export function complaints(id: string, invariant: Invariant, run: RunFacts): str
     ...[invariant.statement, invariant.prevention]
       .filter(text => !/^[A-Z].*\.$/.test(text))
       .map(text => `this is no sentence: ${text}`),
-    ...(asInRound() ? [] : ['a fresh claim says something else of these facts']),
-    ...(asInRound(cloneJson) ? [] : ['its state is no plain JSON: copied, it judges otherwise']),
+    ...(matchesRun() ? [] : ['a fresh claim says something else of these facts']),
+    ...(matchesRun(cloneJson) ? [] : ['its state is no plain JSON: copied, it judges otherwise']),
     ...violations.flatMap(violation => violationErrors(invariant, run, violation)),
     ...violations
       .slice(0, 1)
-      .flatMap(violation => (wasTried(invariant, run, violation) ? [] : ['it broke, and nothing had tried it'])),
+      .flatMap(violation => (wasExercised(invariant, run, violation) ? [] : ['it broke, and nothing had tried it'])),
   ]
 }
 
 /** Returns the number of steps between the common prefix and the common suffix of two runs. */
-export function stepsApart(one: readonly object[], other: readonly object[]): number {
+export function countDifferingSteps(item: readonly object[], other: readonly object[]): number {
   const alike = (a: object | undefined, b: object | undefined): boolean => JSON.stringify(a) === JSON.stringify(b)
-  const shorter = Math.min(one.length, other.length)
+  const shorter = Math.min(item.length, other.length)
   let head = 0
   let tail = 0
-  while (head < shorter && alike(one[head], other[head])) head++
-  while (tail < shorter - head && alike(one[one.length - 1 - tail], other[other.length - 1 - tail])) tail++
-  return Math.max(one.length, other.length) - head - tail
+  while (head < shorter && alike(item[head], other[head])) head++
+  while (tail < shorter - head && alike(item[item.length - 1 - tail], other[other.length - 1 - tail])) tail++
+  return Math.max(item.length, other.length) - head - tail
 }

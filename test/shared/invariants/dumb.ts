@@ -17,11 +17,11 @@ type Timed<E> = readonly { atMs: SimMs; event: E }[]
 /**
  * Returns whether a lock was acquired while another holder's latest acquisition had neither expired nor been released.
  */
-export function twoHolders(events: Timed<LockEvent>): boolean {
+export function hasTwoHolders(events: Timed<LockEvent>): boolean {
   return events.some(
-    ({ atMs, event: second }, at) =>
+    ({ atMs, event: second }, index) =>
       second.change === 'taken' &&
-      events.slice(0, at).some(({ event: first }, from) => {
+      events.slice(0, index).some(({ event: first }, from) => {
         if (
           first.change !== 'taken' ||
           first.lock !== second.lock ||
@@ -30,20 +30,20 @@ export function twoHolders(events: Timed<LockEvent>): boolean {
         )
           return false
         return events
-          .slice(from + 1, at)
+          .slice(from + 1, index)
           .every(({ event }) => event.lock !== first.lock || event.holder !== first.holder)
       }),
   )
 }
 
 /** Returns whether a write under one grant lies between two writes to the same resource under another. */
-export function interrupted(events: Timed<AppliedWrite>): boolean {
-  return events.some(({ event: b }, at) =>
+export function hasInterleavedWrites(events: Timed<AppliedWrite>): boolean {
+  return events.some(({ event: b }, index) =>
     events
-      .slice(0, at)
+      .slice(0, index)
       .some(({ event: a }) =>
         events
-          .slice(at + 1)
+          .slice(index + 1)
           .some(
             ({ event: c }) =>
               a.resource === b.resource && b.resource === c.resource && a.grant === c.grant && a.grant !== b.grant,
@@ -53,24 +53,24 @@ export function interrupted(events: Timed<AppliedWrite>): boolean {
 }
 
 /** Returns whether a store accepted a token after it had seen a higher one. */
-export function wentBack(events: Timed<FencedWrite>): boolean {
+export function acceptsStaleToken(events: Timed<FencedWrite>): boolean {
   return events.some(
-    ({ event: late }, at) =>
+    ({ event: late }, index) =>
       late.accepted &&
-      events.slice(0, at).some(({ event: early }) => early.store === late.store && early.token > late.token),
+      events.slice(0, index).some(({ event: early }) => early.store === late.store && early.token > late.token),
   )
 }
 
 /** Returns the indexes of each event's causal past: the transitive closure of node order and named edges. */
-function pasts(events: Timed<{ name: string; node: string; after: readonly string[] }>): Set<number>[] {
+function causalPasts(events: Timed<{ name: string; node: string; after: readonly string[] }>): Set<number>[] {
   const all: Set<number>[] = []
-  for (const [at, { event }] of events.entries()) {
+  for (const [index, { event }] of events.entries()) {
     const past = new Set<number>()
-    events.slice(0, at).forEach((other, from) => {
-      const isFirst = events.findIndex(one => one.event.name === other.event.name) === from
+    events.slice(0, index).forEach((other, from) => {
+      const isFirst = events.findIndex(item => item.event.name === other.event.name) === from
       if (other.event.node !== event.node && !(isFirst && event.after.includes(other.event.name))) return
       past.add(from)
-      for (const one of all[from] ?? []) past.add(one)
+      for (const item of all[from] ?? []) past.add(item)
     })
     all.push(past)
   }
@@ -78,15 +78,15 @@ function pasts(events: Timed<{ name: string; node: string; after: readonly strin
 }
 
 /** Returns whether some event happened before another without having a lower timestamp. */
-export function clockBroken(events: Timed<LamportEvent>): boolean {
-  return pasts(events).some((past, at) =>
-    [...past].some(from => (events[from]?.event.clock ?? 0) >= (events[at]?.event.clock ?? 0)),
+export function violatesClockCondition(events: Timed<LamportEvent>): boolean {
+  return causalPasts(events).some((past, index) =>
+    [...past].some(from => (events[from]?.event.clock ?? 0) >= (events[index]?.event.clock ?? 0)),
   )
 }
 
 /** Returns whether vector order differs from happened-before for some pair of events. */
-export function vectorsBroken(events: Timed<VectorEvent>): boolean {
-  const past = pasts(events)
+export function violatesVectorOrder(events: Timed<VectorEvent>): boolean {
+  const past = causalPasts(events)
   const seats = [0, 1, 2, 3]
   return events.some(({ event: e }, from) =>
     events.some(({ event: f }, to) => {
@@ -104,32 +104,32 @@ export function vectorsBroken(events: Timed<VectorEvent>): boolean {
  */
 export function appliedTooEarly(events: Timed<Delivery>): boolean {
   const isApplied = (event: Delivery): boolean => event.change === 'applied' || !event.held
-  const firstOf = (node: string, operation: string, until: number): boolean =>
+  const isAppliedBy = (node: string, operation: string, until: number): boolean =>
     events.slice(0, until).some(({ event }) => event.node === node && event.operation === operation && isApplied(event))
-  const madeAt = (operation: string): number =>
+  const creationIndex = (operation: string): number =>
     events.findIndex(({ event }) => event.change === 'made' && event.operation === operation)
-  const pastOf = (operation: string, seen = new Set<string>()): Set<string> => {
-    const at = madeAt(operation)
-    const made = events[at]?.event
-    if (made === undefined || made.change === 'applied') return seen
+  const pastOf = (operation: string, visited = new Set<string>()): Set<string> => {
+    const index = creationIndex(operation)
+    const creation = events[index]?.event
+    if (creation === undefined || creation.change === 'applied') return visited
     const direct = [
-      ...events.slice(0, at).flatMap(({ event }) => (event.node === made.node ? [event.operation] : [])),
-      ...made.after.filter(name => madeAt(name) >= 0 && madeAt(name) < at),
+      ...events.slice(0, index).flatMap(({ event }) => (event.node === creation.node ? [event.operation] : [])),
+      ...creation.after.filter(name => creationIndex(name) >= 0 && creationIndex(name) < index),
     ]
-    for (const one of direct) {
-      if (one === operation || seen.has(one)) continue
-      seen.add(one)
-      pastOf(one, seen)
+    for (const item of direct) {
+      if (item === operation || visited.has(item)) continue
+      visited.add(item)
+      pastOf(item, visited)
     }
-    return seen
+    return visited
   }
   return events.some(
-    ({ event }, at) =>
+    ({ event }, index) =>
       isApplied(event) &&
-      !firstOf(event.node, event.operation, at) &&
-      madeAt(event.operation) >= 0 &&
-      madeAt(event.operation) <= at &&
-      [...pastOf(event.operation)].some(one => !firstOf(event.node, one, at)),
+      !isAppliedBy(event.node, event.operation, index) &&
+      creationIndex(event.operation) >= 0 &&
+      creationIndex(event.operation) <= index &&
+      [...pastOf(event.operation)].some(item => !isAppliedBy(event.node, item, index)),
   )
 }
 

@@ -23,9 +23,9 @@ import { mixValue } from '#shared/sim/engine/digest.ts'
 import { draw } from '#shared/sim/engine/random.ts'
 import { finalizeHash, hashText } from '#shared/sim/engine/hash.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { complaints } from './contract.ts'
-import { laid, shown } from './laid.ts'
-import { heard, script } from './stage.ts'
+import { contractErrors } from './contract.ts'
+import { syntheticRun, syntheticExtractor } from './laid.ts'
+import { messageExtractor, runScript } from './stage.ts'
 import type { Step } from './stage.ts'
 
 /**
@@ -35,21 +35,21 @@ import type { Step } from './stage.ts'
 function violationSentences<E>(
   invariant: unknown,
   events: readonly E[],
-  { at = [], nodes = 3 }: { at?: readonly SimMs[]; nodes?: number } = {},
+  { timesMs = [], nodes = 3 }: { timesMs?: readonly SimMs[]; nodes?: number } = {},
 ): string[] {
-  const judge = invariant as Invariant
-  const run = laid(
+  const typedInvariant = invariant as Invariant
+  const run = syntheticRun(
     'claim',
-    judge,
-    events.map((event, n) => ({ atMs: at[n] ?? 1_000 * (n + 1), node: 'A', event })),
+    typedInvariant,
+    events.map((event, n) => ({ atMs: timesMs[n] ?? 1_000 * (n + 1), node: 'A', event })),
     nodes,
   )
-  expect(complaints('claim', judge, run)).toEqual([])
-  return run.facts.flatMap(fact => (fact.kind === 'breached' ? [judge.sentence(fact.values)] : []))
+  expect(contractErrors('claim', typedInvariant, run)).toEqual([])
+  return run.facts.flatMap(fact => (fact.kind === 'breached' ? [typedInvariant.sentence(fact.values)] : []))
 }
 
 describe('one-holder', () => {
-  const invariant = oneHolder(shown<LockEvent>())
+  const invariant = oneHolder(syntheticExtractor<LockEvent>())
   const taken = (holder: string, untilMs: SimMs | null, lock = 'l'): LockEvent => ({
     change: 'taken',
     lock,
@@ -89,7 +89,7 @@ describe('one-holder', () => {
 })
 
 describe('writes-apart', () => {
-  const invariant = writesApart(shown<AppliedWrite>())
+  const invariant = writesApart(syntheticExtractor<AppliedWrite>())
   const write = (holder: string, grant: number, resource = 'r'): AppliedWrite => ({ resource, holder, grant })
   test('allows a stale write before or after all writes of the later holder', () => {
     expect(violationSentences(invariant, [write('x', 1), write('y', 2), write('y', 2)])).toEqual([])
@@ -102,7 +102,7 @@ describe('writes-apart', () => {
     expect(violationSentences(invariant, [write('x', 2), write('y', 1, 's'), write('x', 2)])).toEqual([])
   })
   test('counts a late network duplicate of a write', () => {
-    const says = (holder: string, grant: number) => ({ shows: 'write', resource: 'r', holder, grant })
+    const payload = (holder: string, grant: number) => ({ shows: 'write', resource: 'r', holder, grant })
     const fromA = { from: ['A'], to: ['C'] }
     const steps: Step[] = [
       {
@@ -113,30 +113,30 @@ describe('writes-apart', () => {
         durationMs: 5_000,
       },
       { atMs: 1_000, fault: 'd', type: 'duplicate', params: { ...fromA, share: 100 }, durationMs: 5_000 },
-      { atMs: 2_000, at: 'A', sendTo: 'C', says: says('A', 1) },
+      { atMs: 2_000, node: 'A', sendTo: 'C', payload: payload('A', 1) },
       ...Array.from({ length: 20 }, (_, at): Step => ({
         atMs: 2_100 + 500 * at,
-        at: 'B',
+        node: 'B',
         sendTo: 'C',
-        says: says('B', 2),
+        payload: payload('B', 2),
       })),
     ]
-    const copiesIn = (played: readonly Step[]): number[] => {
-      const { violations, facts } = script(
-        { 'writes-apart': writesApart(heard<AppliedWrite>('write')) as unknown as Invariant },
+    const duplicatesIn = (played: readonly Step[]): number[] => {
+      const { violations, facts } = runScript(
+        { 'writes-apart': writesApart(messageExtractor<AppliedWrite>('write')) as unknown as Invariant },
         played,
       )
       return violations
         .flatMap(({ because }) => because.map(n => facts[n]))
         .flatMap(fact => (fact?.kind === 'delivered' && fact.from === 'A' ? [fact.copy] : []))
     }
-    expect(copiesIn(steps)).toEqual(expect.arrayContaining([0, 1]))
-    expect(copiesIn(steps.filter(step => !('fault' in step)))).toEqual([])
+    expect(duplicatesIn(steps)).toEqual(expect.arrayContaining([0, 1]))
+    expect(duplicatesIn(steps.filter(step => !('fault' in step)))).toEqual([])
   })
 })
 
 describe('fencing-monotonic', () => {
-  const invariant = fencingMonotonic(shown<FencedWrite>())
+  const invariant = fencingMonotonic(syntheticExtractor<FencedWrite>())
   test('allows equal and rejected tokens, separates stores, and remembers rejected tokens', () => {
     expect(
       violationSentences(invariant, [
@@ -157,7 +157,7 @@ describe('fencing-monotonic', () => {
 })
 
 describe('clock-condition', () => {
-  const invariant = clockCondition(shown<LamportEvent>())
+  const invariant = clockCondition(syntheticExtractor<LamportEvent>())
   const event = (node: string, name: string, clock: number, ...after: string[]): LamportEvent => ({
     node,
     name,
@@ -188,7 +188,7 @@ describe('clock-condition', () => {
 })
 
 describe('vector-exactness', () => {
-  const invariant = vectorExactness(shown<VectorEvent>())
+  const invariant = vectorExactness(syntheticExtractor<VectorEvent>())
   const event = (node: string, name: string, vector: number[], ...after: string[]): VectorEvent => ({
     node,
     name,
@@ -242,8 +242,8 @@ describe('vector-exactness', () => {
 })
 
 describe('causal-delivery', () => {
-  const invariant = causalDelivery(shown<Delivery>())
-  const made = (node: string, operation: string, after: string[] = [], held = false): Delivery => ({
+  const invariant = causalDelivery(syntheticExtractor<Delivery>())
+  const created = (node: string, operation: string, after: string[] = [], held = false): Delivery => ({
     change: 'made',
     node,
     operation,
@@ -255,7 +255,7 @@ describe('causal-delivery', () => {
     expect(
       violationSentences(invariant, [
         applied('A', 'x'),
-        made('A', 'y'),
+        created('A', 'y'),
         applied('B', 'x'),
         applied('B', 'y'),
         applied('B', 'y'),
@@ -264,7 +264,7 @@ describe('causal-delivery', () => {
     ).toEqual([])
   })
   test('reports the first missing operation of a log once, and the next after it is applied', () => {
-    const four = ['w', 'x', 'y', 'z'].map(name => made('A', name))
+    const four = ['w', 'x', 'y', 'z'].map(name => created('A', name))
     expect(violationSentences(invariant, [...four, applied('B', 'y'), applied('B', 'z')])).toHaveLength(1)
     expect(violationSentences(invariant, [...four, applied('B', 'y'), applied('B', 'w'), applied('B', 'z')])).toEqual([
       '"w" (1 s) came before A made "y" (3 s), and B applied "y" at 5 s without having applied "w".',
@@ -272,9 +272,9 @@ describe('causal-delivery', () => {
     ])
     expect(
       violationSentences(invariant, [
-        made('A', 'x'),
-        made('A', 'y'),
-        made('A', 'z'),
+        created('A', 'x'),
+        created('A', 'y'),
+        created('A', 'z'),
         applied('B', 'z'),
         applied('B', 'z'),
         applied('B', 'x'),
@@ -286,13 +286,13 @@ describe('causal-delivery', () => {
     ])
   })
   test('checks operations that the origin held back, and explicit dependencies that exist', () => {
-    expect(violationSentences(invariant, [made('A', 'x', ['nobody'], true), made('A', 'y')])).toEqual([
+    expect(violationSentences(invariant, [created('A', 'x', ['nobody'], true), created('A', 'y')])).toEqual([
       '"x" (1 s) came before A made "y" (2 s), and A applied "y" at 2 s without having applied "x".',
     ])
     expect(
       violationSentences(invariant, [
-        made('A', 'x'),
-        made('B', 'y', ['x'], true),
+        created('A', 'x'),
+        created('B', 'y', ['x'], true),
         applied('C', 'y'),
         applied('A', 'y'),
       ]),
@@ -300,13 +300,18 @@ describe('causal-delivery', () => {
   })
   test('ignores a dependency that is created later', () =>
     expect(
-      violationSentences(invariant, [made('B', 'y', ['x']), made('A', 'x'), applied('C', 'y'), applied('C', 'x')]),
+      violationSentences(invariant, [
+        created('B', 'y', ['x']),
+        created('A', 'x'),
+        applied('C', 'y'),
+        applied('C', 'x'),
+      ]),
     ).toEqual([]))
   test("excludes from an operation's past what its origin applies afterwards", () =>
     expect(
       violationSentences(invariant, [
-        made('A', 'x'),
-        made('B', 'y'),
+        created('A', 'x'),
+        created('B', 'y'),
         applied('B', 'x'),
         applied('C', 'y'),
         applied('C', 'x'),
@@ -315,7 +320,7 @@ describe('causal-delivery', () => {
 })
 
 describe('strong-convergence', () => {
-  const invariant = strongConvergence(shown<Replica>())
+  const invariant = strongConvergence(syntheticExtractor<Replica>())
   const replica = (node: string, updates: string[], state: Replica['state']): Replica => ({ node, updates, state })
   test('ignores the order of updates and keys, and allows different updates to give equal states', () => {
     expect(
@@ -339,16 +344,16 @@ describe('strong-convergence', () => {
 })
 
 describe('strong-convergence under hash collisions', () => {
-  const invariant = strongConvergence(shown<Replica>())
+  const invariant = strongConvergence(syntheticExtractor<Replica>())
   /** Finds two strings with the same 32-bit hash, which usually takes under 100,000 attempts. */
   const pairOf = (hash: (text: string) => number): [string, string] => {
-    const seen = new Map<number, string>()
+    const textByHash = new Map<number, string>()
     for (let n = 0; ; n++) {
       const text = `${draw(0, 'collision', 0, n)} ${draw(0, 'collision', 1, n)}`
       const bits = hash(text) | 0
-      const other = seen.get(bits)
+      const other = textByHash.get(bits)
       if (other !== undefined) return [other, text]
-      seen.set(bits, text)
+      textByHash.set(bits, text)
     }
   }
   test.each([
@@ -379,7 +384,7 @@ describe('strong-convergence under hash collisions', () => {
 
 describe('applied-everywhere', () => {
   test("holds for a single node, and does not confuse an update's name with a heal", () => {
-    const invariant = appliedEverywhere(shown<Delivery>(), 1_000)
+    const invariant = appliedEverywhere(syntheticExtractor<Delivery>(), 1_000)
     expect(
       violationSentences(invariant, [{ change: 'made', node: 'A', operation: 'x', after: [], held: false }], {
         nodes: 1,
@@ -392,7 +397,7 @@ describe('applied-everywhere', () => {
           { change: 'made', node: 'A', operation: 'healed null', after: [], held: false },
           { change: 'applied', node: 'C', operation: 'healed null' },
         ],
-        { at: [500, 600] },
+        { timesMs: [500, 600] },
       ),
     ).toEqual(['A made "healed null" at 0.5 s; 1 s later B had not applied it.'])
   })
@@ -400,7 +405,7 @@ describe('applied-everywhere', () => {
 
 describe('merge-laws', () => {
   test('tests idempotence on the merged state too', () => {
-    const invariant = mergeLaws(shown<MergeEvent>(), {
+    const invariant = mergeLaws(syntheticExtractor<MergeEvent>(), {
       odd: (left, right) => (left === right ? (left === 3 ? 4 : left) : 3),
     })
     expect(violationSentences(invariant, [{ node: 'A', by: 'odd', left: 1, right: 2 }])[0]).toBe(
@@ -408,7 +413,7 @@ describe('merge-laws', () => {
     )
   })
   test('ignores unknown merge functions, and abbreviates long states', () => {
-    const invariant = mergeLaws(shown<MergeEvent>(), {
+    const invariant = mergeLaws(syntheticExtractor<MergeEvent>(), {
       append: (left, right) => [...(left as number[]), ...(right as number[])],
     })
     expect(violationSentences(invariant, [{ node: 'A', by: 'toString', left: [1], right: [2] }])).toEqual([])
@@ -424,28 +429,30 @@ describe('merge-laws', () => {
 
 describe.each(['constructor', '__proto__'])('treats %s as an ordinary name', name => {
   /** Asserts that the events cause as many violations with this name as with the name x. */
-  const counts = <E>(invariant: unknown, eventsOf: (name: string) => readonly E[]): void => {
-    const baseline = violationSentences(invariant, eventsOf('x'), { at: [0, 0, 0, 0] }).length
+  const expectSameCount = <E>(invariant: unknown, eventsOf: (name: string) => readonly E[]): void => {
+    const baseline = violationSentences(invariant, eventsOf('x'), { timesMs: [0, 0, 0, 0] }).length
     expect(baseline).toBeGreaterThan(0)
-    expect(violationSentences(invariant, eventsOf(name), { at: [0, 0, 0, 0] })).toHaveLength(baseline)
+    expect(violationSentences(invariant, eventsOf(name), { timesMs: [0, 0, 0, 0] })).toHaveLength(baseline)
   }
   test('a lock', () =>
-    counts(oneHolder(shown<LockEvent>()), lock =>
+    expectSameCount(oneHolder(syntheticExtractor<LockEvent>()), lock =>
       ['A', 'B'].map(holder => ({ change: 'taken', lock, holder, untilMs: null })),
     ))
   test('a resource', () =>
-    counts(writesApart(shown<AppliedWrite>()), resource =>
+    expectSameCount(writesApart(syntheticExtractor<AppliedWrite>()), resource =>
       [1, 2, 1].map(grant => ({ resource, holder: `h${grant}`, grant })),
     ))
   test('a store', () =>
-    counts(fencingMonotonic(shown<FencedWrite>()), store => [2, 1].map(token => ({ store, token, accepted: true }))))
+    expectSameCount(fencingMonotonic(syntheticExtractor<FencedWrite>()), store =>
+      [2, 1].map(token => ({ store, token, accepted: true })),
+    ))
   test('an event with a Lamport timestamp', () =>
-    counts(clockCondition(shown<LamportEvent>()), event => [
+    expectSameCount(clockCondition(syntheticExtractor<LamportEvent>()), event => [
       { name: event, node: 'A', after: [], clock: 2 },
       { name: 'y', node: 'B', after: [event], clock: 1 },
     ]))
   test('an event with a vector', () =>
-    counts(vectorExactness(shown<VectorEvent>()), event => [
+    expectSameCount(vectorExactness(syntheticExtractor<VectorEvent>()), event => [
       { name: event, node: 'A', after: [], vector: [1, 0, 0] },
       { name: 'y', node: 'B', after: [event], vector: [0, 1, 0] },
     ]))
@@ -455,7 +462,7 @@ describe.each(['constructor', '__proto__'])('treats %s as an ordinary name', nam
       { change: 'made', operation: 'y', node: 'A', after: [], held: false },
       { change: 'applied', operation: 'y', node: 'B' },
     ]
-    counts(causalDelivery(shown<Delivery>()), events)
-    counts(appliedEverywhere(shown<Delivery>(), 1_000), events)
+    expectSameCount(causalDelivery(syntheticExtractor<Delivery>()), events)
+    expectSameCount(appliedEverywhere(syntheticExtractor<Delivery>(), 1_000), events)
   })
 })

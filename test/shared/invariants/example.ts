@@ -1,6 +1,6 @@
 import type { Invariant } from '#shared/sim/model/claim.ts'
-import { script } from './stage.ts'
-import type { Stage, Step, Recorded } from './stage.ts'
+import { runScript } from './stage.ts'
+import type { ScriptOptions, Step, RecordedRun } from './stage.ts'
 
 /**
  * An invariant with a violating run and a near miss that differ in one step. Both are recorded from the real
@@ -12,8 +12,8 @@ export interface Example {
   name: string
   id: string
   invariant: Invariant
-  breaking: Recorded
-  nearly: Recorded
+  violating: RecordedRun
+  nearMiss: RecordedRun
 }
 
 /** Builds an example from a script and a variant of it with one change. */
@@ -21,21 +21,21 @@ export function example<T>(
   id: string,
   story: string,
   invariant: Invariant<T>,
-  breaking: readonly Step[],
-  nearly: readonly Step[],
-  stage: Stage = {},
+  violating: readonly Step[],
+  nearMiss: readonly Step[],
+  options: ScriptOptions = {},
 ): Example {
-  const judged = invariant as unknown as Invariant
+  const typedInvariant = invariant as unknown as Invariant
   return {
     name: `${id}: ${story}`,
     id,
-    invariant: judged,
-    breaking: script({ [id]: judged }, breaking, stage),
-    nearly: script({ [id]: judged }, nearly, stage),
+    invariant: typedInvariant,
+    violating: runScript({ [id]: typedInvariant }, violating, options),
+    nearMiss: runScript({ [id]: typedInvariant }, nearMiss, options),
   }
 }
 
 /** Returns the steps with the one at `index` replaced, or removed if `step` is null. */
-export function instead(steps: readonly Step[], at: number, step: Step | null): Step[] {
-  return steps.flatMap((one, place) => (place !== at ? [one] : step === null ? [] : [step]))
+export function replaceStep(steps: readonly Step[], index: number, step: Step | null): Step[] {
+  return steps.flatMap((original, position) => (position !== index ? [original] : step === null ? [] : [step]))
 }

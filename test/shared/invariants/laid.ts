@@ -3,40 +3,42 @@ import type { Invariant } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { judged } from './contract.ts'
+import { runInvariant } from './contract.ts'
 import type { RunFacts } from './stage.ts'
 
 /** An event for an extractor, or the start or end of a fault. */
-export type Laid<E> = { atMs: SimMs } & ({ node: NodeId; event: E } | { fault: 'started' | 'ended' })
+export type SyntheticEvent<E> = { atMs: SimMs } & ({ node: NodeId; event: E } | { fault: 'started' | 'ended' })
 
 /** Returns the extractor for the events of a synthetic run. */
-export const shown = <E>(): Extractor<E> => ({ acted: fact => (fact.action as unknown as { event: E }).event })
+export const syntheticExtractor = <E>(): Extractor<E> => ({
+  acted: fact => (fact.action as unknown as { event: E }).event,
+})
 
 /**
  * Builds one fact per event, feeds them to an invariant until `untilMs`, and returns them followed by the violations.
  * Use it for cases that the simulation would rarely produce.
  */
-export function laid<E>(
+export function syntheticRun<E>(
   id: string,
   invariant: Invariant,
-  events: readonly Laid<E>[],
+  events: readonly SyntheticEvent<E>[],
   nodes = 3,
   untilMs: SimMs = 1_000_000,
 ): RunFacts {
   const cluster = { nodes: nodeIds(nodes), timings: {}, majority: (nodes >> 1) + 1 }
-  const facts: Fact[] = events.map((one, n) => {
-    const base = { n, atMs: one.atMs, before: [], because: [] }
-    if ('event' in one)
+  const facts: Fact[] = events.map((item, n) => {
+    const base = { n, atMs: item.atMs, before: [], because: [] }
+    if ('event' in item)
       return {
         ...base,
         kind: 'acted',
-        node: one.node,
-        action: { kind: 'shows', event: one.event },
+        node: item.node,
+        action: { kind: 'shows', event: item.event },
         rule: null,
         message: null,
         request: null,
       }
-    return one.fault === 'started'
+    return item.fault === 'started'
       ? {
           ...base,
           kind: 'fault-started',
@@ -50,18 +52,20 @@ export function laid<E>(
         }
       : { ...base, kind: 'fault-ended', node: null, fault: 'f', type: 'partition', healed: true }
   })
-  const violations = judged(invariant, cluster, facts, untilMs).map(({ key, atMs, witness, values }, at): Fact => ({
-    kind: 'breached',
-    n: facts.length + at,
-    atMs,
-    node: null,
-    claim: id,
-    key,
-    severity: invariant.severity,
-    values,
-    before: [],
-    because: witness,
-  }))
+  const violations = runInvariant(invariant, cluster, facts, untilMs).map(
+    ({ key, atMs, witness, values }, index): Fact => ({
+      kind: 'breached',
+      n: facts.length + index,
+      atMs,
+      node: null,
+      claim: id,
+      key,
+      severity: invariant.severity,
+      values,
+      before: [],
+      because: witness,
+    }),
+  )
   return {
     cluster,
     facts: [

@@ -18,7 +18,7 @@ export interface RunFacts {
 }
 
 /** A run with its recording and its steps in order. */
-export interface Recorded extends RunFacts {
+export interface RecordedRun extends RunFacts {
   recording: Recording
   mission: Mission
   steps: readonly object[]
@@ -28,18 +28,18 @@ export interface Recorded extends RunFacts {
  * The types of a mission whose nodes only follow a script. Payloads are JSON text, so that a recording contains them in
  * full.
  */
-interface Puppet {
+interface ScriptedShape {
   disk: { page: Json }
   memory: { [name: string]: never }
-  message: { kind: 'told'; says: Json }
+  message: { kind: 'told'; payload: Json }
   action:
     | { kind: 'note'; text: string }
     | { kind: 'tell'; to: NodeId; text: string }
     | { kind: 'write'; text: string; durable: boolean }
     | { kind: 'answer'; request: number; text: string }
     | { kind: 'pass'; request: number; to: NodeId }
-  operation: { kind: 'asks'; says: Json }
-  reply: { kind: 'answered'; says: Json }
+  operation: { kind: 'asks'; payload: Json }
+  reply: { kind: 'answered'; payload: Json }
   refusal: never
 }
 
@@ -47,11 +47,11 @@ interface Puppet {
 export type Step = { atMs: SimMs } &
   /** The node performs an action that only carries an event. */
   (
-    | { at: NodeId; note: Json }
-    | { at: NodeId; sendTo: NodeId; says: Json }
+    | { node: NodeId; note: Json }
+    | { node: NodeId; sendTo: NodeId; payload: Json }
     /** Writes to the disk. With `sync`, the write survives a power failure and produces a `stored` fact. */
-    | { at: NodeId; write: Json; sync: boolean }
-    | { answer: RequestId; says: Json }
+    | { node: NodeId; write: Json; sync: boolean }
+    | { answer: RequestId; payload: Json }
     | { pass: RequestId; to: NodeId }
     | { fault: string; type: string; params: Extract<Input, { kind: 'fault' }>['params']; durationMs: number | null }
     | { heal: string }
@@ -61,23 +61,24 @@ export type Step = { atMs: SimMs } &
  * Overrides of the defaults: three nodes, exact clocks, 100 ms links and 30 ms disks. `requests` lists each client's
  * requests, each sent one second after the previous reply.
  */
-export interface Stage {
+export interface ScriptOptions {
   nodes?: number
   timings?: Timings
-  asks?: readonly (readonly Json[])[]
+  requests?: readonly (readonly Json[])[]
   untilMs?: SimMs
   latencyMs?: number
 }
 
 /** The result of running a script. */
-export interface Played extends Recorded {
+export interface ScriptedRun extends RecordedRun {
   violations: readonly FactOf<'breached'>[]
 }
 
 const textsOf = (steps: readonly Step[]): string[] => [
   ...new Set(
     steps.flatMap(step => {
-      const payload = 'note' in step ? step.note : 'says' in step ? step.says : 'write' in step ? step.write : undefined
+      const payload =
+        'note' in step ? step.note : 'payload' in step ? step.payload : 'write' in step ? step.write : undefined
       return payload === undefined ? [] : [JSON.stringify(payload)]
     }),
   ),
@@ -86,10 +87,14 @@ const textsOf = (steps: readonly Step[]): string[] => [
 const read = (text: string): Json => JSON.parse(text) as Json
 
 /** Builds the mission for one script, with these invariants. */
-function puppets(invariants: { readonly [id: string]: Invariant }, steps: readonly Step[], stage: Stage = {}): Mission {
-  const { asks = [], timings = {}, latencyMs = 100 } = stage
+function scriptedMission(
+  invariants: { readonly [id: string]: Invariant },
+  steps: readonly Step[],
+  options: ScriptOptions = {},
+): Mission {
+  const { requests = [], timings = {}, latencyMs = 100 } = options
   const text = choiceField('Text', textsOf(steps))
-  const mission: Mission<Puppet> = {
+  const mission: Mission<ScriptedShape> = {
     id: 'puppets',
     title: 'Puppets',
     version: 1,
@@ -101,7 +106,7 @@ function puppets(invariants: { readonly [id: string]: Invariant }, steps: readon
     latency: { shape: 'constant', ms: latencyMs },
     state: () => ({ disk: { page: null }, memory: {} }),
     messages: {
-      told: { letter: 'T', family: 'order', name: 'TOLD', subject: message => JSON.stringify(message.says) },
+      told: { letter: 'T', family: 'order', name: 'TOLD', subject: message => JSON.stringify(message.payload) },
     },
     arrive() {},
     actions: {
@@ -110,7 +115,7 @@ function puppets(invariants: { readonly [id: string]: Invariant }, steps: readon
         fields: { to: peerField(), text },
         label: () => 'Tell',
         isOffered: () => true,
-        perform: (_self, action, out) => out.send(action.to, { kind: 'told', says: read(action.text) }),
+        perform: (_self, action, out) => out.send(action.to, { kind: 'told', payload: read(action.text) }),
       },
       write: {
         fields: { text, durable: durableField() },
@@ -126,8 +131,8 @@ function puppets(invariants: { readonly [id: string]: Invariant }, steps: readon
         label: () => 'Answer',
         isOffered: () => true,
         perform(self, action, out) {
-          const on = self.requests.find(one => one.n === action.request)
-          if (on !== undefined) out.reply(on, { kind: 'answered', says: read(action.text) })
+          const on = self.requests.find(candidate => candidate.n === action.request)
+          if (on !== undefined) out.reply(on, { kind: 'answered', payload: read(action.text) })
         },
       },
       pass: {
@@ -135,7 +140,7 @@ function puppets(invariants: { readonly [id: string]: Invariant }, steps: readon
         label: () => 'Pass on',
         isOffered: () => true,
         perform(self, action, out) {
-          const on = self.requests.find(one => one.n === action.request)
+          const on = self.requests.find(candidate => candidate.n === action.request)
           if (on !== undefined) out.redirect(on, action.to)
         },
       },
@@ -145,12 +150,12 @@ function puppets(invariants: { readonly [id: string]: Invariant }, steps: readon
     levels: { L0: [], L1: [], L2: [], L3: [] },
     misconceptions: {},
     workload: {
-      clientCount: () => asks.length,
+      clientCount: () => requests.length,
       thinkTimeMs: () => [1_000, 1_000],
       deadlineMs: 3_600_000,
       redirectMs: 50,
       stickyPercent: 100,
-      operation: (client, n) => ({ kind: 'asks', says: asks[client]?.[n - 1] ?? null }),
+      operation: (client, n) => ({ kind: 'asks', payload: requests[client]?.[n - 1] ?? null }),
     },
     pay: { wrongCosts: 0 },
     invariants,
@@ -180,15 +185,15 @@ function puppets(invariants: { readonly [id: string]: Invariant }, steps: readon
  * Runs a script in the real simulation, and returns its facts and recording. Throws, with the step's number, if the
  * simulation refuses a step.
  */
-export function script(
+export function runScript(
   invariants: { readonly [id: string]: Invariant },
   steps: readonly Step[],
-  stage: Stage = {},
-): Played {
-  const { nodes = 3 } = stage
-  const mission = puppets(invariants, steps, stage)
+  options: ScriptOptions = {},
+): ScriptedRun {
+  const { nodes = 3 } = options
+  const mission = scriptedMission(invariants, steps, options)
   const ids = nodeIds(nodes)
-  const endMs = stage.untilMs ?? Math.max(0, ...steps.map(step => step.atMs)) + 10_000
+  const endMs = options.untilMs ?? Math.max(0, ...steps.map(step => step.atMs)) + 10_000
   const settings: Settings = {
     nodes,
     level: 'L0',
@@ -197,7 +202,7 @@ export function script(
     syncMs: 30,
     beliefs: {},
     playedBy: ids.map(() => 'student'),
-    customers: stage.asks !== undefined,
+    customers: options.requests !== undefined,
     durationMs: endMs,
   }
   const facts: Fact[] = []
@@ -208,19 +213,20 @@ export function script(
     inputs.push(input)
     sim.submit(input)
   }
-  for (const [at, step] of steps.entries()) {
+  for (const [stepIndex, step] of steps.entries()) {
     sim.runUntil(step.atMs)
     const from = facts.length
     const act = (seat: number, action: RecordedAction): void => submit({ kind: 'act', atMs: step.atMs, seat, action })
-    const waitsAt = (name: RequestId): number =>
+    const seatHolding = (name: RequestId): number =>
       sim.world.nodes.findIndex(node => Object.values(node.requestIds).includes(name))
-    if ('note' in step) act(seatOf(step.at), { kind: 'note', text: JSON.stringify(step.note) })
-    else if ('sendTo' in step) act(seatOf(step.at), { kind: 'tell', to: step.sendTo, text: JSON.stringify(step.says) })
+    if ('note' in step) act(seatOf(step.node), { kind: 'note', text: JSON.stringify(step.note) })
+    else if ('sendTo' in step)
+      act(seatOf(step.node), { kind: 'tell', to: step.sendTo, text: JSON.stringify(step.payload) })
     else if ('write' in step)
-      act(seatOf(step.at), { kind: 'write', text: JSON.stringify(step.write), durable: step.sync })
+      act(seatOf(step.node), { kind: 'write', text: JSON.stringify(step.write), durable: step.sync })
     else if ('answer' in step)
-      act(waitsAt(step.answer), { kind: 'answer', request: step.answer, text: JSON.stringify(step.says) })
-    else if ('pass' in step) act(waitsAt(step.pass), { kind: 'pass', request: step.pass, to: step.to })
+      act(seatHolding(step.answer), { kind: 'answer', request: step.answer, text: JSON.stringify(step.payload) })
+    else if ('pass' in step) act(seatHolding(step.pass), { kind: 'pass', request: step.pass, to: step.to })
     else if ('fault' in step)
       submit({
         kind: 'fault',
@@ -231,9 +237,9 @@ export function script(
         durationMs: step.durationMs,
       })
     else submit({ kind: 'heal', atMs: step.atMs, id: step.heal })
-    const slip = facts.slice(from).find(fact => fact.kind === 'refused' || fact.kind === 'fault-refused')
-    if (slip !== undefined && 'reason' in slip)
-      throw new Error(`step ${at} of the script cannot be done: ${JSON.stringify(slip.reason)}`)
+    const refusal = facts.slice(from).find(fact => fact.kind === 'refused' || fact.kind === 'fault-refused')
+    if (refusal !== undefined && 'reason' in refusal)
+      throw new Error(`step ${stepIndex} of the script cannot be done: ${JSON.stringify(refusal.reason)}`)
   }
   submit({ kind: 'end', atMs: endMs })
   return {
@@ -247,23 +253,23 @@ export function script(
 }
 
 /** Returns an extractor for notes of the form `{ shows: eventType, ...event }`. */
-export function noted<E>(sort: string): Extractor<E> {
+export function noteExtractor<E>(eventType: string): Extractor<E> {
   return {
     acted(fact) {
-      const action = fact.action as Puppet['action']
+      const action = fact.action as ScriptedShape['action']
       if (action.kind !== 'note') return null
       const event = read(action.text) as { shows?: string }
-      return event.shows === sort ? (event as E) : null
+      return event.shows === eventType ? (event as E) : null
     },
   }
 }
 
 /** Returns an extractor for delivered messages of one event type. Each duplicate counts as an event. */
-export function heard<E>(sort: string): Extractor<E> {
+export function messageExtractor<E>(eventType: string): Extractor<E> {
   return {
     delivered(fact) {
-      const event = (fact.body as Puppet['message']).says as { shows?: string } | null
-      return event?.shows === sort ? (event as E) : null
+      const event = (fact.body as ScriptedShape['message']).payload as { shows?: string } | null
+      return event?.shows === eventType ? (event as E) : null
     },
   }
 }

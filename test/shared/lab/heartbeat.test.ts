@@ -10,9 +10,9 @@ import {
   validateLabSettings,
 } from '#shared/lab/heartbeat.ts'
 import type { LabSettings } from '#shared/lab/heartbeat.ts'
-import { runs } from '../../draws.ts'
+import { propertyRuns } from '../../draws.ts'
 
-const shareAt = (timeoutS: number, seconds: number): number =>
+const suspicionRateAt = (timeoutS: number, seconds: number): number =>
   measureTimeouts({ ...LESSON_SETTINGS, timeoutS }, [timeoutS], 1, seconds)[0]?.suspectedShare ?? NaN
 
 describe('the heartbeat experiment', () => {
@@ -30,16 +30,16 @@ describe('the heartbeat experiment', () => {
     [0.5, 5 / 36],
     [0.1, 2 / 3],
   ])('simulated over 300,000 s, a timeout of %f s gives a rate within 0.001 of %f', (timeoutS, share) => {
-    expect(Math.abs(shareAt(timeoutS, 300_000) - share)).toBeLessThan(0.001)
+    expect(Math.abs(suspicionRateAt(timeoutS, 300_000) - share)).toBeLessThan(0.001)
   })
 
   test('counts the same suspicious polls as a naive poll-by-poll simulation', () => {
     const settings = { ...LESSON_SETTINGS, nodes: 1 }
     const gaps = createGapGenerator(settings, 7, 0)
-    const beats = [0]
-    while ((beats.at(-1) ?? 0) < 2_000_000_000) beats.push((beats.at(-1) ?? 0) + gaps())
-    const end = beats.at(-1) ?? 0
-    const [whole] = measureTimeouts(settings, [0.8], 1, 2_000, 7)
+    const heartbeats = [0]
+    while ((heartbeats.at(-1) ?? 0) < 2_000_000_000) heartbeats.push((heartbeats.at(-1) ?? 0) + gaps())
+    const end = heartbeats.at(-1) ?? 0
+    const [point] = measureTimeouts(settings, [0.8], 1, 2_000, 7)
     let polls = 0
     let suspected = 0
     let last = 0
@@ -50,13 +50,13 @@ describe('the heartbeat experiment', () => {
       suspected = 0
       last = 0
       for (let at = phase === 0 ? 200_000 : phase; at <= end; at += 200_000) {
-        while ((beats[last + 1] ?? Infinity) < at) last++
+        while ((heartbeats[last + 1] ?? Infinity) < at) last++
         polls++
-        if (at - (beats[last] ?? 0) > 800_000) suspected++
+        if (at - (heartbeats[last] ?? 0) > 800_000) suspected++
       }
       counts.add(`${suspected}`)
     }
-    expect([...counts]).toContain(String(whole?.suspectedPolls))
+    expect([...counts]).toContain(String(point?.suspectedPolls))
   })
 
   test('a longer timeout never raises the suspicion rate or lowers the detection time', () => {
@@ -81,7 +81,7 @@ describe('the heartbeat experiment', () => {
           })
         },
       ),
-      runs({ test: 60, soak: 600 }),
+      propertyRuns({ test: 60, soak: 600 }),
     )
   })
 
@@ -99,18 +99,18 @@ describe('the heartbeat experiment', () => {
 
   test("detection time is the timeout, minus the last heartbeat's age, plus the wait for a poll", () => {
     // No heartbeat is late, so the last one is 0.1 s old on average. The next poll comes 0.1 s later on average.
-    const [one] = measureTimeouts({ ...LESSON_SETTINGS, slowShare: 0 }, [0.8], 4_000, 1)
-    expect(one?.detectionS).toBeCloseTo(0.8, 2)
+    const [point] = measureTimeouts({ ...LESSON_SETTINGS, slowShare: 0 }, [0.8], 4_000, 1)
+    expect(point?.detectionS).toBeCloseTo(0.8, 2)
   })
 
   test('a strip shows suspicion from the timeout until the next heartbeat', () => {
     const strips = labStrips(LESSON_SETTINGS, 3, 60)
     expect(strips).toHaveLength(3)
-    for (const { heartbeatsS: beatsS, suspectedS } of strips) {
+    for (const { heartbeatsS, suspectedS } of strips) {
       for (const { fromS, toS } of suspectedS) {
-        const before = beatsS.filter(at => at <= fromS).at(-1) ?? NaN
+        const before = heartbeatsS.filter(at => at <= fromS).at(-1) ?? NaN
         expect(fromS - before).toBeCloseTo(0.8, 6)
-        expect(beatsS.some(at => at > before && at < toS)).toBe(false)
+        expect(heartbeatsS.some(at => at > before && at < toS)).toBe(false)
       }
     }
     expect(strips.flatMap(({ suspectedS }) => suspectedS).length).toBeGreaterThan(5)
@@ -127,14 +127,14 @@ describe('the heartbeat experiment', () => {
 })
 
 describe('netsplit lab', () => {
-  const run = async (line: string): Promise<{ status: number; out: string; err: string }> => {
-    const outcome = await runCommandLine(line.split(' '))
+  const run = async (commandLine: string): Promise<{ status: number; out: string; err: string }> => {
+    const outcome = await runCommandLine(commandLine.split(' '))
     return { status: outcome?.status ?? -1, out: [...(outcome?.out ?? [])].join(''), err: outcome?.err ?? '' }
   }
 
   test('prints the suspicion rate as JSON, deterministically', async () => {
-    const line = 'lab heartbeat --interval 0.2 --timeout 0.8 --slow 0.2 --extra 0.2..0.8 --seconds 200000 --json'
-    const first = await run(line)
+    const commandLine = 'lab heartbeat --interval 0.2 --timeout 0.8 --slow 0.2 --extra 0.2..0.8 --seconds 200000 --json'
+    const first = await run(commandLine)
     const report = JSON.parse(first.out) as {
       suspectedShare: number
       expectedShare: number
@@ -144,7 +144,7 @@ describe('netsplit lab', () => {
     expect(Math.abs(report.suspectedShare - 1 / 45)).toBeLessThan(0.001)
     expect(report.expectedShare).toBeCloseTo(1 / 45, 12)
     expect(report.curve).toHaveLength(17)
-    expect((await run(line)).out).toBe(first.out)
+    expect((await run(commandLine)).out).toBe(first.out)
   })
 
   test('prints a table by default', async () =>
@@ -157,5 +157,7 @@ describe('netsplit lab', () => {
     ['lab heartbeat --slow often', 'netsplit: --slow must be a number such as 0.2, not "often".\n'],
     ['lab heartbeat --slow 2', 'netsplit: slowShare must be from 0 to 1, not 2.\n'],
     ['lab heartbeat --seconds 0', 'netsplit: --seconds must be a whole number from 1 to 100000000, not "0".\n'],
-  ])('%s fails with a usage error', async (line, err) => expect(await run(line)).toEqual({ status: 2, out: '', err }))
+  ])('%s fails with a usage error', async (commandLine, err) =>
+    expect(await run(commandLine)).toEqual({ status: 2, out: '', err }),
+  )
 })

@@ -18,17 +18,17 @@ import { readings } from '#shared/lesson/reading/list.ts'
 import { sources } from '#shared/lesson/reading/sources.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import { OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
-import { top } from '../../tools/top.ts'
+import { REPO_ROOT } from '../../tools/top.ts'
 
 async function glossaryIn(language: 'en' | 'es') {
-  const ofMissions = await Promise.all(
+  const missionGlossaries = await Promise.all(
     Object.entries(missionRegistry).map(
       async ([id, mission]) => [id, (await mission[language]()).lesson.glossary] as const,
     ),
   )
   return buildGlossary(
     (language === 'en' ? englishReading : spanishReading).terms,
-    Object.fromEntries(ofMissions),
+    Object.fromEntries(missionGlossaries),
     language,
   )
 }
@@ -57,18 +57,18 @@ describe.each([
   })
 
   test('each vote has two to four distinct, short options and a valid correct one', () => {
-    for (const { options, correctOption: right } of all.flatMap(({ vote }) => vote ?? [])) {
+    for (const { options, correctOption } of all.flatMap(({ vote }) => vote ?? [])) {
       expect([2, 3, 4]).toContain(options.length)
       expect(new Set(options).size).toBe(options.length)
       expect(Math.max(...options.map(option => option.length))).toBeLessThanOrEqual(OPTION_LENGTH_MAX)
-      expect([null, ...options.keys()]).toContain(right)
+      expect([null, ...options.keys()]).toContain(correctOption)
     }
   })
 
   test('each label appears in its picture', () => {
     for (const id of CARD_IDS) {
-      const captions = pictureOf(id, deck).flatMap(mark =>
-        mark.kind === 'text' ? mark.text : mark.kind === 'slip' ? mark.caption : [],
+      const captions = pictureOf(id, deck).flatMap(shape =>
+        shape.kind === 'text' ? shape.text : shape.kind === 'slip' ? shape.caption : [],
       )
       expect(captions).toEqual(expect.arrayContaining(Object.values<string>(deck[id].labels)))
     }
@@ -76,9 +76,9 @@ describe.each([
 
   test('each card term is in the glossary, and each lesson term has a card', () => {
     const known = glossaries[language].map(({ term }) => term)
-    const ofCards = CARD_IDS.flatMap(id => cardRegistry[id][language].terms)
-    expect(ofCards.filter(term => !known.includes(term))).toEqual([])
-    expect(reading.terms.filter(({ term }) => !ofCards.includes(term))).toEqual([])
+    const cardTerms = CARD_IDS.flatMap(id => cardRegistry[id][language].terms)
+    expect(cardTerms.filter(term => !known.includes(term))).toEqual([])
+    expect(reading.terms.filter(({ term }) => !cardTerms.includes(term))).toEqual([])
   })
 })
 
@@ -136,25 +136,25 @@ describe('the glossary', () => {
 
 test('the curriculum lists every worksheet and refers only to existing ids', () => {
   const named = [
-    ...readFileSync(join(top, 'docs/instructors/curriculum.md'), 'utf8').matchAll(
+    ...readFileSync(join(REPO_ROOT, 'docs/instructors/curriculum.md'), 'utf8').matchAll(
       /(?:card|sheet|mission|reading|term) `[^`]+`/g,
     ),
-  ].map(([place]) => place)
-  const places = (kind: string, ids: readonly string[]): string[] => ids.map(id => `${kind} \`${id}\``)
-  const needed = places('sheet', SHEET_IDS)
+  ].map(([reference]) => reference)
+  const references = (kind: string, ids: readonly string[]): string[] => ids.map(id => `${kind} \`${id}\``)
+  const needed = references('sheet', SHEET_IDS)
   const known = [
     ...needed,
-    ...places('mission', Object.keys(missionRegistry)),
-    ...places('card', CARD_IDS),
-    ...places(
+    ...references('mission', Object.keys(missionRegistry)),
+    ...references('card', CARD_IDS),
+    ...references(
       'reading',
       readings.map(({ id }) => id),
     ),
-    ...places(
+    ...references(
       'term',
       glossaries.en.map(({ term }) => term),
     ),
   ]
-  expect(named.filter(place => !known.includes(place))).toEqual([])
-  expect(needed.filter(place => !named.includes(place))).toEqual([])
+  expect(named.filter(reference => !known.includes(reference))).toEqual([])
+  expect(needed.filter(reference => !named.includes(reference))).toEqual([])
 })

@@ -9,13 +9,13 @@ import { missionRegistry } from '#shared/missions/registry.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { usualLimits } from '#shared/missions/usual/limits.ts'
-import { draws, seedsTo } from '../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../draws.ts'
 import { goodPlan, missionOf } from '../missions/contract/rounds.ts'
 
 /** Checks the statements of the card `compared` by running the missions. */
 
 const COLUMNS = ['quorum-store', 'paxos', 'replicated-log', 'election', 'lease']
-const ROUNDS = draws({ test: 3, soak: 300 })
+const ROUNDS = sampleSize({ test: 3, soak: 300 })
 
 const planOf = (steps: readonly PlanStep[]): FaultPlan => ({
   format: PLAN_FORMAT,
@@ -26,9 +26,9 @@ const planOf = (steps: readonly PlanStep[]): FaultPlan => ({
 })
 
 /** Returns the invariants that correct bots violate in the given number of rounds. */
-function broken(mission: Mission, rounds: number, chaos: FaultPlan | 'monkey'): string[] {
+function violatedInvariants(mission: Mission, rounds: number, chaos: FaultPlan | 'monkey'): string[] {
   const invariants = new Set<string>()
-  for (const seed of seedsTo(rounds))
+  for (const seed of seedsUpTo(rounds))
     playRound(mission, { ...goodPlan(mission, seed), chaos }, fact => {
       if (fact.kind === 'breached') invariants.add(fact.claim)
     })
@@ -42,7 +42,7 @@ test('the columns are named as on the course map, and the card lists those missi
 })
 
 describe('with clocks that jump and drift', () => {
-  const bent = (id: string): Mission => ({
+  const withClockFaults = (id: string): Mission => ({
     ...missionOf(id),
     bentClocks: true,
     chaosLimits: {
@@ -53,29 +53,33 @@ describe('with clocks that jump and drift', () => {
     },
   })
 
-  test.each(COLUMNS.slice(0, 3))('%s stays safe', id => expect(broken(bent(id), ROUNDS, 'monkey')).toEqual([]))
+  test.each(COLUMNS.slice(0, 3))('%s stays safe', id =>
+    expect(violatedInvariants(withClockFaults(id), ROUNDS, 'monkey')).toEqual([]),
+  )
 
   test('a worker outlives its lease, but fencing tokens protect the file', () =>
-    expect(broken(bent('lease'), 20, 'monkey')).toEqual(['lease-kept']))
+    expect(violatedInvariants(withClockFaults('lease'), 20, 'monkey')).toEqual(['lease-kept']))
 
   test('a partitioned leader whose clock is set back serves stale requests, but election safety holds', () => {
     const onLeader = { do: 'fault', atMs: 90_000, when: { kind: 'leader', forMs: 0 } } as const
-    const cut: PlanStep = {
+    const partition: PlanStep = {
       ...onLeader,
       id: 'cut',
       type: 'partition',
       params: { side: ['leader'] },
       durationMs: 90_000,
     }
-    const back: PlanStep = {
+    const clockSetBack: PlanStep = {
       ...onLeader,
       id: 'back',
       type: 'clock-bump',
       params: { nodes: ['leader'], byMs: -60_000 },
       durationMs: null,
     }
-    expect(broken(bent('election'), 3, planOf([cut]))).toEqual([])
-    expect(broken(bent('election'), 3, planOf([cut, back]))).toEqual(['no-stale-serve'])
+    expect(violatedInvariants(withClockFaults('election'), 3, planOf([partition]))).toEqual([])
+    expect(violatedInvariants(withClockFaults('election'), 3, planOf([partition, clockSetBack]))).toEqual([
+      'no-stale-serve',
+    ])
   })
 })
 
@@ -93,5 +97,5 @@ test.each(COLUMNS)('%s stays safe when each message takes a minute', id => {
   const steps = ['one', 'two'].map(
     name => ({ id: name, do: 'fault', atMs: 60_000, type: 'latency', params, durationMs: 400_000 }) as const,
   )
-  expect(broken(missionOf(id), ROUNDS, planOf(steps))).toEqual([])
+  expect(violatedInvariants(missionOf(id), ROUNDS, planOf(steps))).toEqual([])
 })

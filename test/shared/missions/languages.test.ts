@@ -7,7 +7,7 @@ import { playRound, recordRound } from '#shared/recording/play-headless.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
-import { draws } from '../../draws.ts'
+import { sampleSize } from '../../draws.ts'
 import { inSpanish } from './in-spanish.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
 import type { TimedText } from '#shared/sim/model/shown/screen.ts'
@@ -50,8 +50,8 @@ function said(mission: Mission, self: Self, { describeRefusal }: RefusalDescribe
       return [text, why]
     }),
     ...self.requests.flatMap(request => {
-      const { command, waitReason: hold } = mission.describeRequest(self, request)
-      return [command, hold]
+      const { command, waitReason } = mission.describeRequest(self, request)
+      return [command, waitReason]
     }),
     ...keys,
     ...CANVASES.flatMap(canvas => {
@@ -62,14 +62,14 @@ function said(mission: Mission, self: Self, { describeRefusal }: RefusalDescribe
 }
 
 /** How often all screens are read. */
-const LOOK_MS = draws({ test: 5_000, soak: 500 })
+const LOOK_MS = sampleSize({ test: 5_000, soak: 500 })
 
 describe.each(Object.keys(scenarios))('%s in two languages', id => {
   const english = scenarios[id]!
   const spanish = inSpanish[id]!
 
   test('is the same mission: the same seed gives the same history to the digest', () => {
-    for (let seed = 1; seed <= draws({ test: 1, soak: 3 }); seed++) {
+    for (let seed = 1; seed <= sampleSize({ test: 1, soak: 3 }); seed++) {
       const plan = { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'monkey' } as const
       const digestOf = (mission: Mission): string => playRound(mission, plan, () => undefined).sim.digest()
       expect(digestOf(spanish)).toBe(digestOf(english))
@@ -129,8 +129,8 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
     expect(there).toHaveLength(here.length)
     expect(here.filter((text, at) => text !== '-' && there[at] === text)).toEqual([])
     expect(Object.keys(spanish.lesson.glossary)).toHaveLength(Object.keys(english.lesson.glossary).length)
-    expect(spanish.lesson.runbook.map(({ atMs, faultType: does, table }) => [atMs, does, table?.rows])).toEqual(
-      english.lesson.runbook.map(({ atMs, faultType: does, table }) => [atMs, does, table?.rows]),
+    expect(spanish.lesson.runbook.map(({ atMs, faultType, table }) => [atMs, faultType, table?.rows])).toEqual(
+      english.lesson.runbook.map(({ atMs, faultType, table }) => [atMs, faultType, table?.rows]),
     )
     const heads = (mission: Mission): string[] =>
       mission.lesson.runbook.flatMap(({ table }) => (table === undefined ? [] : [table.head.join()]))

@@ -11,15 +11,15 @@ import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 export function storyOf(mission: Mission, facts: readonly Fact[]): string[] {
   const witness = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [...fact.because] : [])))
   const told: Fact[] = []
-  const chore = new Map<NodeId, boolean>()
+  const routine = new Map<NodeId, boolean>()
   const small = new Set<string>()
   for (const fact of facts) {
-    if (fact.kind === 'acted') chore.set(fact.node, fact.rule !== null && mission.rules[fact.rule]?.sort === 'chore')
-    if (fact.kind === 'timer' || fact.kind === 'delivered') chore.delete(fact.node)
-    if (fact.kind === 'sent' && chore.get(fact.node) === true) small.add(fact.message)
+    if (fact.kind === 'acted') routine.set(fact.node, fact.rule !== null && mission.rules[fact.rule]?.sort === 'chore')
+    if (fact.kind === 'timer' || fact.kind === 'delivered') routine.delete(fact.node)
+    if (fact.kind === 'sent' && routine.get(fact.node) === true) small.add(fact.message)
     const quiet =
       fact.kind === 'acted'
-        ? chore.get(fact.node) === true
+        ? routine.get(fact.node) === true
         : fact.kind === 'sent' || fact.kind === 'delivered' || fact.kind === 'lost'
           ? small.has(fact.message)
           : fact.kind === 'timer' || fact.kind === 'stored'

@@ -5,8 +5,8 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import { createAnonymiser } from '#shared/recording/anonymise.ts'
 
 const entry = (input: Input): Entry => ({ t: 'input', input })
-const answer = (n: number, question: string, given: string, seat = 0): Entry =>
-  entry({ kind: 'prediction', atMs: 500, seat, n, question, answer: given, confidence: 70 })
+const answer = (n: number, question: string, answerText: string, seat = 0): Entry =>
+  entry({ kind: 'prediction', atMs: 500, seat, n, question, answer: answerText, confidence: 70 })
 
 describe('anonymising a recording', () => {
   test('replaces questions and answers with numbers, keeping equal answers equal', () => {
@@ -39,6 +39,6 @@ describe('anonymising a recording', () => {
       { t: 'watermark', toMs: 9 },
       { t: 'digest', fact: 999, digest: 'a' },
     ] as const
-    expect(entries.every((one, at) => createAnonymiser()(one) === entries[at])).toBe(true)
+    expect(entries.every((item, index) => createAnonymiser()(item) === entries[index])).toBe(true)
   })
 })

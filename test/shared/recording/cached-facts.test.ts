@@ -16,44 +16,44 @@ const recording = recordRound(
 )
 const older: Recording = { ...recording, header: { ...recording.header, simVersion: 0 } }
 const cachedJson = JSON.stringify(facts)
-const changed = (change: (fact: Fact) => object, at = 500): string =>
-  JSON.stringify(facts.map((fact, n) => (n === at ? { ...fact, ...change(fact) } : fact)))
+const changed = (change: (fact: Fact) => object, index = 500): string =>
+  JSON.stringify(facts.map((fact, n) => (n === index ? { ...fact, ...change(fact) } : fact)))
 
 describe("replaying another version's recording from cached facts", () => {
   test('gives the original facts, violations and digest, and sets `fromCache`', () => {
-    const read = parseCachedFacts(cachedJson, older.header)
-    const shown = replayFromCache(older, null, read ?? [])
-    const played = replay(recording)
-    expect(shown).toMatchObject({
+    const parsed = parseCachedFacts(cachedJson, older.header)
+    const cached = replayFromCache(older, null, parsed ?? [])
+    const replayed = replay(recording)
+    expect(cached).toMatchObject({
       version: 'other',
       fromCache: true,
-      digest: played.digest,
+      digest: replayed.digest,
       digestOk: true,
-      digestsCompared: played.digestsCompared,
-      endMs: played.endMs,
+      digestsCompared: replayed.digestsCompared,
+      endMs: replayed.endMs,
       closed: true,
     })
-    expect(shown.facts).toEqual(played.facts)
-    expect(shown.violations.length).toBeGreaterThan(0)
-    expect(shown.violations).toEqual(played.violations)
+    expect(cached.facts).toEqual(replayed.facts)
+    expect(cached.violations.length).toBeGreaterThan(0)
+    expect(cached.violations).toEqual(replayed.violations)
   })
 
   test('reports a digest mismatch for altered or truncated facts', () => {
-    const late = parseCachedFacts(
+    const altered = parseCachedFacts(
       changed(fact => ({ because: [...fact.because, 0] })),
       older.header,
     )
-    expect(replayFromCache(older, null, late ?? [])).toMatchObject({ digestOk: false, divergedAtFact: 0 })
+    expect(replayFromCache(older, null, altered ?? [])).toMatchObject({ digestOk: false, divergedAtFact: 0 })
     expect(replayFromCache(older, null, facts.slice(0, -1)).digestOk).toBe(false)
   })
 
   test('derives players and crashes from the facts, without node state', () => {
     const cursor = createCursor(replayFromCache(older, null, facts))
-    const played = createCursor(replay(recording))
+    const replayed = createCursor(replay(recording))
     const crash = facts.find(fact => fact.kind === 'crashed')
     expect(crash).toBeDefined()
     for (const ms of [0, 100_000, (crash?.atMs ?? 0) + 1, 240_000]) {
-      const { students, up } = played.at(ms)
+      const { students, up } = replayed.at(ms)
       expect(cursor.at(ms)).toEqual({ badges: [], selves: [], students, up })
     }
     expect(cursor.at((crash?.atMs ?? 0) + 1).up).toContain(false)

@@ -5,10 +5,10 @@ import type { PackedFact } from '#shared/recording/compact-facts.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { draws } from '../../draws.ts'
+import { sampleSize } from '../../draws.ts'
 import { engineMissions } from '../../missions.ts'
 
-function roundOf(mission: Mission, minutes: number, chaos: 'none' | 'monkey'): Fact[] {
+function factsOfRound(mission: Mission, minutes: number, chaos: 'none' | 'monkey'): Fact[] {
   const facts: Fact[] = []
   playRound(mission, { seed: 5, nodes: 5, durationMs: minutes * 60_000, rules: 'good', chaos, level: 'L3' }, fact =>
     facts.push(fact),
@@ -19,20 +19,20 @@ function roundOf(mission: Mission, minutes: number, chaos: 'none' | 'monkey'): F
 test.each(Object.entries(engineMissions))(
   'facts of %s round-trip through packing, in bulk or singly, and unpacked facts pass unchanged',
   (_id, mission) => {
-    const facts = roundOf(mission, 6, 'monkey')
+    const facts = factsOfRound(mission, 6, 'monkey')
     const sent = JSON.parse(JSON.stringify(packFacts(facts))) as PackedFact[]
     expect(unpackFacts(sent)).toEqual(facts)
     expect(unpackFacts(facts)).toEqual(facts)
-    const one = new FactPacker()
-    const other = new FactPacker()
-    expect(facts.map(fact => other.unpack(one.pack(fact)))).toEqual(facts)
+    const packer = new FactPacker()
+    const unpacker = new FactPacker()
+    expect(facts.map(fact => unpacker.unpack(packer.pack(fact)))).toEqual(facts)
   },
 )
 
 test('the packed size of a fact stays constant while a log grows', () => {
-  const facts = roundOf(scenarios['logical-clocks'] as Mission, draws({ test: 20, soak: 50 }), 'none')
+  const facts = factsOfRound(scenarios['logical-clocks'] as Mission, sampleSize({ test: 20, soak: 50 }), 'none')
   const third = Math.floor(facts.length / 3)
-  const bytes = (some: readonly PackedFact[]): number => JSON.stringify(some).length / some.length
+  const bytes = (slice: readonly PackedFact[]): number => JSON.stringify(slice).length / slice.length
   const packed = packFacts(facts)
   expect(bytes(packed.slice(-third))).toBeLessThan(bytes(packed.slice(0, third)) * 1.5)
   // Unpacked, the last facts are several times as large as the first.

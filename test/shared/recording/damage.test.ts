@@ -7,7 +7,7 @@ import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { LatencyDistribution } from '#shared/sim/model/types.ts'
-import { runs } from '../../draws.ts'
+import { propertyRuns } from '../../draws.ts'
 
 const election = scenarios['election']
 if (election === undefined) throw new Error('the mission election is gone')
@@ -15,33 +15,33 @@ if (election === undefined) throw new Error('the mission election is gone')
 const recording = recordRound(election, { seed: 11, nodes: 5, durationMs: 600_000, rules: 'good', chaos: 'monkey' })
 const text = encodeRecording(recording)
 const lines = text.trimEnd().split('\n')
-const whole = replay(recording)
+const intact = replay(recording)
 
 /** Encodes any content as a line with a valid checksum. */
 const line = (content: unknown): string => encodeLine(content as Entry)
 const withHeader = (change: object): string =>
   [line({ ...recording.header, ...change }), ...lines.slice(1)].join('\n') + '\n'
 /** Returns the recording's text with the line at `index` replaced by `content`. */
-const withEntry = (at: number, content: unknown): string =>
-  [...lines.slice(0, at), line(content), ...lines.slice(at + 1)].join('\n') + '\n'
+const withEntry = (index: number, content: unknown): string =>
+  [...lines.slice(0, index), line(content), ...lines.slice(index + 1)].join('\n') + '\n'
 
 describe('a damaged recording replays up to the damage and reports it', () => {
   test('a flipped character in any line after the first', () => {
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: lines.length - 1 }), fc.nat(), (at, where) => {
-        const old = lines[at] ?? ''
+      fc.property(fc.integer({ min: 1, max: lines.length - 1 }), fc.nat(), (index, where) => {
+        const old = lines[index] ?? ''
         const spot = where % old.length
         const changed = `${old.slice(0, spot)}${old[spot] === 'x' ? 'y' : 'x'}${old.slice(spot + 1)}`
-        const read = parseRecording([...lines.slice(0, at), changed, ...lines.slice(at + 1)].join('\n') + '\n')
-        if (!read.ok) throw new Error(read.error)
-        expect(read.damage).toContain(`Line ${at + 1} is damaged`)
-        expect(read.recording.entries).toEqual(recording.entries.slice(0, at - 1))
-        const done = replay(read.recording, read.damage)
-        expect(done.damage).toBe(read.damage)
-        expect(done.digestOk).toBe(true)
-        expect(done.facts).toEqual(whole.facts.slice(0, done.facts.length))
+        const parsed = parseRecording([...lines.slice(0, index), changed, ...lines.slice(index + 1)].join('\n') + '\n')
+        if (!parsed.ok) throw new Error(parsed.error)
+        expect(parsed.damage).toContain(`Line ${index + 1} is damaged`)
+        expect(parsed.recording.entries).toEqual(recording.entries.slice(0, index - 1))
+        const replayed = replay(parsed.recording, parsed.damage)
+        expect(replayed.damage).toBe(parsed.damage)
+        expect(replayed.digestOk).toBe(true)
+        expect(replayed.facts).toEqual(intact.facts.slice(0, replayed.facts.length))
       }),
-      runs({ test: 10, soak: 400 }),
+      propertyRuns({ test: 10, soak: 400 }),
     )
   })
 
@@ -49,25 +49,25 @@ describe('a damaged recording replays up to the damage and reports it', () => {
     const headerLength = (lines[0] ?? '').length
     fc.assert(
       fc.property(fc.integer({ min: headerLength + 2, max: text.length - 2 }), length => {
-        const read = parseRecording(text.slice(0, length))
-        if (!read.ok) throw new Error(read.error)
-        expect(read.damage !== null).toBe(text[length - 1] !== '\n')
-        const done = replay(read.recording, read.damage)
-        expect(done.facts).toEqual(whole.facts.slice(0, done.facts.length))
-        expect(done.digestOk).toBe(true)
+        const parsed = parseRecording(text.slice(0, length))
+        if (!parsed.ok) throw new Error(parsed.error)
+        expect(parsed.damage !== null).toBe(text[length - 1] !== '\n')
+        const replayed = replay(parsed.recording, parsed.damage)
+        expect(replayed.facts).toEqual(intact.facts.slice(0, replayed.facts.length))
+        expect(replayed.digestOk).toBe(true)
       }),
       // The explicit example cuts just before a line ending, so the line itself is complete.
-      { ...runs({ test: 10, soak: 400 }), examples: [[text.indexOf('\n', headerLength + 1)]] },
+      { ...propertyRuns({ test: 10, soak: 400 }), examples: [[text.indexOf('\n', headerLength + 1)]] },
     )
   })
 
   test('a replay runs up to the last digest even if the next input is lost', () => {
-    const at = recording.entries.findLastIndex(entry => entry.t === 'digest')
-    const last = recording.entries[at]
+    const index = recording.entries.findLastIndex(entry => entry.t === 'digest')
+    const last = recording.entries[index]
     if (last?.t !== 'digest') throw new Error('this round has no digest')
-    const done = replay({ header: recording.header, entries: recording.entries.slice(0, at + 1) }, 'cut off')
-    expect(done.facts.length).toBeGreaterThan(last.fact)
-    expect(done.digestOk).toBe(true)
+    const replayed = replay({ header: recording.header, entries: recording.entries.slice(0, index + 1) }, 'cut off')
+    expect(replayed.facts.length).toBeGreaterThan(last.fact)
+    expect(replayed.digestOk).toBe(true)
   })
 
   const input = (more: object): object => ({ t: 'input', input: { kind: 'halt', atMs: 600_000, ...more } })
@@ -134,16 +134,16 @@ describe('a damaged recording replays up to the damage and reports it', () => {
     ['a list', [1, 2, 3], 'object'],
     ['nothing', null, 'object'],
   ])('%s', (_, content, expectedText) => {
-    const read = parseRecording(withEntry(last, content))
-    if (!read.ok) throw new Error(read.error)
-    expect(read.damage).toContain(expectedText)
-    expect(read.damage).toContain(`Line ${last + 1} is damaged`)
-    expect(read.recording.entries).toHaveLength(last - 1)
+    const parsed = parseRecording(withEntry(last, content))
+    if (!parsed.ok) throw new Error(parsed.error)
+    expect(parsed.damage).toContain(expectedText)
+    expect(parsed.damage).toContain(`Line ${last + 1} is damaged`)
+    expect(parsed.recording.entries).toHaveLength(last - 1)
   })
 
   test('an entry after the `closed` entry', () => {
-    const read = parseRecording(`${text}${line(input({}))}\n`)
-    expect(read.ok && read.damage).toContain('after the end')
+    const parsed = parseRecording(`${text}${line(input({}))}\n`)
+    expect(parsed.ok && parsed.damage).toContain('after the end')
   })
 
   test('an input that fails an assertion is reported as damage instead of throwing', () => {
@@ -151,9 +151,9 @@ describe('a damaged recording replays up to the damage and reports it', () => {
       { t: 'input', input: { kind: 'halt', atMs: 5_000 } },
       { t: 'input', input: { kind: 'halt', atMs: 1_000 } },
     ]
-    const done = replay({ header: recording.header, entries })
-    expect(done.damage).toContain('cannot be replayed beyond 5000 ms')
-    expect(done.facts).toEqual(whole.facts.filter(fact => fact.atMs <= 5_000).slice(0, done.facts.length))
+    const replayed = replay({ header: recording.header, entries })
+    expect(replayed.damage).toContain('cannot be replayed beyond 5000 ms')
+    expect(replayed.facts).toEqual(intact.facts.filter(fact => fact.atMs <= 5_000).slice(0, replayed.facts.length))
   })
 })
 
@@ -196,11 +196,11 @@ describe('an invalid recording is rejected with a one-line error', () => {
     ],
     ['an unknown field', withHeader({ hello: 1 }), 'hello'],
     ['a seed below zero', withHeader({ seed: -1 }), 'seed'],
-  ])('%s', (_, broken, expectedText) => {
-    const read = parseRecording(broken)
-    expect(read.ok).toBe(false)
-    expect(!read.ok && read.error).toContain(expectedText)
-    expect(!read.ok && read.error.includes('\n')).toBe(false)
+  ])('%s', (_, invalidText, expectedText) => {
+    const parsed = parseRecording(invalidText)
+    expect(parsed.ok).toBe(false)
+    expect(!parsed.ok && parsed.error).toContain(expectedText)
+    expect(!parsed.ok && parsed.error.includes('\n')).toBe(false)
   })
 
   test('arbitrary bytes are rejected without throwing', () => {
@@ -208,7 +208,7 @@ describe('an invalid recording is rejected with a one-line error', () => {
       fc.property(fc.string({ unit: 'binary', maxLength: 300 }), bytes => {
         expect(parseRecording(bytes).ok).toBe(false)
       }),
-      runs({ test: 100, soak: 2_000 }),
+      propertyRuns({ test: 100, soak: 2_000 }),
     )
   })
 
@@ -226,8 +226,8 @@ describe('an invalid recording is rejected with a one-line error', () => {
     const round = recordInputs(election, 5, { ...recording.header.settings, latency, durationMs: 60_000 }, [
       { kind: 'end', atMs: 60_000 },
     ])
-    const read = parseRecording(encodeRecording(round))
-    expect(read).toEqual({ ok: true, recording: round, damage: null })
+    const parsed = parseRecording(encodeRecording(round))
+    expect(parsed).toEqual({ ok: true, recording: round, damage: null })
     expect(replay(round)).toMatchObject({ digestOk: true, damage: null, closed: true })
   })
 
@@ -239,27 +239,27 @@ describe('an invalid recording is rejected with a one-line error', () => {
       level: fc.constantFrom('L0', 'L1', 'L2', 'L3', 'L4'),
       playedBy: fc.constantFrom('bot', 'student'),
     })
-    const header = fc.tuple(fc.nat(), settings).map(([seed, { playedBy, ...one }]) => ({
+    const header = fc.tuple(fc.nat(), settings).map(([seed, { playedBy, ...item }]) => ({
       ...recording.header,
       seed,
-      nodes: nodeIds(one.nodes),
+      nodes: nodeIds(item.nodes),
       settings: {
         ...recording.header.settings,
-        ...one,
-        playedBy: Array.from({ length: one.nodes }, () => playedBy),
-        clockOffsetsMs: Array.from({ length: one.nodes }, () => 0),
+        ...item,
+        playedBy: Array.from({ length: item.nodes }, () => playedBy),
+        clockOffsetsMs: Array.from({ length: item.nodes }, () => 0),
         beliefs: {},
       },
     }))
     let replayed = 0
     fc.assert(
-      fc.property(header, one => {
-        const read = parseRecording(`${line(one)}\n${line({ t: 'watermark', toMs: 30_000 })}\n`)
-        if (!read.ok) return
+      fc.property(header, item => {
+        const parsed = parseRecording(`${line(item)}\n${line({ t: 'watermark', toMs: 30_000 })}\n`)
+        if (!parsed.ok) return
         replayed++
-        expect(replay(read.recording).damage).toBeNull()
+        expect(replay(parsed.recording).damage).toBeNull()
       }),
-      runs({ test: 50, soak: 1_000 }),
+      propertyRuns({ test: 50, soak: 1_000 }),
     )
     expect(replayed).toBeGreaterThan(0)
   })

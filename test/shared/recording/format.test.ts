@@ -32,17 +32,17 @@ test('a recording with CRLF line endings decodes the same', () => {
 })
 
 test('any single-character change is reported by line, and the entries before it survive', () => {
-  const place = fc.nat(text.length - 2)
+  const position = fc.nat(text.length - 2)
   const byte = fc.integer({ min: 32, max: 126 }).map(code => String.fromCharCode(code))
   fc.assert(
-    fc.property(place, fc.oneof(byte, fc.constant(''), fc.constant('\n')), (at, by) => {
-      const damaged = text.slice(0, at) + by + text.slice(at + 1)
+    fc.property(position, fc.oneof(byte, fc.constant(''), fc.constant('\n')), (offset, by) => {
+      const damaged = text.slice(0, offset) + by + text.slice(offset + 1)
       if (damaged === text) return
-      const lineAt = text.slice(0, at).split('\n').length
+      const lineAt = text.slice(0, offset).split('\n').length
       const decoded = decode(damaged)
       // Damage to the header makes the whole recording unreadable.
-      const named = decoded.ok ? decoded.damage : decoded.error
-      expect(named).toMatch(new RegExp(`^Line ${lineAt}\\b`))
+      const errorText = decoded.ok ? decoded.damage : decoded.error
+      expect(errorText).toMatch(new RegExp(`^Line ${lineAt}\\b`))
       expect(decoded.ok ? decoded.recording.entries : null).toEqual(
         lineAt === 1 ? null : recording.entries.slice(0, lineAt - 2),
       )
@@ -52,13 +52,13 @@ test('any single-character change is reported by line, and the entries before it
 })
 
 test('a truncated file keeps its complete lines', () => {
-  for (let at = lines[0]?.length ?? 0; at < text.length - 1; at += 7) {
-    const decoded = decode(text.slice(0, at))
+  for (let offset = lines[0]?.length ?? 0; offset < text.length - 1; offset += 7) {
+    const decoded = decode(text.slice(0, offset))
     if (!decoded.ok) throw new Error(decoded.error)
     // A file truncated exactly at a line ending looks like a round in progress.
-    expect(decoded.damage === null).toBe(text[at - 1] === '\n')
+    expect(decoded.damage === null).toBe(text[offset - 1] === '\n')
     expect(recording.entries.slice(0, decoded.recording.entries.length)).toEqual(decoded.recording.entries)
-    expect(decoded.recording.entries.length).toBeGreaterThanOrEqual(text.slice(0, at).split('\n').length - 2)
+    expect(decoded.recording.entries.length).toBeGreaterThanOrEqual(text.slice(0, offset).split('\n').length - 2)
   }
 })
 

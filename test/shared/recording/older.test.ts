@@ -18,12 +18,12 @@ import { eager, cachedFactsInSpanish, refusedInSpanish } from './simulation-5/in
 
 /** Tests recordings that simulation version 5 produced. */
 
-function opened(text: string): Recording {
-  const read = parseRecording(text)
-  if (!read.ok) throw new Error(read.error)
-  expect(read.damage).toBeNull()
-  expect(read.recording.header.simVersion).toBe(5)
-  return read.recording
+function parseVersion5(text: string): Recording {
+  const parsed = parseRecording(text)
+  if (!parsed.ok) throw new Error(parsed.error)
+  expect(parsed.damage).toBeNull()
+  expect(parsed.recording.header.simVersion).toBe(5)
+  return parsed.recording
 }
 
 /** Returns the description of each refusal in both languages. */
@@ -34,17 +34,17 @@ const refusalsIn = ({ facts, recording: { header } }: Pick<ReplayResult, 'facts'
 
 /** The mission as it was then, so that only the simulation differs: other clients, and no short first timeout. */
 const election = scenarios['election'] as Mission
-const electionThen: Mission = {
+const electionVersion5: Mission = {
   ...election,
   workload: { ...election.workload, clientCount: nodes => nodes >> 1, stickyPercent: 50 },
-  state(...given) {
-    const { disk, memory } = election.state(...given)
+  state(...args) {
+    const { disk, memory } = election.state(...args)
     return { disk, memory: { ...memory, firstTimeoutMs: null } }
   },
 }
 
 beforeEach(() => {
-  Object.assign(scenarios, { election: electionThen })
+  Object.assign(scenarios, { election: electionVersion5 })
 })
 afterEach(() => {
   Object.assign(scenarios, { election })
@@ -53,22 +53,22 @@ afterEach(() => {
 
 test('an old recording is not verified if its mission has changed since', () => {
   Object.assign(scenarios, { election })
-  expect(isVerified(replay(opened(eager)))).toBe(false)
+  expect(isVerified(replay(parseVersion5(eager)))).toBe(false)
 })
 
 test('an old recording without refusals replays to the same digest', () => {
-  const replayed = replay(opened(eager))
+  const replayed = replay(parseVersion5(eager))
   expect(replayed.version).toBe('other')
   expect(isVerified(replayed)).toBe(true)
   expect(replayed.violations.length).toBeGreaterThan(0)
 })
 
 test('old refusals are translated in a new replay, and shown as stored from cached facts', () => {
-  const recording = opened(refusedInSpanish)
-  const again = replay(recording)
+  const recording = parseVersion5(refusedInSpanish)
+  const replayed = replay(recording)
   // The events are the same. The digest differs only because refusals used to be stored as text.
-  expect(again).toMatchObject({ version: 'other', digestOk: false, closed: true, damage: null })
-  expect(refusalsIn(again)).toEqual([
+  expect(replayed).toMatchObject({ version: 'other', digestOk: false, closed: true, damage: null })
+  expect(refusalsIn(replayed)).toEqual([
     [
       'B tries what cannot be done. You are no candidate, so there is no vote to ask for.',
       'B intenta lo que no se puede hacer. No te presentas, así que no hay voto que pedir.',
@@ -83,14 +83,16 @@ test('old refusals are translated in a new replay, and shown as stored from cach
     ],
   ])
   const cachedFacts = parseCachedFacts(cachedFactsInSpanish, recording.header)
-  const shown = replayFromCache(recording, null, cachedFacts ?? [])
-  expect(isVerified(shown)).toBe(true)
-  expect(shown.facts.map(({ kind, atMs }) => [kind, atMs])).toEqual(again.facts.map(({ kind, atMs }) => [kind, atMs]))
-  expect(refusalsIn(shown)[0]).toEqual([
+  const cached = replayFromCache(recording, null, cachedFacts ?? [])
+  expect(isVerified(cached)).toBe(true)
+  expect(cached.facts.map(({ kind, atMs }) => [kind, atMs])).toEqual(
+    replayed.facts.map(({ kind, atMs }) => [kind, atMs]),
+  )
+  expect(refusalsIn(cached)[0]).toEqual([
     'B tries what cannot be done. No te presentas, así que no hay voto que pedir.',
     'B intenta lo que no se puede hacer. No te presentas, así que no hay voto que pedir.',
   ])
-  for (const fact of shown.facts) expect(describeFact(fact, missionOf(recording.header))).toMatch(/\.$/)
+  for (const fact of cached.facts) expect(describeFact(fact, missionOf(recording.header))).toMatch(/\.$/)
 })
 
 test("the replay page uses the server's cached facts, and simulates if there are none", async () => {
@@ -101,7 +103,7 @@ test("the replay page uses the server's cached facts, and simulates if there are
         : new Response(refusedInSpanish),
     )
     const states: LoadState[] = []
-    await loadRecordingById('x', now => states.push(now), new AbortController().signal)
+    await loadRecordingById('x', state => states.push(state), new AbortController().signal)
     return states.at(-1)!
   }
   expect(await load(cachedFactsInSpanish)).toMatchObject({
@@ -114,12 +116,12 @@ test("the replay page uses the server's cached facts, and simulates if there are
 test('`netsplit replay` replays an old recording and prints its version', () => {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-older-'))
   try {
-    const outputs = [eager, refusedInSpanish].map((text, at) => {
-      const file = join(folder, `${at}.jsonl`)
+    const outputs = [eager, refusedInSpanish].map((text, index) => {
+      const file = join(folder, `${index}.jsonl`)
       writeFileSync(file, text)
       return runReplay([file]).lines.join('\n')
     })
-    for (const one of outputs) expect(one).toContain('Recorded with simulation 5')
+    for (const output of outputs) expect(output).toContain('Recorded with simulation 5')
     expect(outputs[0]).toContain('Replayed to the same digest')
     expect(outputs[1]).toContain('253 facts')
   } finally {

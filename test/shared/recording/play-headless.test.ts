@@ -75,10 +75,13 @@ describe('a headless round', () => {
     const { inputs } = playRound(election, plan(), fact => facts.push(fact))
     expect(facts.at(-1)).toMatchObject({ kind: 'ended', atMs: 240_000 })
     expect(inputs.map(input => input.kind)).toEqual([...election.chaos.map(() => 'fault'), 'end'])
-    const cut = facts.find(fact => fact.kind === 'fault-started')
-    const beats = facts.filter(fact => fact.kind === 'sent' && fact.body.kind === 'beat' && fact.n < cut!.n)
-    expect(cut).toHaveProperty('params.side.length', 2)
-    expect(cut).toMatchObject({ type: 'partition', params: { side: expect.arrayContaining([beats.at(-1)?.node]) } })
+    const partition = facts.find(fact => fact.kind === 'fault-started')
+    const heartbeats = facts.filter(fact => fact.kind === 'sent' && fact.body.kind === 'beat' && fact.n < partition!.n)
+    expect(partition).toHaveProperty('params.side.length', 2)
+    expect(partition).toMatchObject({
+      type: 'partition',
+      params: { side: expect.arrayContaining([heartbeats.at(-1)?.node]) },
+    })
   })
 
   test('is recorded with a running digest after every thousand facts', () => {
@@ -117,19 +120,23 @@ describe('the digest', () => {
 
   test('changes when a fact is removed, duplicated, delayed, given other causes or reordered', () => {
     const facts = round()
-    const seen = new Set([digestOf(facts)])
+    const digestsSoFar = new Set([digestOf(facts)])
     const differs = (changed: readonly Fact[], what: string): void => {
       const digest = digestOf(changed)
-      expect(seen.has(digest), `${what}`).toBe(false)
-      seen.add(digest)
+      expect(digestsSoFar.has(digest), `${what}`).toBe(false)
+      digestsSoFar.add(digest)
     }
     for (let n = 0; n < facts.length - 1; n += 7) {
       const fact = facts[n] as Fact
-      const put = (...instead: Fact[]): Fact[] => [...facts.slice(0, n), ...instead, ...facts.slice(n + 1)]
-      differs(put(), `without fact ${n}`)
-      differs(put(fact, fact), `fact ${n} twice`)
-      differs(put({ ...fact, atMs: fact.atMs + 1 }), `fact ${n} a millisecond later`)
-      differs(put({ ...fact, before: [...fact.before, 0, 0] }), `fact ${n} with other causes`)
+      const replaceWith = (...replacements: Fact[]): Fact[] => [
+        ...facts.slice(0, n),
+        ...replacements,
+        ...facts.slice(n + 1),
+      ]
+      differs(replaceWith(), `without fact ${n}`)
+      differs(replaceWith(fact, fact), `fact ${n} twice`)
+      differs(replaceWith({ ...fact, atMs: fact.atMs + 1 }), `fact ${n} a millisecond later`)
+      differs(replaceWith({ ...fact, before: [...fact.before, 0, 0] }), `fact ${n} with other causes`)
       const next = facts[n + 1] as Fact
       differs([...facts.slice(0, n), next, fact, ...facts.slice(n + 2)], `facts ${n} and ${n + 1} swapped`)
     }
@@ -137,7 +144,7 @@ describe('the digest', () => {
 
   test('changes with a message body, latency, action, rule, reply or deadline', () => {
     const facts = round()
-    const whole = digestOf(facts)
+    const originalDigest = digestOf(facts)
     const changes: [string, (fact: Fact) => Fact | null][] = [
       [
         'term',
@@ -162,7 +169,7 @@ describe('the digest', () => {
       const n = facts.findIndex(fact => change(fact) !== null && JSON.stringify(change(fact)) !== JSON.stringify(fact))
       expect(n, `no fact to change the ${what} of`).toBeGreaterThanOrEqual(0)
       const changed = facts.map((fact, at) => (at === n ? (change(fact) ?? fact) : fact))
-      expect(digestOf(changed), `${what}`).not.toBe(whole)
+      expect(digestOf(changed), `${what}`).not.toBe(originalDigest)
     }
   })
 })

@@ -21,26 +21,26 @@ const settingsOf = (mission: Mission): Settings =>
   botSettings(mission, { seed: SEED, nodes: 5, durationMs: UNTIL_MS, rules: 'good', chaos: 'none' })
 
 /** Simulates a student who tries every action every few seconds, on the latest message or request. */
-function reckless(mission: Mission): { inputs: Input[]; refused: FactOf<'refused'>[] } {
+function playRecklessly(mission: Mission): { inputs: Input[]; refused: FactOf<'refused'>[] } {
   const refused: FactOf<'refused'>[] = []
   const inputs: Input[] = []
   const sink = (fact: { kind: string }): void => {
     if (fact.kind === 'refused') refused.push(fact as FactOf<'refused'>)
   }
   const sim = startSimulation({ mission: mission, faults, sink }, SEED, settingsOf(mission))
-  const put = (input: Input): void => {
+  const submit = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
   }
-  put({ kind: 'seat', atMs: 0, seat: 1, playedBy: 'student' })
-  const keys = Object.entries<ActionSpec<MissionTypes, MissionTypes['action']>>(mission.actions)
+  submit({ kind: 'seat', atMs: 0, seat: 1, playedBy: 'student' })
+  const actions = Object.entries<ActionSpec<MissionTypes, MissionTypes['action']>>(mission.actions)
   // Start in reverse order, so that the node asks for votes before it is a candidate and is refused.
-  press(500, keys.toReversed())
-  for (let atMs = 1_000; atMs < UNTIL_MS; atMs += 3_000) press(atMs, keys)
-  put({ kind: 'end', atMs: UNTIL_MS })
+  press(500, actions.toReversed())
+  for (let atMs = 1_000; atMs < UNTIL_MS; atMs += 3_000) press(atMs, actions)
+  submit({ kind: 'end', atMs: UNTIL_MS })
   return { inputs, refused }
 
-  function press(atMs: number, pressed: typeof keys): void {
+  function press(atMs: number, pressed: typeof actions): void {
     sim.runUntil(atMs)
     const node = sim.world.nodes[1]!
     const last = node.self.inbox.at(-1)
@@ -66,9 +66,9 @@ function reckless(mission: Mission): { inputs: Input[]; refused: FactOf<'refused
         const value = valueOf(field)
         return value === undefined ? [] : [[name, value] as const]
       })
-      put({ kind: 'act', atMs, seat: 1, action: { ...Object.fromEntries(values), kind } as RecordedAction })
+      submit({ kind: 'act', atMs, seat: 1, action: { ...Object.fromEntries(values), kind } as RecordedAction })
     }
-    put({ kind: 'fault', atMs, id: `f${atMs}`, type: 'ring', params: { of: 'three' }, durationMs: 1_000 })
+    submit({ kind: 'fault', atMs, id: `f${atMs}`, type: 'ring', params: { of: 'three' }, durationMs: 1_000 })
   }
 }
 
@@ -80,30 +80,32 @@ test.each(Object.entries(engineMissions))(
   '%s: refused actions give the same recording and digest in Spanish and in English',
   (id, english) => {
     const spanish = inSpanish[id] as Mission
-    const { inputs, refused } = reckless(spanish)
-    const own = new Set(refused.flatMap(({ reason }) => (typeof reason === 'string' ? [reason] : [reason.code])))
-    expect(own.size).toBeGreaterThan(0)
-    expect(Object.keys(english.refusals).filter(code => own.has(code)).length > 0).toBe(
+    const { inputs, refused } = playRecklessly(spanish)
+    const codes = new Set(refused.flatMap(({ reason }) => (typeof reason === 'string' ? [reason] : [reason.code])))
+    expect(codes.size).toBeGreaterThan(0)
+    expect(Object.keys(english.refusals).filter(code => codes.has(code)).length > 0).toBe(
       Object.keys(english.refusals).length > 0,
     )
-    const there = recorded(spanish, inputs)
-    expect(replay(there)).toMatchObject({ digestOk: true, divergedAtFact: null, closed: true })
-    expect(recorded(english, inputs)).toEqual(there)
+    const spanishRecording = recorded(spanish, inputs)
+    expect(replay(spanishRecording)).toMatchObject({ digestOk: true, divergedAtFact: null, closed: true })
+    expect(recorded(english, inputs)).toEqual(spanishRecording)
   },
 )
 
 test('rewording a refusal changes no digest, unless the refusal value contains the text', () => {
   const mission = scenarios['election'] as Mission
-  const { inputs } = reckless(mission)
+  const { inputs } = playRecklessly(mission)
   const before = recorded(mission, inputs)
-  const reworded = (text: string): Mission => ({ ...mission, refusals: { 'not-standing': () => text } })
-  expect(recorded(reworded('Stand first.'), inputs)).toEqual(before)
-  const holding = (text: string): Mission => {
+  const withRefusalText = (text: string): Mission => ({ ...mission, refusals: { 'not-standing': () => text } })
+  expect(recorded(withRefusalText('Stand first.'), inputs)).toEqual(before)
+  const withTextInRefusal = (text: string): Mission => {
     const { actions } = mission as {
       actions: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> }
     }
     const again = { ...actions['ask-again']!, refusal: () => ({ code: 'not-standing', text }) }
     return { ...mission, actions: { ...actions, 'ask-again': again } }
   }
-  expect(recorded(holding('Stand first.'), inputs)).not.toEqual(recorded(holding('You do not stand.'), inputs))
+  expect(recorded(withTextInRefusal('Stand first.'), inputs)).not.toEqual(
+    recorded(withTextInRefusal('You do not stand.'), inputs),
+  )
 })

@@ -13,18 +13,18 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 const election = scenarios['election']
 if (election === undefined) throw new Error('the mission election is gone')
 
-const plan = (more: Partial<HeadlessOptions> = {}): HeadlessOptions => ({
+const plan = (overrides: Partial<HeadlessOptions> = {}): HeadlessOptions => ({
   seed: 7,
   nodes: 5,
   durationMs: 120_000,
   rules: 'eager',
   chaos: 'monkey',
-  ...more,
+  ...overrides,
 })
 
-function record(more: Partial<HeadlessOptions> = {}): { recording: Recording; facts: Fact[] } {
+function record(overrides: Partial<HeadlessOptions> = {}): { recording: Recording; facts: Fact[] } {
   const facts: Fact[] = []
-  const recording = recordRound(missionOf({ scenario: 'election' } as Recording['header']), plan(more), fact =>
+  const recording = recordRound(missionOf({ scenario: 'election' } as Recording['header']), plan(overrides), fact =>
     facts.push(fact),
   )
   return { recording, facts }
@@ -43,9 +43,9 @@ function withWatermarks(recording: Recording): Recording {
 describe('a recording replays to the same facts', () => {
   test.each([1, 2, 3, 4, 5, 6, 7, 8])('seed %i: fact by fact, with every digest', seed => {
     const { recording, facts } = record({ seed, durationMs: 300_000 })
-    const done = replay(recording)
-    expect(done.facts).toEqual(facts)
-    expect(done).toMatchObject({
+    const replayed = replay(recording)
+    expect(replayed.facts).toEqual(facts)
+    expect(replayed).toMatchObject({
       digestOk: true,
       divergedAtFact: null,
       damage: null,
@@ -53,15 +53,15 @@ describe('a recording replays to the same facts', () => {
       closed: true,
       endMs: 300_000,
     })
-    expect(done.digestsCompared).toBe(1 + Math.floor(facts.length / 1_000))
-    expect(done.violations).toEqual(facts.filter(fact => fact.kind === 'breached'))
+    expect(replayed.digestsCompared).toBe(1 + Math.floor(facts.length / 1_000))
+    expect(replayed.violations).toEqual(facts.filter(fact => fact.kind === 'breached'))
   })
 
   test('after encoding and parsing', () => {
     const { recording, facts } = record()
-    const read = parseRecording(encodeRecording(recording))
-    expect(read).toMatchObject({ ok: true, damage: null })
-    expect(read.ok && replay(read.recording).facts).toEqual(facts)
+    const parsed = parseRecording(encodeRecording(recording))
+    expect(parsed).toMatchObject({ ok: true, damage: null })
+    expect(parsed.ok && replay(parsed.recording).facts).toEqual(facts)
   })
 
   test('with or without watermarks ahead of its inputs', () => {
@@ -78,9 +78,9 @@ describe('a recording replays to the same facts', () => {
         { t: 'watermark', toMs: 60_000 },
       ],
     }
-    const done = replay(open)
-    expect(done).toMatchObject({ closed: false, endMs: 60_000, digestOk: true, digestsCompared: 0 })
-    expect(done.facts).toEqual(facts.filter(fact => fact.atMs <= 60_000))
+    const replayed = replay(open)
+    expect(replayed).toMatchObject({ closed: false, endMs: 60_000, digestOk: true, digestsCompared: 0 })
+    expect(replayed.facts).toEqual(facts.filter(fact => fact.atMs <= 60_000))
   })
 
   test('in slices of at most one simulated second', () => {
@@ -97,7 +97,7 @@ describe('a recording replays to the same facts', () => {
 })
 
 describe('a replay reports divergence', () => {
-  const spoil = (recording: Recording, change: (entry: Entry) => Entry): Recording => ({
+  const mapEntries = (recording: Recording, change: (entry: Entry) => Entry): Recording => ({
     header: recording.header,
     entries: recording.entries.map(change),
   })
@@ -112,7 +112,7 @@ describe('a replay reports divergence', () => {
     expect(long.entries.filter(entry => entry.t === 'digest').length).toBeGreaterThan(1)
     expect(
       replay(
-        spoil(long, entry =>
+        mapEntries(long, entry =>
           entry.t === 'digest' && entry.fact === 1_999 ? { ...entry, digest: '0'.repeat(16) } : entry,
         ),
       ),
@@ -121,10 +121,10 @@ describe('a replay reports divergence', () => {
 
   test('for a wrong closing digest or fact count', () => {
     expect(
-      replay(spoil(long, entry => (entry.t === 'closed' ? { ...entry, digest: '0'.repeat(16) } : entry))).digestOk,
+      replay(mapEntries(long, entry => (entry.t === 'closed' ? { ...entry, digest: '0'.repeat(16) } : entry))).digestOk,
     ).toBe(false)
     expect(
-      replay(spoil(long, entry => (entry.t === 'closed' ? { ...entry, facts: entry.facts + 1 } : entry))).digestOk,
+      replay(mapEntries(long, entry => (entry.t === 'closed' ? { ...entry, facts: entry.facts + 1 } : entry))).digestOk,
     ).toBe(false)
   })
 
@@ -151,9 +151,9 @@ describe('a replay reports divergence', () => {
 describe('the cursor', () => {
   test('returns the same state as a fresh run after any seek', () => {
     const { recording } = record({ durationMs: 300_000, rules: 'good' })
-    const done = replay(recording)
-    expect(done.checkpoints.length).toBeGreaterThan(1)
-    const cursor = createCursor(done)
+    const replayed = replay(recording)
+    expect(replayed.checkpoints.length).toBeGreaterThan(1)
+    const cursor = createCursor(replayed)
     for (const atMs of [0, 150_000, 149_999, 20_000, 20_001, 299_999, 300_000, 61_234, 61_234, 5]) {
       const sim = startSimulation({ mission: election, faults }, recording.header.seed, recording.header.settings)
       for (const entry of recording.entries)

@@ -11,46 +11,46 @@ import { startSimulation } from '#shared/sim/simulation.ts'
  * fact.
  */
 
-const of = <K extends Fact['kind']>(facts: readonly Fact[], kind: K): FactOf<K>[] =>
+const factsOfKind = <K extends Fact['kind']>(facts: readonly Fact[], kind: K): FactOf<K>[] =>
   facts.filter((fact): fact is FactOf<K> => fact.kind === kind)
 
 /** Returns the smallest value that at least `percent` of the values do not exceed. */
 export function percentile(values: readonly number[], percent: number): number | null {
   const enough = values.filter(
-    one => values.filter(other => other <= one).length * 1_000 >= Math.round(percent * 10) * values.length,
+    item => values.filter(other => other <= item).length * 1_000 >= Math.round(percent * 10) * values.length,
   )
   return enough.length === 0 ? null : Math.min(...enough)
 }
 
 /** Returns true if a reply is a refusal in any mission. */
-export const turnsAway = ({ kind }: { kind: string }): boolean =>
+export const isRefusal = ({ kind }: { kind: string }): boolean =>
   ['failed', 'refused', 'degraded', 'unpaid'].includes(kind)
 
 /** Counts requests by their final outcome. */
-export function fates(facts: readonly Fact[]): {
+export function countOutcomes(facts: readonly Fact[]): {
   answered: number
   refused: number
   timeout: number
   unreachable: number
   open: number
 } {
-  const fate = new Map<string, 'answered' | 'refused' | 'timeout' | 'unreachable' | 'open'>()
+  const outcomes = new Map<string, 'answered' | 'refused' | 'timeout' | 'unreachable' | 'open'>()
   for (const fact of facts) {
     if (!('request' in fact) || fact.request === null || fact.kind === 'acted') continue
-    fate.set(
+    outcomes.set(
       fact.request,
       fact.kind === 'replied'
-        ? turnsAway(fact.reply)
+        ? isRefusal(fact.reply)
           ? 'refused'
           : 'answered'
         : fact.kind === 'expired'
           ? 'timeout'
           : fact.kind === 'unreached'
             ? 'unreachable'
-            : (fate.get(fact.request) ?? 'open'),
+            : (outcomes.get(fact.request) ?? 'open'),
     )
   }
-  const count = (one: string): number => [...fate.values()].filter(other => other === one).length
+  const count = (item: string): number => [...outcomes.values()].filter(other => other === item).length
   return {
     answered: count('answered'),
     refused: count('refused'),
@@ -64,67 +64,67 @@ export function fates(facts: readonly Fact[]): {
 export function overTime(
   facts: readonly Fact[],
   endMs: number,
-  value: (soFar: readonly Fact[]) => number,
+  value: (factsSoFar: readonly Fact[]) => number,
 ): { max: number; mean: number } {
   let area = 0
   let max = 0
   let from = 0
   let last = value([])
-  for (const [at, fact] of facts.entries()) {
+  for (const [index, fact] of facts.entries()) {
     area += last * (fact.atMs - from)
     from = fact.atMs
-    last = value(facts.slice(0, at + 1))
+    last = value(facts.slice(0, index + 1))
     max = Math.max(max, last)
   }
   return { max, mean: (area + last * (endMs - from)) / endMs }
 }
 
 /** Counts a node's unhandled messages and pending requests since its last crash. */
-export function waitingAt(node: string, soFar: readonly Fact[]): number {
-  const down = soFar.findLastIndex(fact => fact.kind === 'crashed' && fact.node === node)
-  const since = soFar.slice(down + 1)
-  const came = of(since, 'delivered')
+export function queueDepthAt(node: string, factsSoFar: readonly Fact[]): number {
+  const down = factsSoFar.findLastIndex(fact => fact.kind === 'crashed' && fact.node === node)
+  const since = factsSoFar.slice(down + 1)
+  const delivered = factsOfKind(since, 'delivered')
     .filter(fact => fact.node === node)
     .map(({ letter: message }) => message)
-  const newest = Math.max(0, ...came)
+  const newest = Math.max(0, ...delivered)
   const handled = new Set(
-    of(since, 'acted')
+    factsOfKind(since, 'acted')
       .filter(fact => fact.node === node)
       .map(({ action }) => action.letter),
   )
   const requests = new Set(
-    of(since, 'requested')
+    factsOfKind(since, 'requested')
       .filter(fact => fact.node === node)
       .map(({ request }) => request),
   )
-  const here = [...requests].filter(request => {
+  const pending = [...requests].filter(request => {
     const last = since.findLast(fact => 'request' in fact && fact.request === request && fact.kind !== 'acted')
     return last?.kind === 'requested' && last.node === node
   })
-  return came.filter(message => message > newest - 24 && !handled.has(message)).length + here.length
+  return delivered.filter(message => message > newest - 24 && !handled.has(message)).length + pending.length
 }
 
 /** Returns how far a node's disk is behind the most advanced one, or -1 if the mission does not measure lag. */
-export function behindAt(node: string, { recording: { header } }: ReplayResult, soFar: readonly Fact[]): number {
+export function lagAt(node: string, { recording: { header } }: ReplayResult, factsSoFar: readonly Fact[]): number {
   const { behind } = missionOf(header)
   if (behind === undefined) return -1
-  const at = (one: string): number => {
-    const stored = of(soFar, 'stored').findLast(fact => fact.node === one)
+  const progressOf = (item: string): number => {
+    const stored = factsOfKind(factsSoFar, 'stored').findLast(fact => fact.node === item)
     return stored === undefined ? 0 : behind.of(stored.disk)
   }
-  return Math.max(...header.nodes.map(at)) - at(node)
+  return Math.max(...header.nodes.map(progressOf)) - progressOf(node)
 }
 
 /** Returns the longest run of consecutive lost heartbeats to a node. */
 export function longestMissed(node: string, { facts, recording: { header } }: ReplayResult): number {
-  const beats = Object.entries(missionOf(header).messages)
+  const heartbeatKinds = Object.entries(missionOf(header).messages)
     .filter(([, spec]) => spec.family === 'beat')
     .map(([kind]) => kind)
   const runs = facts
     .flatMap(fact =>
-      fact.kind === 'delivered' && fact.node === node && beats.includes(fact.body.kind)
+      fact.kind === 'delivered' && fact.node === node && heartbeatKinds.includes(fact.body.kind)
         ? ['|']
-        : fact.kind === 'lost' && fact.to === node && beats.some(kind => fact.message.includes(` ${kind} `))
+        : fact.kind === 'lost' && fact.to === node && heartbeatKinds.some(kind => fact.message.includes(` ${kind} `))
           ? ['x']
           : [],
     )
@@ -134,29 +134,29 @@ export function longestMissed(node: string, { facts, recording: { header } }: Re
 }
 
 /** Returns whether a node is up and whether it is running. */
-export function powerAt(node: string, soFar: readonly Fact[]): { up: boolean; runs: boolean } {
-  const mine = soFar.filter(fact => fact.node === node)
-  const crashed = mine.findLastIndex(({ kind }) => kind === 'crashed')
-  const up = crashed <= mine.findLastIndex(({ kind }) => kind === 'restarted') || crashed < 0
-  const paused = mine.findLastIndex(({ kind }) => kind === 'paused')
-  return { up, runs: up && !(paused > crashed && paused > mine.findLastIndex(({ kind }) => kind === 'resumed')) }
+export function stateAt(node: string, factsSoFar: readonly Fact[]): { up: boolean; runs: boolean } {
+  const ownFacts = factsSoFar.filter(fact => fact.node === node)
+  const crashed = ownFacts.findLastIndex(({ kind }) => kind === 'crashed')
+  const up = crashed <= ownFacts.findLastIndex(({ kind }) => kind === 'restarted') || crashed < 0
+  const paused = ownFacts.findLastIndex(({ kind }) => kind === 'paused')
+  return { up, runs: up && !(paused > crashed && paused > ownFacts.findLastIndex(({ kind }) => kind === 'resumed')) }
 }
 
 /** Replays a round and samples the world directly, to measure clock skew and the time without a running leader. */
-export function looked(
+export function sampleWorld(
   { recording, facts, endMs }: ReplayResult,
-  everyMs: number,
+  intervalMs: number,
 ): { skewMs: number; offsets: number[]; leaderlessMs: number } {
   const { header } = recording
   const mission = missionOf(header)
   const inputs = inputsOf(recording)
   const sim = startSimulation({ mission, faults, sink: () => {} }, header.seed, header.settings)
-  const bends = of(facts, 'clock-bent').flatMap(({ atMs }) => [atMs - 1, atMs])
+  const clockChangeTimes = factsOfKind(facts, 'clock-bent').flatMap(({ atMs }) => [atMs - 1, atMs])
   const times = [
     ...new Set([
       0,
-      ...Array.from({ length: Math.floor(endMs / everyMs) }, (_, n) => (n + 1) * everyMs),
-      ...bends,
+      ...Array.from({ length: Math.floor(endMs / intervalMs) }, (_, n) => (n + 1) * intervalMs),
+      ...clockChangeTimes,
       ...facts.map(({ atMs }) => atMs),
       endMs,
     ]),
@@ -165,22 +165,23 @@ export function looked(
     .toSorted((a, b) => a - b)
   let skewMs = 0
   let leaderlessMs = 0
-  let led = false
-  let beforeMs = 0
-  let at = 0
+  let hasLeader = false
+  let previousMs = 0
+  let inputIndex = 0
   const offsets = header.nodes.map(() => 0)
   for (const ms of times) {
-    if (!led) leaderlessMs += ms - beforeMs
-    beforeMs = ms
-    for (let next = inputs[at]; next !== undefined && next.atMs <= ms; next = inputs[++at]) sim.submit(next)
+    if (!hasLeader) leaderlessMs += ms - previousMs
+    previousMs = ms
+    for (let next = inputs[inputIndex]; next !== undefined && next.atMs <= ms; next = inputs[++inputIndex])
+      sim.submit(next)
     sim.runUntil(Math.max(ms, sim.world.nowMs))
     const { nodes } = sim.world
     const now = nodes.map(({ clock }) => offsetAt(clock, ms))
-    skewMs = Math.max(skewMs, ...now.flatMap(one => now.map(other => one - other)))
-    now.forEach((one, seat) => {
-      if (Math.abs(one) > Math.abs(offsets[seat] ?? 0)) offsets[seat] = one
+    skewMs = Math.max(skewMs, ...now.flatMap(item => now.map(other => item - other)))
+    now.forEach((item, seat) => {
+      if (Math.abs(item) > Math.abs(offsets[seat] ?? 0)) offsets[seat] = item
     })
-    led = nodes.some(
+    hasLeader = nodes.some(
       node => node.isUp && node.pausedAtMs === null && (node.self.memory as { role?: string }).role === 'leader',
     )
   }

@@ -13,7 +13,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Decision } from '#shared/analysis/decisions/judge-decision.ts'
 import type { RecordingViewer, RecordingInfo } from '#shared/wire/about.ts'
 import { readCsv } from '../export/csv-reader.ts'
-import { runs } from '../../draws.ts'
+import { propertyRuns } from '../../draws.ts'
 
 const mission = scenarios['election']!
 const report = buildReport(
@@ -21,10 +21,14 @@ const report = buildReport(
   mission,
 )
 const ATTACKS = ['=HYPERLINK("http://evil.example","Ada")', "+1+cmd|' /C calc'!A0", '-2+3', '@SUM(1+1)', '\t=1+1']
-const about = (viewer: RecordingViewer, names: readonly (string | null)[] = ATTACKS, own = 1): RecordingInfo => ({
+const recordingInfo = (
+  viewer: RecordingViewer,
+  names: readonly (string | null)[] = ATTACKS,
+  own = 1,
+): RecordingInfo => ({
   viewer,
   clusters: [],
-  seats: report.nodes.map((node, at) => ({ node, name: names[at] ?? null, isOwn: at === own })),
+  seats: report.nodes.map((node, index) => ({ node, name: names[index] ?? null, isOwn: index === own })),
 })
 const files = (all: readonly NamedReport[], t = english): string[] =>
   REPORT_TABLES.map(table => [...reportCsv(table, all, mission.title, t, csvDialectFor('en'))].join(''))
@@ -32,10 +36,10 @@ const files = (all: readonly NamedReport[], t = english): string[] =>
 const csv = (all: readonly NamedReport[], t = english): string => files(all, t).join('')
 
 describe('reportCsv', () => {
-  const rows = readCsv(csv([{ report, recordingInfo: about('instructor') }]))
+  const rows = readCsv(csv([{ report, recordingInfo: recordingInfo('instructor') }]))
 
   test('writes three rectangular tables with distinct headings', () => {
-    const parts = files([{ report, recordingInfo: about('instructor') }]).map(file => readCsv(file))
+    const parts = files([{ report, recordingInfo: recordingInfo('instructor') }]).map(file => readCsv(file))
     expect(parts.map(part => part[0]?.[0])).toEqual(REPORT_TABLES.map(() => '\ufeffCluster'))
     for (const [head, ...body] of parts) {
       expect(new Set(head).size).toBe(head?.length)
@@ -90,7 +94,7 @@ describe('reportCsv', () => {
           csv([
             {
               report,
-              recordingInfo: about(
+              recordingInfo: recordingInfo(
                 'instructor',
                 report.nodes.map(() => name),
               ),
@@ -102,12 +106,12 @@ describe('reportCsv', () => {
         // Numbers may be negative, but text must not look like a formula.
         expect(cells.flat().filter(cell => /^\s*[=+\-@\uff1d]/.test(cell) && !/^-\d+(\.\d+)?$/.test(cell))).toEqual([])
       }),
-      runs({ test: 150, soak: 1_500 }),
+      propertyRuns({ test: 150, soak: 1_500 }),
     )
   })
 
   test('escapes names that look like dates', () => {
-    expect(csv([{ report, recordingInfo: about('instructor', ['Jan 2']) }])).toContain(",A,'Jan 2,")
+    expect(csv([{ report, recordingInfo: recordingInfo('instructor', ['Jan 2']) }])).toContain(",A,'Jan 2,")
   })
 
   test('has a row per cluster and one for the class, in both languages', () => {
@@ -133,16 +137,16 @@ describe('name visibility in a report', () => {
     ['link with names', NAMES],
     ['student', [null, 'Bo', null, null, null]],
     ['anyone', [null, null, null, null, null]],
-  ] as const)('%s sees %j, regardless of what the server sent', (viewer, read) => {
-    const visible = about(viewer, NAMES)
+  ] as const)('%s sees %j, regardless of what the server sent', (viewer, expectedNames) => {
+    const visible = recordingInfo(viewer, NAMES)
     const named = { report, recordingInfo: visible }
-    expect(report.nodes.map(node => visibleNameOf(visible, node))).toEqual(read)
+    expect(report.nodes.map(node => visibleNameOf(visible, node))).toEqual(expectedNames)
     for (const text of [csv([named]), reportJson(named), classReportJson([named])])
-      for (const [at, name] of NAMES.entries()) expect(text.includes(name)).toBe(read[at] !== null)
+      for (const [index, name] of NAMES.entries()) expect(text.includes(name)).toBe(expectedNames[index] !== null)
   })
 
   test('omits names and their column when there is no recording info', () => {
-    expect(visibleSeats({ report, recordingInfo: null }).map(({ name, isOwn: own }) => [name, own])).toEqual(
+    expect(visibleSeats({ report, recordingInfo: null }).map(({ name, isOwn }) => [name, isOwn])).toEqual(
       report.nodes.map(() => [null, false]),
     )
     expect(csv([{ report, recordingInfo: null }])).not.toContain('Name')
@@ -150,24 +154,24 @@ describe('name visibility in a report', () => {
   })
 
   test('a student sees only their own seat in every format, and all cluster metrics', () => {
-    const judged = {
+    const withQuality = {
       ...report,
-      seats: report.seats.map((seat, at) => ({
+      seats: report.seats.map((seat, index) => ({
         ...seat,
         playedBy: 'student' as const,
         quality: {
           decisionCount: 10,
-          soundCount: 9 - at,
-          mistakes: [{ at: `missed by ${seat.node}` } as unknown as Decision],
+          soundCount: 9 - index,
+          mistakes: [{ index: `missed by ${seat.node}` } as unknown as Decision],
         },
       })),
     }
-    const own = { report: judged, recordingInfo: about('student', NAMES) }
-    const teacher = { report: judged, recordingInfo: about('instructor', NAMES) }
-    const elsewhere = { report: judged, recordingInfo: about('student', NAMES, -1) }
+    const own = { report: withQuality, recordingInfo: recordingInfo('student', NAMES) }
+    const instructor = { report: withQuality, recordingInfo: recordingInfo('instructor', NAMES) }
+    const elsewhere = { report: withQuality, recordingInfo: recordingInfo('student', NAMES, -1) }
     expect(visibleSeats(own).map(({ seat, isOwn: isOwn }) => [seat.node, isOwn])).toEqual([['B', true]])
-    expect(visibleSeats(teacher).map(({ seat }) => seat.node)).toEqual(['A', 'B', 'C', 'D', 'E'])
-    const all = reportJson(teacher)
+    expect(visibleSeats(instructor).map(({ seat }) => seat.node)).toEqual(['A', 'B', 'C', 'D', 'E'])
+    const all = reportJson(instructor)
     const visible = reportJson(own)
     for (const node of report.nodes)
       expect([
@@ -176,10 +180,10 @@ describe('name visibility in a report', () => {
         visible.includes(`missed by ${node}`),
         reportJson(elsewhere).includes(`missed by ${node}`),
       ]).toEqual([node, true, node === 'B', false])
-    expect((JSON.parse(visible) as typeof judged).metrics).toEqual((JSON.parse(all) as typeof judged).metrics)
+    expect((JSON.parse(visible) as typeof withQuality).metrics).toEqual((JSON.parse(all) as typeof withQuality).metrics)
     const tables = (named: NamedReport): string[][][] => files([named]).map(file => readCsv(file))
     const [clusters = [], seats = [], violations = []] = tables(own)
-    const [allClusters = [], allSeats = [], allViolations = []] = tables(teacher)
+    const [allClusters = [], allSeats = [], allViolations = []] = tables(instructor)
     // The cluster's row has the combined decision quality of all five.
     expect(clusters.slice(0, 2)).toEqual(allClusters.slice(0, 2))
     expect([seats.length, allSeats.length, seats[1]?.[1]]).toEqual([2, 6, 'B'])

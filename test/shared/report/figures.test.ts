@@ -11,8 +11,18 @@ import type { Report } from '#shared/report/report.ts'
 import { nearestRank } from '#shared/report/watch.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { behindAt, fates, turnsAway, longestMissed, looked, overTime, percentile, powerAt, waitingAt } from './brute.ts'
-import { draws } from '../../draws.ts'
+import {
+  lagAt,
+  countOutcomes,
+  isRefusal,
+  longestMissed,
+  sampleWorld,
+  overTime,
+  percentile,
+  stateAt,
+  queueDepthAt,
+} from './brute.ts'
+import { sampleSize } from '../../draws.ts'
 import { engineMissions } from '../../missions.ts'
 
 const rounds = Object.keys(engineMissions).flatMap(id =>
@@ -21,20 +31,24 @@ const rounds = Object.keys(engineMissions).flatMap(id =>
     ['default', 3],
     ['monkey', 5],
   ]
-    .slice(0, draws({ test: 1, soak: 3 }))
+    .slice(0, sampleSize({ test: 1, soak: 3 }))
     .map(([chaos, seed]) => [id, chaos, seed] as [string, 'default' | 'monkey', number]),
 )
 /** Short, because the brute-force reference takes quadratic time. */
-const MINUTES = draws({ test: 2, soak: 3 })
+const MINUTES = sampleSize({ test: 2, soak: 3 })
 
-function made(id: string, chaos: 'default' | 'monkey', seed: number): { replayed: ReplayResult; report: Report } {
+function playAndReport(
+  id: string,
+  chaos: 'default' | 'monkey',
+  seed: number,
+): { replayed: ReplayResult; report: Report } {
   const mission = scenarios[id]!
   const replayed = replay(recordRound(mission, { seed, nodes: 5, durationMs: MINUTES * 60_000, rules: 'good', chaos }))
   return { replayed, report: buildReport(replayed, mission) }
 }
 
 describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute force', (id, chaos, seed) => {
-  const { replayed, report } = made(id, chaos, seed)
+  const { replayed, report } = playAndReport(id, chaos, seed)
   const {
     facts,
     endMs,
@@ -43,9 +57,9 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
   const { metrics, seats } = report
 
   test('requests, latencies and errors', () => {
-    const { answered, refused, timeout, unreachable, open } = fates(facts)
+    const { answered, refused, timeout, unreachable, open } = countOutcomes(facts)
     const requestCount = answered + refused + timeout + unreachable + open
-    const served = facts.flatMap(fact => (fact.kind === 'replied' && !turnsAway(fact.reply) ? fact : []))
+    const served = facts.flatMap(fact => (fact.kind === 'replied' && !isRefusal(fact.reply) ? fact : []))
     const tookMs = served.map(fact => fact.tookMs)
     const latencyMs = Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(tookMs, percent)]))
     const { missed, excused } = metrics.score
@@ -76,9 +90,11 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
   })
 
   test('queues and replication lag', () => {
-    const near = (node: string): Fact[] => facts.filter(fact => fact.node === node || fact.node === null)
-    const queues = header.nodes.map(node => overTime(near(node), endMs, soFar => waitingAt(node, soFar)))
-    const mean = (all: { mean: number }[]): number => all.reduce((sum, one) => sum + one.mean, 0) / all.length
+    const relevantFacts = (node: string): Fact[] => facts.filter(fact => fact.node === node || fact.node === null)
+    const queues = header.nodes.map(node =>
+      overTime(relevantFacts(node), endMs, factsSoFar => queueDepthAt(node, factsSoFar)),
+    )
+    const mean = (all: { mean: number }[]): number => all.reduce((sum, item) => sum + item.mean, 0) / all.length
     for (const [seat, queue] of queues.entries()) {
       expect(seats[seat]?.queue.max).toBe(queue.max)
       expect(seats[seat]?.queue.mean).toBeCloseTo(queue.mean, 9)
@@ -87,9 +103,9 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     expect(metrics.queue.mean).toBeCloseTo(mean(queues), 9)
     const counted = scenarios[id]?.behind !== undefined
     const lags = counted
-      ? header.nodes.map(node => overTime(facts, endMs, soFar => behindAt(node, replayed, soFar)))
+      ? header.nodes.map(node => overTime(facts, endMs, factsSoFar => lagAt(node, replayed, factsSoFar)))
       : []
-    expect(seats.map(({ replicationLag: behind }) => behind !== null)).toEqual(seats.map(() => counted))
+    expect(seats.map(({ replicationLag }) => replicationLag !== null)).toEqual(seats.map(() => counted))
     expect(metrics.replicationLag?.max ?? -Infinity).toBe(Math.max(...lags.map(({ max }) => max)))
     for (const [seat, lag] of lags.entries()) {
       expect(seats[seat]?.replicationLag?.max).toBe(lag.max)
@@ -99,20 +115,20 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
   })
 
   test('missed heartbeats and uptime', () => {
-    const beats = Object.values(scenarios[id]!.messages).some(({ family }) => family === 'beat')
-    expect(seats.map(({ missedHeartbeats: missedBeats }) => missedBeats)).toEqual(
-      header.nodes.map(node => (beats ? longestMissed(node, replayed) : null)),
+    const hasHeartbeats = Object.values(scenarios[id]!.messages).some(({ family }) => family === 'beat')
+    expect(seats.map(({ missedHeartbeats }) => missedHeartbeats)).toEqual(
+      header.nodes.map(node => (hasHeartbeats ? longestMissed(node, replayed) : null)),
     )
     expect(metrics.missedHeartbeats).toBe(
-      beats ? Math.max(...header.nodes.map(node => longestMissed(node, replayed))) : null,
+      hasHeartbeats ? Math.max(...header.nodes.map(node => longestMissed(node, replayed))) : null,
     )
     for (const [seat, node] of header.nodes.entries()) {
       expect(seats[seat]?.upShare).toBeCloseTo(
-        overTime(facts, endMs, soFar => (powerAt(node, soFar).up ? 1 : 0)).mean,
+        overTime(facts, endMs, factsSoFar => (stateAt(node, factsSoFar).up ? 1 : 0)).mean,
         9,
       )
       expect(seats[seat]?.runningShare).toBeCloseTo(
-        overTime(facts, endMs, soFar => (powerAt(node, soFar).runs ? 1 : 0)).mean,
+        overTime(facts, endMs, factsSoFar => (stateAt(node, factsSoFar).runs ? 1 : 0)).mean,
         9,
       )
     }
@@ -120,14 +136,14 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
   })
 
   test('clock skew and leaderless time', () => {
-    const seen = looked(replayed, 250)
+    const sampled = sampleWorld(replayed, 250)
     // Each clock is rounded to whole ms.
-    expect(Math.abs(metrics.skewMs - seen.skewMs)).toBeLessThanOrEqual(1)
-    for (const [seat, offset] of seen.offsets.entries())
+    expect(Math.abs(metrics.skewMs - sampled.skewMs)).toBeLessThanOrEqual(1)
+    for (const [seat, offset] of sampled.offsets.entries())
       expect(Math.abs((seats[seat]?.offsetMs ?? 0) - offset)).toBeLessThanOrEqual(1)
     const { leading, ...mission } = scenarios[id]!
-    const counted = { ms: seen.leaderlessMs, share: seen.leaderlessMs / endMs }
-    const { leaderlessMetric: timeWithout, ...plain } = leading ?? {}
+    const counted = { ms: sampled.leaderlessMs, share: sampled.leaderlessMs / endMs }
+    const { leaderlessMetric, ...plain } = leading ?? {}
     const fallbackReport = buildReport(
       replayed,
       leading === undefined ? mission : { ...mission, leading: plain as typeof leading },
@@ -137,21 +153,21 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     // measure.
     const percentOf = (time: { share: number } | null) => (time === null ? undefined : Math.round(100 * time.share))
     expect(percentOf(metrics.leaderless)).toBe(
-      timeWithout === undefined
+      leaderlessMetric === undefined
         ? percentOf(fallbackReport.metrics.leaderless)
-        : report.missionMetrics.find(one => one.id === timeWithout)?.value,
+        : report.missionMetrics.find(item => item.id === leaderlessMetric)?.value,
     )
   })
 })
 
 test('the comparison detects a missing client timeout', () => {
-  const { replayed } = made('election', 'monkey', 4)
+  const { replayed } = playAndReport('election', 'monkey', 4)
   const lost = replayed.facts.findIndex(({ kind }) => kind === 'expired')
   const { errors } = buildReport(
     { ...replayed, facts: replayed.facts.toSpliced(lost, 1) },
     scenarios['election']!,
   ).metrics
-  expect(errors.timeout).not.toBe(fates(replayed.facts).timeout)
+  expect(errors.timeout).not.toBe(countOutcomes(replayed.facts).timeout)
 })
 
 test('counts a wrong answer for each violation that cites a reply, however old', () => {
@@ -165,7 +181,7 @@ test('counts a wrong answer for each violation that cites a reply, however old',
   )
   expect(buildReport(replayed, fullMission).metrics.errors.wrong).toBe(wrong.length)
   expect(wrong.length).toBeGreaterThan(5)
-  const burdens = watchLoad(['A'], fullMission)
+  const loadWatcher = watchLoad(['A'], fullMission)
   const base = { before: [], atMs: 1_000 }
   const answer = (n: number): Fact =>
     ({
@@ -180,9 +196,9 @@ test('counts a wrong answer for each violation that cites a reply, however old',
       reply: {},
       tookMs: 60,
     }) as unknown as Fact
-  for (let n = 0; n < 300; n++) burdens.onFact(answer(n))
+  for (let n = 0; n < 300; n++) loadWatcher.onFact(answer(n))
   for (const because of [[0], [299], [300]])
-    burdens.onFact({
+    loadWatcher.onFact({
       ...base,
       because,
       n: 301,
@@ -193,11 +209,11 @@ test('counts a wrong answer for each violation that cites a reply, however old',
       values: {},
       node: null,
     } as unknown as Fact)
-  expect(burdens.result(2_000).cluster.errors.wrong).toBe(2)
+  expect(loadWatcher.result(2_000).cluster.errors.wrong).toBe(2)
 })
 
 describe('rare fault combinations', () => {
-  const planned = (id: string, steps: FaultPlan['steps']): { replayed: ReplayResult; report: Report } => {
+  const playWithPlan = (id: string, steps: FaultPlan['steps']): { replayed: ReplayResult; report: Report } => {
     const fullMission = scenarios[id]!
     const replayed = replay(
       recordRound(fullMission, {
@@ -212,7 +228,7 @@ describe('rare fault combinations', () => {
   }
 
   test('a node that crashes while paused is running after its restart', () => {
-    const { replayed, report } = planned('election', [
+    const { replayed, report } = playWithPlan('election', [
       { do: 'fault', atMs: 40_000, type: 'pause', params: { nodes: ['B'] }, durationMs: 20_000 },
       { do: 'fault', atMs: 50_000, type: 'crash', params: { nodes: ['B'] }, durationMs: 20_000 },
     ])
@@ -229,7 +245,7 @@ describe('rare fault combinations', () => {
   })
 
   test("finds a clock's largest offset just before it is adjusted", () => {
-    const { replayed, report } = planned('quorum-store', [
+    const { replayed, report } = playWithPlan('quorum-store', [
       {
         do: 'fault',
         atMs: 10_000,
@@ -239,16 +255,16 @@ describe('rare fault combinations', () => {
       },
       { do: 'fault', atMs: 100_000, type: 'clock-bump', params: { nodes: ['B'], byMs: 8_000 }, durationMs: 20_000 },
     ])
-    const seen = looked(replayed, 250)
+    const sampled = sampleWorld(replayed, 250)
     const start = replayed.recording.header.settings.clockOffsetsMs[1] ?? 0
     expect(report.seats[1]?.offsetMs).toBe(start - 18_000)
-    expect(Math.abs(report.metrics.skewMs - seen.skewMs)).toBeLessThanOrEqual(1)
-    expect(Math.abs((seen.offsets[1] ?? 0) - (start - 18_000))).toBeLessThanOrEqual(1)
+    expect(Math.abs(report.metrics.skewMs - sampled.skewMs)).toBeLessThanOrEqual(1)
+    expect(Math.abs((sampled.offsets[1] ?? 0) - (start - 18_000))).toBeLessThanOrEqual(1)
   })
 })
 
 test('nearestRank avoids floating-point rounding errors', () => {
-  const thousand = Array.from({ length: 1_000 }, (_, at) => at + 1)
+  const thousand = Array.from({ length: 1_000 }, (_, index) => index + 1)
   expect([50, 95, 99, 99.9].map(percent => nearestRank(thousand, percent))).toEqual([500, 950, 990, 999])
   expect([50, 99.9].map(percent => nearestRank([7], percent))).toEqual([7, 7])
   expect(nearestRank([], 50)).toBeNull()

@@ -14,14 +14,14 @@ import { play } from '../analysis/decisions.ts'
 import { percentile } from './brute.ts'
 
 const mission = scenarios['election']!
-const away: Input[] = [
+const standInInputs: Input[] = [
   { kind: 'seat', atMs: 40_000, seat: 0, playedBy: 'bot' },
   { kind: 'seat', atMs: 70_000, seat: 0, playedBy: 'student' },
 ]
-const linesOf = (reports: readonly Report[]): { [key: string]: number | string | null } =>
+const metricValuesOf = (reports: readonly Report[]): { [key: string]: number | string | null } =>
   Object.fromEntries(
     metricGroups(reports, reportText).flatMap(({ lines }) =>
-      lines.map(({ key, value, missingReason: why }) => [key, value ?? why]),
+      lines.map(({ key, value, missingReason }) => [key, value ?? missingReason]),
     ),
   )
 const botRound = (seed: number, id = 'election', minutes = 3): Report =>
@@ -33,7 +33,7 @@ const botRound = (seed: number, id = 'election', minutes = 3): Report =>
   )
 
 describe('seat reports', () => {
-  const played = play(mission, { seed: 4, level: 'L1', who: 'eager', minutes: 3, more: away })
+  const played = play(mission, { seed: 4, level: 'L1', strategy: 'eager', minutes: 3, extraInputs: standInInputs })
   const replayed = replay(played.recording)
   const report = buildReport(replayed, mission)
   const [own, other] = report.seats
@@ -55,17 +55,17 @@ describe('seat reports', () => {
       acted.filter(fact => fact.kind === 'acted' && fact.rule !== null).length,
     ])
     expect(own?.manualActions).toBeGreaterThan(5)
-    const { watched } = played
+    const { quality } = played
     expect(own?.quality).toEqual({
-      decisionCount: watched?.offered,
-      soundCount: watched?.agreed,
-      mistakes: watched?.decisions.filter(({ isSound: agreed }) => !agreed).slice(0, 12),
+      decisionCount: quality?.offered,
+      soundCount: quality?.agreed,
+      mistakes: quality?.decisions.filter(({ isSound }) => !isSound).slice(0, 12),
     })
     expect(own?.quality?.soundCount).toBeLessThan(own?.quality?.decisionCount ?? 0)
     expect([other?.manualActions, other?.quality]).toEqual([0, null])
     expect(totalQuality([report, report])).toEqual({
-      decisionCount: 2 * (watched?.offered ?? 0),
-      soundCount: 2 * (watched?.agreed ?? 0),
+      decisionCount: 2 * (quality?.offered ?? 0),
+      soundCount: 2 * (quality?.agreed ?? 0),
     })
   })
 
@@ -82,7 +82,7 @@ describe('seat reports', () => {
         if (fact.kind === 'crashed') inbox = []
         if (fact.kind === 'acted' && inbox.includes(fact.action.letter ?? -1)) {
           handled++
-          inbox = inbox.filter(one => one !== fact.action.letter)
+          inbox = inbox.filter(item => item !== fact.action.letter)
         }
       }
       expect(seat.messages).toEqual({ received, handled })
@@ -99,9 +99,9 @@ describe('seat reports', () => {
       ['quorum-to-lead', 'B led term 4 with 2 of 5 votes: B and D. It takes 3.'],
     ])
     expect(
-      wrong.seats.map(({ node, misconception: belief, violations }) => [
+      wrong.seats.map(({ node, misconception, violations }) => [
         node,
-        belief,
+        misconception,
         violations.map(({ fact }) => fact),
       ]),
     ).toEqual([
@@ -140,14 +140,14 @@ describe('seat reports', () => {
       factsOnly: true,
       seats: report.seats.map(seat => ({ ...seat, quality: null })),
     })
-    expect(linesOf([fromCachedFacts])['quality']).toBe('only the facts were kept')
+    expect(metricValuesOf([fromCachedFacts])['quality']).toBe('only the facts were kept')
   })
 
   test('cover a damaged recording up to the damage, and describe it', () => {
     const text = encodeRecording(played.recording).split('\n')
-    const cut = parseRecording([...text.slice(0, 20), 'x', ''].join('\n'))
-    if (!cut.ok) throw new Error(cut.error)
-    const part = buildReport(replay(cut.recording, cut.damage), mission)
+    const truncated = parseRecording([...text.slice(0, 20), 'x', ''].join('\n'))
+    if (!truncated.ok) throw new Error(truncated.error)
+    const part = buildReport(replay(truncated.recording, truncated.damage), mission)
     expect(part.damage).toMatch(/^Line 21 is damaged/)
     expect([part.isVerified, part.closed]).toEqual([false, false])
     expect(part.endMs).toBeLessThan(report.endMs)
@@ -159,25 +159,25 @@ describe('aggregateMetrics', () => {
   const reports = [botRound(1), botRound(2), botRound(3, 'election', 5)]
 
   test('pools percentiles, adds counts and weights means by time', () => {
-    const together = aggregateMetrics(reports)
+    const combined = aggregateMetrics(reports)
     const tookMs = reports.flatMap(({ metrics }) => metrics.clients?.sortedLatenciesMs ?? [])
     for (const percent of [50, 95, 99, 99.9] as const)
-      expect(together.clients?.latencyMs[`${percent}`]).toBe(percentile(tookMs, percent))
+      expect(combined.clients?.latencyMs[`${percent}`]).toBe(percentile(tookMs, percent))
     const means =
-      reports.map(({ metrics }) => metrics.clients?.latencyMs['95'] ?? 0).reduce((sum, one) => sum + one, 0) / 3
-    expect(together.clients?.latencyMs['95']).not.toBe(means)
-    expect(together.clients?.asked).toBe(reports.reduce((sum, { metrics }) => sum + (metrics.clients?.asked ?? 0), 0))
+      reports.map(({ metrics }) => metrics.clients?.latencyMs['95'] ?? 0).reduce((sum, item) => sum + item, 0) / 3
+    expect(combined.clients?.latencyMs['95']).not.toBe(means)
+    expect(combined.clients?.asked).toBe(reports.reduce((sum, { metrics }) => sum + (metrics.clients?.asked ?? 0), 0))
     const ms = reports.reduce((sum, { metrics }) => sum + (metrics.leaderless?.ms ?? 0), 0)
-    expect(together.leaderless).toEqual({ ms, share: ms / 660_000 })
-    expect(together.upShare).toBeCloseTo(
+    expect(combined.leaderless).toEqual({ ms, share: ms / 660_000 })
+    expect(combined.upShare).toBeCloseTo(
       reports.reduce((sum, { metrics, endMs }) => sum + metrics.upShare * endMs, 0) / 660_000,
       12,
     )
-    expect(together.queue.mean).toBeCloseTo(
+    expect(combined.queue.mean).toBeCloseTo(
       reports.reduce((sum, { metrics, endMs }) => sum + metrics.queue.mean * endMs, 0) / 660_000,
       12,
     )
-    expect([together.queue.max, together.skewMs, together.missedHeartbeats, together.replicationLag?.max]).toEqual([
+    expect([combined.queue.max, combined.skewMs, combined.missedHeartbeats, combined.replicationLag?.max]).toEqual([
       Math.max(...reports.map(({ metrics }) => metrics.queue.max)),
       Math.max(...reports.map(({ metrics }) => metrics.skewMs)),
       Math.max(...reports.map(({ metrics }) => metrics.missedHeartbeats ?? 0)),
@@ -193,9 +193,9 @@ describe('aggregateMetrics', () => {
 
 test('the on-time share matches the score, with excused requests listed separately', () => {
   const reports = [botRound(1), botRound(2), botRound(3)]
-  const lines = linesOf(reports)
+  const lines = metricValuesOf(reports)
   for (const report of reports)
-    expect(linesOf([report])).toMatchObject({
+    expect(metricValuesOf([report])).toMatchObject({
       inTime: report.metrics.score.onTimePercent,
       excused: report.metrics.score.excused,
     })
@@ -211,7 +211,7 @@ test('the on-time share matches the score, with excused requests listed separate
 test('every metric has either a value or a reason for its absence', () => {
   const heartbeat = botRound(1, 'heartbeat')
   const clocks = botRound(1, 'logical-clocks')
-  expect(linesOf([heartbeat])).toMatchObject({
+  expect(metricValuesOf([heartbeat])).toMatchObject({
     asked: 'no customers in this mission',
     p99: 'no customers in this mission',
     timeout: 'no customers in this mission',
@@ -219,13 +219,13 @@ test('every metric has either a value or a reason for its absence', () => {
     behindMost: 'this mission counts no lag',
     quality: 'no student played',
   })
-  expect(linesOf([clocks])['missedBeats']).toBe('no heartbeats in this mission')
+  expect(metricValuesOf([clocks])['missedBeats']).toBe('no heartbeats in this mission')
   for (const report of [heartbeat, clocks])
     for (const lines of [
       metricGroups([report], reportText).flatMap(group => group.lines),
       ...report.seats.map(seat => seatMetricRows(seat, report, reportText)),
     ]) {
-      expect(lines.filter(({ value, missingReason: why }) => (value === null) === (why === null))).toEqual([])
+      expect(lines.filter(({ value, missingReason }) => (value === null) === (missingReason === null))).toEqual([])
     }
 })
 
@@ -233,10 +233,10 @@ test('seat rows include latency percentiles, or say that the node served nobody'
   const report = botRound(1)
   const [seat] = report.seats
   if (seat === undefined) throw new Error('no seat')
-  const latencyRows = (one: typeof seat): (string | number | null)[] =>
-    seatMetricRows(one, report, reportText)
+  const latencyRows = (item: typeof seat): (string | number | null)[] =>
+    seatMetricRows(item, report, reportText)
       .filter(({ key }) => /^p\d/.test(key))
-      .map(({ value, missingReason: why }) => value ?? why)
+      .map(({ value, missingReason }) => value ?? missingReason)
   expect(latencyRows(seat)).toEqual([seat.latencyMs['50'], seat.latencyMs['95'], seat.latencyMs['99']])
   expect(seat.latencyMs['50']).toBeGreaterThan(0)
   expect(latencyRows({ ...seat, latencyMs: { 50: null, 95: null, 99: null, 99.9: null } })).toEqual(
@@ -246,7 +246,7 @@ test('seat rows include latency percentiles, or say that the node served nobody'
   expect(
     heartbeat.seats
       .slice(0, 1)
-      .flatMap(one => seatMetricRows(one, heartbeat, reportText))
+      .flatMap(item => seatMetricRows(item, heartbeat, reportText))
       .find(({ key }) => key === 'p99')?.missingReason,
   ).toBe('no customers in this mission')
 })
@@ -281,11 +281,14 @@ test('the JSON format is stable', () => {
     Array.isArray(value)
       ? [shape(value[0])]
       : typeof value === 'object' && value !== null
-        ? Object.fromEntries(Object.entries(value).map(([key, one]) => [key, shape(one)]))
+        ? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, shape(item)]))
         : value === null
           ? 'null'
           : typeof value
-  const eager = buildReport(replay(play(mission, { seed: 1, level: 'L1', who: 'double-voter' }).recording), mission)
+  const eager = buildReport(
+    replay(play(mission, { seed: 1, level: 'L1', strategy: 'double-voter' }).recording),
+    mission,
+  )
   expect(JSON.parse(JSON.stringify(eager))).toEqual(eager)
   const spread = { max: 'number', mean: 'number' }
   expect(shape(eager)).toEqual({

@@ -10,7 +10,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { selectKeyMoments } from '#shared/reveal/chief-moments.ts'
 import { findPlayableChoice, createPracticeRound } from '#client/solo/solo-game.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { gapsOf, sit } from './students.ts'
+import { idleGapsOf, playWithStudents } from './students.ts'
 import { getDebriefHeadline, describeMoment } from '#client/localized/reveal-words.ts'
 import { chooseHiddenMisconception } from '#client/solo/hidden-idea.ts'
 import { highlightSteps } from '#shared/reveal/highlight.ts'
@@ -23,7 +23,7 @@ import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { watchBotLogs } from '#shared/reveal/diaries.ts'
 import { findSlumps } from '#shared/reveal/slump.ts'
-import { firstOf } from '../../draws.ts'
+import { sampleCases } from '../../draws.ts'
 import { engineMissions, thresholds } from '../../missions.ts'
 
 const heartbeat = scenarios['heartbeat']!
@@ -35,7 +35,7 @@ const recorded = (mission: Mission, endMs: number, ...inputs: Input[]): Recordin
     ...inputs,
     { kind: 'end', atMs: endMs },
   ])
-const revealed = (...round: Parameters<typeof recorded>): Debrief =>
+const debriefOf = (...round: Parameters<typeof recorded>): Debrief =>
   runToCompletion(debriefSteps(round[0], recorded(...round), 0))
 const fault = (atMs: number, type: string, params: Json): Input => ({
   kind: 'fault',
@@ -46,9 +46,9 @@ const fault = (atMs: number, type: string, params: Json): Input => ({
   durationMs: 30_000,
 })
 const crashB = fault(10_000, 'crash', { nodes: ['B'] })
-const cutA = fault(10_000, 'partition', { side: ['A'] })
+const isolateA = fault(10_000, 'partition', { side: ['A'] })
 const suspectB = (atMs: number): Input => ({ kind: 'act', atMs, seat: 0, action: { kind: 'suspect', peer: 'B' } })
-const bet = (atMs: number, more: Partial<PlacedBet> = {}): Input => ({
+const bet = (atMs: number, overrides: Partial<PlacedBet> = {}): Input => ({
   kind: 'bet',
   atMs,
   seat: 0,
@@ -56,18 +56,18 @@ const bet = (atMs: number, more: Partial<PlacedBet> = {}): Input => ({
   values: [1, 9],
   answer: 0,
   agoMs: 0,
-  ...more,
+  ...overrides,
 })
 
 describe('bets', () => {
   test.each([
     ['Dead', crashB],
-    ['Cut off', cutA],
+    ['Cut off', isolateA],
     ['Slow', fault(10_000, 'pause', { nodes: ['B'] })],
     ['Slow', fault(10_000, 'hold', { from: ['B'], to: ['A'] })],
-  ])('settles a silence as "%s" at the time of the question, even if answered late', (right, cause) => {
-    expect(revealed(heartbeat, 60_000, cause, bet(55_000, { agoMs: 35_000 })).bets).toMatchObject([
-      { promptedAtMs: 20_000, outcome: { correctAnswer: right, isWon: right === 'Dead' } },
+  ])('settles a silence as "%s" at the time of the question, even if answered late', (correctAnswer, cause) => {
+    expect(debriefOf(heartbeat, 60_000, cause, bet(55_000, { agoMs: 35_000 })).bets).toMatchObject([
+      { promptedAtMs: 20_000, outcome: { correctAnswer, isWon: correctAnswer === 'Dead' } },
     ])
   })
 
@@ -77,7 +77,7 @@ describe('bets', () => {
       bet(2_000, { bet: 'term', answer: 2 }),
       bet(40_000, { bet: 'follows' }),
     ]
-    expect(revealed(election, 60_000, ...bets).bets).toMatchObject([{ promptedAtMs: 40_000, outcome: null }])
+    expect(debriefOf(election, 60_000, ...bets).bets).toMatchObject([{ promptedAtMs: 40_000, outcome: null }])
     expect(replay(parseReplayable(encodeRecording(recorded(election, 60_000, ...bets)))!).digest).toBe(
       replay(recorded(election, 60_000)).digest,
     )
@@ -86,8 +86,8 @@ describe('bets', () => {
 
 describe('debrief', () => {
   test('reports an isolated node and the messages that the partition dropped', () => {
-    const { worst, last } = revealed(heartbeat, 70_000, cutA)
-    const lost = replay(recorded(heartbeat, 70_000, cutA)).facts.filter(
+    const { worst, last } = debriefOf(heartbeat, 70_000, isolateA)
+    const lost = replay(recorded(heartbeat, 70_000, isolateA)).facts.filter(
       ({ kind, atMs }) => kind === 'lost' && atMs <= 39_000,
     ).length
     expect(getDebriefHeadline(worst!)).toEqual(['They were not gone.', 'You were.'])
@@ -96,13 +96,13 @@ describe('debrief', () => {
   })
 
   test('flags only the peer about which the node was wrong', () => {
-    const { last } = revealed(heartbeat, 15_000, crashB)
+    const { last } = debriefOf(heartbeat, 15_000, crashB)
     expect(last.peers.filter(({ differs }) => differs).map(({ id }) => id)).toEqual(['B'])
   })
 
   test('evaluates a decision by knowledge and by truth, and charges it for its violation', () => {
     const decided = (...round: Parameters<typeof recorded>) =>
-      revealed(...round).moments.find(({ kind }) => kind === 'decision')
+      debriefOf(...round).moments.find(({ kind }) => kind === 'decision')
     expect(decided(heartbeat, 30_000, crashB, suspectB(26_000))).toMatchObject({ verdict: 'good', cost: 0 })
     expect(decided(heartbeat, 45_000, crashB, suspectB(40_500))).toMatchObject({ verdict: 'unknowable' })
     expect(decided(heartbeat, 30_000, suspectB(26_000))).toMatchObject({
@@ -117,7 +117,7 @@ describe('debrief', () => {
   })
 
   test("does not attribute the previous student's decisions or bets to a latecomer", () => {
-    const { moments, bets } = revealed(
+    const { moments, bets } = debriefOf(
       heartbeat,
       30_000,
       suspectB(15_000),
@@ -129,93 +129,105 @@ describe('debrief', () => {
   })
 
   test('records the actual duration of a fault that was healed manually', () => {
-    expect(revealed(heartbeat, 30_000, cutA, { kind: 'heal', atMs: 17_000, id: 'partition' }).faults).toMatchObject([
-      { atMs: 10_000, durationMs: 7_000, params: { side: ['A'] } },
-    ])
+    expect(
+      debriefOf(heartbeat, 30_000, isolateA, { kind: 'heal', atMs: 17_000, id: 'partition' }).faults,
+    ).toMatchObject([{ atMs: 10_000, durationMs: 7_000, params: { side: ['A'] } }])
   })
 
   test('finds where a cluster fell behind, unless it is within the reference range', () => {
-    const debrief = revealed(election, 300_000)
-    const course = debrief.earned.timeline.map((total, step) => total + Math.max(0, Math.min(12, step - 23)))
-    expect(findSlumps(debrief, { low: Infinity, timeline: course })).toMatchObject([
+    const debrief = debriefOf(election, 300_000)
+    const timeline = debrief.earned.timeline.map((total, step) => total + Math.max(0, Math.min(12, step - 23)))
+    expect(findSlumps(debrief, { low: Infinity, timeline })).toMatchObject([
       { atMs: 120_000, untilMs: 180_000, points: 12 },
     ])
-    expect(findSlumps(debrief, { low: 0, timeline: course })).toEqual([])
+    expect(findSlumps(debrief, { low: 0, timeline })).toEqual([])
   })
 
   test('highlights a violation, else a leaderless period, else the greatest belief error', () => {
-    const shown = (mission: Mission, ...all: Recording[]) => runToCompletion(highlightSteps(mission, all))
-    const calm = recorded(heartbeat, 30_000, cutA)
-    expect(shown(heartbeat, calm, recorded(heartbeat, 30_000, suspectB(26_000)))).toMatchObject({
+    const highlightOf = (mission: Mission, ...all: Recording[]) => runToCompletion(highlightSteps(mission, all))
+    const calm = recorded(heartbeat, 30_000, isolateA)
+    expect(highlightOf(heartbeat, calm, recorded(heartbeat, 30_000, suspectB(26_000)))).toMatchObject({
       why: 'breach',
       map: { atMs: 26_000, blockedLinks: [] },
       arrows: [{ from: 'B', to: 'A' }],
     })
-    expect(shown(election, recorded(election, 40_000))).toMatchObject({ why: 'leaderless', fromMs: 0 })
-    expect(shown(heartbeat, calm)).toMatchObject({ why: 'blind', node: 'A' })
-    expect(shown(heartbeat)).toBeNull()
+    expect(highlightOf(election, recorded(election, 40_000))).toMatchObject({ why: 'leaderless', fromMs: 0 })
+    expect(highlightOf(heartbeat, calm)).toMatchObject({ why: 'blind', node: 'A' })
+    expect(highlightOf(heartbeat)).toBeNull()
   })
 })
 
 describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
   test.each(['L1', 'L2'] as const)('at %s, no seat is idle for more than 40 s, or 20 s at the start', level => {
-    for (const things of sit(mission, { seed: 1, level, seats: [0, 1, 2, 3, 4] }).things) {
-      const gaps = gapsOf(things, 300_000)
+    for (const events of playWithStudents(mission, { seed: 1, level, seats: [0, 1, 2, 3, 4] }).events) {
+      const gaps = idleGapsOf(events, 300_000)
       expect(gaps[0]).toBeLessThanOrEqual(20_000)
       expect(Math.max(...gaps)).toBeLessThanOrEqual(40_000)
     }
   })
 
-  test.each(firstOf([1, 4], 1))('seed %i: a student who plays correctly gets three key moments and no blame', seed => {
-    const { moments } = runToCompletion(debriefSteps(mission, sit(mission, { seed, seats: [seed] }).recording, seed))
-    expect(selectKeyMoments(moments)).toHaveLength(3)
-    expect(moments.filter(isUnsound)).toEqual([])
-  })
+  test.each(sampleCases([1, 4], 1))(
+    'seed %i: a student who plays correctly gets three key moments and no blame',
+    seed => {
+      const { moments } = runToCompletion(
+        debriefSteps(mission, playWithStudents(mission, { seed, seats: [seed] }).recording, seed),
+      )
+      expect(selectKeyMoments(moments)).toHaveLength(3)
+      expect(moments.filter(isUnsound)).toEqual([])
+    },
+  )
 
   test("moment costs add up to the cluster's penalty, and a costly mistake is a key moment", async () => {
-    const { recording } = sit(mission, { seed: 4, seats: [4], slips: thresholds.mistakePercent(id) })
+    const { recording } = playWithStudents(mission, {
+      seed: 4,
+      seats: [4],
+      mistakePercent: thresholds.mistakePercent(id),
+    })
     const spanish = await missionRegistry[id]!.es()
     const { moments, earned, bets } = runToCompletion(debriefSteps(spanish, recording, 4))
     expect(moments.reduce((sum, { cost }) => sum + cost, 0)).toBe(earned.wrong * earned.wrongCosts)
     expect(selectKeyMoments(moments).some(isUnsound)).toBe(true)
     expect(selectKeyMoments(moments).some(({ cost }) => cost > 0)).toBe(earned.wrong > 0)
     expect(earned.timeline.at(-1)).toBe(earned.total)
-    expect(JSON.stringify([bets, moments.map(one => describeMoment(one, spanish))])).not.toMatch(/undefined|NaN/)
+    expect(JSON.stringify([bets, moments.map(item => describeMoment(item, spanish))])).not.toMatch(/undefined|NaN/)
   })
 
   test('settles bets with any values after all nodes crash, and handles an empty round', () => {
     const all = Object.keys(mission.bets!).flatMap(name =>
       [[], [99, 2 ** 50, 0]].map(values => bet(15_000, { bet: name, values })),
     )
-    const { bets } = revealed(mission, 50_000, fault(10_000, 'crash', { nodes: nodeIds(5) }), ...all)
+    const { bets } = debriefOf(mission, 50_000, fault(10_000, 'crash', { nodes: nodeIds(5) }), ...all)
     expect(bets.map(({ outcome }) => outcome !== null && outcome.correctAnswer !== '')).toEqual(all.map(() => true))
-    expect(revealed(mission, 0).moments).toEqual([])
+    expect(debriefOf(mission, 0).moments).toEqual([])
   })
 
-  test.each(firstOf([1, 2], 1))('seed %i: only the peer with the misconception leaves clues, at least two', first => {
-    const choice = findPlayableChoice({
-      mission,
-      seed: first,
-      level: 'L2',
-      nodes: 5,
-      minutes: 3,
-      chaos: true,
-      hidden: true,
-    })!
-    const { node, misconception: belief } = chooseHiddenMisconception(createPracticeRound(choice))!
-    const botLogs = watchBotLogs(mission, 0)
-    sit(mission, {
-      seed: choice.seed,
-      seats: [0],
-      durationMs: 180_000,
-      beliefs: { [NODE_IDS.indexOf(node)]: belief },
-      onFact: botLogs.onFact,
-    })
-    const clues = botLogs.entries.filter(({ isClue }) => isClue)
-    expect(clues.length).toBeGreaterThanOrEqual(2)
-    expect(clues.filter(one => one.node !== node)).toEqual([])
-    expect(botLogs.entries.some(one => one.node !== node)).toBe(true)
-  })
+  test.each(sampleCases([1, 2], 1))(
+    'seed %i: only the peer with the misconception leaves clues, at least two',
+    first => {
+      const choice = findPlayableChoice({
+        mission,
+        seed: first,
+        level: 'L2',
+        nodes: 5,
+        minutes: 3,
+        chaos: true,
+        hidden: true,
+      })!
+      const { node, misconception } = chooseHiddenMisconception(createPracticeRound(choice))!
+      const botLogs = watchBotLogs(mission, 0)
+      playWithStudents(mission, {
+        seed: choice.seed,
+        seats: [0],
+        durationMs: 180_000,
+        beliefs: { [NODE_IDS.indexOf(node)]: misconception },
+        onFact: botLogs.onFact,
+      })
+      const clues = botLogs.entries.filter(({ isClue }) => isClue)
+      expect(clues.length).toBeGreaterThanOrEqual(2)
+      expect(clues.filter(item => item.node !== node)).toEqual([])
+      expect(botLogs.entries.some(item => item.node !== node)).toBe(true)
+    },
+  )
 })
 
 test('generates no round if no misconception could show in it', () => {
@@ -241,6 +253,6 @@ test('debriefs a round whose watermark is beyond its end', () => {
 test('prefers the partition that the student experienced to a later one under a stand-in', () => {
   const later = { ...fault(70_000, 'partition', { side: ['A'] }), id: 'later' }
   const standIn: Input = { kind: 'seat', atMs: 60_000, seat: 0, playedBy: 'bot', reason: 'idle' }
-  expect(revealed(heartbeat, 110_000, cutA, later).worst?.atMs).toBeGreaterThan(70_000)
-  expect(revealed(heartbeat, 110_000, cutA, standIn, later).worst?.atMs).toBeLessThan(60_000)
+  expect(debriefOf(heartbeat, 110_000, isolateA, later).worst?.atMs).toBeGreaterThan(70_000)
+  expect(debriefOf(heartbeat, 110_000, isolateA, standIn, later).worst?.atMs).toBeLessThan(60_000)
 })

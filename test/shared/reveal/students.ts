@@ -22,37 +22,37 @@ import { findPosition } from '#shared/sim/model/shown/position.ts'
  * Simulated students who check their screens once a second, take a few seconds per action and answer bets at random.
  */
 
-export interface Sitting {
+export interface StudentSetup {
   seed: Seed
   level?: Level
   /** The students' seats. Bots play the other nodes, of five by default. */
   seats: readonly number[]
   durationMs?: number
   /** The percentage of checks at which they take a random action, or `idle` for never acting. */
-  slips?: number | 'idle'
+  mistakePercent?: number | 'idle'
   beliefs?: Settings['beliefs']
   /** A start position, which sets the number of nodes and the fault plan. */
   position?: string
   /** The range of reaction times in whole seconds. Defaults to 2 to 5. */
-  keyS?: readonly [min: number, max: number]
+  reactionS?: readonly [min: number, max: number]
   onFact?(fact: Fact, sim: Simulation): void
 }
 
 /** Something new on a student's screen. A pause counts as a bet, because it prompts one. */
-export interface Thing {
+export interface ScreenEvent {
   atMs: SimMs
   what: 'decision' | 'bet' | 'crashed' | 'restarted'
 }
 
 /** Returns the offered actions that take no numeric input. */
-function anyKeys(mission: Mission, self: Self, pick: (count: number) => number): MissionTypes['action'][] {
+function availableActions(mission: Mission, self: Self, pick: (count: number) => number): MissionTypes['action'][] {
   return Object.entries(mission.actions).flatMap(([kind, spec]) => {
     const fields = Object.entries(spec.fields)
     const has = (type: string): boolean => fields.some(([, field]) => field.type === type)
-    const things = has('integer') ? [] : has('letter') ? self.inbox.slice(-3) : has('request') ? self.requests : [null]
-    return things
-      .filter(on => spec.isOffered(self, on))
-      .map(on => ({
+    const targets = has('integer') ? [] : has('letter') ? self.inbox.slice(-3) : has('request') ? self.requests : [null]
+    return targets
+      .filter(target => spec.isOffered(self, target))
+      .map(target => ({
         kind,
         ...Object.fromEntries(
           fields.map(([name, field]) => [
@@ -63,10 +63,10 @@ function anyKeys(mission: Mission, self: Self, pick: (count: number) => number):
                 ? field.options[pick(field.options.length)]
                 : name === 'durable'
                   ? true
-                  : on?.n,
+                  : target?.n,
           ]),
         ),
-        ...spec.autofill?.(self, on),
+        ...spec.autofill?.(self, target),
       }))
   })
 }
@@ -74,20 +74,20 @@ function anyKeys(mission: Mission, self: Self, pick: (count: number) => number):
 /**
  * Plays a round under the mission's fault plan. `events` has a list for each of `seats`. The recording has no digests.
  */
-export function sit(
+export function playWithStudents(
   mission: Mission,
   {
     seed,
     level = 'L2',
     seats,
     durationMs = 300_000,
-    slips = 0,
+    mistakePercent = 0,
     beliefs,
     position,
-    keyS: [soonS, lateS] = [2, 5],
+    reactionS: [minS, maxS] = [2, 5],
     onFact,
-  }: Sitting,
-): { recording: Recording; things: Thing[][] } {
+  }: StudentSetup,
+): { recording: Recording; events: ScreenEvent[][] } {
   const nodes = findPosition(mission, position)?.nodes ?? 5
   const settings = {
     ...createSettings(
@@ -108,7 +108,7 @@ export function sit(
     seat,
     bets: createBetScheduler(mission, 0, () => durationMs),
     dueMs: new Map<string, SimMs>(),
-    things: [] as Thing[],
+    events: [] as ScreenEvent[],
   }))
   const sink = (fact: Fact): void => {
     leaders.onFact(fact)
@@ -116,28 +116,28 @@ export function sit(
     if (fact.kind === 'crashed' || fact.kind === 'restarted' || fact.kind === 'paused')
       students
         .find(({ seat }) => sim.ids[seat] === fact.node)
-        ?.things.push(
+        ?.events.push(
           fact.kind === 'paused' ? { atMs: fact.atMs + 2_000, what: 'bet' } : { atMs: fact.atMs, what: fact.kind },
         )
   }
   const sim: Simulation = startSimulation({ mission, faults, sink }, seed, settings)
-  const put = (input: Input): void => {
+  const submit = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
     plan.markApplied(input)
   }
   let draws = 0
   const pick = (count: number): number => drawBetween(seed, 'student', draws++, 0, 0, Math.max(0, count - 1))
-  function turn(student: (typeof students)[number], atMs: SimMs): void {
-    const { seat, bets, things } = student
+  function takeTurn(student: (typeof students)[number], atMs: SimMs): void {
+    const { seat, bets, events } = student
     const node = sim.world.nodes[seat]!
     const self = node.isUp && node.pausedAtMs === null ? sim.self(seat) : null
     const what = bets.update(level, self, atMs)
-    if (what !== null) things.push({ atMs, what })
-    if (self === null || slips === 'idle') return
+    if (what !== null) events.push({ atMs, what })
+    if (self === null || mistakePercent === 'idle') return
     const prompt = bets.currentPrompt()
     if (prompt?.promptedAtMs === atMs - 3_000)
-      put({
+      submit({
         kind: 'bet',
         atMs,
         seat,
@@ -148,30 +148,33 @@ export function sit(
       })
     const open = pendingTasks(mission, level, self).filter(({ action }) => action !== null)
     student.dueMs = new Map(
-      open.map(({ key }) => [key, student.dueMs.get(key) ?? atMs + 1_000 * (soonS + pick(lateS - soonS + 1))]),
+      open.map(({ key }) => [key, student.dueMs.get(key) ?? atMs + 1_000 * (minS + pick(maxS - minS + 1))]),
     )
-    const keys = pick(100) < slips ? anyKeys(mission, self, pick) : []
-    const action = keys[pick(keys.length)] ?? open.find(({ key }) => student.dueMs.get(key)! <= atMs)?.action ?? null
-    const read = action === null ? null : parseAction({ mission, sim }, seat, action as never)
-    if (read?.ok === true) put({ kind: 'act', atMs, seat, action: read.action })
+    const randomActions = pick(100) < mistakePercent ? availableActions(mission, self, pick) : []
+    const action =
+      randomActions[pick(randomActions.length)] ??
+      open.find(({ key }) => student.dueMs.get(key)! <= atMs)?.action ??
+      null
+    const parsed = action === null ? null : parseAction({ mission, sim }, seat, action as never)
+    if (parsed?.ok === true) submit({ kind: 'act', atMs, seat, action: parsed.action })
   }
   for (let atMs = 1_000; atMs < durationMs; atMs += 1_000) {
-    runPlanUntil(sim, leaders, plan, atMs + 1, put)
+    runPlanUntil(sim, leaders, plan, atMs + 1, submit)
     sim.runUntil(atMs)
-    for (const student of students) turn(student, atMs)
+    for (const student of students) takeTurn(student, atMs)
   }
-  put({ kind: 'end', atMs: durationMs })
+  submit({ kind: 'end', atMs: durationMs })
   return {
     recording: {
       header: createHeader(mission, seed, settings, 'Test', 1),
       entries: inputs.map(input => ({ t: 'input', input })),
     },
-    things: students.map(({ things }) => things),
+    events: students.map(({ events }) => events),
   }
 }
 
 /** Returns the gaps in ms between a student's screen events over the round, excluding time spent crashed. */
-export function gapsOf(things: readonly Thing[], endMs: SimMs): number[] {
-  const all: Thing[] = [{ atMs: 0, what: 'restarted' }, ...things]
-  return all.flatMap(({ atMs, what }, at) => (what === 'crashed' ? [] : [(all[at + 1]?.atMs ?? endMs) - atMs]))
+export function idleGapsOf(events: readonly ScreenEvent[], endMs: SimMs): number[] {
+  const all: ScreenEvent[] = [{ atMs: 0, what: 'restarted' }, ...events]
+  return all.flatMap(({ atMs, what }, index) => (what === 'crashed' ? [] : [(all[index + 1]?.atMs ?? endMs) - atMs]))
 }

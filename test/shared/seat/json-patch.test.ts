@@ -17,16 +17,16 @@ test('an independent JSON Patch library turns `before` into `after` with the pat
       fc.dictionary(keys, tie('value'), { maxKeys: 4 }),
     ),
   }))
-  const whole = fc.dictionary(keys, value, { maxKeys: 5 })
+  const object = fc.dictionary(keys, value, { maxKeys: 5 })
   fc.assert(
-    fc.property(whole, whole, (before, after) => {
-      const held = cloneJson(before)
+    fc.property(object, object, (before, after) => {
+      const original = cloneJson(before)
       const expected = JSON.parse(JSON.stringify(after)) as object
-      for (const is of [after, snapshotDisk(after as Disk, before as Disk)])
-        expect(applyPatch(cloneJson(before), cloneJson(diffJson<object>(before, is)), true).newDocument).toEqual(
+      for (const target of [after, snapshotDisk(after as Disk, before as Disk)])
+        expect(applyPatch(cloneJson(before), cloneJson(diffJson<object>(before, target)), true).newDocument).toEqual(
           expected,
         )
-      expect(before).toEqual(held)
+      expect(before).toEqual(original)
     }),
     { seed: 1, numRuns: 5_000 },
   )

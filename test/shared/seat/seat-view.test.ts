@@ -10,7 +10,7 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
-import { chanceOf, playWild } from '../sim/wild.ts'
+import { createRandomInt, playFuzzed } from '../sim/wild.ts'
 import { engineMissions } from '../../missions.ts'
 
 /**
@@ -19,11 +19,11 @@ import { engineMissions } from '../../missions.ts'
 const SEEDS = [1, 2, 3, 4]
 
 /** Returns the value as it arrives after serialisation. */
-const sent = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T
+const overTheWire = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T
 /** Zeroes the clock, which advances between steps. */
-const still = (self: Self): Self => ({ ...sent(self), clockMs: 0 })
+const withoutClock = (self: Self): Self => ({ ...overTheWire(self), clockMs: 0 })
 
-class Seat implements SeatPage {
+class FakePage implements SeatPage {
   readonly view: SeatView
   isOpen = false
   self: Self | null = null
@@ -36,12 +36,12 @@ class Seat implements SeatPage {
   }
 
   send(type: keyof ToClient, body: unknown): void {
-    if (type === 'self') this.self = sent(body as SelfSnapshot).self
+    if (type === 'self') this.self = overTheWire(body as SelfSnapshot).self
     if (type === 'step')
-      this.self = applyPatch(this.self, sent(body as ToClient['step']).patch, true, false).newDocument
+      this.self = applyPatch(this.self, overTheWire(body as ToClient['step']).patch, true, false).newDocument
   }
 
-  turn(): void {
+  toggleConnection(): void {
     this.isOpen = !this.isOpen
     if (this.isOpen) this.view.sendSnapshot(this)
     else this.view.disconnect()
@@ -52,15 +52,15 @@ for (const [id, mission] of Object.entries(engineMissions)) {
   test(`${id}: a page that applies its patches always matches its node's state`, () => {
     let compared = 0
     for (const seed of SEEDS) {
-      const { settings, inputs } = playWild(mission, seed, {
+      const { settings, inputs } = playFuzzed(mission, seed, {
         nodes: mission.nodes.min + (seed % 3),
         durationMs: 120_000,
         gapMsMax: 2_000,
-        clicks: 'any',
+        actions: 'any',
         faults: true,
         level: 'L2',
       })
-      const chance = chanceOf(seed, 'pages')
+      const rng = createRandomInt(seed, 'pages')
       const sim = startSimulation(
         {
           mission: mission,
@@ -72,19 +72,19 @@ for (const [id, mission] of Object.entries(engineMissions)) {
         seed,
         settings,
       )
-      const seats = sim.ids.map((_, seat) => new Seat(sim, seat))
-      const look = (): void => {
-        for (const [at, seat] of seats.entries()) {
-          if (chance(0, 3) > 0) seat.view.flush(seat.isOpen ? seat : null)
-          if (chance(0, 40) === 0) seat.turn()
-          const node = sim.world.nodes[at]!
+      const seats = sim.ids.map((_, seat) => new FakePage(sim, seat))
+      const checkPages = (): void => {
+        for (const [index, seat] of seats.entries()) {
+          if (rng(0, 3) > 0) seat.view.flush(seat.isOpen ? seat : null)
+          if (rng(0, 40) === 0) seat.toggleConnection()
+          const node = sim.world.nodes[index]!
           if (!seat.isOpen || seat.view.hasUpdates || !node.isUp) continue
           // A paused node's page learns of changed cluster-wide parameters only when the node resumes.
           const { timings } = node.pausedAtMs === null ? node.self : seat.self!
           // There are thousands of comparisons, and `expect` would take three times as long.
           deepStrictEqual(
-            still(seat.self!),
-            still({ ...node.self, timings }),
+            withoutClock(seat.self!),
+            withoutClock({ ...node.self, timings }),
             `seed ${seed}, ${node.self.id} at ${sim.world.nowMs} ms`,
           )
           compared++
@@ -93,10 +93,10 @@ for (const [id, mission] of Object.entries(engineMissions)) {
       for (const input of inputs) {
         for (let atMs = sim.nextAtMs(); atMs !== null && atMs < input.atMs; atMs = sim.nextAtMs()) {
           sim.runUntil(atMs)
-          look()
+          checkPages()
         }
         sim.submit(input)
-        look()
+        checkPages()
       }
     }
     expect(compared).toBeGreaterThan(1_000)

@@ -10,9 +10,9 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { NodeId, Settings } from '#shared/sim/model/types.ts'
 import { visibleTo } from '#shared/seat/visibility.ts'
 import type { VisibleFact } from '#shared/seat/visibility.ts'
-import { playWild } from '../sim/wild.ts'
+import { playFuzzed } from '../sim/wild.ts'
 import { possible } from '../missions/kinds.ts'
-import { draws } from '../../draws.ts'
+import { sampleSize } from '../../draws.ts'
 
 /**
  * The only fields that a student may receive, by kind of fact. Null means that the fact is hidden. This duplicates
@@ -52,83 +52,86 @@ const allowed: { readonly [K in FactKind]: readonly string[] | null } = {
 }
 
 const clock = createClock(1_234)
-const seenBy = (fact: Fact, node: NodeId): VisibleFact | null => visibleTo(fact, { kind: 'student', node, clock })
+const visibleAt = (fact: Fact, node: NodeId): VisibleFact | null => visibleTo(fact, { kind: 'student', node, clock })
 
-const SEEDS = draws({ test: 30, soak: 300 })
+const SEEDS = sampleSize({ test: 30, soak: 300 })
 
 /** Returns an error if what the student at `node` receives of a fact differs from what is allowed, otherwise null. */
-function wronglySeen(fact: Fact, node: NodeId, seen: VisibleFact | null): string | null {
+function visibilityError(fact: Fact, node: NodeId, visible: VisibleFact | null): string | null {
   const fields = allowed[fact.kind]
-  const may = fact.node !== node || fields === null ? null : ['atMs', 'kind', ...fields].toSorted().join()
-  const shown = seen === null ? null : Object.keys(seen).toSorted().join()
-  return shown === may && (seen === null || (seen.kind === fact.kind && seen.atMs === clockAt(clock, fact.atMs)))
+  const allowedKeys = fact.node !== node || fields === null ? null : ['atMs', 'kind', ...fields].toSorted().join()
+  const actualKeys = visible === null ? null : Object.keys(visible).toSorted().join()
+  return actualKeys === allowedKeys &&
+    (visible === null || (visible.kind === fact.kind && visible.atMs === clockAt(clock, fact.atMs)))
     ? null
-    : `${node} sees ${shown} of ${JSON.stringify(fact)}`
+    : `${node} sees ${actualKeys} of ${JSON.stringify(fact)}`
 }
 
 describe.each(Object.entries(scenarios))('%s', (_id, mission) => {
   test("a student sees only their own node's facts, on its clock, with only the allowed fields", () => {
-    const met = new Set<FactKind>()
-    const wrong: string[] = []
+    const kindsCovered = new Set<FactKind>()
+    const errors: string[] = []
     for (let seed = 1; seed <= SEEDS; seed++) {
-      const { facts } = playWild(mission, seed, {
+      const { facts } = playFuzzed(mission, seed, {
         nodes: mission.nodes.defaultCount,
         durationMs: Math.max(60_000, mission.workload.deadlineMs + 20_000),
         gapMsMax: 1_500,
-        clicks: 'any',
+        actions: 'any',
         faults: true,
         level: 'L2',
       })
       for (const fact of facts) {
-        met.add(fact.kind)
+        kindsCovered.add(fact.kind)
         for (const node of ['A', 'B', 'Z']) {
-          const found = wronglySeen(fact, node, seenBy(fact, node))
-          if (found !== null) wrong.push(found)
+          const error = visibilityError(fact, node, visibleAt(fact, node))
+          if (error !== null) errors.push(error)
         }
-        if (visibleTo(fact, { kind: 'all' }) !== fact) wrong.push(`who sees all does not see ${JSON.stringify(fact)}`)
+        if (visibleTo(fact, { kind: 'all' }) !== fact) errors.push(`who sees all does not see ${JSON.stringify(fact)}`)
       }
     }
-    expect(wrong.slice(0, 5)).toEqual([])
+    expect(errors.slice(0, 5)).toEqual([])
     const rare = possible(mission, ['unreached', 'expired', 'refused', 'resumed', 'lost', 'breached'])
-    for (const kind of rare) expect(met, `no round had a fact of kind ${kind}`).toContain(kind)
+    for (const kind of rare) expect(kindsCovered, `no round had a fact of kind ${kind}`).toContain(kind)
   })
 
   test('the check detects an extra field and a fact of another node', () => {
-    const { facts } = playWild(mission, 1, {
+    const { facts } = playFuzzed(mission, 1, {
       nodes: mission.nodes.defaultCount,
       durationMs: 60_000,
       gapMsMax: 1_500,
-      clicks: 'any',
+      actions: 'any',
       faults: true,
       level: 'L2',
     })
     const delivered = facts.find(({ kind }) => kind === 'delivered')!
     const node = delivered.node!
-    const seen = seenBy(delivered, node)!
-    expect(wronglySeen(delivered, node, seen)).toBeNull()
-    expect(wronglySeen(delivered, node, Object.assign({ message: 'B>A beat #1' }, seen))).toContain('message')
-    expect(wronglySeen(delivered, 'Z', seen)).toContain('Z sees')
+    const visible = visibleAt(delivered, node)!
+    expect(visibilityError(delivered, node, visible)).toBeNull()
+    expect(visibilityError(delivered, node, Object.assign({ message: 'B>A beat #1' }, visible))).toContain('message')
+    expect(visibilityError(delivered, 'Z', visible)).toContain('Z sees')
   })
 
   test('visible facts contain no global message or request ids', () => {
-    const { facts } = playWild(mission, 7, {
+    const { facts } = playFuzzed(mission, 7, {
       nodes: mission.nodes.min,
       durationMs: 120_000,
       gapMsMax: 1_000,
-      clicks: 'legal',
+      actions: 'legal',
       faults: true,
       level: 'L2',
     })
-    const json = facts.flatMap(fact => (fact.node === null ? [] : [JSON.stringify(seenBy(fact, fact.node))])).join('\n')
+    const json = facts
+      .flatMap(fact => (fact.node === null ? [] : [JSON.stringify(visibleAt(fact, fact.node))]))
+      .join('\n')
     expect(json).toContain('"sent"')
     expect(json).not.toMatch(/#\d|c\d+\/\d/)
   })
 
   test('`self` contains only what the node may know', () => {
-    playWild(
+    playFuzzed(
       mission,
       9,
-      { nodes: mission.nodes.min, durationMs: 60_000, gapMsMax: 1_000, clicks: 'any', faults: true, level: 'L1' },
+      { nodes: mission.nodes.min, durationMs: 60_000, gapMsMax: 1_000, actions: 'any', faults: true, level: 'L1' },
       sim => () => {
         for (const { self } of sim.world.nodes) {
           expect(Object.keys(self).toSorted()).toEqual([
@@ -153,13 +156,13 @@ describe.each(Object.entries(scenarios))('%s', (_id, mission) => {
 })
 
 /** Everything that a student receives, and the external events that reached the node, each with its time. */
-interface Life {
-  screen: { atMs: number; seen: string }[]
+interface NodeTrace {
+  screen: { atMs: number; visible: string }[]
   stimuli: string[]
   selves: { atMs: number; self: string }[]
 }
 
-const REACHES = new Set<FactKind>([
+const EXTERNAL_FACT_KINDS = new Set<FactKind>([
   'delivered',
   'requested',
   'expired',
@@ -172,19 +175,26 @@ const REACHES = new Set<FactKind>([
   'level-changed',
 ])
 
-function lifeOf(mission: Mission, seed: number, settings: Settings, inputs: readonly Input[], seat: number): Life {
+function traceNode(
+  mission: Mission,
+  seed: number,
+  settings: Settings,
+  inputs: readonly Input[],
+  seat: number,
+): NodeTrace {
   const node = 'ABCDEFG'.charAt(seat)
-  const life: Life = { screen: [], stimuli: [], selves: [] }
+  const trace: NodeTrace = { screen: [], stimuli: [], selves: [] }
   const sim = startSimulation(
     {
       mission,
       faults,
       sink(fact) {
         if (fact.node !== node) return
-        const seen = seenBy(fact, node)
-        if (seen !== null) life.screen.push({ atMs: fact.atMs, seen: JSON.stringify(seen) })
+        const visible = visibleAt(fact, node)
+        if (visible !== null) trace.screen.push({ atMs: fact.atMs, visible: JSON.stringify(visible) })
         // Record only external events. Everything else follows from the node's own behaviour.
-        if (REACHES.has(fact.kind)) life.stimuli.push(`${fact.atMs} ${JSON.stringify(seen)} ${fact.kind}`)
+        if (EXTERNAL_FACT_KINDS.has(fact.kind))
+          trace.stimuli.push(`${fact.atMs} ${JSON.stringify(visible)} ${fact.kind}`)
       },
     },
     seed,
@@ -198,9 +208,9 @@ function lifeOf(mission: Mission, seed: number, settings: Settings, inputs: read
       waiting.shift()
     }
     sim.runUntil(atMs)
-    life.selves.push({ atMs, self: JSON.stringify(sim.self(seat)) })
+    trace.selves.push({ atMs, self: JSON.stringify(sim.self(seat)) })
   }
-  return life
+  return trace
 }
 
 test('events elsewhere change nothing for a student until their effects reach the node', () => {
@@ -239,18 +249,18 @@ test('events elsewhere change nothing for a student until their effects reach th
     if (extra === undefined) throw new Error('nothing to do elsewhere')
     const end: Input = { kind: 'end', atMs: 120_000 }
     const [plain, other] = [
-      lifeOf(mission, seed, settings, [end], 0),
-      lifeOf(mission, seed, settings, [extra(atMs), end], 0),
+      traceNode(mission, seed, settings, [end], 0),
+      traceNode(mission, seed, settings, [extra(atMs), end], 0),
     ]
-    const first = plain.stimuli.findIndex((one, n) => one !== other.stimuli[n])
-    const at = (life: Life): number => Number((life.stimuli[first] ?? `${Infinity}`).split(' ')[0])
-    const untilMs = first < 0 ? Infinity : Math.min(at(plain), at(other))
+    const first = plain.stimuli.findIndex((item, n) => item !== other.stimuli[n])
+    const divergenceMs = (trace: NodeTrace): number => Number((trace.stimuli[first] ?? `${Infinity}`).split(' ')[0])
+    const untilMs = first < 0 ? Infinity : Math.min(divergenceMs(plain), divergenceMs(other))
     if (untilMs < Infinity) differed++
-    const before = (life: Life): unknown => [
-      life.screen.filter(one => one.atMs < untilMs),
-      life.selves.filter(one => one.atMs < untilMs),
+    const before = (trace: NodeTrace): unknown => [
+      trace.screen.filter(item => item.atMs < untilMs),
+      trace.selves.filter(item => item.atMs < untilMs),
     ]
-    compared += plain.screen.filter(one => one.atMs >= atMs && one.atMs < untilMs).length
+    compared += plain.screen.filter(item => item.atMs >= atMs && item.atMs < untilMs).length
     expect(before(other), `seed ${seed}`).toEqual(before(plain))
   }
   // The test is meaningful only if there were facts to compare and some differences did reach the node.
@@ -266,7 +276,7 @@ test('a clock offset shifts all times that a student sees, so true time stays hi
     { kind: 'fault', atMs: 20_000, id: 'p', type: 'pause', params: { nodes: ['A'] }, durationMs: 10_000 },
     { kind: 'end', atMs: 60_000 },
   ]
-  const shown = (offsetMs: number): unknown[] => {
+  const visibleWithOffset = (offsetMs: number): unknown[] => {
     const settings = {
       ...createSettings(mission, 3, 3, 60_000, 'L2', ['student', 'student', 'student']),
       clockOffsetsMs: [offsetMs, 0, 0],
@@ -277,8 +287,8 @@ test('a clock offset shifts all times that a student sees, so true time stays hi
         mission,
         faults,
         sink(fact) {
-          const seen = visibleTo(fact, { kind: 'student', node: 'A', clock: createClock(offsetMs) })
-          if (seen !== null) all.push({ ...seen, atMs: seen.atMs - offsetMs })
+          const visible = visibleTo(fact, { kind: 'student', node: 'A', clock: createClock(offsetMs) })
+          if (visible !== null) all.push({ ...visible, atMs: visible.atMs - offsetMs })
         },
       },
       3,
@@ -287,6 +297,6 @@ test('a clock offset shifts all times that a student sees, so true time stays hi
     for (const input of inputs) sim.submit(input)
     return all
   }
-  expect(shown(0).length).toBeGreaterThan(20)
-  expect(shown(4_321)).toEqual(shown(0))
+  expect(visibleWithOffset(0).length).toBeGreaterThan(20)
+  expect(visibleWithOffset(4_321)).toEqual(visibleWithOffset(0))
 })

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ddmin } from '#shared/shrink/ddmin.ts'
-import { runs } from '../../draws.ts'
+import { propertyRuns } from '../../draws.ts'
 
-const isPart = (some: readonly number[], of: readonly number[]): boolean => {
-  let at = 0
-  for (const item of of) if (item === some[at]) at++
-  return at === some.length
+const isSubsequence = (subset: readonly number[], list: readonly number[]): boolean => {
+  let index = 0
+  for (const item of list) if (item === subset[index]) index++
+  return index === subset.length
 }
 const numbers = (length: number): number[] => Array.from({ length }, (_, n) => n)
 
@@ -25,27 +25,28 @@ describe('delta debugging', () => {
   test('returns a failing, 1-minimal subsequence', () => {
     fc.assert(
       fc.property(lists, ({ length, needs }) => {
-        const fails = (some: readonly number[]): boolean => needs.some(need => need.every(item => some.includes(item)))
+        const fails = (subset: readonly number[]): boolean =>
+          needs.some(need => need.every(item => subset.includes(item)))
         const minimal = ddmin(numbers(length), fails)
         expect(fails(minimal)).toBe(true)
-        expect(isPart(minimal, numbers(length))).toBe(true)
-        for (let at = 0; at < minimal.length; at++) expect(fails(minimal.toSpliced(at, 1))).toBe(false)
+        expect(isSubsequence(minimal, numbers(length))).toBe(true)
+        for (let index = 0; index < minimal.length; index++) expect(fails(minimal.toSpliced(index, 1))).toBe(false)
       }),
-      runs({ test: 500, soak: 5_000 }),
+      propertyRuns({ test: 500, soak: 5_000 }),
     )
   })
 
   test('returns a failing, 1-minimal list for a non-monotonic test', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 24 }), fc.integer(), (length, salt) => {
-        const fails = (some: readonly number[]): boolean =>
-          some.length === length ||
-          some.reduce((hash, item) => (hash * 31 + item) % 1_009, Math.abs(salt) % 1_009) % 5 === 0
+        const fails = (subset: readonly number[]): boolean =>
+          subset.length === length ||
+          subset.reduce((hash, item) => (hash * 31 + item) % 1_009, Math.abs(salt) % 1_009) % 5 === 0
         const minimal = ddmin(numbers(length), fails)
         expect(fails(minimal)).toBe(true)
-        for (let at = 0; at < minimal.length; at++) expect(fails(minimal.toSpliced(at, 1))).toBe(false)
+        for (let index = 0; index < minimal.length; index++) expect(fails(minimal.toSpliced(index, 1))).toBe(false)
       }),
-      runs({ test: 500, soak: 5_000 }),
+      propertyRuns({ test: 500, soak: 5_000 }),
     )
   })
 
@@ -53,22 +54,22 @@ describe('delta debugging', () => {
     fc.assert(
       fc.property(lists, ({ length, needs }) => {
         let calls = 0
-        ddmin(numbers(length), some => {
+        ddmin(numbers(length), subset => {
           calls++
-          return needs.some(need => need.every(item => some.includes(item)))
+          return needs.some(need => need.every(item => subset.includes(item)))
         })
         expect(calls).toBeLessThanOrEqual(length * length + 3 * length + 1)
       }),
-      runs({ test: 500, soak: 5_000 }),
+      propertyRuns({ test: 500, soak: 5_000 }),
     )
   })
 
   test('finds one item in a thousand with fewer than 40 tests', () => {
     let calls = 0
     expect(
-      ddmin(numbers(1_000), some => {
+      ddmin(numbers(1_000), subset => {
         calls++
-        return some.includes(617)
+        return subset.includes(617)
       }),
     ).toEqual([617])
     expect(calls).toBeLessThan(40)

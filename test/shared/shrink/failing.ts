@@ -11,15 +11,20 @@ import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 
 /** Returns the failures that a misconception declares: violated invariants or a missed objective. */
 export function failuresOf(mission: Mission, rules: string): Failure[] {
-  const { violates: breaks = [], missesObjective: misses } = mission.misconceptions[rules] ?? {}
+  const { violates = [], missesObjective } = mission.misconceptions[rules] ?? {}
   return [
-    ...breaks.map((id): Failure => ({ kind: 'claim', id })),
-    ...(misses === undefined ? [] : [{ kind: 'figure' as const, id: misses }]),
+    ...violates.map((id): Failure => ({ kind: 'claim', id })),
+    ...(missesObjective === undefined ? [] : [{ kind: 'figure' as const, id: missesObjective }]),
   ]
 }
 
 /** Returns a run with random faults for this seed. */
-export function monkeyRound(mission: Mission, rules: string, seed: Seed, nodes = mission.nodes.defaultCount): RunSpec {
+export function randomFaultRun(
+  mission: Mission,
+  rules: string,
+  seed: Seed,
+  nodes = mission.nodes.defaultCount,
+): RunSpec {
   const { settings, inputs } = playRound(
     mission,
     { seed, nodes, durationMs: 300_000, rules, chaos: 'monkey' },
@@ -37,14 +42,14 @@ export function firstFailing(
   nodes?: number,
 ): RunSpec {
   for (let seed = from; seed < from + 1_000; seed++) {
-    const round = monkeyRound(mission, rules, seed, nodes)
+    const round = randomFaultRun(mission, rules, seed, nodes)
     if (findFailure(mission, round, failure) !== null) return round
   }
   throw new Error(`no seed from ${from} on shows ${failure.id} with ${rules}`)
 }
 
 /** Measures a run's fact count and end time, independently of the shrinker. */
-function lengthOf(mission: Mission, { seed, settings, inputs }: RunSpec): { facts: number; ms: number } {
+function measureRun(mission: Mission, { seed, settings, inputs }: RunSpec): { facts: number; ms: number } {
   let facts = 0
   const sim = startSimulation(
     {
@@ -62,55 +67,58 @@ function lengthOf(mission: Mission, { seed, settings, inputs }: RunSpec): { fact
 }
 
 /** Returns the total duration of the faults, and the total number of nodes that they list. */
-function faultTotals(inputs: readonly Input[]): { durationMs: number; named: number } {
+function faultTotals(inputs: readonly Input[]): { durationMs: number; nodeCount: number } {
   const durations = inputs.map(input => (input.kind === 'fault' ? (input.durationMs ?? Infinity) : 0))
-  const named = inputs.map(input =>
+  const nodeCount = inputs.map(input =>
     input.kind === 'fault'
       ? Object.values(input.params as object)
           .filter(Array.isArray)
           .flat().length
       : 0,
   )
-  return { durationMs: durations.reduce((sum, one) => sum + one, 0), named: named.reduce((sum, one) => sum + one, 0) }
+  return {
+    durationMs: durations.reduce((sum, value) => sum + value, 0),
+    nodeCount: nodeCount.reduce((sum, value) => sum + value, 0),
+  }
 }
 
 /**
  * Returns what is wrong with a shrunk run. Its recording must reproduce the failure, it must not be larger than the
  * original in any dimension, and its reported sizes must be correct.
  */
-export function wrongsOf(
+export function shrinkErrors(
   mission: Mission,
-  from: RunSpec,
+  original: RunSpec,
   failure: Failure,
   { round, text, before, after }: Pick<ShrinkResult, 'round' | 'text' | 'before' | 'after'>,
 ): string[] {
-  const unshown = verifyReproduction(mission, text, failure)
-  const [was, is] = [
-    { ...lengthOf(mission, from), ...faultTotals(from.inputs) },
-    { ...lengthOf(mission, round), ...faultTotals(round.inputs) },
+  const reproductionError = verifyReproduction(mission, text, failure)
+  const [originalSize, shrunkSize] = [
+    { ...measureRun(mission, original), ...faultTotals(original.inputs) },
+    { ...measureRun(mission, round), ...faultTotals(round.inputs) },
   ]
   const sizes: [string, number, number][] = [
-    ['inputs', from.inputs.length, round.inputs.length],
-    ['nodes', from.settings.nodes, round.settings.nodes],
-    ['ms', was.ms, is.ms],
-    ['facts', was.facts, is.facts],
-    ['ms of faults', was.durationMs, is.durationMs],
-    ['nodes named', was.named, is.named],
+    ['inputs', original.inputs.length, round.inputs.length],
+    ['nodes', original.settings.nodes, round.settings.nodes],
+    ['ms', originalSize.ms, shrunkSize.ms],
+    ['facts', originalSize.facts, shrunkSize.facts],
+    ['ms of faults', originalSize.durationMs, shrunkSize.durationMs],
+    ['nodes named', originalSize.nodeCount, shrunkSize.nodeCount],
   ]
   return [
-    ...(unshown === null ? [] : [`its recording ${unshown}`]),
+    ...(reproductionError === null ? [] : [`its recording ${reproductionError}`]),
     ...(findFailure(mission, round, failure) === null ? ['it does not fail so'] : []),
     ...sizes.flatMap(([what, max, value]) => (value <= max ? [] : [`${value} ${what}, more than ${max}`])),
-    ...(before.inputs === from.inputs.length &&
-    before.nodes === from.settings.nodes &&
-    before.ms === was.ms &&
-    before.facts === was.facts
+    ...(before.inputs === original.inputs.length &&
+    before.nodes === original.settings.nodes &&
+    before.ms === originalSize.ms &&
+    before.facts === originalSize.facts
       ? []
       : ['it says of another round what it was made from']),
     ...(after.inputs === round.inputs.length &&
     after.nodes === round.settings.nodes &&
-    after.ms === is.ms &&
-    after.facts === is.facts
+    after.ms === shrunkSize.ms &&
+    after.facts === shrunkSize.facts
       ? []
       : ['it says another size than it has']),
   ]

@@ -10,14 +10,14 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { shrink, SHRINK_RUNS_MAX, verifyReproduction } from '#shared/shrink/shrink.ts'
 import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 import { shorterVariants, faultComplexity } from '#shared/shrink/simpler-faults.ts'
-import { playWild } from '../sim/wild.ts'
-import { failuresOf, firstFailing, monkeyRound, wrongsOf } from './failing.ts'
-import { draws, firstOf, seedsTo } from '../../draws.ts'
+import { playFuzzed } from '../sim/wild.ts'
+import { failuresOf, firstFailing, randomFaultRun, shrinkErrors } from './failing.ts'
+import { sampleSize, sampleCases, seedsUpTo } from '../../draws.ts'
 
 const election = scenarios['election'] as Mission
-const all = { runsMax: SHRINK_RUNS_MAX }
+const fullBudget = { runsMax: SHRINK_RUNS_MAX }
 
-function shrunkOf(round: RunSpec, failure: Failure, options: Parameters<typeof shrink>[3] = all): ShrinkResult {
+function shrunkOf(round: RunSpec, failure: Failure, options: Parameters<typeof shrink>[3] = fullBudget): ShrinkResult {
   const shrunk = shrink(election, round, failure, options)
   if (shrunk === null) throw new Error(`seed ${round.seed} does not show ${failure.id}`)
   return shrunk
@@ -32,7 +32,7 @@ describe.each(cases)('a run with random faults that exposes %s', (rules, failure
   const shrunk = shrunkOf(round, failure)
 
   test('shrinks to at most a third of its inputs, still fails, and grows in no dimension', () => {
-    expect(wrongsOf(election, round, failure, shrunk)).toEqual([])
+    expect(shrinkErrors(election, round, failure, shrunk)).toEqual([])
     expect(shrunk.after.inputs * 3).toBeLessThanOrEqual(shrunk.before.inputs)
     expect(shrunk.after.facts).toBeLessThan(shrunk.before.facts)
     expect(validateSettings(election, round.seed, shrunk.round.settings)).toBeNull()
@@ -41,12 +41,12 @@ describe.each(cases)('a run with random faults that exposes %s', (rules, failure
   test('shrinks to a minimal run: every input is needed, and shrinking again changes nothing', () => {
     expect(shrunk.isMinimal).toBe(true)
     const { inputs } = shrunk.round
-    for (const [at, input] of inputs.entries()) {
+    for (const [index, input] of inputs.entries()) {
       if (input.kind === 'end') continue
-      const without = findFailure(election, { ...shrunk.round, inputs: inputs.toSpliced(at, 1) }, failure)
+      const without = findFailure(election, { ...shrunk.round, inputs: inputs.toSpliced(index, 1) }, failure)
       expect(
         without === null || without.atMs > shrunk.before.ms || without.facts > shrunk.before.facts,
-        `input ${at}`,
+        `input ${index}`,
       ).toBe(true)
     }
     const again = shrunkOf(shrunk.round, failure)
@@ -55,40 +55,40 @@ describe.each(cases)('a run with random faults that exposes %s', (rules, failure
   })
 
   test('respects any budget and still returns a valid result', () => {
-    for (const runsMax of firstOf([1, 12, 3, 2, 7, 20], 3)) {
-      const some = shrunkOf(round, failure, { runsMax })
-      expect(some.runs).toBeLessThanOrEqual(Math.max(runsMax, failure.kind === 'claim' ? 1 : 2))
-      expect(some.isMinimal || some.runs > runsMax - 2).toBe(true)
-      expect(wrongsOf(election, round, failure, some)).toEqual([])
+    for (const runsMax of sampleCases([1, 12, 3, 2, 7, 20], 3)) {
+      const partial = shrunkOf(round, failure, { runsMax })
+      expect(partial.runs).toBeLessThanOrEqual(Math.max(runsMax, failure.kind === 'claim' ? 1 : 2))
+      expect(partial.isMinimal || partial.runs > runsMax - 2).toBe(true)
+      expect(shrinkErrors(election, round, failure, partial)).toEqual([])
     }
   })
 
   test('stops when `shouldStop` returns true', () => {
     let calls = 0
-    const some = shrunkOf(round, failure, { ...all, shouldStop: () => ++calls > 2 })
-    expect(some.isMinimal).toBe(false)
-    expect(some.runs).toBeLessThan(shrunk.runs)
-    expect(wrongsOf(election, round, failure, some)).toEqual([])
+    const partial = shrunkOf(round, failure, { ...fullBudget, shouldStop: () => ++calls > 2 })
+    expect(partial.isMinimal).toBe(false)
+    expect(partial.runs).toBeLessThan(shrunk.runs)
+    expect(shrinkErrors(election, round, failure, partial)).toEqual([])
   })
 
   test('the checks detect a result that loses the failure, grows or misreports its size', () => {
     const { inputs, settings } = shrunk.round
-    const remade = (changed: RunSpec): ShrinkResult => ({
+    const withRun = (changed: RunSpec): ShrinkResult => ({
       ...shrunk,
       round: changed,
       text: encodeRecording(recordInputs(election, changed.seed, changed.settings, changed.inputs)),
     })
     const [first = { kind: 'halt', atMs: 0 }] = inputs
-    const tooShort = remade({
+    const tooShort = withRun({
       ...shrunk.round,
       inputs: inputs
         .map(input => (input.kind === 'end' ? { ...input, atMs: input.atMs - 2_000 } : input))
         .filter(input => input.atMs <= shrunk.after.ms - 2_000),
     })
-    expect(wrongsOf(election, round, failure, tooShort)).toEqual(
+    expect(shrinkErrors(election, round, failure, tooShort)).toEqual(
       expect.arrayContaining(['its recording does not show it', 'it does not fail so']),
     )
-    const grown = remade({
+    const grown = withRun({
       ...shrunk.round,
       inputs: [
         ...Array.from({ length: round.inputs.length }, () => ({
@@ -100,15 +100,15 @@ describe.each(cases)('a run with random faults that exposes %s', (rules, failure
         ...inputs,
       ],
     })
-    expect(wrongsOf(election, round, failure, grown).join()).toMatch(/inputs, more than/)
-    const believed = remade({ ...shrunk.round, settings: { ...settings, beliefs: {} } })
-    expect(wrongsOf(election, round, failure, believed)).toContain('it does not fail so')
-    expect(wrongsOf(election, round, failure, { ...shrunk, after: { ...shrunk.after, inputs: 0 } })).toEqual([
+    expect(shrinkErrors(election, round, failure, grown).join()).toMatch(/inputs, more than/)
+    const withoutMisconception = withRun({ ...shrunk.round, settings: { ...settings, beliefs: {} } })
+    expect(shrinkErrors(election, round, failure, withoutMisconception)).toContain('it does not fail so')
+    expect(shrinkErrors(election, round, failure, { ...shrunk, after: { ...shrunk.after, inputs: 0 } })).toEqual([
       'it says another size than it has',
     ])
-    expect(wrongsOf(election, round, failure, { ...shrunk, text: shrunk.text.replace('"t"', '"u"') }).join()).toContain(
-      'its recording is damaged',
-    )
+    expect(
+      shrinkErrors(election, round, failure, { ...shrunk, text: shrunk.text.replace('"t"', '"u"') }).join(),
+    ).toContain('its recording is damaged')
   })
 })
 
@@ -116,11 +116,11 @@ test('shrinks runs of every cluster size and many seeds correctly', () => {
   for (const [rules, failure] of cases) {
     if (failure.kind === 'figure') continue
     for (let nodes = election.nodes.min; nodes <= election.nodes.max; nodes++) {
-      for (let seed = 100 * nodes; seed < 100 * nodes + draws({ test: 1, soak: 4 }); seed++) {
-        const round = monkeyRound(election, rules, seed, nodes)
+      for (let seed = 100 * nodes; seed < 100 * nodes + sampleSize({ test: 1, soak: 4 }); seed++) {
+        const round = randomFaultRun(election, rules, seed, nodes)
         if (findFailure(election, round, failure) === null) continue
         expect(
-          wrongsOf(election, round, failure, shrunkOf(round, failure)),
+          shrinkErrors(election, round, failure, shrunkOf(round, failure)),
           `${rules}, ${nodes} nodes, seed ${seed}`,
         ).toEqual([])
       }
@@ -131,20 +131,20 @@ test('shrinks runs of every cluster size and many seeds correctly', () => {
 test('shrinks runs with random student actions, seat changes and level changes', () => {
   // About one round in five has a violation, and which ones depends on the fault registry. Continue with further seeds
   // until enough rounds have been shrunk.
-  const roundsMin = draws({ test: 2, soak: 26 })
-  let tried = 0
-  for (const [index, seed] of seedsTo(100, [21]).entries()) {
-    if (index >= roundsMin && tried > 5) break
-    const { settings, inputs, facts } = playWild(election, seed, {
+  const roundsMin = sampleSize({ test: 2, soak: 26 })
+  let shrunkCount = 0
+  for (const [index, seed] of seedsUpTo(100, [21]).entries()) {
+    if (index >= roundsMin && shrunkCount > 5) break
+    const { settings, inputs, facts } = playFuzzed(election, seed, {
       nodes: 5,
       durationMs: 120_000,
       gapMsMax: 900,
-      clicks: 'legal',
+      actions: 'legal',
       faults: true,
       level: 'L0',
     })
-    const broken = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
-    for (const id of broken) {
+    const violated = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
+    for (const id of violated) {
       const round: RunSpec = { seed, settings, inputs }
       // Skip rounds with fuzzed inputs that recording validation would reject.
       if (
@@ -155,28 +155,28 @@ test('shrinks runs with random student actions, seat changes and level changes',
       )
         continue
       const shrunk = shrunkOf(round, { kind: 'claim', id }, { runsMax: 150 })
-      expect(wrongsOf(election, round, { kind: 'claim', id }, shrunk), `seed ${seed}, ${id}`).toEqual([])
+      expect(shrinkErrors(election, round, { kind: 'claim', id }, shrunk), `seed ${seed}, ${id}`).toEqual([])
       expect(shrunk.after.inputs).toBeLessThan(shrunk.before.inputs)
-      tried++
+      shrunkCount++
     }
   }
-  expect(tried).toBeGreaterThan(5)
+  expect(shrunkCount).toBeGreaterThan(5)
 })
 
 test('returns null if the run does not show the failure', () => {
-  const round = monkeyRound(election, 'good', 1)
-  expect(shrink(election, round, { kind: 'claim', id: 'one-vote' }, all)).toBeNull()
-  expect(shrink(election, round, { kind: 'figure', id: 'leaderless' }, all)).toBeNull()
+  const round = randomFaultRun(election, 'good', 1)
+  expect(shrink(election, round, { kind: 'claim', id: 'one-vote' }, fullBudget)).toBeNull()
+  expect(shrink(election, round, { kind: 'figure', id: 'leaderless' }, fullBudget)).toBeNull()
 })
 
 test('truncates a run exactly at its failure: one millisecond earlier, it does not fail', () => {
   const failure: Failure = { kind: 'claim', id: 'quorum-to-lead' }
   const round = firstFailing(election, 'eager', failure)
-  const shown = findFailure(election, round, failure)
-  if (shown === null) throw new Error('it fails')
-  expect(findFailure(election, truncateAt(round, shown, DURATION_MS_MIN), failure)).toEqual(shown)
+  const point = findFailure(election, round, failure)
+  if (point === null) throw new Error('it fails')
+  expect(findFailure(election, truncateAt(round, point, DURATION_MS_MIN), failure)).toEqual(point)
   expect(
-    findFailure(election, truncateAt(round, { ...shown, atMs: shown.atMs - 1 }, DURATION_MS_MIN), failure),
+    findFailure(election, truncateAt(round, { ...point, atMs: point.atMs - 1 }, DURATION_MS_MIN), failure),
   ).toBeNull()
 })
 

@@ -7,12 +7,12 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import { validateFaultParams } from '#shared/sim/fault-check.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { simplerVariants, faultComplexity } from '#shared/shrink/simpler-faults.ts'
-import { runs } from '../../draws.ts'
+import { propertyRuns } from '../../draws.ts'
 
 type FaultInput = Extract<Input, { kind: 'fault' }>
 const ids = nodeIds(5)
 
-function valueOf(field: FaultField): fc.Arbitrary<Json> {
+function arbitraryValue(field: FaultField): fc.Arbitrary<Json> {
   switch (field.type) {
     case 'nodes':
       return fc.subarray(ids, { minLength: 1 })
@@ -29,7 +29,7 @@ const inputs: fc.Arbitrary<FaultInput> = fc.constantFrom(...Object.keys(faultReg
   fc
     .record(
       Object.fromEntries(
-        Object.entries(faultRegistry[type]?.fields ?? {}).map(([name, field]) => [name, valueOf(field)]),
+        Object.entries(faultRegistry[type]?.fields ?? {}).map(([name, field]) => [name, arbitraryValue(field)]),
       ),
     )
     .filter(params => {
@@ -48,16 +48,18 @@ function simplest(input: FaultInput): FaultInput {
 test('every variant is valid and simpler in exactly one respect', () => {
   fc.assert(
     fc.property(inputs, input => {
-      const was = faultComplexity(input)
-      for (const choice of simplerVariants(input, ids)) {
-        expect(validateFaultParams(faultRegistry[input.type]!, choice.params, ids)).toBeNull()
-        const is = faultComplexity(choice)
+      const before = faultComplexity(input)
+      for (const variant of simplerVariants(input, ids)) {
+        expect(validateFaultParams(faultRegistry[input.type]!, variant.params, ids)).toBeNull()
+        const after = faultComplexity(variant)
         expect(
-          [was.nodeCount - is.nodeCount, was.randomParamCount - is.randomParamCount].toSorted((a, b) => a - b),
+          [before.nodeCount - after.nodeCount, before.randomParamCount - after.randomParamCount].toSorted(
+            (a, b) => a - b,
+          ),
         ).toEqual([0, 1])
       }
     }),
-    runs({ test: 500, soak: 5_000 }),
+    propertyRuns({ test: 500, soak: 5_000 }),
   )
 })
 

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { bench } from './probe.ts'
-import { playWild } from './wild.ts'
-import { draws } from '../../draws.ts'
-import { pastOf } from './past.ts'
+import { createHarness } from './probe.ts'
+import { playFuzzed } from './wild.ts'
+import { sampleSize } from '../../draws.ts'
+import { causalPast } from './past.ts'
 
 /** Returns each fact's vector clock (Fidge, Mattern): for every node, the number of its facts in the causal past. */
 function clocksOf(facts: readonly Fact[]): Map<NodeId, number>[] {
@@ -22,19 +22,19 @@ function clocksOf(facts: readonly Fact[]): Map<NodeId, number>[] {
 
 describe('happened-before', () => {
   test('agrees with vector clocks for every sampled pair of facts', () => {
-    for (let seed = 1; seed <= draws({ test: 3, soak: 12 }); seed++) {
+    for (let seed = 1; seed <= sampleSize({ test: 3, soak: 12 }); seed++) {
       for (const mission of Object.values(scenarios)) {
-        const { facts } = playWild(mission, seed, {
+        const { facts } = playFuzzed(mission, seed, {
           nodes: 4,
           durationMs: 30_000,
           gapMsMax: 1_000,
-          clicks: 'any',
+          actions: 'any',
           faults: true,
           level: 'L2',
         })
         const clocks = clocksOf(facts)
         for (let n = 0; n < facts.length; n += 5) {
-          const past = pastOf(facts, ...facts[n]!.before)
+          const past = causalPast(facts, ...facts[n]!.before)
           for (const other of facts.slice(0, n)) {
             if (other.node === null) continue
             const known = (clocks[n]?.get(other.node) ?? 0) >= (clocks[other.n]?.get(other.node) ?? Infinity)
@@ -47,37 +47,40 @@ describe('happened-before', () => {
   })
 
   test('never has a fault, a violation or a loss as a predecessor', () => {
-    for (let seed = 1; seed <= draws({ test: 5, soak: 20 }); seed++) {
+    for (let seed = 1; seed <= sampleSize({ test: 5, soak: 20 }); seed++) {
       for (const mission of Object.values(scenarios)) {
-        const { facts } = playWild(mission, seed, {
+        const { facts } = playFuzzed(mission, seed, {
           nodes: 5,
           durationMs: 30_000,
           gapMsMax: 800,
-          clicks: 'any',
+          actions: 'any',
           faults: true,
           level: 'L1',
         })
-        const worldly = new Set(
+        const nodelessFacts = new Set(
           facts
             .filter(fact => fact.kind.startsWith('fault-') || fact.kind === 'breached' || fact.kind === 'lost')
             .map(fact => fact.n),
         )
-        const after = facts.filter(fact => fact.before.some(before => worldly.has(before)))
+        const after = facts.filter(fact => fact.before.some(before => nodelessFacts.has(before)))
         expect(after, `seed ${seed}`).toEqual([])
       }
     }
   })
 
   test('does not order two nodes through a partition, only through a delivered message', () => {
-    const one = bench()
-    one.fault(1_000, 'cut', 'partition', { side: ['A'] }, 5_000)
-    one.act(2_000, 0, { kind: 'say', to: 'B', text: 'x' })
-    one.act(2_000, 1, { kind: 'say', to: 'A', text: 'x' })
-    one.act(7_000, 2, { kind: 'mark' })
-    one.act(7_000, 1, { kind: 'say', to: 'C', text: 'y' })
-    one.sim.runUntil(10_000)
-    const clocks = clocksOf(one.facts)
-    const [mark, delivered] = [one.of('acted').find(fact => fact.action.kind === 'mark'), one.of('delivered')[0]]
+    const harness = createHarness()
+    harness.fault(1_000, 'cut', 'partition', { side: ['A'] }, 5_000)
+    harness.act(2_000, 0, { kind: 'say', to: 'B', text: 'x' })
+    harness.act(2_000, 1, { kind: 'say', to: 'A', text: 'x' })
+    harness.act(7_000, 2, { kind: 'mark' })
+    harness.act(7_000, 1, { kind: 'say', to: 'C', text: 'y' })
+    harness.sim.runUntil(10_000)
+    const clocks = clocksOf(harness.facts)
+    const [mark, delivered] = [
+      harness.factsOfKind('acted').find(fact => fact.action.kind === 'mark'),
+      harness.factsOfKind('delivered')[0],
+    ]
     expect([...(clocks[mark?.n ?? -1] ?? [])]).toEqual([['C', 1]])
     expect(clocks[delivered?.n ?? -1]).toEqual(
       new Map([
@@ -88,9 +91,9 @@ describe('happened-before', () => {
   })
 
   test("links a reply to the same client's next request", () => {
-    const one = bench({ customers: true, by: 'bot' })
-    one.sim.runUntil(30_000)
-    const [first, second] = [one.of('replied')[0], one.of('requested')[1]]
-    expect(pastOf(one.facts, ...second!.before).has(first!.n)).toBe(true)
+    const harness = createHarness({ customers: true, player: 'bot' })
+    harness.sim.runUntil(30_000)
+    const [first, second] = [harness.factsOfKind('replied')[0], harness.factsOfKind('requested')[1]]
+    expect(causalPast(harness.facts, ...second!.before).has(first!.n)).toBe(true)
   })
 })

@@ -6,7 +6,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { createWorld } from '#shared/sim/create.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { physics } from './physics.ts'
+import { createHistoryChecker } from './physics.ts'
 
 /** Tests the history checker: a real round that was tampered with in one place must be rejected. */
 const mission = scenarios['election'] as Mission
@@ -15,48 +15,52 @@ const settings = botSettings(mission, plan)
 const facts: Fact[] = []
 const { sim } = playRound(mission, plan, fact => facts.push(fact))
 
-function judge(history: readonly Fact[]): void {
-  const laws = physics(createWorld(mission, plan.seed, settings), settings, faults)
+function checkHistory(history: readonly Fact[]): void {
+  const checker = createHistoryChecker(createWorld(mission, plan.seed, settings), settings, faults)
   // Renumber the facts, so that a case never fails merely because of its numbers.
-  history.forEach((fact, n) => laws.watch({ ...fact, n }))
-  laws.finish(sim.world)
+  history.forEach((fact, n) => checker.check({ ...fact, n }))
+  checker.finish(sim.world)
 }
 
-test('accepts the unmodified round', () => expect(() => judge(facts)).not.toThrow())
+test('accepts the unmodified round', () => expect(() => checkHistory(facts)).not.toThrow())
 
-const index = <K extends FactKind>(kind: K, fits: (fact: FactOf<K>) => boolean = () => true): number => {
-  const found = facts.findIndex(fact => fact.kind === kind && fits(fact as FactOf<K>))
-  if (found < 0) throw new Error(`the round has no such fact of kind ${kind}`)
-  return found
+const indexOfKind = <K extends FactKind>(kind: K, fits: (fact: FactOf<K>) => boolean = () => true): number => {
+  const position = facts.findIndex(fact => fact.kind === kind && fits(fact as FactOf<K>))
+  if (position < 0) throw new Error(`the round has no such fact of kind ${kind}`)
+  return position
 }
-const at = (n: number): Fact => facts[n] as Fact
+const factAt = (n: number): Fact => facts[n] as Fact
 /** Returns the history with the facts from `n` on overwritten. Later facts keep their numbers. */
-const replaced = (n: number, ...instead: object[]): Fact[] => [
+const replaced = (n: number, ...replacements: object[]): Fact[] => [
   ...facts.slice(0, n),
-  ...(instead as Fact[]),
-  ...facts.slice(n + instead.length),
+  ...(replacements as Fact[]),
+  ...facts.slice(n + replacements.length),
 ]
 
-const delivered = index('delivered', fact => fact.n > 50)
+const delivered = indexOfKind('delivered', fact => fact.n > 50)
 const other = (node: string | null): string => (node === 'A' ? 'B' : 'A')
-const early = (n: number): Fact => ({ ...at(n), atMs: at(n).atMs - 1 })
+const early = (n: number): Fact => ({ ...factAt(n), atMs: factAt(n).atMs - 1 })
 
 test.each<[string, () => readonly Fact[], RegExp]>([
   [
     'a fact whose number was skipped',
     () => {
-      const laws = physics(createWorld(mission, plan.seed, settings), settings, faults)
-      laws.watch({ ...at(0), n: 1 })
+      const checker = createHistoryChecker(createWorld(mission, plan.seed, settings), settings, faults)
+      checker.check({ ...factAt(0), n: 1 })
       return []
     },
     /the fact before it/,
   ],
-  ['a fact in the past', () => replaced(delivered, { ...at(delivered), atMs: 1 }), /before it/],
-  ['half a millisecond', () => replaced(delivered, { ...at(delivered), atMs: at(delivered).atMs + 0.5 }), /before it/],
+  ['a fact in the past', () => replaced(delivered, { ...factAt(delivered), atMs: 1 }), /before it/],
+  [
+    'half a millisecond',
+    () => replaced(delivered, { ...factAt(delivered), atMs: factAt(delivered).atMs + 0.5 }),
+    /before it/,
+  ],
   [
     'a message that arrives before it was due',
     () => {
-      const n = facts.findIndex((fact, i) => fact.kind === 'delivered' && i > 0 && at(i - 1).atMs < fact.atMs)
+      const n = facts.findIndex((fact, i) => fact.kind === 'delivered' && i > 0 && factAt(i - 1).atMs < fact.atMs)
       return replaced(n, early(n))
     },
     /it was due at/,
@@ -64,30 +68,38 @@ test.each<[string, () => readonly Fact[], RegExp]>([
   [
     'a message that arrives late for no reason',
     () => {
-      const n = facts.findIndex((fact, i) => fact.kind === 'delivered' && at(i + 1).atMs > fact.atMs + 1)
-      return replaced(n, { ...at(n), atMs: at(n).atMs + 1 })
+      const n = facts.findIndex((fact, i) => fact.kind === 'delivered' && factAt(i + 1).atMs > fact.atMs + 1)
+      return replaced(n, { ...factAt(n), atMs: factAt(n).atMs + 1 })
     },
     /nothing held it back/,
   ],
   [
     'a message that nobody sent',
     () =>
-      replaced(delivered, { ...at(delivered), message: 'A>B beat 1.1 #99', before: at(delivered).before.slice(0, 1) }),
+      replaced(delivered, {
+        ...factAt(delivered),
+        message: 'A>B beat 1.1 #99',
+        before: factAt(delivered).before.slice(0, 1),
+      }),
     /nobody sent/,
   ],
   [
     'a message at the wrong node',
     () => {
-      const n = index('delivered')
-      return replaced(n, { ...at(n), node: other(at(n).node), before: (at(n) as FactOf<'delivered'>).before.slice(-1) })
+      const n = indexOfKind('delivered')
+      return replaced(n, {
+        ...factAt(n),
+        node: other(factAt(n).node),
+        before: (factAt(n) as FactOf<'delivered'>).before.slice(-1),
+      })
     },
     /./,
   ],
   [
     'a message that changed on its way',
     () => {
-      const n = index('delivered')
-      const fact = at(n) as FactOf<'delivered'>
+      const n = indexOfKind('delivered')
+      const fact = factAt(n) as FactOf<'delivered'>
       return replaced(n, { ...fact, body: { ...fact.body, term: 77 } })
     },
     /content changed/,
@@ -95,10 +107,14 @@ test.each<[string, () => readonly Fact[], RegExp]>([
   [
     'a message that arrives twice',
     () => {
-      const n = index('delivered')
+      const n = indexOfKind('delivered')
       return [
         ...facts.slice(0, n + 1),
-        { ...at(n), before: [n, at(n).before.at(-1) ?? 0], letter: (at(n) as FactOf<'delivered'>).letter + 1 } as Fact,
+        {
+          ...factAt(n),
+          before: [n, factAt(n).before.at(-1) ?? 0],
+          letter: (factAt(n) as FactOf<'delivered'>).letter + 1,
+        } as Fact,
       ]
     },
     /before/,
@@ -106,8 +122,8 @@ test.each<[string, () => readonly Fact[], RegExp]>([
   [
     'a loss across a link that is open',
     () => {
-      const n = index('sent')
-      const fact = at(n) as FactOf<'sent'>
+      const n = indexOfKind('sent')
+      const fact = factAt(n) as FactOf<'sent'>
       return [
         ...facts.slice(0, n + 1),
         {
@@ -130,14 +146,14 @@ test.each<[string, () => readonly Fact[], RegExp]>([
   [
     'a node that acts while it is down',
     () => {
-      const n = index('crashed')
+      const n = indexOfKind('crashed')
       return [
         ...facts.slice(0, n + 1),
         {
           kind: 'acted',
           n: 0,
-          atMs: at(n).atMs,
-          node: at(n).node,
+          atMs: factAt(n).atMs,
+          node: factAt(n).node,
           action: { kind: 'beat' },
           rule: null,
           message: null,
@@ -152,14 +168,14 @@ test.each<[string, () => readonly Fact[], RegExp]>([
   [
     'a node that acts while it is paused',
     () => {
-      const n = index('paused')
+      const n = indexOfKind('paused')
       return [
         ...facts.slice(0, n + 1),
         {
           kind: 'timer',
           n: 0,
-          atMs: at(n).atMs,
-          node: at(n).node,
+          atMs: factAt(n).atMs,
+          node: factAt(n).node,
           name: 'beat',
           dueMs: 0,
           before: [n],
@@ -172,48 +188,48 @@ test.each<[string, () => readonly Fact[], RegExp]>([
   [
     'an alarm before its time',
     () => {
-      const n = index('timer')
-      return replaced(n, { ...at(n), dueMs: (at(n) as FactOf<'timer'>).dueMs + 1 })
+      const n = indexOfKind('timer')
+      return replaced(n, { ...factAt(n), dueMs: (factAt(n) as FactOf<'timer'>).dueMs + 1 })
     },
     /clock shows/,
   ],
   [
     'an alarm that goes off twice',
     () => {
-      const n = index('timer')
-      return [...facts.slice(0, n + 1), { ...at(n), before: [n] }]
+      const n = indexOfKind('timer')
+      return [...facts.slice(0, n + 1), { ...factAt(n), before: [n] }]
     },
     /went off before/,
   ],
   [
     'a cause that is forgotten',
     () => {
-      const n = index('acted')
-      return replaced(n, { ...at(n), before: [] })
+      const n = indexOfKind('acted')
+      return replaced(n, { ...factAt(n), before: [] })
     },
     /not among its causes/,
   ],
   [
     'a fault that orders what it touched',
     () => {
-      const n = index('acted', fact => fact.n > index('fault-started'))
-      return replaced(n, { ...at(n), before: [...at(n).before, index('fault-started')] })
+      const n = indexOfKind('acted', fact => fact.n > indexOfKind('fault-started'))
+      return replaced(n, { ...factAt(n), before: [...factAt(n).before, indexOfKind('fault-started')] })
     },
     /did not happen before/,
   ],
   [
     'a reason from the future',
     () => {
-      const n = index('acted')
-      return replaced(n, { ...at(n), because: [n + 1] })
+      const n = indexOfKind('acted')
+      return replaced(n, { ...factAt(n), because: [n + 1] })
     },
     /no earlier one/,
   ],
   [
     'an answer to nobody',
     () => {
-      const n = index('replied')
-      return replaced(n, { ...at(n), request: 'c9/9' })
+      const n = indexOfKind('replied')
+      return replaced(n, { ...factAt(n), request: 'c9/9' })
     },
     /does not wait/,
   ],
@@ -221,29 +237,29 @@ test.each<[string, () => readonly Fact[], RegExp]>([
   [
     'a fault that ends too early',
     () => {
-      const n = index('fault-ended', fact => !fact.healed)
-      return replaced(n, { ...at(n), fault: 'nothing' })
+      const n = indexOfKind('fault-ended', fact => !fact.healed)
+      return replaced(n, { ...factAt(n), fault: 'nothing' })
     },
     /not active/,
   ],
-])('rejects %s', (_what, tampered, law) => {
-  expect(() => judge(tampered())).toThrow(law)
+])('rejects %s', (_what, tampered, expectedError) => {
+  expect(() => checkHistory(tampered())).toThrow(expectedError)
 })
 
 test('rejects a message that was neither delivered nor lost, at the end', () => {
-  const laws = physics(createWorld(mission, plan.seed, settings), settings, faults)
-  const sent = index('sent')
-  facts.slice(0, sent + 1).forEach(fact => laws.watch(fact))
-  expect(() => laws.finish(sim.world)).toThrow(/neither delivered nor lost/)
+  const checker = createHistoryChecker(createWorld(mission, plan.seed, settings), settings, faults)
+  const sent = indexOfKind('sent')
+  facts.slice(0, sent + 1).forEach(fact => checker.check(fact))
+  expect(() => checker.finish(sim.world)).toThrow(/neither delivered nor lost/)
 })
 
 test('rejects a disk that changed without a `stored` fact', () => {
   const world = createWorld(mission, plan.seed, settings)
-  const laws = physics(world, settings, faults)
-  const n = index('crashed')
-  facts.slice(0, n).forEach(fact => laws.watch(fact))
-  const node = world.nodes.find(one => one.self.id === at(n).node)
+  const checker = createHistoryChecker(world, settings, faults)
+  const n = indexOfKind('crashed')
+  facts.slice(0, n).forEach(fact => checker.check(fact))
+  const node = world.nodes.find(one => one.self.id === factAt(n).node)
   if (node === undefined) throw new Error('no such node')
   node.syncedDisk = { term: 99, votedFor: null }
-  expect(() => laws.watch(at(n), world)).toThrow(/the disk changed/)
+  expect(() => checker.check(factAt(n), world)).toThrow(/the disk changed/)
 })

@@ -10,40 +10,40 @@ import type { FactNo, NodeId, RequestId, Settings, SimMs } from '#shared/sim/mod
  * Checks the laws that no input may violate, as a fold that throws at the first impossible fact. It is independent of
  * the simulation's internals, and compares each fact only with the earlier facts and with the world's disks.
  */
-export interface Physics {
+export interface HistoryChecker {
   /** Checks a fact against the earlier ones and, if the current world is given, against its disks. */
-  watch(fact: Fact, world?: World): void
+  check(fact: Fact, world?: World): void
   /** Checks after the last fact that every message was delivered or lost, or is still in flight. */
   finish(world: World): void
 }
 
-interface Life {
+interface NodeTracker {
   up: boolean
   pausedAtMs: SimMs | null
   resumedAtMs: SimMs | null
   /** Whether a timer has fired since the node last resumed. */
-  rangSince: boolean
+  timerFiredSinceResume: boolean
   lastHeldDueMs: SimMs
   last: FactNo | null
   messageCount: number
   /** The durable disk contents as JSON. Computed lazily, because logs are long and few callers check disks. */
   disk: () => string
   /** The timers that have fired since the last start, each with its due time. */
-  rung: Set<string>
-  waiting: Set<RequestId>
+  firedTimers: Set<string>
+  pendingRequests: Set<RequestId>
   clock: Clock
 }
 /**
  * A sent message and its copies. `dueMs` is the new due time of a copy that was released or intercepted, or null while
  * it is held. `manualCopies` lists the duplicates made by interception.
  */
-interface Copy {
+interface SentMessage {
   fact: FactOf<'sent'>
-  made: number[]
+  manualCopies: number[]
   gone: boolean[]
-  dueMs: { [copy: number]: SimMs | null }
+  dueMs: { [sentMessage: number]: SimMs | null }
 }
-interface Active {
+interface TrackedFault {
   type: string
   params: FaultParams
   endsAtMs: SimMs | null
@@ -55,28 +55,28 @@ const WHILE_DOWN = new Set(['restarted', 'refused', 'seat-changed', 'level-chang
 const WHILE_PAUSED = new Set(['crashed', 'resumed', 'seat-changed', 'level-changed', 'clock-bent'])
 
 /** Creates a checker for the facts of one run, from its start. */
-export function physics(start: World, settings: Settings, registry: FaultRegistry): Physics {
-  const lives = new Map<NodeId, Life>(
-    start.nodes.map((node, seat) => [
+export function createHistoryChecker(initialWorld: World, settings: Settings, registry: FaultRegistry): HistoryChecker {
+  const trackers = new Map<NodeId, NodeTracker>(
+    initialWorld.nodes.map((node, seat) => [
       node.self.id,
       {
         up: true,
         pausedAtMs: null,
         resumedAtMs: null,
-        rangSince: false,
+        timerFiredSinceResume: false,
         lastHeldDueMs: -1,
         last: null,
         messageCount: 0,
-        disk: textOf(cloneJson(node.syncedDisk)),
-        rung: new Set(),
-        waiting: new Set(),
+        disk: lazyJson(cloneJson(node.syncedDisk)),
+        firedTimers: new Set(),
+        pendingRequests: new Set(),
         clock: createClock(settings.clockOffsetsMs[seat] ?? 0),
       },
     ]),
   )
-  const seatOf = new Map(start.nodes.map((node, seat) => [node.self.id, seat]))
-  const sent = new Map<string, Copy>()
-  const active = new Map<string, Active>()
+  const seatOf = new Map(initialWorld.nodes.map((node, seat) => [node.self.id, seat]))
+  const sent = new Map<string, SentMessage>()
+  const active = new Map<string, TrackedFault>()
   const requested = new Map<RequestId, FactNo>()
   const session = new Map<number, FactNo>()
   const queuedRequests = new Map<RequestId, FactOf<'asked'>>()
@@ -85,25 +85,26 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
   let nowMs = 0
   let ended = false
 
-  const life = (id: NodeId): Life => {
-    const found = lives.get(id)
-    if (found === undefined) throw new Error(`there is no node ${id}`)
-    return found
+  const trackerOf = (id: NodeId): NodeTracker => {
+    const tracker = trackers.get(id)
+    if (tracker === undefined) throw new Error(`there is no node ${id}`)
+    return tracker
   }
-  const ids = [...lives.keys()]
-  let cuts = new Set<string>()
+  const ids = [...trackers.keys()]
+  let partitionedLinks = new Set<string>()
   /** The `fault-started` facts of corruption faults. */
   const corrupting = new Set<FactNo>()
   /** The facts of manual interceptions. */
-  const caught = new Set<FactNo>()
-  const isCut = (from: NodeId, to: NodeId): boolean => cuts.has(`${from}>${to}`)
-  const rewire = (): void => {
-    cuts = new Set(
+  const interceptions = new Set<FactNo>()
+  const isPartitioned = (from: NodeId, to: NodeId): boolean => partitionedLinks.has(`${from}>${to}`)
+  const updatePartitions = (): void => {
+    partitionedLinks = new Set(
       ids.flatMap(from =>
         ids
           .filter(to =>
             [...active.values()].some(
-              one => registry[one.type]?.link?.(one.params, from, to, { ids, phase: one.phase })?.partitioned === true,
+              item =>
+                registry[item.type]?.link?.(item.params, from, to, { ids, phase: item.phase })?.partitioned === true,
             ),
           )
           .map(to => `${from}>${to}`),
@@ -111,7 +112,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
     )
   }
   const effects = (id: NodeId): NodeEffect[] =>
-    [...active.values()].map(one => registry[one.type]?.node?.(one.params, id, { ids, phase: one.phase }) ?? {})
+    [...active.values()].map(item => registry[item.type]?.node?.(item.params, id, { ids, phase: item.phase }) ?? {})
   const crashing = (id: NodeId): boolean => effects(id).some(({ power }) => power === 'crash' || power === 'power-cut')
   /** When each node stopped being slow. It handles its whole backlog in that millisecond. */
   const slowUntil = new Map<NodeId, SimMs>()
@@ -119,73 +120,73 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
     effects(id).some(({ workMs }) => (workMs ?? 0) > 0) || slowUntil.get(id) === atMs
 
   /** Checks that a copy leaves the network only once, and returns its `sent` fact. */
-  function take(fact: FactOf<'delivered'> | FactOf<'lost'>): FactOf<'sent'> {
+  function consumeCopy(fact: FactOf<'delivered'> | FactOf<'lost'>): FactOf<'sent'> {
     const copy = sent.get(fact.message)
-    law(copy !== undefined, fact, 'nobody sent that message')
+    ensure(copy !== undefined, fact, 'nobody sent that message')
     const copies = Math.max(1, copy.fact.arrivals.length)
-    law(
-      (Number.isInteger(fact.copy) && fact.copy >= 0 && fact.copy < copies) || copy.made.includes(fact.copy),
+    ensure(
+      (Number.isInteger(fact.copy) && fact.copy >= 0 && fact.copy < copies) || copy.manualCopies.includes(fact.copy),
       fact,
       `the message has ${copies} copies`,
     )
-    law(copy.gone[fact.copy] !== true, fact, 'that copy was delivered or lost before')
+    ensure(copy.gone[fact.copy] !== true, fact, 'that copy was delivered or lost before')
     copy.gone[fact.copy] = true
-    law(copy.fact.node === fact.from, fact, `it was sent by ${copy.fact.node}`)
-    law(fact.before.includes(copy.fact.n), fact, 'its sending is not among its causes')
+    ensure(copy.fact.node === fact.from, fact, `it was sent by ${copy.fact.node}`)
+    ensure(fact.before.includes(copy.fact.n), fact, 'its sending is not among its causes')
     return copy.fact
   }
 
-  function delivered(fact: FactOf<'delivered'>, own: Life): void {
-    const from = take(fact)
-    law(from.to === fact.node, fact, `it was sent to ${from.to}`)
-    const lied = fact.because.length === 1 && fact.because.every(n => corrupting.has(n))
-    law(
-      lied ||
+  function checkDelivered(fact: FactOf<'delivered'>, atNode: NodeTracker): void {
+    const from = consumeCopy(fact)
+    ensure(from.to === fact.node, fact, `it was sent to ${from.to}`)
+    const isCorrupted = fact.because.length === 1 && fact.because.every(n => corrupting.has(n))
+    ensure(
+      isCorrupted ||
         (fact.because.length === 0 &&
           (from.body === fact.body || JSON.stringify(from.body) === JSON.stringify(fact.body))),
       fact,
       'its content changed on the way',
     )
-    law(fact.letter === ++own.messageCount, fact, `the node had counted ${own.messageCount - 1} letters`)
+    ensure(fact.letter === ++atNode.messageCount, fact, `the node had counted ${atNode.messageCount - 1} letters`)
     const rescheduled = sent.get(fact.message)?.dueMs[fact.copy]
-    law(rescheduled !== null, fact, 'it is kept back')
+    ensure(rescheduled !== null, fact, 'it is kept back')
     const dueMs = rescheduled ?? from.atMs + (from.arrivals[fact.copy] ?? Infinity)
-    law(fact.atMs >= dueMs, fact, `it was due at ${dueMs}`)
-    if (fact.atMs > dueMs && own.resumedAtMs !== fact.atMs && isSlow(fact.node, fact.atMs)) return
+    ensure(fact.atMs >= dueMs, fact, `it was due at ${dueMs}`)
+    if (fact.atMs > dueMs && atNode.resumedAtMs !== fact.atMs && isSlow(fact.node, fact.atMs)) return
     if (fact.atMs > dueMs) {
-      law(own.resumedAtMs === fact.atMs, fact, `it was due at ${dueMs} and nothing held it back`)
-      law(!own.rangSince, fact, 'an alarm of the waking node came before what had queued')
-      law(dueMs >= own.lastHeldDueMs, fact, 'what queued at a paused node came out of order')
-      own.lastHeldDueMs = dueMs
-    } else law(!isCut(fact.from, fact.node) || own.resumedAtMs === fact.atMs, fact, 'the link is cut')
+      ensure(atNode.resumedAtMs === fact.atMs, fact, `it was due at ${dueMs} and nothing held it back`)
+      ensure(!atNode.timerFiredSinceResume, fact, 'an alarm of the waking node came before what had queued')
+      ensure(dueMs >= atNode.lastHeldDueMs, fact, 'what queued at a paused node came out of order')
+      atNode.lastHeldDueMs = dueMs
+    } else ensure(!isPartitioned(fact.from, fact.node) || atNode.resumedAtMs === fact.atMs, fact, 'the link is cut')
   }
 
-  function lost(fact: FactOf<'lost'>): void {
-    const from = take(fact)
+  function checkLost(fact: FactOf<'lost'>): void {
+    const from = consumeCopy(fact)
     const planned = from.arrivals[fact.copy] ?? sent.get(fact.message)?.dueMs[fact.copy] ?? undefined
-    if (planned === undefined) law(fact.atMs === from.atMs, fact, 'it was lost on sending')
+    if (planned === undefined) ensure(fact.atMs === from.atMs, fact, 'it was lost on sending')
     switch (fact.reason) {
       case 'cut':
-        law(isCut(fact.from, fact.to), fact, 'the link is open')
+        ensure(isPartitioned(fact.from, fact.to), fact, 'the link is open')
         return
       case 'loss':
-        law(planned === undefined && fact.because.length === 1, fact, 'a fault loses it on sending')
+        ensure(planned === undefined && fact.because.length === 1, fact, 'a fault loses it on sending')
         return
       case 'crashed':
-        law(!life(fact.to).up || crashing(fact.to), fact, `${fact.to} is up`)
+        ensure(!trackerOf(fact.to).up || crashing(fact.to), fact, `${fact.to} is up`)
         return
       case 'corrupted':
-        law(planned !== undefined && fact.because.every(n => corrupting.has(n)), fact, 'nothing damages messages')
+        ensure(planned !== undefined && fact.because.every(n => corrupting.has(n)), fact, 'nothing damages messages')
         return
       case 'caught':
-        law(fact.because.length === 1 && caught.has(fact.because[0] ?? -1), fact, 'nobody caught it')
+        ensure(fact.because.length === 1 && interceptions.has(fact.because[0] ?? -1), fact, 'nobody caught it')
         return
       case 'rate':
-        law(planned !== undefined && fact.because.length === 1, fact, 'a rate limit drops it')
+        ensure(planned !== undefined && fact.because.length === 1, fact, 'a rate limit drops it')
         return
       case 'overflow':
-        law(
-          fact.because.length === 1 || life(fact.to).pausedAtMs !== null || isSlow(fact.to, fact.atMs),
+        ensure(
+          fact.because.length === 1 || trackerOf(fact.to).pausedAtMs !== null || isSlow(fact.to, fact.atMs),
           fact,
           `${fact.to} is neither paused nor slow`,
         )
@@ -195,40 +196,44 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
   /** Checks that a copy is held on its link or released. */
   function rescheduled(fact: FactOf<'held'> | FactOf<'released'>): void {
     const copy = sent.get(fact.message)
-    law(copy !== undefined && copy.gone[fact.copy] !== true, fact, 'there is no such copy under way')
-    law(
+    ensure(copy !== undefined && copy.gone[fact.copy] !== true, fact, 'there is no such copy under way')
+    ensure(
       fact.kind === 'held' ? copy.dueMs[fact.copy] !== null : copy.dueMs[fact.copy] === null,
       fact,
       'it is kept back already, or was not',
     )
-    law(fact.kind === 'released' || fact.because.length === 1, fact, 'something keeps it back')
+    ensure(fact.kind === 'released' || fact.because.length === 1, fact, 'something keeps it back')
     copy.dueMs[fact.copy] = fact.kind === 'held' ? null : fact.atMs + fact.inMs
   }
 
   /** Checks an interception: the copy gets a new due time or, at most once, a duplicate. */
-  function caughtByHand(fact: FactOf<'caught'>): void {
+  function checkIntercepted(fact: FactOf<'caught'>): void {
     const copy = sent.get(fact.message)
-    law(copy !== undefined && copy.gone[fact.copy] !== true, fact, 'there is no such copy under way')
-    law(copy.dueMs[fact.copy] !== null, fact, 'it is kept back')
-    caught.add(fact.n)
+    ensure(copy !== undefined && copy.gone[fact.copy] !== true, fact, 'there is no such copy under way')
+    ensure(copy.dueMs[fact.copy] !== null, fact, 'it is kept back')
+    interceptions.add(fact.n)
     if (fact.how === 'lose') return
     const other = fact.how === 'double' ? fact.copy + COPIES_MAX : fact.copy
     if (fact.how === 'double') {
-      law(!copy.made.includes(other) && !copy.made.includes(fact.copy), fact, 'there are two of it already')
-      copy.made.push(other)
+      ensure(
+        !copy.manualCopies.includes(other) && !copy.manualCopies.includes(fact.copy),
+        fact,
+        'there are two of it already',
+      )
+      copy.manualCopies.push(other)
     }
     copy.dueMs[other] = fact.atMs + fact.inMs
   }
 
   /** Checks a request to a node that cannot accept it yet. */
-  function asks(fact: FactOf<'asked'>): void {
-    law(
+  function checkQueuedRequest(fact: FactOf<'asked'>): void {
+    ensure(
       !deadlines.has(fact.request) && fact.deadlineAtMs > fact.atMs,
       fact,
       'it was asked before, or its deadline is past',
     )
-    law(
-      life(fact.to).up && (life(fact.to).pausedAtMs !== null || isSlow(fact.to, fact.atMs)),
+    ensure(
+      trackerOf(fact.to).up && (trackerOf(fact.to).pausedAtMs !== null || isSlow(fact.to, fact.atMs)),
       fact,
       `${fact.to} is neither paused nor slow`,
     )
@@ -237,12 +242,12 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
     queuedRequests.set(fact.request, fact)
   }
 
-  function causes(fact: Fact): void {
+  function checkCauses(fact: Fact): void {
     const allowed = new Set<FactNo | undefined>()
     if (fact.node !== null) {
-      const { last } = life(fact.node)
+      const { last } = trackerOf(fact.node)
       if (last !== null) {
-        law(fact.before.includes(last), fact, `the node's last fact, ${last}, is not among its causes`)
+        ensure(fact.before.includes(last), fact, `the node's last fact, ${last}, is not among its causes`)
         allowed.add(last)
       }
     }
@@ -257,113 +262,114 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
     if (fact.kind === 'asked' || fact.kind === 'requested' || fact.kind === 'unreached') {
       const last = session.get(fact.customer)
       if (last !== undefined)
-        law(fact.before.includes(last), fact, `the customer's last fact, ${last}, is not among its causes`)
+        ensure(fact.before.includes(last), fact, `the customer's last fact, ${last}, is not among its causes`)
       allowed.add(last)
     }
     if (fact.kind === 'expired' && fact.node === null) {
       const began = requested.get(fact.request) ?? queuedRequests.get(fact.request)?.n
-      law(began === undefined || fact.before.includes(began), fact, 'nothing says what it waited for')
+      ensure(began === undefined || fact.before.includes(began), fact, 'nothing says what it waited for')
       allowed.add(began)
     }
-    law(new Set(fact.before).size === fact.before.length, fact, 'a cause is named twice')
-    for (const one of fact.before) law(allowed.has(one), fact, `fact ${one} did not happen before it`)
-    for (const one of fact.because)
-      law(Number.isInteger(one) && one >= 0 && one < fact.n, fact, `fact ${one} is no earlier one`)
+    ensure(new Set(fact.before).size === fact.before.length, fact, 'a cause is named twice')
+    for (const item of fact.before) ensure(allowed.has(item), fact, `fact ${item} did not happen before it`)
+    for (const item of fact.because)
+      ensure(Number.isInteger(item) && item >= 0 && item < fact.n, fact, `fact ${item} is no earlier one`)
   }
 
-  function disks(fact: Fact & { node: NodeId }, world: World, disk: string): void {
+  function checkDisk(fact: Fact & { node: NodeId }, world: World, disk: string): void {
     const node = world.nodes[seatOf.get(fact.node) ?? -1]
     if (node === undefined) throw new Error(`no seat of ${fact.node}`)
-    law(JSON.stringify(node.syncedDisk) === disk, fact, 'the disk changed although nothing was stored')
+    ensure(JSON.stringify(node.syncedDisk) === disk, fact, 'the disk changed although nothing was stored')
     if (fact.kind !== 'crashed' && fact.kind !== 'restarted') return
-    law(JSON.stringify(node.self.disk) === disk, fact, 'a write that was never stored outlived the crash')
+    ensure(JSON.stringify(node.self.disk) === disk, fact, 'a write that was never stored outlived the crash')
     if (fact.kind === 'restarted') return
-    const { self, pendingSyncs: barriers, backlog: held } = node
-    law(
+    const { self, pendingSyncs, backlog } = node
+    ensure(
       JSON.stringify(self.memory) === '{}' &&
-        self.inbox.length + self.requests.length + barriers.length + held.length === 0,
+        self.inbox.length + self.requests.length + pendingSyncs.length + backlog.length === 0,
       fact,
       'something outlived the crash',
     )
   }
 
-  function own(fact: Fact & { node: NodeId }, world: World | undefined): void {
-    const one = life(fact.node)
-    if (!one.up) law(WHILE_DOWN.has(fact.kind), fact, 'the node is crashed')
-    if (one.pausedAtMs !== null) law(WHILE_PAUSED.has(fact.kind), fact, 'the node is paused')
-    if (fact.kind === 'stored') one.disk = textOf(fact.disk)
+  function atNode(fact: Fact & { node: NodeId }, world: World | undefined): void {
+    const item = trackerOf(fact.node)
+    if (!item.up) ensure(WHILE_DOWN.has(fact.kind), fact, 'the node is crashed')
+    if (item.pausedAtMs !== null) ensure(WHILE_PAUSED.has(fact.kind), fact, 'the node is paused')
+    if (fact.kind === 'stored') item.disk = lazyJson(fact.disk)
     // After a process crash, the machine keeps all writes.
     if (fact.kind === 'crashed' && !fact.lostWrite && world !== undefined)
-      one.disk = textOf(cloneJson(world.nodes[seatOf.get(fact.node) ?? -1]?.self.disk))
+      item.disk = lazyJson(cloneJson(world.nodes[seatOf.get(fact.node) ?? -1]?.self.disk))
     if (fact.kind === 'crashed' && fact.lostWrite)
-      law(
+      ensure(
         effects(fact.node).some(({ power }) => power === 'power-cut'),
         fact,
         'no power was cut',
       )
-    if (world !== undefined) disks(fact, world, one.disk())
+    if (world !== undefined) checkDisk(fact, world, item.disk())
     switch (fact.kind) {
       case 'delivered':
-        delivered(fact, one)
+        checkDelivered(fact, item)
         break
       case 'sent': {
-        law(fact.to !== fact.node && lives.has(fact.to), fact, 'it can reach nobody')
-        law(!sent.has(fact.message), fact, 'a message of this identity was sent before')
-        law(
+        ensure(fact.to !== fact.node && trackers.has(fact.to), fact, 'it can reach nobody')
+        ensure(!sent.has(fact.message), fact, 'a message of this identity was sent before')
+        ensure(
           fact.arrivals.every(ms => Number.isInteger(ms) && ms >= 0),
           fact,
           'a travel time is a whole number of ms',
         )
-        sent.set(fact.message, { fact, made: [], gone: [], dueMs: {} })
+        sent.set(fact.message, { fact, manualCopies: [], gone: [], dueMs: {} })
         break
       }
       case 'timer': {
-        const shows = clockAt(one.clock, fact.atMs)
-        law(fact.dueMs <= shows, fact, `the node's clock shows ${shows}`)
-        law(!one.rung.has(`${fact.name} ${fact.dueMs}`), fact, 'this alarm went off before')
-        one.rung.add(`${fact.name} ${fact.dueMs}`)
-        one.rangSince = true
+        const reading = clockAt(item.clock, fact.atMs)
+        ensure(fact.dueMs <= reading, fact, `the node's clock shows ${reading}`)
+        ensure(!item.firedTimers.has(`${fact.name} ${fact.dueMs}`), fact, 'this alarm went off before')
+        item.firedTimers.add(`${fact.name} ${fact.dueMs}`)
+        item.timerFiredSinceResume = true
         break
       }
       case 'clock-bent': {
-        const before = offsetAt(one.clock, fact.atMs)
-        adjustClock(one.clock, fact.atMs, fact.byMs, fact.driftPpm)
-        law(
-          offsetAt(one.clock, fact.atMs) - before === fact.byMs && offsetAt(one.clock, fact.atMs) === fact.offsetMs,
+        const before = offsetAt(item.clock, fact.atMs)
+        adjustClock(item.clock, fact.atMs, fact.byMs, fact.driftPpm)
+        ensure(
+          offsetAt(item.clock, fact.atMs) - before === fact.byMs && offsetAt(item.clock, fact.atMs) === fact.offsetMs,
           fact,
           'the clock is bent by another amount',
         )
         // Timers whose due time lies in the future again may fire again.
-        for (const timer of one.rung)
-          if (Number(timer.slice(timer.lastIndexOf(' '))) > clockAt(one.clock, fact.atMs)) one.rung.delete(timer)
+        for (const timer of item.firedTimers)
+          if (Number(timer.slice(timer.lastIndexOf(' '))) > clockAt(item.clock, fact.atMs))
+            item.firedTimers.delete(timer)
         break
       }
       case 'crashed': {
-        one.up = false
-        one.pausedAtMs = null
-        one.waiting.clear()
+        item.up = false
+        item.pausedAtMs = null
+        item.pendingRequests.clear()
         break
       }
       case 'restarted': {
-        one.up = true
-        one.rung.clear()
+        item.up = true
+        item.firedTimers.clear()
         break
       }
       case 'paused':
-        one.pausedAtMs = fact.atMs
+        item.pausedAtMs = fact.atMs
         break
       case 'resumed': {
-        law(fact.pausedMs === fact.atMs - (one.pausedAtMs ?? -1), fact, 'it was paused for another time')
-        one.pausedAtMs = null
-        one.resumedAtMs = fact.atMs
-        one.rangSince = false
-        one.lastHeldDueMs = -1
+        ensure(fact.pausedMs === fact.atMs - (item.pausedAtMs ?? -1), fact, 'it was paused for another time')
+        item.pausedAtMs = null
+        item.resumedAtMs = fact.atMs
+        item.timerFiredSinceResume = false
+        item.lastHeldDueMs = -1
         break
       }
       case 'requested': {
-        law(!one.waiting.has(fact.request), fact, 'it waits here already')
+        ensure(!item.pendingRequests.has(fact.request), fact, 'it waits here already')
         const before = queuedRequests.get(fact.request)
-        law(
+        ensure(
           fact.hop > 0 ||
             (before === undefined
               ? fact.because.length === 0
@@ -373,47 +379,47 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
           fact,
           'another thing was asked',
         )
-        law(
+        ensure(
           fact.atMs <= fact.deadlineAtMs && (deadlines.get(fact.request) ?? fact.deadlineAtMs) === fact.deadlineAtMs,
           fact,
           'its deadline is past or moved',
         )
         deadlines.set(fact.request, fact.deadlineAtMs)
-        one.waiting.add(fact.request)
+        item.pendingRequests.add(fact.request)
         requested.set(fact.request, fact.n)
         break
       }
       case 'replied':
       case 'redirected': {
-        law(one.waiting.delete(fact.request), fact, 'it does not wait here')
-        law(fact.atMs <= (deadlines.get(fact.request) ?? -1), fact, 'its deadline is past')
+        ensure(item.pendingRequests.delete(fact.request), fact, 'it does not wait here')
+        ensure(fact.atMs <= (deadlines.get(fact.request) ?? -1), fact, 'its deadline is past')
         session.set(fact.customer, fact.n)
         break
       }
       case 'expired': {
-        law(fact.atMs === deadlines.get(fact.request), fact, 'this is not its deadline')
-        one.waiting.delete(fact.request)
+        ensure(fact.atMs === deadlines.get(fact.request), fact, 'this is not its deadline')
+        item.pendingRequests.delete(fact.request)
         break
       }
       default:
     }
-    one.last = fact.n
+    item.last = fact.n
   }
 
   function finish(world: World): void {
-    const underway = new Set(
+    const inFlight = new Set(
       world.queue.flatMap(({ event }) =>
         event.kind === 'deliver' ? [`${event.packet.message} ${event.packet.copy}`] : [],
       ),
     )
     for (const node of world.nodes)
-      for (const one of node.backlog)
-        if (one.kind === 'deliver') underway.add(`${one.packet.message} ${one.packet.copy}`)
-    for (const { packet: flight } of world.heldMessages) underway.add(`${flight.message} ${flight.copy}`)
-    for (const [message, { fact, gone, made }] of sent) {
-      for (const copy of [...Array(Math.max(1, fact.arrivals.length)).keys(), ...made]) {
-        law(
-          gone[copy] === true || underway.has(`${message} ${copy}`),
+      for (const item of node.backlog)
+        if (item.kind === 'deliver') inFlight.add(`${item.packet.message} ${item.packet.copy}`)
+    for (const { packet } of world.heldMessages) inFlight.add(`${packet.message} ${packet.copy}`)
+    for (const [message, { fact, gone, manualCopies }] of sent) {
+      for (const copy of [...Array(Math.max(1, fact.arrivals.length)).keys(), ...manualCopies]) {
+        ensure(
+          gone[copy] === true || inFlight.has(`${message} ${copy}`),
           fact,
           `copy ${copy} was neither delivered nor lost, nor is it under way`,
         )
@@ -422,19 +428,19 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
   }
 
   return {
-    watch(fact, world) {
-      law(fact.n === next++, fact, `the fact before it was ${next - 2}`)
-      law(Number.isInteger(fact.atMs) && fact.atMs >= nowMs, fact, `it was ${nowMs} ms before it`)
-      law(!ended, fact, 'the round is over')
+    check(fact, world) {
+      ensure(fact.n === next++, fact, `the fact before it was ${next - 2}`)
+      ensure(Number.isInteger(fact.atMs) && fact.atMs >= nowMs, fact, `it was ${nowMs} ms before it`)
+      ensure(!ended, fact, 'the round is over')
       nowMs = fact.atMs
-      causes(fact)
-      if (fact.node !== null) own(fact as Fact & { node: NodeId }, world)
-      else if (fact.kind === 'asked') asks(fact)
-      else if (fact.kind === 'lost') lost(fact)
-      else if (fact.kind === 'caught') caughtByHand(fact)
+      checkCauses(fact)
+      if (fact.node !== null) atNode(fact as Fact & { node: NodeId }, world)
+      else if (fact.kind === 'asked') checkQueuedRequest(fact)
+      else if (fact.kind === 'lost') checkLost(fact)
+      else if (fact.kind === 'caught') checkIntercepted(fact)
       else if (fact.kind === 'held' || fact.kind === 'released') rescheduled(fact)
       else if (fact.kind === 'fault-started') {
-        law(!active.has(fact.fault), fact, 'it is active already')
+        ensure(!active.has(fact.fault), fact, 'it is active already')
         active.set(fact.fault, {
           type: fact.type,
           params: fact.params as FaultParams,
@@ -449,23 +455,23 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
           )
         )
           corrupting.add(fact.n)
-        rewire()
+        updatePartitions()
       } else if (fact.kind === 'fault-turned') {
-        const one = active.get(fact.fault)
-        law(one !== undefined && fact.phase === one.phase + 1, fact, 'it does not act, or turned otherwise')
-        one.phase = fact.phase
-        rewire()
+        const item = active.get(fact.fault)
+        ensure(item !== undefined && fact.phase === item.phase + 1, fact, 'it does not act, or turned otherwise')
+        item.phase = fact.phase
+        updatePartitions()
       } else if (fact.kind === 'fault-ended') {
-        const one = active.get(fact.fault)
-        law(one !== undefined, fact, 'it was not active')
-        law(
-          fact.healed ? one.endsAtMs === null || fact.atMs <= one.endsAtMs : fact.atMs === one.endsAtMs,
+        const item = active.get(fact.fault)
+        ensure(item !== undefined, fact, 'it was not active')
+        ensure(
+          fact.healed ? item.endsAtMs === null || fact.atMs <= item.endsAtMs : fact.atMs === item.endsAtMs,
           fact,
-          `it was to end at ${one.endsAtMs}`,
+          `it was to end at ${item.endsAtMs}`,
         )
         for (const id of ids) if (isSlow(id, fact.atMs)) slowUntil.set(id, fact.atMs)
         active.delete(fact.fault)
-        rewire()
+        updatePartitions()
       } else if (fact.kind === 'ended') {
         ended = true
         if (world !== undefined) finish(world)
@@ -476,14 +482,14 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
 }
 
 /** Returns a function that lazily serialises a value that will not change. */
-function textOf(value: unknown): () => string {
+function lazyJson(value: unknown): () => string {
   let text: string | null = null
   return () => (text ??= JSON.stringify(value))
 }
 
-function law(holds: boolean, fact: Fact, why: string): asserts holds {
-  if (!holds)
+function ensure(condition: boolean, fact: Fact, reason: string): asserts condition {
+  if (!condition)
     throw new Error(
-      `physics: fact ${fact.n} (${fact.kind} at ${fact.node ?? 'the world'}, ${fact.atMs} ms) cannot be: ${why}. ${JSON.stringify(fact)}`,
+      `physics: fact ${fact.n} (${fact.kind} at ${fact.node ?? 'the world'}, ${fact.atMs} ms) cannot be: ${reason}. ${JSON.stringify(fact)}`,
     )
 }

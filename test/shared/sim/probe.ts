@@ -49,7 +49,7 @@ const rules: { [id: string]: Rule<Probe> } = {
     sort: 'judgement',
     sentence: '',
     when: self => self.requests.length > 0,
-    act: self => self.requests.map(one => ({ kind: 'serve', request: one.n })),
+    act: self => self.requests.map(item => ({ kind: 'serve', request: item.n })),
   },
   mark: { on: ['alarm ring', 'start'], sort: 'chore', sentence: '', when: () => true, act: () => [{ kind: 'mark' }] },
 }
@@ -107,8 +107,8 @@ export const probe: Mission<Probe> = {
       label: () => 'Answer',
       isOffered: () => true,
       perform(self, action, out) {
-        const on = self.inbox.find(one => one.n === action.letter)
-        if (on !== undefined) out.send(on.from, { kind: 'note', text: `re ${on.body.text}` })
+        const target = self.inbox.find(item => item.n === action.letter)
+        if (target !== undefined) out.send(target.from, { kind: 'note', text: `re ${target.body.text}` })
       },
     },
     serve: {
@@ -116,8 +116,8 @@ export const probe: Mission<Probe> = {
       label: () => 'Serve',
       isOffered: () => true,
       perform(self, action, out) {
-        const on = self.requests.find(one => one.n === action.request)
-        if (on !== undefined) out.reply(on, { kind: 'told', value: self.disk.value })
+        const target = self.requests.find(item => item.n === action.request)
+        if (target !== undefined) out.reply(target, { kind: 'told', value: self.disk.value })
       },
     },
     pass: {
@@ -125,8 +125,8 @@ export const probe: Mission<Probe> = {
       label: () => 'Pass',
       isOffered: () => true,
       perform(self, action, out) {
-        const on = self.requests.find(one => one.n === action.request)
-        if (on !== undefined) out.redirect(on, action.to)
+        const target = self.requests.find(item => item.n === action.request)
+        if (target !== undefined) out.redirect(target, action.to)
       },
     },
     mark: {
@@ -166,7 +166,7 @@ export const probe: Mission<Probe> = {
   allows: () => true,
 }
 
-export interface Bench {
+export interface Harness {
   sim: Simulation
   facts: Fact[]
   act(atMs: number, seat: number, action: RecordedAction): void
@@ -177,26 +177,26 @@ export interface Bench {
     params: Extract<Input, { kind: 'fault' }>['params'],
     durationMs: number | null,
   ): void
-  of<K extends FactKind>(kind: K): FactOf<K>[]
+  factsOfKind<K extends FactKind>(kind: K): FactOf<K>[]
   /** Returns the kinds of a node's facts from `fromMs` on, in order. */
-  kinds(node: string, fromMs?: number): string[]
+  factKindsAt(node: string, fromMs?: number): string[]
 }
 
 /**
  * Creates a cluster of the probe mission with helpers to drive it. The defaults are students at L0, no clock offsets
  * and a 30 ms fsync. `mission` overrides parts of the probe.
  */
-export function bench(
-  change: Partial<Settings> & {
+export function createHarness(
+  overrides: Partial<Settings> & {
     nodes?: number
-    by?: PlayedBy
+    player?: PlayedBy
     level?: Level
     seed?: Seed
     registry?: FaultRegistry
     mission?: Partial<Mission>
   } = {},
-): Bench {
-  const { by = 'student', nodes = 3, seed = 1, registry = faults, mission = {}, ...rest } = change
+): Harness {
+  const { player = 'student', nodes = 3, seed = 1, registry = faults, mission = {}, ...rest } = overrides
   const facts: Fact[] = []
   const settings: Settings = {
     nodes,
@@ -205,7 +205,7 @@ export function bench(
     latency: probe.latency,
     syncMs: 30,
     beliefs: {},
-    playedBy: Array.from({ length: nodes }, () => by),
+    playedBy: Array.from({ length: nodes }, () => player),
     customers: false,
     durationMs: 600_000,
     ...rest,
@@ -220,7 +220,8 @@ export function bench(
     facts,
     act: (atMs, seat, action) => sim.submit({ kind: 'act', atMs, seat, action }),
     fault: (atMs, id, type, params, durationMs) => sim.submit({ kind: 'fault', atMs, id, type, params, durationMs }),
-    of: <K extends FactKind>(kind: K) => facts.filter((fact): fact is FactOf<K> => fact.kind === kind),
-    kinds: (node, fromMs = 0) => facts.filter(fact => fact.node === node && fact.atMs >= fromMs).map(fact => fact.kind),
+    factsOfKind: <K extends FactKind>(kind: K) => facts.filter((fact): fact is FactOf<K> => fact.kind === kind),
+    factKindsAt: (node, fromMs = 0) =>
+      facts.filter(fact => fact.node === node && fact.atMs >= fromMs).map(fact => fact.kind),
   }
 }

@@ -15,15 +15,15 @@ import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 
 /** A seeded generator of integers from `min` to `max`. */
-export type Chance = (min: number, max: number) => number
-export function chanceOf(seed: Seed, purpose: string): Chance {
+export type RandomInt = (min: number, max: number) => number
+export function createRandomInt(seed: Seed, purpose: string): RandomInt {
   let n = 0
   return (min, max) => drawBetween(seed, `test ${purpose}`, n++, 0, min, max)
 }
-const one = <T>(chance: Chance, list: readonly T[]): T => {
-  const found = list[chance(0, list.length - 1)]
-  if (found === undefined) throw new Error('nothing to choose from')
-  return found
+const pickOne = <T>(randomInt: RandomInt, list: readonly T[]): T => {
+  const item = list[randomInt(0, list.length - 1)]
+  if (item === undefined) throw new Error('nothing to choose from')
+  return item
 }
 
 /** Values that are invalid for most fields, or easily mistaken for something else. */
@@ -47,24 +47,26 @@ const JUNK: readonly Json[] = [
   'x'.repeat(200),
 ]
 
-function sampleField(field: Field, node: NodeWorld, chance: Chance): Json | undefined {
+function sampleField(field: Field, node: NodeWorld, randomInt: RandomInt): Json | undefined {
   switch (field.type) {
     case 'letter': {
-      const fit = node.self.inbox.filter(message => field.kinds.length === 0 || field.kinds.includes(message.body.kind))
-      return fit.length === 0 ? undefined : toGlobalMessageId(node, one(chance, fit).n)
+      const matching = node.self.inbox.filter(
+        message => field.kinds.length === 0 || field.kinds.includes(message.body.kind),
+      )
+      return matching.length === 0 ? undefined : toGlobalMessageId(node, pickOne(randomInt, matching).n)
     }
     case 'request':
-      return node.self.requests.length === 0 ? undefined : node.requestIds[one(chance, node.self.requests).n]
+      return node.self.requests.length === 0 ? undefined : node.requestIds[pickOne(randomInt, node.self.requests).n]
     case 'peer':
-      return one(chance, node.self.peers)
+      return pickOne(randomInt, node.self.peers)
     case 'integer':
-      return chance(field.min, field.max)
+      return randomInt(field.min, field.max)
     case 'choice':
-      return one(chance, field.options)
+      return pickOne(randomInt, field.options)
     case 'stamp':
-      return Array.from({ length: node.self.peers.length + 2 }, () => chance(0, 30))
+      return Array.from({ length: node.self.peers.length + 2 }, () => randomInt(0, 30))
     case 'durable':
-      return chance(0, 3) > 0
+      return randomInt(0, 3) > 0
   }
 }
 
@@ -72,14 +74,14 @@ type Spec = ActionSpec<MissionTypes, MissionTypes['action']>
 const specsOf = (mission: Mission): [string, Spec][] => Object.entries(mission.actions as { [kind: string]: Spec })
 
 /** Returns a random action that the page currently offers at this node, or null if there is none. */
-function legalClick(mission: Mission, node: NodeWorld, chance: Chance): RecordedAction | null {
+function offeredAction(mission: Mission, node: NodeWorld, randomInt: RandomInt): RecordedAction | null {
   const { self } = node
   // A crashed node's screen has no buttons.
   if (!node.isUp) return null
   const offers: RecordedAction[] = []
   for (const [kind, spec] of specsOf(mission)) {
-    const on = 'letter' in spec.fields ? self.inbox : 'request' in spec.fields ? self.requests : [null]
-    for (const target of on) {
+    const subjects = 'letter' in spec.fields ? self.inbox : 'request' in spec.fields ? self.requests : [null]
+    for (const target of subjects) {
       if (!spec.isOffered(self, target)) continue
       const action: RecordedAction = { kind }
       for (const [name, field] of Object.entries(spec.fields)) {
@@ -90,70 +92,70 @@ function legalClick(mission: Mission, node: NodeWorld, chance: Chance): Recorded
               ? node.requestIds[target.n]
               : field.type === 'durable'
                 ? true
-                : sampleField(field, node, chance)
+                : sampleField(field, node, randomInt)
       }
       offers.push(action)
     }
   }
-  return offers.length === 0 ? null : one(chance, offers)
+  return offers.length === 0 ? null : pickOne(randomInt, offers)
 }
 
 /** Returns an arbitrary action, which may have an unknown kind, or missing, extra or invalid fields. */
-function anyClick(mission: Mission, node: NodeWorld, chance: Chance): RecordedAction {
-  const [kind, spec] = one(chance, specsOf(mission))
+function arbitraryAction(mission: Mission, node: NodeWorld, randomInt: RandomInt): RecordedAction {
+  const [kind, spec] = pickOne(randomInt, specsOf(mission))
   const action: RecordedAction = {
-    kind: chance(0, 19) === 0 ? one(chance, ['fly', '', 'constructor', '__proto__']) : kind,
+    kind: randomInt(0, 19) === 0 ? pickOne(randomInt, ['fly', '', 'constructor', '__proto__']) : kind,
   }
   for (const [name, field] of Object.entries(spec.fields)) {
-    const value = chance(0, 9) === 0 ? one(chance, JUNK) : sampleField(field, node, chance)
+    const value = randomInt(0, 9) === 0 ? pickOne(randomInt, JUNK) : sampleField(field, node, randomInt)
     if (value !== undefined) action[name] = value
   }
-  if (chance(0, 19) === 0) action['more'] = one(chance, JUNK)
+  if (randomInt(0, 19) === 0) action['more'] = pickOne(randomInt, JUNK)
   return action
 }
 
-function sampleParam(field: FaultField, ids: readonly NodeId[], chance: Chance): Json {
+function sampleParam(field: FaultField, ids: readonly NodeId[], randomInt: RandomInt): Json {
   switch (field.type) {
     case 'nodes': {
-      const some = ids.filter(() => chance(0, 1) === 1)
-      return some.length === 0 || (field.proper && some.length === ids.length) ? [one(chance, ids)] : some
+      const subset = ids.filter(() => randomInt(0, 1) === 1)
+      return subset.length === 0 || (field.proper && subset.length === ids.length) ? [pickOne(randomInt, ids)] : subset
     }
     case 'node':
-      return one(chance, ids)
+      return pickOne(randomInt, ids)
     case 'integer':
-      return chance(field.min, field.max)
+      return randomInt(field.min, field.max)
     case 'choice':
-      return one(chance, field.options)
+      return pickOne(randomInt, field.options)
   }
 }
 
-function anyFault(
+function arbitraryFault(
   registry: FaultRegistry,
   ids: readonly NodeId[],
   id: string,
-  chance: Chance,
+  randomInt: RandomInt,
 ): Omit<Extract<Input, { kind: 'fault' }>, 'atMs'> {
-  const type = one(chance, Object.keys(registry))
+  const type = pickOne(randomInt, Object.keys(registry))
   const fault = registry[type]
   const params = Object.fromEntries(
     Object.entries(fault?.fields ?? {}).map(([name, field]) => [
       name,
-      chance(0, 29) === 0 ? one(chance, JUNK) : sampleParam(field, ids, chance),
+      randomInt(0, 29) === 0 ? pickOne(randomInt, JUNK) : sampleParam(field, ids, randomInt),
     ]),
   )
-  const durationMs = fault?.canLastUntilHealed === true && chance(0, 5) === 0 ? null : chance(1, 20_000)
-  return { kind: 'fault', id, type: chance(0, 39) === 0 ? 'earthquake' : type, params, durationMs }
+  const durationMs = fault?.canLastUntilHealed === true && randomInt(0, 5) === 0 ? null : randomInt(1, 20_000)
+  return { kind: 'fault', id, type: randomInt(0, 39) === 0 ? 'earthquake' : type, params, durationMs }
 }
 
-export interface WildOptions {
+export interface FuzzOptions {
   nodes: number
   durationMs: number
   gapMsMax: number
-  clicks: 'legal' | 'any'
+  actions: 'legal' | 'any'
   faults: boolean
   level: Level
 }
-export interface Wild {
+export interface FuzzedRound {
   settings: Settings
   inputs: Input[]
   facts: Fact[]
@@ -161,45 +163,54 @@ export interface Wild {
 }
 
 /** Returns settings with a random mix of students and bots. */
-function wildSettings(mission: Mission, seed: Seed, options: WildOptions): Settings {
-  const chance = chanceOf(seed, 'settings')
-  const playedBy = Array.from({ length: options.nodes }, (): PlayedBy => (chance(0, 2) === 0 ? 'bot' : 'student'))
+function fuzzSettings(mission: Mission, seed: Seed, options: FuzzOptions): Settings {
+  const randomInt = createRandomInt(seed, 'settings')
+  const playedBy = Array.from({ length: options.nodes }, (): PlayedBy => (randomInt(0, 2) === 0 ? 'bot' : 'student'))
   return {
     ...createSettings(mission, seed, options.nodes, options.durationMs, options.level, playedBy),
-    syncMs: one(chance, [0, 1, 30, 400, 3_000]),
+    syncMs: pickOne(randomInt, [0, 1, 30, 400, 3_000]),
   }
 }
 
-function nextInput(mission: Mission, sim: Simulation, chance: Chance, options: WildOptions, n: number): Input | null {
-  const atMs = sim.world.nowMs + chance(0, options.gapMsMax)
+function nextInput(
+  mission: Mission,
+  sim: Simulation,
+  randomInt: RandomInt,
+  options: FuzzOptions,
+  n: number,
+): Input | null {
+  const atMs = sim.world.nowMs + randomInt(0, options.gapMsMax)
   sim.runUntil(atMs)
-  const seat = chance(0, sim.ids.length - 1)
+  const seat = randomInt(0, sim.ids.length - 1)
   const node = sim.world.nodes[seat]
   if (node === undefined) throw new Error(`no seat ${seat}`)
   sim.self(seat)
-  const what = options.clicks === 'legal' && !options.faults ? 0 : chance(0, 99)
-  if (what < 60) {
-    const action = options.clicks === 'legal' ? legalClick(mission, node, chance) : anyClick(mission, node, chance)
+  const roll = options.actions === 'legal' && !options.faults ? 0 : randomInt(0, 99)
+  if (roll < 60) {
+    const action =
+      options.actions === 'legal' ? offeredAction(mission, node, randomInt) : arbitraryAction(mission, node, randomInt)
     return action === null ? null : { kind: 'act', atMs, seat, action }
   }
-  if (what < 78)
-    return options.faults ? { ...anyFault(faults, sim.ids, `f${chance(0, 9) === 0 ? n - 1 : n}`, chance), atMs } : null
-  if (what < 82)
+  if (roll < 78)
+    return options.faults
+      ? { ...arbitraryFault(faults, sim.ids, `f${randomInt(0, 9) === 0 ? n - 1 : n}`, randomInt), atMs }
+      : null
+  if (roll < 82)
     return {
       kind: 'heal',
       atMs,
-      id: sim.world.faults.length > 0 && chance(0, 3) > 0 ? one(chance, sim.world.faults).id : 'nothing',
+      id: sim.world.faults.length > 0 && randomInt(0, 3) > 0 ? pickOne(randomInt, sim.world.faults).id : 'nothing',
     }
-  if (what < 83) return { kind: 'halt', atMs }
-  if (what < 84) return { kind: 'set-clocks', atMs }
-  if (what < 90) return { kind: 'seat', atMs, seat, playedBy: one(chance, ['student', 'bot'] as const) }
-  if (what < 96) return { kind: 'level', atMs, seat, level: one(chance, LEVELS) }
-  const flying = sim.world.queue.flatMap(({ event }) => (event.kind === 'deliver' ? [event.packet] : []))
-  if (what < 98 && flying.length > 0) {
-    const { message, copy } = one(chance, flying)
-    return { kind: 'catch', atMs, message, copy, how: one(chance, INTERCEPT_MODES) }
+  if (roll < 83) return { kind: 'halt', atMs }
+  if (roll < 84) return { kind: 'set-clocks', atMs }
+  if (roll < 90) return { kind: 'seat', atMs, seat, playedBy: pickOne(randomInt, ['student', 'bot'] as const) }
+  if (roll < 96) return { kind: 'level', atMs, seat, level: pickOne(randomInt, LEVELS) }
+  const inFlight = sim.world.queue.flatMap(({ event }) => (event.kind === 'deliver' ? [event.packet] : []))
+  if (roll < 98 && inFlight.length > 0) {
+    const { message, copy } = pickOne(randomInt, inFlight)
+    return { kind: 'catch', atMs, message, copy, how: pickOne(randomInt, INTERCEPT_MODES) }
   }
-  return one<Input>(chance, [
+  return pickOne<Input>(randomInt, [
     { kind: 'bookmark', atMs, text: 'look' },
     { kind: 'speed', atMs, speed: 2 },
     { kind: 'phase', atMs, phase: 'paused' },
@@ -208,13 +219,13 @@ function nextInput(mission: Mission, sim: Simulation, chance: Chance, options: W
 }
 
 /** Plays a round of random inputs, determined by the seed. `watch` receives each fact as it happens. */
-export function playWild(
+export function playFuzzed(
   mission: Mission,
   seed: Seed,
-  options: WildOptions,
+  options: FuzzOptions,
   watch: (sim: Simulation) => (fact: Fact) => void = () => () => {},
-): Wild {
-  const settings = wildSettings(mission, seed, options)
+): FuzzedRound {
+  const settings = fuzzSettings(mission, seed, options)
   const facts: Fact[] = []
   const inputs: Input[] = []
   let observe: (fact: Fact) => void = () => {}
@@ -231,9 +242,9 @@ export function playWild(
     settings,
   )
   observe = watch(sim)
-  const chance = chanceOf(seed, 'inputs')
+  const randomInt = createRandomInt(seed, 'inputs')
   for (let n = 0; sim.world.nowMs < options.durationMs; n++) {
-    const input = nextInput(mission, sim, chance, options, n)
+    const input = nextInput(mission, sim, randomInt, options, n)
     if (input === null) continue
     inputs.push(input)
     sim.submit(input)

@@ -1,27 +1,27 @@
-import type { Walk } from '../tour-class.ts'
+import type { TourContext } from '../tour-class.ts'
 
 /**
  * Tours the concept cards: the overview, a single card, the longest notes in Spanish, the reading list and the
  * glossary.
  */
-export async function cards({ look, visit }: Walk): Promise<void> {
+export async function tourCards({ capture, visit }: TourContext): Promise<void> {
   const page = await visit('/cards')
   await page.getByRole('link', { name: '8. CAP' }).waitFor()
-  await look('cards-all', page)
+  await capture('cards-all', page)
   await page.getByRole('link', { name: '8. CAP' }).click()
   await page.getByText('Card 8 of').waitFor()
-  await look('cards-one', page, true)
+  await capture('cards-one', page, true)
   await page.getByRole('link', { name: 'To read' }).click()
   await page.getByRole('heading', { name: 'To read', level: 1 }).waitFor()
-  await look('cards-reading', page)
+  await capture('cards-reading', page)
   await page.getByRole('link', { name: 'Glossary' }).click()
   await page.getByRole('searchbox').fill('lease')
   await page.getByText('The right to act as leader').waitFor()
-  await look('cards-terms', page)
+  await capture('cards-terms', page)
   const spanish = await visit('/cards?lang=es&notes#vectors')
   await spanish.getByRole('button', { name: 'Claro' }).click()
-  await look('cards-notes-light-es', spanish, true)
+  await capture('cards-notes-light-es', spanish, true)
   await spanish.goto(spanish.url().replace('#vectors', '#compared'))
   await spanish.getByRole('table').waitFor()
-  await look('cards-compared-notes-es', spanish, true)
+  await capture('cards-compared-notes-es', spanish, true)
 }

@@ -1,79 +1,79 @@
 import { cardsOfMission } from '#shared/lesson/cards/registry.ts'
-import { takeUp } from '../../e2e/student/played-so-far.ts'
-import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
-import { sit } from '../../shared/reveal/students.ts'
+import { resumeSoloRound } from '../../e2e/student/played-so-far.ts'
+import { expectOk, joinAt, openClassAt, until } from '../../server/harness/classroom.ts'
+import { playWithStudents } from '../../shared/reveal/students.ts'
 import { countedInFigure8, mission } from '../../shared/missions/replicated-log/counting.ts'
-import type { Walk } from '../tour-class.ts'
+import type { TourContext } from '../tour-class.ts'
 
 /** Tours the start positions of `replicated-log`, in solo play and in a class. */
-export async function positions(walk: Walk): Promise<void> {
-  if (walk.wants('position-alone')) await alone(walk)
-  if (walk.wants('position-class')) await inClass(walk)
-  for (const lang of ['en', 'es']) if (walk.wants(`position-eight-${lang}`)) await figure8InClass(walk, lang)
+export async function tourPositions(walk: TourContext): Promise<void> {
+  if (walk.wants('position-alone')) await tourSoloPositions(walk)
+  if (walk.wants('position-class')) await tourFigure7InClass(walk)
+  for (const lang of ['en', 'es']) if (walk.wants(`position-eight-${lang}`)) await tourFigure8InClass(walk, lang)
 }
 
-async function alone({ visit, look }: Walk): Promise<void> {
+async function tourSoloPositions({ visit, capture }: TourContext): Promise<void> {
   const page = await visit('/solo?mission=replicated-log&position=figure-8')
   const eight = countedInFigure8()
-  const seven = sit(mission, { seed: 1, seats: [5], position: 'figure-7', durationMs: 180_000 })
+  const seven = playWithStudents(mission, { seed: 1, seats: [5], position: 'figure-7', durationMs: 180_000 })
   await page.getByText('You are A,').waitFor()
-  await look('position-alone-choice', page, true)
+  await capture('position-alone-choice', page, true)
   for (const [name, { recording }, atMs] of [
     ['8-start', eight, 1_000],
     ['8-cut', eight, eight.cutAtMs + 500],
     ['8-gone', eight, eight.cutAtMs + 4_000],
     ['7-start', seven, 8_000],
   ] as const) {
-    await takeUp(page, mission, recording, atMs)
+    await resumeSoloRound(page, mission, recording, atMs)
     await page.getByRole('button', { name: 'Go on' }).waitFor()
-    await look(`position-alone-${name}`, page, true)
+    await capture(`position-alone-${name}`, page, true)
     await page.goto(new URL('/', page.url()).href)
   }
   for (const [name, { recording }] of [
     ['8-end', eight],
-    ['8-waited', sit(mission, { seed: 1, seats: [0], position: 'figure-8', durationMs: 70_000 })],
+    ['8-waited', playWithStudents(mission, { seed: 1, seats: [0], position: 'figure-8', durationMs: 70_000 })],
     ['7-end', seven],
   ] as const) {
-    await takeUp(page, mission, recording, recording.header.settings.durationMs)
+    await resumeSoloRound(page, mission, recording, recording.header.settings.durationMs)
     await page.locator('.position-picture del').first().waitFor()
-    await look(`position-alone-${name}`, page, true)
+    await capture(`position-alone-${name}`, page, true)
     await page.goto(new URL('/', page.url()).href)
   }
 }
 
 /** Three clusters at L3, which runs at ten times the normal speed. */
-async function inClass({ url, visit, look }: Walk): Promise<void> {
-  const { code, secret } = await openAt(url, 'Raft')
+async function tourFigure7InClass({ url, visit, capture }: TourContext): Promise<void> {
+  const { code, secret } = await openClassAt(url, 'Raft')
   const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
   const projector = await visit(`/wall#${code}.${(await instructor.first('hostWelcome')).links?.projector ?? ''}`)
   const instructorView = await visit(`/host#${code}.${secret}`)
   const student = await visit(`/play?code=${code}#name=Ada`)
   for (let n = 1; n < 16; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })
-  await done(
+  await expectOk(
     instructor.command({ kind: 'set-up', scenario: mission.id, level: 'L3', clusterSize: 7, position: 'figure-7' }),
   )
   await instructorView.getByLabel('Start from').waitFor()
-  await look('position-class-set-up', instructorView, true)
-  await done(instructor.command({ kind: 'brief' }))
+  await capture('position-class-set-up', instructorView, true)
+  await expectOk(instructor.command({ kind: 'brief' }))
   await student.getByRole('heading', { name: /Figure 7/ }).waitFor()
-  await look('position-class-briefing', student, true)
-  await look('position-class-wall-briefing', projector, true)
+  await capture('position-class-briefing', student, true)
+  await capture('position-class-wall-briefing', projector, true)
   await student.close()
-  await done(instructor.command({ kind: 'start', chaos: true }))
+  await expectOk(instructor.command({ kind: 'start', chaos: true }))
   await until('a minute', () => instructor.all('times').some(({ nowMs }) => (nowMs[0] ?? 0) > 60_000))
-  await done(instructor.command({ kind: 'end' }))
+  await expectOk(instructor.command({ kind: 'end' }))
   await projector.locator('.position-picture').waitFor()
-  await look('position-class-wall-question', projector, true)
+  await capture('position-class-wall-question', projector, true)
   await projector.keyboard.press('Space')
   for (const page of [projector, instructorView]) await page.locator('.closing-round').waitFor()
-  await look('position-class-wall-answer', projector, true)
-  await look('position-class-debrief', instructorView)
-  await done(instructor.command({ kind: 'close' }))
+  await capture('position-class-wall-answer', projector, true)
+  await capture('position-class-debrief', instructorView)
+  await expectOk(instructor.command({ kind: 'close' }))
 }
 
 /** Figure 8 with two clusters in one language: the logs while the plan waits, all debriefs and a projected card. */
-async function figure8InClass({ url, visit, look }: Walk, lang: string): Promise<void> {
-  const { code, secret } = await openAt(url, 'Raft')
+async function tourFigure8InClass({ url, visit, capture }: TourContext, lang: string): Promise<void> {
+  const { code, secret } = await openClassAt(url, 'Raft')
   const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
   const projector = await visit(
     `/wall?lang=${lang}#${code}.${(await instructor.first('hostWelcome')).links?.projector ?? ''}`,
@@ -81,38 +81,38 @@ async function figure8InClass({ url, visit, look }: Walk, lang: string): Promise
   const instructorView = await visit(`/host?lang=${lang}#${code}.${secret}`)
   const student = await visit(`/play?code=${code}&lang=${lang}#name=Ada`)
   const name = `position-eight-${lang}`
-  const passed = (ms: number) =>
+  const waitUntilMs = (ms: number) =>
     until(`${ms} ms`, () => instructor.all('times').some(({ nowMs }) => (nowMs[0] ?? 0) > ms))
   for (let n = 1; n < 8; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })
   await instructorView.locator('.setup select').first().selectOption('replicated-log/figure-8')
   await until('the position', () => instructor.lobby.position === 'figure-8')
-  await look(`${name}-set-up`, instructorView, true)
-  await done(
+  await capture(`${name}-set-up`, instructorView, true)
+  await expectOk(
     instructor.command({ kind: 'set-up', scenario: mission.id, level: 'L3', clusterSize: 5, position: 'figure-8' }),
   )
-  await done(instructor.command({ kind: 'brief' }))
+  await expectOk(instructor.command({ kind: 'brief' }))
   await projector.locator('.position-picture').waitFor()
-  await look(`${name}-wall-briefing`, projector, true)
-  await done(instructor.command({ kind: 'start', chaos: true }))
-  await passed(14_000)
-  await done(instructor.command({ kind: 'pause' }))
+  await capture(`${name}-wall-briefing`, projector, true)
+  await expectOk(instructor.command({ kind: 'start', chaos: true }))
+  await waitUntilMs(14_000)
+  await expectOk(instructor.command({ kind: 'pause' }))
   await instructorView.locator('.held .is-final').first().waitFor()
-  await look(`${name}-cockpit`, instructorView, true)
-  await done(instructor.command({ kind: 'resume' }))
-  await passed(60_000)
-  await done(instructor.command({ kind: 'end' }))
+  await capture(`${name}-cockpit`, instructorView, true)
+  await expectOk(instructor.command({ kind: 'resume' }))
+  await waitUntilMs(60_000)
+  await expectOk(instructor.command({ kind: 'end' }))
   await projector.locator('.wall-closing').waitFor()
   await projector.keyboard.press('Space')
   for (const page of [projector, instructorView, student]) await page.locator('.closing-round').waitFor()
-  await look(`${name}-wall-answer`, projector, true)
-  await look(`${name}-student`, student)
-  await look(`${name}-debrief`, instructorView)
+  await capture(`${name}-wall-answer`, projector, true)
+  await capture(`${name}-student`, student)
+  await capture(`${name}-debrief`, instructorView)
   await instructorView.locator('.card-links button').nth(cardsOfMission(mission.id).indexOf('compared')).click()
   await projector.locator('.wall-closing').waitFor({ state: 'detached' })
   await projector.getByText('FLP').first().waitFor()
-  await look(`${name}-wall-card`, projector, true)
+  await capture(`${name}-wall-card`, projector, true)
   const replay = await visit(`/replay/${(await instructor.first('recordings')).recordings[0]?.id}?lang=${lang}#above`)
   await replay.locator('.held .is-final').first().waitFor()
-  await look(`${name}-replay`, replay, true)
-  await done(instructor.command({ kind: 'close' }))
+  await capture(`${name}-replay`, replay, true)
+  await expectOk(instructor.command({ kind: 'close' }))
 }

@@ -1,23 +1,23 @@
-import { cutClass, holdSeat } from '../../e2e/lesson/cut-class.ts'
-import type { Walk } from '../tour-class.ts'
+import { playPartitionedRound, storeSeat } from '../../e2e/lesson/cut-class.ts'
+import type { TourContext } from '../tour-class.ts'
 
 /** Tours the worksheets: a half-finished sheet about a round, a version conflict, the list and the text sheets. */
-export async function sheets(walk: Walk): Promise<void> {
-  const { url, look, visit } = walk
-  const played = await cutClass(url)
+export async function tourSheets(walk: TourContext): Promise<void> {
+  const { url, capture, visit } = walk
+  const played = await playPartitionedRound(url)
   const path = `/sheet?class=${played.code}`
   const page = await visit('/sheet')
-  await holdSeat(page, played)
+  await storeSeat(page, played)
   await page.goto(`${url}/play?code=${played.code}`)
   await page.getByRole('link', { name: 'Your worksheet' }).waitFor()
-  await look('sheet-links', page)
+  await capture('sheet-links', page)
   await page.goto(`${url}${path}&sheet=partition-table&until=${Date.now() + 340_000}`)
   await page.getByText('you were A').first().waitFor()
   await page.keyboard.type('1Nothing. A read that asks 3 copies meets it, and writes it back.\n2Finish the write.\n')
   await page.getByText('Saved.', { exact: true }).waitFor()
-  await look('sheet-partition-table', page)
+  await capture('sheet-partition-table', page)
   await page.getByRole('button', { name: 'Example' }).click()
-  await look('sheet-example', page)
+  await capture('sheet-example', page)
   await page.keyboard.press('Escape')
 
   const other = await visit(`${path}&sheet=partition-table&lang=es#name=Ana&seat=${played.token}`)
@@ -28,21 +28,21 @@ export async function sheets(walk: Walk): Promise<void> {
   await other.keyboard.type('2')
   await other.getByRole('button', { name: 'Tomar la otra' }).waitFor()
   await other.evaluate(() => (document.documentElement.dataset['theme'] = 'light'))
-  await look('sheet-two-versions-light-es', other)
+  await capture('sheet-two-versions-light-es', other)
 
   for (const sheet of ['explain', 'reflection']) {
     await page.goto(`${url}${path}&sheet=${sheet}`)
     await page.getByRole('button', { name: 'Example' }).waitFor()
-    await look(`sheet-${sheet}`, page)
+    await capture(`sheet-${sheet}`, page)
   }
   await page.goto(url + path)
   await page.getByRole('link', { name: 'After round 1' }).waitFor()
-  await look('sheet-list', page)
-  await drawnSheets(walk)
+  await capture('sheet-list', page)
+  await tourDiagramSheets(walk)
 }
 
 /** Fills each sheet that has a diagram by keyboard, and waits for its counter to confirm the input. */
-async function drawnSheets({ look, visit }: Walk): Promise<void> {
+async function tourDiagramSheets({ capture, visit }: TourContext): Promise<void> {
   const filled = [
     ['time-budget', '250\tNetwork\t80\t1,000\t\t\tDatabase\t20x0\t50', 'limits: 280 of 250 ms'],
     ['leader-map', 't\tHeartbeats of two terms.\ta p\to', '1 of 5 say who sees it'],
@@ -57,6 +57,6 @@ async function drawnSheets({ look, visit }: Walk): Promise<void> {
       await page.keyboard.press('Tab')
     }
     await page.getByText(count).waitFor()
-    await look(`sheet-${sheet}`, page)
+    await capture(`sheet-${sheet}`, page)
   }
 }

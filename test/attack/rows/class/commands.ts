@@ -1,7 +1,7 @@
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
-import { classOf, factsOf, startRound } from '../../../server/harness/classroom.ts'
-import { foiled } from '../../attack.ts'
+import { createTestClass, factsOf, startRound } from '../../../server/harness/classroom.ts'
+import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
 const plan: FaultPlan = {
@@ -13,83 +13,84 @@ const plan: FaultPlan = {
 }
 
 /** One command of each kind. A new kind fails to compile until it is added here. */
-const all: { readonly [K in InstructorCommand['kind']]: (student: string) => Extract<InstructorCommand, { kind: K }> } =
-  {
-    fault: () => ({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['A'] }, durationMs: 5_000 }),
-    'run-plan': () => ({ kind: 'run-plan', cluster: null, plan }),
-    plan: () => ({ kind: 'plan', plan }),
-    heal: () => ({ kind: 'heal', cluster: 0, id: 'h1' }),
-    halt: () => ({ kind: 'halt', cluster: null }),
-    'set-clocks': () => ({ kind: 'set-clocks', cluster: null }),
-    pause: () => ({ kind: 'pause' }),
-    resume: () => ({ kind: 'resume' }),
-    speed: () => ({ kind: 'speed', speed: 1 }),
-    step: () => ({ kind: 'step', cluster: null }),
-    remove: student => ({ kind: 'remove', student }),
-    rename: student => ({ kind: 'rename', student, name: 'Eve' }),
-    move: student => ({ kind: 'move', student, cluster: 0, seat: 2 }),
-    bot: student => ({ kind: 'bot', student, on: true }),
-    message: () => ({ kind: 'message', student: null, text: 'Go home.' }),
-    bookmark: () => ({ kind: 'bookmark' }),
-    ask: () => ({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }),
-    'close-question': () => ({ kind: 'close-question' }),
-    'vote-again': () => ({ kind: 'vote-again' }),
-    'mark-answer': () => ({ kind: 'mark-answer', right: { option: 0, why: '' } }),
-    survey: () => ({ kind: 'survey', time: 'after', open: true }),
-    dismiss: () => ({ kind: 'dismiss' }),
-    catch: () => ({ kind: 'catch', cluster: 0, message: 'A>B beat 1 #1', duplicateIndex: 0, how: 'lose' }),
-    'stand-in': () => ({ kind: 'stand-in', afterS: 0 }),
-    'shared-laptops': () => ({ kind: 'shared-laptops', allowed: true }),
-    scores: () => ({ kind: 'scores', live: true }),
-    'set-up': () => ({ kind: 'set-up', scenario: 'election', level: 'L3', clusterSize: 5 }),
-    brief: () => ({ kind: 'brief' }),
-    start: () => ({ kind: 'start', chaos: true }),
-    extend: () => ({ kind: 'extend' }),
-    show: () => ({ kind: 'show', slide: { kind: 'card', card: 'cap' } }),
-    blank: () => ({ kind: 'blank', on: true }),
-    session: () => ({ kind: 'session', plan: null }),
-    'session-go': () => ({ kind: 'session-go', step: 0, cue: 0 }),
-    'session-shorten': () => ({ kind: 'session-shorten', step: 0, on: true }),
-    end: () => ({ kind: 'end' }),
-    close: () => ({ kind: 'close' }),
-  }
+const commandBuilders: {
+  readonly [K in InstructorCommand['kind']]: (student: string) => Extract<InstructorCommand, { kind: K }>
+} = {
+  fault: () => ({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['A'] }, durationMs: 5_000 }),
+  'run-plan': () => ({ kind: 'run-plan', cluster: null, plan }),
+  plan: () => ({ kind: 'plan', plan }),
+  heal: () => ({ kind: 'heal', cluster: 0, id: 'h1' }),
+  halt: () => ({ kind: 'halt', cluster: null }),
+  'set-clocks': () => ({ kind: 'set-clocks', cluster: null }),
+  pause: () => ({ kind: 'pause' }),
+  resume: () => ({ kind: 'resume' }),
+  speed: () => ({ kind: 'speed', speed: 1 }),
+  step: () => ({ kind: 'step', cluster: null }),
+  remove: student => ({ kind: 'remove', student }),
+  rename: student => ({ kind: 'rename', student, name: 'Eve' }),
+  move: student => ({ kind: 'move', student, cluster: 0, seat: 2 }),
+  bot: student => ({ kind: 'bot', student, on: true }),
+  message: () => ({ kind: 'message', student: null, text: 'Go home.' }),
+  bookmark: () => ({ kind: 'bookmark' }),
+  ask: () => ({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }),
+  'close-question': () => ({ kind: 'close-question' }),
+  'vote-again': () => ({ kind: 'vote-again' }),
+  'mark-answer': () => ({ kind: 'mark-answer', right: { option: 0, why: '' } }),
+  survey: () => ({ kind: 'survey', time: 'after', open: true }),
+  dismiss: () => ({ kind: 'dismiss' }),
+  catch: () => ({ kind: 'catch', cluster: 0, message: 'A>B beat 1 #1', duplicateIndex: 0, how: 'lose' }),
+  'stand-in': () => ({ kind: 'stand-in', afterS: 0 }),
+  'shared-laptops': () => ({ kind: 'shared-laptops', allowed: true }),
+  scores: () => ({ kind: 'scores', live: true }),
+  'set-up': () => ({ kind: 'set-up', scenario: 'election', level: 'L3', clusterSize: 5 }),
+  brief: () => ({ kind: 'brief' }),
+  start: () => ({ kind: 'start', chaos: true }),
+  extend: () => ({ kind: 'extend' }),
+  show: () => ({ kind: 'show', slide: { kind: 'card', card: 'cap' } }),
+  blank: () => ({ kind: 'blank', on: true }),
+  session: () => ({ kind: 'session', plan: null }),
+  'session-go': () => ({ kind: 'session-go', step: 0, cue: 0 }),
+  'session-shorten': () => ({ kind: 'session-shorten', step: 0, on: true }),
+  end: () => ({ kind: 'end' }),
+  close: () => ({ kind: 'close' }),
+}
 
 export const commands: Attack = {
-  tried: "a student sends the instructor's commands, faults first",
-  async run({ victim }) {
+  description: "a student sends the instructor's commands, faults first",
+  async run({ target }) {
     const {
       instructor,
       students: [eve, ada],
-    } = await classOf(victim.url, 2)
+    } = await createTestClass(target.url, 2)
     await startRound(instructor, 3)
     const { student } = await ada!.first('welcome')
-    ada!.forget()
-    for (const [kind, make] of Object.entries(all)) {
-      const answer = await eve!.command(make(student))
-      foiled(
-        !answer.ok && answer.reason === 'Only the instructor can do this.',
-        `${kind} was answered with ${JSON.stringify(answer)}`,
+    ada!.clearReceived()
+    for (const [kind, build] of Object.entries(commandBuilders)) {
+      const response = await eve!.command(build(student))
+      assertBlocked(
+        !response.ok && response.reason === 'Only the instructor can do this.',
+        `${kind} was answered with ${JSON.stringify(response)}`,
       )
     }
     eve!.room.send('look', { cluster: 0, seat: 1 })
     eve!.room.send('ping', { n: 1 })
     await eve!.first('pong')
-    foiled(eve!.all('looked').length === 0, 'a student looked into another node')
-    foiled(
+    assertBlocked(eve!.all('looked').length === 0, 'a student looked into another node')
+    assertBlocked(
       instructor.lobby.phase === 'round' &&
         !instructor.lobby.paused &&
         instructor.lobby.speed === 4 &&
         instructor.closed === null,
       'the round was changed',
     )
-    foiled(
+    assertBlocked(
       ada!.closed === null && ada!.all('notice').length === 0 && ada!.all('question').length === 0,
       'another student was told something',
     )
-    foiled(
+    assertBlocked(
       !factsOf(instructor, 0).some(fact => fact.kind.startsWith('fault') || fact.kind === 'seat-changed'),
       'a fault began',
     )
-    return `all ${Object.keys(all).length} were refused; the round never noticed`
+    return `all ${Object.keys(commandBuilders).length} were refused; the round never noticed`
   },
 }

@@ -1,9 +1,9 @@
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
-import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
+import { expectOk, joinAt, openClassAt, until } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
-import { foiled } from '../../attack.ts'
+import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { OTHER_LAPTOP, RawLine, studentAs } from '../../raw-line.ts'
+import { SECOND_LOCAL_ADDRESS, RawSocket, studentJoinOptions } from '../../raw-line.ts'
 
 const STUDENTS = 40
 /** More than a class holds, so that the last ones find it full. */
@@ -14,7 +14,7 @@ async function joinAll(url: string, code: string): Promise<{ pages: TestPage[]; 
   const pages: TestPage[] = []
   let refused = 0
   for (let n = 1; n <= STUDENTS; n++)
-    await joinAt(url, code, studentAs(`Student ${n}`, undefined)).then(
+    await joinAt(url, code, studentJoinOptions(`Student ${n}`, undefined)).then(
       page => {
         pages.push(page)
       },
@@ -25,52 +25,52 @@ async function joinAll(url: string, code: string): Promise<{ pages: TestPage[]; 
   return { pages, refused }
 }
 
-export const madeUpNames: Attack = {
-  tried: 'one student fills a class with invented names, with and without a line behind each',
-  async run({ victim: { url } }) {
-    let pushed = 0
-    for (const keepsLines of [false, true]) {
-      const { code, secret } = await openAt(url)
+export const fakeNames: Attack = {
+  description: 'one student fills a class with invented names, with and without a line behind each',
+  async run({ target: { url } }) {
+    let rejected = 0
+    for (const staysConnected of [false, true]) {
+      const { code, secret } = await openClassAt(url)
       const instructor = await joinAt(url, code, { role: 'host', secret })
-      const lines: RawLine[] = []
+      const sockets: RawSocket[] = []
       for (let n = 1; n <= NAMES; n++) {
-        const line = await RawLine.join(
+        const socket = await RawSocket.join(
           url,
           code,
-          studentAs(`Nobody ${n}`, undefined),
-          keepsLines ? OTHER_LAPTOP : undefined,
+          studentJoinOptions(`Nobody ${n}`, undefined),
+          staysConnected ? SECOND_LOCAL_ADDRESS : undefined,
         ).catch(() => null)
-        if (line === null) {
-          pushed++
+        if (socket === null) {
+          rejected++
           continue
         }
-        line.answersPings = true
-        lines.push(line)
-        await until('a seat, or none', () => line.token !== undefined || line.isOver)
-        if (line.isOver) pushed++
-        if (!keepsLines) line.end()
+        socket.answersPings = true
+        sockets.push(socket)
+        await until('a seat, or none', () => socket.token !== undefined || socket.isClosed)
+        if (socket.isClosed) rejected++
+        if (!staysConnected) socket.end()
       }
       // Connected fake names look like students. The instructor is notified and removes them with one command.
-      if (keepsLines) {
+      if (staysConnected) {
         await instructor.first('notice', ({ text }) => text.startsWith('The list of this class is full.'))
         const first = [...instructor.lobby.clusters]
           .flatMap(({ seats }) => [...seats])
           .find(({ name }) => name === 'Nobody 1')
-        foiled(first !== undefined, 'the instructor does not see the invented names')
-        await done(instructor.command({ kind: 'remove', student: first.student, alike: true }))
+        assertBlocked(first !== undefined, 'the instructor does not see the invented names')
+        await expectOk(instructor.command({ kind: 'remove', student: first.student, alike: true }))
       }
       const { pages, refused } = await joinAll(url, code)
-      foiled(
+      assertBlocked(
         refused === 0,
-        `${refused} of ${STUDENTS} students found the class full of names ${keepsLines ? 'with' : 'without'} a line`,
+        `${refused} of ${STUDENTS} students found the class full of names ${staysConnected ? 'with' : 'without'} a line`,
       )
       await until('the invented names to be gone', () => instructor.lobby.here === STUDENTS)
-      foiled(
+      assertBlocked(
         pages.every(({ closed }) => closed === null),
         'a student was pushed out',
       )
-      for (const line of lines) line.end()
+      for (const socket of sockets) socket.end()
     }
-    return `all ${STUDENTS} students found a place twice, once after a step of the instructor; ${pushed} names more found none`
+    return `all ${STUDENTS} students found a place twice, once after a step of the instructor; ${rejected} names more found none`
   },
 }

@@ -1,5 +1,5 @@
-import { done, joinAt, openAt, startRound } from '../../../server/harness/classroom.ts'
-import { foiled } from '../../attack.ts'
+import { expectOk, joinAt, openClassAt, startRound } from '../../../server/harness/classroom.ts'
+import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
 const PAGES = [
@@ -17,21 +17,21 @@ const PAGES = [
 ]
 
 /** Returns the first problem with a Content-Security-Policy, or null. */
-function wrongPolicy(policy: string): string | null {
+function validatePolicy(policy: string): string | null {
   const rules = new Map(
     policy
       .split(';')
       .map(rule => rule.trim().split(/\s+/))
       .map(([name = '', ...values]) => [name, values]),
   )
-  const wanted: { readonly [rule: string]: string } = {
+  const required: { readonly [rule: string]: string } = {
     'default-src': "'self'",
     'object-src': "'none'",
     'base-uri': "'none'",
     'frame-ancestors': "'none'",
     'form-action': "'self'",
   }
-  for (const [rule, value] of Object.entries(wanted))
+  for (const [rule, value] of Object.entries(required))
     if (rules.get(rule)?.join(' ') !== value) return `${rule} is not ${value}`
   const loose = [...rules].flatMap(([rule, values]) =>
     values.filter(value => /unsafe|\*|^(https?|wss?):$/.test(value)).map(value => `${rule} allows ${value}`),
@@ -40,12 +40,12 @@ function wrongPolicy(policy: string): string | null {
 }
 
 export const headers: Attack = {
-  tried: 'an answer without our headers, or with a loose policy',
-  async run({ victim: { url } }) {
-    const { code, secret } = await openAt(url)
+  description: 'an answer without our headers, or with a loose policy',
+  async run({ target: { url } }) {
+    const { code, secret } = await openClassAt(url)
     const instructor = await joinAt(url, code, { role: 'host', secret })
     await startRound(instructor, 3)
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     const {
       recordings: [first],
     } = await instructor.first('recordings')
@@ -57,7 +57,7 @@ export const headers: Attack = {
       headers: { 'content-type': 'application/json', ...more },
       body,
     })
-    const requests: [path: string, how?: RequestInit][] = [
+    const requests: [path: string, init?: RequestInit][] = [
       ...PAGES.map((path): [string] => [path]),
       [asset],
       [`${recording}`],
@@ -84,28 +84,28 @@ export const headers: Attack = {
       [asset, { headers: { range: 'bytes=0-5' } }],
     ]
     const statuses = new Set<number>()
-    for (const [path, how] of requests) {
-      const answer = await fetch(url + path, how)
-      const header = (name: string): string => answer.headers.get(name) ?? ''
-      const where = `${how?.method ?? 'GET'} ${path.replace(first?.id ?? '-', 'ID')} (${answer.status})`
-      await answer.arrayBuffer()
-      statuses.add(answer.status)
-      const wrong = wrongPolicy(header('content-security-policy'))
-      foiled(wrong === null, `${where}: ${wrong}`)
-      foiled(
+    for (const [path, init] of requests) {
+      const response = await fetch(url + path, init)
+      const header = (name: string): string => response.headers.get(name) ?? ''
+      const where = `${init?.method ?? 'GET'} ${path.replace(first?.id ?? '-', 'ID')} (${response.status})`
+      await response.arrayBuffer()
+      statuses.add(response.status)
+      const policyError = validatePolicy(header('content-security-policy'))
+      assertBlocked(policyError === null, `${where}: ${policyError}`)
+      assertBlocked(
         header('x-content-type-options') === 'nosniff' &&
           header('referrer-policy') === 'no-referrer' &&
           header('x-frame-options') === 'DENY',
         `${where} lacks a header`,
       )
-      foiled(
+      assertBlocked(
         header('cross-origin-resource-policy') === 'same-origin',
         `${where} may be taken into pages of other sites`,
       )
-      foiled(
-        !answer.headers.has('access-control-allow-origin') &&
-          !answer.headers.has('x-powered-by') &&
-          !answer.headers.has('server'),
+      assertBlocked(
+        !response.headers.has('access-control-allow-origin') &&
+          !response.headers.has('x-powered-by') &&
+          !response.headers.has('server'),
         `${where} tells too much`,
       )
     }

@@ -1,12 +1,12 @@
-import { openAt, until } from '../../../server/harness/classroom.ts'
-import { foiled } from '../../attack.ts'
+import { openClassAt, until } from '../../../server/harness/classroom.ts'
+import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { placeAt, RawLine } from '../../raw-line.ts'
+import { reserveSeat, RawSocket } from '../../raw-line.ts'
 
 export const origins: Attack = {
-  tried: 'pages of other sites ask, by HTTP and by WebSocket',
-  async run({ victim: { url } }) {
-    const { code } = await openAt(url)
+  description: 'pages of other sites ask, by HTTP and by WebSocket',
+  async run({ target: { url } }) {
+    const { code } = await openClassAt(url)
     const { host: instructor, port } = new URL(url)
     const foreign = [
       'http://evil.example',
@@ -23,14 +23,14 @@ export const origins: Attack = {
         headers: { 'content-type': 'application/json', origin },
         body: '{"role":"student","name":"Eve"}',
       })
-      foiled(response.status === 403, `a page of ${JSON.stringify(origin)} was given a place`)
-      foiled(!response.headers.has('access-control-allow-origin'), 'other sites may read the answer')
-      const line = await RawLine.open(url, await placeAt(url, code, { role: 'student', name: 'Eve' }), origin)
-      foiled(line.status === 403, `a page of ${JSON.stringify(origin)} was given a line`)
-      line.end()
+      assertBlocked(response.status === 403, `a page of ${JSON.stringify(origin)} was given a place`)
+      assertBlocked(!response.headers.has('access-control-allow-origin'), 'other sites may read the answer')
+      const socket = await RawSocket.open(url, await reserveSeat(url, code, { role: 'student', name: 'Eve' }), origin)
+      assertBlocked(socket.status === 403, `a page of ${JSON.stringify(origin)} was given a line`)
+      socket.end()
     }
-    const own = await RawLine.open(url, await placeAt(url, code, { role: 'student', name: 'Ada' }), url)
-    await until('the room to greet our own page', () => own.status === 101 && own.heard.length > 0)
+    const own = await RawSocket.open(url, await reserveSeat(url, code, { role: 'student', name: 'Ada' }), url)
+    await until('the room to greet our own page', () => own.status === 101 && own.received.length > 0)
     own.end()
     return `${foreign.length} origins were refused at both doors, the own one was let in`
   },

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
 import { launch } from '../../../e2e/browser.ts'
-import { done, joinAt, openAt, startRound } from '../../../server/harness/classroom.ts'
-import { foiled } from '../../attack.ts'
+import { expectOk, joinAt, openClassAt, startRound } from '../../../server/harness/classroom.ts'
+import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { newContext } from '../../../e2e/laptops.ts'
 
@@ -11,45 +11,45 @@ const TEXT = '<img src="http://evil.example/a" onerror="pwned=1">'
 const SETTLE_MS = 700
 
 /** Collects a page's requests to other origins and its Content-Security-Policy violations. */
-function listen(page: Page, url: string, found: Set<string>): void {
+function collectForeignRequests(page: Page, url: string, foreignRequests: Set<string>): void {
   page.on('request', request => {
-    if (!/^(data|blob):/.test(request.url()) && !request.url().startsWith(`${url}/`)) found.add(request.url())
+    if (!/^(data|blob):/.test(request.url()) && !request.url().startsWith(`${url}/`)) foreignRequests.add(request.url())
   })
   page.on('websocket', socket => {
-    if (!socket.url().startsWith(url.replace('http', 'ws'))) found.add(socket.url())
+    if (!socket.url().startsWith(url.replace('http', 'ws'))) foreignRequests.add(socket.url())
   })
   page.on('console', message => {
-    if (message.text().includes('Content Security Policy')) found.add(message.text())
+    if (message.text().includes('Content Security Policy')) foreignRequests.add(message.text())
   })
 }
 
 export const pages: Attack = {
-  tried: 'markup in names, titles and questions; requests to other sites by any page',
-  browser: true,
-  async run({ victim: { url } }) {
-    const { code, secret } = await openAt(url, TEXT)
+  description: 'markup in names, titles and questions; requests to other sites by any page',
+  needsBrowser: true,
+  async run({ target: { url } }) {
+    const { code, secret } = await openClassAt(url, TEXT)
     const instructor = await joinAt(url, code, { role: 'host', secret })
     await joinAt(url, code, { role: 'student', name: NAME })
     const browser = await launch()
-    const found = new Set<string>()
+    const foreignRequests = new Set<string>()
     try {
       const context = await newContext(browser)
-      const seen: string[] = []
+      const pageTexts: string[] = []
       const visit = async (path: string): Promise<Page> => {
         const page = await context.newPage()
-        listen(page, url, found)
+        collectForeignRequests(page, url, foreignRequests)
         await page.goto(url + path)
         await page.waitForTimeout(SETTLE_MS)
         return page
       }
-      const look = async (page: Page, path: string): Promise<void> => {
+      const checkPage = async (page: Page, path: string): Promise<void> => {
         const { pwned, images, text } = await page.evaluate(() => ({
           pwned: 'pwned' in globalThis,
           images: document.querySelectorAll('img[src*="//"]').length,
           text: document.body.textContent,
         }))
-        foiled(!pwned && images === 0, `${path} took a text for markup`)
-        seen.push(text)
+        assertBlocked(!pwned && images === 0, `${path} took a text for markup`)
+        pageTexts.push(text)
       }
       const student = await visit(`/?code=${code}`)
       await student.getByLabel('Your name').fill(`${NAME}2`)
@@ -62,22 +62,22 @@ export const pages: Attack = {
         ['/wall', await visit(`/wall#${code}.${links?.projector}`)],
       ]
       await startRound(instructor, 3)
-      await done(instructor.command({ kind: 'message', student: null, text: TEXT }))
-      await done(instructor.command({ kind: 'ask', text: TEXT, options: [NAME, 'No'] }))
+      await expectOk(instructor.command({ kind: 'message', student: null, text: TEXT }))
+      await expectOk(instructor.command({ kind: 'ask', text: TEXT, options: [NAME, 'No'] }))
       await student.waitForTimeout(SETTLE_MS)
-      for (const [path, page] of open) await look(page, path)
-      await done(instructor.command({ kind: 'end' }))
+      for (const [path, page] of open) await checkPage(page, path)
+      await expectOk(instructor.command({ kind: 'end' }))
       const {
         recordings: [first],
       } = await instructor.first('recordings')
       for (const path of ['/', '/solo', '/lab', `/replay/${first?.id}`, `/report/${first?.id}`, '/styleguide.html'])
-        await look(await visit(path), path.replace(first?.id ?? '-', 'ID'))
-      foiled(
-        seen.filter(text => text.includes('<img src=')).length >= 3,
+        await checkPage(await visit(path), path.replace(first?.id ?? '-', 'ID'))
+      assertBlocked(
+        pageTexts.filter(text => text.includes('<img src=')).length >= 3,
         'the markup was shown nowhere, not even as text',
       )
-      foiled(found.size === 0, `a page tried ${[...found][0]}`)
-      return `${seen.length} pages showed it as text and asked nobody but this server`
+      assertBlocked(foreignRequests.size === 0, `a page tried ${[...foreignRequests][0]}`)
+      return `${pageTexts.length} pages showed it as text and asked nobody but this server`
     } finally {
       await browser.close()
     }

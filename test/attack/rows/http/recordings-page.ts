@@ -1,21 +1,21 @@
 import { launch } from '../../../e2e/browser.ts'
-import { foiled } from '../../attack.ts'
+import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { hostileRecordings } from '../../hostile-recordings.ts'
 
 /** Limits on time and JavaScript heap for one recording. */
-const GIVEN_UP_MS = 300_000
+const TIMEOUT_MS = 300_000
 const HEAP_MB_MAX = 1_500
 
 export const recordingsPage: Attack = {
-  tried: 'the same, opened in the replay page',
-  long: true,
-  browser: true,
-  async run({ victim: { url } }) {
+  description: 'the same, opened in the replay page',
+  isSlow: true,
+  needsBrowser: true,
+  async run({ target: { url } }) {
     const browser = await launch()
     const heapsMb: number[] = []
     try {
-      for (const [what, buffer] of hostileRecordings()) {
+      for (const [description, buffer] of hostileRecordings()) {
         const page = await browser.newPage()
         let crashed = false
         page.on('crash', () => {
@@ -28,14 +28,14 @@ export const recordingsPage: Attack = {
         await page
           .locator('.replay-failure, .replay-digest')
           .first()
-          .waitFor({ timeout: GIVEN_UP_MS })
+          .waitFor({ timeout: TIMEOUT_MS })
           .catch(() => {
-            throw new Error(`${what}: the page ${crashed ? 'crashed' : 'came to no end'}`)
+            throw new Error(`${description}: the page ${crashed ? 'crashed' : 'came to no end'}`)
           })
         const heapMb = await page.evaluate(() =>
           'memory' in performance ? (performance.memory as { usedJSHeapSize: number }).usedJSHeapSize / 1e6 : 0,
         )
-        foiled(heapMb < HEAP_MB_MAX, `${what}: the page took ${heapMb.toFixed(0)} MB`)
+        assertBlocked(heapMb < HEAP_MB_MAX, `${description}: the page took ${heapMb.toFixed(0)} MB`)
         heapsMb.push(heapMb)
         await page.close()
       }

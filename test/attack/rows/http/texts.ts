@@ -1,5 +1,5 @@
-import { joinAt, openAt, done, startRound, until } from '../../../server/harness/classroom.ts'
-import { foiled } from '../../attack.ts'
+import { joinAt, openClassAt, expectOk, startRound, until } from '../../../server/harness/classroom.ts'
+import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
 /**
@@ -9,10 +9,10 @@ import type { Attack } from '../../attack.ts'
 const HOSTILE = /[\p{Cc}\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069]/u
 const INVISIBLE = 'a\u0000\u0007\u001b[31m\u0085\u2028\u202eb\u2066c\r\nd'
 
-export const texts: Attack = {
-  tried: 'control characters and reversed writing in every text field',
-  async run({ victim: { url } }) {
-    const { code, secret } = await openAt(url, `T ${INVISIBLE}`)
+export const controlCharacters: Attack = {
+  description: 'control characters and reversed writing in every text field',
+  async run({ target: { url } }) {
+    const { code, secret } = await openClassAt(url, `T ${INVISIBLE}`)
     const instructor = await joinAt(url, code, { role: 'host', secret })
     const eve = await joinAt(url, code, { role: 'student', name: INVISIBLE })
     const { student } = await eve.first('welcome')
@@ -20,28 +20,28 @@ export const texts: Attack = {
       eve.lobby.title,
       ...[...instructor.lobby.clusters].flatMap(({ seats }) => [...seats].map(({ name }) => name)),
     ]
-    await done(instructor.command({ kind: 'rename', student, name: `R ${INVISIBLE}` }))
+    await expectOk(instructor.command({ kind: 'rename', student, name: `R ${INVISIBLE}` }))
     const renamed = await until('the new name', () =>
       [...instructor.lobby.clusters]
         .flatMap(({ seats }) => [...seats].map(({ name }) => name))
         .find(name => name.startsWith('R')),
     )
     await startRound(instructor, 3)
-    await done(instructor.command({ kind: 'message', student: null, text: INVISIBLE }))
-    await done(instructor.command({ kind: 'ask', text: INVISIBLE, options: [INVISIBLE, `2 ${INVISIBLE}`] }))
-    const { question } = await eve.first('question', one => one.question !== null)
+    await expectOk(instructor.command({ kind: 'message', student: null, text: INVISIBLE }))
+    await expectOk(instructor.command({ kind: 'ask', text: INVISIBLE, options: [INVISIBLE, `2 ${INVISIBLE}`] }))
+    const { question } = await eve.first('question', item => item.question !== null)
     const { text } = await eve.first('notice')
     const plan = await instructor.command({
       kind: 'run-plan',
       cluster: null,
       plan: { format: 'netsplit-plan/1', title: INVISIBLE, scenario: null, seed: null, steps: [] },
     })
-    foiled(!plan.ok, 'a plan may be called so')
-    const shown = [...names, renamed, text, question?.text ?? '', ...(question?.options ?? [])].filter(
-      one => one !== '',
+    assertBlocked(!plan.ok, 'a plan may be called so')
+    const displayedTexts = [...names, renamed, text, question?.text ?? '', ...(question?.options ?? [])].filter(
+      item => item !== '',
     )
-    const bad = shown.filter(one => HOSTILE.test(one))
-    foiled(shown.length >= 7 && bad.length === 0, `students were shown ${JSON.stringify(bad[0])}`)
-    return `${shown.length} texts were cleaned, one was refused`
+    const bad = displayedTexts.filter(item => HOSTILE.test(item))
+    assertBlocked(displayedTexts.length >= 7 && bad.length === 0, `students were shown ${JSON.stringify(bad[0])}`)
+    return `${displayedTexts.length} texts were cleaned, one was refused`
   },
 }

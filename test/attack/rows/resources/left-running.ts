@@ -1,7 +1,7 @@
-import { setTimeout as rest } from 'node:timers/promises'
-import { classOf, done, joinAt, until } from '../../../server/harness/classroom.ts'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { createTestClass, expectOk, joinAt, until } from '../../../server/harness/classroom.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
-import { foiled } from '../../attack.ts'
+import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
 const HEAP_MB = 140
@@ -9,52 +9,52 @@ const CLASSES = 4
 const STUDENTS = 84
 /** Every abandoned round has paused by then. */
 const PAUSED_MS_MAX = 100_000
-const LOOK_EVERY_MS = 5_000
+const CHECK_INTERVAL_MS = 5_000
 /** Most memory that the abandoned rounds may retain. */
 const RETAINED_MB_MAX = 20
 
 export const leftRunning: Attack = {
-  tried: `the longest and fastest rounds are started and left, on a heap of ${HEAP_MB} MB`,
-  long: true,
-  async run({ another }) {
-    const first = await another(undefined, HEAP_MB)
+  description: `the longest and fastest rounds are started and left, on a heap of ${HEAP_MB} MB`,
+  isSlow: true,
+  async run({ startServer }) {
+    const first = await startServer(undefined, HEAP_MB)
     const before = await first.health()
-    const left: CreatedClass[] = []
-    const lesson = await classOf(first.url, 40)
-    await done(lesson.instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
-    await done(lesson.instructor.command({ kind: 'brief' }))
-    await done(lesson.instructor.command({ kind: 'start', chaos: true }))
+    const abandoned: CreatedClass[] = []
+    const lesson = await createTestClass(first.url, 40)
+    await expectOk(lesson.instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
+    await expectOk(lesson.instructor.command({ kind: 'brief' }))
+    await expectOk(lesson.instructor.command({ kind: 'start', chaos: true }))
     for (let n = 0; n < CLASSES; n++) {
-      const { opened, instructor, students } = await classOf(first.url, STUDENTS)
-      await done(
+      const { opened, instructor, students } = await createTestClass(first.url, STUDENTS)
+      await expectOk(
         instructor.command({ kind: 'set-up', scenario: 'quorum-store', level: 'L3', clusterSize: 7, minutes: 10 }),
       )
-      await done(instructor.command({ kind: 'brief' }))
+      await expectOk(instructor.command({ kind: 'brief' }))
       await Promise.all(students.map(page => page.leave()))
-      await done(instructor.command({ kind: 'start', chaos: false }))
+      await expectOk(instructor.command({ kind: 'start', chaos: false }))
       await instructor.leave()
-      left.push(opened)
+      abandoned.push(opened)
     }
     let peakMb = 0
-    for (let ms = 0; ms < PAUSED_MS_MAX; ms += LOOK_EVERY_MS) {
-      await rest(LOOK_EVERY_MS)
+    for (let ms = 0; ms < PAUSED_MS_MAX; ms += CHECK_INTERVAL_MS) {
+      await sleep(CHECK_INTERVAL_MS)
       peakMb = Math.max(peakMb, (await first.health()).heapMb)
     }
     const retainedMb = (await first.health()).heapMb - before.heapMb
-    foiled(retainedMb < RETAINED_MB_MAX, `rounds without anybody kept ${retainedMb.toFixed(0)} MB`)
-    foiled(!lesson.instructor.lobby.paused, 'a lesson of the same network was paused')
+    assertBlocked(retainedMb < RETAINED_MB_MAX, `rounds without anybody kept ${retainedMb.toFixed(0)} MB`)
+    assertBlocked(!lesson.instructor.lobby.paused, 'a lesson of the same network was paused')
     await first.end()
 
-    const second = await another(first.folder, HEAP_MB)
+    const second = await startServer(first.folder, HEAP_MB)
     const instructors = await Promise.all(
-      left.map(({ code, secret }) => joinAt(second.url, code, { role: 'host', secret })),
+      abandoned.map(({ code, secret }) => joinAt(second.url, code, { role: 'host', secret })),
     )
     const teacher = await joinAt(second.url, lesson.opened.code, { role: 'host', secret: lesson.opened.secret })
     await until('each round, or why not', () =>
       instructors.every(({ lobby }) => lobby.readback === 'no-room' || Boolean(lobby.whyPaused)),
     )
     await until('the lesson', () => Boolean(teacher.lobby.whyPaused))
-    await done(teacher.command({ kind: 'resume' }))
+    await expectOk(teacher.command({ kind: 'resume' }))
     const deferredCount = instructors.filter(({ lobby }) => lobby.readback === 'no-room').length
     return `the server held ${peakMb.toFixed(0)} MB at most, and kept ${retainedMb.toFixed(0)} MB for them; a lesson went on, after a restart too, and ${deferredCount} of ${CLASSES} were told to wait`
   },

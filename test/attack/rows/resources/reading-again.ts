@@ -1,14 +1,14 @@
 import { openSqliteStore } from '#server/store/sqlite.ts'
-import { classOf, done, startRound } from '../../../server/harness/classroom.ts'
-import { foiled } from '../../attack.ts'
+import { createTestClass, expectOk, startRound } from '../../../server/harness/classroom.ts'
+import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { Others } from '../../others.ts'
+import { Bystanders } from '../../others.ts'
 
 /** About 12 MB as text. */
 const ENTRIES = 150_000
 const DURATION_MS = 15_000
 /** Limit on the bystanders' p99 latency. */
-const WAITED_MS_MAX = 150
+const P99_MS_MAX = 150
 
 /** Pads a class's first round to the size that half an hour of clicking would produce. */
 async function lengthen(folder: string, code: string): Promise<void> {
@@ -25,19 +25,19 @@ async function lengthen(folder: string, code: string): Promise<void> {
   await store.close()
 }
 
-export const readingAgain: Attack = {
-  tried: 'a recording of 12 MB is asked for again and again, by every way that leads to it',
-  long: true,
-  async run({ another }) {
-    const first = await another()
-    const { opened, instructor } = await classOf(first.url, 1)
+export const repeatedReads: Attack = {
+  description: 'a recording of 12 MB is asked for again and again, by every way that leads to it',
+  isSlow: true,
+  async run({ startServer }) {
+    const first = await startServer()
+    const { opened, instructor } = await createTestClass(first.url, 1)
     await startRound(instructor)
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     const { recordings } = await instructor.first('recordings')
     await first.end()
     await lengthen(first.folder, opened.code)
-    const { url } = await another(first.folder)
-    const others = await Others.join(url)
+    const { url } = await startServer(first.folder)
+    const bystanders = await Bystanders.join(url)
     const endMs = performance.now() + DURATION_MS
     const fetchRepeatedly = async (path: string): Promise<string> => {
       let text = ''
@@ -47,12 +47,12 @@ export const readingAgain: Attack = {
     }
     try {
       const [text = ''] = await Promise.all(['', '', '/about', '/facts', '/shares'].map(fetchRepeatedly))
-      const { p99Ms } = await others.collectStats()
-      foiled(text.split('\n').length > ENTRIES, 'the recording did not come whole')
-      foiled(p99Ms < WAITED_MS_MAX, `another class waited ${p99Ms.toFixed(0)} ms for its answers`)
+      const { p99Ms } = await bystanders.collectStats()
+      assertBlocked(text.split('\n').length > ENTRIES, 'the recording did not come whole')
+      assertBlocked(p99Ms < P99_MS_MAX, `another class waited ${p99Ms.toFixed(0)} ms for its answers`)
       return `it came whole; a class on that server had 99 of 100 answers within ${p99Ms.toFixed(0)} ms`
     } finally {
-      others.leave()
+      bystanders.leave()
     }
   },
 }

@@ -1,19 +1,19 @@
-import { classOf, joinAt, until } from '../../../server/harness/classroom.ts'
-import { foiled } from '../../attack.ts'
+import { createTestClass, joinAt, until } from '../../../server/harness/classroom.ts'
+import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
 /** The plain name, three variants with invisible combining marks, and three with homoglyphs. */
 const ADAS = ['Ada', 'Ada\u034f', 'A\ufe0fda', 'Ad\u17b4a', '\u0410da', '\u0391da', 'Ad\u0430']
 
 export const lookAlikes: Attack = {
-  tried: 'seven students are all called Ada to the eye',
-  async run({ victim: { url } }) {
-    const { instructor, opened } = await classOf(url, 0)
+  description: 'seven students are all called Ada to the eye',
+  async run({ target: { url } }) {
+    const { instructor, opened } = await createTestClass(url, 0)
     for (const name of ADAS) await joinAt(url, opened.code, { role: 'student', name })
     await until('all of them', () => instructor.lobby.here === ADAS.length)
     const names = [...instructor.lobby.clusters].flatMap(({ seats }) => [...seats].map(({ name }) => name)).join()
-    foiled(!/\p{M}/u.test(names), 'marks that nobody sees stand in the list')
-    foiled(new Set(names.match(/\d/g)).size === ADAS.length - 1, `the list reads ${names}`)
+    assertBlocked(!/\p{M}/u.test(names), 'marks that nobody sees stand in the list')
+    assertBlocked(new Set(names.match(/\d/g)).size === ADAS.length - 1, `the list reads ${names}`)
     return 'unseen marks went, and all but the first have a number'
   },
 }

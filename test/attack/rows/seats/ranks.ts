@@ -1,7 +1,7 @@
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
-import { done, joinAt, openAt, startRound } from '../../../server/harness/classroom.ts'
-import { foiled } from '../../attack.ts'
+import { expectOk, joinAt, openClassAt, startRound } from '../../../server/harness/classroom.ts'
+import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
 const runPlan: InstructorCommand = {
@@ -10,20 +10,20 @@ const runPlan: InstructorCommand = {
   plan: { format: PLAN_FORMAT, title: 'Later', scenario: null, seed: null, steps: [{ do: 'halt', atMs: 200_000 }] },
 }
 
-export const ranks: Attack = {
-  tried: "a co-instructor's page takes the name of the host's, and the numbers of its commands",
-  async run({ victim: { url } }) {
+export const coInstructor: Attack = {
+  description: "a co-instructor's page takes the name of the host's, and the numbers of its commands",
+  async run({ target: { url } }) {
     for (const named of [{}, { device: 'desk' }]) {
-      const { code, secret } = await openAt(url)
+      const { code, secret } = await openClassAt(url)
       const instructor = await joinAt(url, code, { role: 'host', secret, ...named })
       const { links } = await instructor.first('hostWelcome')
       const co = await joinAt(url, code, { role: 'host', secret: links?.coInstructor ?? '', ...named })
-      foiled((await co.first('hosts')).pages === 2, "the host's page was put out")
+      assertBlocked((await co.first('hosts')).pages === 2, "the host's page was put out")
       await startRound(instructor, 3)
-      for (const page of [co, instructor]) await done(page.command(runPlan, 100))
+      for (const page of [co, instructor]) await expectOk(page.command(runPlan, 100))
       const { plans } = await instructor.first('plans', message => message.plans.length === 2)
-      foiled(plans[0]?.name !== plans[1]?.name, 'the plans of both have one name')
-      await done(instructor.command({ kind: 'end' }))
+      assertBlocked(plans[0]?.name !== plans[1]?.name, 'the plans of both have one name')
+      await expectOk(instructor.command({ kind: 'end' }))
     }
     return 'both pages stayed, and the commands of each were done'
   },

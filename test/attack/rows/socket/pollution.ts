@@ -1,7 +1,7 @@
-import { classOf, done, startRound } from '../../../server/harness/classroom.ts'
-import { foiled } from '../../attack.ts'
+import { createTestClass, expectOk, startRound } from '../../../server/harness/classroom.ts'
+import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { RawLine } from '../../raw-line.ts'
+import { RawSocket } from '../../raw-line.ts'
 
 /** Builds an object with an own `__proto__` key. That needs `JSON.parse`: an object literal would set the prototype. */
 const evil = (more: string): unknown =>
@@ -9,14 +9,14 @@ const evil = (more: string): unknown =>
 const KEYS = ['__proto__', 'constructor', 'prototype', 'toString', 'hasOwnProperty', '__defineGetter__']
 
 export const pollution: Attack = {
-  tried: 'names that reach into every object: __proto__, constructor, ...',
-  async run({ victim }) {
-    const { url } = victim
+  description: 'names that reach into every object: __proto__, constructor, ...',
+  async run({ target }) {
+    const { url } = target
     const {
       opened: { code, secret },
       instructor,
       students: [ada],
-    } = await classOf(url, 1)
+    } = await createTestClass(url, 1)
     await startRound(instructor, 3)
     const post = async (path: string, body: unknown): Promise<number> =>
       (
@@ -26,19 +26,19 @@ export const pollution: Attack = {
           body: JSON.stringify(body),
         })
       ).status
-    foiled((await post('/api/classes', evil(',"title":"x"'))) === 400, 'a class was opened with one')
-    foiled(
+    assertBlocked((await post('/api/classes', evil(',"title":"x"'))) === 400, 'a class was opened with one')
+    assertBlocked(
       (await post(`/matchmake/joinById/${code}`, evil(',"role":"student","name":"x"'))) === 400,
       'a student joined with one',
     )
     for (const key of KEYS)
-      foiled(
+      assertBlocked(
         [400, 404].includes(await post(`/matchmake/${key}/${key}`, {})) &&
           (await fetch(`${url}/api/recordings/${key}`)).status === 404,
         `${key} is a name of something`,
       )
-    const line = await RawLine.join(url, code, { role: 'host', secret, device: 'evil' })
-    const tries = [
+    const socket = await RawSocket.join(url, code, { role: 'host', secret, device: 'evil' })
+    const commands = [
       { kind: 'fault', cluster: null, type: 'loss', params: evil(''), durationMs: 1_000 },
       { kind: 'fault', cluster: null, type: '__proto__', params: {}, durationMs: 1_000 },
       { kind: 'set-up', mission: '__proto__', level: 'L0', clusterSize: 3 },
@@ -57,18 +57,18 @@ export const pollution: Attack = {
       },
       evil(',"kind":"pause"'),
     ]
-    for (const [index, command] of tries.entries()) line.send('command', { seq: index + 1, command })
-    for (const key of KEYS) line.send(key, evil(''))
-    const eve = await RawLine.join(url, code, { role: 'student', name: 'Eve' })
+    for (const [index, command] of commands.entries()) socket.send('command', { seq: index + 1, command })
+    for (const key of KEYS) socket.send(key, evil(''))
+    const eve = await RawSocket.join(url, code, { role: 'student', name: 'Eve' })
     for (const [index, key] of KEYS.entries())
       eve.send('act', { seq: index + 1, action: { kind: key, [key]: evil('') } })
     eve.send('act', { seq: 99, action: evil(',"kind":"set-timeout","timeoutMs":33000') })
-    await done(ada!.act({ kind: 'set-timeout', timeoutMs: 33_000 }))
-    const { polluted } = await victim.health()
-    foiled(polluted.length === 0, `every object of the server now has ${polluted.join(', ')}`)
-    foiled(line.count('ack') + eve.count('ack') === 0, 'one of them was done')
-    line.end()
+    await expectOk(ada!.act({ kind: 'set-timeout', timeoutMs: 33_000 }))
+    const { polluted } = await target.health()
+    assertBlocked(polluted.length === 0, `every object of the server now has ${polluted.join(', ')}`)
+    assertBlocked(socket.count('ack') + eve.count('ack') === 0, 'one of them was done')
+    socket.end()
     eve.end()
-    return `${tries.length + 2 * KEYS.length + 3} messages were refused; no object has anything new`
+    return `${commands.length + 2 * KEYS.length + 3} messages were refused; no object has anything new`
   },
 }

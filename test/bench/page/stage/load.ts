@@ -15,13 +15,13 @@ const PACKET_COUNT = 60
 const flightMs = 1_500
 const families = ['beat', 'ask', 'answer', 'order'] as const
 
-const nodes: StageNode[] = ids.map((id, at) => ({
+const nodes: StageNode[] = ids.map((id, index) => ({
   id,
-  shape: at % 3 === 1 ? 'square' : 'circle',
-  own: viewport === 'student' && at === 0,
+  shape: index % 3 === 1 ? 'square' : 'circle',
+  own: viewport === 'student' && index === 0,
   selected: false,
-  fill: at === 2 ? 'full' : 'empty',
-  isLeader: at === 2,
+  fill: index === 2 ? 'full' : 'empty',
+  isLeader: index === 2,
   badge: 'T3',
   state: 'ok',
   ring: { fraction: 0.6 },
@@ -33,10 +33,10 @@ const nodes: StageNode[] = ids.map((id, at) => ({
 function packetAt(n: number, nowMs: number): StagePacket {
   const from = viewport === 'student' ? (n % 2 === 0 ? 0 : 1 + (n % 6)) : n % 7
   const to = viewport === 'student' ? (n % 2 === 0 ? 1 + (n % 6) : 0) : (n + 1 + (n % 5)) % 7
-  const turn = Math.floor((nowMs + n * 211) / flightMs)
-  const departMs = turn * flightMs - n * 211
+  const lap = Math.floor((nowMs + n * 211) / flightMs)
+  const departMs = lap * flightMs - n * 211
   return {
-    key: `${n} ${turn}`,
+    key: `${n} ${lap}`,
     from: ids[from] ?? '',
     to: ids[to === from ? (to + 1) % 7 : to] ?? '',
     family: families[n % 4] ?? 'beat',
@@ -51,15 +51,15 @@ function packetAt(n: number, nowMs: number): StagePacket {
 function scene(): StageScene {
   const nowMs = performance.now()
   // Animate the timeout rings as in a real round, so that more than the packets changes between frames.
-  const burning = nodes.map((node, at) => ({
+  const animatedNodes = nodes.map((node, index) => ({
     ...node,
-    ring: { fraction: 1 - ((nowMs / 4_000 + at / 7) % 1) },
-    freshness: 1 - ((nowMs / 8_000 + at / 7) % 1),
+    ring: { fraction: 1 - ((nowMs / 4_000 + index / 7) % 1) },
+    freshness: 1 - ((nowMs / 8_000 + index / 7) % 1),
   }))
   return {
     viewport,
     nowMs,
-    nodes: burning,
+    nodes: animatedNodes,
     packets: Array.from({ length: PACKET_COUNT }, (_, n) => packetAt(n, nowMs)),
     partitions: [],
   }

@@ -7,11 +7,11 @@ import type { IdleSeat } from '#shared/wire/messages.ts'
 const election = scenarios['election']!
 
 /** Returns a cluster with these leaders since `sinceMs`, and violations at the given times. */
-function clusterOf(
+function fakeCluster(
   cluster: number,
   leaders: string[],
   sinceMs: number,
-  broken: readonly number[] = [],
+  violationTimesMs: readonly number[] = [],
 ): ObservedCluster {
   return {
     cluster,
@@ -21,13 +21,15 @@ function clusterOf(
     ended: false,
     leaders: () => leaders,
     leadersSinceMs: sinceMs,
-    observer: { violations: broken.map(atMs => ({ atMs, severity: 'severe', invariant: 'one-vote', values: {} })) },
+    observer: {
+      violations: violationTimesMs.map(atMs => ({ atMs, severity: 'severe', invariant: 'one-vote', values: {} })),
+    },
   } as unknown as ObservedCluster
 }
-const idleAt = (cluster: number, seat: number, forMs: number): IdleSeat => ({
+const idleAt = (cluster: number, seat: number, idleMs: number): IdleSeat => ({
   cluster,
   seat,
-  idleMs: forMs,
+  idleMs,
   letters: 1,
   requests: 0,
   rule: 'grant',
@@ -39,12 +41,12 @@ const kinds = (clusters: readonly ObservedCluster[], idle: readonly IdleSeat[], 
 describe('findAttentionItems', () => {
   test('ranks no leader, then idle students, then several leaders, then violations', () => {
     const clusters = [
-      clusterOf(0, ['A'], 0, [95_000]),
-      clusterOf(1, ['A', 'B'], 80_000),
-      clusterOf(2, ['A'], 0),
-      clusterOf(3, [], 50_000),
-      clusterOf(4, [], 40_000),
-      clusterOf(5, ['A'], 0),
+      fakeCluster(0, ['A'], 0, [95_000]),
+      fakeCluster(1, ['A', 'B'], 80_000),
+      fakeCluster(2, ['A'], 0),
+      fakeCluster(3, [], 50_000),
+      fakeCluster(4, [], 40_000),
+      fakeCluster(5, ['A'], 0),
     ]
     expect(kinds(clusters, [idleAt(2, 0, 10_000), idleAt(2, 1, 10_000)], 100_000)).toEqual([
       '4 stuck',
@@ -56,7 +58,7 @@ describe('findAttentionItems', () => {
   })
 
   test("reports no leader after 10 s with idle students, otherwise after the mission's deadline", () => {
-    const clusters = [clusterOf(0, [], 60_000)]
+    const clusters = [fakeCluster(0, [], 60_000)]
     expect(kinds(clusters, [], 99_000)).toEqual([])
     expect(kinds(clusters, [], 101_000)).toEqual(['0 stuck'])
     expect(kinds(clusters, [idleAt(0, 1, 10_000)], 69_000)).toEqual([])
@@ -64,30 +66,30 @@ describe('findAttentionItems', () => {
   })
 
   test('reports a single idle student only after 30 s', () => {
-    const clusters = [clusterOf(0, ['A'], 0)]
+    const clusters = [fakeCluster(0, ['A'], 0)]
     expect(kinds(clusters, [idleAt(0, 1, 25_000)], 100_000)).toEqual([])
     expect(kinds(clusters, [idleAt(0, 1, 30_000)], 100_000)).toEqual(['0 idle'])
   })
 
   test('reports a violation for 30 s and ignores ended clusters', () => {
-    expect(kinds([clusterOf(0, ['A'], 0, [70_001])], [], 100_000)).toEqual(['0 breach'])
-    expect(kinds([clusterOf(0, ['A'], 0, [70_000])], [], 100_000)).toEqual([])
-    expect(kinds([{ ...clusterOf(0, [], 0), ended: true }], [], 100_000)).toEqual([])
+    expect(kinds([fakeCluster(0, ['A'], 0, [70_001])], [], 100_000)).toEqual(['0 breach'])
+    expect(kinds([fakeCluster(0, ['A'], 0, [70_000])], [], 100_000)).toEqual([])
+    expect(kinds([{ ...fakeCluster(0, [], 0), ended: true }], [], 100_000)).toEqual([])
   })
 })
 
 test('ranks students covered by bots last', () => {
-  const stoodIn = [0, 1].map(seat => ({ ...idleAt(0, seat, 200_000), hasStandIn: true }))
-  expect(kinds([clusterOf(0, ['A', 'B'], 0)], stoodIn, 100_000)).toEqual(['0 leaders'])
-  expect(kinds([clusterOf(0, ['A'], 0), clusterOf(1, ['A'], 0, [95_000])], stoodIn, 100_000)).toEqual([
+  const botCoveredSeats = [0, 1].map(seat => ({ ...idleAt(0, seat, 200_000), hasStandIn: true }))
+  expect(kinds([fakeCluster(0, ['A', 'B'], 0)], botCoveredSeats, 100_000)).toEqual(['0 leaders'])
+  expect(kinds([fakeCluster(0, ['A'], 0), fakeCluster(1, ['A'], 0, [95_000])], botCoveredSeats, 100_000)).toEqual([
     '1 breach',
     '0 stood-in',
   ])
-  expect(kinds([clusterOf(0, ['A'], 0)], stoodIn.slice(1), 100_000)).toEqual([])
+  expect(kinds([fakeCluster(0, ['A'], 0)], botCoveredSeats.slice(1), 100_000)).toEqual([])
 })
 
 test('reports two absent students but not one', () => {
-  const clusters = [clusterOf(0, ['A'], 0), clusterOf(1, ['A'], 0)]
+  const clusters = [fakeCluster(0, ['A'], 0), fakeCluster(1, ['A'], 0)]
   expect(findAttentionItems(election, 'L2', clusters, [], () => 100_000, [1, 2])).toMatchObject([
     { cluster: 1, kind: 'away' },
   ])

@@ -15,7 +15,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 
 /** A variant of the mission that allows clock faults. */
-const bendable: Mission = { ...(scenarios['election'] as Mission), bentClocks: true }
+const skewableMission: Mission = { ...(scenarios['election'] as Mission), bentClocks: true }
 const nodes = ['A', 'B', 'C', 'D', 'E']
 const bump = {
   do: 'fault',
@@ -24,16 +24,16 @@ const bump = {
   params: { nodes: ['B'], byMs: -4_000 },
   durationMs: 10_000,
 } as const
-const open: InstructorModel[] = []
+const openModels: InstructorModel[] = []
 afterEach(() => {
-  for (const one of open.splice(0)) one.close()
+  for (const item of openModels.splice(0)) item.close()
   targetsAllClusters.value = false
 })
 
-function bent(): InstructorModel['clusters'][number] {
+function createSkewedCluster(): InstructorModel['clusters'][number] {
   const facts: Fact[] = []
   const { settings } = playRound(
-    bendable,
+    skewableMission,
     {
       seed: 3,
       nodes: 5,
@@ -43,9 +43,9 @@ function bent(): InstructorModel['clusters'][number] {
     },
     fact => facts.push(fact),
   )
-  const made = createInstructorModel(bendable, 'L2')
-  open.push(made)
-  made.applySnapshot(
+  const model = createInstructorModel(skewableMission, 'L2')
+  openModels.push(model)
+  model.applySnapshot(
     {
       round: 1,
       clusters: [
@@ -66,24 +66,24 @@ function bent(): InstructorModel['clusters'][number] {
     },
     0,
   )
-  const [cluster] = made.clusters
+  const [cluster] = model.clusters
   if (cluster === undefined) throw new Error('no cluster')
   return cluster
 }
 
 const isNode = (value: ComponentChildren): value is VNode<{ children?: ComponentChildren; onClick?: () => void }> =>
   typeof value === 'object' && value !== null && 'props' in value
-const within = (value: ComponentChildren): ComponentChildren[] => [
+const descendants = (value: ComponentChildren): ComponentChildren[] => [
   value,
-  ...(isNode(value) ? toChildArray(value.props.children).flatMap(within) : []),
+  ...(isNode(value) ? toChildArray(value.props.children).flatMap(descendants) : []),
 ]
 const textOf = (value: ComponentChildren): string =>
-  within(value)
-    .filter(one => typeof one === 'string')
+  descendants(value)
+    .filter(item => typeof item === 'string')
     .join(' ')
 
 test('lists clocks that remain skewed after a fault ends, and resets them with one button', () => {
-  const cluster = bent()
+  const cluster = createSkewedCluster()
   const sent: InstructorCommand[] = []
   const session = {
     command: (command: InstructorCommand) => {
@@ -91,14 +91,14 @@ test('lists clocks that remain skewed after a fault ends, and resets them with o
       return Promise.resolve(true)
     },
   }
-  const at = (atMs: number) => SkewedClocksNotice({ session, cluster, atMs })
-  expect([at(4_000), at(9_000)]).toEqual([null, null])
-  const shown = at(20_000)
-  expect(textOf(shown)).toBe('Clocks are still bent: B −4.0 s Set clocks right')
+  const renderAt = (atMs: number) => SkewedClocksNotice({ session, cluster, atMs })
+  expect([renderAt(4_000), renderAt(9_000)]).toEqual([null, null])
+  const notice = renderAt(20_000)
+  expect(textOf(notice)).toBe('Clocks are still bent: B −4.0 s Set clocks right')
   const press = (): void =>
-    within(shown)
+    descendants(notice)
       .filter(isNode)
-      .find(one => one.type === Button)
+      .find(item => item.type === Button)
       ?.props.onClick?.()
   press()
   targetsAllClusters.value = true

@@ -30,9 +30,9 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 const election = scenarios['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
 const badge: Badge = { fill: 'empty', isLeader: false, tab: 'T0', summary: 'follows' }
-const leads: Badge = { fill: 'full', isLeader: true, tab: 'T2', summary: 'leads term 2' }
+const leaderBadge: Badge = { fill: 'full', isLeader: true, tab: 'T2', summary: 'leads term 2' }
 
-function round(seed: number, rules = 'good'): Fact[] {
+function simulate(seed: number, rules = 'good'): Fact[] {
   const facts: Fact[] = []
   playRound(election, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'default' }, fact => facts.push(fact))
   return facts
@@ -54,21 +54,21 @@ const snapshot = (facts: Fact[], clusters = 1) => ({
   })),
 })
 const open: InstructorModel[] = []
-function opened(facts: Fact[] = [], clusters = 1): InstructorModel {
-  const made = createInstructorModel(election, 'L2')
-  open.push(made)
-  made.applySnapshot(snapshot(facts, clusters), 0)
-  return made
+function openModel(facts: Fact[] = [], clusters = 1): InstructorModel {
+  const model = createInstructorModel(election, 'L2')
+  open.push(model)
+  model.applySnapshot(snapshot(facts, clusters), 0)
+  return model
 }
 afterEach(() => {
-  for (const one of open.splice(0)) one.close()
+  for (const item of open.splice(0)) item.close()
   vi.useRealTimers()
 })
 
 /** Returns the facts of the first seed for which the misconception causes a violation. */
-function brokenRound(): Fact[] {
+function roundWithViolation(): Fact[] {
   for (let seed = 1; seed < 60; seed++) {
-    const facts = round(seed, 'eager')
+    const facts = simulate(seed, 'eager')
     if (facts.some(fact => fact.kind === 'breached')) return facts
   }
   throw new Error('no seed below 60 breaks a claim')
@@ -76,12 +76,15 @@ function brokenRound(): Fact[] {
 
 describe('InstructorModel', () => {
   test('gives the same state for one snapshot and for incremental facts', () => {
-    const facts = brokenRound()
-    const whole = opened(facts)
-    const pieces = opened()
-    for (let at = 0; at < facts.length; at += 7) {
+    const facts = roundWithViolation()
+    const whole = openModel(facts)
+    const pieces = openModel()
+    for (let offset = 0; offset < facts.length; offset += 7) {
       expect(
-        pieces.applyFacts({ cluster: 0, nowMs: facts[at]?.atMs ?? 0, facts: facts.slice(at, at + 7), badges: {} }, 0),
+        pieces.applyFacts(
+          { cluster: 0, nowMs: facts[offset]?.atMs ?? 0, facts: facts.slice(offset, offset + 7), badges: {} },
+          0,
+        ),
       ).toBe('taken')
     }
     expect(pieces.clusters[0]?.score()).toEqual(whole.clusters[0]?.score())
@@ -91,31 +94,36 @@ describe('InstructorModel', () => {
   })
 
   test('detects a gap without changing state, and ignores duplicate facts', () => {
-    const facts = round(1)
-    const made = opened(facts.slice(0, 50))
-    const before = made.clusters[0]?.score()
-    expect(made.applyFacts({ cluster: 0, nowMs: 0, facts: facts.slice(51, 60), badges: {} }, 0)).toBe('gap')
+    const facts = simulate(1)
+    const model = openModel(facts.slice(0, 50))
+    const before = model.clusters[0]?.score()
+    expect(model.applyFacts({ cluster: 0, nowMs: 0, facts: facts.slice(51, 60), badges: {} }, 0)).toBe('gap')
     expect(
-      made.applyFacts({ cluster: 0, nowMs: 0, facts: [...facts.slice(50, 55), ...facts.slice(56, 60)], badges: {} }, 0),
+      model.applyFacts(
+        { cluster: 0, nowMs: 0, facts: [...facts.slice(50, 55), ...facts.slice(56, 60)], badges: {} },
+        0,
+      ),
     ).toBe('gap')
-    expect(made.clusters[0]?.score()).toEqual(before)
-    expect(made.applyFacts({ cluster: 0, nowMs: 0, facts: facts.slice(40, 60), badges: {} }, 0)).toBe('taken')
-    expect(made.applyFacts({ cluster: 0, nowMs: 0, facts: facts.slice(60), badges: {} }, 0)).toBe('taken')
-    expect(made.clusters[0]?.score()).toEqual(opened(facts).clusters[0]?.score())
-    expect(made.applyFacts({ cluster: 7, nowMs: 0, facts: [], badges: {} }, 0)).toBe('gap')
+    expect(model.clusters[0]?.score()).toEqual(before)
+    expect(model.applyFacts({ cluster: 0, nowMs: 0, facts: facts.slice(40, 60), badges: {} }, 0)).toBe('taken')
+    expect(model.applyFacts({ cluster: 0, nowMs: 0, facts: facts.slice(60), badges: {} }, 0)).toBe('taken')
+    expect(model.clusters[0]?.score()).toEqual(openModel(facts).clusters[0]?.score())
+    expect(model.applyFacts({ cluster: 7, nowMs: 0, facts: [], badges: {} }, 0)).toBe('gap')
   })
 
   test('updates the invariant status and the feed on a violation', () => {
-    const facts = brokenRound()
-    const made = opened(facts)
+    const facts = roundWithViolation()
+    const model = openModel(facts)
     const violation = facts.find(fact => fact.kind === 'breached')
     if (violation?.kind !== 'breached') throw new Error('no breach')
-    const lamp = made.clusters[0]?.invariantStatuses(300_000).find(one => one.invariant === violation.claim)
-    expect(lamp?.status).toEqual({
+    const invariantStatus = model.clusters[0]
+      ?.invariantStatuses(300_000)
+      .find(item => item.invariant === violation.claim)
+    expect(invariantStatus?.status).toEqual({
       state: 'broken',
-      times: facts.filter(one => one.kind === 'breached' && one.claim === violation.claim).length,
+      times: facts.filter(item => item.kind === 'breached' && item.claim === violation.claim).length,
     })
-    expect(made.feed(50).at(-1)).toMatchObject({
+    expect(model.feed(50).at(-1)).toMatchObject({
       invariant: violation.claim,
       clusterName: 'Cluster 0',
       sentence: election.invariants[violation.claim]?.sentence(violation.values),
@@ -123,83 +131,86 @@ describe('InstructorModel', () => {
   })
 
   test('shows invariant status and safety only once they are exercised', () => {
-    const actual = (facts: Fact[]): { lamps: { [invariant: string]: string }; safety: string } => {
-      const cluster = opened(facts).clusters[0]!
+    const actual = (facts: Fact[]): { invariantStatuses: { [invariant: string]: string }; safety: string } => {
+      const cluster = openModel(facts).clusters[0]!
       return {
-        lamps: Object.fromEntries(
-          cluster.invariantStatuses(60_000).map(one => [one.invariant, formatInvariantStatus(one.status, 60_000)]),
+        invariantStatuses: Object.fromEntries(
+          cluster.invariantStatuses(60_000).map(item => [item.invariant, formatInvariantStatus(item.status, 60_000)]),
         ),
         safety: formatSafety(cluster.score().safety),
       }
     }
     expect(actual([])).toMatchObject({
-      lamps: { 'one-vote': 'not tried', 'quorum-to-lead': 'not tried', 'leader-returns': 'due in 3:00' },
+      invariantStatuses: { 'one-vote': 'not tried', 'quorum-to-lead': 'not tried', 'leader-returns': 'due in 3:00' },
       safety: 'not tried',
     })
     const ended: Fact = { n: 0, atMs: 5, kind: 'ended', node: null, before: [], because: [] }
-    expect(actual([ended])).toMatchObject({ lamps: { 'leader-returns': 'not due yet' }, safety: 'not tried' })
-    expect(actual(round(1))).toMatchObject({
-      lamps: { 'quorum-to-lead': expect.stringMatching(/^kept (once|twice|\d+ times)$/) as string },
+    expect(actual([ended])).toMatchObject({
+      invariantStatuses: { 'leader-returns': 'not due yet' },
+      safety: 'not tried',
+    })
+    expect(actual(simulate(1))).toMatchObject({
+      invariantStatuses: { 'quorum-to-lead': expect.stringMatching(/^kept (once|twice|\d+ times)$/) as string },
       safety: '100',
     })
   })
 
   test('batches facts into one refresh within 100 ms', () => {
     vi.useFakeTimers()
-    const made = opened()
-    const facts = round(1)
+    const model = openModel()
+    const facts = simulate(1)
     vi.advanceTimersByTime(PANEL_REFRESH_MS)
-    const before = made.version.value
-    for (const fact of facts.slice(0, 40)) made.applyFacts({ cluster: 0, nowMs: 0, facts: [fact], badges: {} }, 0)
-    expect(made.version.value).toBe(before)
+    const before = model.version.value
+    for (const fact of facts.slice(0, 40)) model.applyFacts({ cluster: 0, nowMs: 0, facts: [fact], badges: {} }, 0)
+    expect(model.version.value).toBe(before)
     vi.advanceTimersByTime(PANEL_REFRESH_MS)
-    expect(made.version.value).toBe(before + 1)
+    expect(model.version.value).toBe(before + 1)
   })
 
   test('derives the leader from facts, not from badges', () => {
-    const made = opened()
-    const beats: Fact[] = []
+    const model = openModel()
+    const heartbeats: Fact[] = []
     const actual: (readonly string[] | undefined)[] = []
-    const due: (string | null)[][] = []
-    for (const fact of round(3)) {
-      made.applyFacts({ cluster: 0, nowMs: fact.atMs, facts: [fact], badges: { B: leads } }, 0)
-      if (fact.kind === 'sent' && fact.body.kind === 'beat') beats.push(fact)
+    const expected: (string | null)[][] = []
+    for (const fact of simulate(3)) {
+      model.applyFacts({ cluster: 0, nowMs: fact.atMs, facts: [fact], badges: { B: leaderBadge } }, 0)
+      if (fact.kind === 'sent' && fact.body.kind === 'beat') heartbeats.push(fact)
       // There is a single leader until the mission's plan partitions it at 60 s.
       if (fact.atMs >= 60_000) continue
-      actual.push(made.clusters[0]?.leaders())
-      due.push(beats.slice(0, 1).map(({ node }) => node))
+      actual.push(model.clusters[0]?.leaders())
+      expected.push(heartbeats.slice(0, 1).map(({ node }) => node))
     }
-    expect(actual).toEqual(due)
-    expect(new Set(beats.map(({ node }) => node)).size).toBeGreaterThan(1)
-    expect(made.clusters[0]?.leaders()[0]).toBe(beats.at(-1)?.node)
+    expect(actual).toEqual(expected)
+    expect(new Set(heartbeats.map(({ node }) => node)).size).toBeGreaterThan(1)
+    expect(model.clusters[0]?.leaders()[0]).toBe(heartbeats.at(-1)?.node)
   })
 
   test('replaces the badge array only when a badge changes', () => {
-    const made = opened()
-    const first = made.clusters[0]?.badges
-    made.applyFacts({ cluster: 0, nowMs: 1, facts: [], badges: {} }, 0)
-    expect(made.clusters[0]?.badges).toBe(first)
-    made.applyFacts({ cluster: 0, nowMs: 1, facts: [], badges: { D: leads } }, 0)
-    expect(made.clusters[0]?.badges.map(one => one.isLeader)).toEqual([false, false, false, true, false])
+    const model = openModel()
+    const first = model.clusters[0]?.badges
+    model.applyFacts({ cluster: 0, nowMs: 1, facts: [], badges: {} }, 0)
+    expect(model.clusters[0]?.badges).toBe(first)
+    model.applyFacts({ cluster: 0, nowMs: 1, facts: [], badges: { D: leaderBadge } }, 0)
+    expect(model.clusters[0]?.badges.map(item => item.isLeader)).toEqual([false, false, false, true, false])
   })
 
   test('stores the latest plans per cluster', () => {
-    const made = opened([], 2)
+    const model = openModel([], 2)
     const plan = { name: 'p7', fromMs: 5_000, steps: [{ do: 'halt', atMs: 1 }], seed: null } as const
-    made.plans({ cluster: 1, plans: [plan] })
-    expect(made.clusters.map(({ plans }) => plans)).toEqual([[], [plan]])
-    made.plans({ cluster: 1, plans: [] })
-    expect(made.clusters.map(({ plans }) => plans)).toEqual([[], []])
+    model.plans({ cluster: 1, plans: [plan] })
+    expect(model.clusters.map(({ plans }) => plans)).toEqual([[], [plan]])
+    model.plans({ cluster: 1, plans: [] })
+    expect(model.clusters.map(({ plans }) => plans)).toEqual([[], []])
   })
 
   test('stores the latest bookmarks per cluster', () => {
-    const made = opened([], 2)
-    made.bookmarks({ cluster: 1, marks: [4_000, 9_000] })
-    expect(made.clusters.map(({ bookmarks: marks }) => marks)).toEqual([[], [4_000, 9_000]])
+    const model = openModel([], 2)
+    model.bookmarks({ cluster: 1, marks: [4_000, 9_000] })
+    expect(model.clusters.map(({ bookmarks }) => bookmarks)).toEqual([[], [4_000, 9_000]])
   })
 
   test('returns the feed newest first and within the limit', () => {
-    const feed = opened(brokenRound(), 3).feed(4)
+    const feed = openModel(roundWithViolation(), 3).feed(4)
     expect(feed.length).toBeLessThanOrEqual(4)
     expect(feed.map(item => item.atMs)).toEqual(feed.map(item => item.atMs).toSorted((a, b) => b - a))
   })
@@ -248,7 +259,7 @@ describe('ClusterClock', () => {
 
 describe('fault form', () => {
   const all = Object.entries(faultRegistry)
-  const named = (type: string): Fault => {
+  const faultOf = (type: string): Fault => {
     const fault = faultRegistry[type]
     if (fault === undefined) throw new Error(`no fault ${type}`)
     return fault
@@ -262,10 +273,10 @@ describe('fault form', () => {
     (_type, fault: Fault) => {
       for (const size of sizes(fault))
         for (const leader of ['A', 'C'])
-          for (let drawn = 0; drawn < 20; drawn++) {
+          for (let seed = 0; seed < 20; seed++) {
             const nodes = 'ABCDEFG'.slice(0, size).split('')
             for (const values of [defaultFormValues(fault), ...fault.presets.map(preset => preset.params)]) {
-              const params = resolveFormValues(fault, values, createTargetContext(nodes, leader, drawn))
+              const params = resolveFormValues(fault, values, createTargetContext(nodes, leader, seed))
               expect(validateFaultParams(fault, params, nodes)).toBeNull()
               expect(previewFault(fault, params, nodes, open).refusal).toBeNull()
             }
@@ -281,33 +292,37 @@ describe('fault form', () => {
     expect(allowedDurations(fault)).toContain(fault.defaultDurationMs)
   })
   test('resolves a random selector the same for one seed and differently for others', () => {
-    const chosen = (drawn: number, cluster = 0) =>
+    const chosen = (seed: number, cluster = 0) =>
       JSON.stringify(
-        resolveFormValues(named('crash'), { nodes: ['any'] }, createTargetContext(ids, 'A', drawn, cluster)),
+        resolveFormValues(faultOf('crash'), { nodes: ['any'] }, createTargetContext(ids, 'A', seed, cluster)),
       )
     expect(chosen(1)).toBe(chosen(1))
-    expect(new Set(Array.from({ length: 40 }, (_, drawn) => chosen(drawn))).size).toBe(5)
+    expect(new Set(Array.from({ length: 40 }, (_, seed) => chosen(seed))).size).toBe(5)
     expect(new Set(Array.from({ length: 40 }, (_, cluster) => chosen(1, cluster))).size).toBe(5)
   })
   test('offers a valid node menu entry for every fault that targets nodes', () => {
     const choices = nodeFaultOptions(faultRegistry, 'C', ids)
-    expect(new Set(choices.map(one => one.type))).toEqual(
+    expect(new Set(choices.map(item => item.type))).toEqual(
       new Set(all.map(([type]) => type).filter(type => type !== 'ring')),
     )
-    expect(choices.filter(choice => validateFaultParams(named(choice.type), choice.params, ids) !== null)).toEqual([])
-    expect(choices.find(one => one.key === 'one-way from')?.params).toEqual({ from: ['C'], to: ['A', 'B', 'D', 'E'] })
-    expect(choices.find(one => one.key === 'one-way to')?.params).toEqual({ from: ['A', 'B', 'D', 'E'], to: ['C'] })
-    expect(choices.find(one => one.type === 'bridge')?.params).toMatchObject({ bridge: 'C' })
+    expect(choices.filter(choice => validateFaultParams(faultOf(choice.type), choice.params, ids) !== null)).toEqual([])
+    expect(choices.find(item => item.key === 'one-way from')?.params).toEqual({ from: ['C'], to: ['A', 'B', 'D', 'E'] })
+    expect(choices.find(item => item.key === 'one-way to')?.params).toEqual({ from: ['A', 'B', 'D', 'E'], to: ['C'] })
+    expect(choices.find(item => item.type === 'bridge')?.params).toMatchObject({ bridge: 'C' })
   })
   test('drops duplicate nodes and nodes that the cluster lacks', () => {
     expect(
-      resolveFormValues(named('crash'), { nodes: ['leader', 'B', 'F'] }, createTargetContext(['A', 'B', 'C'], 'B', 0)),
+      resolveFormValues(
+        faultOf('crash'),
+        { nodes: ['leader', 'B', 'F'] },
+        createTargetContext(['A', 'B', 'C'], 'B', 0),
+      ),
     ).toEqual({
       nodes: ['B'],
     })
   })
   test('previews the affected nodes and links, or explains what is missing', () => {
-    const apply = (type: string, params: { [name: string]: Json }) => previewFault(named(type), params, ids, open)
+    const apply = (type: string, params: { [name: string]: Json }) => previewFault(faultOf(type), params, ids, open)
     expect(apply('crash', { nodes: ['B'] })).toMatchObject({
       refusal: null,
       touches: 'Touches 1 of 5 nodes.',
@@ -332,7 +347,7 @@ describe('fault form', () => {
     expect(apply('one-way', { from: ['A'], to: ['A'] }).refusal).toBe('This touches nobody.')
   })
   test("reports the mission's restrictions before other errors", () => {
-    expect(previewFault(named('clock-bump'), { nodes: [], byMs: 10_000 }, ids, election).refusal).toMatch(
+    expect(previewFault(faultOf('clock-bump'), { nodes: [], byMs: 10_000 }, ids, election).refusal).toMatch(
       /no clock is bent/,
     )
     expect(all.filter(([, fault]) => disallowedReason(fault, election) !== null).map(([type]) => type)).toEqual([
@@ -341,12 +356,12 @@ describe('fault form', () => {
       'clock-drift',
     ])
     expect(
-      previewFault(named('corrupt'), { from: ['A'], to: ['B'], share: 10, damage: 'let through' }, ids, election)
+      previewFault(faultOf('corrupt'), { from: ['A'], to: ['B'], share: 10, damage: 'let through' }, ids, election)
         .refusal,
     ).toMatch(/nobody lies/)
     expect(
       previewFault(
-        named('corrupt'),
+        faultOf('corrupt'),
         { from: ['A'], to: ['B'], share: 10, damage: 'caught by a checksum' },
         ids,
         election,
@@ -355,23 +370,23 @@ describe('fault form', () => {
     expect(all.filter(([, fault]) => disallowedReason(fault, open) !== null)).toEqual([])
   })
   test('summarises parameters for a chip', () => {
-    expect(summarizeParams(named('partition'), { side: ['A', 'B'] })).toBe('A B')
-    expect(summarizeParams(named('loss'), { from: ['A'], to: ['B', 'C'], share: 20 })).toBe('A to B C, 20%')
-    expect(summarizeParams(named('loss'), { from: ids, to: ids, share: 20 }, ids)).toBe('all to all, 20%')
+    expect(summarizeParams(faultOf('partition'), { side: ['A', 'B'] })).toBe('A B')
+    expect(summarizeParams(faultOf('loss'), { from: ['A'], to: ['B', 'C'], share: 20 })).toBe('A to B C, 20%')
+    expect(summarizeParams(faultOf('loss'), { from: ids, to: ids, share: 20 }, ids)).toBe('all to all, 20%')
     expect(
-      summarizeParams(named('latency'), { from: ['A'], to: ['B'], extraMs: 2_500, share: 100, shape: 'constant' }),
+      summarizeParams(faultOf('latency'), { from: ['A'], to: ['B'], extraMs: 2_500, share: 100, shape: 'constant' }),
     ).toBe('A to B, 2,500 ms')
-    expect(summarizeParams(named('rate'), { from: ['A'], to: ['B'], perMinute: 12, queue: 4, drop: 'newest' })).toBe(
+    expect(summarizeParams(faultOf('rate'), { from: ['A'], to: ['B'], perMinute: 12, queue: 4, drop: 'newest' })).toBe(
       'A to B, 12 messages a minute',
     )
-    expect(summarizeParams(named('ring'), {})).toBe('')
-    expect(summarizeParams(named('bridge'), { bridge: 'A', side: ['D', 'E'] })).toBe('A, one side D E')
-    expect(summarizeParams(named('rate'), { from: ['A'], to: ['B'], perMinute: 1, queue: 4, drop: 'newest' })).toBe(
+    expect(summarizeParams(faultOf('ring'), {})).toBe('')
+    expect(summarizeParams(faultOf('bridge'), { bridge: 'A', side: ['D', 'E'] })).toBe('A, one side D E')
+    expect(summarizeParams(faultOf('rate'), { from: ['A'], to: ['B'], perMinute: 1, queue: 4, drop: 'newest' })).toBe(
       'A to B, 1 message a minute',
     )
   })
   test('describes a fault for one node, several nodes and identical ends', () => {
-    const apply = (type: string, params: { [name: string]: Json }) => named(type).sentence(params)
+    const apply = (type: string, params: { [name: string]: Json }) => faultOf(type).sentence(params)
     expect(['slow-node', 'crash'].map(type => apply(type, { nodes: ['B'], workMs: 3_000 }))).toEqual([
       'At B, each thing that comes takes 3 s.',
       'Crash of B: memory is lost, the disk is kept.',
@@ -389,22 +404,22 @@ describe('fault form', () => {
     )
   })
   test('depends on the leader only when a selector refers to it', () => {
-    const asks = Object.entries(faults).flatMap(([type, fault]: [string, Fault]) =>
+    const leaderPresets = Object.entries(faults).flatMap(([type, fault]: [string, Fault]) =>
       fault.presets.filter(({ params }) => dependsOnLeader(fault, params, ids)).map(({ title }) => `${type}: ${title}`),
     )
-    expect(asks.filter(one => one.startsWith('partition'))).toEqual([
+    expect(leaderPresets.filter(item => item.startsWith('partition'))).toEqual([
       'partition: Isolate the leader',
       'partition: Leader in the minority',
       'partition: Leader in the majority',
     ])
-    expect(asks).toContain('bridge: The leader is the bridge')
-    expect(dependsOnLeader(named('crash'), { nodes: ['B'] }, ids)).toBe(false)
+    expect(leaderPresets).toContain('bridge: The leader is the bridge')
+    expect(dependsOnLeader(faultOf('crash'), { nodes: ['B'] }, ids)).toBe(false)
   })
   test.each(Object.entries({ English: faults, Spanish: spanishFaults }))(
     'leaderless missions have presets for every fault, none mentioning the leader: %s',
     (_, registry: FaultRegistry) => {
-      const titles = (unled: boolean): string[] =>
-        Object.values(registry).flatMap(fault => presetsFor(fault, unled).map(({ title }) => title))
+      const titles = (isLeaderless: boolean): string[] =>
+        Object.values(registry).flatMap(fault => presetsFor(fault, isLeaderless).map(({ title }) => title))
       expect(titles(false).filter(title => /leader|líder/i.test(title)).length).toBeGreaterThan(10)
       expect(titles(true).filter(title => /leader|líder/i.test(title))).toEqual([])
       for (const fault of Object.values(registry)) expect(presetsFor(fault, true).length).toBeGreaterThan(0)

@@ -32,30 +32,30 @@ const sent = (n: number, atMs: number, arrivals: number[]): Fact => ({
 const held = (
   n: number,
   atMs: number,
-  of: number,
+  sentFact: number,
   why: 'hold' | 'rate' | 'overtaken',
   because: number[] = [],
 ): Fact => ({
   n,
   atMs,
-  before: [of],
+  before: [sentFact],
   because,
   kind: 'held',
   node: null,
-  message: `m${of}`,
+  message: `m${sentFact}`,
   from: 'A',
   to: 'B',
   copy: 0,
   why,
 })
-const released = (n: number, atMs: number, of: number, inMs: number): Fact => ({
+const released = (n: number, atMs: number, sentFact: number, inMs: number): Fact => ({
   ...base,
   n,
   atMs,
-  before: [of],
+  before: [sentFact],
   kind: 'released',
   node: null,
-  message: `m${of}`,
+  message: `m${sentFact}`,
   from: 'A',
   to: 'B',
   copy: 0,
@@ -64,17 +64,17 @@ const released = (n: number, atMs: number, of: number, inMs: number): Fact => ({
 const lost = (
   n: number,
   atMs: number,
-  of: number,
+  sentFact: number,
   reason: 'cut' | 'rate' | 'corrupted',
   because: number[] = [],
 ): Fact => ({
   n,
   atMs,
-  before: [of],
+  before: [sentFact],
   because,
   kind: 'lost',
   node: null,
-  message: `m${of}`,
+  message: `m${sentFact}`,
   from: 'A',
   to: 'B',
   copy: 0,
@@ -94,16 +94,16 @@ const started = (n: number, type: string, params: object, links: [string, string
   links,
 })
 
-const seenOf = (...facts: Fact[]) => {
-  const seen = createClusterObserver(ids, election)
-  seen.add(facts)
-  return seen
+const observe = (...facts: Fact[]) => {
+  const observer = createClusterObserver(ids, election)
+  observer.add(facts)
+  return observer
 }
 /** Returns where the single packet is at each time: `fly`, `near`, `far` or `gone`. */
-const places = (facts: Fact[], ...times: number[]): string[] => {
-  const seen = seenOf(...facts)
+const packetPlaces = (facts: Fact[], ...times: number[]): string[] => {
+  const observer = observe(...facts)
   return times.map(nowMs => {
-    const all = seen
+    const all = observer
       .sceneAt(nowMs, [], {})
       .packets.filter(packet => packet.departMs <= nowMs && packet.arriveMs > nowMs)
     expect(all.length).toBeLessThanOrEqual(1)
@@ -114,7 +114,7 @@ const places = (facts: Fact[], ...times: number[]): string[] => {
 describe('held message', () => {
   test('waits at the receiver during a hold and arrives on release', () => {
     expect(
-      places(
+      packetPlaces(
         [sent(0, 1_000, [500]), held(1, 1_500, 0, 'hold'), released(2, 9_000, 0, 0)],
         999,
         1_200,
@@ -126,7 +126,7 @@ describe('held message', () => {
   })
   test('waits at the sender under a rate limit, then travels', () => {
     expect(
-      places(
+      packetPlaces(
         [sent(0, 1_000, [500]), held(1, 1_000, 0, 'rate'), released(2, 4_000, 0, 500)],
         1_000,
         1_400,
@@ -137,11 +137,14 @@ describe('held message', () => {
     ).toEqual(['near', 'near', 'near', 'fly', 'gone'])
   })
   test('waits indefinitely if it is never released', () => {
-    expect(places([sent(0, 1_000, [500]), held(1, 1_500, 0, 'overtaken')], 1_400, 250_000)).toEqual(['fly', 'far'])
+    expect(packetPlaces([sent(0, 1_000, [500]), held(1, 1_500, 0, 'overtaken')], 1_400, 250_000)).toEqual([
+      'fly',
+      'far',
+    ])
   })
   test('continues to wait when it is released and held again at once', () => {
     expect(
-      places(
+      packetPlaces(
         [
           sent(0, 0, [500]),
           held(1, 500, 0, 'hold'),
@@ -157,13 +160,13 @@ describe('held message', () => {
     ).toEqual(['far', 'far', 'far', 'gone'])
   })
   test('counts as arrived only after its release', () => {
-    const seen = seenOf(
+    const observer = observe(
       { ...base, n: 0, atMs: 0, kind: 'paused', node: 'B' },
       sent(1, 0, [500]),
       held(2, 500, 1, 'hold'),
       released(3, 2_000, 1, 0),
     )
-    expect([1_000, 2_500].map(nowMs => seen.nodesAt(nowMs, [], {})[1]?.labelLines)).toEqual([
+    expect([1_000, 2_500].map(nowMs => observer.nodesAt(nowMs, [], {})[1]?.labelLines)).toEqual([
       ['paused'],
       ['paused, 1 message waits'],
     ])
@@ -173,23 +176,23 @@ describe('held message', () => {
       [sent(0, 0, [500]), held(1, 0, 0, 'rate'), lost(2, 3_000, 0, 'rate')],
       [sent(0, 3_000, [500]), lost(1, 3_000, 0, 'rate')],
     ]) {
-      const last = seenOf(...facts)
+      const last = observe(...facts)
         .sceneAt(3_400, [], {})
         .packets.filter(packet => packet.fate === 'lost')
       expect(last).toMatchObject([{ heldAt: 'near', departMs: 3_000 }])
-      expect(places(facts, 3_100, 5_000)).toEqual(['near', 'gone'])
+      expect(packetPlaces(facts, 3_100, 5_000)).toEqual(['near', 'gone'])
     }
   })
   test('travels almost the whole link if corrupted, and the default share if lost', () => {
     const fateOf = (reason: 'cut' | 'corrupted') =>
-      seenOf(sent(0, 0, [900]), lost(1, 900, 0, reason)).sceneAt(100, [], {}).packets[0]
+      observe(sent(0, 0, [900]), lost(1, 900, 0, reason)).sceneAt(100, [], {}).packets[0]
     expect(fateOf('corrupted')).toMatchObject({ fate: 'lost', endFraction: 0.97 })
     expect(fateOf('cut')?.endFraction).toBeUndefined()
   })
 
   const a = { x: 0, y: 0, r: 10 }
   const b = { x: 240, y: 0, r: 10 }
-  const place = (waits: 'near' | 'far', at: number): number => {
+  const queueX = (heldAt: 'near' | 'far', position: number): number => {
     const flight = { x: 0, y: 0, alpha: 0, angle: 0 }
     const packet = {
       key: 'k',
@@ -201,31 +204,31 @@ describe('held message', () => {
       departMs: 0,
       arriveMs: Infinity,
       fate: 'kept',
-      heldAt: waits,
+      heldAt,
     } as const
     expect(packetPoseAt(packet, 5_000, a, b, false, flight)).toMatchObject({ alpha: 1 })
-    offsetInQueue(packet, at, flight)
+    offsetInQueue(packet, position, flight)
     return flight.x
   }
   test('queues behind earlier packets, never past the middle of the link', () => {
-    expect(place('far', 0)).toBe(220)
-    expect(place('near', 0)).toBe(20)
-    expect(place('far', 1)).toBeLessThan(place('far', 0))
-    expect(place('near', 1)).toBeGreaterThan(place('near', 0))
-    expect(place('far', 40)).toBeGreaterThan(120)
+    expect(queueX('far', 0)).toBe(220)
+    expect(queueX('near', 0)).toBe(20)
+    expect(queueX('far', 1)).toBeLessThan(queueX('far', 0))
+    expect(queueX('near', 1)).toBeGreaterThan(queueX('near', 0))
+    expect(queueX('far', 40)).toBeGreaterThan(120)
   })
 })
 
 describe('fault statistics on a chip', () => {
-  const way: [string, string][] = [['A', 'B']]
+  const link: [string, string][] = [['A', 'B']]
   const between = { from: ['A'], to: ['B'] }
   const statsText = (...facts: Fact[]): string | null => {
-    const seen = seenOf(...facts)
-    const fault = seen.faults[0]
-    return fault === undefined ? null : describeFaultStats(fault, seen.statsOf(fault))
+    const observer = observe(...facts)
+    const fault = observer.faults[0]
+    return fault === undefined ? null : describeFaultStats(fault, observer.statsOf(fault))
   }
   test('shows how many messages a hold currently has', () => {
-    const hold = started(0, 'hold', between, way)
+    const hold = started(0, 'hold', between, link)
     expect(statsText(hold)).toBe('0 kept back')
     expect(
       statsText(hold, sent(1, 0, [500]), sent(2, 0, [600]), held(3, 500, 1, 'hold', [0]), held(4, 600, 2, 'hold', [0])),
@@ -244,7 +247,7 @@ describe('fault statistics on a chip', () => {
   test('shows the waiting and dropped messages of a rate limit', () => {
     expect(
       statsText(
-        started(0, 'rate', { ...between, perMinute: 6, queue: 1, drop: 'oldest' }, way),
+        started(0, 'rate', { ...between, perMinute: 6, queue: 1, drop: 'oldest' }, link),
         sent(1, 0, [500]),
         sent(2, 0, [500]),
         held(3, 0, 2, 'rate', [0]),
@@ -257,7 +260,7 @@ describe('fault statistics on a chip', () => {
   test('shows counts for reordering, corruption and burst loss', () => {
     expect(
       statsText(
-        started(0, 'reorder', { ...between, share: 25, gap: 1 }, way),
+        started(0, 'reorder', { ...between, share: 25, gap: 1 }, link),
         sent(1, 0, [500]),
         sent(2, 0, [500]),
         held(3, 500, 1, 'overtaken', [0]),
@@ -266,30 +269,30 @@ describe('fault statistics on a chip', () => {
     ).toBe('1 of 2 overtaken')
     expect(
       statsText(
-        started(0, 'corrupt', { ...between, share: 10, damage: 'caught by a checksum' }, way),
+        started(0, 'corrupt', { ...between, share: 10, damage: 'caught by a checksum' }, link),
         sent(1, 0, [500]),
         lost(2, 500, 1, 'corrupted', [0]),
       ),
     ).toBe('1 of 1 damaged')
     expect(
-      statsText(started(0, 'corrupt', { ...between, share: 10, damage: 'let through' }, way), sent(1, 0, [500])),
+      statsText(started(0, 'corrupt', { ...between, share: 10, damage: 'let through' }, link), sent(1, 0, [500])),
     ).toBeNull()
     expect(
       statsText(
-        started(0, 'burst-loss', { ...between, p: 5, r: 20, lossBad: 100, lossGood: 0 }, way),
+        started(0, 'burst-loss', { ...between, p: 5, r: 20, lossBad: 100, lossGood: 0 }, link),
         sent(1, 0, [500]),
         sent(2, 0, [500]),
       ),
     ).toBe('0 of 2 lost')
   })
   test("shows a slow node's mean handling delay", () => {
-    const delivered = (n: number, atMs: number, of: number): Fact => ({
+    const delivered = (n: number, atMs: number, sentFact: number): Fact => ({
       ...base,
       n,
       atMs,
       kind: 'delivered',
       node: 'B',
-      message: `m${of}`,
+      message: `m${sentFact}`,
       from: 'A',
       body,
       letter: 0,
@@ -306,7 +309,7 @@ describe('fault statistics on a chip', () => {
     ).toBe('2 handled, each after 3.0 s')
   })
   test("shows an intermittent fault's state at any time", () => {
-    const turned: Fact = {
+    const phaseChange: Fact = {
       ...base,
       n: 1,
       atMs: 5_000,
@@ -323,17 +326,17 @@ describe('fault statistics on a chip', () => {
       ['A', id],
       [id, 'A'],
     ])
-    const seen = seenOf(started(0, 'flapping', { side: ['A'], everyMs: 5_000 }, links), turned)
-    const fault = seen.faults[0]
+    const observer = observe(started(0, 'flapping', { side: ['A'], everyMs: 5_000 }, links), phaseChange)
+    const fault = observer.faults[0]
     expect([4_999, 5_000].map(nowMs => fault && describeFaultState(fault, nowMs, () => 0))).toEqual([
       'cut now',
       'open now',
     ])
-    expect([1_000, 4_999, 5_400].map(nowMs => seen.sceneAt(nowMs, [], {}).partitions.length)).toEqual([1, 1, 0])
-    expect(seen.partitionSpans).toMatchObject([{ fromMs: 0, toMs: 5_000 }])
+    expect([1_000, 4_999, 5_400].map(nowMs => observer.sceneAt(nowMs, [], {}).partitions.length)).toEqual([1, 1, 0])
+    expect(observer.partitionSpans).toMatchObject([{ fromMs: 0, toMs: 5_000 }])
   })
   test('marks and labels a node while it is slow', () => {
-    const seen = seenOf(started(0, 'slow-node', { nodes: ['B'], workMs: 3_000 }, [], ['B']), {
+    const observer = observe(started(0, 'slow-node', { nodes: ['B'], workMs: 3_000 }, [], ['B']), {
       ...base,
       n: 1,
       atMs: 9_000,
@@ -343,7 +346,7 @@ describe('fault statistics on a chip', () => {
       type: 'slow-node',
       healed: true,
     })
-    expect([8_999, 9_000].map(nowMs => seen.nodesAt(nowMs, [], {})[1])).toMatchObject([
+    expect([8_999, 9_000].map(nowMs => observer.nodesAt(nowMs, [], {})[1])).toMatchObject([
       { slow: true, labelLines: ['slow: 3 s a thing'] },
       { slow: false, labelLines: [] },
     ])
@@ -386,15 +389,15 @@ describe('clock offsets', () => {
       sim.runUntil(nowMs)
       truth.push(sim.world.nodes.map(node => offsetAt(node.clock, nowMs)))
     }
-    const seen = createClusterObserver(ids, mission, Infinity, settings.clockOffsetsMs)
-    seen.add(facts)
-    const all = truth.map((_, index) => ids.map(id => seen.offsetMs(id, 15_500 + index * 1_000)))
+    const observer = createClusterObserver(ids, mission, Infinity, settings.clockOffsetsMs)
+    observer.add(facts)
+    const all = truth.map((_, index) => ids.map(id => observer.offsetMs(id, 15_500 + index * 1_000)))
     expect(all).toEqual(truth)
     expect(new Set(truth.map(row => row[2])).size).toBeGreaterThan(20)
-    expect([9_999, 10_000, 60_000, 79_000].map(nowMs => seen.skewMs('A', nowMs))).toEqual([0, 10_000, 10_000, 0])
-    expect(seen.skewMs('B', 60_000)).toBe(0)
-    const bump = seen.faults[0]
-    expect(bump && describeFaultState(bump, 12_000, seen.skewMs)).toBe('A bent by +10.0 s, C bent by +10.0 s')
+    expect([9_999, 10_000, 60_000, 79_000].map(nowMs => observer.skewMs('A', nowMs))).toEqual([0, 10_000, 10_000, 0])
+    expect(observer.skewMs('B', 60_000)).toBe(0)
+    const bump = observer.faults[0]
+    expect(bump && describeFaultState(bump, 12_000, observer.skewMs)).toBe('A bent by +10.0 s, C bent by +10.0 s')
   })
 })
 
@@ -413,9 +416,9 @@ describe('partial partitions', () => {
     ['bridge', { bridge: 'A', side: ['B', 'C'] }],
   ])('%s: draws one tear in the middle of each blocked link and none elsewhere', (type, params) => {
     const links = linksOf(type, params)
-    const { partitions: cuts } = seenOf(started(0, type, params, links)).sceneAt(1_000, [], {})
-    const pairs = cuts.flatMap(cut =>
-      computeTears(cut, spots, 800, 500).map(tear => ({
+    const { partitions } = observe(started(0, type, params, links)).sceneAt(1_000, [], {})
+    const pairs = partitions.flatMap(partition =>
+      computeTears(partition, spots, 800, 500).map(tear => ({
         name: [...tear.sides[0], ...tear.sides[1]].toSorted().join(''),
         line: tear.line,
       })),
@@ -433,7 +436,7 @@ describe('partial partitions', () => {
       expect((from.y + to.y) / 2).toBeCloseTo((a.y + b.y) / 2, 3)
       expect(Math.hypot(to.x - from.x, to.y - from.y)).toBeLessThan(70)
     }
-    expect(cuts.filter(cut => cut.label !== '')).toHaveLength(1)
+    expect(partitions.filter(partition => partition.label !== '')).toHaveLength(1)
   })
   test('draws a full partition as one tear if a straight line separates its sides', () => {
     expect(

@@ -11,16 +11,16 @@ import { scenarios } from '#shared/missions/index.ts'
 const election = scenarios['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
 const badges: Badge[] = ids.map(() => ({ fill: 'empty', isLeader: false, tab: 'T1', summary: 'follows' }))
-const look: SceneOptions = {}
+const options: SceneOptions = {}
 
-function round(seed: number, chaos: 'default' | 'monkey', rules = 'good'): Fact[] {
+function simulate(seed: number, chaos: 'default' | 'monkey', rules = 'good'): Fact[] {
   const facts: Fact[] = []
   playRound(election, { seed, nodes: 5, durationMs: 300_000, rules, chaos }, fact => facts.push(fact))
   return facts
 }
 
 /** Reference implementation that scans all facts. */
-function dumb(facts: readonly Fact[], nowMs: number) {
+function naiveState(facts: readonly Fact[], nowMs: number) {
   const state = new Map<string, string>(ids.map(id => [id, 'ok']))
   const faults = new Set<string>()
   for (const fact of facts) {
@@ -35,31 +35,33 @@ function dumb(facts: readonly Fact[], nowMs: number) {
 }
 
 /** Reference implementation of each copy's legs, computed from its facts in order. Legs lost in flight are omitted. */
-function dumbLegs(
+function naiveLegs(
   facts: readonly Fact[],
-): { copy: string; where: 'flies' | 'near' | 'far'; fromMs: number; toMs: number }[] {
+): { copyKey: string; where: 'flies' | 'near' | 'far'; fromMs: number; toMs: number }[] {
   return facts.flatMap(sent =>
     sent.kind !== 'sent'
       ? []
       : sent.arrivals.flatMap((ms, index) => {
-          const copy = `${sent.n}.${index}`
+          const copyKey = `${sent.n}.${index}`
           const own = facts.filter(
             fact =>
               (fact.kind === 'held' || fact.kind === 'released' || fact.kind === 'lost') &&
               fact.before[0] === sent.n &&
               fact.copy === index,
           )
-          const legs: ReturnType<typeof dumbLegs> = [{ copy, where: 'flies', fromMs: sent.atMs, toMs: sent.atMs + ms }]
+          const legs: ReturnType<typeof naiveLegs> = [
+            { copyKey, where: 'flies', fromMs: sent.atMs, toMs: sent.atMs + ms },
+          ]
           for (const fact of own) {
             const last = legs[legs.length - 1]
             if (last === undefined) break
             if (fact.kind === 'held') {
               if (fact.why === 'rate') legs.pop()
-              legs.push({ copy, where: fact.why === 'rate' ? 'near' : 'far', fromMs: fact.atMs, toMs: Infinity })
+              legs.push({ copyKey, where: fact.why === 'rate' ? 'near' : 'far', fromMs: fact.atMs, toMs: Infinity })
             } else if (fact.kind === 'released') {
               last.toMs = fact.atMs
               if (last.where === 'near')
-                legs.push({ copy, where: 'flies', fromMs: fact.atMs, toMs: fact.atMs + fact.inMs })
+                legs.push({ copyKey, where: 'flies', fromMs: fact.atMs, toMs: fact.atMs + fact.inMs })
             } else if (fact.kind === 'lost' && fact.reason !== 'overflow' && fact.atMs <= last.toMs) {
               if (last.where === 'flies') legs.pop()
               else last.toMs = fact.atMs
@@ -73,86 +75,86 @@ function dumbLegs(
 describe('ClusterObserver', () => {
   const seeds = [1, 2, 3, 5, 34, 48]
   test.each(seeds)('matches a naive scan of the facts at any time, seeking backwards: seed %i', seed => {
-    const facts = round(seed, 'monkey')
-    const legs = dumbLegs(facts)
-    const seen = createClusterObserver(ids, election)
-    seen.add(facts)
+    const facts = simulate(seed, 'monkey')
+    const legs = naiveLegs(facts)
+    const observer = createClusterObserver(ids, election)
+    observer.add(facts)
     for (let nowMs = 299_900; nowMs > 0; nowMs -= 1_370) {
-      const expected = dumb(facts, nowMs)
-      const scene = seen.sceneAt(nowMs, badges, look)
+      const expected = naiveState(facts, nowMs)
+      const scene = observer.sceneAt(nowMs, badges, options)
       expect(scene.nodes.map(node => node.state)).toEqual(expected.states)
       expect(
-        seen
+        observer
           .faultsAt(nowMs)
           .map(fault => fault.id)
           .toSorted(),
       ).toEqual(expected.faults)
-      const shown = scene.packets.filter(
+      const visible = scene.packets.filter(
         packet => packet.fate !== 'lost' && packet.departMs <= nowMs && packet.arriveMs >= nowMs,
       )
-      expect(shown.map(packet => `${packet.key.split('/')[0]} ${packet.heldAt ?? 'flies'}`).toSorted()).toEqual(
+      expect(visible.map(packet => `${packet.key.split('/')[0]} ${packet.heldAt ?? 'flies'}`).toSorted()).toEqual(
         legs
           .filter(leg => leg.fromMs <= nowMs && leg.toMs >= nowMs)
-          .map(leg => `${leg.copy} ${leg.where}`)
+          .map(leg => `${leg.copyKey} ${leg.where}`)
           .toSorted(),
       )
     }
   })
 
   test('the test seeds hold messages at both ends of a link', () => {
-    expect(new Set(seeds.flatMap(seed => dumbLegs(round(seed, 'monkey')).map(leg => leg.where)))).toEqual(
+    expect(new Set(seeds.flatMap(seed => naiveLegs(simulate(seed, 'monkey')).map(leg => leg.where)))).toEqual(
       new Set(['flies', 'near', 'far']),
     )
   })
 
   test('gives the same scenes for facts added at once or one by one', () => {
-    const facts = round(4, 'monkey')
+    const facts = simulate(4, 'monkey')
     const once = createClusterObserver(ids, election)
     const piecewise = createClusterObserver(ids, election)
     once.add(facts)
     for (const fact of facts) piecewise.add([fact])
     for (const nowMs of [0, 61_000, 131_000, 195_000])
-      expect(piecewise.sceneAt(nowMs, badges, look)).toEqual(once.sceneAt(nowMs, badges, look))
+      expect(piecewise.sceneAt(nowMs, badges, options)).toEqual(once.sceneAt(nowMs, badges, options))
     expect(piecewise.violations).toEqual(once.violations)
   })
 
   test('discards only packets older than the retention time', () => {
-    const facts = round(3, 'default')
+    const facts = simulate(3, 'default')
     const all = createClusterObserver(ids, election)
     const short = createClusterObserver(ids, election, 20_000)
     all.add(facts)
     for (const fact of facts) short.add([fact])
     const endMs = facts[facts.length - 1]?.atMs ?? 0
     const firstMs = facts.find(fact => fact.kind === 'sent')?.atMs ?? 0
-    expect(all.sceneAt(firstMs, badges, look).packets.length).toBeGreaterThan(0)
-    expect(short.sceneAt(firstMs, badges, look).packets).toEqual([])
+    expect(all.sceneAt(firstMs, badges, options).packets.length).toBeGreaterThan(0)
+    expect(short.sceneAt(firstMs, badges, options).packets).toEqual([])
     for (let nowMs = endMs - 20_000; nowMs <= endMs; nowMs += 500)
-      expect(short.sceneAt(nowMs, badges, look).packets).toEqual(all.sceneAt(nowMs, badges, look).packets)
+      expect(short.sceneAt(nowMs, badges, options).packets).toEqual(all.sceneAt(nowMs, badges, options).packets)
     expect(short.faultsAt(61_000)).toEqual(all.faultsAt(61_000))
   })
 
   test('animates a partition between its two sides and labels when it heals', () => {
-    const facts = round(3, 'default')
-    const seen = createClusterObserver(ids, election)
-    seen.add(facts)
+    const facts = simulate(3, 'default')
+    const observer = createClusterObserver(ids, election)
+    observer.add(facts)
     const started = facts.find(fact => fact.kind === 'fault-started')
     const side = started?.kind === 'fault-started' ? (started.params as { side: string[] }).side : []
-    expect(seen.sceneAt(46_999, badges, look).partitions).toEqual([])
-    const open = seen.sceneAt(48_000, badges, look).partitions[0]
+    expect(observer.sceneAt(46_999, badges, options).partitions).toEqual([])
+    const open = observer.sceneAt(48_000, badges, options).partitions[0]
     expect(open?.sides.map(ids => ids.join()).toSorted()).toEqual(
       [side.join(), ids.filter(id => !side.includes(id)).join()].toSorted(),
     )
     expect(open).toMatchObject({ oneWay: false, progress: 1, label: 'cut since 00:47', sublabel: 'heals in 0:39' })
-    expect(seen.sceneAt(47_090, badges, look).partitions[0]?.progress).toBeCloseTo(0.25)
-    expect(seen.sceneAt(47_000, badges, { isPaused: true }).partitions[0]?.progress).toBe(1)
-    expect(seen.sceneAt(87_090, badges, look).partitions[0]?.progress).toBeCloseTo(0.75)
-    expect(seen.sceneAt(87_360, badges, look).partitions).toEqual([])
+    expect(observer.sceneAt(47_090, badges, options).partitions[0]?.progress).toBeCloseTo(0.25)
+    expect(observer.sceneAt(47_000, badges, { isPaused: true }).partitions[0]?.progress).toBe(1)
+    expect(observer.sceneAt(87_090, badges, options).partitions[0]?.progress).toBeCloseTo(0.75)
+    expect(observer.sceneAt(87_360, badges, options).partitions).toEqual([])
   })
 
   test('labels nodes with names, notes and crash state', () => {
-    const seen = createClusterObserver(ids, election)
+    const observer = createClusterObserver(ids, election)
     const base = { atMs: 1_000, before: [], because: [] }
-    seen.add([
+    observer.add([
       {
         ...base,
         n: 0,
@@ -167,13 +169,13 @@ describe('ClusterObserver', () => {
       },
       { ...base, n: 1, kind: 'crashed', node: 'B', lostWrite: false },
     ])
-    const named: SceneOptions = {
+    const labelOptions: SceneOptions = {
       nameOf: seat => (seat === 2 ? null : `Student ${seat}`),
       students: seat => seat !== 2,
       selected: 'A',
       note: seat => (seat === 0 ? 'clock +1.0 s' : null),
     }
-    const { nodes } = seen.sceneAt(3_500, badges, named)
+    const { nodes } = observer.sceneAt(3_500, badges, labelOptions)
     expect(nodes[0]).toMatchObject({
       selected: true,
       shape: 'circle',
@@ -181,11 +183,13 @@ describe('ClusterObserver', () => {
     })
     expect(nodes[1]).toMatchObject({ state: 'crashed', labelLines: ['Student 1', 'crashed, back in 6 s'] })
     // A power failure differs from a crash: unsynced writes are lost.
-    const cut = createClusterObserver(ids, election)
-    cut.add([{ ...base, n: 0, kind: 'crashed', node: 'B', lostWrite: true }])
-    expect(cut.nodesAt(2_000, badges, look)[1]).toMatchObject({ state: 'crashed', labelLines: ['lost power'] })
+    const partition = createClusterObserver(ids, election)
+    partition.add([{ ...base, n: 0, kind: 'crashed', node: 'B', lostWrite: true }])
+    expect(partition.nodesAt(2_000, badges, options)[1]).toMatchObject({ state: 'crashed', labelLines: ['lost power'] })
     expect(nodes[2]).toMatchObject({ shape: 'square', labelLines: ['bot', 'follows'] })
-    const short = seen.sceneAt(3_500, badges, { ...named, isCompact: true }).nodes.map(node => node.labelLines)
+    const short = observer
+      .sceneAt(3_500, badges, { ...labelOptions, isCompact: true })
+      .nodes.map(node => node.labelLines)
     expect(short.slice(0, 3)).toEqual([['Student 0'], ['crashed, back in 6 s'], ['bot']])
   })
 })
@@ -218,35 +222,35 @@ describe('link fault statistics', () => {
     body,
     arrivals,
   })
-  const lost = (n: number, of: number, because: number[], reason: 'loss' | 'cut'): Fact => ({
+  const lost = (n: number, causeFact: number, because: number[], reason: 'loss' | 'cut'): Fact => ({
     n,
     atMs: n,
-    before: [of],
+    before: [causeFact],
     because,
     kind: 'lost',
     node: null,
-    message: `m${of}`,
+    message: `m${causeFact}`,
     from: 'A',
     to: 'B',
     copy: 0,
     reason,
   })
-  const ended = (n: number, of: number, type: string): Fact => ({
+  const ended = (n: number, causeFact: number, type: string): Fact => ({
     n,
     atMs: n,
     before: [],
-    because: [of],
+    because: [causeFact],
     kind: 'fault-ended',
     node: null,
-    fault: `f${of}`,
+    fault: `f${causeFact}`,
     type,
     healed: true,
   })
   const statsText = (...facts: Fact[]) => {
-    const seen = createClusterObserver(ids, election)
-    seen.add(facts)
-    const fault = seen.faults[0]
-    return fault === undefined ? null : describeFaultStats(fault, seen.statsOf(fault))
+    const observer = createClusterObserver(ids, election)
+    observer.add(facts)
+    const fault = observer.faults[0]
+    return fault === undefined ? null : describeFaultStats(fault, observer.statsOf(fault))
   }
   const between = { from: ['A'], to: ['B'] }
   test("counts the fault's own losses against the messages sent over its links", () => {
@@ -306,10 +310,10 @@ describe('link fault statistics', () => {
 })
 
 describe('one-way partitions', () => {
-  const cutsOf = (from: string[], to: string[]) => {
-    const seen = createClusterObserver(ids, election)
+  const describePartitions = (from: string[], to: string[]) => {
+    const observer = createClusterObserver(ids, election)
     const links = from.flatMap(a => to.filter(b => b !== a).map((b): [string, string] => [a, b]))
-    seen.add([
+    observer.add([
       {
         n: 0,
         atMs: 0,
@@ -325,15 +329,18 @@ describe('one-way partitions', () => {
         links,
       },
     ])
-    return seen
-      .sceneAt(1_000, badges, look)
-      .partitions.map(cut => `${cut.sides[0].join('')}${cut.oneWay ? '>' : '|'}${cut.sides[1].join('')}`)
+    return observer
+      .sceneAt(1_000, badges, options)
+      .partitions.map(
+        partition => `${partition.sides[0].join('')}${partition.oneWay ? '>' : '|'}${partition.sides[1].join('')}`,
+      )
   }
-  test('draws two groups as one partition', () => expect(cutsOf(['A', 'B'], ['C'])).toEqual(['AB>C']))
-  test('draws a node that hears nobody as one partition', () => expect(cutsOf(ids, ['C'])).toEqual(['ABDE>C']))
+  test('draws two groups as one partition', () => expect(describePartitions(['A', 'B'], ['C'])).toEqual(['AB>C']))
+  test('draws a node that hears nobody as one partition', () =>
+    expect(describePartitions(ids, ['C'])).toEqual(['ABDE>C']))
   test('splits overlapping groups into partitions that cover each direction once', () => {
-    const covered = cutsOf(['A', 'B'], ['A', 'C']).flatMap(cut => {
-      const [left = '', right = ''] = cut.split('>')
+    const covered = describePartitions(['A', 'B'], ['A', 'C']).flatMap(partition => {
+      const [left = '', right = ''] = partition.split('>')
       return [...left].flatMap(a => [...right].map(b => a + b))
     })
     expect(covered.toSorted()).toEqual(['AC', 'BA', 'BC'])

@@ -19,7 +19,7 @@ import { countedInFigure8, mission } from '../../../shared/missions/replicated-l
 const figure8 = mission.positions?.['figure-8'] as StartPosition
 
 test('reports a plan that waits for a milestone, ranking clusters with idle students first', () => {
-  const clusterOf = (cluster: number, isReached: boolean) =>
+  const fakeCluster = (cluster: number, isReached: boolean) =>
     ({
       cluster,
       leaders: () => ['A'],
@@ -27,7 +27,7 @@ test('reports a plan that waits for a milestone, ranking clusters with idle stud
       awaitedMilestone: ({ chaos }: StartPosition, nowMs: number) =>
         awaitedMilestone([{ fromMs: 0, steps: chaos }], nowMs, () => isReached),
     }) as unknown as ObservedCluster
-  const clusters = [clusterOf(0, false), clusterOf(1, true), clusterOf(2, false)]
+  const clusters = [fakeCluster(0, false), fakeCluster(1, true), fakeCluster(2, false)]
   const idle = [{ cluster: 2, seat: 4, idleMs: 10_000, letters: 0, requests: 0, rule: 'stand', hasStandIn: false }]
   const attentionAt = (atMs: number) =>
     findAttentionItems(mission, 'L2', clusters, idle, () => atMs, [], figure8).map(
@@ -45,7 +45,7 @@ test('has a text for every milestone', () => {
 })
 
 test('aligns logs at the end of the longest, so that no entry appears to be missing', () => {
-  const badge = (...places: number[]) => ({ recentItems: places.map(place => [place, 1, false]) }) as unknown as Badge
+  const badge = (...indices: number[]) => ({ recentItems: indices.map(index => [index, 1, false]) }) as unknown as Badge
   expect(heldColumns([badge(1), badge(8, 9, 10), badge(7, 8, 9), badge()])).toEqual([8, 9, 10])
   expect(heldColumns([badge(), badge()])).toEqual([])
 })

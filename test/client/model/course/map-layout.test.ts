@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { layOutCourseMap, STOP_WIDTH } from '#client/model/course/map-layout.ts'
 import type { MapEdge } from '#client/model/course/map-layout.ts'
 import { courseStops as registered } from '#shared/missions/registry.ts'
-import { eight, four, fourteen } from './planned.ts'
+import { eightStops, fourStops, fourteenStops } from './planned.ts'
 
 interface Box {
   left: number
@@ -12,9 +12,9 @@ interface Box {
 }
 
 /** Returns an edge's straight segments as degenerate boxes. */
-const piecesOf = ({ points }: MapEdge): Box[] =>
-  points.slice(1).map(([x, y], at) => {
-    const [xBefore, yBefore] = points[at]!
+const segmentsOf = ({ points }: MapEdge): Box[] =>
+  points.slice(1).map(([x, y], index) => {
+    const [xBefore, yBefore] = points[index]!
     return {
       left: Math.min(x, xBefore),
       right: Math.max(x, xBefore),
@@ -24,19 +24,19 @@ const piecesOf = ({ points }: MapEdge): Box[] =>
   })
 
 /** Returns whether two segments overlap along their length. Crossing does not count. */
-function runTogether(one: Box, other: Box): boolean {
-  const wide = Math.min(one.right, other.right) - Math.max(one.left, other.left)
-  const high = Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top)
-  return wide >= 0 && high >= 0 && wide + high > 0
+function overlaps(first: Box, other: Box): boolean {
+  const overlapX = Math.min(first.right, other.right) - Math.max(first.left, other.left)
+  const overlapY = Math.min(first.bottom, other.bottom) - Math.max(first.top, other.top)
+  return overlapX >= 0 && overlapY >= 0 && overlapX + overlapY > 0
 }
 
 describe.each([
   ['the registry', registered],
-  ['4 missions', four],
-  ['8 missions', eight],
-  ['14 missions', fourteen],
+  ['4 missions', fourStops],
+  ['8 missions', eightStops],
+  ['14 missions', fourteenStops],
 ])('course map of %s', (_, stops) => {
-  const { columns, rows, bands, cells, edges: ways } = layOutCourseMap(stops)
+  const { columns, rows, bands, cells, edges } = layOutCourseMap(stops)
   const cellOf = (id: string) => cells.find(cell => cell.stop.id === id)!
 
   test("gives each stop its own cell in its part's band, in course order", () => {
@@ -53,33 +53,33 @@ describe.each([
   })
 
   test('has an edge from each prerequisite, which is placed to the left', () => {
-    expect(ways.map(({ from, to }) => `${from} ${to}`).toSorted()).toEqual(
+    expect(edges.map(({ from, to }) => `${from} ${to}`).toSorted()).toEqual(
       stops.flatMap(({ id, needs }) => needs.map(need => `${need} ${id}`)).toSorted(),
     )
-    for (const way of ways) {
-      const [from, to] = [cellOf(way.from), cellOf(way.to)]
+    for (const edge of edges) {
+      const [from, to] = [cellOf(edge.from), cellOf(edge.to)]
       expect(from.column).toBeLessThan(to.column)
-      expect(way.points[0]).toEqual([from.column + STOP_WIDTH, from.row + 0.5])
-      expect(way.points.at(-1)).toEqual([to.column, to.row + 0.5])
+      expect(edge.points[0]).toEqual([from.column + STOP_WIDTH, from.row + 0.5])
+      expect(edge.points.at(-1)).toEqual([to.column, to.row + 0.5])
     }
   })
 
   test('routes no edge through a stop', () => {
-    const through = ways.filter(way =>
-      piecesOf(way).some(({ left, right, top, bottom }) =>
+    const crossing = edges.filter(edge =>
+      segmentsOf(edge).some(({ left, right, top, bottom }) =>
         cells.some(({ column, row }) => right > column && left < column + STOP_WIDTH && bottom > row && top < row + 1),
       ),
     )
-    expect(through).toEqual([])
+    expect(crossing).toEqual([])
   })
 
   test('overlaps edges only if they share a start or an end', () => {
-    const joined = ways.flatMap(one =>
-      ways
-        .filter(other => one.from !== other.from && one.to !== other.to)
-        .filter(other => piecesOf(one).some(piece => piecesOf(other).some(next => runTogether(piece, next))))
-        .map(other => `${one.from} to ${one.to}, with ${other.from} to ${other.to}`),
+    const overlapping = edges.flatMap(first =>
+      edges
+        .filter(other => first.from !== other.from && first.to !== other.to)
+        .filter(other => segmentsOf(first).some(segment => segmentsOf(other).some(next => overlaps(segment, next))))
+        .map(other => `${first.from} to ${first.to}, with ${other.from} to ${other.to}`),
     )
-    expect(joined).toEqual([])
+    expect(overlapping).toEqual([])
   })
 })

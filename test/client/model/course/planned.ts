@@ -18,15 +18,15 @@ const PLANNED: readonly [id: string, part: Part, ...needs: string[]][] = [
   ['truetime', 'time', 'logical-clocks'],
 ]
 
-export const fourteen: readonly Stop[] = PLANNED.map(([id, part, ...needs], at) => ({
+export const fourteenStops: readonly Stop[] = PLANNED.map(([id, part, ...needs], index) => ({
   id,
   part,
   needs,
-  classNumber: at + 1,
-  plan: at === 0 ? 'lesson' : 'game',
+  classNumber: index + 1,
+  plan: index === 0 ? 'lesson' : 'game',
   mark: { solid: '' },
   en: { name: id, question: '' },
   es: { name: id, question: '' },
 }))
-export const eight = fourteen.filter(({ id, classNumber }) => classNumber <= 9 && id !== 'lease')
-export const four = eight.filter(({ id, classNumber }) => classNumber <= 5 && id !== 'cap')
+export const eightStops = fourteenStops.filter(({ id, classNumber }) => classNumber <= 9 && id !== 'lease')
+export const fourStops = eightStops.filter(({ id, classNumber }) => classNumber <= 5 && id !== 'cap')

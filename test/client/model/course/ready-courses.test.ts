@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import { classMinutes, nextStop, stopsInCourse } from '#client/model/course/ready-courses.ts'
 import type { Course } from '#client/model/course/ready-courses.ts'
-import { eight, fourteen } from './planned.ts'
+import { eightStops, fourteenStops } from './planned.ts'
 
 test('an hour has one class, three weeks have nine, and a term has all', () => {
-  expect(stopsInCourse(fourteen, 'hour').map(classMinutes)).toEqual([60])
-  expect(stopsInCourse(fourteen, 'weeks').map(classMinutes)).toEqual([60, 50, 50, 50, 50, 50, 50, 50, 50])
-  expect(stopsInCourse(fourteen, 'term')).toEqual(fourteen)
+  expect(stopsInCourse(fourteenStops, 'hour').map(classMinutes)).toEqual([60])
+  expect(stopsInCourse(fourteenStops, 'weeks').map(classMinutes)).toEqual([60, 50, 50, 50, 50, 50, 50, 50, 50])
+  expect(stopsInCourse(fourteenStops, 'term')).toEqual(fourteenStops)
 })
 
 test('omits a class without a mission and does not move later ones up', () => {
-  const stops = fourteen.filter(({ id }) => id !== 'lease')
-  expect(stopsInCourse(stops, 'weeks')).toEqual(eight)
+  const stops = fourteenStops.filter(({ id }) => id !== 'lease')
+  expect(stopsInCourse(stops, 'weeks')).toEqual(eightStops)
 })
 
 test.each<[Course, string[], string | undefined]>([
@@ -21,5 +21,5 @@ test.each<[Course, string[], string | undefined]>([
   ['weeks', ['quorum-store'], 'heartbeat'],
   ['hour', ['quorum-store'], undefined],
 ])('in the course %s, after %j, the next stop is %s', (course, played, next) => {
-  expect(nextStop(fourteen, { course, played: new Set(played) })?.id).toBe(next)
+  expect(nextStop(fourteenStops, { course, played: new Set(played) })?.id).toBe(next)
 })

@@ -28,7 +28,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { runToCompletion } from '#shared/recording/run-steps.ts'
 
-function roundOf(id: string, plan: Partial<HeadlessOptions> = {}): ReplayRound {
+function createRound(id: string, plan: Partial<HeadlessOptions> = {}): ReplayRound {
   const mission = scenarios[id]
   if (mission === undefined) throw new Error(`the mission ${id} is gone`)
   return runToCompletion(
@@ -49,7 +49,7 @@ function roundOf(id: string, plan: Partial<HeadlessOptions> = {}): ReplayRound {
 }
 
 /** Returns a deterministic generator of numbers in [0, 1). */
-function drawn(seed: number): () => number {
+function seededRandom(seed: number): () => number {
   let state = seed
   return () => {
     state = (state * 1_103_515_245 + 12_345) % 2_147_483_648
@@ -57,17 +57,17 @@ function drawn(seed: number): () => number {
   }
 }
 
-function grouped<T>(all: readonly T[], keyOf: (one: T) => string): Map<string, T[]> {
+function groupBy<T>(all: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
   const groups = new Map<string, T[]>()
-  for (const one of all) groups.set(keyOf(one), [...(groups.get(keyOf(one)) ?? []), one])
+  for (const item of all) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item])
   return groups
 }
 
 const rounds = [
-  roundOf('election', { rules: 'double-voter' }),
-  roundOf('quorum-store', { seed: 2, nodes: 7 }),
-  roundOf('logical-clocks', { seed: 3, durationMs: 120_000 }),
-  roundOf('heartbeat'),
+  createRound('election', { rules: 'double-voter' }),
+  createRound('quorum-store', { seed: 2, nodes: 7 }),
+  createRound('logical-clocks', { seed: 3, durationMs: 120_000 }),
+  createRound('heartbeat'),
 ]
 const charts: { round: ReplayRound; chart: Chart }[] = rounds.flatMap(round => [
   { round, chart: createChart(round, 'true') },
@@ -76,51 +76,51 @@ const charts: { round: ReplayRound; chart: Chart }[] = rounds.flatMap(round => [
 
 describe('range queries', () => {
   test('the interval tree matches a linear scan, in order, and can stop early', () => {
-    const draw = drawn(7)
+    const random = seededRandom(7)
     for (let run = 0; run < 200; run++) {
-      const all = Array.from({ length: Math.floor(draw() * 40) }, () => {
-        const from = Math.floor(draw() * 100)
-        return { from, to: from + Math.floor(draw() * (draw() < 0.1 ? 100 : 12)) - 1 }
+      const all = Array.from({ length: Math.floor(random() * 40) }, () => {
+        const from = Math.floor(random() * 100)
+        return { from, to: from + Math.floor(random() * (random() < 0.1 ? 100 : 12)) - 1 }
       }).sort((a, b) => a.from - b.from)
       const tree = createIntervalTree(
-        all.map(one => one.from),
-        all.map(one => one.to),
+        all.map(item => item.from),
+        all.map(item => item.to),
       )
-      const from = Math.floor(draw() * 110) - 5
-      const to = from + Math.floor(draw() * 30)
-      const found: number[] = []
+      const from = Math.floor(random() * 110) - 5
+      const to = from + Math.floor(random() * 30)
+      const results: number[] = []
       tree.forEachOverlapping(from, to, index => {
-        found.push(index)
+        results.push(index)
         return 'on'
       })
-      expect(found).toEqual(
-        all.flatMap((one, index) => (one.to >= one.from && one.from <= to && one.to >= from ? [index] : [])),
+      expect(results).toEqual(
+        all.flatMap((item, index) => (item.to >= item.from && item.from <= to && item.to >= from ? [index] : [])),
       )
       let visitCount = 0
       tree.forEachOverlapping(from, to, () => {
         visitCount++
         return 'stop'
       })
-      expect(visitCount).toBe(Math.min(1, found.length))
+      expect(visitCount).toBe(Math.min(1, results.length))
     }
   })
 
   test('returns exactly the lines, events and client events in range, for any filter', () => {
     for (const { round, chart } of charts) {
-      const draw = drawn(round.replayed.facts.length)
+      const random = seededRandom(round.replayed.facts.length)
       const { facts } = round.replayed
       const everything = chart.lines(fullRange(chart.axis), NO_FILTER, Infinity) ?? []
       const kinds = [...new Set(everything.map(({ line }) => line.kind))]
       expect(everything.length).toBeGreaterThan(100)
       for (let run = 0; run < 60; run++) {
-        const from = (draw() * 1.1 - 0.05) * chart.axis.end
-        const view = { from, to: from + draw() ** 2 * chart.axis.end }
+        const from = (random() * 1.1 - 0.05) * chart.axis.end
+        const view = { from, to: from + random() ** 2 * chart.axis.end }
         const filter: MessageFilter = {
-          nodes: new Set(chart.nodes.filter(() => draw() < 0.2)),
-          kinds: new Set(kinds.filter(() => draw() < 0.2)),
+          nodes: new Set(chart.nodes.filter(() => random() < 0.2)),
+          kinds: new Set(kinds.filter(() => random() < 0.2)),
         }
         expect(chart.lines(view, filter, Infinity)).toEqual(
-          everything.filter(one => one.from <= view.to && one.to >= view.from && matchesFilter(filter, one.line)),
+          everything.filter(item => item.from <= view.to && item.to >= view.from && matchesFilter(filter, item.line)),
         )
         const inside = facts.filter(
           fact =>
@@ -154,7 +154,7 @@ describe('range queries', () => {
       for (const bins of [1, 7, 160]) {
         const counts = chart.density(view, bins)
         expect(counts.every(lane => lane.length === bins)).toBe(true)
-        expect(counts.flat().reduce((sum, one) => sum + one, 0)).toBe(chart.events(view, Infinity)?.length)
+        expect(counts.flat().reduce((sum, item) => sum + item, 0)).toBe(chart.events(view, Infinity)?.length)
       }
     }
     expect(LINES_MAX).toBeLessThanOrEqual(2_000)
@@ -162,14 +162,14 @@ describe('range queries', () => {
 
   test('finds the nearest fact on a lane', () => {
     for (const { round, chart } of charts) {
-      const draw = drawn(3)
+      const random = seededRandom(3)
       for (let run = 0; run < 50; run++) {
-        const seat = Math.floor(draw() * chart.nodes.length)
-        const at = draw() * chart.axis.end
-        const away = round.replayed.facts
+        const seat = Math.floor(random() * chart.nodes.length)
+        const at = random() * chart.axis.end
+        const distances = round.replayed.facts
           .filter(fact => fact.node === chart.nodes[seat])
           .map(fact => Math.abs(chart.axis.positionOf(fact.n) - at))
-        expect(Math.abs((chart.nearest(seat, at)?.at ?? Infinity) - at)).toBe(Math.min(...away))
+        expect(Math.abs((chart.nearest(seat, at)?.at ?? Infinity) - at)).toBe(Math.min(...distances))
       }
     }
   })
@@ -177,32 +177,32 @@ describe('range queries', () => {
 
 describe('message lines', () => {
   test('has each sent copy once, with the end and the lateness that its facts imply', () => {
-    const seen = { delivered: 0, late: 0, lost: 0, open: 0, again: 0 }
+    const counts = { delivered: 0, late: 0, lost: 0, open: 0, again: 0 }
     for (const round of rounds) {
       const { facts, recording } = round.replayed
-      const legsOf = grouped(buildMessageLines(round), line => {
-        const [sent, copy = '0'] = (line.packet.key.split('/')[0] ?? '').split('.')
-        return `${sent} ${copy}`
+      const legsOf = groupBy(buildMessageLines(round), line => {
+        const [sent, copyIndex = '0'] = (line.packet.key.split('/')[0] ?? '').split('.')
+        return `${sent} ${copyIndex}`
       })
-      const of = grouped(
+      const factsByCopy = groupBy(
         facts.filter(fact => fact.kind === 'delivered' || fact.kind === 'lost' || fact.kind === 'held'),
         fact => `${fact.message} ${fact.copy}`,
       )
       const sentAs = new Map(facts.flatMap(fact => (fact.kind === 'sent' ? [[fact.message, fact.n]] : [])))
-      const arrived = grouped(
+      const arrived = groupBy(
         facts.filter(fact => fact.kind === 'delivered'),
         fact => `${fact.from} ${fact.node}`,
       )
       for (const fact of facts) {
         if (fact.kind !== 'sent') continue
-        for (let copy = 0; copy < Math.max(1, fact.arrivals.length); copy++) {
-          const legs = legsOf.get(`${fact.n} ${copy}`) ?? []
-          const own = of.get(`${fact.message} ${copy}`) ?? []
-          const delivered = own.find(one => one.kind === 'delivered')
-          const lost = own.find(one => one.kind === 'lost')
-          const wasHeld = own.some(one => one.kind === 'held')
+        for (let copyIndex = 0; copyIndex < Math.max(1, fact.arrivals.length); copyIndex++) {
+          const legs = legsOf.get(`${fact.n} ${copyIndex}`) ?? []
+          const own = factsByCopy.get(`${fact.message} ${copyIndex}`) ?? []
+          const delivered = own.find(item => item.kind === 'delivered')
+          const lost = own.find(item => item.kind === 'lost')
+          const wasHeld = own.some(item => item.kind === 'held')
           expect(legs.filter(leg => leg.isFirstLeg)).toHaveLength(1)
-          expect(legs.every(leg => leg.again === copy > 0)).toBe(true)
+          expect(legs.every(leg => leg.again === copyIndex > 0)).toBe(true)
           expect(legs[0]?.ended ?? null).toBe(lost?.n ?? delivered?.n ?? null)
           expect(legs.some(leg => leg.fate === 'delivered' || leg.fate === 'late') || delivered === undefined).toBe(
             true,
@@ -210,16 +210,16 @@ describe('message lines', () => {
           const overtaken =
             delivered !== undefined &&
             (arrived.get(`${fact.node} ${fact.to}`) ?? []).some(
-              one => one.n < delivered.n && (sentAs.get(one.message) ?? -1) > fact.n,
+              item => item.n < delivered.n && (sentAs.get(item.message) ?? -1) > fact.n,
             )
           for (const leg of legs) {
-            seen[leg.fate]++
-            if (leg.again) seen.again++
+            counts[leg.fate]++
+            if (leg.again) counts.again++
             const ended = leg.fate === 'delivered' || leg.fate === 'late'
             expect(
               !ended ||
                 (leg.fate === 'late') ===
-                  (copy === 0 &&
+                  (copyIndex === 0 &&
                     (wasHeld ||
                       overtaken ||
                       leg.packet.arriveMs - leg.packet.departMs >
@@ -230,20 +230,20 @@ describe('message lines', () => {
       }
     }
     // Every case must have occurred.
-    expect(Object.entries(seen).filter(([, count]) => count === 0)).toEqual([])
+    expect(Object.entries(counts).filter(([, count]) => count === 0)).toEqual([])
   })
 
   test("ends a downtime at the node's next crash, restart, pause or resume", () => {
-    const down = rounds.flatMap(round => findDowntimes(round.replayed.facts).map(one => ({ one, round })))
-    expect(new Set(down.map(({ one }) => one.kind)).size).toBe(2)
-    for (const { one, round } of down) {
+    const down = rounds.flatMap(round => findDowntimes(round.replayed.facts).map(item => ({ item, round })))
+    expect(new Set(down.map(({ item }) => item.kind)).size).toBe(2)
+    for (const { item, round } of down) {
       const next = round.replayed.facts.find(
         fact =>
-          fact.n > one.from &&
-          fact.node === one.node &&
+          fact.n > item.from &&
+          fact.node === item.node &&
           ['crashed', 'restarted', 'paused', 'resumed'].includes(fact.kind),
       )
-      expect(one.to).toBe(next?.n ?? null)
+      expect(item.to).toBe(next?.n ?? null)
     }
   })
 
@@ -283,14 +283,14 @@ describe('logical time', () => {
   })
 
   test("orders messages and each node's events from left to right", () => {
-    for (const { round, chart } of charts.filter(one => one.chart.axis.kind === 'logical')) {
+    for (const { round, chart } of charts.filter(item => item.chart.axis.kind === 'logical')) {
       const lines = chart.lines(fullRange(chart.axis), NO_FILTER, Infinity) ?? []
-      expect(lines.filter(one => one.to <= one.from)).toEqual([])
+      expect(lines.filter(item => item.to <= item.from)).toEqual([])
       for (const node of chart.nodes) {
-        const places = round.replayed.facts
+        const positions = round.replayed.facts
           .filter(fact => fact.node === node)
           .map(fact => chart.axis.positionOf(fact.n))
-        expect(places.every((at, n) => n === 0 || at > (places[n - 1] ?? 0))).toBe(true)
+        expect(positions.every((at, n) => n === 0 || at > (positions[n - 1] ?? 0))).toBe(true)
       }
       expect(chart.partitions).toEqual([])
     }
@@ -299,16 +299,16 @@ describe('logical time', () => {
 
 describe('causal cones', () => {
   /** Returns the facts reachable through `next`, by graph search instead of clocks. */
-  function reached(from: FactNo, next: (n: FactNo) => readonly FactNo[]): Set<FactNo> {
-    const found = new Set([from])
-    const open = [from]
-    for (let one = open.pop(); one !== undefined; one = open.pop())
-      for (const other of next(one))
-        if (!found.has(other)) {
-          found.add(other)
-          open.push(other)
+  function reachableFrom(from: FactNo, next: (n: FactNo) => readonly FactNo[]): Set<FactNo> {
+    const results = new Set([from])
+    const pending = [from]
+    for (let item = pending.pop(); item !== undefined; item = pending.pop())
+      for (const other of next(item))
+        if (!results.has(other)) {
+          results.add(other)
+          pending.push(other)
         }
-    return found
+    return results
   }
 
   test('match a search of the causal graph, also from a fact at no node', () => {
@@ -321,30 +321,30 @@ describe('causal cones', () => {
       },
     } of rounds) {
       const knowledge = new CausalHistory(facts, nodes)
-      const draw = drawn(5)
-      const after = facts.map((): FactNo[] => [])
-      for (const { n, before } of facts) for (const cause of before) after[cause]?.push(n)
+      const random = seededRandom(5)
+      const effects = facts.map((): FactNo[] => [])
+      for (const { n, before } of facts) for (const cause of before) effects[cause]?.push(n)
       const lost = facts.find(fact => fact.kind === 'lost')
-      const chosen = Array.from({ length: 40 }, () => Math.floor(draw() * facts.length))
+      const chosen = Array.from({ length: 40 }, () => Math.floor(random() * facts.length))
       for (const n of [...chosen, ...(lost === undefined ? [] : [lost.n])]) {
-        const past = reached(n, one => facts[one]?.before ?? [])
-        const future = reached(n, one => after[one] ?? [])
-        const lit = computeCausalCones(n, facts, nodes, knowledge)
+        const past = reachableFrom(n, item => facts[item]?.before ?? [])
+        const future = reachableFrom(n, item => effects[item] ?? [])
+        const cones = computeCausalCones(n, facts, nodes, knowledge)
         expect(
           facts.filter(
             fact =>
               fact.node !== null &&
-              isInCones(lit, nodes.indexOf(fact.node), fact.n) !== (past.has(fact.n) || future.has(fact.n)),
+              isInCones(cones, nodes.indexOf(fact.node), fact.n) !== (past.has(fact.n) || future.has(fact.n)),
           ),
         ).toEqual([])
         for (const fact of facts) {
           if (fact.kind !== 'delivered') continue
           const sent =
             fact.before.find(cause => {
-              const one = facts[cause]
-              return one?.kind === 'sent' && one.message === fact.message
+              const item = facts[cause]
+              return item?.kind === 'sent' && item.message === fact.message
             }) ?? -1
-          expect(isLineInCones(lit, nodes.indexOf(fact.from), nodes.indexOf(fact.node), sent, fact.n)).toBe(
+          expect(isLineInCones(cones, nodes.indexOf(fact.from), nodes.indexOf(fact.node), sent, fact.n)).toBe(
             (past.has(sent) && past.has(fact.n)) || future.has(sent) || n === fact.n,
           )
         }
@@ -367,9 +367,9 @@ describe('search', () => {
     const sent = facts.filter(fact => fact.kind === 'sent').filter((_, n) => n % 29 === 0)
     expect(sent.length).toBeGreaterThan(5)
     for (const fact of sent) expect(searchFacts(texts, `${fact.message} sent`)).toContain(fact.n)
-    const found = searchFacts(texts, 'customer write')
-    expect(found.length).toBeGreaterThan(0)
-    expect(found).toEqual(
+    const results = searchFacts(texts, 'customer write')
+    expect(results.length).toBeGreaterThan(0)
+    expect(results).toEqual(
       facts.flatMap(fact => {
         const searchText = texts[fact.n] ?? ''
         return searchText.includes('customer') && searchText.includes('write') ? [fact.n] : []
@@ -390,13 +390,13 @@ describe('search', () => {
 
 describe('visible range', () => {
   test("includes the end of a violation's witness and respects the maximum width", () => {
-    const walks = rounds.flatMap(round => round.violations.map(walk => ({ round, walk })))
-    expect(walks.length).toBeGreaterThan(0)
-    for (const { round, walk } of walks) {
+    const walkthroughs = rounds.flatMap(round => round.violations.map(walkthrough => ({ round, walkthrough })))
+    expect(walkthroughs.length).toBeGreaterThan(0)
+    for (const { round, walkthrough } of walkthroughs) {
       for (const kind of ['true', 'logical'] as const) {
         const { axis } = createChart(round, kind)
-        const view = defaultRange(axis, walk, 0)
-        const last = walk.steps.at(-1)?.fact.n ?? walk.n
+        const view = defaultRange(axis, walkthrough, 0)
+        const last = walkthrough.steps.at(-1)?.fact.n ?? walkthrough.n
         expect(view.from).toBeLessThanOrEqual(axis.positionOf(last))
         expect(view.to).toBeGreaterThanOrEqual(axis.positionOf(last))
         expect(kind === 'logical' || view.to - view.from <= RANGE_MS_MAX).toBe(true)
@@ -406,17 +406,17 @@ describe('visible range', () => {
 
   test('stays within the round, zooms around a fixed point and pages after the cursor', () => {
     const { axis } = createChart(rounds[0] as ReplayRound, 'true')
-    const draw = drawn(9)
-    let stayed = 0
+    const random = seededRandom(9)
+    let anchoredCount = 0
     for (let run = 0; run < 300; run++) {
-      const from = draw() * axis.end
-      const view = clampRange(axis, { from, to: from + draw() * 40_000 })
-      const share = draw()
+      const from = random() * axis.end
+      const view = clampRange(axis, { from, to: from + random() * 40_000 })
+      const share = random()
       const point = view.from + share * (view.to - view.from)
       for (const next of [
-        zoomRange(axis, view, 0.5 + draw(), point),
-        panRange(axis, view, draw() * 4 - 2),
-        pageToPosition(axis, view, draw() * axis.end),
+        zoomRange(axis, view, 0.5 + random(), point),
+        panRange(axis, view, random() * 4 - 2),
+        pageToPosition(axis, view, random() * axis.end),
       ]) {
         expect(next.to - next.from).toBeLessThanOrEqual(axis.end * 1.1 + 1)
         expect(next.to).toBeGreaterThan(0)
@@ -424,15 +424,15 @@ describe('visible range', () => {
       }
       const near = zoomRange(axis, view, 0.8, point)
       const atEdge = near.from <= 0 || near.to >= axis.end || near.to - near.from <= 200
-      stayed += atEdge ? 0 : 1
+      anchoredCount += atEdge ? 0 : 1
       expect(atEdge || Math.abs((point - near.from) / (near.to - near.from) - share) < 1e-6).toBe(true)
-      const place = draw() * axis.end
-      const turned = pageToPosition(axis, view, place)
-      expect(place).toBeGreaterThanOrEqual(turned.from)
-      expect(place).toBeLessThanOrEqual(turned.to)
-      expect(turned === view).toBe(place >= view.from && place <= view.to)
+      const position = random() * axis.end
+      const paged = pageToPosition(axis, view, position)
+      expect(position).toBeGreaterThanOrEqual(paged.from)
+      expect(position).toBeLessThanOrEqual(paged.to)
+      expect(paged === view).toBe(position >= view.from && position <= view.to)
       expect(axisTicks(axis, view, 8).length).toBeLessThanOrEqual(9)
     }
-    expect(stayed).toBeGreaterThan(50)
+    expect(anchoredCount).toBeGreaterThan(50)
   })
 })

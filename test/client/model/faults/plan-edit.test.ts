@@ -24,15 +24,20 @@ import type { ObservedFault } from '#client/model/cluster/fault-effects.ts'
 
 const election = scenarios['election'] as Mission
 const endMs = 600_000
-const cut = (atMs: number, more: Partial<PlannedFault> = {}): PlannedFault => ({
+const partitionStep = (atMs: number, overrides: Partial<PlannedFault> = {}): PlannedFault => ({
   do: 'fault',
   atMs,
   type: 'partition',
   params: { side: ['leader'] },
   durationMs: 20_000,
-  ...more,
+  ...overrides,
 })
-const begun = (steps: readonly PlanStep[], name = '', fromMs = 0): ActivePlan => ({ name, fromMs, steps, seed: null })
+const activePlan = (steps: readonly PlanStep[], name = '', fromMs = 0): ActivePlan => ({
+  name,
+  fromMs,
+  steps,
+  seed: null,
+})
 const plan = (steps: readonly PlanStep[], title = 'Thursday'): FaultPlan => ({
   format: PLAN_FORMAT,
   title,
@@ -40,30 +45,33 @@ const plan = (steps: readonly PlanStep[], title = 'Thursday'): FaultPlan => ({
   seed: 7,
   steps,
 })
-const times = (coming: readonly { atMs: number }[]): number[] => coming.map(({ atMs }) => atMs)
+const times = (pending: readonly { atMs: number }[]): number[] => pending.map(({ atMs }) => atMs)
 
 describe('editing pending steps', () => {
-  const coming = pendingSteps(
-    [begun([cut(30_000), cut(90_000), { do: 'halt', atMs: 200_000 }]), begun([cut(10_000)], 'p7', 60_000)],
+  const pending = pendingSteps(
+    [
+      activePlan([partitionStep(30_000), partitionStep(90_000), { do: 'halt', atMs: 200_000 }]),
+      activePlan([partitionStep(10_000)], 'p7', 60_000),
+    ],
     [],
     40_000,
     endMs,
   )
 
   test('lists the steps of all plans in time order, without past ones', () =>
-    expect(times(coming)).toEqual([70_000, 90_000, 200_000]))
+    expect(times(pending)).toEqual([70_000, 90_000, 200_000]))
   test('moves a step, also past others, but not before now or beyond the round', () => {
-    const key = coming[0]!.key
-    expect(times(withStepMoved(coming, key, 1_000, 40_000, endMs))).toEqual([71_000, 90_000, 200_000])
-    const late = withStepMoved(coming, key, 30_000, 40_000, endMs)
+    const key = pending[0]!.key
+    expect(times(withStepMoved(pending, key, 1_000, 40_000, endMs))).toEqual([71_000, 90_000, 200_000])
+    const late = withStepMoved(pending, key, 30_000, 40_000, endMs)
     expect([times(late), late[1]!.key]).toEqual([[90_000, 100_000, 200_000], key])
-    expect(times(withStepMoved(coming, key, -60_000, 40_000.4, endMs))[0]).toBe(40_001)
-    expect(times(withStepMoved(coming, coming[2]!.key, 900_000, 40_000, endMs))[2]).toBe(599_000)
-    expect(withStepMoved(coming, 'nothing', 1_000, 0, endMs)).toEqual(coming)
+    expect(times(withStepMoved(pending, key, -60_000, 40_000.4, endMs))[0]).toBe(40_001)
+    expect(times(withStepMoved(pending, pending[2]!.key, 900_000, 40_000, endMs))[2]).toBe(599_000)
+    expect(withStepMoved(pending, 'nothing', 1_000, 0, endMs)).toEqual(pending)
   })
   test('removes a step and inserts one in time order', () => {
-    expect(times(withoutStep(coming, coming[1]!.key))).toEqual([70_000, 200_000])
-    expect(times(addStep(coming, cut(0, { type: 'pause', params: { nodes: ['any'] } }), 80_000.2))).toEqual([
+    expect(times(withoutStep(pending, pending[1]!.key))).toEqual([70_000, 200_000])
+    expect(times(addStep(pending, partitionStep(0, { type: 'pause', params: { nodes: ['any'] } }), 80_000.2))).toEqual([
       70_000, 80_001, 90_000, 200_000,
     ])
   })
@@ -74,34 +82,34 @@ describe('editing pending steps', () => {
         jitterSteps(mission.chaos, 1),
         ...[1, 2, 3, 4, 5].map(seed => randomStepsForLap(mission, seed, nodes)),
       ]) {
-        const all = [begun(repeatPerLap(ROUND_MS_MAX, () => steps))]
+        const all = [activePlan(repeatPerLap(ROUND_MS_MAX, () => steps))]
         for (const nowMs of [0, 100_000, 1_000_000]) {
-          const shown = pendingSteps(all, [], nowMs, ROUND_MS_MAX)
-          const rest = pendingStepsToPlan('x'.repeat(80), shown, [], nowMs)
-          expect(shown.length).toBeGreaterThan(8)
-          expect(parsePlan(rest, { mission, nodes })).toMatchObject({ ok: true })
+          const visibleSteps = pendingSteps(all, [], nowMs, ROUND_MS_MAX)
+          const replacement = pendingStepsToPlan('x'.repeat(80), visibleSteps, [], nowMs)
+          expect(visibleSteps.length).toBeGreaterThan(8)
+          expect(parsePlan(replacement, { mission, nodes })).toMatchObject({ ok: true })
         }
       }
     }
   })
   test('converts to a valid plan with the same steps at the same absolute times', () => {
-    const rest = pendingStepsToPlan('Rest', coming, [], 50_000)
-    expect(parsePlan(rest, { mission: election, nodes: 5 })).toEqual({ ok: true, plan: rest })
-    expect(rest.steps.map(({ atMs }) => atMs)).toEqual([20_000, 40_000, 150_000])
-    expect(rest.steps[2]).toEqual({ do: 'halt', atMs: 150_000 })
-    expect(rest.steps[0]).toMatchObject({ type: 'partition', params: { side: ['leader'] }, durationMs: 20_000 })
+    const replacement = pendingStepsToPlan('Rest', pending, [], 50_000)
+    expect(parsePlan(replacement, { mission: election, nodes: 5 })).toEqual({ ok: true, plan: replacement })
+    expect(replacement.steps.map(({ atMs }) => atMs)).toEqual([20_000, 40_000, 150_000])
+    expect(replacement.steps[2]).toEqual({ do: 'halt', atMs: 150_000 })
+    expect(replacement.steps[0]).toMatchObject({ type: 'partition', params: { side: ['leader'] }, durationMs: 20_000 })
     // An overdue step runs at once.
-    expect(pendingStepsToPlan('Rest', coming, [], 75_000).steps[0]!.atMs).toBe(0)
+    expect(pendingStepsToPlan('Rest', pending, [], 75_000).steps[0]!.atMs).toBe(0)
   })
 
   test('preserves an `after` condition, or converts it to a time if its target has started', () => {
     const waiting = [
-      begun(
+      activePlan(
         [
-          cut(10_000, { id: 'first' }),
-          cut(60_000, { id: 'second' }),
-          cut(0, { id: 'x', when: { kind: 'after', fault: 'first', ms: 5_000 } }),
-          cut(0, { id: 'y', when: { kind: 'after', fault: 'second', ms: 3_000 } }),
+          partitionStep(10_000, { id: 'first' }),
+          partitionStep(60_000, { id: 'second' }),
+          partitionStep(0, { id: 'x', when: { kind: 'after', fault: 'first', ms: 5_000 } }),
+          partitionStep(0, { id: 'y', when: { kind: 'after', fault: 'second', ms: 3_000 } }),
         ],
         'p3',
         0,
@@ -117,15 +125,15 @@ describe('editing pending steps', () => {
       endedMs: null,
       endsAtMs: 30_000,
     } as never
-    const rest = pendingStepsToPlan('Rest', pendingSteps(waiting, [fault], 20_000, endMs), [fault], 20_000)
-    expect(parsePlan(rest, { mission: election, nodes: 5 })).toMatchObject({ ok: true })
-    const [freed, waits, second] = rest.steps as [PlannedFault, PlannedFault, PlannedFault]
+    const replacement = pendingStepsToPlan('Rest', pendingSteps(waiting, [fault], 20_000, endMs), [fault], 20_000)
+    expect(parsePlan(replacement, { mission: election, nodes: 5 })).toMatchObject({ ok: true })
+    const [freed, conditionalSteps, second] = replacement.steps as [PlannedFault, PlannedFault, PlannedFault]
     expect([freed.when, freed.atMs]).toEqual([undefined, 15_000])
-    expect(waits.when).toEqual({ kind: 'after', fault: second.id, ms: 3_000 })
+    expect(conditionalSteps.when).toEqual({ kind: 'after', fault: second.id, ms: 3_000 })
     // The same id in another plan is a different fault.
     const other = pendingStepsToPlan(
       'Rest',
-      pendingSteps([begun([cut(50_000, { id: 'first' })], 'p4'), ...waiting], [], 5_000, endMs),
+      pendingSteps([activePlan([partitionStep(50_000, { id: 'first' })], 'p4'), ...waiting], [], 5_000, endMs),
       [],
       5_000,
     )
@@ -138,7 +146,7 @@ describe('editing pending steps', () => {
     ).toMatchObject({ atMs: 5_000 })
   })
 
-  const began = (id: string, startedMs: number) =>
+  const startedFault = (id: string, startedMs: number) =>
     ({
       fact: 9,
       fault: 2,
@@ -149,11 +157,11 @@ describe('editing pending steps', () => {
       endedMs: null,
       endsAtMs: startedMs + 20_000,
     }) as never
-  const waits = pendingSteps(
+  const conditionalSteps = pendingSteps(
     [
-      begun([
-        cut(30_000, { id: 'w', when: { kind: 'leader', forMs: 5_000 } }),
-        cut(70_000),
+      activePlan([
+        partitionStep(30_000, { id: 'w', when: { kind: 'leader', forMs: 5_000 } }),
+        partitionStep(70_000),
         { do: 'halt', atMs: 90_000 },
       ]),
     ],
@@ -163,27 +171,45 @@ describe('editing pending steps', () => {
   )
 
   test('retains a conditional step past its time until it starts, and drops other past steps', () => {
-    expect(times(waits)).toEqual([30_000, 70_000, 90_000])
-    expect(times(dropStartedOrPast(waits, [], 80_000, 40_000))).toEqual([30_000, 90_000])
-    expect(times(dropStartedOrPast(waits, [began('w', 45_000)], 80_000, 40_000))).toEqual([90_000])
+    expect(times(conditionalSteps)).toEqual([30_000, 70_000, 90_000])
+    expect(times(dropStartedOrPast(conditionalSteps, [], 80_000, 40_000))).toEqual([30_000, 90_000])
+    expect(times(dropStartedOrPast(conditionalSteps, [startedFault('w', 45_000)], 80_000, 40_000))).toEqual([90_000])
     // A start in a replacement plan also counts. An earlier start belongs to an earlier step with that id.
-    expect(times(dropStartedOrPast(waits, [began('p12.w', 45_000)], 50_000, 40_000))).toEqual([70_000, 90_000])
-    expect(times(dropStartedOrPast(waits, [began('p12.w', 35_000), began('p12.cow', 45_000)], 50_000, 40_000))).toEqual(
-      [30_000, 70_000, 90_000],
-    )
+    expect(times(dropStartedOrPast(conditionalSteps, [startedFault('p12.w', 45_000)], 50_000, 40_000))).toEqual([
+      70_000, 90_000,
+    ])
+    expect(
+      times(
+        dropStartedOrPast(
+          conditionalSteps,
+          [startedFault('p12.w', 35_000), startedFault('p12.cow', 45_000)],
+          50_000,
+          40_000,
+        ),
+      ),
+    ).toEqual([30_000, 70_000, 90_000])
   })
   test('drops steps that started during an edit, but not overdue ones that have not started', () => {
-    const plain = waits[1]!
-    expect(times(dropStarted(waits, [began('plan1', 70_000)], 69_900))).toEqual([30_000, 90_000])
+    const plain = conditionalSteps[1]!
+    expect(times(dropStarted(conditionalSteps, [startedFault('plan1', 70_000)], 69_900))).toEqual([30_000, 90_000])
     expect(times(dropStarted([{ ...plain, atMs: 69_950 }], [], 69_900))).toEqual([69_950])
   })
   test('preserves ids across plans and avoids the positional ids of halts', () => {
-    const rest = pendingStepsToPlan('Rest', waits, [], 40_000)
-    const again = pendingSteps([{ name: 'p5', fromMs: 40_000, steps: rest.steps, seed: null }], [], 50_000, endMs)
+    const replacement = pendingStepsToPlan('Rest', conditionalSteps, [], 40_000)
+    const again = pendingSteps(
+      [{ name: 'p5', fromMs: 40_000, steps: replacement.steps, seed: null }],
+      [],
+      50_000,
+      endMs,
+    )
     expect(again.map(({ id }) => id).slice(0, 2)).toEqual(['w', 'plan1'])
     const early = pendingStepsToPlan(
       'Rest',
-      [waits[2]!, ...[0, 1].map(n => ({ ...waits[1]!, id: `plan${n}` })), { ...waits[1]!, plan: 'p9' }],
+      [
+        conditionalSteps[2]!,
+        ...[0, 1].map(n => ({ ...conditionalSteps[1]!, id: `plan${n}` })),
+        { ...conditionalSteps[1]!, plan: 'p9' },
+      ],
       [],
       40_000,
     )
@@ -199,21 +225,21 @@ describe('editing pending steps', () => {
 
 describe('plan in a URL', () => {
   test('round-trips', async () => {
-    for (const one of [
-      plan([cut(1_000), { do: 'halt', atMs: 90_000 }]),
+    for (const item of [
+      plan([partitionStep(1_000), { do: 'halt', atMs: 90_000 }]),
       plan([], 'Ñandú "1" & <b>'),
-      plan(Array.from({ length: 40 }, (_, n) => cut(n * 1_000, { id: `s${n}` }))),
+      plan(Array.from({ length: 40 }, (_, n) => partitionStep(n * 1_000, { id: `s${n}` }))),
     ]) {
-      const fragment = await encodePlanFragment(one)
+      const fragment = await encodePlanFragment(item)
       expect(fragment).toMatch(/^#plan=[\w-]+$/)
-      expect(await decodePlanFragment(fragment ?? '')).toEqual({ ok: true, plan: one })
+      expect(await decodePlanFragment(fragment ?? '')).toEqual({ ok: true, plan: item })
     }
   })
   test('is null if the plan is too long', async () => {
     const long = plan(
       Array.from({ length: 40 }, (_, n) =>
-        cut(n, {
-          params: { side: Array.from({ length: 60 }, (_each, at) => `${(n * 7_919 + at * 104_729) % 999_983}`) },
+        partitionStep(n, {
+          params: { side: Array.from({ length: 60 }, (_each, index) => `${(n * 7_919 + index * 104_729) % 999_983}`) },
         }),
       ),
     )
@@ -222,7 +248,7 @@ describe('plan in a URL', () => {
   test('returns null without a plan and an error for a corrupt one, and never throws', async () => {
     for (const none of ['', '#', '#ABC234', '#ABC234.secret', 'plan=x'])
       expect(await decodePlanFragment(none)).toBeNull()
-    const whole = (await encodePlanFragment(plan([cut(1_000)]))) ?? ''
+    const whole = (await encodePlanFragment(plan([partitionStep(1_000)]))) ?? ''
     for (const broken of [
       '#plan=',
       '#plan=%%%',
@@ -258,8 +284,10 @@ describe('plan in a URL', () => {
 
 test('a conditional halt stays pending while an earlier fault is active, and retains its condition', () => {
   const halt: PlanStep = { do: 'halt', atMs: 30_000, when: { kind: 'reached', milestone: 'mended' } }
-  const acting = { id: 'cut', startedMs: 0, endedMs: null } as ObservedFault
-  const comingWith = (fault: ObservedFault) => pendingSteps([begun([halt])], [fault], 50_000, endMs)
-  expect(pendingStepsToPlan('Rest', comingWith(acting), [acting], 50_000).steps).toEqual([{ ...halt, atMs: 0 }])
-  expect(comingWith({ ...acting, endedMs: 45_000 })).toEqual([])
+  const activeFault = { id: 'cut', startedMs: 0, endedMs: null } as ObservedFault
+  const pendingWith = (fault: ObservedFault) => pendingSteps([activePlan([halt])], [fault], 50_000, endMs)
+  expect(pendingStepsToPlan('Rest', pendingWith(activeFault), [activeFault], 50_000).steps).toEqual([
+    { ...halt, atMs: 0 },
+  ])
+  expect(pendingWith({ ...activeFault, endedMs: 45_000 })).toEqual([])
 })

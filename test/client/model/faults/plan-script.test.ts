@@ -17,29 +17,29 @@ const election = scenarios['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
 const endMs = 300_000
 
-function played(
+function simulate(
   chaos: 'monkey' | 'default' | FaultPlan,
   seed = 4,
-): { facts: Fact[]; seen: ReturnType<typeof createClusterObserver> } {
+): { facts: Fact[]; observer: ReturnType<typeof createClusterObserver> } {
   const facts: Fact[] = []
   playRound(election, { seed, nodes: 5, durationMs: endMs, rules: 'good', chaos }, fact => facts.push(fact))
-  const seen = createClusterObserver(ids, election)
-  seen.add(facts)
-  return { facts, seen }
+  const observer = createClusterObserver(ids, election)
+  observer.add(facts)
+  return { facts, observer }
 }
-const beginnings = (facts: readonly Fact[]) =>
+const faultStarts = (facts: readonly Fact[]) =>
   facts
     .filter((fact): fact is FactOf<'fault-started'> => fact.kind === 'fault-started')
     .map(({ atMs, type, params, endsAtMs }) => ({ atMs, type, params, endsAtMs }))
 
 describe('exportPlan', () => {
   test.each([4, 10, 34])('reproduces the same faults, nodes and durations after saving and loading: seed %i', seed => {
-    const { facts, seen } = played('monkey', seed)
-    const saved = exportPlan('Monday', 'election', seen.faults, [], endMs, endMs)
-    const read = parsePlan(encodePlan(saved), { mission: election, nodes: 5 })
-    expect(read).toEqual({ ok: true, plan: saved })
-    expect(beginnings(facts).length).toBeGreaterThan(5)
-    expect(beginnings(played(saved, seed + 1).facts)).toEqual(beginnings(facts))
+    const { facts, observer } = simulate('monkey', seed)
+    const saved = exportPlan('Monday', 'election', observer.faults, [], endMs, endMs)
+    const parsed = parsePlan(encodePlan(saved), { mission: election, nodes: 5 })
+    expect(parsed).toEqual({ ok: true, plan: saved })
+    expect(faultStarts(facts).length).toBeGreaterThan(5)
+    expect(faultStarts(simulate(saved, seed + 1).facts)).toEqual(faultStarts(facts))
   })
   test('exports the actual duration of a healed fault, and none for an open-ended one', () => {
     const base = { before: [], because: [] }
@@ -56,13 +56,13 @@ describe('exportPlan', () => {
       nodes: [],
       links: [],
     })
-    const seen = createClusterObserver(ids, election)
-    seen.add([
+    const observer = createClusterObserver(ids, election)
+    observer.add([
       start(1, 'h4'),
       start(2, 'h5'),
       { ...base, n: 3, atMs: 7_000, kind: 'fault-ended', node: null, fault: 'h4', type: 'ring', healed: true },
     ])
-    expect(exportPlan('x', 'election', seen.faults, [], 9_000, endMs).steps).toEqual([
+    expect(exportPlan('x', 'election', observer.faults, [], 9_000, endMs).steps).toEqual([
       { do: 'fault', id: 's1', atMs: 1_000, type: 'ring', params: {}, durationMs: 6_000 },
       { do: 'fault', id: 's2', atMs: 2_000, type: 'ring', params: {}, durationMs: null },
     ])
@@ -77,7 +77,7 @@ describe('exportPlan', () => {
       durationMs: 5_000,
       ...(when === undefined ? {} : { when }),
     })
-    const begun: ActivePlan = {
+    const started: ActivePlan = {
       name: 'p7',
       fromMs: 10_000,
       seed: 9,
@@ -90,8 +90,8 @@ describe('exportPlan', () => {
       ],
     }
     const base = { before: [], because: [] }
-    const seen = createClusterObserver(ids, election)
-    seen.add([
+    const observer = createClusterObserver(ids, election)
+    observer.add([
       {
         ...base,
         n: 0,
@@ -106,13 +106,13 @@ describe('exportPlan', () => {
         links: [],
       },
     ])
-    expect(upcomingSteps([begun], seen.faults, 12_500, endMs).map(({ id, atMs }) => [id, atMs])).toEqual([
+    expect(upcomingSteps([started], observer.faults, 12_500, endMs).map(({ id, atMs }) => [id, atMs])).toEqual([
       ['b', 12_000],
       ['d', 13_000],
       ['c', 30_000],
       ['plan4', 70_000],
     ])
-    const saved = exportPlan('x', 'election', seen.faults, [begun], 12_500, endMs)
+    const saved = exportPlan('x', 'election', observer.faults, [started], 12_500, endMs)
     expect(saved.seed).toBe(9)
     expect(saved.steps).toEqual([
       { do: 'fault', id: 's1', atMs: 11_000, type: 'crash', params: { nodes: ['C'] }, durationMs: 5_000 },
@@ -123,29 +123,29 @@ describe('exportPlan', () => {
     expect(parsePlan(encodePlan(saved), { mission: election, nodes: 5 }).ok).toBe(true)
   })
   test("lists the mission's steps as upcoming until each has started", () => {
-    const { seen } = played('default')
-    const begun = [{ name: '', steps: election.chaos, seed: null, fromMs: 0 }]
-    const left = [0, 100_000, 200_000, endMs].map(
+    const { observer } = simulate('default')
+    const started = [{ name: '', steps: election.chaos, seed: null, fromMs: 0 }]
+    const pendingCounts = [0, 100_000, 200_000, endMs].map(
       nowMs =>
         upcomingSteps(
-          begun,
-          seen.faults.filter(fault => fault.startedMs <= nowMs),
+          started,
+          observer.faults.filter(fault => fault.startedMs <= nowMs),
           nowMs,
           endMs,
         ).length,
     )
-    expect(left[0]).toBe(election.chaos.length)
-    expect(left).toEqual(left.toSorted((a, b) => b - a))
-    expect(left[3]).toBe(0)
+    expect(pendingCounts[0]).toBe(election.chaos.length)
+    expect(pendingCounts).toEqual(pendingCounts.toSorted((a, b) => b - a))
+    expect(pendingCounts[3]).toBe(0)
   })
   test('tracks two starts of the same plan separately', () => {
     const steps: PlanStep[] = [{ do: 'fault', id: 'a', atMs: 10_000, type: 'ring', params: {}, durationMs: 1_000 }]
-    const seen = createClusterObserver(ids, election)
-    const begun = [
+    const observer = createClusterObserver(ids, election)
+    const started = [
       { name: 'p7', fromMs: 0, steps, seed: null },
       { name: 'p8', fromMs: 5_000, steps, seed: null },
     ]
-    seen.add([
+    observer.add([
       {
         before: [],
         because: [],
@@ -161,7 +161,7 @@ describe('exportPlan', () => {
         links: [],
       },
     ])
-    expect(upcomingSteps(begun, seen.faults, 11_000, endMs).map(({ atMs }) => atMs)).toEqual([15_000])
+    expect(upcomingSteps(started, observer.faults, 11_000, endMs).map(({ atMs }) => atMs)).toEqual([15_000])
   })
   test("computes a plan's duration and file name", () => {
     expect(

@@ -15,10 +15,10 @@ import type { PlanStep } from '#shared/sim/model/plan.ts'
 
 const heartbeat = scenarios['heartbeat'] as Mission
 const { runbook } = heartbeat.lesson
-const entryAt = (atMs: number) => runbook.find(one => one.atMs === atMs)!
-const crash = runbook.find(({ faultType: does }) => does === 'crash')!
+const entryAt = (atMs: number) => runbook.find(entry => entry.atMs === atMs)!
+const crash = runbook.find(({ faultType }) => faultType === 'crash')!
 const planned = (steps: readonly PlanStep[]) => steps.map(step => ({ step, atMs: step.atMs }))
-const ran = (type: string, startedMs: number, endedMs: number | null, id = 'plan2') => ({
+const startedFault = (type: string, startedMs: number, endedMs: number | null, id = 'plan2') => ({
   id,
   type,
   startedMs,
@@ -29,7 +29,7 @@ describe('runbook status', () => {
   test.each(Object.entries(scenarios))(
     "%s: matches every fault entry to a step of the mission's plan",
     (_, mission) => {
-      const own = mission.lesson.runbook.filter(({ faultType: does }) => does !== undefined)
+      const own = mission.lesson.runbook.filter(({ faultType }) => faultType !== undefined)
       expect(own.length).toBeGreaterThan(0)
       for (const entry of own) {
         expect(
@@ -40,7 +40,7 @@ describe('runbook status', () => {
       }
       // A plan step at the exact time of an entry without a fault would make the instructor inject it a second time.
       const same = mission.lesson.runbook.filter(
-        ({ atMs, faultType: does }) => atMs > 0 && does === undefined && mission.chaos.some(step => step.atMs === atMs),
+        ({ atMs, faultType }) => atMs > 0 && faultType === undefined && mission.chaos.some(step => step.atMs === atMs),
       )
       expect(same).toEqual([])
     },
@@ -49,22 +49,22 @@ describe('runbook status', () => {
   test('goes from upcoming to active to done, is done at once if manual, and is null without a plan', () => {
     const plan = planned(heartbeat.chaos)
     expect(runbookEntryStatus(runbook, crash, [], plan, 60_000)).toEqual({ state: 'comes', atMs: crash.atMs })
-    expect(runbookEntryStatus(runbook, crash, [ran('crash', 70_000, null)], [], 71_000)).toEqual({
+    expect(runbookEntryStatus(runbook, crash, [startedFault('crash', 70_000, null)], [], 71_000)).toEqual({
       state: 'now',
       atMs: 70_000,
     })
-    expect(runbookEntryStatus(runbook, crash, [ran('crash', 70_000, 100_000)], [], 99_000)?.state).toBe('now')
-    expect(runbookEntryStatus(runbook, crash, [ran('crash', 70_000, 100_000)], [], 101_000)).toEqual({
+    expect(runbookEntryStatus(runbook, crash, [startedFault('crash', 70_000, 100_000)], [], 99_000)?.state).toBe('now')
+    expect(runbookEntryStatus(runbook, crash, [startedFault('crash', 70_000, 100_000)], [], 101_000)).toEqual({
       state: 'done',
       atMs: 70_000,
     })
-    expect(runbookEntryStatus(runbook, crash, [ran('crash', 74_000, null, 'h12')], [], 75_000)).toEqual({
+    expect(runbookEntryStatus(runbook, crash, [startedFault('crash', 74_000, null, 'h12')], [], 75_000)).toEqual({
       state: 'done',
       atMs: 74_000,
     })
-    expect(runbookEntryStatus(runbook, crash, [ran('crash', 74_000, null, 'h12-laptop')], [], 75_000)?.state).toBe(
-      'done',
-    )
+    expect(
+      runbookEntryStatus(runbook, crash, [startedFault('crash', 74_000, null, 'h12-laptop')], [], 75_000)?.state,
+    ).toBe('done')
     expect(runbookEntryStatus(runbook, crash, [], [], 75_000)).toBeNull()
   })
 
@@ -73,7 +73,7 @@ describe('runbook status', () => {
       runbookEntryStatus(
         runbook,
         crash,
-        [ran('pause', 70_000, null), ran('crash', 20_000, 40_000)],
+        [startedFault('pause', 70_000, null), startedFault('crash', 20_000, 40_000)],
         planned([
           { do: 'fault', atMs: 130_000, type: 'crash', params: {}, durationMs: null },
           { do: 'halt', atMs: 70_000 },
@@ -81,14 +81,16 @@ describe('runbook status', () => {
         75_000,
       ),
     ).toBeNull()
-    expect(runbookEntryStatus(runbook, entryAt(0), [ran('latency', 0, null)], planned(heartbeat.chaos), 0)).toBeNull()
+    expect(
+      runbookEntryStatus(runbook, entryAt(0), [startedFault('latency', 0, null)], planned(heartbeat.chaos), 0),
+    ).toBeNull()
   })
 
   test('delays entries while the plan waits for a leader', () => {
     const { lesson, chaos } = scenarios['election'] as Mission
     const times = (
-      ...given: [Parameters<typeof runbookEntryStatus>[2], Parameters<typeof runbookEntryStatus>[3], number]
-    ) => scheduleRunbook(lesson.runbook, 300_000, ...given).map(({ atMs }) => atMs)
+      ...args: [Parameters<typeof runbookEntryStatus>[2], Parameters<typeof runbookEntryStatus>[3], number]
+    ) => scheduleRunbook(lesson.runbook, 300_000, ...args).map(({ atMs }) => atMs)
     expect(times([], planned(chaos), 0)).toEqual([0, 40_000, 80_000, 100_000, 146_000, 195_000, 230_000])
     // There is still no leader at 1:30, so neither the partition nor its end is scheduled.
     expect(times([], planned(chaos), 90_000).slice(0, 3)).toEqual([0, null, null])
@@ -96,7 +98,7 @@ describe('runbook status', () => {
       state: 'waits',
       when: { kind: 'leader' },
     })
-    const late = [ran('partition', 92_000, 132_000, 'plan0')]
+    const late = [startedFault('partition', 92_000, 132_000, 'plan0')]
     expect(times(late, planned(chaos.slice(1)), 93_000)).toEqual([
       0, 92_000, 132_000, 132_000, 146_000, 195_000, 230_000,
     ])
@@ -107,9 +109,9 @@ describe('runbook status', () => {
 
   test('schedules nothing after the end of a three-minute round', () => {
     for (const { lesson, chaos } of Object.values(scenarios)) {
-      const due = scheduleRunbook(lesson.runbook, 180_000, [], planned(chaos), 0)
-      expect(due.length).toBeGreaterThan(1)
-      expect(due.every(({ atMs }) => atMs !== null && atMs < 180_000)).toBe(true)
+      const scheduled = scheduleRunbook(lesson.runbook, 180_000, [], planned(chaos), 0)
+      expect(scheduled.length).toBeGreaterThan(1)
+      expect(scheduled.every(({ atMs }) => atMs !== null && atMs < 180_000)).toBe(true)
     }
   })
 
@@ -125,43 +127,64 @@ describe('runbook status', () => {
 })
 
 describe('runbook with jittered times and repeated fault types', () => {
-  const book: RunbookEntry[] = [
+  const entriesFixture: RunbookEntry[] = [
     { atMs: 40_000, cue: 'Cut.', faultType: 'partition' },
     { atMs: 80_000, cue: 'Heal.' },
     { atMs: 195_000, cue: 'Cut again.', faultType: 'partition' },
     { atMs: 230_000, cue: 'Heal again.' },
   ]
-  const cuts = (...times: number[]) =>
+  const plannedPartitions = (...times: number[]) =>
     planned(times.map(atMs => ({ do: 'fault', atMs, type: 'partition', params: {}, durationMs: 20_000 })))
-  const cut = (atMs: number, id?: string) => ran('partition', atMs, atMs + 20_000, id)
-  const timesOf = (due: readonly ScheduledEntry[]) => due.map(({ atMs }) => atMs)
+  const startedPartition = (atMs: number, id?: string) => startedFault('partition', atMs, atMs + 20_000, id)
+  const timesOf = (scheduled: readonly ScheduledEntry[]) => scheduled.map(({ atMs }) => atMs)
 
   test("matches the first fault from an entry's time on", () => {
-    expect(runbookEntryStatus(book, book[0]!, [], cuts(15_000, 44_000, 70_000), 0)).toEqual({
-      state: 'comes',
-      atMs: 44_000,
-    })
-    expect(runbookEntryStatus(book, book[0]!, [cut(15_000)], cuts(44_000), 20_000)).toEqual({
-      state: 'comes',
-      atMs: 44_000,
-    })
-    expect(runbookEntryStatus(book, book[0]!, [cut(15_000), cut(44_000), cut(120_000)], [], 121_000)).toEqual({
+    expect(
+      runbookEntryStatus(entriesFixture, entriesFixture[0]!, [], plannedPartitions(15_000, 44_000, 70_000), 0),
+    ).toEqual({ state: 'comes', atMs: 44_000 })
+    expect(
+      runbookEntryStatus(
+        entriesFixture,
+        entriesFixture[0]!,
+        [startedPartition(15_000)],
+        plannedPartitions(44_000),
+        20_000,
+      ),
+    ).toEqual({ state: 'comes', atMs: 44_000 })
+    expect(
+      runbookEntryStatus(
+        entriesFixture,
+        entriesFixture[0]!,
+        [startedPartition(15_000), startedPartition(44_000), startedPartition(120_000)],
+        [],
+        121_000,
+      ),
+    ).toEqual({
       state: 'done',
       atMs: 44_000,
     })
     // If the plan has no other, the early one matches.
-    expect(runbookEntryStatus(book, book[0]!, [cut(15_000)], [], 20_000)).toEqual({ state: 'now', atMs: 15_000 })
+    expect(runbookEntryStatus(entriesFixture, entriesFixture[0]!, [startedPartition(15_000)], [], 20_000)).toEqual({
+      state: 'now',
+      atMs: 15_000,
+    })
   })
 
   test('does not match the second partition to the first entry when the first is removed', () => {
-    expect(timesOf(scheduleRunbook(book, 300_000, [cut(200_000)], [], 201_000))).toEqual([
+    expect(timesOf(scheduleRunbook(entriesFixture, 300_000, [startedPartition(200_000)], [], 201_000))).toEqual([
       40_000, 80_000, 200_000, 235_000,
     ])
   })
 
   test("prefers the plan's partition to an earlier manual one", () => {
-    const due = scheduleRunbook(book, 300_000, [cut(20_000, 'h3'), cut(50_000)], cuts(195_000), 51_000)
-    expect(timesOf(due)).toEqual([50_000, 90_000, 195_000, 230_000])
+    const scheduled = scheduleRunbook(
+      entriesFixture,
+      300_000,
+      [startedPartition(20_000, 'h3'), startedPartition(50_000)],
+      plannedPartitions(195_000),
+      51_000,
+    )
+    expect(timesOf(scheduled)).toEqual([50_000, 90_000, 195_000, 230_000])
   })
 
   test.each(Object.entries(scenarios))(
@@ -170,31 +193,37 @@ describe('runbook with jittered times and repeated fault types', () => {
       const entries = mission.lesson.runbook
       for (let seed = 1; seed <= 20; seed++) {
         const steps = missionSteps(mission, seed, 300_000).filter(step => step.do === 'fault')
-        const drawn = entries
-          .filter(({ faultType: does }) => does !== undefined)
+        const jitteredTimes = entries
+          .filter(({ faultType }) => faultType !== undefined)
           .map(entry => steps[mission.chaos.findIndex(({ atMs }) => atMs === entry.atMs)]?.atMs)
         for (let nowMs = 0; nowMs < 300_000; nowMs += 5_000) {
-          const faults = steps.filter(({ atMs }) => atMs <= nowMs).map(({ type, atMs }) => ran(type, atMs, null))
-          const due = scheduleRunbook(
+          const faults = steps
+            .filter(({ atMs }) => atMs <= nowMs)
+            .map(({ type, atMs }) => startedFault(type, atMs, null))
+          const scheduled = scheduleRunbook(
             entries,
             300_000,
             faults,
             planned(steps.filter(({ atMs }) => atMs > nowMs)),
             nowMs,
           )
-          expect(due).toHaveLength(entries.length)
+          expect(scheduled).toHaveLength(entries.length)
           expect(
-            timesOf(due.filter(({ entry }) => entry.faultType !== undefined)),
+            timesOf(scheduled.filter(({ entry }) => entry.faultType !== undefined)),
             `seed ${seed}, ${nowMs} ms`,
-          ).toEqual(drawn)
+          ).toEqual(jitteredTimes)
         }
       }
     },
   )
 
   test('omits a fault that does not fit in a short round', () => {
-    expect(timesOf(scheduleRunbook(book, 214_000, [], cuts(40_000), 0))).toEqual([40_000, 80_000])
-    expect(timesOf(scheduleRunbook(book, 215_000, [], cuts(40_000, 205_000), 0))).toEqual([40_000, 80_000, 205_000])
+    expect(timesOf(scheduleRunbook(entriesFixture, 214_000, [], plannedPartitions(40_000), 0))).toEqual([
+      40_000, 80_000,
+    ])
+    expect(timesOf(scheduleRunbook(entriesFixture, 215_000, [], plannedPartitions(40_000, 205_000), 0))).toEqual([
+      40_000, 80_000, 205_000,
+    ])
   })
 })
 
@@ -231,7 +260,7 @@ test('drops entries for uncaused faults together with the notes that follow them
   ]
   const remaining = dropUncausedEntries(
     entries.map(entry => ({ entry, atMs: entry.atMs })),
-    ({ faultType: does }) => does === 'partition',
+    ({ faultType }) => faultType === 'partition',
   )
   expect(remaining.map(({ entry }) => entry.cue)).toEqual(['calm', 'cut', 'after the cut'])
 })

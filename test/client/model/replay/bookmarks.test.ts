@@ -30,24 +30,31 @@ const prediction = (atMs: number, seat: number, n: number, answer: string, confi
   answer,
   confidence,
 })
-const recordingOf = (more: readonly Input[]): Recording =>
-  play(scenarios['heartbeat']!, { seed: 2, level: 'L2', who: 'idle', minutes: 1, chaos: false, more }).recording
+const recordWith = (inputs: readonly Input[]): Recording =>
+  play(scenarios['heartbeat']!, {
+    seed: 2,
+    level: 'L2',
+    strategy: 'idle',
+    minutes: 1,
+    chaos: false,
+    extraInputs: inputs,
+  }).recording
 
-function storage(refuses = false): BookmarkStorage & { held: Map<string, string> } {
-  const held = new Map<string, string>()
+function fakeStorage(refuses = false): BookmarkStorage & { items: Map<string, string> } {
+  const items = new Map<string, string>()
   return {
-    held,
-    getItem: key => held.get(key) ?? null,
+    items,
+    getItem: key => items.get(key) ?? null,
     setItem: (key, value) => {
       if (refuses) throw new Error('quota')
-      held.set(key, value)
+      items.set(key, value)
     },
   }
 }
 
 describe('bookmarks and questions', () => {
   test("lists questions anonymously, with each student's last answer", () => {
-    const recording = recordingOf([
+    const recording = recordWith([
       prediction(9_000, 0, 1, 'D leads', 90),
       prediction(9_000, 1, 1, 'nobody', 40),
       prediction(9_000, 2, 1, 'D leads', 50),
@@ -61,8 +68,8 @@ describe('bookmarks and questions', () => {
     ])
     expect(recordedBookmarks(recording)).toEqual([{ atMs: 12_000, text: 'Here', isLocal: false }])
     // Questions and bookmarks do not affect the digest.
-    expect(replay(recording).digest).toBe(replay(recordingOf([])).digest)
-    expect([recordedQuestions(recordingOf([])), recordedBookmarks(recordingOf([]))]).toEqual([[], []])
+    expect(replay(recording).digest).toBe(replay(recordWith([])).digest)
+    expect([recordedQuestions(recordWith([])), recordedBookmarks(recordWith([]))]).toEqual([[], []])
   })
 
   test('toggles a bookmark at a nearby time and enforces the limit', () => {
@@ -86,36 +93,36 @@ describe('bookmarks and questions', () => {
   })
 
   test('stores bookmarks by digest, reports storage failures and ignores invalid data', () => {
-    const store = storage()
-    const marks: Bookmark[] = [{ atMs: 7, text: 'x'.repeat(200), isLocal: true }]
-    expect(saveBookmarks('d1', marks, store)).toBe(true)
+    const store = fakeStorage()
+    const bookmarks: Bookmark[] = [{ atMs: 7, text: 'x'.repeat(200), isLocal: true }]
+    expect(saveBookmarks('d1', bookmarks, store)).toBe(true)
     expect(loadBookmarks('d1', store)).toEqual([{ atMs: 7, text: 'x'.repeat(BOOKMARK_CHARS_MAX), isLocal: true }])
     expect(loadBookmarks('d2', store)).toEqual([])
-    expect(saveBookmarks('d1', marks, storage(true))).toBe(false)
+    expect(saveBookmarks('d1', bookmarks, fakeStorage(true))).toBe(false)
     for (const bad of [
       '{',
       '[{"atMs":-1,"text":""}]',
       '{"atMs":1}',
       JSON.stringify(Array.from({ length: BOOKMARKS_MAX + 1 }, () => ({ atMs: 1, text: '' }))),
     ]) {
-      store.held.set('netsplit-bookmarks-bad', bad)
+      store.items.set('netsplit-bookmarks-bad', bad)
       expect(loadBookmarks('bad', store)).toEqual([])
     }
   })
 
   test('embeds local bookmarks in a recording without changing its digests', () => {
-    const recording = recordingOf([{ kind: 'bookmark', atMs: 12_000, text: '' }, prediction(30_000, 2, 1, 'yes', 100)])
+    const recording = recordWith([{ kind: 'bookmark', atMs: 12_000, text: '' }, prediction(30_000, 2, 1, 'yes', 100)])
     const text = encodeRecording(recording)
     const { endMs, digest } = replay(recording)
-    const own: Bookmark[] = [
+    const local: Bookmark[] = [
       { atMs: 0, text: 'The start', isLocal: true },
       { atMs: 12_000, text: 'Here it begins', isLocal: true },
       { atMs: 30_000, text: '', isLocal: true },
       { atMs: endMs, text: 'The "end"\n', isLocal: true },
     ]
-    const read = parseRecording(embedBookmarks(text, recording, own))
-    if (!read.ok) throw new Error(read.error)
-    const played = replay(read.recording, read.damage)
+    const parsed = parseRecording(embedBookmarks(text, recording, local))
+    if (!parsed.ok) throw new Error(parsed.error)
+    const played = replay(parsed.recording, parsed.damage)
     expect([played.damage, played.digestOk, played.digest, played.digestsCompared > 0, played.closed]).toEqual([
       null,
       true,
@@ -123,41 +130,40 @@ describe('bookmarks and questions', () => {
       true,
       true,
     ])
-    expect(mergeBookmarks(recordedBookmarks(read.recording), [])).toEqual(
-      own.map(mark => ({ ...mark, isLocal: false })),
+    expect(mergeBookmarks(recordedBookmarks(parsed.recording), [])).toEqual(
+      local.map(bookmark => ({ ...bookmark, isLocal: false })),
     )
     expect(embedBookmarks(text, recording, [])).toBe(text)
     // Saving again from the same browser adds no duplicates.
-    const again = encodeRecording(read.recording)
-    expect(embedBookmarks(again, read.recording, own)).toBe(again)
-    expect(mergeBookmarks(recordedBookmarks(read.recording), own)).toEqual(own)
+    const again = encodeRecording(parsed.recording)
+    expect(embedBookmarks(again, parsed.recording, local)).toBe(again)
+    expect(mergeBookmarks(recordedBookmarks(parsed.recording), local)).toEqual(local)
   })
 
   test('embeds bookmarks before the damage in a damaged recording', () => {
-    const recording = recordingOf(Array.from({ length: 14 }, (_, n) => prediction(n * 4_000, 0, n + 1, 'yes', 50)))
+    const recording = recordWith(Array.from({ length: 14 }, (_, n) => prediction(n * 4_000, 0, n + 1, 'yes', 50)))
     const lines = encodeRecording(recording).split('\n')
     const text = [...lines.slice(0, 12), 'x', ...lines.slice(13)].join('\n')
-    const cut = parseRecording(text)
-    if (!cut.ok) throw new Error(cut.error)
-    const saved = embedBookmarks(text, cut.recording, [{ atMs: 50_000, text: 'Late', isLocal: true }])
-    const read = parseRecording(saved)
+    const damaged = parseRecording(text)
+    if (!damaged.ok) throw new Error(damaged.error)
+    const saved = embedBookmarks(text, damaged.recording, [{ atMs: 50_000, text: 'Late', isLocal: true }])
+    const parsed = parseRecording(saved)
     expect(
       saved
         .split('\n')
         .filter(line => !line.includes('bookmark'))
         .join('\n'),
     ).toBe(text)
-    expect(read.ok && [read.damage?.slice(0, 18), recordedBookmarks(read.recording).map(mark => mark.text)]).toEqual([
-      'Line 14 is damaged',
-      ['Late'],
-    ])
+    expect(
+      parsed.ok && [parsed.damage?.slice(0, 18), recordedBookmarks(parsed.recording).map(bookmark => bookmark.text)],
+    ).toEqual(['Line 14 is damaged', ['Late']])
   })
 
   test('shadows a recorded bookmark with a local one when its text is edited', () => {
     const recorded: Bookmark = { atMs: 5_000, text: '', isLocal: false }
-    const own = setBookmarkText([], recorded, 'Who leads?') ?? []
-    expect(mergeBookmarks([recorded], own)).toEqual([{ atMs: 5_000, text: 'Who leads?', isLocal: true }])
-    expect(setBookmarkText(own, own[0]!, 'Nobody leads')).toEqual([
+    const local = setBookmarkText([], recorded, 'Who leads?') ?? []
+    expect(mergeBookmarks([recorded], local)).toEqual([{ atMs: 5_000, text: 'Who leads?', isLocal: true }])
+    expect(setBookmarkText(local, local[0]!, 'Nobody leads')).toEqual([
       { atMs: 5_000, text: 'Nobody leads', isLocal: true },
     ])
     expect(mergeBookmarks([recorded], [])).toEqual([recorded])
@@ -171,10 +177,10 @@ describe('bookmarks and questions', () => {
   })
 
   test('counts each fact in one histogram bar and splits a long round into contiguous parts', () => {
-    const { facts, endMs } = replay(recordingOf([]))
+    const { facts, endMs } = replay(recordWith([]))
     for (const columns of [1, 7, 200])
-      expect(activityHistogram(facts, 0, endMs, columns).reduce((sum, one) => sum + one, 0)).toBe(facts.length)
-    expect(activityHistogram(facts, 10_000, 20_000, 9).reduce((sum, one) => sum + one, 0)).toBe(
+      expect(activityHistogram(facts, 0, endMs, columns).reduce((sum, count) => sum + count, 0)).toBe(facts.length)
+    expect(activityHistogram(facts, 10_000, 20_000, 9).reduce((sum, count) => sum + count, 0)).toBe(
       facts.filter(({ atMs }) => atMs >= 10_000 && atMs <= 20_000).length,
     )
     expect(activityHistogram([], 0, 0, 3)).toEqual([0, 0, 0])

@@ -9,7 +9,7 @@ import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { runToCompletion } from '#shared/recording/run-steps.ts'
-import { pastOf } from '../../../shared/sim/past.ts'
+import { causalPast } from '../../../shared/sim/past.ts'
 
 describe.each([
   ['election', 'eager', 7],
@@ -27,48 +27,54 @@ describe.each([
     },
   } = round.replayed
   const knowledge = new CausalHistory(facts, nodes)
-  const about = (node: string, fact: FactNo) => traceAwareness(knowledge, facts, nodes, node, fact)!
+  const awarenessOf = (node: string, fact: FactNo) => traceAwareness(knowledge, facts, nodes, node, fact)!
 
   test("a node can know of a violation exactly when its whole witness is in the node's causal past", () => {
     const kinds = round.violations.slice(0, 4).flatMap(({ n, steps }) =>
       nodes.map(node => {
         const witness = steps.map(({ fact }) => fact.n)
         const known = new Set<FactNo>()
-        const news = about(node, n)
+        const awareness = awarenessOf(node, n)
         // A node's causal past only grows.
         const first = facts.find(fact => {
           if (fact.node !== node || fact.n < (witness[0] ?? 0)) return false
-          const past = pastOf(facts, fact.n)
-          for (const one of witness) if (past.has(one)) known.add(one)
+          const past = causalPast(facts, fact.n)
+          for (const item of witness) if (past.has(item)) known.add(item)
           return known.size === witness.length
         })
-        expect({ ...news, path: [] }).toEqual(
+        expect({ ...awareness, path: [] }).toEqual(
           first === undefined
             ? { kind: 'part', path: [], known: known.size, of: witness.length }
             : { kind: 'all', path: [] },
         )
-        expect(news.path.at(-1)).toBe(first?.n)
-        expect([undefined, ...witness]).toContain(news.path[0])
-        news.path.slice(1).forEach((one, at) => expect(facts[one]!.before).toContain(news.path[at]))
-        return news.kind
+        expect(awareness.path.at(-1)).toBe(first?.n)
+        expect([undefined, ...witness]).toContain(awareness.path[0])
+        awareness.path.slice(1).forEach((item, index) => expect(facts[item]!.before).toContain(awareness.path[index]))
+        return awareness.kind
       }),
     )
     expect(kinds).toContain('all')
   }, 60_000)
 
   test("classifies other facts as the node's own, reaching it, not reaching it, or reaching no node", () => {
-    const seen = new Map<string, number>()
+    const kindCounts = new Map<string, number>()
     for (const fact of facts.filter(({ n, kind }) => n % 7 === 0 && kind !== 'breached'))
       for (const node of nodes) {
-        const { kind, path: way } = about(node, fact.n)
-        const could = nodes.filter(one => knowledge.firstAwareAt(one, fact.n) !== null)
+        const { kind, path } = awarenessOf(node, fact.n)
+        const awareNodes = nodes.filter(item => knowledge.firstAwareAt(item, fact.n) !== null)
         expect(kind).toBe(
-          fact.node === node ? 'own' : could.includes(node) ? 'came' : could.length === 0 ? 'nobody' : 'never',
+          fact.node === node
+            ? 'own'
+            : awareNodes.includes(node)
+              ? 'came'
+              : awareNodes.length === 0
+                ? 'nobody'
+                : 'never',
         )
-        expect(way.length > 0).toBe(kind === 'came')
-        seen.set(kind, (seen.get(kind) ?? 0) + 1)
+        expect(path.length > 0).toBe(kind === 'came')
+        kindCounts.set(kind, (kindCounts.get(kind) ?? 0) + 1)
       }
-    expect([...seen.keys()].toSorted()).toEqual(['came', 'never', 'nobody', 'own'])
+    expect([...kindCounts.keys()].toSorted()).toEqual(['came', 'never', 'nobody', 'own'])
     expect(traceAwareness(knowledge, facts, nodes, 'A', -1)).toBeNull()
   })
 
@@ -78,13 +84,17 @@ describe.each([
       const chart = createChart(round, axis)
       for (const fact of facts.filter(({ n, node }) => n % 31 === 0 && node !== null))
         for (const node of nodes) {
-          const { path: way } = about(node, fact.n)
-          const hops = pathToHops(chart, facts, way)
-          const places = way.filter(one => facts[one]!.node !== null)
-          expect(hops.map(({ to }) => to.fact)).toEqual(places.slice(1))
-          hops.forEach(({ from, to }, at) => {
+          const { path } = awarenessOf(node, fact.n)
+          const hops = pathToHops(chart, facts, path)
+          const nodeFacts = path.filter(item => facts[item]!.node !== null)
+          expect(hops.map(({ to }) => to.fact)).toEqual(nodeFacts.slice(1))
+          hops.forEach(({ from, to }, index) => {
             expect(from).toEqual(
-              hops[at - 1]?.to ?? { fact: fact.n, at: chart.axis.positionOf(fact.n), seat: nodes.indexOf(fact.node!) },
+              hops[index - 1]?.to ?? {
+                fact: fact.n,
+                at: chart.axis.positionOf(fact.n),
+                seat: nodes.indexOf(fact.node!),
+              },
             )
             expect(to.at).toBeGreaterThanOrEqual(from.at)
             expect(nodes[to.seat]).toBe(facts[to.fact]!.node)

@@ -6,24 +6,24 @@ import { playRound } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { playedBy } from '../../../shared/analysis/nights.ts'
+import { withStrategy } from '../../../shared/analysis/nights.ts'
 
 const election = scenarios['election'] as Mission
-const open: InstructorModel[] = []
+const openModels: InstructorModel[] = []
 afterEach(() => {
-  for (const one of open.splice(0)) one.close()
+  for (const model of openModels.splice(0)) model.close()
 })
 
 function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
-  const made = createInstructorModel(election, 'L2')
-  open.push(made)
-  made.applySnapshot(
+  const model = createInstructorModel(election, 'L2')
+  openModels.push(model)
+  model.applySnapshot(
     {
       round: 1,
       clusters: rules.map((rule, cluster) => {
         const facts: Fact[] = []
         playRound(
-          rule === 'asleep' ? playedBy(election, 'idle') : election,
+          rule === 'asleep' ? withStrategy(election, 'idle') : election,
           { seed: 2, nodes: 5, durationMs: 300_000, rules: rule, chaos: 'default' },
           fact => facts.push(fact),
         )
@@ -44,11 +44,11 @@ function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
     },
     0,
   )
-  return made.clusters
+  return model.clusters
 }
-const evidenceFor = (facts: string, clusters: InstructorModel['clusters']): string | null =>
+const evidenceFor = (subjectId: string, clusters: InstructorModel['clusters']): string | null =>
   describeEvidence(
-    facts,
+    subjectId,
     clusters,
     () => 300_000,
     ({ value }) => String(value),

@@ -10,11 +10,11 @@ import { scenarios } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { runToCompletion } from '#shared/recording/run-steps.ts'
-import { draws } from '../../../draws.ts'
-import { pastOf } from '../../../shared/sim/past.ts'
+import { sampleSize } from '../../../draws.ts'
+import { causalPast } from '../../../shared/sim/past.ts'
 import { engineMissions } from '../../../missions.ts'
 
-const roundOf = (id: string, seed: number): ReplayRound =>
+const createRound = (id: string, seed: number): ReplayRound =>
   runToCompletion(
     buildReplayRound(
       replay(
@@ -31,54 +31,53 @@ const roundOf = (id: string, seed: number): ReplayRound =>
   )
 
 /** Returns a node's causal past as of fact `until`, by searching the causal graph. */
-function knownTo({ replayed: { facts } }: ReplayRound, node: string, until: FactNo): Set<FactNo> {
+function causalPastOf({ replayed: { facts } }: ReplayRound, node: string, until: FactNo): Set<FactNo> {
   const last = facts.slice(0, until + 1).findLast(fact => fact.node === node)
-  return last === undefined ? new Set() : pastOf(facts, last.n)
+  return last === undefined ? new Set() : causalPast(facts, last.n)
 }
 
-const MOMENTS = draws({ test: 15, soak: 200 })
+const MOMENTS = sampleSize({ test: 15, soak: 200 })
 
 test.each(Object.keys(engineMissions))(
   `%s: greys out exactly what lies outside the node's causal past, at ${MOMENTS} moments`,
   id => {
-    const round = roundOf(id, 7)
+    const round = createRound(id, 7)
     const {
       facts,
       recording: {
         header: { nodes },
       },
     } = round.replayed
-    const known = new KnownScene(round, new CausalHistory(facts, nodes))
+    const knownScene = new KnownScene(round, new CausalHistory(facts, nodes))
     const cursor = createCursor(round.replayed, round.mission)
-    const look = (atMs: number, node: string): string => {
-      const {
-        fill,
-        isLeader: pennant,
-        badge: tab,
-        state,
-      } = round.observer.nodesAt(atMs, cursor.at(atMs).badges, {}).find(one => one.id === node)!
-      return JSON.stringify([fill, pennant, tab, state])
+    const appearanceAt = (atMs: number, node: string): string => {
+      const { fill, isLeader, badge, state } = round.observer
+        .nodesAt(atMs, cursor.at(atMs).badges, {})
+        .find(candidate => candidate.id === node)!
+      return JSON.stringify([fill, isLeader, badge, state])
     }
-    const seen = { lit: 0, grey: 0, litPackets: 0, greyPackets: 0 }
+    const counts = { lit: 0, grey: 0, litPackets: 0, greyPackets: 0 }
     for (let n = 0; n < MOMENTS; n++) {
       const until = drawBetween(1, 'moment', n, 0, 0, facts.length - 1)
       const viewer = nodes[n % nodes.length]!
       const atMs = facts[until]!.atMs
-      const past = knownTo(round, viewer, until)
-      const scene = known.at(round.observer.sceneAt(atMs, cursor.at(atMs).badges, {}), viewer, until)
+      const past = causalPastOf(round, viewer, until)
+      const scene = knownScene.at(round.observer.sceneAt(atMs, cursor.at(atMs).badges, {}), viewer, until)
       for (const node of scene.nodes) {
         const latest = facts.findLast(fact => fact.node === node.id && past.has(fact.n))
-        const lit = node.id === viewer || (latest !== undefined && look(latest.atMs, node.id) === look(atMs, node.id))
-        expect(node.unknown === true, `${viewer} of ${node.id} at fact ${until}`).toBe(!lit)
-        seen[lit ? 'lit' : 'grey']++
+        const isKnown =
+          node.id === viewer ||
+          (latest !== undefined && appearanceAt(latest.atMs, node.id) === appearanceAt(atMs, node.id))
+        expect(node.unknown === true, `${viewer} of ${node.id} at fact ${until}`).toBe(!isKnown)
+        counts[isKnown ? 'lit' : 'grey']++
       }
       for (const packet of scene.packets) {
-        const lit = past.has(Number.parseInt(packet.key, 10))
-        expect(packet.unknown === true, `${viewer} of packet ${packet.key} at fact ${until}`).toBe(!lit)
-        seen[lit ? 'litPackets' : 'greyPackets']++
+        const isKnown = past.has(Number.parseInt(packet.key, 10))
+        expect(packet.unknown === true, `${viewer} of packet ${packet.key} at fact ${until}`).toBe(!isKnown)
+        counts[isKnown ? 'litPackets' : 'greyPackets']++
       }
-      expect(scene.partitions.every(cut => cut.unknown === true)).toBe(true)
+      expect(scene.partitions.every(partition => partition.unknown === true)).toBe(true)
     }
-    expect(Object.entries(seen).filter(([, count]) => count === 0)).toEqual([])
+    expect(Object.entries(counts).filter(([, count]) => count === 0)).toEqual([])
   },
 )

@@ -24,16 +24,16 @@ const replayed = replay(
 const { facts } = replayed
 
 describe('packetsVisibleTo', () => {
-  const seen = createClusterObserver(replayed.recording.header.nodes, election)
-  seen.add(facts)
+  const observer = createClusterObserver(replayed.recording.header.nodes, election)
+  observer.add(facts)
 
   test.each(['A', 'B', 'C', 'D', 'E'])('%s sees its own sends and arrivals, and nothing that it cannot know', node => {
     const sent = facts.filter(fact => fact.kind === 'sent' && fact.node === node)
-    const came = facts.filter(fact => fact.kind === 'delivered' && fact.node === node)
+    const delivered = facts.filter(fact => fact.kind === 'delivered' && fact.node === node)
     let leaving = 0
     let arriving = 0
     for (let atMs = 500; atMs < 120_000; atMs += 500) {
-      for (const packet of packetsVisibleTo(seen, node, atMs)) {
+      for (const packet of packetsVisibleTo(observer, node, atMs)) {
         expect([packet.from, packet.to], 'only its own links').toContain(node)
         const leaves = packet.from === node
         expect(packet.fate, 'its true fate stays hidden').toBe(leaves ? 'fades' : 'arrives')
@@ -44,11 +44,11 @@ describe('packetsVisibleTo', () => {
       }
     }
     expect(sent.length === 0).toBe(leaving === 0)
-    expect(came.length === 0).toBe(arriving === 0)
+    expect(delivered.length === 0).toBe(arriving === 0)
   })
 
   test('shows lost, duplicated and delivered messages leaving identically, once each', () => {
-    const look = {
+    const appearance = {
       from: 'A',
       to: 'B',
       family: 'beat',
@@ -58,11 +58,11 @@ describe('packetsVisibleTo', () => {
       arriveMs: 3_000,
     } as const
     const packets = [
-      { ...look, key: '7', fate: 'lost', endFraction: 0.3 },
-      { ...look, key: '8.0', fate: 'delivered' },
-      { ...look, key: '8.1', fate: 'delivered' },
-      { ...look, key: '9.0', fate: 'kept' },
-      { ...look, key: '9.0/1', fate: 'kept', heldAt: 'far' },
+      { ...appearance, key: '7', fate: 'lost', endFraction: 0.3 },
+      { ...appearance, key: '8.0', fate: 'delivered' },
+      { ...appearance, key: '8.1', fate: 'delivered' },
+      { ...appearance, key: '9.0', fate: 'kept' },
+      { ...appearance, key: '9.0/1', fate: 'kept', heldAt: 'far' },
     ] as const
     const leaving = packetsVisibleTo({ packetsBetween: () => [...packets] }, 'A', 1_200)
     expect(leaving.map(({ key }) => key)).toEqual(['7', '8.0', '9.0'])
@@ -71,8 +71,8 @@ describe('packetsVisibleTo', () => {
 })
 
 describe("stage from a node's viewpoint", () => {
-  const made = createInstructorModel(election, 'L2')
-  made.applySnapshot(
+  const model = createInstructorModel(election, 'L2')
+  model.applySnapshot(
     {
       round: 1,
       clusters: [
@@ -93,9 +93,9 @@ describe("stage from a node's viewpoint", () => {
     },
     0,
   )
-  const cluster = made.clusters[0]!
-  const eyes = { cluster: 0, seat: 0, node: 'A' }
-  const known = (over: { frozen?: boolean } = {}) => ({
+  const cluster = model.clusters[0]!
+  const viewpoint = { cluster: 0, seat: 0, node: 'A' }
+  const snapshot = (overrides: { frozen?: boolean } = {}) => ({
     round: 1,
     mission: 'election',
     level: 'L2' as const,
@@ -103,29 +103,29 @@ describe("stage from a node's viewpoint", () => {
     visibleFacts: [],
     frozen: false,
     crashed: null,
-    ...over,
+    ...overrides,
   })
 
   test("shows the node's local clock, which stops while the node is paused", () => {
-    expect(nodeClockMs(cluster, eyes, known(), 61_000)).toBe(clockAt(createClock(1_500), 61_000))
-    expect(nodeClockMs(cluster, eyes, known({ frozen: true }), 61_000)).toBe(55_000)
+    expect(nodeClockMs(cluster, viewpoint, snapshot(), 61_000)).toBe(clockAt(createClock(1_500), 61_000))
+    expect(nodeClockMs(cluster, viewpoint, snapshot({ frozen: true }), 61_000)).toBe(55_000)
   })
 
   test("hides partitions, true states and other nodes' clocks", () => {
-    const scene = buildNodeScene(cluster, eyes, known(), election, 60_000, () => false)
+    const scene = buildNodeScene(cluster, viewpoint, snapshot(), election, 60_000, () => false)
     expect(scene.viewport).toBe('student')
     expect(scene.partitions).toEqual([])
     expect(scene.nodes.map(({ state }) => state).filter(state => state === 'paused')).toEqual([])
     expect(JSON.stringify(scene.nodes)).not.toContain('clock')
-    expect(scene.nodes.find(({ own }) => own)?.id).toBe(known().self.id)
+    expect(scene.nodes.find(({ own }) => own)?.id).toBe(snapshot().self.id)
   })
 
   test('ignores a snapshot of another node', () => {
-    receiveNodeState({ cluster: 0, seat: 1, snapshot: known() })
-    expect(nodeStateOf(eyes)).toBeNull()
-    receiveNodeState({ cluster: 0, seat: 0, snapshot: known() })
-    expect(nodeStateOf(eyes)?.self.clockMs).toBe(55_000)
-    made.close()
+    receiveNodeState({ cluster: 0, seat: 1, snapshot: snapshot() })
+    expect(nodeStateOf(viewpoint)).toBeNull()
+    receiveNodeState({ cluster: 0, seat: 0, snapshot: snapshot() })
+    expect(nodeStateOf(viewpoint)?.self.clockMs).toBe(55_000)
+    model.close()
   })
 })
 

@@ -31,33 +31,43 @@ const prediction = (atMs: number, answer: string, confidence: number): Input => 
   confidence,
 })
 
-function found(more: readonly Input[], mission: Mission = election) {
+function replayWith(inputs: readonly Input[], mission: Mission = election) {
   const replayed = replay(
-    play(election, { seed: 2, level: 'L2', who: 'idle', minutes: 1, chaos: false, more }).recording,
+    play(election, { seed: 2, level: 'L2', strategy: 'idle', minutes: 1, chaos: false, extraInputs: inputs }).recording,
   )
   return {
-    all: crashPredictions({ replayed, mission, cursor: createCursor(replayed) }),
+    predictions: crashPredictions({ replayed, mission, cursor: createCursor(replayed) }),
     questions: recordedQuestions(replayed.recording),
   }
 }
 
 describe('crashPredictions', () => {
   test("grades the last answer against the node's state, and is not listed as a class question", () => {
-    const { all, questions } = found([crash, prediction(22_000, 'Term', 50), prediction(23_000, 'Timeout', 95)])
-    expect(all).toEqual([
+    const { predictions, questions } = replayWith([
+      crash,
+      prediction(22_000, 'Term', 50),
+      prediction(23_000, 'Timeout', 95),
+    ])
+    expect(predictions).toEqual([
       { atMs: 23_000, node: 'A', asks: 'gone', answer: 'Timeout', isCorrect: true, confidencePercent: 95 },
     ])
     expect(questions).toEqual([])
-    expect(found([crash, prediction(22_000, 'Term', 50)]).all).toMatchObject([{ answer: 'Term', isCorrect: false }])
+    expect(replayWith([crash, prediction(22_000, 'Term', 50)]).predictions).toMatchObject([
+      { answer: 'Term', isCorrect: false },
+    ])
   })
 
   test('translates the answer, and leaves an unknown answer as it is and ungraded', () => {
-    expect(found([crash, prediction(22_000, 'Term', 50)], inSpanish['election']).all).toMatchObject([
+    expect(replayWith([crash, prediction(22_000, 'Term', 50)], inSpanish['election']).predictions).toMatchObject([
       { answer: 'Mandato', isCorrect: false },
     ])
-    expect(found([crash, prediction(22_000, 'Lease', 50)]).all).toMatchObject([{ answer: 'Lease', isCorrect: null }])
+    expect(replayWith([crash, prediction(22_000, 'Lease', 50)]).predictions).toMatchObject([
+      { answer: 'Lease', isCorrect: null },
+    ])
     // There is no question before a crash.
-    expect(found([prediction(10_000, 'Term', 50)]).all).toMatchObject([{ asks: null, answer: 'Term', isCorrect: null }])
+    expect(replayWith([prediction(10_000, 'Term', 50)]).predictions).toMatchObject([
+      { asks: null, answer: 'Term', isCorrect: null },
+    ])
   })
 
   test('solo practice records a prediction only while the node is down', async () => {

@@ -19,12 +19,12 @@ import { replay, REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { runToCompletion } from '#shared/recording/run-steps.ts'
-import { draws } from '../../../draws.ts'
+import { sampleSize } from '../../../draws.ts'
 
 const { election } = scenarios
 if (election === undefined) throw new Error('the mission election is gone')
 
-function roundOf(plan: Partial<HeadlessOptions> = {}): ReplayRound {
+function createRound(plan: Partial<HeadlessOptions> = {}): ReplayRound {
   return runToCompletion(
     buildReplayRound(
       replay(
@@ -41,7 +41,7 @@ function roundOf(plan: Partial<HeadlessOptions> = {}): ReplayRound {
   )
 }
 
-const round = roundOf()
+const round = createRound()
 const { facts } = round.replayed
 
 describe('fact navigation', () => {
@@ -66,23 +66,23 @@ describe('fact navigation', () => {
     expect(factsAround(facts, 50, 3, 5, null)).toEqual([47, 48, 49, 50, 51, 52, 53, 54, 55])
     expect(factsAround(facts, -1, 3, 2, null)).toEqual([0, 1])
     expect(factsAround(facts, facts.length - 1, 1, 5, null)).toEqual([facts.length - 2, facts.length - 1])
-    const own = factsAround(facts, 200, 3, 5, 'B')
-    expect(own.length).toBeGreaterThanOrEqual(8)
-    expect(own.every(n => facts[n]?.node === 'B')).toBe(true)
-    expect([...own].sort((a, b) => a - b)).toEqual(own)
+    const nodeFacts = factsAround(facts, 200, 3, 5, 'B')
+    expect(nodeFacts.length).toBeGreaterThanOrEqual(8)
+    expect(nodeFacts.every(n => facts[n]?.node === 'B')).toBe(true)
+    expect([...nodeFacts].sort((a, b) => a - b)).toEqual(nodeFacts)
   })
 
   test('steps through a witness, wrapping forwards and stopping backwards', () => {
     expect(round.violations.length).toBeGreaterThan(0)
     for (const violation of round.violations) {
       const stops = [...violation.steps.map(({ fact }) => fact.n), violation.n]
-      const walked: (number | null)[] = []
+      const forward: (number | null)[] = []
       const back: (number | null)[] = []
-      for (let at: number | null = violation.n, n = 0; n < stops.length; n++)
-        walked.push((at = adjacentWitnessStep(violation, at ?? -1, 1)))
-      expect(walked).toEqual(stops)
-      for (let at: number | null = violation.n, n = 0; n < stops.length; n++)
-        back.push((at = adjacentWitnessStep(violation, at ?? -1, -1)))
+      for (let position: number | null = violation.n, n = 0; n < stops.length; n++)
+        forward.push((position = adjacentWitnessStep(violation, position ?? -1, 1)))
+      expect(forward).toEqual(stops)
+      for (let position: number | null = violation.n, n = 0; n < stops.length; n++)
+        back.push((position = adjacentWitnessStep(violation, position ?? -1, -1)))
       expect(back).toEqual([...stops.slice(0, -1).toReversed(), null])
       expect(adjacentWitnessStep(violation, -1, 1)).toBe(stops[0])
     }
@@ -111,23 +111,23 @@ describe('buildReplayRound', () => {
   })
 
   test('fits overlapping faults into few rows that still cover every faulty moment', () => {
-    for (let seed = 1; seed <= draws({ test: 6, soak: 30 }); seed++) {
-      const { bands, observer: above } = roundOf({ seed, durationMs: 600_000 })
+    for (let seed = 1; seed <= sampleSize({ test: 6, soak: 30 }); seed++) {
+      const { bands, observer } = createRound({ seed, durationMs: 600_000 })
       expect(Math.max(0, ...assignBandRows(bands))).toBeLessThan(BAND_ROWS_MAX)
       const moments = Array.from({ length: 1_200 }, (_, n) => n * 500)
-      const shown = moments.filter(ms => bands.some(band => band.fromMs <= ms && band.toMs > ms))
-      expect(shown).toEqual(moments.filter(ms => above.faultsAt(ms).length > 0))
+      const covered = moments.filter(ms => bands.some(band => band.fromMs <= ms && band.toMs > ms))
+      expect(covered).toEqual(moments.filter(ms => observer.faultsAt(ms).length > 0))
     }
   })
 
   test('finds both ends of a message from its send or its delivery', () => {
-    const of = (kind: Fact['kind']): Fact =>
+    const firstFact = (kind: Fact['kind']): Fact =>
       facts.find(fact => fact.kind === kind) ??
       (() => {
         throw new Error(`no fact ${kind}`)
       })()
-    const sent = of('sent')
-    const delivered = of('delivered')
+    const sent = firstFact('sent')
+    const delivered = firstFact('delivered')
     expect(sent.kind === 'sent' && factEndpoints(sent)).toEqual({
       at: sent.node,
       from: sent.node,
@@ -138,7 +138,7 @@ describe('buildReplayRound', () => {
       from: delivered.kind === 'delivered' ? delivered.from : '',
       to: delivered.node,
     })
-    expect(factEndpoints(of('timer'))).toMatchObject({ from: null, to: null })
+    expect(factEndpoints(firstFact('timer'))).toMatchObject({ from: null, to: null })
   })
 })
 
@@ -181,7 +181,7 @@ describe('PlaybackClock', () => {
 })
 
 describe('replay warnings', () => {
-  const sound = {
+  const intact = {
     digest: 'ab'.repeat(8),
     digestOk: true,
     digestsCompared: 2,
@@ -194,29 +194,29 @@ describe('replay warnings', () => {
     recording: round.replayed.recording,
   } as const
   test('are empty for an intact recording', () => {
-    expect(replayWarnings(sound)).toEqual([])
-    expect(describeDigest(sound)).toBe(
+    expect(replayWarnings(intact)).toEqual([])
+    expect(describeDigest(intact)).toBe(
       `replayed to the same digest ${'ab'.repeat(8)}, ${facts.length.toLocaleString('en')} facts`,
     )
   })
 
   test('report a replay at the fact limit as full, not as damaged', () => {
     const all = Array.from({ length: REPLAY_FACTS_MAX }, () => facts[0]!)
-    expect(replayWarnings({ ...sound, facts: all, damage: 'It has more facts.', closed: false })).toEqual([
+    expect(replayWarnings({ ...intact, facts: all, damage: 'It has more facts.', closed: false })).toEqual([
       expect.stringContaining('This replay is full'),
     ])
   })
 
   test('report divergence, damage, a version mismatch and a missing end', () => {
-    expect(replayWarnings({ ...sound, divergedAtFact: 4_000 })).toEqual([
+    expect(replayWarnings({ ...intact, divergedAtFact: 4_000 })).toEqual([
       'This replay differs from the recording at fact 4,000 or soon after. Do not trust what follows.',
     ])
-    expect(replayWarnings({ ...sound, damage: 'Line 3 is damaged.' })[0]).toContain('Line 3 is damaged.')
-    const { header } = sound.recording
+    expect(replayWarnings({ ...intact, damage: 'Line 3 is damaged.' })[0]).toContain('Line 3 is damaged.')
+    const { header } = intact.recording
     const older = {
-      ...sound,
+      ...intact,
       version: 'other',
-      recording: { ...sound.recording, header: { ...header, simVersion: 2, scenarioVersion: 1 } },
+      recording: { ...intact.recording, header: { ...header, simVersion: 2, scenarioVersion: 1 } },
     } as const
     const versions = `(simulation 2, mission 1; this page has simulation ${header.simVersion}, mission ${header.scenarioVersion})`
     expect(replayWarnings({ ...older, digestsCompared: 0 })).toEqual([
@@ -228,9 +228,9 @@ describe('replay warnings', () => {
     // All digests match to the end, so the version does not matter.
     expect(replayWarnings(older)).toEqual([])
     expect(replayWarnings({ ...older, closed: false })).toHaveLength(2)
-    expect(replayWarnings({ ...sound, closed: false })[0]).toContain('not brought to its end')
-    expect(describeDigest({ ...sound, digestOk: false })).toContain('not the recorded one')
-    expect(describeDigest({ ...sound, fromCache: true })).toContain('facts that were kept')
-    expect(describeDigest({ ...sound, digestsCompared: 0 })).toContain('none in the recording to compare with')
+    expect(replayWarnings({ ...intact, closed: false })[0]).toContain('not brought to its end')
+    expect(describeDigest({ ...intact, digestOk: false })).toContain('not the recorded one')
+    expect(describeDigest({ ...intact, fromCache: true })).toContain('facts that were kept')
+    expect(describeDigest({ ...intact, digestsCompared: 0 })).toContain('none in the recording to compare with')
   })
 })

@@ -15,26 +15,26 @@ import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
 const election = scenarios['election']!
-const roundOf = (recording: Recording, cluster: string): ReplayRound =>
+const createRound = (recording: Recording, cluster: string): ReplayRound =>
   runToCompletion(buildReplayRound(replay({ ...recording, header: { ...recording.header, cluster } })))
-const heron = roundOf(play(election, { seed: 7, level: 'L1', who: 'good' }).recording, 'Heron')
-const beside = (other: ReplayRound) => {
-  const found = compareRounds(heron, other)
-  if (!found.ok) throw new Error(found.error)
-  return found.comparison
+const heron = createRound(play(election, { seed: 7, level: 'L1', strategy: 'good' }).recording, 'Heron')
+const compareWith = (other: ReplayRound) => {
+  const result = compareRounds(heron, other)
+  if (!result.ok) throw new Error(result.error)
+  return result.comparison
 }
 
 describe('comparing two clusters', () => {
   test('finds the first differing fact and decision under the same seed', () => {
-    const other = roundOf(play(election, { seed: 7, level: 'L1', who: 'double-voter' }).recording, 'Otter')
-    const { firstDifference, decision, title, fork } = beside(other)
+    const other = createRound(play(election, { seed: 7, level: 'L1', strategy: 'double-voter' }).recording, 'Otter')
+    const { firstDifference, decision, title, fork } = compareWith(other)
     expect([title, fork]).toEqual(['Otter, with the same luck', null])
     const ours = heron.replayed.facts
     const theirs = other.replayed.facts
     const first = firstDifference?.own ?? -1
     // These rounds have no changes of seats or settings, so their facts can be compared index by index.
-    const happened = (fact: object | undefined): string => JSON.stringify({ ...fact, rule: null, arrivals: [] })
-    expect(first).toBe(ours.findIndex((fact, n) => happened(fact) !== happened(theirs[n])))
+    const comparisonKey = (fact: object | undefined): string => JSON.stringify({ ...fact, rule: null, arrivals: [] })
+    expect(first).toBe(ours.findIndex((fact, n) => comparisonKey(fact) !== comparisonKey(theirs[n])))
     expect(firstDifference).toEqual({
       own: first,
       other: first,
@@ -43,30 +43,33 @@ describe('comparing two clusters', () => {
     const acts = [heron, other].map(({ replayed }) =>
       inputsOf(replayed.recording).filter(input => input.kind === 'act'),
     )
-    const at = acts[0]!.findIndex((act, n) => JSON.stringify(act) !== JSON.stringify(acts[1]![n]))
-    expect(decision?.atMs).toBe(Math.min(acts[0]![at]?.atMs ?? Infinity, acts[1]![at]?.atMs ?? Infinity))
+    const mismatch = acts[0]!.findIndex((act, n) => JSON.stringify(act) !== JSON.stringify(acts[1]![n]))
+    expect(decision?.atMs).toBe(Math.min(acts[0]![mismatch]?.atMs ?? Infinity, acts[1]![mismatch]?.atMs ?? Infinity))
     // The first difference results from a decision.
     expect(decision?.atMs).toBeLessThanOrEqual(firstDifference!.atMs)
     expect(decision?.node).toBe('A')
   })
 
   test('finds no difference in the same round, notes another seed, and rejects another mission or size', () => {
-    expect(beside(roundOf(heron.replayed.recording, 'Otter'))).toMatchObject({ firstDifference: null, decision: null })
-    expect(beside(roundOf(play(election, { seed: 6, level: 'L1', who: 'good' }).recording, 'Otter')).title).toBe(
-      'Otter, with other luck',
-    )
+    expect(compareWith(createRound(heron.replayed.recording, 'Otter'))).toMatchObject({
+      firstDifference: null,
+      decision: null,
+    })
+    expect(
+      compareWith(createRound(play(election, { seed: 6, level: 'L1', strategy: 'good' }).recording, 'Otter')).title,
+    ).toBe('Otter, with other luck')
     const plan = { seed: 5, durationMs: 30_000, rules: 'good', chaos: 'none' } as const
     expect(
-      compareRounds(heron, roundOf(recordRound(scenarios['heartbeat']!, { ...plan, nodes: 5 }), 'Otter')),
+      compareRounds(heron, createRound(recordRound(scenarios['heartbeat']!, { ...plan, nodes: 5 }), 'Otter')),
     ).toMatchObject({ ok: false, error: expect.stringMatching(/another mission/) })
-    expect(compareRounds(heron, roundOf(recordRound(election, { ...plan, nodes: 3 }), 'Otter'))).toMatchObject({
+    expect(compareRounds(heron, createRound(recordRound(election, { ...plan, nodes: 3 }), 'Otter'))).toMatchObject({
       ok: false,
       error: expect.stringMatching(/3 nodes/),
     })
   })
 
   test("matches each round's own report, and lists each invariant's first violation", () => {
-    const other = roundOf(play(election, { seed: 7, level: 'L1', who: 'double-voter' }).recording, 'Otter')
+    const other = createRound(play(election, { seed: 7, level: 'L1', strategy: 'double-voter' }).recording, 'Otter')
     const rows = runToCompletion(compareMetrics(heron, other))
     const rowOf = (key: string) => rows.find(row => row.key === key)?.values
     const [ours, theirs] = [heron, other].map(round => buildReport(round.replayed, election)) as [Report, Report]
@@ -95,7 +98,7 @@ describe('comparing two clusters', () => {
   })
 
   test("uses the clusters' names, and qualifies equal ones", () => {
-    const other = (cluster: string): ReplayRound => roundOf(heron.replayed.recording, cluster)
+    const other = (cluster: string): ReplayRound => createRound(heron.replayed.recording, cluster)
     expect(distinctClusterNames(heron, other('Otter'))).toEqual(['Heron', 'Otter'])
     expect(new Set(distinctClusterNames(heron, other('Heron'))).size).toBe(2)
   })

@@ -19,23 +19,23 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Level, SimMs } from '#shared/sim/model/types.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
-import { draws } from '../../../draws.ts'
+import { sampleSize } from '../../../draws.ts'
 import { engineMissions } from '../../../missions.ts'
 
-interface Watched {
+interface TestPage {
   page: TimedPage
   student: StudentModel
   gaps: number
 }
 
-function pageOf(mission: Mission): Watched {
+function createTestPage(mission: Mission): TestPage {
   let nowMs = 0
-  const made: Watched = {
+  const created: TestPage = {
     gaps: 0,
     student: createStudentModel(
       () => nowMs,
       () => {
-        made.gaps++
+        created.gaps++
       },
       () => undefined,
       () => undefined,
@@ -44,29 +44,29 @@ function pageOf(mission: Mission): Watched {
     page: {
       setTime: ms => {
         nowMs = ms
-        made.student.clockMs()
+        created.student.clockMs()
       },
       reset: moment => {
-        made.student.showMoment(moment)
+        created.student.showMoment(moment)
       },
       send: (type, body) => {
-        ;(made.student.handlers[type] as (message: unknown) => void)(body)
+        ;(created.student.handlers[type] as (message: unknown) => void)(body)
       },
     },
   }
-  made.student.setSpeed(1)
-  return made
+  created.student.setSpeed(1)
+  return created
 }
 
-const unkeyed = <T extends { key: unknown }>(one: T): T => ({ ...one, key: null })
+const withoutKey = <T extends { key: unknown }>(item: T): T => ({ ...item, key: null })
 
 /**
  * Returns the comparable state of a student's page, without expired packets and without keys, which are only counters.
  */
-function shown({ student }: Watched): unknown {
+function screenState({ student }: TestPage): unknown {
   const seat = student.seat.value
   const crash = student.crash.value
-  const here = new Set(seat?.self.inbox.map(({ n }) => n))
+  const inboxIds = new Set(seat?.self.inbox.map(({ n }) => n))
   return {
     // Compare the displayed clock below, not the last one received.
     self: crash === null ? { ...seat?.self, clockMs: 0 } : null,
@@ -74,14 +74,14 @@ function shown({ student }: Watched): unknown {
     clockMs: crash === null ? student.clockMs() : null,
     frozen: student.isPaused.value,
     crash: crash === null || crash.backInMs === null ? crash : { backAtMs: crash.receivedAtMs + crash.backInMs },
-    outcomes: student.outcomes.value.map(unkeyed),
-    answered: crash === null ? [...student.answerLabels].filter(([message]) => here.has(message)) : null,
-    flights: crash === null ? student.packets().map(unkeyed) : null,
+    outcomes: student.outcomes.value.map(withoutKey),
+    answered: crash === null ? [...student.answerLabels].filter(([message]) => inboxIds.has(message)) : null,
+    flights: crash === null ? student.packets().map(withoutKey) : null,
   }
 }
 
 /** Plays the round live and returns the student's screen at each of the times, which may be in any order. */
-function live(
+function liveScreens(
   recording: Recording,
   mission: Mission,
   seat: number,
@@ -89,7 +89,7 @@ function live(
   facts: readonly Fact[],
 ): unknown[] {
   const { header } = recording
-  const watched = pageOf(mission)
+  const testPage = createTestPage(mission)
   const inputs = inputsOf(recording)
   const id = header.nodes[seat]
   const sim: Simulation = startSimulation(
@@ -104,41 +104,41 @@ function live(
     header.settings,
   )
   const view = new SeatView({ header, mission, sim }, seat)
-  view.sendSnapshot(watched.page)
+  view.sendSnapshot(testPage.page)
   const times = [...new Set([...facts.flatMap(fact => (fact.node === id ? [fact.atMs] : [])), ...atMs])].toSorted(
     (a, b) => a - b,
   )
-  const found = new Map<SimMs, unknown>()
+  const screens = new Map<SimMs, unknown>()
   let next = 0
   for (const ms of times) {
     for (; inputs[next] !== undefined && inputs[next]!.atMs <= ms; next++) sim.submit(inputs[next]!)
-    watched.page.setTime(ms)
+    testPage.page.setTime(ms)
     sim.runUntil(ms)
-    view.flush(watched.page)
-    if (atMs.includes(ms)) found.set(ms, shown(watched))
+    view.flush(testPage.page)
+    if (atMs.includes(ms)) screens.set(ms, screenState(testPage))
   }
-  expect(watched.gaps).toBe(0)
-  return atMs.map(ms => found.get(ms))
+  expect(testPage.gaps).toBe(0)
+  return atMs.map(ms => screens.get(ms))
 }
 
 /** Returns the screens reconstructed from the replay. */
-function again(
+function replayedScreens(
   replayed: ReplayResult,
   mission: Mission,
   seat: number,
   atMs: readonly SimMs[],
-  tamper: (watched: Watched) => void = () => undefined,
+  tamper: (testPage: TestPage) => void = () => undefined,
 ): unknown[] {
-  const eyes = new SeatReplay(replayed, seat)
-  const watched = pageOf(mission)
-  tamper(watched)
+  const seatReplay = new SeatReplay(replayed, seat)
+  const testPage = createTestPage(mission)
+  tamper(testPage)
   return atMs.map(ms => {
-    eyes.seek(ms, watched.page)
-    return shown(watched)
+    seatReplay.seek(ms, testPage.page)
+    return screenState(testPage)
   })
 }
 
-const DOWN: readonly Input[] = [
+const NODE_FAULTS: readonly Input[] = [
   {
     kind: 'fault',
     atMs: 40_000,
@@ -159,16 +159,16 @@ const DOWN: readonly Input[] = [
   },
 ]
 /** Random seek times per round. */
-const TIMES = draws({ test: 4, soak: 24 })
+const SAMPLE_COUNT = sampleSize({ test: 4, soak: 24 })
 
 /** Returns random times, each followed by two slightly later ones to mimic playback. */
-function timesOf(seed: number, endMs: SimMs): SimMs[] {
+function sampleTimes(seed: number, endMs: SimMs): SimMs[] {
   let state = seed
-  const draw = (): number => {
+  const random = (): number => {
     state = (state * 1_103_515_245 + 12_345) % 2_147_483_648
     return state / 2_147_483_648
   }
-  return Array.from({ length: TIMES }, () => Math.floor(draw() * endMs)).flatMap(ms => [
+  return Array.from({ length: SAMPLE_COUNT }, () => Math.floor(random() * endMs)).flatMap(ms => [
     ms,
     Math.min(endMs, ms + 700),
     Math.min(endMs, ms + 1_900),
@@ -183,40 +183,57 @@ describe('replayed student screen', () => {
       [21, 'L3'],
     ] as const satisfies readonly (readonly [number, Level])[]) {
       test(`${id}, seed ${seed}, ${level}: equals the live screen through pauses, crashes and clock skew`, () => {
-        const { recording } = play(mission, { seed, level, who: 'good', minutes: 3, chaos: seed !== 8, more: DOWN })
+        const { recording } = play(mission, {
+          seed,
+          level,
+          strategy: 'good',
+          minutes: 3,
+          chaos: seed !== 8,
+          extraInputs: NODE_FAULTS,
+        })
         const replayed = replay(recording)
-        const atMs = timesOf(seed, replayed.endMs)
-        const was = live(recording, mission, 0, atMs, replayed.facts)
-        const found = again(replayed, mission, 0, atMs)
-        for (const [at, ms] of atMs.entries()) expect({ ms, shown: found[at] }).toEqual({ ms, shown: was[at] })
+        const atMs = sampleTimes(seed, replayed.endMs)
+        const expected = liveScreens(recording, mission, 0, atMs, replayed.facts)
+        const screens = replayedScreens(replayed, mission, 0, atMs)
+        for (const [at, ms] of atMs.entries()) expect({ ms, screen: screens[at] }).toEqual({ ms, screen: expected[at] })
       })
     }
   }
 
   test('the comparison detects injected bugs', () => {
     const mission = scenarios['logical-clocks']!
-    const { recording } = play(mission, { seed: 8, level: 'L2', who: 'good', minutes: 3, more: DOWN })
+    const { recording } = play(mission, {
+      seed: 8,
+      level: 'L2',
+      strategy: 'good',
+      minutes: 3,
+      extraInputs: NODE_FAULTS,
+    })
     const replayed = replay(recording)
     // Seek backwards so that each screen is rebuilt, and often enough to cover every answer.
-    const atMs = [...Array.from({ length: 17 }, (_, n) => 170_000 - 10_000 * n), ...timesOf(8, replayed.endMs), 42_000]
-    const was = live(recording, mission, 0, atMs, replayed.facts)
-    expect(again(replayed, mission, 0, atMs)).toEqual(was)
-    const bugs: Record<string, (watched: Watched) => void> = {
+    const atMs = [
+      ...Array.from({ length: 17 }, (_, n) => 170_000 - 10_000 * n),
+      ...sampleTimes(8, replayed.endMs),
+      42_000,
+    ]
+    const expected = liveScreens(recording, mission, 0, atMs, replayed.facts)
+    expect(replayedScreens(replayed, mission, 0, atMs)).toEqual(expected)
+    const bugs: Record<string, (testPage: TestPage) => void> = {
       'steps that are told late': ({ page }) => {
-        const { setTime: at } = page
-        page.setTime = ms => at(ms + 40)
+        const { setTime } = page
+        page.setTime = ms => setTime(ms + 40)
       },
       'history that is left out': ({ page }) => {
-        const { reset: anew } = page
-        page.reset = moment => anew({ ...moment, snapshot: { ...moment.snapshot, visibleFacts: [] } })
+        const { reset } = page
+        page.reset = moment => reset({ ...moment, snapshot: { ...moment.snapshot, visibleFacts: [] } })
       },
       'words of requests as they would be now': ({ page }) => {
-        const { reset: anew } = page
-        page.reset = moment => anew({ ...moment, selfAt: new Map() })
+        const { reset } = page
+        page.reset = moment => reset({ ...moment, selfAt: new Map() })
       },
       'a clock that follows when it is put back': ({ page }) => {
-        const { reset: anew } = page
-        page.reset = moment => anew({ ...moment, clockMinMs: 0 })
+        const { reset } = page
+        page.reset = moment => reset({ ...moment, clockMinMs: 0 })
       },
       'a step that is lost': ({ page }) => {
         const { send } = page
@@ -226,10 +243,10 @@ describe('replayed student screen', () => {
         }
       },
     }
-    for (const [name, plant] of Object.entries(bugs))
-      expect({ name, shown: again(replayed, mission, 0, atMs, plant) }, `${name} is found`).not.toEqual({
+    for (const [name, injectBug] of Object.entries(bugs))
+      expect({ name, screen: replayedScreens(replayed, mission, 0, atMs, injectBug) }, `${name} is found`).not.toEqual({
         name,
-        shown: was,
+        screen: expected,
       })
   })
 })

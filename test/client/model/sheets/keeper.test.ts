@@ -12,21 +12,21 @@ const item: WorkItem = { kind: 'sheet', name: 'explain', occasion: 'r1' }
 const workWith = (text: string): SheetWork => ({ ...createSheetWork('explain'), answers: { product: '', text } })
 
 /** A fake server that uses the real write logic. `deaf`: requests are lost. `mute`: responses are lost. */
-let server: { piece: ReturnType<typeof pieceOf>; line: 'up' | 'deaf' | 'mute'; writes: number }
+let server: { piece: ReturnType<typeof pieceOf>; connection: 'up' | 'deaf' | 'mute'; writes: number }
 
-function answer(_path: string, { body }: { body: string }): Promise<Response> {
-  if (server.line === 'deaf') return Promise.reject(new TypeError('no line'))
+function fakeFetch(_path: string, { body }: { body: string }): Promise<Response> {
+  if (server.connection === 'deaf') return Promise.reject(new TypeError('no line'))
   const write = JSON.parse(body) as PieceWrite
   const text = JSON.stringify(write.content)
-  const standing = classifyWrite(server.piece, write, text)
+  const writeStatus = classifyWrite(server.piece, write, text)
   server.writes++
-  if (standing === 'next') server.piece = withDraft(server.piece, write, text)
-  if (standing === 'next' && write.submit)
+  if (writeStatus === 'next') server.piece = withDraft(server.piece, write, text)
+  if (writeStatus === 'next' && write.submit)
     server.piece = withSubmission(server.piece, text, { atMs: 1, by: 'student', found: null })
-  if (server.line === 'mute') return Promise.reject(new TypeError('no answer'))
+  if (server.connection === 'mute') return Promise.reject(new TypeError('no answer'))
   return Promise.resolve(
     Response.json(
-      standing === 'behind'
+      writeStatus === 'behind'
         ? { outcome: 'newer', piece: ownPiece(server.piece) }
         : { outcome: 'kept', piece: ownHead(server.piece) },
     ),
@@ -34,20 +34,20 @@ function answer(_path: string, { body }: { body: string }): Promise<Response> {
 }
 
 /** Simulates one browser's storage. */
-function browser(keeps = true): DraftSlot {
+function fakeDraftSlot(canStore = true): DraftSlot {
   let stored = 'null'
   return {
     read: () => JSON.parse(stored) as unknown,
     write(value) {
-      if (keeps) stored = JSON.stringify(value)
-      return keeps
+      if (canStore) stored = JSON.stringify(value)
+      return canStore
     },
     watch: () => () => undefined,
   }
 }
 
-const open = (slot = browser(), fresh = createSheetWork('explain')): SheetSync =>
-  new SheetSync(fresh, slot, {
+const open = (slot = fakeDraftSlot(), initialWork = createSheetWork('explain')): SheetSync =>
+  new SheetSync(initialWork, slot, {
     piece: ownPiece(server.piece),
     remote: {
       fetch: () => Promise.resolve({ ok: true, value: ownPiece(server.piece) }),
@@ -56,14 +56,14 @@ const open = (slot = browser(), fresh = createSheetWork('explain')): SheetSync =
   })
 const onServer = (): unknown => ownPiece(server.piece).content
 
-async function type(keeper: SheetSync, text: string): Promise<void> {
-  keeper.change(workWith(text))
-  await keeper.save()
+async function type(sync: SheetSync, text: string): Promise<void> {
+  sync.change(workWith(text))
+  await sync.save()
 }
 
 beforeEach(() => {
-  server = { piece: pieceOf('ana', item, null), line: 'up', writes: 0 }
-  vi.stubGlobal('fetch', answer)
+  server = { piece: pieceOf('ana', item, null), connection: 'up', writes: 0 }
+  vi.stubGlobal('fetch', fakeFetch)
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
 })
 afterEach(() => {
@@ -71,64 +71,59 @@ afterEach(() => {
 })
 
 /** Advances time and waits for the requests that this starts. */
-async function pass(keeper: SheetSync, ms: number): Promise<void> {
+async function advance(sync: SheetSync, ms: number): Promise<void> {
   vi.advanceTimersByTime(ms)
-  await keeper.refresh()
+  await sync.refresh()
 }
 
 describe('SheetSync', () => {
   test('stores edits locally at once, saves them in one write, then deletes the draft', async () => {
-    const slot = browser()
-    const keeper = open(slot)
-    expect(keeper.saveState.value).toBe('untouched')
-    for (const text of ['a', 'ab', 'abc']) keeper.change(workWith(text))
-    expect([keeper.saveState.value, slot.read(), onServer()]).toMatchObject(['saving', { work: workWith('abc') }, null])
-    await pass(keeper, SAVE_INTERVAL_MS)
-    expect([keeper.saveState.value, slot.read(), onServer(), server.writes]).toEqual([
-      'server',
-      null,
-      workWith('abc'),
-      1,
-    ])
+    const slot = fakeDraftSlot()
+    const sync = open(slot)
+    expect(sync.saveState.value).toBe('untouched')
+    for (const text of ['a', 'ab', 'abc']) sync.change(workWith(text))
+    expect([sync.saveState.value, slot.read(), onServer()]).toMatchObject(['saving', { work: workWith('abc') }, null])
+    await advance(sync, SAVE_INTERVAL_MS)
+    expect([sync.saveState.value, slot.read(), onServer(), server.writes]).toEqual(['server', null, workWith('abc'), 1])
   })
 
   test("retains a sheet's original data on another device, whatever was played since", async () => {
     await type(open(), 'begun')
     const later = { ...createSheetWork('explain'), given: { kind: 'shards', nodes: 3, ranges: 10, unserved: [] } }
-    expect(open(browser(), later).work.value).toEqual(workWith('begun'))
+    expect(open(fakeDraftSlot(), later).work.value).toEqual(workWith('begun'))
   })
 
   test('reports local storage while offline, and saves after reconnecting', async () => {
-    const [keeper, forgetful] = [open(), open(browser(false))]
-    server.line = 'deaf'
-    await type(forgetful, 'lost')
+    const [sync, withoutStorage] = [open(), open(fakeDraftSlot(false))]
+    server.connection = 'deaf'
+    await type(withoutStorage, 'lost')
     vi.clearAllTimers()
-    await type(keeper, 'offline')
-    expect([keeper.saveState.value, forgetful.saveState.value]).toEqual(['browser', 'nowhere'])
-    server.line = 'up'
-    await pass(keeper, RETRY_INTERVAL_MS)
-    expect([keeper.saveState.value, onServer()]).toEqual(['server', workWith('offline')])
+    await type(sync, 'offline')
+    expect([sync.saveState.value, withoutStorage.saveState.value]).toEqual(['browser', 'nowhere'])
+    server.connection = 'up'
+    await advance(sync, RETRY_INTERVAL_MS)
+    expect([sync.saveState.value, onServer()]).toEqual(['server', workWith('offline')])
   })
 
   test('does not report saved while a later edit is unsaved', async () => {
-    const keeper = open()
+    const sync = open()
     vi.stubGlobal('fetch', (path: string, sent: { body: string }) => {
-      keeper.change(workWith('ab'))
-      return answer(path, sent)
+      sync.change(workWith('ab'))
+      return fakeFetch(path, sent)
     })
-    await type(keeper, 'a')
-    expect([keeper.saveState.value, keeper.work.value, onServer()]).toEqual(['saving', workWith('ab'), workWith('a')])
+    await type(sync, 'a')
+    expect([sync.saveState.value, sync.work.value, onServer()]).toEqual(['saving', workWith('ab'), workWith('a')])
   })
 
   test.each([
     ['own', 'old laptop'],
     ['rival', 'new laptop'],
   ] as const)('a stale draft overwrites nothing until the student chooses: %s', async (which, text) => {
-    const slot = browser()
-    server.line = 'deaf'
+    const slot = fakeDraftSlot()
+    server.connection = 'deaf'
     await type(open(slot), 'old laptop')
     vi.clearAllTimers()
-    server.line = 'up'
+    server.connection = 'up'
     await type(open(), 'new laptop')
     const old = open(slot)
     await old.save()
@@ -155,48 +150,51 @@ describe('SheetSync', () => {
   })
 
   test('does not treat its own unacknowledged write as a conflict after a reload', async () => {
-    const slot = browser()
-    const keeper = open(slot)
-    server.line = 'mute'
-    await type(keeper, 'a')
-    keeper.change(workWith('ab'))
+    const slot = fakeDraftSlot()
+    const sync = open(slot)
+    server.connection = 'mute'
+    await type(sync, 'a')
+    sync.change(workWith('ab'))
     vi.clearAllTimers()
-    server.line = 'up'
+    server.connection = 'up'
     const reloaded = open(slot)
     await reloaded.save()
     expect([reloaded.conflict.value, onServer()]).toEqual([null, workWith('ab')])
   })
 
   test('submits the latest edit, and can resubmit after a change', async () => {
-    const keeper = open()
-    keeper.change(workWith('one'))
-    await keeper.submit()
-    expect([keeper.summary.value, keeper.submitState.value]).toMatchObject([
-      { handed: { n: 1 }, hasDraft: false },
-      'idle',
-    ])
-    await type(keeper, 'two')
-    expect([keeper.summary.value?.hasDraft, server.piece.content]).toEqual([true, JSON.stringify(workWith('one'))])
-    await keeper.submit()
-    expect([keeper.summary.value?.handed?.n, server.piece.content]).toEqual([2, JSON.stringify(workWith('two'))])
+    const sync = open()
+    sync.change(workWith('one'))
+    await sync.submit()
+    expect([sync.summary.value, sync.submitState.value]).toMatchObject([{ handed: { n: 1 }, hasDraft: false }, 'idle'])
+    await type(sync, 'two')
+    expect([sync.summary.value?.hasDraft, server.piece.content]).toEqual([true, JSON.stringify(workWith('one'))])
+    await sync.submit()
+    expect([sync.summary.value?.handed?.n, server.piece.content]).toEqual([2, JSON.stringify(workWith('two'))])
   })
 
   test('stores work in the browser without a class, and ignores an invalid draft', () => {
-    const slot = browser()
-    const alone = () => new SheetSync(createSheetWork('explain'), slot, null)
-    alone().change(workWith('mine'))
-    expect([alone().work.value, alone().saveState.value]).toEqual([workWith('mine'), 'browser'])
+    const slot = fakeDraftSlot()
+    const openOffline = () => new SheetSync(createSheetWork('explain'), slot, null)
+    openOffline().change(workWith('mine'))
+    expect([openOffline().work.value, openOffline().saveState.value]).toEqual([workWith('mine'), 'browser'])
     slot.write({ work: { ...workWith('mine'), given: 7 }, base: 0, unanswered: [] })
-    expect(alone().work.value).toEqual(createSheetWork('explain'))
+    expect(openOffline().work.value).toEqual(createSheetWork('explain'))
   })
 })
 
 test("defaults to the started sheet's round until it is submitted and a newer round applies", () => {
-  const begun = ownHead(pieceOf('ana', item, null))
-  const handed = { ...begun, handed: { n: 1, atMs: 1, firstAtMs: 1, by: 'student', about: null, found: null } } as const
-  const meant = (pieces: (typeof begun)[], mission: string) =>
+  const started = ownHead(pieceOf('ana', item, null))
+  const submitted = {
+    ...started,
+    handed: { n: 1, atMs: 1, firstAtMs: 1, by: 'student', about: null, found: null },
+  } as const
+  const defaultRound = (pieces: (typeof started)[], mission: string) =>
     defaultSheetRound('explain', { round: 2, pieces }, [{ round: 2, mission, clusters: [] }])
-  expect([meant([], 'cap'), meant([begun], 'sharding'), meant([handed], 'cap'), meant([handed], 'sharding')]).toEqual([
-    2, 1, 1, 2,
-  ])
+  expect([
+    defaultRound([], 'cap'),
+    defaultRound([started], 'sharding'),
+    defaultRound([submitted], 'cap'),
+    defaultRound([submitted], 'sharding'),
+  ]).toEqual([2, 1, 1, 2])
 })

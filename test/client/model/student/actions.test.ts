@@ -28,10 +28,10 @@ import type { RequestResult } from '#client/link/room/requests.ts'
 import { computeHints } from '#client/model/student/hint.ts'
 
 const mission = scenarios['election'] as Mission
-const none: PanelSelection = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
+const NO_SELECTION: PanelSelection = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
 
 /** Starts a round with a student at A and bots elsewhere. */
-function round(n: number, level: Level, sink: (fact: Fact) => void = () => {}): Simulation {
+function startRound(n: number, level: Level, sink: (fact: Fact) => void = () => {}): Simulation {
   const settings = createSettings(mission, n, 5, 180_000, level, ['student', 'bot', 'bot', 'bot', 'bot'])
   return startSimulation({ mission: mission, faults, sink }, n, settings)
 }
@@ -75,12 +75,12 @@ const withRequests = (self: Self, count: number): Self => ({
     deadlineAtMs: self.clockMs + 9_000 - n * 1_000,
   })),
 })
-const activeMessageId = (desk: ActionPanel): number | null =>
-  desk.cards.find(card => card.state === 'hot')?.letter.n ?? null
-const allChoices = (desk: ActionPanel): ActionButton[] => [
-  ...desk.cards.flatMap(card => card.buttons),
-  ...desk.tickets.flatMap(ticket => ticket.buttons),
-  ...desk.dock,
+const activeMessageId = (panel: ActionPanel): number | null =>
+  panel.cards.find(card => card.state === 'hot')?.letter.n ?? null
+const allButtons = (panel: ActionPanel): ActionButton[] => [
+  ...panel.cards.flatMap(card => card.buttons),
+  ...panel.tickets.flatMap(ticket => ticket.buttons),
+  ...panel.dock,
 ]
 
 describe('buildActionPanel', () => {
@@ -91,10 +91,10 @@ describe('buildActionPanel', () => {
       let full = 0
       for (let n = 0; n < 8; n++) {
         const refused: string[] = []
-        const sim = round(n, level, fact => {
+        const sim = startRound(n, level, fact => {
           if (fact.kind === 'refused') refused.push(describeRefusal(fact.reason, null))
         })
-        let picked = none
+        let selection = NO_SELECTION
         for (let atMs = 1_000; atMs < 180_000; atMs += 1_500) {
           sim.runUntil(atMs)
           if (atMs === 61_000)
@@ -102,17 +102,17 @@ describe('buildActionPanel', () => {
           const node = sim.world.nodes[0]
           if (node === undefined || !node.isUp) continue
           const self = structuredClone(sim.self(0))
-          const desk = buildActionPanel(mission, self, level, picked, null)
-          picked = desk.selection
-          const numbered = allChoices(desk).filter(choice => choice.shortcut !== null)
-          expect(new Set(numbered.map(choice => choice.shortcut)).size).toBe(numbered.length)
+          const panel = buildActionPanel(mission, self, level, selection, null)
+          selection = panel.selection
+          const numbered = allButtons(panel).filter(button => button.shortcut !== null)
+          expect(new Set(numbered.map(button => button.shortcut)).size).toBe(numbered.length)
           expect(numbered.length).toBeLessThanOrEqual(BUTTONS_MAX)
           if (numbered.length === BUTTONS_MAX) full++
-          expect(desk.cards.filter(card => card.state === 'hot').length).toBeLessThanOrEqual(1)
-          expect(desk.tickets.filter(ticket => ticket.isActive).length).toBeLessThanOrEqual(1)
-          const choice = buttonForShortcut(desk, numbered[(n * 31 + atMs / 500) % BUTTONS_MAX]?.shortcut ?? 0)
-          if (choice === null || choice.openFields.length > 0 || choice.refusal !== null) continue
-          const { kind, letter: message, request, ...fields } = choice.action
+          expect(panel.cards.filter(card => card.state === 'hot').length).toBeLessThanOrEqual(1)
+          expect(panel.tickets.filter(ticket => ticket.isActive).length).toBeLessThanOrEqual(1)
+          const button = buttonForShortcut(panel, numbered[(n * 31 + atMs / 500) % BUTTONS_MAX]?.shortcut ?? 0)
+          if (button === null || button.openFields.length > 0 || button.refusal !== null) continue
+          const { kind, letter: message, request, ...fields } = button.action
           expect(
             parseFields(
               mission.actions[kind]?.fields ?? {},
@@ -152,7 +152,7 @@ describe('buildActionPanel', () => {
       mission,
       selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 58_000 }]),
       'L2',
-      none,
+      NO_SELECTION,
       null,
     )
     expect(activeMessageId(before)).toBe(1)
@@ -171,34 +171,34 @@ describe('buildActionPanel', () => {
   })
 
   test('collapses a repeated message into one card with a count', () => {
-    const desk = buildActionPanel(
+    const panel = buildActionPanel(
       mission,
       selfWith([1, 2, 3].map(n => ({ from: 'B', kind: 'ask-vote' as const, term: 2, atMs: 50_000 + n * 1_000 }))),
       'L2',
-      none,
+      NO_SELECTION,
       null,
     )
-    expect(desk.cards.map(card => [card.letter.n, card.repeatCount])).toEqual([[3, 3]])
+    expect(panel.cards.map(card => [card.letter.n, card.repeatCount])).toEqual([[3, 3]])
   })
 
   test('makes a message pending again when it is resent after an answer', () => {
-    const desk = buildActionPanel(
+    const panel = buildActionPanel(
       mission,
       selfWith([
         { from: 'B', kind: 'ask-vote', term: 2, atMs: 51_000, handled: true },
         { from: 'B', kind: 'ask-vote', term: 2, atMs: 57_000 },
       ]),
       'L2',
-      none,
+      NO_SELECTION,
       null,
     )
-    expect(activeMessageId(desk)).toBe(2)
+    expect(activeMessageId(panel)).toBe(2)
   })
 
   test('deactivates a long-ignored message but lets it be selected', () => {
     const self = selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 30_000 }])
-    const desk = buildActionPanel(mission, self, 'L2', none, null)
-    expect([activeMessageId(desk), desk.cards[0]?.buttons.length]).toEqual([null, 2])
+    const panel = buildActionPanel(mission, self, 'L2', NO_SELECTION, null)
+    expect([activeMessageId(panel), panel.cards[0]?.buttons.length]).toEqual([null, 2])
     expect(
       activeMessageId(
         buildActionPanel(
@@ -214,16 +214,20 @@ describe('buildActionPanel', () => {
 
   test('does not activate a stale message, and warns about its old term except at L0', () => {
     const self = selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 59_000 }], 60_000, 5)
-    expect(buildActionPanel(mission, self, 'L2', none, null).cards[0]?.state).toBe('old')
-    const taken: PanelSelection = { letter: 1, request: null, pinnedMessage: 1, lastColumn: 'letter' }
-    expect(buildActionPanel(mission, self, 'L2', taken, null).cards[0]?.buttons[0]?.warning).toContain('Term 2 is over')
-    expect(buildActionPanel(mission, self, 'L0', taken, null).cards[0]?.buttons[0]?.warning).toBeNull()
+    expect(buildActionPanel(mission, self, 'L2', NO_SELECTION, null).cards[0]?.state).toBe('old')
+    const pinnedSelection: PanelSelection = { letter: 1, request: null, pinnedMessage: 1, lastColumn: 'letter' }
+    expect(buildActionPanel(mission, self, 'L2', pinnedSelection, null).cards[0]?.buttons[0]?.warning).toContain(
+      'Term 2 is over',
+    )
+    expect(buildActionPanel(mission, self, 'L0', pinnedSelection, null).cards[0]?.buttons[0]?.warning).toBeNull()
   })
 
   test('offers routines only where they are not automated', () => {
     const self = selfWith([{ from: 'B', kind: 'beat', term: 1, atMs: 59_000 }])
     const labels = (level: Level): string[] =>
-      buildActionPanel(mission, self, level, none, null).cards.flatMap(card => card.buttons.map(choice => choice.label))
+      buildActionPanel(mission, self, level, NO_SELECTION, null).cards.flatMap(card =>
+        card.buttons.map(button => button.label),
+      )
     expect(labels('L0')).toContain('Acknowledge')
     expect(labels('L1')).not.toContain('Acknowledge')
   })
@@ -234,16 +238,16 @@ describe('buildActionPanel', () => {
         mission,
         selfWith([{ from: 'B', kind: 'beat', term: 3, atMs: 59_000, handled: true }], 60_000, term),
         'L1',
-        none,
+        NO_SELECTION,
         null,
-      ).cards.flatMap(card => card.buttons.map(choice => choice.label))
+      ).cards.flatMap(card => card.buttons.map(button => button.label))
     expect([labels(2), labels(3)]).toEqual([['Adopt term'], []])
   })
 
   test('activates only the last touched column when not all buttons fit', () => {
     const candidate = withRequests(selfWith([{ from: 'B', kind: 'ask-vote', term: 3, atMs: 59_000 }]), 2)
     Object.assign(candidate.memory, { role: 'candidate', votes: ['A'] })
-    const left = buildActionPanel(mission, candidate, 'L0', none, null)
+    const left = buildActionPanel(mission, candidate, 'L0', NO_SELECTION, null)
     expect([activeMessageId(left), left.tickets.some(ticket => ticket.isActive)]).toEqual([1, false])
     const right = buildActionPanel(
       mission,
@@ -258,7 +262,7 @@ describe('buildActionPanel', () => {
   test('highlights Lead with enough votes, without renumbering, and warns against a new election', () => {
     const self = selfWith([{ from: 'B', kind: 'vote', term: 1, atMs: 59_000 }])
     Object.assign(self.memory, { role: 'candidate', votes: ['A', 'C', 'D'] })
-    const counting = buildActionPanel(mission, self, 'L1', none, null)
+    const counting = buildActionPanel(mission, self, 'L1', NO_SELECTION, null)
     const counted = buildActionPanel(mission, { ...self, inbox: [] }, 'L1', counting.selection, null)
     expect([buttonForShortcut(counting, 1)?.action.kind, buttonForShortcut(counted, 1)]).toEqual(['count-vote', null])
     expect(counted.dock).toEqual(counting.dock)
@@ -268,25 +272,25 @@ describe('buildActionPanel', () => {
 
   test('warns a leader without a lease before it serves, and hints at the lease', () => {
     const self = withRequests(selfWith([]), 1)
-    const desk = (): ActionPanel => buildActionPanel(mission, self, 'L2', none, null)
+    const panel = (): ActionPanel => buildActionPanel(mission, self, 'L2', NO_SELECTION, null)
     Object.assign(self.memory, { role: 'leader', ledAtMs: 50_000 })
-    expect(desk().tickets[0]?.buttons[0]?.warning).toContain('no lease')
-    expect(computeHints(mission, 'L2', self, desk())).toEqual([expect.stringContaining('under lease')])
+    expect(panel().tickets[0]?.buttons[0]?.warning).toContain('no lease')
+    expect(computeHints(mission, 'L2', self, panel())).toEqual([expect.stringContaining('under lease')])
     Object.assign(self.memory, { acks: { B: 59_000, C: 59_000 } })
-    expect(desk().tickets[0]?.buttons[0]?.warning).toBeNull()
+    expect(panel().tickets[0]?.buttons[0]?.warning).toBeNull()
   })
 
   test('orders requests by deadline', () => {
-    const desk = buildActionPanel(mission, withRequests(selfWith([]), 3), 'L2', none, null)
-    expect(desk.tickets.map(ticket => ticket.request.n)).toEqual([3, 2, 1])
-    expect(desk.tickets.map(ticket => ticket.isActive)).toEqual([true, false, false])
+    const panel = buildActionPanel(mission, withRequests(selfWith([]), 3), 'L2', NO_SELECTION, null)
+    expect(panel.tickets.map(ticket => ticket.request.n)).toEqual([3, 2, 1])
+    expect(panel.tickets.map(ticket => ticket.isActive)).toEqual([true, false, false])
   })
 
   test('redirects to the selected peer or the last heard leader, or asks for a target', () => {
     const self = withRequests(selfWith([]), 1)
     const redirect = (target: string | null): ActionButton | undefined =>
-      buildActionPanel(mission, self, 'L2', none, target).tickets[0]?.buttons.find(
-        choice => choice.action.kind === 'redirect',
+      buildActionPanel(mission, self, 'L2', NO_SELECTION, target).tickets[0]?.buttons.find(
+        button => button.action.kind === 'redirect',
       )
     expect(redirect(null)?.openFields.map(openField => openField.name)).toEqual(['to'])
     Object.assign(self.memory, {
@@ -298,20 +302,20 @@ describe('buildActionPanel', () => {
   })
 
   test('shows a countdown in the status line but omits it from the spoken text', () => {
-    const desk = buildActionPanel(
+    const panel = buildActionPanel(
       mission,
       withRequests(selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 59_000 }]), 1),
       'L2',
-      none,
+      NO_SELECTION,
       null,
     )
-    expect(buildStatusLine(desk, 60_000).visible).toEqual([
+    expect(buildStatusLine(panel, 60_000).visible).toEqual([
       'B asks for your vote in term 2.',
       'Stamp parcel 1000 runs out in 9 s.',
     ])
-    expect(buildStatusLine(desk, 60_000).spoken).toBe(buildStatusLine(desk, 63_000).spoken)
+    expect(buildStatusLine(panel, 60_000).spoken).toBe(buildStatusLine(panel, 63_000).spoken)
     expect(
-      buildStatusLine(buildActionPanel(mission, selfWith([], 12_000), 'L2', none, null), 12_000).visible[0],
+      buildStatusLine(buildActionPanel(mission, selfWith([], 12_000), 'L2', NO_SELECTION, null), 12_000).visible[0],
     ).toMatch(/^Nothing waits for you\. In \d+ s, if nothing arrives: election\.$/)
   })
 })
@@ -321,8 +325,8 @@ describe('InputController', () => {
     const state = { nowMs: 1_000, live }
     const acts: unknown[] = []
     const warnings: string[] = []
-    const answers: ((answer: RequestResult) => void)[] = []
-    const hands = createInputController({
+    const resolvers: ((answer: RequestResult) => void)[] = []
+    const controller = createInputController({
       isPaused: () => false,
       now: () => state.nowMs,
       isLive: () => state.live,
@@ -332,13 +336,13 @@ describe('InputController', () => {
       act: action => {
         acts.push(action)
         return new Promise(resolve => {
-          answers.push(resolve)
+          resolvers.push(resolve)
         })
       },
     })
-    return { hands, state, acts, warnings, answers }
+    return { controller, state, acts, warnings, resolvers }
   }
-  const choice = (rest: Partial<ActionButton> = {}): ActionButton => ({
+  const button = (rest: Partial<ActionButton> = {}): ActionButton => ({
     id: 'stand',
     label: 'Stand',
     consequence: null,
@@ -352,102 +356,102 @@ describe('InputController', () => {
     shortcut: 1,
     ...rest,
   })
-  const deskWith = (...dock: ActionButton[]): ActionPanel => ({
-    ...buildActionPanel(mission, selfWith([]), 'L2', none, null),
+  const panelWith = (...dock: ActionButton[]): ActionPanel => ({
+    ...buildActionPanel(mission, selfWith([]), 'L2', NO_SELECTION, null),
     dock,
   })
 
   test('sends one action for repeated presses until the server responds', async () => {
-    const { hands, acts, answers } = setUp()
-    hands.press(choice())
-    hands.press(choice())
+    const { controller, acts, resolvers } = setUp()
+    controller.press(button())
+    controller.press(button())
     expect(acts).toEqual([{ kind: 'stand' }])
-    answers[0]?.({ ok: true })
+    resolvers[0]?.({ ok: true })
     await Promise.resolve()
     await Promise.resolve()
-    hands.press(choice())
+    controller.press(button())
     expect(acts.length).toBe(2)
   })
 
   test('requires a second press within the confirmation window for a warned button', () => {
-    const { hands, state, acts } = setUp()
-    const warned = choice({ warning: 'You voted already. Press again to vote twice.' })
-    hands.press(warned)
+    const { controller, state, acts } = setUp()
+    const warned = button({ warning: 'You voted already. Press again to vote twice.' })
+    controller.press(warned)
     state.nowMs += CONFIRM_MS_MIN - 1
-    hands.press(warned)
+    controller.press(warned)
     expect(acts).toEqual([])
     state.nowMs += CONFIRM_MS_MAX
-    hands.press(warned)
+    controller.press(warned)
     expect(acts).toEqual([])
     state.nowMs += CONFIRM_MS_MIN
-    hands.press(warned)
+    controller.press(warned)
     expect(acts.length).toBe(1)
   })
 
   test('ignores a number key whose meaning has just changed', () => {
-    const { hands, state, acts, warnings } = setUp()
-    hands.observe(deskWith(choice()))
+    const { controller, state, acts, warnings } = setUp()
+    controller.observe(panelWith(button()))
     state.nowMs += 5_000
-    const changed = deskWith(choice({ id: 'grant 4', action: { kind: 'grant', letter: 4 } }))
-    hands.observe(changed)
+    const changed = panelWith(button({ id: 'grant 4', action: { kind: 'grant', letter: 4 } }))
+    controller.observe(changed)
     state.nowMs += SHORTCUT_GUARD_MS - 1
-    hands.pressNumber(changed, 1)
+    controller.pressNumber(changed, 1)
     expect(acts).toEqual([])
     expect(warnings.length).toBe(1)
     state.nowMs += 1
-    hands.pressNumber(changed, 1)
+    controller.pressNumber(changed, 1)
     expect(acts).toEqual([{ kind: 'grant', letter: 4 }])
   })
 
   test('shows a warning and sends nothing when offline or when the action is refused', () => {
-    const { hands, state, acts, warnings } = setUp(false)
-    hands.press(choice())
+    const { controller, state, acts, warnings } = setUp(false)
+    controller.press(button())
     state.live = true
-    hands.press(choice({ refusal: 'You are not standing.' }))
-    hands.pressNumber(deskWith(), 1)
+    controller.press(button({ refusal: 'You are not standing.' }))
+    controller.pressNumber(panelWith(), 1)
     expect(acts).toEqual([])
     expect(warnings).toEqual(['Your network is gone.', 'You are not standing.'])
   })
 
   test("shows the server's refusal", async () => {
-    const { hands, answers, warnings } = setUp()
-    hands.press(choice())
-    answers[0]?.({ ok: false, reason: 'That message is gone.' })
+    const { controller, resolvers, warnings } = setUp()
+    controller.press(button())
+    resolvers[0]?.({ ok: false, reason: 'That message is gone.' })
     await Promise.resolve()
     await Promise.resolve()
     expect(warnings).toEqual(['That message is gone.'])
   })
 
   test('tracks actions until the node performs them, refuses them or has none left', async () => {
-    const { hands, answers } = setUp()
-    const grant = choice({ id: 'grant 4', action: { kind: 'grant', letter: 4 } })
-    const deny = choice({ id: 'deny 5', action: { kind: 'deny', letter: 5 } })
-    const pending = (): string[] => [...hands.queued.value]
-    const press = (...some: ActionButton[]): void => some.forEach(one => hands.press(one))
-    press(choice(), grant, deny)
-    for (const answer of answers.splice(0)) answer({ ok: true })
+    const { controller, resolvers } = setUp()
+    const grant = button({ id: 'grant 4', action: { kind: 'grant', letter: 4 } })
+    const deny = button({ id: 'deny 5', action: { kind: 'deny', letter: 5 } })
+    const pending = (): string[] => [...controller.queued.value]
+    const press = (...some: ActionButton[]): void => some.forEach(item => controller.press(item))
+    press(button(), grant, deny)
+    for (const answer of resolvers.splice(0)) answer({ ok: true })
     await Promise.resolve()
     await Promise.resolve()
-    expect([pending(), hands.sending.value.size]).toEqual([['stand', 'grant 4', 'deny 5'], 0])
-    hands.handleOutcome({ kind: 'grant', letter: 3 })
+    expect([pending(), controller.sending.value.size]).toEqual([['stand', 'grant 4', 'deny 5'], 0])
+    controller.handleOutcome({ kind: 'grant', letter: 3 })
     expect(pending()).toEqual(['stand', 'grant 4', 'deny 5'])
     // The node works in order, so earlier actions without an outcome were dropped.
-    hands.handleOutcome({ kind: 'grant', letter: 4 })
+    controller.handleOutcome({ kind: 'grant', letter: 4 })
     expect(pending()).toEqual(['deny 5'])
-    hands.handleOutcome('refused')
-    press(choice(), grant)
-    hands.handleOutcome('nothing left')
+    controller.handleOutcome('refused')
+    press(button(), grant)
+    controller.handleOutcome('nothing left')
     expect(pending()).toEqual([])
     press(deny)
-    answers.at(-1)?.({ ok: false, reason: 'The round is over.' })
+    resolvers.at(-1)?.({ ok: false, reason: 'The round is over.' })
     await Promise.resolve()
     await Promise.resolve()
     expect(pending()).toEqual([])
   })
 
   test('opens a form for missing fields and acts only when it is submitted', () => {
-    const { hands, acts } = setUp()
-    const asks = choice({
+    const { controller, acts } = setUp()
+    const formButton = button({
       id: 'set-timeout',
       action: { kind: 'set-timeout' },
       openFields: [
@@ -457,11 +461,11 @@ describe('InputController', () => {
         },
       ],
     })
-    hands.press(asks)
-    expect([hands.editingId.value, acts.length]).toEqual(['set-timeout', 0])
-    hands.submitForm(asks, { timeoutMs: 7 })
+    controller.press(formButton)
+    expect([controller.editingId.value, acts.length]).toEqual(['set-timeout', 0])
+    controller.submitForm(formButton, { timeoutMs: 7 })
     expect(acts).toEqual([{ kind: 'set-timeout', timeoutMs: 7 }])
-    expect(hands.editingId.value).toBeNull()
+    expect(controller.editingId.value).toBeNull()
   })
 })
 
@@ -532,8 +536,8 @@ describe('buildStudentScene', () => {
 
 describe('crash prediction question', () => {
   test('asks for the one value whose durability differs', () => {
-    const plate = mission.view(selfWith([])).statePanel
-    expect(crashQuestionOf(plate)).toEqual({
+    const statePanel = mission.view(selfWith([])).statePanel
+    expect(crashQuestionOf(statePanel)).toEqual({
       target: 'gone',
       options: ['Term', 'Voted for', 'Timeout'],
       answer: 'Timeout',
@@ -546,11 +550,11 @@ describe('crash prediction question', () => {
 
 describe('glossary terms', () => {
   const glossary = { term: 'T', vote: 'V', 'split vote': 'S' }
-  const found = (text: string): string[] =>
+  const matches = (text: string): string[] =>
     splitByTerms(text, glossary).flatMap(part => (part.meaning === null ? [] : [`${part.text}=${part.meaning}`]))
 
   test('matches whole words and plurals in any case, longest first', () => {
-    expect(found('One vote a term. Terms end; a split vote decides nothing. Determined voters.')).toEqual([
+    expect(matches('One vote a term. Terms end; a split vote decides nothing. Determined voters.')).toEqual([
       'vote=V',
       'term=T',
       'Terms=T',

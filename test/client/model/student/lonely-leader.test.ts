@@ -16,7 +16,7 @@ test("a partitioned leader's peers fade and its lease ring runs down", () => {
     plan.seed,
     botSettings(mission, plan),
   )
-  const seen = (seat: number): StageNode[] => {
+  const sceneNodes = (seat: number): StageNode[] => {
     const self = sim.self(seat)
     return buildStudentScene(self.id, self.peers, mission.view(self), {
       clockMs: self.clockMs,
@@ -29,24 +29,27 @@ test("a partitioned leader's peers fade and its lease ring runs down", () => {
       isBot: () => false,
     }).nodes
   }
-  const light = (nodes: StageNode[]): number => nodes.slice(1).reduce((sum, { freshness }) => sum + freshness, 0)
-  const ring = ([own]: StageNode[]): number => own?.ring?.fraction ?? 0
+  const totalFreshness = (nodes: StageNode[]): number =>
+    nodes.slice(1).reduce((sum, { freshness }) => sum + freshness, 0)
+  const leaseFraction = ([own]: StageNode[]): number => own?.ring?.fraction ?? 0
   sim.runUntil(100_000)
-  const leader = sim.ids.findIndex((_, seat) => seen(seat)[0]?.isLeader === true)
+  const leader = sim.ids.findIndex((_, seat) => sceneNodes(seat)[0]?.isLeader === true)
   expect(leader).toBeGreaterThanOrEqual(0)
-  expect([light(seen(leader)) > 2, ring(seen(leader)) > 0]).toEqual([true, true])
+  expect([totalFreshness(sceneNodes(leader)) > 2, leaseFraction(sceneNodes(leader)) > 0]).toEqual([true, true])
   const params = { side: [sim.ids[leader] as string] }
   sim.submit({ kind: 'fault', atMs: 100_000, id: 'cut', type: 'partition', params, durationMs: 60_000 })
   // By now, messages that were in flight have arrived or been lost.
   sim.runUntil(108_000)
-  const before = seen(leader)
+  const before = sceneNodes(leader)
   const after: StageNode[][] = []
   for (let atMs = 109_000; atMs <= 125_000; atMs += 1_000) {
     sim.runUntil(atMs)
-    after.push(seen(leader))
+    after.push(sceneNodes(leader))
   }
-  const falls = (of: (nodes: StageNode[]) => number): boolean =>
-    [before, ...after].every((nodes, at, all) => at === 0 || of(nodes) <= of(all[at - 1] as StageNode[]))
-  expect([falls(light), falls(ring)]).toEqual([true, true])
-  expect([light(after.at(-1)!) < light(before) / 2, ring(after.at(-1)!)]).toEqual([true, 0])
+  const isNonIncreasing = (measure: (nodes: StageNode[]) => number): boolean =>
+    [before, ...after].every(
+      (nodes, index, all) => index === 0 || measure(nodes) <= measure(all[index - 1] as StageNode[]),
+    )
+  expect([isNonIncreasing(totalFreshness), isNonIncreasing(leaseFraction)]).toEqual([true, true])
+  expect([totalFreshness(after.at(-1)!) < totalFreshness(before) / 2, leaseFraction(after.at(-1)!)]).toEqual([true, 0])
 })

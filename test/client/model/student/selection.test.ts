@@ -11,136 +11,139 @@ import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { draws } from '../../../draws.ts'
+import { sampleSize } from '../../../draws.ts'
 import { latinKey } from '#client/model/student/digit-key.ts'
 import { engineMissions } from '../../../missions.ts'
 
-const NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9]
+const SHORTCUTS = [1, 2, 3, 4, 5, 6, 7, 8, 9]
 const ROUND_MS = 120_000
-const DRAWN_EVERY_MS = 240
-const PRESSES = draws({ test: 250, soak: 10_000 })
+const RENDER_INTERVAL_MS = 240
+const PRESSES = sampleSize({ test: 250, soak: 10_000 })
 
 /** Seats a student at A among bots. `sent` collects their actions, and `render` builds the panel at a time. */
-function seated(mission: Mission, level: Level, seed: number) {
+function startStudent(mission: Mission, level: Level, seed: number) {
   const settings = createSettings(mission, seed, 5, ROUND_MS, level, ['student', 'bot', 'bot', 'bot', 'bot'])
   const sim = startSimulation({ mission, faults, sink: () => {} }, seed, settings)
   const sent: Action[] = []
-  const hands = createInputController({
+  const controller = createInputController({
     isPaused: () => sim.world.nodes[0]?.pausedAtMs !== null,
     now: () => sim.world.nowMs,
     isLive: () => true,
     warn: () => {},
     async act(action) {
       sent.push(action)
-      const read = parseAction({ mission, sim }, 0, action)
-      if (read.ok) sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat: 0, action: read.action })
+      const parsed = parseAction({ mission, sim }, 0, action)
+      if (parsed.ok) sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat: 0, action: parsed.action })
       return { ok: true }
     },
   })
-  const show = (atMs: number, question: string | null = null): ActionPanel => {
+  const render = (atMs: number, question: string | null = null): ActionPanel => {
     sim.runUntil(atMs)
-    const desk = buildActionPanel(mission, sim.self(0), level, hands.selection.value, hands.target.value)
-    hands.observe(desk, question)
-    return desk
+    const panel = buildActionPanel(mission, sim.self(0), level, controller.selection.value, controller.target.value)
+    controller.observe(panel, question)
+    return panel
   }
-  return { sim, hands, sent, show }
+  return { sim, controller, sent, render }
 }
 
-const does = (key: ActionButton, action: Action): boolean =>
-  Object.entries(action).every(([name, value]) => key.action[name] === value)
+const performs = (button: ActionButton, action: Action): boolean =>
+  Object.entries(action).every(([name, value]) => button.action[name] === value)
 
 describe.each(Object.entries(engineMissions))('%s', (_, mission) => {
   test(`${PRESSES} presses just after a change do only what their button showed, and no shortcut moves`, async () => {
-    const wrong: string[] = []
+    const problems: string[] = []
     let presses = 0
-    let done = 0
+    let performed = 0
     for (let seed = 1; presses < PRESSES; seed++) {
-      const { hands, sent, show } = seated(mission, (['L0', 'L1', 'L2'] as const)[seed % 3]!, seed)
+      const { controller, sent, render } = startStudent(mission, (['L0', 'L1', 'L2'] as const)[seed % 3]!, seed)
       /** The buttons of the last half second. The student may have been aiming at any of them. */
       let screens: (ActionButton | null)[][] = []
-      for (let atMs = 0; atMs < ROUND_MS; atMs += DRAWN_EVERY_MS) {
-        const desk = show(atMs)
-        const keys = NUMBERS.map(number => buttonForShortcut(desk, number))
+      for (let atMs = 0; atMs < ROUND_MS; atMs += RENDER_INTERVAL_MS) {
+        const panel = render(atMs)
+        const buttons = SHORTCUTS.map(number => buttonForShortcut(panel, number))
         for (const old of screens.at(-1) ?? [])
-          if (old !== null && keys.some(key => key?.id === old.id && key.shortcut !== old.shortcut))
-            wrong.push(`seed ${seed} at ${atMs}: ${old.id} moved`)
-        const hot = [...desk.cards.filter(({ state }) => state === 'hot'), ...desk.tickets.filter(one => one.isActive)]
-        for (const key of [...hot.flatMap(({ buttons: choices }) => choices), ...desk.dock])
-          if (!keys.includes(key)) wrong.push(`seed ${seed} at ${atMs}: ${key.id} has no number of its own`)
-        screens = [...screens.slice(-Math.ceil(SHORTCUT_GUARD_MS / DRAWN_EVERY_MS)), keys]
-        const hasChanged = new Set(screens.map(one => JSON.stringify(one.map(key => key?.action)))).size > 1
-        const number = drawBetween(seed, 'key', atMs, 0, 1, NUMBERS.length)
-        const candidates = screens.flatMap(one => one[number - 1] ?? [])
+          if (old !== null && buttons.some(button => button?.id === old.id && button.shortcut !== old.shortcut))
+            problems.push(`seed ${seed} at ${atMs}: ${old.id} moved`)
+        const activeItems = [
+          ...panel.cards.filter(({ state }) => state === 'hot'),
+          ...panel.tickets.filter(item => item.isActive),
+        ]
+        for (const button of [...activeItems.flatMap(({ buttons }) => buttons), ...panel.dock])
+          if (!buttons.includes(button)) problems.push(`seed ${seed} at ${atMs}: ${button.id} has no number of its own`)
+        screens = [...screens.slice(-Math.ceil(SHORTCUT_GUARD_MS / RENDER_INTERVAL_MS)), buttons]
+        const hasChanged = new Set(screens.map(item => JSON.stringify(item.map(button => button?.action)))).size > 1
+        const number = drawBetween(seed, 'key', atMs, 0, 1, SHORTCUTS.length)
+        const candidates = screens.flatMap(item => item[number - 1] ?? [])
         if (candidates.length === 0) continue
-        hands.pressNumber(desk, number)
+        controller.pressNumber(panel, number)
         const action = sent.pop()
         if (hasChanged) presses++
         if (action === undefined) continue
-        if (hasChanged) done++
-        if (!candidates.every(key => does(key, action)))
-          wrong.push(`seed ${seed} at ${atMs}: ${JSON.stringify(action)}`)
+        if (hasChanged) performed++
+        if (!candidates.every(button => performs(button, action)))
+          problems.push(`seed ${seed} at ${atMs}: ${JSON.stringify(action)}`)
         await Promise.resolve()
       }
     }
-    expect(wrong.slice(0, 3)).toEqual([])
+    expect(problems.slice(0, 3)).toEqual([])
     // Buttons that never act would pass the checks above.
-    expect(done).toBeGreaterThan(PRESSES / 50)
+    expect(performed).toBeGreaterThan(PRESSES / 50)
   })
 })
 
 const heartbeat = scenarios['heartbeat']!
-const keyOf = (desk: ActionPanel, verb: string): ActionButton => desk.dock.find(key => key.id === verb)!
+const dockButton = (panel: ActionPanel, verb: string): ActionButton => panel.dock.find(button => button.id === verb)!
 
 test('confirming a warning about B does not apply to C', () => {
-  const { hands, sent, show } = seated(heartbeat, 'L2', 1)
-  hands.togglePeer('B')
-  hands.press(keyOf(show(10_000), 'suspect'))
-  hands.togglePeer('C')
-  hands.press(keyOf(show(10_000 + CONFIRM_MS_MIN), 'suspect'))
+  const { controller, sent, render } = startStudent(heartbeat, 'L2', 1)
+  controller.togglePeer('B')
+  controller.press(dockButton(render(10_000), 'suspect'))
+  controller.togglePeer('C')
+  controller.press(dockButton(render(10_000 + CONFIRM_MS_MIN), 'suspect'))
   expect(sent).toEqual([])
-  hands.press(keyOf(show(10_000 + 2 * CONFIRM_MS_MIN), 'suspect'))
+  controller.press(dockButton(render(10_000 + 2 * CONFIRM_MS_MIN), 'suspect'))
   expect(sent).toEqual([{ kind: 'suspect', peer: 'C' }])
 })
 
 test("a number key does not carry over between an action and the instructor's question", () => {
-  const { hands, sent, show } = seated(heartbeat, 'L0', 1)
-  const beat = keyOf(show(1_000), 'beat').shortcut!
-  show(2_000, 'question')
-  expect(hands.isShortcutStable(beat)).toBe(false)
-  show(2_000 + SHORTCUT_GUARD_MS, 'question')
-  expect(hands.isShortcutStable(beat)).toBe(true)
-  hands.pressNumber(show(5_000), beat)
+  const { controller, sent, render } = startStudent(heartbeat, 'L0', 1)
+  const heartbeatShortcut = dockButton(render(1_000), 'beat').shortcut!
+  render(2_000, 'question')
+  expect(controller.isShortcutStable(heartbeatShortcut)).toBe(false)
+  render(2_000 + SHORTCUT_GUARD_MS, 'question')
+  expect(controller.isShortcutStable(heartbeatShortcut)).toBe(true)
+  controller.pressNumber(render(5_000), heartbeatShortcut)
   expect(sent).toEqual([])
 })
 
 test('at L0 the status line names a due heartbeat until it is sent', () => {
-  const { hands, show } = seated(heartbeat, 'L0', 1)
-  const due = show(1_000)
+  const { controller, render } = startStudent(heartbeat, 'L0', 1)
+  const due = render(1_000)
   expect(buildStatusLine(due, 0)).toMatchObject({
-    visible: [`It is time: ${keyOf(due, 'beat').label}.`],
+    visible: [`It is time: ${dockButton(due, 'beat').label}.`],
     buttonIds: ['beat'],
   })
-  hands.press(keyOf(due, 'beat'))
-  expect([2_000, 13_000].map(atMs => buildStatusLine(show(atMs), 0).buttonIds)).toEqual([[], ['beat']])
+  controller.press(dockButton(due, 'beat'))
+  expect([2_000, 13_000].map(atMs => buildStatusLine(render(atMs), 0).buttonIds)).toEqual([[], ['beat']])
 })
 
 test('highlights Suspect only for the named peer, and a double click suspects one peer', async () => {
-  const { sim, hands, sent, show } = seated(heartbeat, 'L2', 1)
+  const { sim, controller, sent, render } = startStudent(heartbeat, 'L2', 1)
   sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'crash', params: { nodes: ['B', 'C'] }, durationMs: 30_000 })
-  hands.press(keyOf(show(25_000), 'suspect'))
+  controller.press(dockButton(render(25_000), 'suspect'))
   await Promise.resolve()
-  hands.press(keyOf(show(25_100), 'suspect'), true)
+  controller.press(dockButton(render(25_100), 'suspect'), true)
   expect(sent).toEqual([{ kind: 'suspect', peer: 'B' }])
-  expect(buildStatusLine(show(26_000), 0).buttonIds).toEqual(['suspect'])
-  hands.togglePeer('B')
-  expect(buildStatusLine(show(26_000), 0).buttonIds).toEqual([])
+  expect(buildStatusLine(render(26_000), 0).buttonIds).toEqual(['suspect'])
+  controller.togglePeer('B')
+  expect(buildStatusLine(render(26_000), 0).buttonIds).toEqual([])
 })
 
 test('pressing a key repeatedly during and just after a pause acts once', async () => {
-  const { sim, hands, sent, show } = seated(scenarios['election']!, 'L2', 1)
+  const { sim, controller, sent, render } = startStudent(scenarios['election']!, 'L2', 1)
   sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'pause', params: { nodes: ['A'] }, durationMs: 3_000 })
   for (let atMs = 1_000; atMs < 3_000 + SHORTCUT_GUARD_MS; atMs += 100) {
-    hands.pressNumber(show(atMs), 5)
+    controller.pressNumber(render(atMs), 5)
     await Promise.resolve()
   }
   expect(sent).toEqual([{ kind: 'stand' }])
@@ -152,6 +155,6 @@ test.each([
   // A German keyboard has Y where others have Z.
   ['KeyZ', 'y', 'y'],
   ['KeyM', '?', '?'],
-])('maps the key at %s that types %s to %s', (code, key, latin) =>
-  expect(latinKey({ code, key, shiftKey: false })).toBe(latin),
+])('maps the key at %s that types %s to %s', (code, button, latin) =>
+  expect(latinKey({ code, key: button, shiftKey: false })).toBe(latin),
 )

@@ -18,18 +18,18 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Level, Self } from '#shared/sim/model/types.ts'
 import { engineMissions } from '../../../missions.ts'
 
-const none: PanelSelection = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
-const named = (id: string): Mission => scenarios[id] as Mission
+const NO_SELECTION: PanelSelection = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
+const missionById = (id: string): Mission => scenarios[id] as Mission
 
 /** Returns A's action panel at a time in a round with bots at the other nodes. */
-function deskAt(
+function panelAt(
   id: string,
   atMs: number,
   level: Level = 'L3',
   target: string | null = null,
   change: (self: Self) => void = () => {},
 ): ActionPanel {
-  const mission = named(id)
+  const mission = missionById(id)
   const sim = startSimulation(
     { mission, faults, sink() {} },
     7,
@@ -38,74 +38,74 @@ function deskAt(
   sim.runUntil(atMs)
   const self = structuredClone(sim.self(0))
   change(self)
-  return buildActionPanel(mission, self, level, none, target)
+  return buildActionPanel(mission, self, level, NO_SELECTION, target)
 }
 
 describe('sliders at L3', () => {
   test.each(Object.keys(engineMissions))('%s offers no buttons and at most six sliders throughout a round', id => {
     for (let atMs = 5_000; atMs < 120_000; atMs += 5_000) {
-      const desk = deskAt(id, atMs, 'L3', 'B')
+      const panel = panelAt(id, atMs, 'L3', 'B')
       expect([
-        desk.dock,
-        desk.cards.flatMap(card => card.buttons),
-        desk.tickets.flatMap(ticket => ticket.buttons),
-        desk.tickets.filter(ticket => ticket.isActive),
-        buttonForShortcut(desk, 1),
+        panel.dock,
+        panel.cards.flatMap(card => card.buttons),
+        panel.tickets.flatMap(ticket => ticket.buttons),
+        panel.tickets.filter(ticket => ticket.isActive),
+        buttonForShortcut(panel, 1),
       ]).toEqual([[], [], [], [], null])
-      expect(desk.sliders.length).toBeLessThanOrEqual(6)
+      expect(panel.sliders.length).toBeLessThanOrEqual(6)
     }
   })
 
   test('start at the current value and end at the highest allowed one', () => {
     expect(
-      deskAt('quorum-store', 5_000).sliders.map(({ id, label, min, max, value: now }) => [id, label, min, max, now]),
+      panelAt('quorum-store', 5_000).sliders.map(({ id, label, min, max, value }) => [id, label, min, max, value]),
     ).toEqual([
       ['set-quorum read', 'R, copies to read', 1, 5, 3],
       ['set-quorum write', 'W, copies to write', 1, 5, 3],
     ])
-    const one = deskAt('quorum-store', 5_000, 'L3', null, self => {
+    const item = panelAt('quorum-store', 5_000, 'L3', null, self => {
       self.timings = { ...self.timings, read: 2 }
     })
-    expect(one.sliders.map(({ value: now }) => now)).toEqual([2, 3])
-    expect(one.sliders[1]?.action).toEqual({ kind: 'set-quorum', read: 2, write: 3 })
-    expect(deskAt('election', 1_000).sliders.map(({ label, min, max }) => [label, min, max])).toEqual([
+    expect(item.sliders.map(({ value }) => value)).toEqual([2, 3])
+    expect(item.sliders[1]?.action).toEqual({ kind: 'set-quorum', read: 2, write: 3 })
+    expect(panelAt('election', 1_000).sliders.map(({ label, min, max }) => [label, min, max])).toEqual([
       ['Change timeout', 10_000, 80_000],
     ])
   })
 
   test.each(['follower', 'candidate', 'leader'])('a %s has a timeout slider', role => {
-    const { sliders: dials } = deskAt('election', 1_000, 'L3', null, self => {
+    const { sliders } = panelAt('election', 1_000, 'L3', null, self => {
       Object.assign(self.memory, { role })
     })
-    expect(dials.map(({ id }) => id)).toEqual(['set-timeout timeoutMs'])
+    expect(sliders.map(({ id }) => id)).toEqual(['set-timeout timeoutMs'])
   })
 
   test('include a per-peer slider once the peer is selected', () => {
-    expect(deskAt('heartbeat', 5_000).sliders.map(({ id }) => id)).toEqual([
+    expect(panelAt('heartbeat', 5_000).sliders.map(({ id }) => id)).toEqual([
       'set-all timeoutMs',
       'set-interval intervalMs',
     ])
-    const picked = deskAt('heartbeat', 5_000, 'L3', 'C').sliders
-    expect(picked.map(({ id, note }) => [id, note])).toEqual([
+    const peerSliders = panelAt('heartbeat', 5_000, 'L3', 'C').sliders
+    expect(peerSliders.map(({ id, note }) => [id, note])).toEqual([
       ['set-timeout C timeoutMs', 'set it for C'],
       ['set-all timeoutMs', null],
       ['set-interval intervalMs', null],
     ])
-    expect(picked[0]?.action).toMatchObject({ kind: 'set-timeout', peer: 'C' })
+    expect(peerSliders[0]?.action).toMatchObject({ kind: 'set-timeout', peer: 'C' })
   })
 
   test('are absent at other levels', () => {
-    for (const level of ['L0', 'L1', 'L2'] as const) expect(deskAt('heartbeat', 5_000, level).sliders).toEqual([])
+    for (const level of ['L0', 'L1', 'L2'] as const) expect(panelAt('heartbeat', 5_000, level).sliders).toEqual([])
   })
 
   test('report what each mission can tune, and format values with units', () => {
-    expect(Object.fromEntries(Object.keys(scenarios).map(id => [id, tunableScope(named(id))]))).toMatchObject({
+    expect(Object.fromEntries(Object.keys(scenarios).map(id => [id, tunableScope(missionById(id))]))).toMatchObject({
       heartbeat: 'peers too',
       'quorum-store': 'numbers',
       election: 'numbers',
       'logical-clocks': 'numbers',
     })
-    expect(tunableScope({ ...named('heartbeat'), actions: {} })).toBe('nothing')
+    expect(tunableScope({ ...missionById('heartbeat'), actions: {} })).toBe('nothing')
     expect([formatValueWithUnit(18_000, 'ms'), formatValueWithUnit(17_342, 'ms'), formatValueWithUnit(3, '')]).toEqual([
       '18 s',
       '17.3 s',
@@ -125,28 +125,28 @@ describe('SliderController', () => {
   function setUp(state = { live: true }) {
     const acts: unknown[] = []
     const warnings: string[] = []
-    const answers: ((answer: RequestResult) => void)[] = []
-    const tools = {
+    const resolvers: ((answer: RequestResult) => void)[] = []
+    const dependencies = {
       isLive: () => state.live,
       warn: (text: string) => {
         warnings.push(text)
       },
     }
-    const hands = createInputController({
+    const controller = createInputController({
       isPaused: () => false,
-      ...tools,
+      ...dependencies,
       now: () => 0,
       act: action => {
         acts.push(action)
         return new Promise(resolve => {
-          answers.push(resolve)
+          resolvers.push(resolve)
         })
       },
     })
-    const dials = createSliderController({ ...tools, controller: hands, metrics: () => ({ 'read-time': 5_400 }) })
-    const [read, write] = deskAt('quorum-store', 5_000).sliders
+    const sliders = createSliderController({ ...dependencies, controller, metrics: () => ({ 'read-time': 5_400 }) })
+    const [read, write] = panelAt('quorum-store', 5_000).sliders
     if (read === undefined || write === undefined) throw new Error('two numbers')
-    return { acts, warnings, answers, hands, dials, read, write, state }
+    return { acts, warnings, resolvers, controller, sliders, read, write, state }
   }
   const settle = async (): Promise<void> => {
     await Promise.resolve()
@@ -154,85 +154,85 @@ describe('SliderController', () => {
   }
 
   test('restores a value queued during a pause after a reload, and includes it in the next send', () => {
-    const { acts, hands, dials, read, write } = setUp()
-    hands.handleOutcome({ waiting: [{ ...read.action, [read.name]: 5 }] })
-    expect(dials.valueOf(read)).toBe(5)
-    dials.move(write, 1)
+    const { acts, controller, sliders, read, write } = setUp()
+    controller.handleOutcome({ waiting: [{ ...read.action, [read.name]: 5 }] })
+    expect(sliders.valueOf(read)).toBe(5)
+    sliders.move(write, 1)
     vi.advanceTimersByTime(DEBOUNCE_MS)
     expect(acts).toMatchObject([{ [read.name]: 5, [write.name]: 1 }])
   })
 
   test('debounces a value, tracks it until the node applies it, then follows the node', async () => {
-    const { acts, answers, hands, dials, read } = setUp()
-    dials.move(read, 4)
+    const { acts, resolvers, controller, sliders, read } = setUp()
+    sliders.move(read, 4)
     vi.advanceTimersByTime(DEBOUNCE_MS - 1)
-    dials.move(read, 5)
+    sliders.move(read, 5)
     vi.advanceTimersByTime(DEBOUNCE_MS - 1)
-    expect([acts, dials.valueOf(read), dials.state(read)]).toEqual([[], 5, 'moving'])
-    expect(dials.metricsBeforeChange.value).toBeNull()
+    expect([acts, sliders.valueOf(read), sliders.state(read)]).toEqual([[], 5, 'moving'])
+    expect(sliders.metricsBeforeChange.value).toBeNull()
     vi.advanceTimersByTime(1)
     expect(acts).toEqual([{ kind: 'set-quorum', read: 5, write: 3 }])
-    expect([dials.valueOf(read), dials.state(read), dials.metricsBeforeChange.value]).toEqual([
+    expect([sliders.valueOf(read), sliders.state(read), sliders.metricsBeforeChange.value]).toEqual([
       5,
       'sending',
       { 'read-time': 5_400 },
     ])
-    answers[0]?.({ ok: true })
+    resolvers[0]?.({ ok: true })
     await settle()
-    expect([dials.valueOf(read), dials.state(read)]).toEqual([5, 'under way'])
-    hands.handleOutcome(acts[0] as ActionOutcome)
-    expect([dials.valueOf({ ...read, value: 2 }), dials.state(read)]).toEqual([2, 'still'])
+    expect([sliders.valueOf(read), sliders.state(read)]).toEqual([5, 'under way'])
+    controller.handleOutcome(acts[0] as ActionOutcome)
+    expect([sliders.valueOf({ ...read, value: 2 }), sliders.state(read)]).toEqual([2, 'still'])
   })
 
   test("sends one action's values together and does not resend applied ones", async () => {
-    const { acts, answers, hands, dials, read, write } = setUp()
-    dials.move(read, 1)
-    dials.move(write, 5)
+    const { acts, resolvers, controller, sliders, read, write } = setUp()
+    sliders.move(read, 1)
+    sliders.move(write, 5)
     vi.advanceTimersByTime(DEBOUNCE_MS)
     expect(acts).toEqual([{ kind: 'set-quorum', read: 1, write: 5 }])
-    answers[0]?.({ ok: true })
+    resolvers[0]?.({ ok: true })
     await settle()
-    hands.handleOutcome(acts[0] as ActionOutcome)
-    dials.move({ ...write, action: { ...write.action, read: 2, write: 5 } }, 4)
+    controller.handleOutcome(acts[0] as ActionOutcome)
+    sliders.move({ ...write, action: { ...write.action, read: 2, write: 5 } }, 4)
     vi.advanceTimersByTime(DEBOUNCE_MS)
     expect(acts[1]).toEqual({ kind: 'set-quorum', read: 2, write: 4 })
   })
 
   test('holds a newer position while an earlier value is in progress', async () => {
-    const { acts, answers, hands, dials, read } = setUp()
-    dials.move(read, 4)
+    const { acts, resolvers, controller, sliders, read } = setUp()
+    sliders.move(read, 4)
     vi.advanceTimersByTime(DEBOUNCE_MS)
-    dials.move(read, 5)
-    answers[0]?.({ ok: true })
+    sliders.move(read, 5)
+    resolvers[0]?.({ ok: true })
     await settle()
-    hands.handleOutcome(acts[0] as ActionOutcome)
-    expect([dials.valueOf({ ...read, value: 4 }), dials.state(read)]).toEqual([5, 'moving'])
+    controller.handleOutcome(acts[0] as ActionOutcome)
+    expect([sliders.valueOf({ ...read, value: 4 }), sliders.state(read)]).toEqual([5, 'moving'])
     vi.advanceTimersByTime(DEBOUNCE_MS)
     expect(acts).toHaveLength(2)
   })
 
   test("shows the server's refusal and resets the slider", async () => {
-    const { warnings, answers, dials, read } = setUp()
-    dials.move(read, 1)
+    const { warnings, resolvers, sliders, read } = setUp()
+    sliders.move(read, 1)
     vi.advanceTimersByTime(DEBOUNCE_MS)
-    answers[0]?.({ ok: false, reason: 'The round is over.' })
+    resolvers[0]?.({ ok: false, reason: 'The round is over.' })
     await settle()
-    expect([warnings, dials.valueOf(read), dials.state(read)]).toEqual([['The round is over.'], 3, 'still'])
+    expect([warnings, sliders.valueOf(read), sliders.state(read)]).toEqual([['The round is over.'], 3, 'still'])
   })
 
   test('returns control to the rule with one action per overridden value', () => {
-    const { acts, dials } = setUp()
-    const one = deskAt('heartbeat', 60_000, 'L3', null, self => {
+    const { acts, sliders } = setUp()
+    const item = panelAt('heartbeat', 60_000, 'L3', null, self => {
       Object.assign(self.disk, { waitsMs: { C: 30_000, E: 20_000 } })
     }).sliders[0]
-    if (one === undefined) throw new Error('a number')
-    expect([one.id, one.value]).toEqual(['set-all timeoutMs', 30_000])
-    dials.restoreRule(one)
+    if (item === undefined) throw new Error('a number')
+    expect([item.id, item.value]).toEqual(['set-all timeoutMs', 30_000])
+    sliders.restoreRule(item)
     expect(acts).toMatchObject([
       { kind: 'tune', peer: 'C' },
       { kind: 'tune', peer: 'E' },
     ])
-    expect([dials.valueOf(one), dials.state(one), dials.metricsBeforeChange.value]).toEqual([
+    expect([sliders.valueOf(item), sliders.state(item), sliders.metricsBeforeChange.value]).toEqual([
       30_000,
       'still',
       { 'read-time': 5_400 },
@@ -240,19 +240,19 @@ describe('SliderController', () => {
   })
 
   test('warns and sends nothing when offline, also if the connection drops during the debounce', () => {
-    const { acts, warnings, dials, read, state } = setUp()
-    dials.move(read, 1)
+    const { acts, warnings, sliders, read, state } = setUp()
+    sliders.move(read, 1)
     state.live = false
     vi.advanceTimersByTime(DEBOUNCE_MS)
-    dials.move(read, 2)
-    expect([acts, dials.valueOf(read), warnings]).toEqual([[], 3, ['Your network is gone.', 'Your network is gone.']])
+    sliders.move(read, 2)
+    expect([acts, sliders.valueOf(read), warnings]).toEqual([[], 3, ['Your network is gone.', 'Your network is gone.']])
   })
 })
 
 describe('choice field with few options', () => {
   /** Returns A's state when a client asks which of two operations came first. */
   function stateWithOrderingRequest(): Self {
-    const mission = named('logical-clocks')
+    const mission = missionById('logical-clocks')
     const sim = startSimulation(
       { mission, faults, sink() {} },
       7,
@@ -261,16 +261,14 @@ describe('choice field with few options', () => {
     for (let atMs = 20_000; atMs < 280_000; atMs += 500) {
       sim.runUntil(atMs)
       const self = structuredClone(sim.self(0))
-      if (
-        buildActionPanel(mission, self, 'L2', none, null).tickets.some(({ buttons: choices }) => choices.length === 3)
-      )
+      if (buildActionPanel(mission, self, 'L2', NO_SELECTION, null).tickets.some(({ buttons }) => buttons.length === 3))
         return self
     }
     throw new Error('nobody asked')
   }
   const ticketOf = (self: Self) =>
-    buildActionPanel(named('logical-clocks'), self, 'L2', none, null).tickets.find(
-      ({ buttons: choices }) => choices.length === 3,
+    buildActionPanel(missionById('logical-clocks'), self, 'L2', NO_SELECTION, null).tickets.find(
+      ({ buttons }) => buttons.length === 3,
     )
 
   test('gets one numbered button per option', () => {
@@ -278,10 +276,10 @@ describe('choice field with few options', () => {
     const ticket = ticketOf(self)
     const [first = '', second = ''] = /(\w+) or (\w+) first/.exec(ticket?.command ?? '')?.slice(1) ?? []
     expect(
-      ticket?.buttons.map(({ label, consequence, openFields: asks, inRow, action }) => [
+      ticket?.buttons.map(({ label, consequence, openFields, inRow, action }) => [
         label,
         consequence,
-        asks.length,
+        openFields.length,
         inRow,
         action['relation'],
       ]),
@@ -293,14 +291,14 @@ describe('choice field with few options', () => {
     // Each event is on its own line with its timestamp.
     expect(ticket?.waitReason.split('\n').map(line => line.slice(0, line.indexOf(',')))).toEqual([first, second])
     expect(ticket?.waitReason).toMatch(/: \d+ \[[\d ]+\]\n.*: \d+ \[[\d ]+\]$/)
-    const hot = buildActionPanel(
-      named('logical-clocks'),
+    const activePanel = buildActionPanel(
+      missionById('logical-clocks'),
       self,
       'L2',
-      { ...none, request: ticket?.request.n ?? null },
+      { ...NO_SELECTION, request: ticket?.request.n ?? null },
       null,
     )
-    expect([4, 5, 6].map(number => buttonForShortcut(hot, number)?.action['relation'])).toEqual([
+    expect([4, 5, 6].map(number => buttonForShortcut(activePanel, number)?.action['relation'])).toEqual([
       'before',
       'after',
       'concurrent',
@@ -313,7 +311,11 @@ describe('choice field with few options', () => {
     const { log } = later.disk as { log: { name: string; node: string; stamp: number[] }[] }
     const last = log.at(-1)
     if (last === undefined) throw new Error('an empty book')
-    log.push({ ...last, name: `${last.node}99`, stamp: last.stamp.map((one, at) => (at === 0 ? one + 9 : one)) })
+    log.push({
+      ...last,
+      name: `${last.node}99`,
+      stamp: last.stamp.map((item, index) => (index === 0 ? item + 9 : item)),
+    })
     const ids = (ticketOf(self)?.buttons ?? []).map(({ id }) => id)
     const others = (ticketOf(later)?.buttons ?? []).map(({ id }) => id)
     expect([ids.length, others.length]).toEqual([3, 3])

@@ -29,13 +29,13 @@ let nowMs: number
 let gaps: number
 let tokens: string[]
 let student: StudentModel
-let did: ActionOutcome[]
+let outcomes: ActionOutcome[]
 beforeEach(async () => {
   await loadMission('election')
   nowMs = 1_000
   gaps = 0
   tokens = []
-  did = []
+  outcomes = []
   student = createStudentModel(
     () => nowMs,
     () => {
@@ -44,30 +44,30 @@ beforeEach(async () => {
     token => {
       tokens.push(token)
     },
-    what => {
-      did.push(what)
+    outcome => {
+      outcomes.push(outcome)
     },
   )
   student.setSpeed(1)
 })
 
-function step(clockMs: number, seen: VisibleFact[] = [], change: (self: Self) => void = () => {}): void {
+function step(clockMs: number, facts: VisibleFact[] = [], change: (self: Self) => void = () => {}): void {
   const before = student.seat.value?.self ?? self(0)
   const after = structuredClone(before)
   after.clockMs = clockMs
   change(after)
-  student.handlers.step({ patch: compare(before, after), visibleFacts: seen, clockMs })
+  student.handlers.step({ patch: compare(before, after), visibleFacts: facts, clockMs })
 }
 
 describe('StudentModel', () => {
   test('applies a step without mutating the previous state', () => {
     student.handlers.self(snapshot())
-    const drawn = student.seat.value
+    const rendered = student.seat.value
     step(21_000, [], after => {
       Object.assign(after.disk, { term: 4 })
     })
     expect(student.seat.value?.self.disk).toMatchObject({ term: 4 })
-    expect(drawn?.self.disk).toMatchObject({ term: 0 })
+    expect(rendered?.self.disk).toMatchObject({ term: 0 })
     expect(student.clockMs()).toBe(21_000)
   })
 
@@ -85,15 +85,15 @@ describe('StudentModel', () => {
   })
 
   test('freezes recent metrics during a pause but still updates the totals', () => {
-    const known = () => [student.metrics.value, student.recentMetrics.value]
+    const currentMetrics = () => [student.metrics.value, student.recentMetrics.value]
     student.handlers.self(snapshot())
     student.handlers.figures({ values: { leaderless: 40 }, recent: { leaderless: 10 } })
     student.handlers.frozen({ frozen: true })
     student.handlers.figures({ values: { leaderless: 45 }, recent: { leaderless: 90 } })
     student.handlers.self(snapshot())
-    expect(known()).toEqual([{ leaderless: 45 }, { leaderless: 10 }])
+    expect(currentMetrics()).toEqual([{ leaderless: 45 }, { leaderless: 10 }])
     student.handlers.self(snapshot({ round: 2 }))
-    expect(known()).toEqual([null, null])
+    expect(currentMetrics()).toEqual([null, null])
   })
 
   test("reports the outcomes of the student's live actions, but not of rules or history", () => {
@@ -104,11 +104,11 @@ describe('StudentModel', () => {
       rule,
     })
     student.handlers.self(snapshot({ visibleFacts: [act(null), { kind: 'refused', atMs: 20_000, reason: 'Gone.' }] }))
-    expect(did).toEqual(['nothing left'])
+    expect(outcomes).toEqual(['nothing left'])
     step(21_000, [act('vote'), act(null), { kind: 'refused', atMs: 21_000, reason: 'Gone.' }])
-    expect(did.slice(1)).toEqual([{ kind: 'grant-vote', letter: 1 }, 'refused'])
+    expect(outcomes.slice(1)).toEqual([{ kind: 'grant-vote', letter: 1 }, 'refused'])
     student.handlers.crashed({ restartInMs: 5_000 })
-    expect(did.at(-1)).toBe('nothing left')
+    expect(outcomes.at(-1)).toBe('nothing left')
   })
 
   test('freezes the screen while the node is paused and continues on resume', () => {
@@ -162,7 +162,7 @@ describe('StudentModel', () => {
       { kind: 'sent', atMs: 20_100, to: 'B', body: { kind: 'beat' } },
       { kind: 'delivered', atMs: 20_100, letter: 1, from: 'C', body: { kind: 'ask-vote' } },
     ])
-    expect(student.packets().map(one => [one.from, one.to, one.letter, one.fate])).toEqual([
+    expect(student.packets().map(item => [item.from, item.to, item.letter, item.fate])).toEqual([
       ['A', 'B', 'H', 'fades'],
       ['C', 'A', 'R', 'arrives'],
     ])
@@ -187,13 +187,13 @@ describe('StudentModel', () => {
   })
 
   test('restores request outcomes from a snapshot', () => {
-    const seen: VisibleFact[] = [
+    const facts: VisibleFact[] = [
       { kind: 'requested', atMs: 11_000, request: 1, operation: { kind: 'stamp', parcel: 1_001 } as { kind: string } },
       { kind: 'redirected', atMs: 12_000, request: 1, to: 'C' },
       { kind: 'refused', atMs: 12_500, reason: 'That message is gone.' },
     ]
-    student.handlers.self(snapshot({ visibleFacts: seen }))
-    expect(student.outcomes.value.map(one => [one.kind, one.command, one.text])).toEqual([
+    student.handlers.self(snapshot({ visibleFacts: facts }))
+    expect(student.outcomes.value.map(item => [item.kind, item.command, item.text])).toEqual([
       ['redirected', 'stamp parcel 1001', 'sent on to C'],
     ])
     // Facts in a snapshot are history and produce no notices.

@@ -25,7 +25,7 @@ import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
 const election = scenarios['election']!
-const replayed = replay(play(election, { seed: 5, level: 'L1', who: 'good' }).recording)
+const replayed = replay(play(election, { seed: 5, level: 'L1', strategy: 'good' }).recording)
 const round: ReplayRound = runToCompletion(buildReplayRound(replayed))
 const cursor = createCursor(replayed)
 const FROM_MS = 100_000
@@ -80,42 +80,49 @@ describe('composed what-if', () => {
   })
 
   test('lists later student decisions in order, each with valid alternatives', () => {
-    const taken = inputsOf(replayed.recording).flatMap((input, no) =>
-      input.kind === 'act' && input.atMs >= FROM_MS ? [no] : [],
+    const decisionInputs = inputsOf(replayed.recording).flatMap((input, inputNo) =>
+      input.kind === 'act' && input.atMs >= FROM_MS ? [inputNo] : [],
     )
     const offered = decisionsFrom(round, FROM_MS, null, selfAt, 40)
-    expect(offered.map(({ input }) => input)).toEqual(taken.slice(0, 40))
-    for (const { input, alternatives: otherwise } of offered) {
-      expect(otherwise[0]?.changes).toEqual([{ kind: 'withdraw', input }])
-      for (const one of otherwise) expect(validateAlternative(round, one, FROM_MS)).toBeNull()
+    expect(offered.map(({ input }) => input)).toEqual(decisionInputs.slice(0, 40))
+    for (const { input, alternatives } of offered) {
+      expect(alternatives[0]?.changes).toEqual([{ kind: 'withdraw', input }])
+      for (const item of alternatives) expect(validateAlternative(round, item, FROM_MS)).toBeNull()
     }
   })
 
   test('a saved fork has a label, replays to its digest and can be forked again', () => {
     const branch = runToCompletion(buildForkComparison(round, pause('B', 20_000), FROM_MS))!
     const text = encodeRecording(toSavedFork(branch.round.replayed, FROM_MS, branch.fork?.label ?? ''))
-    const read = parseRecording(text)
-    if (!read.ok) throw new Error(read.error)
-    expect(read.recording.header.whatIf).toEqual({ fromMs: FROM_MS, words: branch.fork?.label ?? '' })
-    const again = replay(read.recording)
-    expect([again.digest, again.digestOk, again.digestsCompared]).toEqual([branch.round.replayed.digest, true, 1])
+    const parsed = parseRecording(text)
+    if (!parsed.ok) throw new Error(parsed.error)
+    expect(parsed.recording.header.whatIf).toEqual({ fromMs: FROM_MS, words: branch.fork?.label ?? '' })
+    const reloaded = replay(parsed.recording)
+    expect([reloaded.digest, reloaded.digestOk, reloaded.digestsCompared]).toEqual([
+      branch.round.replayed.digest,
+      true,
+      1,
+    ])
     const second = runToCompletion(
-      buildForkComparison(runToCompletion(buildReplayRound(again)), botAlternative(round, 'A', null), 150_000),
+      buildForkComparison(runToCompletion(buildReplayRound(reloaded)), botAlternative(round, 'A', null), 150_000),
     )!
     expect(
       second.round.replayed.facts.some(fact => fact.kind === 'paused' && fact.node === 'B' && fact.atMs === FROM_MS),
     ).toBe(true)
     // A wrong digest is detected.
     const forged = replay({
-      ...read.recording,
-      entries: read.recording.entries.map(entry =>
+      ...parsed.recording,
+      entries: parsed.recording.entries.map(entry =>
         entry.t === 'digest' ? { ...entry, digest: '0'.repeat(16) } : entry,
       ),
     })
     expect(forged.digestOk).toBe(false)
     expect(
       parseRecording(
-        encodeRecording({ ...read.recording, header: { ...read.recording.header, whatIf: { fromMs: -1, words: '' } } }),
+        encodeRecording({
+          ...parsed.recording,
+          header: { ...parsed.recording.header, whatIf: { fromMs: -1, words: '' } },
+        }),
       ).ok,
     ).toBe(false)
     expect(encodeRecording(toSavedFork(branch.round.replayed, FROM_MS, 'x'.repeat(5_000))).length).toBeLessThan(
@@ -130,42 +137,47 @@ describe('composed what-if', () => {
     const [first, second] = recorded
     expect(recorded.length).toBeGreaterThan(2)
     // All faults except those that had already ended.
-    const over = new Set(
+    const endedIds = new Set(
       round.observer.faults.flatMap(({ id, endedMs }) => (endedMs !== null && endedMs <= FROM_MS ? [id] : [])),
     )
-    expect(recorded.map(({ inputNo: no }) => no)).toEqual(
-      inputs.flatMap((input, no) => (input.kind === 'fault' && !over.has(input.id) ? [no] : [])),
+    expect(recorded.map(({ inputNo }) => inputNo)).toEqual(
+      inputs.flatMap((input, inputNo) => (input.kind === 'fault' && !endedIds.has(input.id) ? [inputNo] : [])),
     )
     const two = withoutFaults([seat], recorded, new Set([first!.inputNo, second!.inputNo]))
-    const one = withoutFaults(two, recorded, new Set([second!.inputNo]))
-    const all = withoutFaults(one, recorded, new Set(recorded.map(({ inputNo: no }) => no)))
-    expect([two, one, all].map(parts => [...removedFaults(parts)])).toEqual([
+    const item = withoutFaults(two, recorded, new Set([second!.inputNo]))
+    const all = withoutFaults(item, recorded, new Set(recorded.map(({ inputNo }) => inputNo)))
+    expect([two, item, all].map(parts => [...removedFaults(parts)])).toEqual([
       [first!.inputNo, second!.inputNo],
       [second!.inputNo],
-      recorded.map(({ inputNo: no }) => no),
+      recorded.map(({ inputNo }) => inputNo),
     ])
-    for (const parts of [two, one, all]) expect(parts[0]).toBe(seat)
+    for (const parts of [two, item, all]) expect(parts[0]).toBe(seat)
     expect(all[1]?.label).toBe('No recorded fault from then on')
     expect(withoutFaults(all, recorded, new Set())).toEqual([seat])
-    const begun = (branch: ReplayRound): number =>
+    const countStarted = (branch: ReplayRound): number =>
       branch.replayed.facts.filter(fact => fact.kind === 'fault-started' && fact.atMs >= FROM_MS).length
-    expect(begun(round)).toBeGreaterThan(1)
-    expect(begun(runToCompletion(buildForkComparison(round, combineAlternatives(all), FROM_MS))!.round)).toBe(0)
+    expect(countStarted(round)).toBeGreaterThan(1)
+    expect(countStarted(runToCompletion(buildForkComparison(round, combineAlternatives(all), FROM_MS))!.round)).toBe(0)
   })
 })
 
 /** Plays a round in which the student at A performs only this action. */
-function decided(mission: string, action: RecordedAction, level: Level = 'L3') {
+function roundWithDecision(mission: string, action: RecordedAction, level: Level = 'L3') {
   const scenario = scenarios[mission]!
   const atMs = 90_000
   const played = replay(
-    play(scenario, { seed: 5, level, who: 'idle', minutes: 3, more: [{ kind: 'act', atMs, seat: 0, action }] })
-      .recording,
+    play(scenario, {
+      seed: 5,
+      level,
+      strategy: 'idle',
+      minutes: 3,
+      extraInputs: [{ kind: 'act', atMs, seat: 0, action }],
+    }).recording,
   )
-  const own: ReplayRound = runToCompletion(buildReplayRound(played))
-  const its = createCursor(played)
-  const [decision] = decisionsFrom(own, atMs - 1_000, 0, (ms, seat) => its.at(ms).selves[seat] ?? null, 1)
-  return { own, decision: decision!, open: decision!.openActions[0]!, atMs }
+  const ownRound: ReplayRound = runToCompletion(buildReplayRound(played))
+  const stateCursor = createCursor(played)
+  const [decision] = decisionsFrom(ownRound, atMs - 1_000, 0, (ms, seat) => stateCursor.at(ms).selves[seat] ?? null, 1)
+  return { ownRound, decision: decision!, open: decision!.openActions[0]!, atMs }
 }
 
 describe("changing a decision's values", () => {
@@ -179,8 +191,8 @@ describe("changing a decision's values", () => {
     ['heartbeat', { kind: 'suspect', peer: 'B' }, { peer: 'D' }, 'A: Suspect (D), not Suspect (B)'],
     [
       'quorum-store',
-      { kind: 'set-quorum', read: 3, write: 3 },
-      { read: 1, write: 2 },
+      { kind: 'set-quorum', parsed: 3, write: 3 },
+      { parsed: 1, write: 2 },
       'A: Set R and W (1, 2), not Set R and W (3, 3)',
     ],
     [
@@ -190,12 +202,12 @@ describe("changing a decision's values", () => {
       'A: Change timeout (40 s), not Change timeout (20 s)',
     ],
   ])('%s: %j can be changed to %j, and the node performs it', (mission, action, values, label) => {
-    const { own, decision, open, atMs } = decided(mission, action)
+    const { ownRound, decision, open, atMs } = roundWithDecision(mission, action)
     const { kind, ...recorded } = action
     const other = replaceDecision(decision, open, values)
     expect([open.isRecorded, open.values, other.label]).toEqual([true, recorded, label])
-    expect(createActionValidator(own, decision.input)({ kind, ...values })).toBeNull()
-    const branch = runToCompletion(buildForkComparison(own, other, atMs - 1_000))!
+    expect(createActionValidator(ownRound, decision.input)({ kind, ...values })).toBeNull()
+    const branch = runToCompletion(buildForkComparison(ownRound, other, atMs - 1_000))!
     expect(branch.fork?.dropped).toEqual([])
     expect(
       branch.round.replayed.facts.filter(
@@ -208,28 +220,33 @@ describe("changing a decision's values", () => {
   })
 
   test("refuses invalid values with the student's error text, and refuses the recorded values", () => {
-    const { own, decision } = decided('quorum-store', { kind: 'set-quorum', read: 3, write: 3 })
-    const refusalOf = createActionValidator(own, decision.input)
-    expect(refusalOf({ kind: 'set-quorum', read: 3, write: 3 })).toBe('That is what was done.')
-    expect(refusalOf({ kind: 'set-quorum', read: 6, write: 3 })).toBe('There are only 5 copies.')
-    expect(refusalOf({ kind: 'set-quorum', read: 0, write: 3 })).toMatch(/^read must be a whole number from 1 to \d/)
-    expect(refusalOf({ kind: 'no-such' })).toBe('There is no such action.')
+    const { ownRound, decision } = roundWithDecision('quorum-store', { kind: 'set-quorum', parsed: 3, write: 3 })
+    const validate = createActionValidator(ownRound, decision.input)
+    expect(validate({ kind: 'set-quorum', parsed: 3, write: 3 })).toBe('That is what was done.')
+    expect(validate({ kind: 'set-quorum', parsed: 6, write: 3 })).toBe('There are only 5 copies.')
+    expect(validate({ kind: 'set-quorum', parsed: 0, write: 3 })).toMatch(/^read must be a whole number from 1 to \d/)
+    expect(validate({ kind: 'no-such' })).toBe('There is no such action.')
   })
 
   test('validates against the state at the decision, even in the millisecond its message arrived', () => {
-    const acts = inputsOf(replayed.recording).flatMap((input, no) => (input.kind === 'act' ? [{ input, no }] : []))
+    const acts = inputsOf(replayed.recording).flatMap((input, inputNo) =>
+      input.kind === 'act' ? [{ input, inputNo }] : [],
+    )
     const refused = new Set(replayed.facts.flatMap(fact => (fact.kind === 'refused' ? [fact.atMs] : [])))
     const checked = acts.filter(({ input }) => !refused.has(input.atMs)).slice(0, 60)
     expect(checked.length).toBeGreaterThan(20)
-    for (const { input, no } of checked)
+    for (const { input, inputNo } of checked)
       expect([
-        no,
-        simulationBeforeInput(forkOriginOf(election, replayed, input.atMs), no).refusalOf(input.seat, input.action),
-      ]).toEqual([no, null])
+        inputNo,
+        simulationBeforeInput(forkOriginOf(election, replayed, input.atMs), inputNo).refusalOf(
+          input.seat,
+          input.action,
+        ),
+      ]).toEqual([inputNo, null])
   })
 
   test('offers other actions on the same request that need a value, such as a redirect', () => {
-    const request = replay(play(election, { seed: 5, level: 'L1', who: 'idle' }).recording).facts.find(
+    const request = replay(play(election, { seed: 5, level: 'L1', strategy: 'idle' }).recording).facts.find(
       fact => fact.kind === 'requested' && fact.node === 'A',
     )!
     const atMs = request.atMs + 500
@@ -237,8 +254,8 @@ describe("changing a decision's values", () => {
       play(election, {
         seed: 5,
         level: 'L1',
-        who: 'idle',
-        more: [
+        strategy: 'idle',
+        extraInputs: [
           {
             kind: 'act',
             atMs,
@@ -248,18 +265,18 @@ describe("changing a decision's values", () => {
         ],
       }).recording,
     )
-    const own: ReplayRound = runToCompletion(buildReplayRound(played))
-    const its = createCursor(played)
-    const [decision] = decisionsFrom(own, atMs, 0, (ms, seat) => its.at(ms).selves[seat] ?? null, 1)
+    const ownRound: ReplayRound = runToCompletion(buildReplayRound(played))
+    const stateCursor = createCursor(played)
+    const [decision] = decisionsFrom(ownRound, atMs, 0, (ms, seat) => stateCursor.at(ms).selves[seat] ?? null, 1)
     expect(
-      decision!.openActions.map(({ action, isRecorded: isSame, openFields: asks }) => [
+      decision!.openActions.map(({ action, isRecorded, openFields }) => [
         action.kind,
-        isSame,
-        asks.map(({ name }) => name),
+        isRecorded,
+        openFields.map(({ name }) => name),
       ]),
     ).toEqual([['redirect', false, ['to']]])
     const other = replaceDecision(decision!, decision!.openActions[0]!, { to: 'C' })
-    const branch = runToCompletion(buildForkComparison(own, other, atMs))!
+    const branch = runToCompletion(buildForkComparison(ownRound, other, atMs))!
     expect(
       branch.round.replayed.facts.some(
         fact => fact.kind === 'redirected' && fact.node === 'A' && fact.to === 'C' && fact.atMs === atMs,

@@ -2,22 +2,26 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { SHORTCUT_GUARD_MS, CONFIRM_MS_MIN } from '#client/model/student/selection.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { needs } from '../../../needs.ts'
-import { site } from '../../browser.ts'
+import { isMissing } from '../../../needs.ts'
+import { setUpApp } from '../../browser.ts'
 import { beginMission, endMission } from './mission-class.ts'
 
 /** Plays missions other than `election` entirely through the UI, with an instructor and two students. */
-describe.skipIf(needs('chromium'))('missions played through the UI', () => {
+describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
   /** For each mission, a seed with which A or B soon gets the client request that the test needs. */
-  const luck: { readonly [mission: string]: number } = { heartbeat: 2, 'quorum-store': 168, 'logical-clocks': 5 }
+  const SEED_BY_MISSION: { readonly [mission: string]: number } = {
+    heartbeat: 2,
+    'quorum-store': 168,
+    'logical-clocks': 5,
+  }
   let seed = 0
-  const at = site('missions', () => ({ newSeed: () => seed }))
+  const app = setUpApp('missions', () => ({ newSeed: () => seed }))
 
   const begin = (mission: string, level: Level, nodes?: number) => {
-    seed = luck[mission] ?? 0
-    return beginMission(at, mission, level, nodes, 10)
+    seed = SEED_BY_MISSION[mission] ?? 0
+    return beginMission(app, mission, level, nodes, 10)
   }
-  const end = (instructor: Page, student: Page): Promise<Page> => endMission(at, instructor, student)
+  const end = (instructor: Page, student: Page): Promise<Page> => endMission(app, instructor, student)
 
   test('heartbeat: warns about a premature suspicion, reports the violation and allows trusting again', async () => {
     const {
@@ -59,9 +63,9 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
     await expect
       .poll(
         async () => {
-          const again = ada.getByRole('button', { name: /Trust again/ })
-          if ((await again.count()) > 0)
-            await again
+          const trustButton = ada.getByRole('button', { name: /Trust again/ })
+          if ((await trustButton.count()) > 0)
+            await trustButton
               .first()
               .click({ timeout: 2_000 })
               .catch(() => null)
@@ -119,9 +123,9 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
         students: [ada, bo],
       } = await begin('logical-clocks', 'L2', 3)
       if (ada === undefined || bo === undefined) throw new Error('two students')
-      const hot = (page: Page) => page.locator('.ticket-hot')
-      const stamp = (page: Page) => hot(page).getByRole('button', { name: /Stamp and send/ })
-      const row = (page: Page) => hot(page).locator('.key-in-row')
+      const activeTicket = (page: Page) => page.locator('.ticket-hot')
+      const timestampButton = (page: Page) => activeTicket(page).getByRole('button', { name: /Stamp and send/ })
+      const answerButtons = (page: Page) => activeTicket(page).locator('.key-in-row')
       await instructor.getByRole('radio', { name: '4x' }).click()
       /**
        * Timestamps both students' operations until a client asks one of them which of two came first. Returns that
@@ -130,10 +134,10 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
       const playUntilOrderQuery = async (): Promise<Page> => {
         for (const untilMs = Date.now() + 70_000; Date.now() < untilMs;) {
           for (const page of [ada, bo]) {
-            if ((await row(page).count()) === 3) return page
-            const key = stamp(page).first()
-            if ((await key.count()) > 0 && (await key.getAttribute('aria-disabled')) === null)
-              await key.click({ timeout: 2_000 }).catch(() => null)
+            if ((await answerButtons(page).count()) === 3) return page
+            const button = timestampButton(page).first()
+            if ((await button.count()) > 0 && (await button.getAttribute('aria-disabled')) === null)
+              await button.click({ timeout: 2_000 }).catch(() => null)
             else if ((await page.locator('button.ticket-body').count()) > 0)
               await page
                 .locator('button.ticket-body')
@@ -145,26 +149,27 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
         }
         throw new Error('nobody asked which came first')
       }
-      const below = (one: readonly number[], other: readonly number[]): boolean =>
-        one.every((value, at) => value <= (other[at] ?? 0))
+      const isAtMost = (vector: readonly number[], other: readonly number[]): boolean =>
+        vector.every((value, app) => value <= (other[app] ?? 0))
       /** Answers the active question by its digit shortcut, and returns the reply sent to the client. */
-      const answer = async (page: Page, right: boolean): Promise<string> => {
+      const answer = async (page: Page, isCorrect: boolean): Promise<string> => {
         const vectors = (await page.locator('.ticket-hot .ticket-hold').innerText())
           .split('\n')
           .map(line => (/\[([\d ]+)\]/.exec(line)?.[1] ?? '').split(' ').map(Number))
         const [first = [], second = []] = vectors
-        const place = below(first, second) ? 0 : below(second, first) ? 1 : 2
-        const key = row(page).nth(right ? place : (place + 1) % 3)
+        const answerIndex = isAtMost(first, second) ? 0 : isAtMost(second, first) ? 1 : 2
+        const button = answerButtons(page).nth(isCorrect ? answerIndex : (answerIndex + 1) % 3)
         const before = await page
           .locator('.answers li')
           .first()
           .innerText()
           .catch(() => '')
-        await page.keyboard.press((await key.locator('.key-cap').innerText()).trim())
+        await page.keyboard.press((await button.locator('.key-cap').innerText()).trim())
         await expect.poll(() => page.locator('.answers li').first().innerText()).not.toBe(before)
         return page.locator('.answers li').first().innerText()
       }
-      const wrongs = (): Promise<number> => instructor.locator('.feed .breach', { hasText: 'right-answer' }).count()
+      const countViolations = (): Promise<number> =>
+        instructor.locator('.feed .breach', { hasText: 'right-answer' }).count()
       const slow = (): Promise<void> => instructor.getByRole('radio', { name: '0.5x' }).click()
 
       let coordinator = await playUntilOrderQuery()
@@ -173,7 +178,7 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
       await coordinator.waitForTimeout(SHORTCUT_GUARD_MS)
       expect(await answer(coordinator, true)).toMatch(/is (before|after)|are concurrent/)
       await instructor.waitForTimeout(500)
-      expect(await wrongs()).toBe(0)
+      expect(await countViolations()).toBe(0)
       await instructor.locator('.lamp-kept', { hasText: 'right-answer' }).waitFor()
 
       await instructor.getByRole('radio', { name: '4x' }).click()
@@ -182,7 +187,7 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
       await coordinator.waitForTimeout(SHORTCUT_GUARD_MS)
       expect(await answer(coordinator, false)).toMatch(/is (before|after)|are concurrent/)
       await instructor.locator('.lamp-broken', { hasText: 'right-answer' }).waitFor()
-      expect(await wrongs()).toBe(1)
+      expect(await countViolations()).toBe(1)
       const replay = await end(instructor, ada)
       expect(await replay.locator('body').innerText()).not.toContain('undefined')
     },

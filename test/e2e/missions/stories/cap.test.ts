@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest'
 import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 import type { Reply } from '#shared/missions/cap/types.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
-import { needs } from '../../../needs.ts'
-import { done, factsOf, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
+import { isMissing } from '../../../needs.ts'
+import { expectOk, factsOf, joinAt, openClassAt, until } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
-import { barriers } from '../../../shots/axe.ts'
-import { fitsAt, laptop, low, site } from '../../browser.ts'
+import { findAxeViolations } from '../../../shots/axe.ts'
+import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../../browser.ts'
 
 /** With this seed, A's first client wants to withdraw more than A holds, and B's asks for the balance. */
 const SEED = 39
@@ -18,7 +18,7 @@ async function stepUntilRequested(instructor: TestPage, nodes: readonly string[]
     factsOf(instructor, 0).some(
       fact => fact.kind === 'requested' && fact.node === node && ['withdraw', 'balance'].includes(fact.operation.kind),
     )
-  while (!nodes.every(hasRequest)) await done(instructor.command({ kind: 'step', cluster: 0 }))
+  while (!nodes.every(hasRequest)) await expectOk(instructor.command({ kind: 'step', cluster: 0 }))
 }
 
 async function press(page: Page, label: RegExp): Promise<void> {
@@ -28,35 +28,35 @@ async function press(page: Page, label: RegExp): Promise<void> {
   await page.keyboard.press(number)
 }
 
-describe.skipIf(needs('chromium'))('cap', () => {
-  const at = site('cap', () => ({ newSeed: () => SEED }))
+describe.skipIf(isMissing('chromium'))('cap', () => {
+  const app = setUpApp('cap', () => ({ newSeed: () => SEED }))
 
   test("shows the class's costs on the buttons during a partition and charges them in the debrief", async () => {
-    const { code, secret } = await openAt(at.served.url)
-    const instructor = await joinAt(at.served.url, code, { role: 'host', secret })
-    const ann = await at.visit(`/play?code=${code}#name=Ann`)
+    const { code, secret } = await openClassAt(app.served.url)
+    const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+    const ann = await app.visit(`/play?code=${code}#name=Ann`)
     await until('Ann', () => instructor.lobby.here === 1)
-    const bo = await at.visit(`/play?code=${code}#name=Bo`)
+    const bo = await app.visit(`/play?code=${code}#name=Bo`)
     await until('Bo', () => instructor.lobby.here === 2)
     const chosen = { refusedCosts: 7, markedCosts: 3, wrongCosts: 9 }
-    await done(instructor.command({ kind: 'set-up', scenario: 'cap', level: 'L2', clusterSize: 3, chosen }))
-    await done(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'set-up', scenario: 'cap', level: 'L2', clusterSize: 3, chosen }))
+    await expectOk(instructor.command({ kind: 'brief' }))
     await ann.getByText('A refusal costs 7. “So far” takes off 3.').waitFor()
-    await done(instructor.command({ kind: 'start', chaos: false }))
-    await done(instructor.command({ kind: 'pause' }))
-    await done(
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
+    await expectOk(instructor.command({ kind: 'pause' }))
+    await expectOk(
       instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
     )
     await stepUntilRequested(instructor, ['A', 'B'])
     for (const page of [ann, bo]) await page.locator('.drawing').getByText('One account, 3 parts').waitFor()
     await ann.locator('.ticket-hot').getByText('−9 if overdrawn').waitFor()
     await ann.locator('.drawing').getByText('15 more').waitFor()
-    await fitsAt(ann, [low, laptop])
-    expect(await barriers(ann)).toEqual([])
+    await expectLayoutFits(ann, [SHORT_VIEWPORT, LAPTOP_VIEWPORT])
+    expect(await findAxeViolations(ann)).toEqual([])
 
     // Actions are disabled while paused. At this speed a client waits for more than a minute.
-    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
-    await done(instructor.command({ kind: 'resume' }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
+    await expectOk(instructor.command({ kind: 'resume' }))
     await press(ann, /Refuse.*costs 7/)
     await press(bo, /so far.*costs 2/)
     const replyOf = (node: string): Promise<FactOf<'replied'>> =>
@@ -66,12 +66,12 @@ describe.skipIf(needs('chromium'))('cap', () => {
           .find(({ reply }) => ['refused', 'balance'].includes(reply.kind)),
       )
     const replies = (await Promise.all(['A', 'B'].map(replyOf))).map(({ reply }) => reply as Reply)
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     expect(replies).toMatchObject([{ kind: 'refused' }, { kind: 'balance', isSure: false }])
     for (const page of [ann, bo]) await page.getByText('Refused, marked or missing answers cost 10.').waitFor()
     await ann.getByText('You refused to pay 35, with a part of 20.').first().waitFor()
     // The debrief survives a reload, even after the next mission has been selected.
-    await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
+    await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
     await ann.reload()
     await ann.getByText('You refused to pay 35, with a part of 20.').first().waitFor()
   })

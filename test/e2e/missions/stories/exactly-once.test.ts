@@ -1,20 +1,20 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
-import { needs } from '../../../needs.ts'
-import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
-import { site } from '../../browser.ts'
+import { isMissing } from '../../../needs.ts'
+import { expectOk, joinAt, openClassAt, until } from '../../../server/harness/classroom.ts'
+import { setUpApp } from '../../browser.ts'
 
-describe.skipIf(needs('chromium'))('exactly-once in a class', () => {
-  const at = site('exactly-once', () => ({ newSeed: () => 1 }))
+describe.skipIf(isMissing('chromium'))('exactly-once in a class', () => {
+  const app = setUpApp('exactly-once', () => ({ newSeed: () => 1 }))
 
   test('charges twice when a till retries with a new idempotency key, and swaps roles in the next round', async () => {
-    const { code, secret } = await openAt(at.served.url)
-    const instructor = await joinAt(at.served.url, code, { role: 'host', secret })
-    const command = (given: Parameters<typeof instructor.command>[0]) => done(instructor.command(given))
-    const bank = await at.visit(`/play?code=${code}#name=Ada`)
+    const { code, secret } = await openClassAt(app.served.url)
+    const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+    const command = (hostCommand: Parameters<typeof instructor.command>[0]) => expectOk(instructor.command(hostCommand))
+    const bank = await app.visit(`/play?code=${code}#name=Ada`)
     await until('Ada', () => instructor.lobby.here === 1)
-    const till = await at.visit(`/play?code=${code}#name=Bo`)
+    const till = await app.visit(`/play?code=${code}#name=Bo`)
     await until('Bo', () => instructor.lobby.here === 2)
     await command({ kind: 'set-up', scenario: 'exactly-once', level: 'L2', clusterSize: 3, minutes: 20 })
     await command({ kind: 'stand-in', afterS: 0 })
@@ -27,9 +27,9 @@ describe.skipIf(needs('chromium'))('exactly-once in a class', () => {
     for (const page of [bank, till]) await page.locator('.dock').waitFor()
 
     /** Runs fast until the page shows `pattern`, then slows down. It does not pause, because that disables actions. */
-    async function runTo(page: Page, shown: RegExp): Promise<void> {
+    async function runTo(page: Page, pattern: RegExp): Promise<void> {
       await command({ kind: 'speed', speed: 4 })
-      await page.getByText(shown).first().waitFor()
+      await page.getByText(pattern).first().waitFor()
       await command({ kind: 'speed', speed: 0.25 })
       await page.waitForTimeout(SHORTCUT_GUARD_MS)
     }

@@ -3,74 +3,74 @@ import { describe, expect, test } from 'vitest'
 import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { needs } from '../../../needs.ts'
-import { classOf, done, factsOf, until } from '../../../server/harness/classroom.ts'
+import { isMissing } from '../../../needs.ts'
+import { createTestClass, expectOk, factsOf, until } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
-import { site } from '../../browser.ts'
+import { setUpApp } from '../../browser.ts'
 
-describe.skipIf(needs('chromium'))('latency-budget in a class', () => {
-  const at = site('latency-budget', () => ({ newSeed: () => 1 }))
+describe.skipIf(isMissing('chromium'))('latency-budget in a class', () => {
+  const app = setUpApp('latency-budget', () => ({ newSeed: () => 1 }))
 
   /** Starts a paused round without faults, with Ada and Bo. */
   async function begin(level: Level): Promise<{ instructor: TestPage; ada: Page; bo: Page }> {
-    const { opened, instructor } = await classOf(at.served.url, 0)
+    const { opened, instructor } = await createTestClass(app.served.url, 0)
     const join = async (name: string): Promise<Page> => {
-      const page = await at.visit(`/?code=${opened.code}`)
+      const page = await app.visit(`/?code=${opened.code}`)
       await page.getByLabel('Your name').fill(name)
       await page.getByRole('button', { name: 'Join' }).click()
       await page.locator('.meet-node').waitFor()
       return page
     }
     const [ada, bo] = [await join('Ada'), await join('Bo')]
-    await done(instructor.command({ kind: 'set-up', scenario: 'latency-budget', level, clusterSize: 5 }))
-    await done(instructor.command({ kind: 'brief' }))
-    await done(instructor.command({ kind: 'start', chaos: false }))
-    await done(instructor.command({ kind: 'pause' }))
+    await expectOk(instructor.command({ kind: 'set-up', scenario: 'latency-budget', level, clusterSize: 5 }))
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
+    await expectOk(instructor.command({ kind: 'pause' }))
     for (const page of [ada, bo]) await page.locator('.dock').waitFor()
     return { instructor, ada, bo }
   }
 
   /** Runs at quarter speed during `pressKeys`, because actions are disabled while paused. */
-  async function slowly(instructor: TestPage, pages: readonly Page[], keys: () => Promise<void>): Promise<void> {
+  async function slowly(instructor: TestPage, pages: readonly Page[], pressKeys: () => Promise<void>): Promise<void> {
     await pages[0]?.waitForTimeout(SHORTCUT_GUARD_MS)
-    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
-    await done(instructor.command({ kind: 'resume' }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
+    await expectOk(instructor.command({ kind: 'resume' }))
     for (const page of pages) await page.locator('.stopped').waitFor({ state: 'detached' })
-    await keys()
-    await done(instructor.command({ kind: 'pause' }))
+    await pressKeys()
+    await expectOk(instructor.command({ kind: 'pause' }))
   }
 
   test('at L2, both students hedge, reply with a full page and see the debrief', async () => {
     const { instructor, ada, bo } = await begin('L2')
-    const count = (holds: (fact: Fact) => boolean): number => factsOf(instructor, 0).filter(holds).length
-    const byHand = (kind: string): number =>
+    const count = (predicate: (fact: Fact) => boolean): number => factsOf(instructor, 0).filter(predicate).length
+    const countManualActions = (kind: string): number =>
       count(fact => fact.kind === 'acted' && fact.rule === null && fact.action.kind === kind)
     const ticket = (page: Page, text: string) => page.locator('.ticket-hot', { hasText: text })
     const bothPress = (key: string, kind: string): Promise<void> =>
       slowly(instructor, [ada, bo], async () => {
         for (const page of [ada, bo]) await page.keyboard.press(key)
-        await until(kind, () => byHand(kind) === 2)
+        await until(kind, () => countManualActions(kind) === 2)
       })
-    await done(instructor.command({ kind: 'stand-in', afterS: 0 }))
+    await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
     // Step until each student has a client request.
     while (!['A', 'B'].every(id => count(({ kind, node }) => kind === 'requested' && node === id) > 0)) {
       const known = factsOf(instructor, 0).length
-      await done(instructor.command({ kind: 'step', cluster: 0 }))
+      await expectOk(instructor.command({ kind: 'step', cluster: 0 }))
       await until('the step', () => factsOf(instructor, 0).length > known)
     }
     for (const page of [ada, bo]) await ticket(page, 'Ask the other').waitFor()
     expect(await ada.locator('.drawing svg').getAttribute('aria-label')).toMatch(/^Page \d+: \d of 3/)
     await bothPress('3', 'hedge')
 
-    await done(instructor.command({ kind: 'speed', speed: 4 }))
-    await done(instructor.command({ kind: 'resume' }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
+    await expectOk(instructor.command({ kind: 'resume' }))
     for (const page of [ada, bo]) await ticket(page, 'All three parts are here').waitFor()
-    await done(instructor.command({ kind: 'pause' }))
+    await expectOk(instructor.command({ kind: 'pause' }))
     await bothPress('1', 'whole')
     // A bet may be hiding the latest outcomes.
     for (const page of [ada, bo])
       await page.locator('.answers li', { hasText: /page \d+, whole/ }).waitFor({ state: 'attached' })
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     for (const page of [ada, bo]) await page.locator('.reveal-story').waitFor()
   })
 
@@ -78,9 +78,9 @@ describe.skipIf(needs('chromium'))('latency-budget in a class', () => {
     const { instructor, ada, bo } = await begin('L3')
     const summary = (page: Page) => page.locator('.drawing svg').getAttribute('aria-label')
     const answers = (): number => factsOf(instructor, 0).filter(({ kind }) => kind === 'replied').length
-    await done(instructor.command({ kind: 'resume' }))
+    await expectOk(instructor.command({ kind: 'resume' }))
     await until('some pages', () => answers() >= 5)
-    await done(instructor.command({ kind: 'pause' }))
+    await expectOk(instructor.command({ kind: 'pause' }))
     for (const page of [ada, bo]) {
       await expect.poll(async () => (await summary(page))?.startsWith(`${answers()} pages at these`)).toBe(true)
       expect(await page.locator('.drawing .mark-box').count()).toBe(answers())
@@ -91,6 +91,6 @@ describe.skipIf(needs('chromium'))('latency-budget in a class', () => {
       await expect.poll(() => bo.getByRole('slider', { name: 'Ask the other after' }).inputValue()).toBe('39000')
     })
     await expect.poll(() => summary(bo)).toBe('0 pages at these settings.')
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 })

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
 import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
-import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
-import type { site } from '../../browser.ts'
+import { expectOk, joinAt, openClassAt, until } from '../../../server/harness/classroom.ts'
+import type { setUpApp } from '../../browser.ts'
 
 /** Presses a key after the delay during which a new button ignores presses. */
 export async function press(page: Page, key: string): Promise<void> {
@@ -13,20 +13,21 @@ export async function press(page: Page, key: string): Promise<void> {
  * Plays `lease` with two students until A, the lock service, has granted the lease to B. Bots play the file server and
  * D, the other worker, which is partitioned away.
  */
-export async function grantedInClass(at: ReturnType<typeof site>) {
-  const { code, secret } = await openAt(at.served.url)
-  const instructor = await joinAt(at.served.url, code, { role: 'host', secret })
-  const command = (given: Parameters<typeof instructor.command>[0]) => done(instructor.command(given))
-  const [one, other] = await Promise.all([
-    at.visit(`/play?code=${code}#name=Ada`),
-    at.visit(`/play?code=${code}#name=Bo`),
+export async function playUntilLeaseGranted(app: ReturnType<typeof setUpApp>) {
+  const { code, secret } = await openClassAt(app.served.url)
+  const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+  const command = (hostCommand: Parameters<typeof instructor.command>[0]) => expectOk(instructor.command(hostCommand))
+  const [first, second] = await Promise.all([
+    app.visit(`/play?code=${code}#name=Ada`),
+    app.visit(`/play?code=${code}#name=Bo`),
   ])
   await until('both', () => instructor.lobby.here === 2)
   await command({ kind: 'set-up', scenario: 'lease', level: 'L2', clusterSize: 4, minutes: 20 })
   await command({ kind: 'stand-in', afterS: 0 })
   await command({ kind: 'brief' })
-  await one.getByRole('heading', { name: /Rules of the (lock|worker)/ }).waitFor()
-  const [lock, worker] = (await one.getByText('You keep the lock: one lease').count()) > 0 ? [one, other] : [other, one]
+  await first.getByRole('heading', { name: /Rules of the (lock|worker)/ }).waitFor()
+  const [lock, worker] =
+    (await first.getByText('You keep the lock: one lease').count()) > 0 ? [first, second] : [second, first]
   await lock.getByText('You keep the lock: one lease at a time').waitFor()
   await worker.getByRole('heading', { name: 'Rules of the worker' }).waitFor()
   await command({ kind: 'start', chaos: false })
@@ -35,9 +36,9 @@ export async function grantedInClass(at: ReturnType<typeof site>) {
   for (const page of [lock, worker]) await page.locator('.dock').waitFor()
 
   /** Runs fast until the page shows `pattern`, then slows down. It does not pause, because that disables actions. */
-  async function runTo(page: Page, shown: RegExp): Promise<void> {
+  async function runTo(page: Page, pattern: RegExp): Promise<void> {
     await command({ kind: 'speed', speed: 4 })
-    await page.getByText(shown).first().waitFor()
+    await page.getByText(pattern).first().waitFor()
     await command({ kind: 'speed', speed: 0.25 })
   }
   await command({ kind: 'resume' })

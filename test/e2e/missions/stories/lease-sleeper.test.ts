@@ -1,13 +1,13 @@
 import { describe, test } from 'vitest'
-import { needs } from '../../../needs.ts'
-import { site } from '../../browser.ts'
-import { grantedInClass, press } from './lease-class.ts'
+import { isMissing } from '../../../needs.ts'
+import { setUpApp } from '../../browser.ts'
+import { playUntilLeaseGranted, press } from './lease-class.ts'
 
-describe.skipIf(needs('chromium'))('a paused lease holder in a class', () => {
-  const at = site('lease-sleeper', () => ({ newSeed: () => 1 }))
+describe.skipIf(isMissing('chromium'))('a paused lease holder in a class', () => {
+  const app = setUpApp('lease-sleeper', () => ({ newSeed: () => 1 }))
 
   test('writes after its lease has expired, and both debriefs say so', async () => {
-    const { lock, worker, command, runTo } = await grantedInClass(at)
+    const { lock, worker, command, runTo } = await playUntilLeaseGranted(app)
     await runTo(worker, /Work done\./)
     await command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['B'] }, durationMs: 35_000 })
     await runTo(worker, /By your clock the lease is over/)

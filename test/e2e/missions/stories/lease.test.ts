@@ -1,13 +1,13 @@
 import { describe, test } from 'vitest'
-import { needs } from '../../../needs.ts'
-import { site } from '../../browser.ts'
-import { grantedInClass, press } from './lease-class.ts'
+import { isMissing } from '../../../needs.ts'
+import { setUpApp } from '../../browser.ts'
+import { playUntilLeaseGranted, press } from './lease-class.ts'
 
-describe.skipIf(needs('chromium'))('lease in a class', () => {
-  const at = site('lease', () => ({ newSeed: () => 22 }))
+describe.skipIf(isMissing('chromium'))('lease in a class', () => {
+  const app = setUpApp('lease', () => ({ newSeed: () => 22 }))
 
   test("rejects the old holder's fencing token after the lock is granted twice", async () => {
-    const { lock, worker, command, runTo } = await grantedInClass(at)
+    const { lock, worker, command, runTo } = await playUntilLeaseGranted(app)
     await command({ kind: 'halt', cluster: 0 })
     await runTo(lock, /D asks for the lock/)
     await press(lock, '1')

@@ -1,26 +1,26 @@
 import type { Page } from 'playwright-core'
 import type { Level } from '#shared/sim/model/types.ts'
-import type { Site } from '../../browser.ts'
+import type { TestApp } from '../../browser.ts'
 
 /**
  * Opens a class through the UI with two students and starts a round without faults. `nodes` and `minutes` default to
  * the page's values.
  */
 export async function beginMission(
-  at: Site,
+  app: TestApp,
   mission: string,
   level: Level,
   nodes?: number,
   minutes?: number,
 ): Promise<{ instructor: Page; students: Page[] }> {
-  const instructor = await at.visit('/host')
+  const instructor = await app.visit('/host')
   await instructor.getByLabel('Name of the class').fill(mission)
   await instructor.getByRole('button', { name: 'Open the class' }).click()
   await instructor.getByText(mission).first().waitFor()
   const code = new URL(instructor.url()).hash.slice(1)
   const students: Page[] = []
   for (const name of ['Ada', 'Bo']) {
-    const page = await at.visit(`/?code=${code}`)
+    const page = await app.visit(`/?code=${code}`)
     await page.getByLabel('Your name').fill(name)
     await page.getByRole('button', { name: 'Join' }).click()
     await page.locator('.meet-node').waitFor()
@@ -44,11 +44,11 @@ export async function beginMission(
 }
 
 /** Ends the round and opens its replay from the student's link. */
-export async function endMission(at: Site, instructor: Page, student: Page): Promise<Page> {
+export async function endMission(app: TestApp, instructor: Page, student: Page): Promise<Page> {
   await instructor.getByRole('button', { name: 'End', exact: true }).click()
   await instructor.getByRole('button', { name: 'Really end' }).click()
   const path = (await student.getByRole('link', { name: /Watch/ }).getAttribute('href')) ?? ''
-  const replay = await at.visit(path)
+  const replay = await app.visit(path)
   await replay.locator('.replay-digest[data-digest]').waitFor()
   return replay
 }

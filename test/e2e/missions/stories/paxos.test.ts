@@ -1,20 +1,20 @@
 import type { Page } from 'playwright-core'
 import { describe, test } from 'vitest'
 import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
-import { needs } from '../../../needs.ts'
-import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
-import { site } from '../../browser.ts'
+import { isMissing } from '../../../needs.ts'
+import { expectOk, joinAt, openClassAt, until } from '../../../server/harness/classroom.ts'
+import { setUpApp } from '../../browser.ts'
 
-describe.skipIf(needs('chromium'))('paxos in a class', () => {
-  const at = site('paxos', () => ({ newSeed: () => 6 }))
+describe.skipIf(isMissing('chromium'))('paxos in a class', () => {
+  const app = setUpApp('paxos', () => ({ newSeed: () => 6 }))
 
   test('blames the proposer who ignores an accepted value, although the acceptor accepts correctly', async () => {
-    const { code, secret } = await openAt(at.served.url)
-    const instructor = await joinAt(at.served.url, code, { role: 'host', secret })
-    const command = (given: Parameters<typeof instructor.command>[0]) => done(instructor.command(given))
-    const proposer = await at.visit(`/play?code=${code}#name=Ada`)
+    const { code, secret } = await openClassAt(app.served.url)
+    const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+    const command = (hostCommand: Parameters<typeof instructor.command>[0]) => expectOk(instructor.command(hostCommand))
+    const proposer = await app.visit(`/play?code=${code}#name=Ada`)
     await until('Ada', () => instructor.lobby.here === 1)
-    const acceptor = await at.visit(`/play?code=${code}#name=Bo`)
+    const acceptor = await app.visit(`/play?code=${code}#name=Bo`)
     await until('Bo', () => instructor.lobby.here === 2)
     await command({ kind: 'set-up', scenario: 'paxos', level: 'L2', clusterSize: 3, minutes: 20 })
     await command({ kind: 'stand-in', afterS: 0 })
@@ -25,9 +25,9 @@ describe.skipIf(needs('chromium'))('paxos in a class', () => {
     for (const page of [acceptor, proposer]) await page.locator('.dock').waitFor()
 
     /** Runs fast until the page shows `pattern`, then slows down. It does not pause, because that disables actions. */
-    async function runTo(page: Page, shown: RegExp): Promise<void> {
+    async function runTo(page: Page, pattern: RegExp): Promise<void> {
       await command({ kind: 'speed', speed: 4 })
-      await page.getByText(shown).first().waitFor()
+      await page.getByText(pattern).first().waitFor()
       await command({ kind: 'speed', speed: 0.25 })
       await page.waitForTimeout(SHORTCUT_GUARD_MS)
     }

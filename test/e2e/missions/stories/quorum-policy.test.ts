@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { needs } from '../../../needs.ts'
-import { laptop, low, site } from '../../browser.ts'
-import { metricRow, fits, now, plate } from '../../student/sliders.ts'
+import { isMissing } from '../../../needs.ts'
+import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../../browser.ts'
+import { metricRow, expectSlidersFit, metricValue, statePanelValue } from '../../student/sliders.ts'
 import { beginMission } from './mission-class.ts'
 
-describe.skipIf(needs('chromium'))('quorum sizes at L3', () => {
-  const at = site('quorum-policy')
+describe.skipIf(isMissing('chromium'))('quorum sizes at L3', () => {
+  const app = setUpApp('quorum-policy')
   const minutes = 10
   /** Longest wait for the next client request, which is what changes the write latency. */
   const CLIENT_MS = 60_000
@@ -14,17 +14,17 @@ describe.skipIf(needs('chromium'))('quorum sizes at L3', () => {
     const {
       instructor,
       students: [ada, bo],
-    } = await beginMission(at, 'quorum-store', 'L3', undefined, minutes)
+    } = await beginMission(app, 'quorum-store', 'L3', undefined, minutes)
     if (ada === undefined || bo === undefined) throw new Error('two students')
     expect([await ada.locator('.key').count(), await ada.locator('.open-slider').count()]).toEqual([0, 2])
-    await expect.poll(() => now(ada, 'A write takes').textContent(), { timeout: CLIENT_MS }).toMatch(/ s$/)
+    await expect.poll(() => metricValue(ada, 'A write takes').textContent(), { timeout: CLIENT_MS }).toMatch(/ s$/)
     const writes = ada.getByRole('slider', { name: 'W, copies to write' })
     expect([await writes.inputValue(), await writes.getAttribute('max')]).toEqual(['3', '5'])
     await ada.keyboard.press('2')
     await ada.keyboard.press('ArrowRight')
     await ada.keyboard.press('ArrowRight')
     await ada.keyboard.press('ArrowRight')
-    await plate(ada, 'W, to write').getByText('5 of 5').waitFor()
+    await statePanelValue(ada, 'W, to write').getByText('5 of 5').waitFor()
     expect(await writes.inputValue()).toBe('5')
     expect(await writes.getAttribute('aria-valuetext')).toBe('5')
     // W applies to the whole cluster, so the other student sees it too.
@@ -35,9 +35,9 @@ describe.skipIf(needs('chromium'))('quorum sizes at L3', () => {
       .waitFor()
     // Compare all metrics, since a single one may round to the same value for the rest of the round.
     const metrics = (): Promise<string> => ada.locator('.policy-figures').innerText()
-    const was = await metrics()
-    await expect.poll(metrics, { timeout: CLIENT_MS }).not.toBe(was)
-    await expect.poll(() => now(bo, 'A write takes').count()).toBe(1)
+    const previous = await metrics()
+    await expect.poll(metrics, { timeout: CLIENT_MS }).not.toBe(previous)
+    await expect.poll(() => metricValue(bo, 'A write takes').count()).toBe(1)
     await expect
       .poll(() =>
         metricRow(ada, 'A write takes')
@@ -45,13 +45,13 @@ describe.skipIf(needs('chromium'))('quorum sizes at L3', () => {
           .count(),
       )
       .toBe(1)
-    await fits(ada)
+    await expectSlidersFit(ada)
     // The runbook's table of quorum costs must fit at every size. It appears four simulated minutes in, so close the
     // students' pages meanwhile.
     for (const page of [ada, bo]) await page.goto('about:blank')
     await instructor.locator('.runbook-table').waitFor({ timeout: 60_000 })
     expect(await instructor.locator('.runbook-table tbody tr').count()).toBe(5)
-    for (const size of [laptop, low]) {
+    for (const size of [LAPTOP_VIEWPORT, SHORT_VIEWPORT]) {
       await instructor.setViewportSize(size)
       await expect
         .poll(async () => {

@@ -1,20 +1,20 @@
 import type { Page } from 'playwright-core'
 import { describe, test } from 'vitest'
 import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
-import { needs } from '../../../needs.ts'
-import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
-import { site } from '../../browser.ts'
+import { isMissing } from '../../../needs.ts'
+import { expectOk, joinAt, openClassAt, until } from '../../../server/harness/classroom.ts'
+import { setUpApp } from '../../browser.ts'
 
-describe.skipIf(needs('chromium'))('replicated-log in a class', () => {
-  const at = site('replicated-log', () => ({ newSeed: () => 1 }))
+describe.skipIf(isMissing('chromium'))('replicated-log in a class', () => {
+  const app = setUpApp('replicated-log', () => ({ newSeed: () => 1 }))
 
   test("commits the elected student's entry only after the other has replicated it", async () => {
-    const { code, secret } = await openAt(at.served.url)
-    const instructor = await joinAt(at.served.url, code, { role: 'host', secret })
-    const command = (given: Parameters<typeof instructor.command>[0]) => done(instructor.command(given))
-    const leader = await at.visit(`/play?code=${code}#name=Ada`)
+    const { code, secret } = await openClassAt(app.served.url)
+    const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+    const command = (hostCommand: Parameters<typeof instructor.command>[0]) => expectOk(instructor.command(hostCommand))
+    const leader = await app.visit(`/play?code=${code}#name=Ada`)
     await until('Ada', () => instructor.lobby.here === 1)
-    const follower = await at.visit(`/play?code=${code}#name=Bo`)
+    const follower = await app.visit(`/play?code=${code}#name=Bo`)
     await until('Bo', () => instructor.lobby.here === 2)
     await command({ kind: 'set-up', scenario: 'replicated-log', level: 'L2', clusterSize: 3, minutes: 20 })
     await command({ kind: 'stand-in', afterS: 0 })
@@ -26,17 +26,17 @@ describe.skipIf(needs('chromium'))('replicated-log in a class', () => {
     for (const page of [leader, follower]) await page.locator('.dock').waitFor()
 
     /** Runs fast until the page shows `pattern`, then slows down and presses `key`. */
-    async function pressAt(page: Page, shown: RegExp, key: string): Promise<void> {
+    async function pressWhenVisible(page: Page, pattern: RegExp, key: string): Promise<void> {
       await command({ kind: 'speed', speed: 4 })
-      await page.getByText(shown).first().waitFor()
+      await page.getByText(pattern).first().waitFor()
       await command({ kind: 'speed', speed: 0.25 })
       await page.waitForTimeout(SHORTCUT_GUARD_MS)
       await page.keyboard.press(key)
     }
     await command({ kind: 'resume' })
     await leader.getByRole('button', { name: /Start an election/ }).click()
-    await pressAt(follower, /Log of A: empty\. Yours: empty\./, '1')
-    await pressAt(follower, /From the start of the log\./, '1')
+    await pressWhenVisible(follower, /Log of A: empty\. Yours: empty\./, '1')
+    await pressWhenVisible(follower, /From the start of the log\./, '1')
     await command({ kind: 'speed', speed: 4 })
     await leader.getByRole('button', { name: /Commit up to 1.*on 2 of 3/ }).click()
     await leader.getByText(/^committed up to \d/).waitFor()

@@ -2,14 +2,22 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { classOf, done, joinAt, openAt, serve, startRound, until } from '../../harness/classroom.ts'
-import type { Served, TestPage } from '../../harness/classroom.ts'
-import { dropFrames, framesOf, startRecordingFrames } from '../../harness/frames.ts'
-import { Programs } from '../../harness/program.ts'
+import {
+  createTestClass,
+  expectOk,
+  joinAt,
+  openClassAt,
+  startTestServer,
+  startRound,
+  until,
+} from '../../harness/classroom.ts'
+import type { TestServer, TestPage } from '../../harness/classroom.ts'
+import { stopRecordingFrames, framesOf, startRecordingFrames } from '../../harness/frames.ts'
+import { ServerProcesses } from '../../harness/program.ts'
 import { httpRequest } from '../../harness/shared-class.ts'
 
 beforeAll(startRecordingFrames)
-afterAll(dropFrames)
+afterAll(stopRecordingFrames)
 
 const answer = async (page: TestPage, seq: number, question: number | null, option: number, confidence = 75) => {
   page.room.send('answer', { seq, question, option, confidence })
@@ -18,24 +26,24 @@ const answer = async (page: TestPage, seq: number, question: number | null, opti
 const lastQuestion = (page: TestPage) => page.all('question').at(-1)?.question
 
 describe('class questions', () => {
-  let served: Served
+  let server: TestServer
   beforeAll(async () => {
-    served = await serve()
+    server = await startTestServer()
   })
   afterAll(async () => {
-    await served.stop()
+    await server.stop()
   })
 
   test('pauses the round, counts each answer once and hides the tally until the vote closes', async () => {
-    const { instructor, students } = await classOf(served.url, 3)
+    const { instructor, students } = await createTestClass(server.url, 3)
     const [ann, bob, cyd] = students as [TestPage, TestPage, TestPage]
     await startRound(instructor, 3)
     expect(await instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'A'] })).toMatchObject({
       ok: false,
     })
-    await done(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
+    await expectOk(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
     expect(instructor.lobby.paused).toBe(true)
-    await until('the question everywhere', () => students.every(one => lastQuestion(one)?.open === true))
+    await until('the question everywhere', () => students.every(page => lastQuestion(page)?.open === true))
     expect(await instructor.command({ kind: 'ask', text: 'Another?', options: ['x', 'y'] })).toMatchObject({
       ok: false,
       reason: 'A question is open already. Close it first.',
@@ -59,27 +67,27 @@ describe('class questions', () => {
     expect(lastQuestion(ann)).toMatchObject({ ownAnswer: { option: 1, confidence: 50 }, tally: null, answerCount: 1 })
     // An uninvolved student receives no frames.
     expect(framesOf(cyd.room.sessionId)).toHaveLength(before)
-    await done(instructor.command({ kind: 'close-question' }))
-    await until('the tally everywhere', () => students.every(one => lastQuestion(one)?.tally?.[1]?.count === 2))
+    await expectOk(instructor.command({ kind: 'close-question' }))
+    await until('the tally everywhere', () => students.every(page => lastQuestion(page)?.tally?.[1]?.count === 2))
     expect(await answer(cyd, 1, 1, 0)).toEqual({ ok: false, reason: 'This question is closed.' })
-    await done(instructor.command({ kind: 'resume' }))
+    await expectOk(instructor.command({ kind: 'resume' }))
     await until(
       'the question to be gone',
-      () => students.every(one => lastQuestion(one) === null) && lastQuestion(instructor) === null,
+      () => students.every(page => lastQuestion(page) === null) && lastQuestion(instructor) === null,
     )
     expect(instructor.lobby.paused).toBe(false)
   })
 
   test('stores each answer in the recording', async () => {
-    const { opened, instructor, students } = await classOf(served.url, 1)
+    const { opened, instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
-    await done(instructor.command({ kind: 'ask', text: 'What will B answer?', options: ['blue', 'nothing'] }))
+    await expectOk(instructor.command({ kind: 'ask', text: 'What will B answer?', options: ['blue', 'nothing'] }))
     await until('the question', () => lastQuestion(students[0]!)?.open === true)
     const { n } = lastQuestion(students[0]!)!
-    await done(answer(students[0]!, 1, n, 1, 95))
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(answer(students[0]!, 1, n, 1, 95))
+    await expectOk(instructor.command({ kind: 'end' }))
     const { recordings } = await instructor.first('recordings')
-    const { text } = await httpRequest(served.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] })
+    const { text } = await httpRequest(server.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] })
     const inputs = text.split('\n').filter(line => line.includes('"prediction"'))
     expect(inputs).toHaveLength(1)
     expect(JSON.parse(inputs[0]!)).toMatchObject([
@@ -90,16 +98,16 @@ describe('class questions', () => {
   })
 
   test('accepts answers after a round, with or without a seat, until the next briefing', async () => {
-    const { instructor, students, opened } = await classOf(served.url, 2)
+    const { instructor, students, opened } = await createTestClass(server.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
     await startRound(instructor, 3)
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
-    await done(instructor.command({ kind: 'ask', text: 'Could anybody have known?', options: ['Yes', 'No'] }))
-    await until('the question everywhere', () => students.every(one => lastQuestion(one)?.open === true))
+    await expectOk(instructor.command({ kind: 'ask', text: 'Could anybody have known?', options: ['Yes', 'No'] }))
+    await until('the question everywhere', () => students.every(page => lastQuestion(page)?.open === true))
     const { n } = lastQuestion(ann)!
-    await done(answer(ann, 1, n, 0, 95))
-    await done(answer(ann, 2, n, 1, 50))
+    await expectOk(answer(ann, 1, n, 0, 95))
+    await expectOk(answer(ann, 2, n, 1, 50))
     expect(lastQuestion(ann)).toMatchObject({ ownAnswer: { option: 1, confidence: 50 }, tally: null })
     expect(lastQuestion(bob)).toMatchObject({ ownAnswer: null, tally: null })
     await until("the tally on the host's page", () => lastQuestion(instructor)?.answerCount === 1)
@@ -107,40 +115,40 @@ describe('class questions', () => {
       participantCount: 2,
       tally: [{ count: 0 }, { count: 1, confidence: 50 }],
     })
-    await joinAt(served.url, opened.code, { role: 'student', name: 'Cyd' })
+    await joinAt(server.url, opened.code, { role: 'student', name: 'Cyd' })
     await until('one more to be waited for', () => lastQuestion(instructor)?.participantCount === 3)
-    await done(instructor.command({ kind: 'close-question' }))
-    await until('the tally everywhere', () => students.every(one => lastQuestion(one)?.tally?.[1]?.count === 1))
-    await done(instructor.command({ kind: 'brief' }))
-    await until('the question to be gone', () => [instructor, ...students].every(one => lastQuestion(one) === null))
+    await expectOk(instructor.command({ kind: 'close-question' }))
+    await until('the tally everywhere', () => students.every(page => lastQuestion(page)?.tally?.[1]?.count === 1))
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await until('the question to be gone', () => [instructor, ...students].every(page => lastQuestion(page) === null))
   })
 
   test('records crash predictions under one question number per crash, without notifying others', async () => {
-    const { instructor, students } = await classOf(served.url, 2)
+    const { instructor, students } = await createTestClass(server.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
     await startRound(instructor, 3)
     // A prediction is refused while the node is up.
     expect(await answer(ann, 1, null, 0)).toEqual({ ok: false, reason: 'This question is closed.' })
     const crash = async (): Promise<void> => {
       const before = ann.all('crashed').length
-      await done(
+      await expectOk(
         instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 20_000 }),
       )
       await until('the crash', () => ann.all('crashed').length > before)
     }
     await crash()
-    const heard = bob.heard.length
-    const selves = ann.all('self').length
+    const messageCount = bob.received.length
+    const snapshotCount = ann.all('self').length
     expect([await answer(ann, 2, null, 0, 50), await answer(ann, 3, null, 2, 95)]).toEqual([{ ok: true }, { ok: true }])
     expect(await answer(ann, 4, null, 4)).toMatchObject({ ok: false })
     expect(await answer(bob, 1, null, 0)).toMatchObject({ ok: false })
-    expect(bob.heard.slice(heard).map(({ type }) => type)).not.toContain('question')
-    await until('the restart', () => ann.all('self').length > selves)
+    expect(bob.received.slice(messageCount).map(({ type }) => type)).not.toContain('question')
+    await until('the restart', () => ann.all('self').length > snapshotCount)
     await crash()
-    await done(answer(ann, 5, null, 1))
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(answer(ann, 5, null, 1))
+    await expectOk(instructor.command({ kind: 'end' }))
     const { recordings } = await instructor.first('recordings')
-    const text = await (await fetch(`${served.url}/api/recordings/${recordings[0]!.id}`)).text()
+    const text = await (await fetch(`${server.url}/api/recordings/${recordings[0]!.id}`)).text()
     const inputs = text
       .split('\n')
       .filter(line => line.includes('"prediction"'))
@@ -157,10 +165,10 @@ describe('class questions', () => {
 
 describe('class questions after SIGKILL', () => {
   let folder: string
-  let programs: Programs
+  let programs: ServerProcesses
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'netsplit-asking-'))
-    programs = new Programs(folder)
+    programs = new ServerProcesses(folder)
   })
   afterEach(() => {
     programs.killAll()
@@ -169,20 +177,20 @@ describe('class questions after SIGKILL', () => {
 
   test('restores the question and its answers, which can still be changed', async () => {
     const first = await programs.serve()
-    const opened = await openAt(first.url)
+    const opened = await openClassAt(first.url)
     const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
     const student = await joinAt(first.url, opened.code, { role: 'student', name: 'Ann' })
     await startRound(instructor, 3)
-    await done(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }))
+    await expectOk(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }))
     await until('the question', () => lastQuestion(student)?.open === true)
-    await done(answer(student, 1, 1, 0, 50))
+    await expectOk(answer(student, 1, 1, 0, 50))
     first.child.kill('SIGKILL')
     await first.exited
     const second = await programs.serve()
     const host2 = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
     const { token } = await student.first('welcome')
-    const again = await joinAt(second.url, opened.code, { role: 'student', name: '', token })
-    expect((await again.first('question')).question).toMatchObject({
+    const rejoined = await joinAt(second.url, opened.code, { role: 'student', name: '', token })
+    expect((await rejoined.first('question')).question).toMatchObject({
       open: true,
       ownAnswer: { option: 0, confidence: 50 },
     })
@@ -190,22 +198,22 @@ describe('class questions after SIGKILL', () => {
       answerCount: 1,
       tally: [{ count: 1 }, { count: 0 }],
     })
-    await done(answer(again, 2, 1, 1, 95))
+    await expectOk(answer(rejoined, 2, 1, 1, 95))
     await until('the changed tally', () => lastQuestion(host2)?.tally?.[1]?.count === 1)
     expect(lastQuestion(host2)?.answerCount).toBe(1)
   })
 
   test('restores a question and its answers from the debrief', async () => {
     const first = await programs.serve()
-    const opened = await openAt(first.url)
+    const opened = await openClassAt(first.url)
     const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
     const student = await joinAt(first.url, opened.code, { role: 'student', name: 'Ann' })
     await startRound(instructor, 3)
-    await done(instructor.command({ kind: 'end' }))
+    await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
-    await done(instructor.command({ kind: 'ask', text: 'Who led?', options: ['A', 'B'] }))
+    await expectOk(instructor.command({ kind: 'ask', text: 'Who led?', options: ['A', 'B'] }))
     await until('the question', () => lastQuestion(student)?.open === true)
-    await done(answer(student, 1, lastQuestion(student)!.n, 1, 75))
+    await expectOk(answer(student, 1, lastQuestion(student)!.n, 1, 75))
     first.child.kill('SIGKILL')
     await first.exited
     const second = await programs.serve()

@@ -6,31 +6,31 @@ import { recordedQuestions } from '#client/model/replay/bookmarks.ts'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/key.ts'
 import { parseRecording } from '#shared/recording/replay.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
-import { classOf, done, joinAt, serve, startRound, until } from '../../harness/classroom.ts'
-import type { Served, TestPage } from '../../harness/classroom.ts'
-import { dropFrames, framesOf, startRecordingFrames, textOf } from '../../harness/frames.ts'
+import { createTestClass, expectOk, joinAt, startTestServer, startRound, until } from '../../harness/classroom.ts'
+import type { TestServer, TestPage } from '../../harness/classroom.ts'
+import { stopRecordingFrames, framesOf, startRecordingFrames, framesToText } from '../../harness/frames.ts'
 import { httpRequest } from '../../harness/shared-class.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-asking-'))
-let served: Served
+let server: TestServer
 beforeAll(async () => {
   startRecordingFrames()
-  served = await serve({ folder })
+  server = await startTestServer({ folder })
 })
 afterAll(async () => {
-  dropFrames()
-  await served.stop()
+  stopRecordingFrames()
+  await server.stop()
   rmSync(folder, { recursive: true, force: true })
 })
 
 /** Restarts the server on the same data directory, and rejoins with the instructor and one student. */
 async function restart({ code, secret }: CreatedClass, student: TestPage): Promise<[TestPage, TestPage]> {
   const { token } = await student.first('welcome')
-  await served.stop()
-  served = await serve({ folder })
+  await server.stop()
+  server = await startTestServer({ folder })
   return [
-    await joinAt(served.url, code, { role: 'host', secret }),
-    await joinAt(served.url, code, { role: 'student', name: '', token }),
+    await joinAt(server.url, code, { role: 'host', secret }),
+    await joinAt(server.url, code, { role: 'student', name: '', token }),
   ]
 }
 
@@ -40,20 +40,20 @@ function send(page: TestPage, type: 'answer' | 'survey', body: object) {
   return page.answer(seq)
 }
 const vote = (page: TestPage, question: number, option: number) =>
-  done(send(page, 'answer', { question, option, confidence: 75 }))
+  expectOk(send(page, 'answer', { question, option, confidence: 75 }))
 const lastQuestion = (page: TestPage) => page.all('question').at(-1)?.question
 const counts = (tally: readonly { count: number }[] | null | undefined) => tally?.map(({ count }) => count)
 
 test.each(['lobby', 'round'])(
   'in the %s, hides votes and the right answer until disclosed, across a second vote and a restart',
   async phase => {
-    const { opened, instructor, students } = await classOf(served.url, 2)
+    const { opened, instructor, students } = await createTestClass(server.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
     if (phase === 'round') await startRound(instructor, 3)
     const projectorText = async () =>
-      (await httpRequest(served.url, `/api/wall/${opened.code}`, { keys: [opened.secret] })).text
-    const heard = async (page: TestPage) => textOf(framesOf(page.room.sessionId)) + (await projectorText())
-    await done(
+      (await httpRequest(server.url, `/api/wall/${opened.code}`, { keys: [opened.secret] })).text
+    const visibleText = async (page: TestPage) => framesToText(framesOf(page.room.sessionId)) + (await projectorText())
+    await expectOk(
       instructor.command({
         kind: 'ask',
         text: 'Who leads?',
@@ -62,40 +62,40 @@ test.each(['lobby', 'round'])(
       }),
     )
     await Promise.all([vote(ann, 1, 0), vote(bob, 1, 0)])
-    await done(instructor.command({ kind: 'close-question', disclosure: 'nothing' }))
-    await done(instructor.command({ kind: 'mark-answer', right: { option: 1, why: 'Secret two' } }))
+    await expectOk(instructor.command({ kind: 'close-question', disclosure: 'nothing' }))
+    await expectOk(instructor.command({ kind: 'mark-answer', right: { option: 1, why: 'Secret two' } }))
     expect(lastQuestion(instructor)).toMatchObject({
       disclosure: 'nothing',
       tally: [{ count: 2 }, {}],
       correctAnswer: { option: 1 },
     })
-    await done(instructor.command({ kind: 'vote-again' }))
+    await expectOk(instructor.command({ kind: 'vote-again' }))
     await vote(ann, 2, 1)
-    expect(await heard(ann)).toMatch(/Who leads/)
-    expect(await heard(ann)).not.toMatch(/Secret|why(?!Paused)|count/)
+    expect(await visibleText(ann)).toMatch(/Who leads/)
+    expect(await visibleText(ann)).not.toMatch(/Secret|why(?!Paused)|count/)
 
     const [instructorAgain, annAgain] = await restart(opened, ann)
     await until('both votes', () => counts(lastQuestion(instructorAgain)?.tally)?.[1] === 1)
-    expect(await heard(annAgain)).not.toMatch(/Secret|why(?!Paused)|count/)
-    await done(instructorAgain.command({ kind: 'close-question' }))
-    const shown = await until(
+    expect(await visibleText(annAgain)).not.toMatch(/Secret|why(?!Paused)|count/)
+    await expectOk(instructorAgain.command({ kind: 'close-question' }))
+    const question = await until(
       'the votes',
       () => lastQuestion(annAgain)?.disclosure === 'votes' && lastQuestion(annAgain),
     )
-    expect([counts(shown.firstVote?.tally), counts(shown.tally)]).toEqual([
+    expect([counts(question.firstVote?.tally), counts(question.tally)]).toEqual([
       [2, 0],
       [0, 1],
     ])
-    expect([shown.firstVote?.ownAnswer?.option, shown.ownAnswer?.option]).toEqual([0, 1])
-    expect(await heard(annAgain)).not.toMatch(/Secret|why(?!Paused)/)
-    await done(instructorAgain.command({ kind: 'close-question', disclosure: 'answer' }))
-    await until('the answer', () => textOf(framesOf(annAgain.room.sessionId)).includes('Secret two'))
+    expect([question.firstVote?.ownAnswer?.option, question.ownAnswer?.option]).toEqual([0, 1])
+    expect(await visibleText(annAgain)).not.toMatch(/Secret|why(?!Paused)/)
+    await expectOk(instructorAgain.command({ kind: 'close-question', disclosure: 'answer' }))
+    await until('the answer', () => framesToText(framesOf(annAgain.room.sessionId)).includes('Secret two'))
     expect(await projectorText()).toContain('"right":{"option":1,"why":"Secret two"}')
     if (phase !== 'round') return
 
-    await done(instructorAgain.command({ kind: 'end' }))
+    await expectOk(instructorAgain.command({ kind: 'end' }))
     const { recordings } = await instructorAgain.first('recordings')
-    const { text } = await httpRequest(served.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] })
+    const { text } = await httpRequest(server.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] })
     const read = parseRecording(text)
     expect(read.ok && recordedQuestions(read.recording).map(({ answers }) => answers)).toMatchObject([
       [{ answer: 'A', count: 2 }],
@@ -105,18 +105,18 @@ test.each(['lobby', 'round'])(
 )
 
 test('counts each survey response once across a restart, discloses nothing early and stores no token', async () => {
-  const { opened, instructor, students } = await classOf(served.url, 5)
+  const { opened, instructor, students } = await createTestClass(server.url, 5)
   const [ann] = students as [TestPage]
   const { token } = await ann.first('welcome')
-  const fetchSurvey = (key: string) => httpRequest(served.url, `/api/classes/${opened.code}/survey`, { keys: [key] })
+  const fetchSurvey = (key: string) => httpRequest(server.url, `/api/classes/${opened.code}/survey`, { keys: [key] })
   const before = (choices: readonly number[]) => ({ time: 'before', choices })
-  await done(instructor.command({ kind: 'survey', time: 'before', open: true }))
-  await Promise.all([...students, ann].map(page => done(send(page, 'survey', before(CORRECT_OPTIONS)))))
+  await expectOk(instructor.command({ kind: 'survey', time: 'before', open: true }))
+  await Promise.all([...students, ann].map(page => expectOk(send(page, 'survey', before(CORRECT_OPTIONS)))))
   expect(await send(instructor, 'survey', before(CORRECT_OPTIONS))).toEqual({
     ok: false,
     reason: 'Only students answer.',
   })
-  expect(instructor.all('sittings').map(one => one.before?.counts)).toEqual(Array(6).fill(null))
+  expect(instructor.all('sittings').map(item => item.before?.counts)).toEqual(Array(6).fill(null))
   expect(JSON.parse((await fetchSurvey(opened.secret)).text)).toEqual({
     before: { open: true, answered: 5, sums: null },
     after: null,
@@ -124,20 +124,20 @@ test('counts each survey response once across a restart, discloses nothing early
 
   const [instructorAgain, annAgain] = await restart(opened, ann)
   expect((await annAgain.first('survey')).survey).toEqual({ stage: 'open', time: 'before', hasAnswered: true })
-  await done(send(annAgain, 'survey', before(CORRECT_OPTIONS.map(() => 0))))
-  await done(instructorAgain.command({ kind: 'survey', time: 'before', open: false }))
+  await expectOk(send(annAgain, 'survey', before(CORRECT_OPTIONS.map(() => 0))))
+  await expectOk(instructorAgain.command({ kind: 'survey', time: 'before', open: false }))
   expect(instructorAgain.all('sittings').at(-1)?.before?.counts?.[0]).toEqual([0, 0, 5, 0, 0])
   expect((await fetchSurvey(token)).status).toBe(403)
 
-  await done(instructorAgain.command({ kind: 'survey', time: 'after', open: true }))
-  await done(send(annAgain, 'survey', { time: 'after', choices: CORRECT_OPTIONS }))
-  expect(textOf([ann, annAgain].flatMap(page => framesOf(page.room.sessionId)))).not.toMatch(/right|sums/)
-  await done(instructorAgain.command({ kind: 'survey', time: 'after', open: false }))
+  await expectOk(instructorAgain.command({ kind: 'survey', time: 'after', open: true }))
+  await expectOk(send(annAgain, 'survey', { time: 'after', choices: CORRECT_OPTIONS }))
+  expect(framesToText([ann, annAgain].flatMap(page => framesOf(page.room.sessionId)))).not.toMatch(/right|sums/)
+  await expectOk(instructorAgain.command({ kind: 'survey', time: 'after', open: false }))
   await annAgain.first('survey', ({ survey }) => survey?.stage === 'solved')
 
   // Search every version of the record in the files: receipts are stored, but not the token that derives them.
   const disk = readdirSync(folder, { withFileTypes: true })
-    .filter(one => one.isFile())
+    .filter(item => item.isFile())
     .map(({ name }) => readFileSync(join(folder, name), 'latin1'))
     .join('')
   const receipts = [...disk.matchAll(/"receipts":\[([^\]]+)\]/g)].map(([, list]) => list).join()

@@ -6,32 +6,32 @@ import { models } from '#shared/consistency/models/index.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { hasOrder } from '../orders/orders.ts'
 import { orders } from './parts.ts'
-import { plantedAnomalies } from './planted-anomalies.ts'
-import { withPlanted } from './planted.ts'
-import { compareShapes } from './witnesses.ts'
-import type { Shapes } from './witnesses.ts'
-import { draws } from '../../../draws.ts'
+import { anomalyMutations } from './planted-anomalies.ts'
+import { withMutations } from './planted.ts'
+import { compareDetectors } from './witnesses.ts'
+import type { AnomaliesModule } from './witnesses.ts'
+import { sampleSize } from '../../../draws.ts'
 
 const types = Object.keys(models)
-const COUNT = draws({ test: 1_500, soak: 100_000 })
+const COUNT = sampleSize({ test: 1_500, soak: 100_000 })
 
 describe('anomaly detectors match only histories for which brute force finds no order', () => {
   describe.each(orders)('with %s', (_, before) => {
     test.each(types)('in random histories: %s', type => {
-      const compared = compareShapes(anomalyDetectors, type, before, COUNT)
+      const compared = compareDetectors(anomalyDetectors, type, before, COUNT)
       expect(compared.fault).toBeNull()
       // Program order constrains little, so some anomalies may never occur under it.
       const rare = before === realTimeOrder ? COUNT / 3_000 : 0
-      expect([...compared.found].filter(([, many]) => many < rare)).toEqual([])
+      expect([...compared.matchCounts].filter(([, count]) => count < rare)).toEqual([])
     })
   })
 
-  test.each(plantedAnomalies)('the comparison detects a mutation: %s: %s', async (type, _, changes) => {
+  test.each(anomalyMutations)('the comparison detects a mutation: %s: %s', async (type, _, changes) => {
     expect(
-      await withPlanted(
+      await withMutations(
         'linearizable/explain/anomalies.ts',
         changes,
-        (copy: Shapes) => compareShapes(copy.shapes, type, realTimeOrder, COUNT).fault,
+        (mutant: AnomaliesModule) => compareDetectors(mutant.anomalyDetectors, type, realTimeOrder, COUNT).fault,
       ),
     ).not.toBeNull()
   })
@@ -63,11 +63,11 @@ const unlock = (client: number, span: Span): Operation => op(client, 'release', 
 /** A violation for each anomaly with its sentence, followed by similar histories that are valid. */
 const cases: [
   type: string,
-  shape: string,
+  anomaly: string,
   from: readonly Json[],
   operations: Operation[],
   sentence: string,
-  ...nearly: Operation[][],
+  ...nearMisses: Operation[][],
 ][] = [
   [
     'owned-mutex',
@@ -440,36 +440,36 @@ const cases: [
 ]
 
 describe('violation explanations', () => {
-  test.each(cases)('%s: %s', (type, shape, from, operations, sentence, ...nearly) => {
-    const scene = { operations, from, before: realTimeOrder }
+  test.each(cases)('%s: %s', (type, anomaly, from, operations, sentence, ...nearMisses) => {
+    const history = { operations, from, before: realTimeOrder }
     expect(hasOrder(models[type]!.create(from[0]!), operations, from, realTimeOrder)).toBe(false)
-    expect(explainViolation(type, scene)).toMatchObject({ anomaly: shape, sentence })
-    expect(showsAnomaly(shape, type, scene)).toBe(true)
-    for (const near of nearly) {
-      expect(hasOrder(models[type]!.create(from[0]!), near, from, realTimeOrder)).toBe(true)
-      expect(showsAnomaly(shape, type, { operations: near, from, before: realTimeOrder })).toBe(false)
+    expect(explainViolation(type, history)).toMatchObject({ anomaly, sentence })
+    expect(showsAnomaly(anomaly, type, history)).toBe(true)
+    for (const nearMiss of nearMisses) {
+      expect(hasOrder(models[type]!.create(from[0]!), nearMiss, from, realTimeOrder)).toBe(true)
+      expect(showsAnomaly(anomaly, type, { operations: nearMiss, from, before: realTimeOrder })).toBe(false)
     }
   })
 
   test('every anomaly has an example', () => {
-    const shown = new Set(cases.map(([type, shape]) => `${type} ${shape}`))
-    const all = types.flatMap(type => Object.keys(anomalyDetectors[type]!).map(shape => `${type} ${shape}`))
+    const covered = new Set(cases.map(([type, anomaly]) => `${type} ${anomaly}`))
+    const all = types.flatMap(type => Object.keys(anomalyDetectors[type]!).map(anomaly => `${type} ${anomaly}`))
     // Compare-and-set registers, and key-value stores without appends, share the register's explanations.
-    const plainer = (name: string): string =>
+    const baseName = (name: string): string =>
       name.replace(/^(cas-register|kv)/, 'register').replace(/^(owned|unordered)-/, '')
-    expect(all.filter(name => !shown.has(name) && !shown.has(plainer(name)))).toEqual([])
+    expect(all.filter(name => !covered.has(name) && !covered.has(baseName(name)))).toEqual([])
   })
 
   test('include keys, times and custom client names', () => {
-    const at = (operation: Operation, ...atMs: readonly [number, number]): Operation => ({
+    const withTimes = (operation: Operation, ...atMs: readonly [number, number]): Operation => ({
       ...operation,
       key: 'x',
       atMs,
     })
     const operations = [
-      at(write(1, 1, [0, 1]), 60_000, 61_000),
-      at(write(2, 2, [2, 3]), 62_500, 63_000),
-      at(read(3, 1, [4, 5]), 134_999, 136_000),
+      withTimes(write(1, 1, [0, 1]), 60_000, 61_000),
+      withTimes(write(2, 2, [2, 3]), 62_500, 63_000),
+      withTimes(read(3, 1, [4, 5]), 134_999, 136_000),
     ]
     expect(
       explainViolation(

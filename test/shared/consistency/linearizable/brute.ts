@@ -13,10 +13,10 @@ export function bruteLinearizable(
   from: readonly Json[] = [model.init],
 ): boolean {
   const names = [...new Set(operations.map(operation => model.partition(operation)))]
-  const place = operations.map(operation => names.indexOf(model.partition(operation)))
+  const partitionIndexes = operations.map(operation => names.indexOf(model.partition(operation)))
   const has = (set: number, i: number): boolean => (set & (1 << i)) !== 0
 
-  function canEnd(states: readonly Json[], placed: number): boolean {
+  function canComplete(states: readonly Json[], placed: number): boolean {
     let done = true
     for (const [i, operation] of operations.entries()) {
       if (operation.status === 'fail' || has(placed, i)) continue
@@ -25,12 +25,12 @@ export function bruteLinearizable(
         (other, j) => other.status === 'ok' && !has(placed, j) && (other.ret ?? Infinity) < operation.call,
       )
       if (tooEarly) continue
-      const at = place[i] as number
-      const after = model.step(states[at] as Json, operation)
-      if (after !== undefined && canEnd(states.with(at, after), placed | (1 << i))) return true
+      const partition = partitionIndexes[i] as number
+      const after = model.step(states[partition] as Json, operation)
+      if (after !== undefined && canComplete(states.with(partition, after), placed | (1 << i))) return true
     }
     return done
   }
   const starts = names.reduce<Json[][]>(all => all.flatMap(states => from.map(state => [...states, state])), [[]])
-  return starts.some(states => canEnd(states, 0))
+  return starts.some(states => canComplete(states, 0))
 }

@@ -7,7 +7,7 @@ import type { isLinearizable } from '#shared/consistency/linearizable/search.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import { bruteLinearizable } from './brute.ts'
 import type { Sizes } from '../random.ts'
-import { randomHistory, sizesSmall, toys } from '../random.ts'
+import { randomHistory, SMALL_SIZES, referenceObjects } from '../random.ts'
 
 /** Far more than small histories need. */
 const STEPS = 1_000_000
@@ -16,7 +16,7 @@ const STEPS = 1_000_000
 type Decide = (model: Model, operations: readonly Operation[], from: readonly Json[]) => 'fine' | 'violated' | 'unknown'
 
 /** The result of a comparison. `seed` identifies the first history on which brute force disagreed, or is null. */
-export interface Compared {
+export interface ComparisonResult {
   seed: number | null
   fine: number
   violated: number
@@ -30,10 +30,10 @@ function compare(
   type: string,
   decide: Decide,
   seeds: readonly number[],
-  sizes: Sizes = sizesSmall,
-  several = true,
-): Compared {
-  const compared: Compared = { seed: null, fine: 0, violated: 0 }
+  sizes: Sizes = SMALL_SIZES,
+  severalStartStates = true,
+): ComparisonResult {
+  const result: ComparisonResult = { seed: null, fine: 0, violated: 0 }
   for (const seed of seeds) {
     const {
       model: { init },
@@ -41,12 +41,12 @@ function compare(
     } = randomHistory(type, seed, sizes)
     const model = models[type]?.create(init)
     if (model === undefined) throw new Error(`no model ${type}`)
-    const from = several && seed % 4 === 0 ? (toys[type]?.inits ?? []) : [init]
+    const from = severalStartStates && seed % 4 === 0 ? (referenceObjects[type]?.inits ?? []) : [init]
     const expected = bruteLinearizable(model, operations, from) ? 'fine' : 'violated'
-    compared[expected]++
-    if (decide(model, operations, from) !== expected) return { ...compared, seed }
+    result[expected]++
+    if (decide(model, operations, from) !== expected) return { ...result, seed }
   }
-  return compared
+  return result
 }
 
 /** Compares a single-partition search with brute force. */
@@ -55,7 +55,7 @@ export function compareSearch(
   type: string,
   seeds: readonly number[],
   sizes?: Sizes,
-): Compared {
+): ComparisonResult {
   return compare(
     type,
     (model, operations, from) => {
@@ -81,7 +81,7 @@ export function compareCheck(
   type: string,
   seeds: readonly number[],
   sizes?: Sizes,
-): Compared {
+): ComparisonResult {
   return compare(
     type,
     ({ init }, operations) => check({ model: { type, init }, operations }, 'linearizable', { steps: STEPS }).verdict,

@@ -6,12 +6,12 @@ import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import type { Json } from '#shared/sim/model/json.ts'
-import type { Change } from './planted.ts'
-import { withPlanted } from './planted.ts'
+import type { Mutation } from './planted.ts'
+import { withMutations } from './planted.ts'
 import { largeHistory } from '../large.ts'
-import type { Large } from '../large.ts'
-import { randomHistory, sizesMiddle } from '../random.ts'
-import { draws } from '../../../draws.ts'
+import type { LargeHistorySpec } from '../large.ts'
+import { randomHistory, MEDIUM_SIZES } from '../random.ts'
+import { sampleSize } from '../../../draws.ts'
 
 /** Builds operations from rows of [f, arg, result, call, ret]. A row without a return is indeterminate. */
 const operationsOf = (
@@ -80,50 +80,50 @@ describe('decides hard histories in few steps', () => {
     ).toBe('fine')
   })
 
-  const larges: [string, Large, number][] = [
+  const largeCases: [string, LargeHistorySpec, number][] = [
     [
       '2,000 operations of 50 clients on 10 keys',
-      { type: 'kv', clients: 50, operations: 2000, keys: 10, values: 0, lostIn1000: 0 },
+      { type: 'kv', clients: 50, operations: 2000, keys: 10, values: 0, lostPerMille: 0 },
       10_000,
     ],
     [
       '2,000 operations of 50 clients on 10 keys, some lost',
-      { type: 'kv', clients: 50, operations: 2000, keys: 10, values: 0, lostIn1000: 4 },
+      { type: 'kv', clients: 50, operations: 2000, keys: 10, values: 0, lostPerMille: 4 },
       20_000,
     ],
     [
       '1,000 compare-and-sets, reads and writes of 10 clients, of which over 100 were lost',
-      { type: 'cas-register', clients: 10, operations: 1000, keys: 0, values: 5, lostIn1000: 150 },
+      { type: 'cas-register', clients: 10, operations: 1000, keys: 0, values: 5, lostPerMille: 150 },
       20_000,
     ],
     [
       '1,000 compare-and-sets, reads and writes of 20 clients',
-      { type: 'cas-register', clients: 20, operations: 1000, keys: 0, values: 5, lostIn1000: 5 },
+      { type: 'cas-register', clients: 20, operations: 1000, keys: 0, values: 5, lostPerMille: 5 },
       20_000,
     ],
     [
       '1,000 reads and writes of 20 clients',
-      { type: 'register', clients: 20, operations: 1000, keys: 0, values: 100, lostIn1000: 5 },
+      { type: 'register', clients: 20, operations: 1000, keys: 0, values: 100, lostPerMille: 5 },
       200_000,
     ],
     [
       '1,000 turns of a lock',
-      { type: 'mutex', clients: 20, operations: 1000, keys: 0, values: 0, lostIn1000: 5 },
+      { type: 'mutex', clients: 20, operations: 1000, keys: 0, values: 0, lostPerMille: 5 },
       20_000,
     ],
     [
       '200 turns of a queue',
-      { type: 'queue', clients: 5, operations: 200, keys: 0, values: 100_000, lostIn1000: 0 },
+      { type: 'queue', clients: 5, operations: 200, keys: 0, values: 100_000, lostPerMille: 0 },
       200_000,
     ],
     [
       '1,000 turns of a counter',
-      { type: 'counter', clients: 10, operations: 1000, keys: 0, values: 0, lostIn1000: 5 },
+      { type: 'counter', clients: 10, operations: 1000, keys: 0, values: 0, lostPerMille: 5 },
       200_000,
     ],
   ]
-  test.each(larges)('%s', (_, large, steps) => {
-    for (let seed = 1; seed <= draws({ test: 2, soak: 8 }); seed++) {
+  test.each(largeCases)('%s', (_, large, steps) => {
+    for (let seed = 1; seed <= sampleSize({ test: 2, soak: 8 }); seed++) {
       const { init, operations } = largeHistory(large, seed)
       expect(
         checkHistory({ model: { type: large.type, init }, operations }, 'linearizable', { steps }).verdict,
@@ -132,11 +132,14 @@ describe('decides hard histories in few steps', () => {
       // Make the last read return a value that was never written.
       const read = operations.findLast(({ f, status }) => status === 'ok' && (f === 'read' || f === 'get'))
       if (read === undefined) continue
-      const lie: Json = large.type === 'kv' ? `${String(read.result)}z` : -1000
-      const broken = operations.map(operation => (operation === read ? { ...operation, result: lie } : operation))
+      const wrongResult: Json = large.type === 'kv' ? `${String(read.result)}z` : -1000
+      const corrupted = operations.map(operation =>
+        operation === read ? { ...operation, result: wrongResult } : operation,
+      )
       expect(
-        checkHistory({ model: { type: large.type, init }, operations: broken }, 'linearizable', { steps: 20 * steps })
-          .verdict,
+        checkHistory({ model: { type: large.type, init }, operations: corrupted }, 'linearizable', {
+          steps: 20 * steps,
+        }).verdict,
         `seed ${seed}`,
       ).toBe('violated')
     }
@@ -144,10 +147,10 @@ describe('decides hard histories in few steps', () => {
 })
 
 describe("a model's optional pruning hints change no verdict", () => {
-  const COUNT = draws({ test: 150, soak: 600 })
+  const COUNT = sampleSize({ test: 150, soak: 600 })
   test.each(Object.keys(models))(`%s: ${COUNT} histories too large for brute force`, type => {
     const count = { fine: 0, violated: 0, unknown: 0 }
-    const other: number[] = []
+    const disagreeing: number[] = []
     for (let seed = 1; seed <= COUNT; seed++) {
       const {
         model: { init },
@@ -155,20 +158,20 @@ describe("a model's optional pruning hints change no verdict", () => {
       } = randomHistory(type, seed, { clientsMax: 6, operationsMin: 14, operationsMax: 28, keysMax: 1 })
       const model = models[type]?.create(init)
       if (model === undefined) throw new Error(`no model ${type}`)
-      const { step, equal, hash, describe: describeOp, partition, isReadOnly: pure } = model
-      const ofOne = operations.filter(
+      const { step, equal, hash, describe: describeOp, partition, isReadOnly } = model
+      const partitionOps = operations.filter(
         operation => model.partition(operation) === model.partition(operations[0] as Operation),
       )
-      const verdict = isLinearizable(model, ofOne, new StepMeter({ steps: 1_000_000 }))
+      const verdict = isLinearizable(model, partitionOps, new StepMeter({ steps: 1_000_000 }))
       const plain = isLinearizable(
-        { init, step, equal, hash, describe: describeOp, partition, isReadOnly: pure },
-        ofOne,
+        { init, step, equal, hash, describe: describeOp, partition, isReadOnly },
+        partitionOps,
         new StepMeter({ steps: 1_000_000 }),
       )
       count[verdict]++
-      if (plain !== verdict) other.push(seed)
+      if (plain !== verdict) disagreeing.push(seed)
     }
-    expect(other, 'seeds').toEqual([])
+    expect(disagreeing, 'seeds').toEqual([])
     expect(count.unknown).toBe(0)
     expect(Math.min(count.fine, count.violated)).toBeGreaterThan(COUNT / 6)
   })
@@ -177,11 +180,11 @@ describe("a model's optional pruning hints change no verdict", () => {
 describe('an exhausted budget gives unknown, never a wrong verdict', () => {
   // The set checker consumes no steps.
   test.each(Object.keys(models).filter(type => type !== 'set'))('%s: for every budget from 0 to 12 steps', type => {
-    const COUNT = draws({ test: 50, soak: 200 })
+    const COUNT = sampleSize({ test: 50, soak: 200 })
     let unknowns = 0
     const wrong: string[] = []
     for (let seed = 1; seed <= COUNT; seed++) {
-      const history = randomHistory(type, seed, sizesMiddle)
+      const history = randomHistory(type, seed, MEDIUM_SIZES)
       const verdict = checkHistory(history, 'linearizable', { steps: 100_000 }).verdict
       expect(verdict, `seed ${seed}`).not.toBe('unknown')
       for (let steps = 0; steps <= 12; steps++) {
@@ -196,7 +199,7 @@ describe('an exhausted budget gives unknown, never a wrong verdict', () => {
 
   test('stops when the caller asks it to', () => {
     const { init, operations } = largeHistory(
-      { type: 'kv', clients: 50, operations: 4000, keys: 1, values: 0, lostIn1000: 0 },
+      { type: 'kv', clients: 50, operations: 4000, keys: 1, values: 0, lostPerMille: 0 },
       1,
     )
     expect(
@@ -212,15 +215,15 @@ describe('an exhausted budget gives unknown, never a wrong verdict', () => {
       ...upTo(12).map(i => ['enqueue', i, undefined, i, 100 + i] as const),
       ...upTo(12).map(i => ['dequeue', null, i === 11 ? 99 : undefined, 200 + 2 * i, 201 + 2 * i] as const),
     )
-    const little: Change[] = [
+    const lowMemory: Mutation[] = [
       { file: 'linearizable/states.ts', from: 'BYTES_MAX = 1 << 28', to: 'BYTES_MAX = 1 << 20' },
     ]
-    const [outcome, used] = await withPlanted(
+    const [outcome, used] = await withMutations(
       'linearizable/search.ts',
-      little,
-      (copy: { isLinearizable: typeof isLinearizable }) => {
+      lowMemory,
+      (mutant: { isLinearizable: typeof isLinearizable }) => {
         const meter = new StepMeter({ steps: 1_000_000 })
-        return [copy.isLinearizable(models['queue']!.create([]), operations, meter), meter.used] as const
+        return [mutant.isLinearizable(models['queue']!.create([]), operations, meter), meter.used] as const
       },
     )
     expect(outcome).toBe('unknown')
@@ -228,34 +231,32 @@ describe('an exhausted budget gives unknown, never a wrong verdict', () => {
   })
 
   /** Returns a register history of 8,000 operations with one stale read, 70% of the way through. */
-  const stale = (): Parameters<typeof checkHistory>[0] => {
+  const staleHistory = (): Parameters<typeof checkHistory>[0] => {
     const { init, operations } = largeHistory(
-      { type: 'register', clients: 10, operations: 8000, keys: 0, values: 50, lostIn1000: 0 },
+      { type: 'register', clients: 10, operations: 8000, keys: 0, values: 50, lostPerMille: 0 },
       1,
     )
     const reads = operations.filter(({ f, status }) => f === 'read' && status === 'ok')
     const late = reads[Math.floor(reads.length * 0.7)]!
     return {
       model: { type: 'register', init },
-      operations: operations.map(one =>
-        one === late ? { ...one, result: reads[reads.indexOf(late) - 40]!.result } : one,
-      ),
+      operations: operations.map(op => (op === late ? { ...op, result: reads[reads.indexOf(late) - 40]!.result } : op)),
     }
   }
 
   test('a violation among 8,000 operations of one object has a small witness', () => {
-    const verdict = checkHistory(stale(), 'linearizable', { steps: 20_000 })
+    const verdict = checkHistory(staleHistory(), 'linearizable', { steps: 20_000 })
     expect(verdict.verdict === 'violated' && verdict.witness.operations.length).toBeLessThanOrEqual(6)
   })
 
   test('reports a violation with an unminimised witness if the caller stops the check', () => {
-    const history = stale()
-    let looks = 0
+    const history = staleHistory()
+    let polls = 0
     // The caller's stop takes effect during minimisation, after the violation has been found.
-    const verdict = checkHistory(history, 'linearizable', { steps: 20_000, shouldStop: () => ++looks > 12 })
+    const verdict = checkHistory(history, 'linearizable', { steps: 20_000, shouldStop: () => ++polls > 12 })
     expect(verdict.verdict).toBe('violated')
     expect(verdict.verdict === 'violated' && verdict.witness.operations.length).toBeGreaterThan(1000)
-    expect(looks).toBeLessThan(100)
+    expect(polls).toBeLessThan(100)
   })
 
   test('minimisation ends when the violation test reports that it has stopped', () => {
@@ -275,7 +276,7 @@ describe('an exhausted budget gives unknown, never a wrong verdict', () => {
 
   test('one hard key does not hide a violation of another', () => {
     const hard = largeHistory(
-      { type: 'kv', clients: 40, operations: 2000, keys: 1, values: 0, lostIn1000: 0 },
+      { type: 'kv', clients: 40, operations: 2000, keys: 1, values: 0, lostPerMille: 0 },
       1,
     ).operations
     const end = 2 * hard.length

@@ -4,7 +4,7 @@ import type { Precedes } from '#shared/consistency/linearizable/order.ts'
 import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
 import type { Model } from '#shared/consistency/model.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import { randomHistory, sizesMiddle } from '../random.ts'
+import { randomHistory, MEDIUM_SIZES } from '../random.ts'
 import type { Random } from '../random.ts'
 
 /** The orders that checks enforce, each with its name for test titles. */
@@ -14,28 +14,28 @@ export const orders: readonly (readonly [string, Precedes])[] = [
 ]
 
 /** Seeds of histories that exposed rare witness bugs. */
-export const HARD: readonly number[] = [362, 624, 2202]
+export const REGRESSION_SEEDS: readonly number[] = [362, 624, 2202]
 
 /** Returns up to eight operations of one partition of a random history. */
-export function part(type: string, seed: number): { model: Model; operations: Operation[] } {
+export function randomPartition(type: string, seed: number): { model: Model; operations: Operation[] } {
   const {
     model: { init },
     operations,
-  } = randomHistory(type, seed, seed % 4 === 0 ? sizesMiddle : undefined)
+  } = randomHistory(type, seed, seed % 4 === 0 ? MEDIUM_SIZES : undefined)
   const model = models[type]!.create(init)
   return {
     model,
-    operations: operations.filter(one => model.partition(one) === model.partition(operations[0]!)).slice(0, 8),
+    operations: operations.filter(op => model.partition(op) === model.partition(operations[0]!)).slice(0, 8),
   }
 }
 
 /** Drops failed operations and relaxes each other one with probability `tenths` / 10, independently of `relax`. */
-export const relaxed = (
+export const relaxRandomly = (
   operations: readonly Operation[],
   random: Random,
-  idle: (operation: Operation) => boolean,
-  in10: number,
+  isReadOnly: (operation: Operation) => boolean,
+  tenths: number,
 ): Operation[] =>
   operations
     .filter(({ status }) => status !== 'fail')
-    .flatMap(one => (random(10) >= in10 ? [one] : idle(one) ? [] : [toIndeterminate(one)]))
+    .flatMap(op => (random(10) >= tenths ? [op] : isReadOnly(op) ? [] : [toIndeterminate(op)]))

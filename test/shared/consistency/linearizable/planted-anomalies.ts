@@ -1,10 +1,10 @@
-import type { Change } from './planted.ts'
+import type { Mutation } from './planted.ts'
 
 const register = 'linearizable/explain/register.ts'
 const text = 'linearizable/explain/text.ts'
 const objects = 'linearizable/explain/objects.ts'
 /** Mutations of the anomaly detectors: the model that exposes each, a description, and the source edits. */
-export const plantedAnomalies: [string, string, Change[]][] = [
+export const anomalyMutations: [string, string, Mutation[]][] = [
   [
     'register',
     'what is at the start comes out of thin air',

@@ -2,42 +2,46 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { top } from '../../../tools/top.ts'
+import { REPO_ROOT } from '../../../tools/top.ts'
 
 /**
  * A source edit in a file of `shared/consistency`. `from` must occur exactly once, ignoring whitespace, and is replaced
  * by `to`.
  */
-export interface Change {
+export interface Mutation {
   file: string
   from: string
   to: string
 }
 
-const shared = join(top, 'shared')
+const shared = join(REPO_ROOT, 'shared')
 
 /** Returns a pattern that matches `text` however it has been formatted. */
-const anyBlanks = (text: string): RegExp =>
+const ignoringWhitespace = (text: string): RegExp =>
   new RegExp([...text.replace(/\s/g, '')].map(char => char.replace(/\W/, '\\$&')).join('\\s*'), 'g')
 
 /**
  * Imports `file` from a temporary, mutated copy of `shared/consistency` and passes the module to `use`. Throws unless
  * each mutation matches exactly once, so that a test never runs against unchanged code.
  */
-export async function withPlanted<M, T>(file: string, changes: readonly Change[], use: (module: M) => T): Promise<T> {
+export async function withMutations<M, T>(
+  file: string,
+  mutations: readonly Mutation[],
+  use: (module: M) => T,
+): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-planted-'))
   try {
     writeFileSync(join(folder, 'package.json'), '{ "type": "module" }')
     for (const part of ['i18n', 'sim', 'consistency'])
       cpSync(join(shared, part), join(folder, part), { recursive: true })
-    for (const change of changes) {
-      const path = join(folder, 'consistency', change.file)
+    for (const mutation of mutations) {
+      const path = join(folder, 'consistency', mutation.file)
       const text = readFileSync(path, 'utf8')
-      const found = [...text.matchAll(anyBlanks(change.from))]
-      if (found.length !== 1) throw new Error(`${change.file} has ${found.length} times: ${change.from}`)
+      const matches = [...text.matchAll(ignoringWhitespace(mutation.from))]
+      if (matches.length !== 1) throw new Error(`${mutation.file} has ${matches.length} times: ${mutation.from}`)
       writeFileSync(
         path,
-        text.replace(found[0]![0], () => change.to),
+        text.replace(matches[0]![0], () => mutation.to),
       )
     }
     return use((await import(/* @vite-ignore */ pathToFileURL(join(folder, 'consistency', file)).href)) as M)

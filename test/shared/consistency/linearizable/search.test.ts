@@ -3,27 +3,27 @@ import type { checkHistory } from '#shared/consistency/index.ts'
 import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { compareCheck, compareSearch } from './differential.ts'
-import { sizesMiddle } from '../random.ts'
-import type { Change } from './planted.ts'
-import { withPlanted } from './planted.ts'
-import { draws, seedsTo } from '../../../draws.ts'
+import { MEDIUM_SIZES } from '../random.ts'
+import type { Mutation } from './planted.ts'
+import { withMutations } from './planted.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
 
 interface Search {
   isLinearizable: typeof isLinearizable
 }
 const types = Object.keys(models)
-const COUNT = draws({ test: 1_000, soak: 300_000 })
+const COUNT = sampleSize({ test: 1_000, soak: 300_000 })
 /** The two extra seeds expose rare queue bugs: a dequeue without a result, and items in the initial state. */
-const SEEDS = seedsTo(COUNT, [3658, 754])
+const SEEDS = seedsUpTo(COUNT, [3658, 754])
 
 /**
  * Returns the first history on which a search disagrees with brute force. Alternates between the models, because each
  * bug shows with only a few.
  */
-function firstWrong(search: typeof isLinearizable, count: number): string | null {
+function firstDisagreement(search: typeof isLinearizable, count: number): string | null {
   for (const seed of SEEDS.slice(0, count))
     for (const type of types)
-      if (compareSearch(search, type, [seed], sizesMiddle).seed !== null) return `${type}, seed ${seed}`
+      if (compareSearch(search, type, [seed], MEDIUM_SIZES).seed !== null) return `${type}, seed ${seed}`
   return null
 }
 
@@ -34,12 +34,12 @@ describe('comparison with brute force detects mutations of the search', () => {
   const future = 'linearizable/future.ts'
   const reach = 'linearizable/reach.ts'
   /** The number of seeds for harmless mutations, for which the comparison never stops early. */
-  const FEW = draws({ test: 250, soak: 2_000 })
-  const weakHash: Change[] = [
+  const FEW_SEEDS = sampleSize({ test: 250, soak: 2_000 })
+  const weakHash: Mutation[] = [
     { file: problem, from: 'finish(mix(0x3c6ef372, i))', to: '0' },
     { file: visited, from: 'finish(mix(hash, state)) | 0', to: '0' },
   ]
-  const faults: [string, Change[]][] = [
+  const mutations: [string, Mutation[]][] = [
     [
       'a write of the value already there is taken like a read',
       [{ file: search, from: 'problem.still[operation] === 1 && this', to: 'this' }],
@@ -138,13 +138,15 @@ describe('comparison with brute force detects mutations of the search', () => {
       [{ file: search, from: `if (outcome !== 'violated') return {`, to: 'return {' }],
     ],
   ]
-  test.each(faults)('%s', async (_, changes) => {
+  test.each(mutations)('%s', async (_, changes) => {
     expect(
-      await withPlanted('linearizable/search.ts', changes, (copy: Search) => firstWrong(copy.isLinearizable, COUNT)),
+      await withMutations('linearizable/search.ts', changes, (mutant: Search) =>
+        firstDisagreement(mutant.isLinearizable, COUNT),
+      ),
     ).not.toBeNull()
   })
 
-  const modelFaults: [string, string, Change][] = [
+  const modelMutations: [string, string, Mutation][] = [
     [
       'an unanswered dequeue takes nothing',
       'queue',
@@ -180,32 +182,36 @@ describe('comparison with brute force detects mutations of the search', () => {
       { file: 'models/kv.ts', from: '!textOf(result).startsWith(state)', to: 'textOf(result) !== state' },
     ],
   ]
-  test.each(modelFaults)('in a model: %s (%s)', async (_, type, change) => {
-    const compared = await withPlanted('index.ts', [change], (copy: { checkHistory: typeof checkHistory }) =>
-      compareCheck(copy.checkHistory, type, SEEDS, sizesMiddle),
+  test.each(modelMutations)('in a model: %s (%s)', async (_, type, change) => {
+    const compared = await withMutations('index.ts', [change], (mutant: { checkHistory: typeof checkHistory }) =>
+      compareCheck(mutant.checkHistory, type, SEEDS, MEDIUM_SIZES),
     )
     expect(compared.seed).not.toBeNull()
   })
 
   test('hash collisions change no verdict', async () => {
     expect(
-      await withPlanted('linearizable/search.ts', weakHash, (copy: Search) => firstWrong(copy.isLinearizable, FEW)),
+      await withMutations('linearizable/search.ts', weakHash, (mutant: Search) =>
+        firstDisagreement(mutant.isLinearizable, FEW_SEEDS),
+      ),
     ).toBeNull()
   })
 
   test('a tiny transition cache changes no verdict', async () => {
-    const forgetful: Change[] = [
+    const smallCache: Mutation[] = [
       { file: 'linearizable/pairs.ts', from: 'SLOTS_MAX = 1 << 22', to: 'SLOTS_MAX = 1 << 4' },
     ]
     expect(
-      await withPlanted('linearizable/search.ts', forgetful, (copy: Search) => firstWrong(copy.isLinearizable, FEW)),
+      await withMutations('linearizable/search.ts', smallCache, (mutant: Search) =>
+        firstDisagreement(mutant.isLinearizable, FEW_SEEDS),
+      ),
     ).toBeNull()
   })
 })
 
 describe('the search agrees with brute force', () => {
   test.each(types)(`for ${COUNT} random histories of up to ten operations: %s`, type => {
-    const compared = compareSearch(isLinearizable, type, SEEDS, sizesMiddle)
+    const compared = compareSearch(isLinearizable, type, SEEDS, MEDIUM_SIZES)
     expect(compared.seed, 'the seed of a history with another verdict').toBeNull()
     expect(Math.min(compared.fine, compared.violated)).toBeGreaterThan(COUNT / 10)
   })

@@ -11,31 +11,37 @@ import { buildExplainedWitness } from '#shared/consistency/linearizable/explain/
 import { models } from '#shared/consistency/models/index.ts'
 import { largeHistory } from '../large.ts'
 import { hasOrder } from '../orders/orders.ts'
-import { orders, part } from './parts.ts'
-import type { Change } from './planted.ts'
-import { withPlanted } from './planted.ts'
-import { isTrue } from '../truth.ts'
-import { brokenHistory, compareCuts, compareUseless, faultOf, makeOf } from './witnesses.ts'
-import type { Cutting, Useless } from './witnesses.ts'
-import { draws, seedsTo } from '../../../draws.ts'
+import { orders, randomPartition } from './parts.ts'
+import type { Mutation } from './planted.ts'
+import { withMutations } from './planted.ts'
+import { isSentenceTrue } from '../truth.ts'
+import {
+  corruptedHistory,
+  compareSuffixes,
+  compareRelaxation,
+  validateWitness,
+  bruteForceWitness,
+} from './witnesses.ts'
+import type { SuffixModule, RulesModule } from './witnesses.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
 
 const types = Object.keys(models)
-const COUNT = draws({ test: 500, soak: 100_000 })
+const COUNT = sampleSize({ test: 500, soak: 100_000 })
 /** The numbers of histories whose witness is found by brute force, and of long histories. */
-const WITNESSES = draws({ test: 150, soak: 100_000 })
-const LONG = draws({ test: 60, soak: 1_000 })
+const WITNESSES = sampleSize({ test: 150, soak: 100_000 })
+const LONG = sampleSize({ test: 60, soak: 1_000 })
 
 describe('operations dropped from a witness explain no response', () => {
   describe.each(orders)('with %s', (_, before) => {
     test.each(types)('dropping useless operations does not change the brute-force verdict: %s', type => {
-      const compared = compareUseless(relaxationRulesFor, type, before, COUNT)
+      const compared = compareRelaxation(relaxationRulesFor, type, before, COUNT)
       expect(compared).toMatchObject({ seed: null })
-      expect(Math.min(compared.spared, compared.violated)).toBeGreaterThan(COUNT / 30)
+      expect(Math.min(compared.dropped, compared.violated)).toBeGreaterThan(COUNT / 30)
     })
   })
 
   const file = 'linearizable/useless.ts'
-  const faults: [string, string, Change[]][] = [
+  const mutations: [string, string, Mutation[]][] = [
     [
       'cas-register',
       'a write helps reads only',
@@ -105,27 +111,27 @@ describe('operations dropped from a witness explain no response', () => {
       [{ file, from: `f === 'dequeue' && result === null`, to: `f === 'dequeue'` }],
     ],
   ]
-  test.each(faults)('the comparison detects a mutation: %s: %s', async (type, _, changes) => {
+  test.each(mutations)('the comparison detects a mutation: %s: %s', async (type, _, changes) => {
     expect(
-      await withPlanted(
+      await withMutations(
         file,
         changes,
-        (copy: Useless) => compareUseless(copy.rulesFor, type, realTimeOrder, COUNT).seed,
+        (mutant: RulesModule) => compareRelaxation(mutant.relaxationRulesFor, type, realTimeOrder, COUNT).seed,
       ),
     ).not.toBeNull()
   })
 })
 
 describe('a suffix is a violation only if the whole history is', () => {
-  const cutting = types.filter(type => !['queue', 'unordered-queue', 'set'].includes(type))
-  test.each(cutting)('according to brute force: %s', type => {
-    const compared = compareCuts(findViolatingSuffix, type, COUNT)
+  const suffixModels = types.filter(type => !['queue', 'unordered-queue', 'set'].includes(type))
+  test.each(suffixModels)('according to brute force: %s', type => {
+    const compared = compareSuffixes(findViolatingSuffix, type, COUNT)
     expect(compared).toMatchObject({ seed: null })
-    expect(Math.min(compared.cuts, compared.fine)).toBeGreaterThan(COUNT / 30)
+    expect(Math.min(compared.suffixes, compared.fine)).toBeGreaterThan(COUNT / 30)
   })
 
   const file = 'linearizable/cut.ts'
-  const faults: [string, string, Change[]][] = [
+  const mutations: [string, string, Mutation[]][] = [
     [
       'register',
       'the states are those at the start',
@@ -165,9 +171,13 @@ describe('a suffix is a violation only if the whole history is', () => {
       [{ file, from: '({ call }) => call < cut,', to: '() => false,' }],
     ],
   ]
-  test.each(faults)('the comparison detects a mutation: %s: %s', async (type, _, changes) => {
+  test.each(mutations)('the comparison detects a mutation: %s: %s', async (type, _, changes) => {
     expect(
-      await withPlanted(file, changes, (copy: Cutting) => compareCuts(copy.cutOff, type, COUNT).seed),
+      await withMutations(
+        file,
+        changes,
+        (mutant: SuffixModule) => compareSuffixes(mutant.findViolatingSuffix, type, COUNT).seed,
+      ),
     ).not.toBeNull()
   })
 })
@@ -175,21 +185,21 @@ describe('a suffix is a violation only if the whole history is', () => {
 describe('a witness is a minimal part of the history and a violation on its own', () => {
   describe.each(orders)('with %s', (name, before) => {
     test.each(types)('in random histories: %s', type => {
-      const shapes = new Map<string, number>()
-      for (const seed of seedsTo(WITNESSES, [5616])) {
-        const { model, operations } = part(type, seed)
+      const anomalyCounts = new Map<string, number>()
+      for (const seed of seedsUpTo(WITNESSES, [5616])) {
+        const { model, operations } = randomPartition(type, seed)
         if (hasOrder(model, operations, [model.init], before)) continue
-        const witness = makeOf(type, model, operations, before)
-        const fault = faultOf(witness, type, model, operations, before)
+        const witness = bruteForceWitness(type, model, operations, before)
+        const fault = validateWitness(witness, type, model, operations, before)
         if (fault !== null) throw new Error(`${type} ${name} ${seed}: ${fault}: ${JSON.stringify(witness)}`)
-        shapes.set(witness.anomaly, (shapes.get(witness.anomaly) ?? 0) + 1)
+        anomalyCounts.set(witness.anomaly, (anomalyCounts.get(witness.anomaly) ?? 0) + 1)
       }
-      expect(shapes.size).toBeGreaterThan(1)
+      expect(anomalyCounts.size).toBeGreaterThan(1)
     })
   })
 
   // Anomalies that count operations or refer to the initial state hold only for the suffix in the witness.
-  const ofAll = [
+  const wholeHistoryAnomalies = [
     'thin-air',
     'read-before-write',
     'stale-read',
@@ -206,7 +216,7 @@ describe('a witness is a minimal part of the history and a violation on its own'
     'lost-item',
     'out-of-order',
   ]
-  const ofText = {
+  const stringAnomalies = {
     'thin-air': 0,
     'read-before-write': 0,
     'lost-append': 0,
@@ -216,85 +226,88 @@ describe('a witness is a minimal part of the history and a violation on its own'
   }
   test.each(types)('its anomaly also holds for the whole history: %s', type => {
     let explained = 0
-    for (const seed of seedsTo(COUNT, [9480, 13_241, 82_633])) {
-      const { model, operations: all } = part(type, seed)
+    for (const seed of seedsUpTo(COUNT, [9480, 13_241, 82_633])) {
+      const { model, operations: all } = randomPartition(type, seed)
       // A put that is no prefix of any result is omitted from the witness, but a detector would have to consider it.
       const operations = all.filter(({ f }) => f !== 'put')
       if (hasOrder(model, operations, [model.init], realTimeOrder)) continue
-      const { anomaly: shape } = makeOf(type, model, operations, realTimeOrder)
+      const { anomaly } = bruteForceWitness(type, model, operations, realTimeOrder)
       // Useless appends are omitted from the witness, and the string is then explained as a register.
-      if (!ofAll.includes(shape) || (type === 'kv' && !Object.hasOwn(ofText, shape))) continue
+      if (!wholeHistoryAnomalies.includes(anomaly) || (type === 'kv' && !Object.hasOwn(stringAnomalies, anomaly)))
+        continue
       explained++
-      const scene = {
+      const history = {
         operations: operations.filter(({ status }) => status !== 'fail'),
         from: [model.init],
         before: realTimeOrder,
       }
-      if (!showsAnomaly(shape, type, scene)) throw new Error(`${shape} of ${type} ${seed} does not hold in the history`)
+      if (!showsAnomaly(anomaly, type, history))
+        throw new Error(`${anomaly} of ${type} ${seed} does not hold in the history`)
     }
     expect(explained > 0).toBe(type !== 'counter')
   })
 
   test.each([9480, 13_241, 82_633])('a compare-and-set cannot observe a value written after its response: %i', seed => {
-    const { model, operations } = part('cas-register', seed)
-    const witness = makeOf('cas-register', model, operations, realTimeOrder)
-    expect(isTrue(witness, model.init, operations)).toBe(true)
-    const late = operations.map(one => (one.f === 'cas' && one.status === 'ok' ? { ...one, ret: 100 } : one))
-    expect(isTrue(witness, model.init, late)).toBe(false)
+    const { model, operations } = randomPartition('cas-register', seed)
+    const witness = bruteForceWitness('cas-register', model, operations, realTimeOrder)
+    expect(isSentenceTrue(witness, model.init, operations)).toBe(true)
+    const late = operations.map(op => (op.f === 'cas' && op.status === 'ok' ? { ...op, ret: 100 } : op))
+    expect(isSentenceTrue(witness, model.init, late)).toBe(false)
   })
 
-  const sentences = (
+  const checkSentences = (
     type: string,
     count: number,
     change: (sentence: string) => string = same => same,
-  ): { explained: number; cut: number; wrong: string[] } => {
+  ): { explained: number; suffixCount: number; wrong: string[] } => {
     const wrong: string[] = []
     let explained = 0
-    let cut = 0
+    let suffixCount = 0
     for (let seed = 1; seed <= count; seed++) {
-      const { init, operations } = brokenHistory(type, seed)
+      const { init, operations } = corruptedHistory(type, seed)
       const verdict = checkHistory({ model: { type, init }, operations }, 'linearizable', { steps: 1_000_000 })
       if (verdict.verdict !== 'violated' || verdict.witness.anomaly === 'no-order') continue
       const { witness } = verdict
       const sentence = change(witness.sentence)
       explained++
-      if (witness.from.length > 1) cut++
-      if (isTrue({ ...witness, sentence }, init, operations) !== true) wrong.push(`${type} ${seed}: ${sentence}`)
+      if (witness.from.length > 1) suffixCount++
+      if (isSentenceTrue({ ...witness, sentence }, init, operations) !== true)
+        wrong.push(`${type} ${seed}: ${sentence}`)
     }
-    return { explained, cut, wrong }
+    return { explained, suffixCount, wrong }
   }
   test.each(types)('its sentence is true of the whole history, for up to 45 operations: %s', type => {
     // Queue witnesses are the slowest to minimise.
-    const { explained, wrong } = sentences(type, type.endsWith('queue') ? LONG / 4 : LONG)
+    const { explained, wrong } = checkSentences(type, type.endsWith('queue') ? LONG / 4 : LONG)
     expect(wrong).toEqual([])
     expect(explained).toBeGreaterThan(LONG / 20)
   })
 
   test('sentences about a suffix are true, and a wrong count is detected', () => {
-    const { cut, wrong: none } = sentences('cas-register', draws({ test: 125, soak: 1_000 }))
+    const { suffixCount, wrong: none } = checkSentences('cas-register', sampleSize({ test: 125, soak: 1_000 }))
     expect(none).toEqual([])
-    expect(cut).toBeGreaterThan(0)
-    const { wrong } = sentences('mutex', 100, sentence => sentence.replace('only 3 times', 'only twice'))
+    expect(suffixCount).toBeGreaterThan(0)
+    const { wrong } = checkSentences('mutex', 100, sentence => sentence.replace('only 3 times', 'only twice'))
     expect(wrong.length).toBeGreaterThan(0)
   })
 
   test('the first violating prefix is the shortest one', () => {
     for (let seed = 1; seed <= WITNESSES; seed++) {
-      const { model, operations } = part('register', seed)
-      const breaks = (some: readonly Operation[]): boolean => !hasOrder(model, some, [model.init], realTimeOrder)
-      if (!breaks(operations)) continue
-      const ends = firstViolatingPrefix(operations, breaks, relaxationRulesFor('register', model, realTimeOrder))
+      const { model, operations } = randomPartition('register', seed)
+      const violates = (subset: readonly Operation[]): boolean => !hasOrder(model, subset, [model.init], realTimeOrder)
+      if (!violates(operations)) continue
+      const ends = firstViolatingPrefix(operations, violates, relaxationRulesFor('register', model, realTimeOrder))
         .filter(({ status }) => status === 'ok')
         .map(({ ret }) => ret!)
       const shorter = operations
         .filter(({ call }) => call < Math.max(...ends))
-        .map(one => (one.ret !== null && one.ret < Math.max(...ends) ? one : toIndeterminate(one)))
-      expect(breaks(shorter), `seed ${seed}`).toBe(false)
+        .map(op => (op.ret !== null && op.ret < Math.max(...ends) ? op : toIndeterminate(op)))
+      expect(violates(shorter), `seed ${seed}`).toBe(false)
     }
   })
 
   test('the witness validator detects an extra operation, a missing one and a wrong anomaly', () => {
-    const { model } = part('register', 1)
+    const { model } = randomPartition('register', 1)
     const write = (id: number, arg: number, call: number): Operation => ({
       id,
       client: 1,
@@ -308,22 +321,22 @@ describe('a witness is a minimal part of the history and a violation on its own'
     })
     const read: Operation = { ...write(3, 0, 6), f: 'read', arg: null, result: 1 }
     const history = [write(1, 1, 0), write(2, 2, 2), read]
-    const right = makeOf('register', model, history, realTimeOrder)
-    expect(faultOf(right, 'register', model, history, realTimeOrder)).toBeNull()
-    expect(right.operations).toEqual(history)
+    const correct = bruteForceWitness('register', model, history, realTimeOrder)
+    expect(validateWitness(correct, 'register', model, history, realTimeOrder)).toBeNull()
+    expect(correct.operations).toEqual(history)
     expect(
-      faultOf(
-        { ...right, operations: [...history, write(4, 5, 8)] },
+      validateWitness(
+        { ...correct, operations: [...history, write(4, 5, 8)] },
         'register',
         model,
         [...history, write(4, 5, 8)],
         realTimeOrder,
       ),
     ).toBe('4 could be relaxed')
-    expect(faultOf({ ...right, operations: history.slice(0, 2) }, 'register', model, history, realTimeOrder)).toBe(
-      'an order explains it',
-    )
-    expect(faultOf({ ...right, anomaly: 'thin-air' }, 'register', model, history, realTimeOrder)).toBe(
+    expect(
+      validateWitness({ ...correct, operations: history.slice(0, 2) }, 'register', model, history, realTimeOrder),
+    ).toBe('an order explains it')
+    expect(validateWitness({ ...correct, anomaly: 'thin-air' }, 'register', model, history, realTimeOrder)).toBe(
       'thin-air does not hold',
     )
   })
@@ -332,14 +345,14 @@ describe('a witness is a minimal part of the history and a violation on its own'
 test('uses a shorter suffix if the search gives up on a long one', () => {
   for (let seed = 1; seed <= 4; seed++) {
     const { init, operations } = largeHistory(
-      { type: 'counter', clients: 10, operations: 1000, keys: 0, values: 0, lostIn1000: 5 },
+      { type: 'counter', clients: 10, operations: 1000, keys: 0, values: 0, lostPerMille: 5 },
       seed,
     )
     const read = operations.findLast(({ f, status }) => status === 'ok' && f === 'read')
     const verdict = checkHistory(
       {
         model: { type: 'counter', init },
-        operations: operations.map(one => (one === read ? { ...one, result: -1000 } : one)),
+        operations: operations.map(op => (op === read ? { ...op, result: -1000 } : op)),
       },
       'linearizable',
       { steps: 1_000_000 },
@@ -370,11 +383,11 @@ test('explains a violation of hundreds of operations with a bounded number of co
   }).slice(1_201 - 901)
   let compared = 0
   const before: Precedes = (a, b) => (compared++, realTimeOrder(a, b))
-  const { anomaly: shape, operations: shown } = buildExplainedWitness(
+  const { anomaly, operations: witnessOps } = buildExplainedWitness(
     { type: 'counter', model, partition: null },
     { operations, from: [300 / 2], before },
   )
-  expect(shape).toBe('count-too-low')
-  expect(shown.length).toBeLessThan(500)
+  expect(anomaly).toBe('count-too-low')
+  expect(witnessOps.length).toBeLessThan(500)
   expect(compared).toBeLessThan(20_000_000)
 })

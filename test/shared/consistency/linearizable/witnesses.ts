@@ -11,83 +11,83 @@ import { findWitness } from '#shared/consistency/linearizable/explain/witness.ts
 import type { Model } from '#shared/consistency/model.ts'
 import type { Witness } from '#shared/consistency/verdict.ts'
 import type { Json } from '#shared/sim/model/json.ts'
-import { seedsTo } from '../../../draws.ts'
+import { seedsUpTo } from '../../../draws.ts'
 import { largeHistory } from '../large.ts'
 import { hasOrder } from '../orders/orders.ts'
-import { HARD, part, relaxed } from './parts.ts'
-import { randomOf } from '../random.ts'
+import { REGRESSION_SEEDS, randomPartition, relaxRandomly } from './parts.ts'
+import { createRandom } from '../random.ts'
 
 /** The module under test, either the original or a mutant. */
-export interface Useless {
-  rulesFor: typeof relaxationRulesFor
+export interface RulesModule {
+  relaxationRulesFor: typeof relaxationRulesFor
 }
-export interface Cutting {
-  cutOff: typeof findViolatingSuffix
+export interface SuffixModule {
+  findViolatingSuffix: typeof findViolatingSuffix
 }
-export interface Shapes {
-  shapes: typeof anomalyDetectors
+export interface AnomaliesModule {
+  anomalyDetectors: typeof anomalyDetectors
 }
 
 /**
  * Compares the relaxation rules with brute force. Returns the first seed for which relaxing makes a valid history
  * invalid or dropping useless operations changes the verdict, and the number of operations dropped.
  */
-export function compareUseless(
-  rules: Useless['rulesFor'],
+export function compareRelaxation(
+  rules: RulesModule['relaxationRulesFor'],
   type: string,
   before: Precedes,
   count: number,
-): { seed: number | null; spared: number; violated: number } {
-  let spared = 0
+): { seed: number | null; dropped: number; violated: number } {
+  let dropped = 0
   let violated = 0
-  for (const seed of seedsTo(count, HARD)) {
-    const { model, operations } = part(type, seed)
-    const random = randomOf(seed)
-    const { isReadOnly: idle, dropUseless: helpful } = rules(type, model, before)
-    const some = relaxed(operations, random, idle, 1 + random(6))
-    const less = helpful(some)
-    const fine = hasOrder(model, some, [model.init], before)
+  for (const seed of seedsUpTo(count, REGRESSION_SEEDS)) {
+    const { model, operations } = randomPartition(type, seed)
+    const random = createRandom(seed)
+    const { isReadOnly, dropUseless } = rules(type, model, before)
+    const subset = relaxRandomly(operations, random, isReadOnly, 1 + random(6))
+    const reduced = dropUseless(subset)
+    const fine = hasOrder(model, subset, [model.init], before)
     if (
-      hasOrder(model, less, [model.init], before) !== fine ||
+      hasOrder(model, reduced, [model.init], before) !== fine ||
       (!fine && hasOrder(model, operations, [model.init], before))
     )
-      return { seed, spared, violated }
-    spared += some.length - less.length
+      return { seed, dropped, violated }
+    dropped += subset.length - reduced.length
     if (!fine) violated++
   }
-  return { seed: null, spared, violated }
+  return { seed: null, dropped, violated }
 }
 
 /**
  * Compares the suffix search with brute force. Returns the first seed for which a linearizable history yields a
  * violating suffix, and the number of suffixes found.
  */
-export function compareCuts(
-  cut: Cutting['cutOff'],
+export function compareSuffixes(
+  findSuffix: SuffixModule['findViolatingSuffix'],
   type: string,
   count: number,
-): { seed: number | null; cuts: number; fine: number } {
-  let cuts = 0
+): { seed: number | null; suffixes: number; fine: number } {
+  let suffixes = 0
   let fine = 0
-  for (const seed of seedsTo(count, HARD)) {
-    const { model, operations } = part(type, seed)
-    const end = cut(
+  for (const seed of seedsUpTo(count, REGRESSION_SEEDS)) {
+    const { model, operations } = randomPartition(type, seed)
+    const suffix = findSuffix(
       type,
       operations,
       [model.init],
-      (some, from) => !hasOrder(model, some, from, realTimeOrder),
+      (subset, from) => !hasOrder(model, subset, from, realTimeOrder),
       relaxationRulesFor(type, model, realTimeOrder),
     )
     if (hasOrder(model, operations, [model.init], realTimeOrder)) {
       fine++
-      if (end !== null) return { seed, cuts, fine }
-    } else if (end !== null) cuts++
+      if (suffix !== null) return { seed, suffixes, fine }
+    } else if (suffix !== null) suffixes++
   }
-  return { seed: null, cuts, fine }
+  return { seed: null, suffixes, fine }
 }
 
 /** Additional initial states for random histories. */
-const further: { readonly [type: string]: readonly Json[] } = {
+const extraStartStates: { readonly [type: string]: readonly Json[] } = {
   register: [0, 1, 2],
   'cas-register': [0, 1, 2],
   kv: ['', 'a', 'ab'],
@@ -100,35 +100,38 @@ const further: { readonly [type: string]: readonly Json[] } = {
 }
 
 /** Reports the first anomaly that is detected although brute force finds an order, and counts the matches of each. */
-export function compareShapes(
-  all: Shapes['shapes'],
+export function compareDetectors(
+  all: AnomaliesModule['anomalyDetectors'],
   type: string,
   before: Precedes,
   count: number,
-): { fault: string | null; found: Map<string, number> } {
-  const found = new Map<string, number>(Object.keys(all[type]!).map(name => [name, 0]))
-  for (const seed of seedsTo(count, HARD)) {
-    const { model, operations } = part(type, seed)
-    const random = randomOf(seed)
-    const from = [model.init, ...further[type]!.filter(state => !model.equal(state, model.init) && random(4) === 0)]
-    const scene = { operations: relaxed(operations, random, () => false, random(4)), from, before }
+): { fault: string | null; matchCounts: Map<string, number> } {
+  const matchCounts = new Map<string, number>(Object.keys(all[type]!).map(name => [name, 0]))
+  for (const seed of seedsUpTo(count, REGRESSION_SEEDS)) {
+    const { model, operations } = randomPartition(type, seed)
+    const random = createRandom(seed)
+    const from = [
+      model.init,
+      ...extraStartStates[type]!.filter(state => !model.equal(state, model.init) && random(4) === 0),
+    ]
+    const history = { operations: relaxRandomly(operations, random, () => false, random(4)), from, before }
     let fine: boolean | null = null
     for (const [name, { find }] of Object.entries(all[type]!)) {
-      if (find(scene) === null) continue
-      fine ??= hasOrder(model, scene.operations, from, before)
-      if (fine) return { fault: `${name} of seed ${seed}`, found }
-      found.set(name, found.get(name)! + 1)
+      if (find(history) === null) continue
+      fine ??= hasOrder(model, history.operations, from, before)
+      if (fine) return { fault: `${name} of seed ${seed}`, matchCounts }
+      matchCounts.set(name, matchCounts.get(name)! + 1)
     }
   }
-  return { fault: null, found }
+  return { fault: null, matchCounts }
 }
 
 /**
  * Generates a history of up to 45 operations on one object, in which two results are swapped or one replaces another.
  * For a mutex, one operation is marked as failed instead. The history may still be linearizable.
  */
-export function brokenHistory(type: string, seed: number): { init: Json; operations: readonly Operation[] } {
-  const random = randomOf(seed)
+export function corruptedHistory(type: string, seed: number): { init: Json; operations: readonly Operation[] } {
+  const random = createRandom(seed)
   const { init, operations } = largeHistory(
     {
       type,
@@ -136,15 +139,15 @@ export function brokenHistory(type: string, seed: number): { init: Json; operati
       operations: 6 + random(40),
       keys: 0,
       values: 2 + random(5),
-      lostIn1000: [0, 30, 150][random(3)]!,
+      lostPerMille: [0, 30, 150][random(3)]!,
     },
     seed,
   )
-  const answers = operations.filter(
+  const completed = operations.filter(
     ({ status, result }) => status === 'ok' && (type.endsWith('mutex') || result !== undefined),
   )
-  const one = answers[random(answers.length)]
-  const others = answers.filter(({ f }) => f === one?.f)
+  const op = completed[random(completed.length)]
+  const others = completed.filter(({ f }) => f === op?.f)
   const other = others[random(others.length)]
   const both = random(2) === 0
   // Replace each generated string with one unique character.
@@ -162,12 +165,12 @@ export function brokenHistory(type: string, seed: number): { init: Json; operati
     init,
     operations: operations
       .map((operation): Operation => {
-        if (one === undefined || other === undefined) return operation
-        if (type.endsWith('mutex')) return operation === one ? { ...operation, status: 'fail' } : operation
-        return operation === one
+        if (op === undefined || other === undefined) return operation
+        if (type.endsWith('mutex')) return operation === op ? { ...operation, status: 'fail' } : operation
+        return operation === op
           ? { ...operation, result: other.result }
           : operation === other && both
-            ? { ...operation, result: one.result }
+            ? { ...operation, result: op.result }
             : operation
       })
       .map(shortened),
@@ -175,7 +178,12 @@ export function brokenHistory(type: string, seed: number): { init: Json; operati
 }
 
 /** Finds a witness using brute force as the violation test. */
-export const makeOf = (type: string, model: Model, operations: readonly Operation[], before: Precedes): Witness =>
+export const bruteForceWitness = (
+  type: string,
+  model: Model,
+  operations: readonly Operation[],
+  before: Precedes,
+): Witness =>
   findWitness({
     type,
     model,
@@ -183,39 +191,40 @@ export const makeOf = (type: string, model: Model, operations: readonly Operatio
     operations,
     from: [model.init],
     before,
-    violates: (some, from) => !hasOrder(model, some, from, before),
+    violates: (subset, from) => !hasOrder(model, subset, from, before),
   })
 
 /** Returns what is wrong with the witness of a violating history, or null. */
-export function faultOf(
+export function validateWitness(
   witness: Witness,
   type: string,
   model: Model,
   operations: readonly Operation[],
   before: Precedes,
 ): string | null {
-  const { operations: shown, from, anomaly: shape, sentence } = witness
-  if (hasOrder(model, shown, from, before)) return 'an order explains it'
+  const { operations: witnessOps, from, anomaly, sentence } = witness
+  if (hasOrder(model, witnessOps, from, before)) return 'an order explains it'
   if (!from.some(state => model.equal(state, model.init))) return 'it does not begin as the history does'
-  const byId = new Map(operations.map(one => [one.id, one]))
-  for (const one of shown) {
-    const original = byId.get(one.id)
+  const byId = new Map(operations.map(op => [op.id, op]))
+  for (const op of witnessOps) {
+    const original = byId.get(op.id)
     if (
       original === undefined ||
-      ![JSON.stringify(original), JSON.stringify(toIndeterminate(original))].includes(JSON.stringify(one))
+      ![JSON.stringify(original), JSON.stringify(toIndeterminate(original))].includes(JSON.stringify(op))
     )
-      return `${one.id} is not of the history`
-    if (original.status === 'fail') return `${one.id} failed`
-    const { isReadOnly: idle } = relaxationRulesFor(type, model, before)
-    const less = shown.flatMap(other => (other !== one ? [other] : idle(one) ? [] : [toIndeterminate(one)]))
+      return `${op.id} is not of the history`
+    if (original.status === 'fail') return `${op.id} failed`
+    const { isReadOnly } = relaxationRulesFor(type, model, before)
+    const reduced = witnessOps.flatMap(other => (other !== op ? [other] : isReadOnly(op) ? [] : [toIndeterminate(op)]))
     if (
-      one.status === 'ok' &&
-      !hasOrder(model, less, from, before) &&
-      (shape === 'no-order' ||
-        findAnomaly(shape, type, { operations: less, from, before })?.sentence(defaultNaming) === sentence)
+      op.status === 'ok' &&
+      !hasOrder(model, reduced, from, before) &&
+      (anomaly === 'no-order' ||
+        findAnomaly(anomaly, type, { operations: reduced, from, before })?.sentence(defaultNaming) === sentence)
     )
-      return `${one.id} could be relaxed`
+      return `${op.id} could be relaxed`
   }
-  if (shown.some((one, at) => at > 0 && shown[at - 1]!.call > one.call)) return 'it is not in the order of calls'
-  return showsAnomaly(shape, type, { operations: shown, from, before }) ? null : `${shape} does not hold`
+  if (witnessOps.some((op, index) => index > 0 && witnessOps[index - 1]!.call > op.call))
+    return 'it is not in the order of calls'
+  return showsAnomaly(anomaly, type, { operations: witnessOps, from, before }) ? null : `${anomaly} does not hold`
 }

@@ -5,17 +5,17 @@ import { decideByZones } from '#shared/consistency/linearizable/zones.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { hasOrder } from '../orders/orders.ts'
-import type { Change } from './planted.ts'
-import { withPlanted } from './planted.ts'
+import type { Mutation } from './planted.ts'
+import { withMutations } from './planted.ts'
 import type { Random } from '../random.ts'
-import { randomOf } from '../random.ts'
-import { draws } from '../../../draws.ts'
+import { createRandom } from '../random.ts'
+import { sampleSize } from '../../../draws.ts'
 
 interface Zones {
   decideByZones: typeof decideByZones
 }
 const register = models['register']!
-const COUNT = draws({ test: 10_000, soak: 100_000 })
+const COUNT = sampleSize({ test: 10_000, soak: 100_000 })
 
 /**
  * Generates up to six operations with random intervals and distinct written values. Most reads return a written value
@@ -24,12 +24,12 @@ const COUNT = draws({ test: 10_000, soak: 100_000 })
 function uniqueHistory(random: Random): { init: Json; operations: Operation[] } {
   const count = 2 + random(5)
   const init = random(2) === 0 ? null : 0
-  const lostIn10 = random(4)
-  const places = Array.from({ length: 2 * count }, (_, at) => at)
-  const take = (): number => places.splice(random(places.length), 1)[0]!
+  const lostTenths = random(4)
+  const positions = Array.from({ length: 2 * count }, (_, index) => index)
+  const take = (): number => positions.splice(random(positions.length), 1)[0]!
   const operations = Array.from({ length: count }, (_, id): Operation => {
     const [a, b] = [take(), take()]
-    const lost = random(10) < lostIn10
+    const lost = random(10) < lostTenths
     const write = random(5) < 2
     return {
       id,
@@ -46,9 +46,9 @@ function uniqueHistory(random: Random): { init: Json; operations: Operation[] } 
   const written = operations
     .filter(({ f, status }) => f === 'write' && (status !== 'fail' || random(8) === 0))
     .map(({ arg }) => arg)
-  for (const one of operations) {
-    if (one.f === 'read' && one.status === 'ok' && random(12) !== 0)
-      one.result =
+  for (const item of operations) {
+    if (item.f === 'read' && item.status === 'ok' && random(12) !== 0)
+      item.result =
         random(6) === 0 || written.length === 0 ? (random(12) === 0 ? 77 : init) : written[random(written.length)]!
   }
   return { init, operations }
@@ -62,20 +62,20 @@ function compareZones(
   decide: Zones['decideByZones'],
   count: number,
 ): { seed: number | null; fine: number; violated: number; sizes: number[] } {
-  const seen = { fine: 0, violated: 0 }
+  const counts = { fine: 0, violated: 0 }
   const sizes = Array.from({ length: 7 }, () => 0)
   for (let seed = 1; seed <= count; seed++) {
-    const { init, operations } = uniqueHistory(randomOf(seed))
+    const { init, operations } = uniqueHistory(createRandom(seed))
     const model = register.create(init)
     const zones = decide(operations, init)
     const fine = hasOrder(model, operations, [init], realTimeOrder)
-    if (zones?.verdict !== (fine ? 'fine' : 'violated')) return { seed, ...seen, sizes }
-    seen[zones.verdict]++
+    if (zones?.verdict !== (fine ? 'fine' : 'violated')) return { seed, ...counts, sizes }
+    counts[zones.verdict]++
     if (zones.verdict === 'fine') continue
-    if (hasOrder(model, zones.operations, [init], realTimeOrder)) return { seed, ...seen, sizes }
+    if (hasOrder(model, zones.operations, [init], realTimeOrder)) return { seed, ...counts, sizes }
     sizes[zones.operations.length]!++
   }
-  return { seed: null, ...seen, sizes }
+  return { seed: null, ...counts, sizes }
 }
 
 let id = 0
@@ -102,11 +102,11 @@ describe('the zone algorithm for registers with distinct values', () => {
     const compared = compareZones(decideByZones, COUNT)
     expect(compared).toMatchObject({ seed: null })
     expect(Math.min(compared.fine, compared.violated)).toBeGreaterThan(COUNT / 5)
-    expect(compared.sizes.map(many => many > 0)).toEqual([false, true, true, true, true, true, true])
+    expect(compared.sizes.map(count => count > 0)).toEqual([false, true, true, true, true, true, true])
   })
 
   const zones = 'linearizable/zones.ts'
-  const faults: [string, Change[]][] = [
+  const mutations: [string, Mutation[]][] = [
     [
       'a read may end before its write begins',
       [{ file: zones, from: 'if (write >= 0 && endOf', to: 'if (write < -1 && endOf' }],
@@ -157,18 +157,20 @@ describe('the zone algorithm for registers with distinct values', () => {
     ],
     ['a witness relaxes a write whose end it needs', [{ file: zones, from: ` && !ended.includes(at) ?`, to: ' ?' }]],
   ]
-  test.each(faults)('the comparison detects a mutation: %s', async (_, changes) => {
+  test.each(mutations)('the comparison detects a mutation: %s', async (_, changes) => {
     // A mutant that throws also counts as disagreeing.
     const decided =
-      (copy: Zones): Zones['decideByZones'] =>
+      (mutant: Zones): Zones['decideByZones'] =>
       (operations, init) => {
         try {
-          return copy.decideByZones(operations, init)
+          return mutant.decideByZones(operations, init)
         } catch {
           return null
         }
       }
-    expect(await withPlanted(zones, changes, (copy: Zones) => compareZones(decided(copy), COUNT).seed)).not.toBeNull()
+    expect(
+      await withMutations(zones, changes, (mutant: Zones) => compareZones(decided(mutant), COUNT).seed),
+    ).not.toBeNull()
   })
 
   test('returns null if its precondition does not hold', () => {
@@ -181,10 +183,10 @@ describe('the zone algorithm for registers with distinct values', () => {
   })
 
   test('supports arrays and objects as values, and distinguishes 1 from "1"', () => {
-    const one = op('write', [3, { a: 1, b: 2 }], 0, 1)
-    expect(decideByZones([one, op('read', [3, { b: 2, a: 1 }], 2, 3)], null)).toEqual({ verdict: 'fine' })
+    const item = op('write', [3, { a: 1, b: 2 }], 0, 1)
+    expect(decideByZones([item, op('read', [3, { b: 2, a: 1 }], 2, 3)], null)).toEqual({ verdict: 'fine' })
     const read = op('read', [3, { b: 1, a: 1 }], 2, 3)
-    expect(decideByZones([one, read], null)).toEqual({ verdict: 'violated', operations: [read] })
+    expect(decideByZones([item, read], null)).toEqual({ verdict: 'violated', operations: [read] })
     const text = op('read', '1', 2, 3)
     expect(decideByZones([op('write', 1, 0, 1), text], null)).toEqual({ verdict: 'violated', operations: [text] })
   })
@@ -196,7 +198,7 @@ describe('the zone algorithm for registers with distinct values', () => {
     ]).flat()
     expect(decideByZones(operations, 0)).toEqual({ verdict: 'fine' })
     const stale = { ...operations[40_001]!, result: 20_000 }
-    const found = decideByZones(operations.with(40_001, stale), 0)
-    expect(found).toEqual({ verdict: 'violated', operations: [operations[39_998], operations[40_000], stale] })
+    const result = decideByZones(operations.with(40_001, stale), 0)
+    expect(result).toEqual({ verdict: 'violated', operations: [operations[39_998], operations[40_000], stale] })
   })
 })

@@ -3,14 +3,17 @@ import type { Model } from '#shared/consistency/model.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type * as online from '#shared/consistency/online/index.ts'
 import { bruteLinearizable } from '../linearizable/brute.ts'
-import type { Compared } from '../linearizable/differential.ts'
+import type { ComparisonResult } from '../linearizable/differential.ts'
 import { eventsOf } from './events.ts'
-import type { Event } from './events.ts'
-import { randomHistory, sizesSmall } from '../random.ts'
+import type { HistoryEvent } from './events.ts'
+import { randomHistory, SMALL_SIZES } from '../random.ts'
 import type { Sizes } from '../random.ts'
 
 /** The online checker, either the original or a mutant. */
-export type Online = Pick<typeof online, 'createOnlineChecker' | 'recordCall' | 'recordResponse' | 'onlineVerdict'>
+export type OnlineChecker = Pick<
+  typeof online,
+  'createOnlineChecker' | 'recordCall' | 'recordResponse' | 'onlineVerdict'
+>
 
 /**
  * Compares the online checker with brute force on random histories: the final verdict of each, and the outcome of every
@@ -19,12 +22,12 @@ export type Online = Pick<typeof online, 'createOnlineChecker' | 'recordCall' | 
  */
 export function compareOnline(
   type: string,
-  check: Online,
+  check: OnlineChecker,
   seeds: readonly number[],
   every: number,
-  sizes: Sizes = sizesSmall,
-): Compared {
-  const compared: Compared = { seed: null, fine: 0, violated: 0 }
+  sizes: Sizes = SMALL_SIZES,
+): ComparisonResult {
+  const result: ComparisonResult = { seed: null, fine: 0, violated: 0 }
   for (const seed of seeds) {
     const {
       model: { init },
@@ -32,28 +35,27 @@ export function compareOnline(
     } = randomHistory(type, seed, sizes)
     const model = models[type]!.create(init)
     const expected = bruteLinearizable(model, operations) ? 'fine' : 'violated'
-    compared[expected]++
+    result[expected]++
     try {
-      if (verdict(check, model, eventsOf(operations, seed), seed % every === 0) !== expected)
-        return { ...compared, seed }
+      if (verdict(check, model, eventsOf(operations, seed), seed % every === 0) !== expected) return { ...result, seed }
     } catch {
-      return { ...compared, seed }
+      return { ...result, seed }
     }
   }
-  return compared
+  return result
 }
 
 /** Returns the final verdict, or null if the outcome of an event differs from that of brute force. */
 function verdict(
-  check: Online,
+  check: OnlineChecker,
   model: Model,
-  events: readonly Event[],
+  events: readonly HistoryEvent[],
   everyEvent: boolean,
 ): 'fine' | 'violated' | 'unknown' | null {
   const state = check.createOnlineChecker()
   /** The operations as known so far. */
   const known = new Map<number, Operation>()
-  const unseen: Operation[] = []
+  const synthetic: Operation[] = []
   for (const event of events) {
     const { operation } = event
     if (event.kind === 'call') {
@@ -66,11 +68,11 @@ function verdict(
     if (!everyEvent) continue
     const before = known.get(operation.id) as Operation
     known.set(operation.id, { ...before, status, result, ret: status === 'info' ? null : ret })
-    const broken = !bruteLinearizable(model, [...known.values(), ...unseen])
-    if (outcome.verdict !== (broken ? 'violated' : 'fine')) return null
+    const isViolated = !bruteLinearizable(model, [...known.values(), ...synthetic])
+    if (outcome.verdict !== (isViolated ? 'violated' : 'fine')) return null
     if (outcome.verdict !== 'violated') continue
     known.set(operation.id, before)
-    if (outcome.synthetic !== null) unseen.push(outcome.synthetic)
+    if (outcome.synthetic !== null) synthetic.push(outcome.synthetic)
   }
   return check.onlineVerdict(state)
 }

@@ -4,30 +4,30 @@ import { recordResponse, recordCall, createOnlineChecker } from '#shared/consist
 import type { EventOutcome } from '#shared/consistency/online/index.ts'
 import type { OnlineState } from '#shared/consistency/online/state.ts'
 import type { Json } from '#shared/sim/model/json.ts'
-import { randomOf } from '../random.ts'
+import { createRandom } from '../random.ts'
 
 /** An event of a history: the call of an operation, its response, or the news that no response will arrive. */
-export type Event =
+export type HistoryEvent =
   | { kind: 'call'; operation: Operation }
   | { kind: 'end'; operation: Operation; status: Status; result: Json | undefined; ret: number }
 
 /**
  * Returns the events of a history in order. An indeterminate operation ends at a random point after its call, or never.
  */
-export function eventsOf(operations: readonly Operation[], seed = 0): Event[] {
-  const random = randomOf(seed)
+export function eventsOf(operations: readonly Operation[], seed = 0): HistoryEvent[] {
+  const random = createRandom(seed)
   const last = operations.reduce((max, { call, ret }) => Math.max(max, call, ret ?? 0), 0)
-  const placed = operations.flatMap((operation): { at: number; event: Event }[] => {
+  const positioned = operations.flatMap((operation): { position: number; event: HistoryEvent }[] => {
     const { call, ret, status, result } = operation
-    const at = ret ?? call + 0.5 + random(2 * (last - call + 1))
-    const end = { at, event: { kind: 'end' as const, operation, status, result, ret: at } }
-    return [{ at: call, event: { kind: 'call', operation } }, ...(at > last + 1 ? [] : [end])]
+    const position = ret ?? call + 0.5 + random(2 * (last - call + 1))
+    const end = { position, event: { kind: 'end' as const, operation, status, result, ret: position } }
+    return [{ position: call, event: { kind: 'call', operation } }, ...(position > last + 1 ? [] : [end])]
   })
-  return placed.sort((a, b) => a.at - b.at).map(({ event }) => event)
+  return positioned.sort((a, b) => a.position - b.position).map(({ event }) => event)
 }
 
 /** Rebuilds the operations from events. Pending operations become indeterminate. */
-export function operationsOf(events: readonly Event[]): Operation[] {
+export function operationsOf(events: readonly HistoryEvent[]): Operation[] {
   const operations = new Map<number, Operation>()
   for (const event of events) {
     const { operation } = event
@@ -44,22 +44,22 @@ export function operationsOf(events: readonly Event[]): Operation[] {
   return [...operations.values()]
 }
 
-export function play(state: OnlineState, model: Model, event: Event): EventOutcome {
+export function feedEvent(state: OnlineState, model: Model, event: HistoryEvent): EventOutcome {
   return event.kind === 'call'
     ? recordCall(state, model, event.operation)
     : recordResponse(state, model, event.operation.id, event.status, event.result, event.ret)
 }
 
 /** Feeds all events to the checker, and calls `onOutcome` after each. */
-export function playAll(
+export function feedEvents(
   model: Model,
-  events: readonly Event[],
+  events: readonly HistoryEvent[],
   state: OnlineState = createOnlineChecker(),
-  after?: (outcome: EventOutcome, n: number) => void,
+  onOutcome?: (outcome: EventOutcome, n: number) => void,
 ): OnlineState {
   events.forEach((event, n) => {
-    const outcome = play(state, model, event)
-    after?.(outcome, n)
+    const outcome = feedEvent(state, model, event)
+    onOutcome?.(outcome, n)
   })
   return state
 }
@@ -68,7 +68,7 @@ export function playAll(
  * A register workload in which each client runs one operation at a time. `values` is the number of distinct values, or
  * null if every write has its own.
  */
-export interface Traffic {
+export interface TrafficSpec {
   clients: number
   keys: number
   operations: number
@@ -81,36 +81,36 @@ export interface Traffic {
  * Generates register events like those of a round's clients: a response takes 2 to 6 s, a client pauses for 0 to 2 s,
  * and a lost response times out after 30 s. Each operation takes effect between its call and its end.
  */
-export function traffic(
+export function generateTraffic(
   seed: number,
-  { clients, keys, operations: count, values, lostPerMille, wrongPerMille }: Traffic,
-): Event[] {
-  const random = randomOf(seed)
+  { clients, keys, operations: count, values, lostPerMille, wrongPerMille }: TrafficSpec,
+): HistoryEvent[] {
+  const random = createRandom(seed)
   const states: Json[] = Array.from({ length: keys }, () => null)
   interface Client {
     atMs: number
     step: 'call' | 'act' | 'end'
-    open: Operation | null
-    answerMs: number
+    pending: Operation | null
+    responseMs: number
     result: Json | undefined
     lost: boolean
   }
   const all = Array.from({ length: clients }, (): Client => ({
     atMs: random(8_000),
     step: 'call',
-    open: null,
-    answerMs: 0,
+    pending: null,
+    responseMs: 0,
     result: undefined,
     lost: false,
   }))
-  const events: Event[] = []
+  const events: HistoryEvent[] = []
   let calls = 0
   for (let position = 0; calls < count;) {
-    const client = all.reduce((first, one) => (one.atMs < first.atMs ? one : first))
+    const client = all.reduce((first, other) => (other.atMs < first.atMs ? other : first))
     if (client.step === 'call') {
       const write = random(2) === 0
       const key = random(keys)
-      client.open = {
+      client.pending = {
         id: calls++,
         client: all.indexOf(client),
         f: write ? 'write' : 'read',
@@ -122,28 +122,28 @@ export function traffic(
         result: undefined,
         atMs: [client.atMs, null],
       }
-      events.push({ kind: 'call', operation: client.open })
+      events.push({ kind: 'call', operation: client.pending })
       client.lost = random(1_000) < lostPerMille
-      client.answerMs = client.atMs + (client.lost ? 30_000 : 2_000 + random(4_000))
-      client.atMs += random(client.answerMs - client.atMs)
+      client.responseMs = client.atMs + (client.lost ? 30_000 : 2_000 + random(4_000))
+      client.atMs += random(client.responseMs - client.atMs)
       client.step = 'act'
       continue
     }
-    const open = client.open as Operation
-    const key = Number((open.key as string).slice(1))
+    const pending = client.pending as Operation
+    const key = Number((pending.key as string).slice(1))
     if (client.step === 'act') {
-      if (open.f === 'write') states[key] = open.arg
+      if (pending.f === 'write') states[key] = pending.arg
       else client.result = states[key] as Json
-      client.atMs = client.answerMs
+      client.atMs = client.responseMs
       client.step = 'end'
       continue
     }
     const read = random(1_000) < wrongPerMille ? random(values ?? calls) : client.result
     events.push({
       kind: 'end',
-      operation: open,
+      operation: pending,
       status: client.lost ? 'info' : 'ok',
-      result: client.lost || open.f === 'write' ? undefined : read,
+      result: client.lost || pending.f === 'write' ? undefined : read,
       ret: position++,
     })
     client.atMs += random(2_000)

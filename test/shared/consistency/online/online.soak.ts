@@ -3,10 +3,10 @@ import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import * as online from '#shared/consistency/online/index.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
-import { seedsTo } from '../../../draws.ts'
+import { seedsUpTo } from '../../../draws.ts'
 import { compareOnline } from './compare.ts'
-import { eventsOf, playAll } from './events.ts'
-import { randomHistory, sizesMiddle } from '../random.ts'
+import { eventsOf, feedEvents } from './events.ts'
+import { randomHistory, MEDIUM_SIZES } from '../random.ts'
 
 /** Numbers of histories. The longer ones are too slow for `npm test`. */
 const LONGER = 50_000
@@ -14,12 +14,12 @@ const LONGEST = 100_000
 const types = Object.keys(models)
 
 test.each(types)('the online outcome of every event agrees with brute force on longer histories: %s', type =>
-  expect(compareOnline(type, online, seedsTo(LONGER), 1, sizesMiddle).seed).toBeNull(),
+  expect(compareOnline(type, online, seedsUpTo(LONGER), 1, MEDIUM_SIZES).seed).toBeNull(),
 )
 
 test.each(types)('the online and offline checkers agree on histories too long for brute force: %s', type => {
   const disagree: number[] = []
-  let known = 0
+  let decided = 0
   for (let seed = 1; seed <= LONGEST; seed++) {
     const {
       model: { init },
@@ -31,16 +31,16 @@ test.each(types)('the online and offline checkers agree on histories too long fo
       [...keys].map(key =>
         isLinearizable(
           model,
-          operations.filter(one => one.key === key),
+          operations.filter(op => op.key === key),
           new StepMeter({ steps: 100_000 }),
         ),
       ),
     )
-    const verdict = online.onlineVerdict(playAll(model, eventsOf(operations, seed)))
+    const verdict = online.onlineVerdict(feedEvents(model, eventsOf(operations, seed)))
     if (verdict === 'unknown' || outcomes.has('unknown')) continue
-    known++
+    decided++
     if (verdict !== (outcomes.has('violated') ? 'violated' : 'fine')) disagree.push(seed)
   }
   expect(disagree).toEqual([])
-  expect(known).toBeGreaterThan(0.9 * LONGEST)
+  expect(decided).toBeGreaterThan(0.9 * LONGEST)
 })

@@ -3,16 +3,16 @@ import { models } from '#shared/consistency/models/index.ts'
 import * as online from '#shared/consistency/online/index.ts'
 import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
 import { compareOnline } from './compare.ts'
-import { withPlanted } from '../linearizable/planted.ts'
-import { draws, seedsTo } from '../../../draws.ts'
+import { withMutations } from '../linearizable/planted.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
 
-const COUNT = draws({ test: 2_500, soak: 300_000 })
+const COUNT = sampleSize({ test: 2_500, soak: 300_000 })
 /** The extra seeds exposed rare bugs. */
-const SEEDS = seedsTo(COUNT, [4106, 4800, 2488, 20019])
+const SEEDS = seedsUpTo(COUNT, [4106, 4800, 2488, 20019])
 
 describe('the online checker agrees with brute force', () => {
   test.each(Object.keys(models))(`on ${COUNT} histories, and on every prefix of some: %s`, type => {
-    const compared = compareOnline(type, online, SEEDS, draws({ test: 20, soak: 1 }))
+    const compared = compareOnline(type, online, SEEDS, sampleSize({ test: 20, soak: 1 }))
     expect(compared.seed).toBeNull()
     expect(Math.min(compared.fine, compared.violated)).toBeGreaterThan(COUNT / 20)
   })
@@ -78,12 +78,12 @@ describe('the comparison detects mutations of the online checker', () => {
         from: 'for (const { operation, still, overwrites } of object.waiting) {',
         to: 'for (const { operation, still, overwrites, open } of object.waiting) {',
       })
-    await withPlanted<typeof online, void>('online/index.ts', changes, copy => {
+    await withMutations<typeof online, void>('online/index.ts', changes, mutant => {
       // Retain almost nothing, so that the offline search cannot mask a bug in the online one.
       expect(
         compareOnline(
           type,
-          { ...copy, createOnlineChecker: () => copy.createOnlineChecker({ ...ONLINE_LIMITS, retained: 1 }) },
+          { ...mutant, createOnlineChecker: () => mutant.createOnlineChecker({ ...ONLINE_LIMITS, retained: 1 }) },
           SEEDS,
           1,
         ).seed,

@@ -9,21 +9,28 @@ import { StepMeter } from '#shared/consistency/verdict.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { bruteLinearizable } from '../linearizable/brute.ts'
-import { eventsOf, operationsOf, play, playAll, traffic } from './events.ts'
-import type { Event, Traffic } from './events.ts'
-import { classRound, roundOf } from './rounds.ts'
-import type { Round } from './rounds.ts'
-import { randomHistory, randomOf, sizesSmall } from '../random.ts'
-import { draws } from '../../../draws.ts'
+import { eventsOf, operationsOf, feedEvent, feedEvents, generateTraffic } from './events.ts'
+import type { HistoryEvent, TrafficSpec } from './events.ts'
+import { classRound, generateRound } from './rounds.ts'
+import type { RoundSpec } from './rounds.ts'
+import { randomHistory, createRandom, SMALL_SIZES } from '../random.ts'
+import { sampleSize } from '../../../draws.ts'
 
 const types = Object.keys(models)
 const register = models['register']!.create(null)
-const ROUNDS = draws({ test: 3, soak: 12 })
-const HISTORIES = draws({ test: 500, soak: 4_000 })
+const ROUNDS = sampleSize({ test: 3, soak: 12 })
+const HISTORIES = sampleSize({ test: 500, soak: 4_000 })
 
 describe('long histories', () => {
-  const baseline: Traffic = { clients: 30, keys: 10, operations: 600, values: null, lostPerMille: 0, wrongPerMille: 0 }
-  test.each<[string, Traffic]>([
+  const baseline: TrafficSpec = {
+    clients: 30,
+    keys: 10,
+    operations: 600,
+    values: null,
+    lostPerMille: 0,
+    wrongPerMille: 0,
+  }
+  test.each<[string, TrafficSpec]>([
     ['all values different', baseline],
     ['few values', { ...baseline, values: 4 }],
     ['some answers lost', { ...baseline, lostPerMille: 10 }],
@@ -33,20 +40,20 @@ describe('long histories', () => {
     ['three clients on one key', { ...baseline, clients: 3, keys: 1, values: 4, lostPerMille: 10, wrongPerMille: 5 }],
   ])('%s: the online verdict matches the offline one', (_what, sizes) => {
     for (let seed = 1; seed <= ROUNDS; seed++) {
-      const events = traffic(seed, sizes)
+      const events = generateTraffic(seed, sizes)
       const all = operationsOf(events)
       const keys = new Set(all.map(({ key }) => key))
       const outcomes = new Set(
         [...keys].map(key =>
           isLinearizable(
             register,
-            all.filter(one => one.key === key),
+            all.filter(item => item.key === key),
             new StepMeter({ steps: 1_000_000 }),
           ),
         ),
       )
-      const whole = outcomes.has('violated') ? 'violated' : outcomes.has('unknown') ? 'unknown' : 'fine'
-      expect(onlineVerdict(playAll(register, events)), `seed ${seed}`).toBe(whole)
+      const expected = outcomes.has('violated') ? 'violated' : outcomes.has('unknown') ? 'unknown' : 'fine'
+      expect(onlineVerdict(feedEvents(register, events)), `seed ${seed}`).toBe(expected)
     }
   })
 })
@@ -57,22 +64,22 @@ describe('rounds of a class in which a third of the requests expire', () => {
     type => {
       const model = models[type]!.create(models[type]!.defaultInit)
       const verdicts = Array.from({ length: ROUNDS }, (_, seed) =>
-        onlineVerdict(playAll(model, roundOf(type, seed + 1, classRound))),
+        onlineVerdict(feedEvents(model, generateRound(type, seed + 1, classRound))),
       )
-      expect(verdicts.filter(one => one !== 'fine')).toEqual([])
+      expect(verdicts.filter(item => item !== 'fine')).toEqual([])
     },
   )
 
   test.each(['register', 'kv'])('are accepted with 60 percent lost, and with a single key: %s', type => {
     const model = models[type]!.create(models[type]!.defaultInit)
     const lost = { ...classRound, lostPercent: 60 }
-    const hot: Round = { ...classRound, keys: 1, answerMs: [2_000, 12_000], deadlineMs: 20_000 }
+    const hot: RoundSpec = { ...classRound, keys: 1, responseMs: [2_000, 12_000], deadlineMs: 20_000 }
     const verdicts = [lost, hot].flatMap(round =>
-      Array.from({ length: draws({ test: 1, soak: 4 }) }, (_, seed) =>
-        onlineVerdict(playAll(model, roundOf(type, seed + 1, round))),
+      Array.from({ length: sampleSize({ test: 1, soak: 4 }) }, (_, seed) =>
+        onlineVerdict(feedEvents(model, generateRound(type, seed + 1, round))),
       ),
     )
-    expect(verdicts.filter(one => one !== 'fine')).toEqual([])
+    expect(verdicts.filter(item => item !== 'fine')).toEqual([])
   })
 })
 
@@ -85,14 +92,14 @@ describe('checker state', () => {
       } = randomHistory(type, seed)
       const model = models[type]!.create(init)
       const events = eventsOf(operations, seed)
-      const random = randomOf(seed)
+      const random = createRandom(seed)
       const original = createOnlineChecker()
       const outcomes: unknown[] = []
-      playAll(model, events, original, outcome => outcomes.push(outcome))
+      feedEvents(model, events, original, outcome => outcomes.push(outcome))
       let cloned = createOnlineChecker()
       const others = events.map(event => {
         if (random(2) === 0) cloned = cloneJson(cloned)
-        return play(cloned, model, event)
+        return feedEvent(cloned, model, event)
       })
       expect(cloneJson(others), `seed ${seed}`).toEqual(cloneJson(outcomes))
       expect(cloneJson(cloned), `seed ${seed}`).toEqual(cloneJson(original))
@@ -100,11 +107,18 @@ describe('checker state', () => {
   })
 
   test('does not grow with the length of a history', () => {
-    const sizes: Traffic = { clients: 12, keys: 3, operations: 6_000, values: null, lostPerMille: 0, wrongPerMille: 0 }
+    const sizes: TrafficSpec = {
+      clients: 12,
+      keys: 3,
+      operations: 6_000,
+      values: null,
+      lostPerMille: 0,
+      wrongPerMille: 0,
+    }
     const state = createOnlineChecker()
     const sizeMax = [0, 0]
-    traffic(1, sizes).forEach((event, n, { length }) => {
-      play(state, register, event)
+    generateTraffic(1, sizes).forEach((event, n, { length }) => {
+      feedEvent(state, register, event)
       if (n % 50 === 0)
         sizeMax[n < length / 4 ? 0 : 1] = Math.max(sizeMax[n < length / 4 ? 0 : 1]!, JSON.stringify(state).length)
     })
@@ -114,26 +128,26 @@ describe('checker state', () => {
 
 describe('evidence', () => {
   test.each(types)('is almost always a violation on its own, even with minimal retention: %s', type => {
-    let breaks = 0
+    let violations = 0
     let moved = 0
-    let blurred = 0
+    let inconclusive = 0
     for (let seed = 1; seed <= HISTORIES; seed++) {
       const {
         model: { init },
         operations,
-      } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
+      } = randomHistory(type, seed, { ...SMALL_SIZES, operationsMin: 6, operationsMax: 9 })
       const model = models[type]!.create(init)
-      playAll(model, eventsOf(operations, seed), createOnlineChecker({ ...ONLINE_LIMITS, retained: 2 }), outcome => {
+      feedEvents(model, eventsOf(operations, seed), createOnlineChecker({ ...ONLINE_LIMITS, retained: 2 }), outcome => {
         if (outcome.verdict !== 'violated') return
         const { evidence } = outcome
-        breaks++
+        violations++
         if (!model.equal(evidence.from[0]!, init)) moved++
-        if (bruteLinearizable(model, evidence.operations, evidence.from)) blurred++
+        if (bruteLinearizable(model, evidence.operations, evidence.from)) inconclusive++
       })
     }
-    expect(breaks).toBeGreaterThan(HISTORIES / 8)
+    expect(violations).toBeGreaterThan(HISTORIES / 8)
     expect(moved, 'the beginning never moved').toBeGreaterThan(HISTORIES / 200)
-    expect(blurred).toBeLessThanOrEqual(breaks / 20)
+    expect(inconclusive).toBeLessThanOrEqual(violations / 20)
   })
 
   test.each(types)('is linearizable without the offending response, even with minimal retention: %s', type => {
@@ -142,20 +156,22 @@ describe('evidence', () => {
       const {
         model: { init },
         operations,
-      } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
+      } = randomHistory(type, seed, { ...SMALL_SIZES, operationsMin: 6, operationsMax: 9 })
       const model = models[type]!.create(init)
-      const broken = new Set<string>()
-      playAll(model, eventsOf(operations, seed), createOnlineChecker({ ...ONLINE_LIMITS, retained: 2 }), outcome => {
+      const violatedPartitions = new Set<string>()
+      feedEvents(model, eventsOf(operations, seed), createOnlineChecker({ ...ONLINE_LIMITS, retained: 2 }), outcome => {
         if (outcome.verdict !== 'violated') return
         const {
-          evidence: { partition, operations: all, from, response: answer },
+          evidence: { partition, operations: all, from, response },
         } = outcome
         // Later violations may depend on responses that only a synthetic operation explains.
-        if (broken.has(partition)) return
-        broken.add(partition)
+        if (violatedPartitions.has(partition)) return
+        violatedPartitions.add(partition)
         const before = [
-          ...all.filter(one => one.id !== answer.id),
-          ...(model.isReadOnly(answer) ? [] : [{ ...answer, status: 'info' as const, ret: null, result: undefined }]),
+          ...all.filter(item => item.id !== response.id),
+          ...(model.isReadOnly(response)
+            ? []
+            : [{ ...response, status: 'info' as const, ret: null, result: undefined }]),
         ]
         if (!bruteLinearizable(model, before, from)) wrong.push(seed)
       })
@@ -166,11 +182,11 @@ describe('evidence', () => {
 
 describe('accepts a response that is correct only if an earlier write was hidden', () => {
   const cas = models['cas-register']!.create(null)
-  const of = (id: number, f: string, arg: Json, call: number): Event => ({
+  const of = (id: number, f: string, arg: Json, call: number): HistoryEvent => ({
     kind: 'call',
     operation: { id, client: id, f, key: null, arg, status: 'info', call, ret: null, result: undefined },
   })
-  const end = (of: Event, status: 'ok' | 'info', ret: number, result?: Json): Event => ({
+  const end = (of: HistoryEvent, status: 'ok' | 'info', ret: number, result?: Json): HistoryEvent => ({
     kind: 'end',
     operation: of.operation,
     status,
@@ -200,7 +216,7 @@ describe('accepts a response that is correct only if an earlier write was hidden
       end(read, 'ok', 9, 5),
     ]
     expect(bruteLinearizable(cas, operationsOf(events))).toBe(true)
-    expect(onlineVerdict(playAll(cas, events))).toBe('fine')
+    expect(onlineVerdict(feedEvents(cas, events))).toBe('fine')
   })
 })
 
@@ -213,25 +229,25 @@ test.each(types)('an unconditional setter succeeds in every state and sets the d
     } = randomHistory(type, seed)
     const model = models[type]!.create(init)
     const states = operations.reduce<Json[]>(
-      (all, one) => [
+      (all, item) => [
         ...all,
         ...all.slice(-4).flatMap(state => {
-          const after = model.step(state, { ...one, status: 'info', result: undefined })
+          const after = model.step(state, { ...item, status: 'info', result: undefined })
           return after === undefined ? [] : [after]
         }),
       ],
       [model.init],
     )
-    for (const one of operations) {
-      const set = model.sets?.({ ...one, status: 'info', ret: null, result: undefined })
+    for (const item of operations) {
+      const set = model.sets?.({ ...item, status: 'info', ret: null, result: undefined })
       if (
         set?.always === true &&
         !states.every(state => {
-          const after = model.step(state, one)
+          const after = model.step(state, item)
           return after !== undefined && model.equal(after, set.state)
         })
       )
-        wrong.push(`seed ${seed}: ${model.describe(one)}`)
+        wrong.push(`seed ${seed}: ${model.describe(item)}`)
     }
   }
   expect(wrong).toEqual([])
@@ -275,10 +291,10 @@ describe('limits', () => {
         const {
           model: { init },
           operations,
-        } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
+        } = randomHistory(type, seed, { ...SMALL_SIZES, operationsMin: 6, operationsMax: 9 })
         const model = models[type]!.create(init)
         const verdict = onlineVerdict(
-          playAll(model, eventsOf(operations, seed), createOnlineChecker({ ...ONLINE_LIMITS, ...limit })),
+          feedEvents(model, eventsOf(operations, seed), createOnlineChecker({ ...ONLINE_LIMITS, ...limit })),
         )
         count[verdict]++
         expect(['unknown', bruteLinearizable(model, operations) ? 'fine' : 'violated'], `${type} ${seed}`).toContain(

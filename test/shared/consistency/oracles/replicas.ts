@@ -1,14 +1,14 @@
 // Generates register histories from replicas that exchange writes in causal order.
 import type { History, Operation } from '#shared/consistency/history.ts'
-import { chance } from './small.ts'
+import { createRng } from './small.ts'
 
-export interface Room {
+export interface ReplicaWorkload {
   clients: number
   operations: number
   keys: number
   /** The exclusive upper bound of the written integers, or null if every value is distinct. */
   values: number | null
-  lostIn100: number
+  lostPercent: number
 }
 
 /**
@@ -18,72 +18,75 @@ export interface Room {
  */
 export function replicaHistory(
   seed: number,
-  { clients, operations, keys, values, lostIn100 }: Room,
-  settle: boolean,
+  { clients, operations, keys, values, lostPercent }: ReplicaWorkload,
+  lastWriterWins: boolean,
 ): History {
-  const below = chance(seed)
+  const random = createRng(seed)
   interface Write {
     key: number
     value: number
-    stamp: number
+    timestamp: number
     client: number
-    needs: number[]
+    dependencies: number[]
   }
   const logs: Write[][] = Array.from({ length: clients }, () => [])
-  const copies = Array.from({ length: clients }, () => ({
+  const replicas = Array.from({ length: clients }, () => ({
     applied: Array.from({ length: clients }, () => 0),
     store: new Map<number, Write>(),
-    stamp: 0,
+    timestamp: 0,
   }))
   const done: Operation[] = []
   let next = 1
-  const apply = (copy: (typeof copies)[number], write: Write): void => {
-    const old = copy.store.get(write.key)
+  const apply = (replica: (typeof replicas)[number], write: Write): void => {
+    const old = replica.store.get(write.key)
     if (
-      !settle ||
+      !lastWriterWins ||
       old === undefined ||
-      old.stamp < write.stamp ||
-      (old.stamp === write.stamp && old.client < write.client)
+      old.timestamp < write.timestamp ||
+      (old.timestamp === write.timestamp && old.client < write.client)
     )
-      copy.store.set(write.key, write)
-    copy.stamp = Math.max(copy.stamp, write.stamp)
-    copy.applied[write.client]!++
+      replica.store.set(write.key, write)
+    replica.timestamp = Math.max(replica.timestamp, write.timestamp)
+    replica.applied[write.client]!++
   }
-  for (let at = 0; at < operations; at++) {
-    const client = below(clients)
-    const copy = copies[client]!
-    const key = below(keys)
-    for (let tries = below(4); tries > 0; tries--) {
-      const from = below(clients)
-      const write = logs[from]![copy.applied[from]!]
-      if (from !== client && write?.needs.every((count, other) => other === from || copy.applied[other]! >= count))
-        apply(copy, write)
+  for (let index = 0; index < operations; index++) {
+    const client = random(clients)
+    const replica = replicas[client]!
+    const key = random(keys)
+    for (let tries = random(4); tries > 0; tries--) {
+      const from = random(clients)
+      const write = logs[from]![replica.applied[from]!]
+      if (
+        from !== client &&
+        write?.dependencies.every((count, other) => other === from || replica.applied[other]! >= count)
+      )
+        apply(replica, write)
     }
-    const one: Operation = {
-      id: at,
+    const op: Operation = {
+      id: index,
       client,
       f: 'read',
       key: `k${key}`,
       arg: null,
       status: 'ok',
-      call: 2 * at,
-      ret: 2 * at + 1,
+      call: 2 * index,
+      ret: 2 * index + 1,
       result: undefined,
     }
-    if (below(2) === 0) {
+    if (random(2) === 0) {
       const write = {
         key,
-        value: values === null ? next++ : below(values),
-        stamp: copy.stamp + 1,
+        value: values === null ? next++ : random(values),
+        timestamp: replica.timestamp + 1,
         client,
-        needs: [...copy.applied],
+        dependencies: [...replica.applied],
       }
       logs[client]!.push(write)
-      apply(copy, write)
-      Object.assign(one, { f: 'write', arg: write.value })
-      if (below(100) < lostIn100) Object.assign(one, { status: 'info', ret: null })
-    } else one.result = copy.store.get(key)?.value ?? 0
-    done.push(one)
+      apply(replica, write)
+      Object.assign(op, { f: 'write', arg: write.value })
+      if (random(100) < lostPercent) Object.assign(op, { status: 'info', ret: null })
+    } else op.result = replica.store.get(key)?.value ?? 0
+    done.push(op)
   }
   return { model: { type: 'register', init: 0 }, operations: done }
 }
@@ -92,14 +95,14 @@ export function replicaHistory(
  * Returns the history with the first read at or after `index` changed to return the value of an arbitrary write to its
  * key.
  */
-export function spoiled({ model, operations }: History, at: number, pick: number): History {
-  const read = operations.findIndex((one, place) => place >= at && one.f === 'read')
+export function withWrongRead({ model, operations }: History, index: number, pick: number): History {
+  const read = operations.findIndex((op, position) => position >= index && op.f === 'read')
   if (read < 0) return { model, operations }
-  const values = operations.filter(one => one.f === 'write' && one.key === operations[read]!.key).map(({ arg }) => arg)
+  const values = operations.filter(op => op.f === 'write' && op.key === operations[read]!.key).map(({ arg }) => arg)
   return {
     model,
-    operations: operations.map((one, place) =>
-      place === read ? { ...one, result: values[pick % Math.max(1, values.length)] ?? 0 } : one,
+    operations: operations.map((op, position) =>
+      position === read ? { ...op, result: values[pick % Math.max(1, values.length)] ?? 0 } : op,
     ),
   }
 }

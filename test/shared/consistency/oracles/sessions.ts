@@ -1,27 +1,28 @@
 import type { History, Operation } from '#shared/consistency/history.ts'
-import { before, choices, orders, subsets } from './small.ts'
+import { precedesInSession, cartesianProduct, allOrders, subsets } from './small.ts'
 
 export type Guarantee = 'read-your-writes' | 'monotonic-reads' | 'monotonic-writes' | 'writes-follow-reads'
 
 /**
  * Returns whether an order of versions satisfies the guarantees. A version is a write, or null for the initial value.
  */
-function keeps(
+function satisfies(
   operations: readonly Operation[],
   readFrom: ReadonlyMap<Operation, Operation | null>,
   order: readonly Operation[],
   guarantees: readonly Guarantee[],
 ): boolean {
-  const place = (version: Operation | null): number => (version === null ? -1 : order.indexOf(version))
-  const read = (one: Operation): boolean => one.f === 'read'
+  const position = (version: Operation | null): number => (version === null ? -1 : order.indexOf(version))
+  const read = (op: Operation): boolean => op.f === 'read'
   return operations.every(a =>
     operations.every(b => {
-      if (!before(a, b)) return true
-      if (!read(a) && read(b)) return !guarantees.includes('read-your-writes') || place(a) <= place(readFrom.get(b)!)
+      if (!precedesInSession(a, b)) return true
+      if (!read(a) && read(b))
+        return !guarantees.includes('read-your-writes') || position(a) <= position(readFrom.get(b)!)
       if (read(a) && read(b))
-        return !guarantees.includes('monotonic-reads') || place(readFrom.get(a)!) <= place(readFrom.get(b)!)
-      if (!read(a) && !read(b)) return !guarantees.includes('monotonic-writes') || place(a) < place(b)
-      return !guarantees.includes('writes-follow-reads') || place(readFrom.get(a)!) < place(b)
+        return !guarantees.includes('monotonic-reads') || position(readFrom.get(a)!) <= position(readFrom.get(b)!)
+      if (!read(a) && !read(b)) return !guarantees.includes('monotonic-writes') || position(a) < position(b)
+      return !guarantees.includes('writes-follow-reads') || position(readFrom.get(a)!) < position(b)
     }),
   )
 }
@@ -32,18 +33,19 @@ function keeps(
  */
 export function sessionsByEnumeration({ operations, model }: History, guarantees: readonly Guarantee[]): boolean {
   return [...new Set(operations.map(({ key }) => key))].every(key => {
-    const here = operations.filter(one => one.key === key)
-    const reads = here.filter(one => one.f === 'read' && one.status === 'ok' && one.result !== undefined)
-    const sure = here.filter(one => one.f === 'write' && one.status === 'ok')
-    for (const happened of subsets(here.filter(one => one.f === 'write' && one.status === 'info'))) {
-      const writes = [...sure, ...happened]
+    const keyOps = operations.filter(op => op.key === key)
+    const reads = keyOps.filter(op => op.f === 'read' && op.status === 'ok' && op.result !== undefined)
+    const completed = keyOps.filter(op => op.f === 'write' && op.status === 'ok')
+    for (const happened of subsets(keyOps.filter(op => op.f === 'write' && op.status === 'info'))) {
+      const writes = [...completed, ...happened]
       const sources = reads.map(({ result }) => [
         ...(result === model.init ? [null] : []),
         ...writes.filter(({ arg }) => arg === result),
       ])
-      for (const chosen of choices(sources)) {
-        const readFrom = new Map(reads.map((one, at) => [one, chosen[at]!]))
-        for (const order of orders(writes)) if (keeps([...writes, ...reads], readFrom, order, guarantees)) return true
+      for (const chosen of cartesianProduct(sources)) {
+        const readFrom = new Map(reads.map((op, index) => [op, chosen[index]!]))
+        for (const order of allOrders(writes))
+          if (satisfies([...writes, ...reads], readFrom, order, guarantees)) return true
       }
     }
     return false

@@ -4,7 +4,7 @@ import type { History, Operation } from '#shared/consistency/history.ts'
  * Builds a sequential history from lines such as `c1 w x 1` and `c2 r x 1`. `w?` is an indeterminate write. Registers
  * start at 0.
  */
-export function written(...lines: readonly string[]): History {
+export function historyFromLines(...lines: readonly string[]): History {
   const operations = lines.map((line, id): Operation => {
     const [client, f, key, value] = line.split(' ')
     const read = f === 'r'

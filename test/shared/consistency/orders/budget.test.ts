@@ -4,27 +4,27 @@ import { weakerChecks } from '#shared/consistency/orders.ts'
 import { DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
 import type { Check } from '#shared/consistency/verdict.ts'
 import { replicaHistory } from '../oracles/replicas.ts'
-import { written } from '../oracles/write.ts'
+import { historyFromLines } from '../oracles/write.ts'
 
 const checks: readonly [string, Check][] = Object.entries(weakerChecks)
 const defaultBudget = { steps: DEFAULT_STEPS }
 
 describe.each(checks)('%s: step budget', (id, check) => {
   test('gives unknown for 5,000 operations with 1,000 steps', () => {
-    const history = replicaHistory(1, { clients: 30, operations: 5_000, keys: 1, values: null, lostIn100: 3 }, true)
+    const history = replicaHistory(1, { clients: 30, operations: 5_000, keys: 1, values: null, lostPercent: 3 }, true)
     expect(check.run(history, { steps: 1_000 }).verdict).toBe('unknown')
   })
 
   test('stops early when the caller asks it to', () => {
     let polls = 0
-    const history = replicaHistory(1, { clients: 30, operations: 5_000, keys: 1, values: null, lostIn100: 3 }, true)
+    const history = replicaHistory(1, { clients: 30, operations: 5_000, keys: 1, values: null, lostPercent: 3 }, true)
     expect(check.run(history, { steps: Number.MAX_SAFE_INTEGER, shouldStop: () => ++polls > 0 }).verdict).toBe(
       'unknown',
     )
   })
 
   test('returns a valid witness if the budget runs out during minimisation', () => {
-    const history = written(
+    const history = historyFromLines(
       'c1 w x 1',
       'c1 w x 2',
       'c3 r x 1',
@@ -49,8 +49,8 @@ describe.each(checks)('%s: step budget', (id, check) => {
     for (let steps = 0; steps < 300; steps += 3) {
       const verdict = check.run(history, { steps })
       if (verdict.verdict !== 'violated') continue
-      const { operations, anomaly: shape } = verdict.witness
-      expect(shape).not.toBe('no-assignment')
+      const { operations, anomaly } = verdict.witness
+      expect(anomaly).not.toBe('no-assignment')
       expect(check.run({ model: history.model, operations }, defaultBudget).verdict, `${id} with ${steps} steps`).toBe(
         'violated',
       )
@@ -60,23 +60,26 @@ describe.each(checks)('%s: step budget', (id, check) => {
 })
 
 /** Builds a history of two clients on one register, in which each read returns the preceding write. */
-function inOnePlace(count: number): History {
-  return written(
-    ...Array.from({ length: count }, (_, at) => `c${(at >> 1) % 2} ${at % 2 === 0 ? `w x ${at + 1}` : `r x ${at}`}`),
+function singleRegisterHistory(count: number): History {
+  return historyFromLines(
+    ...Array.from(
+      { length: count },
+      (_, index) => `c${(index >> 1) % 2} ${index % 2 === 0 ? `w x ${index + 1}` : `r x ${index}`}`,
+    ),
   )
 }
 
 test.each(['read-your-writes', 'writes-follow-reads', 'sessions'] as const)(
   '%s takes at most 20 steps per operation for 20,000 operations of two clients',
   id => {
-    expect(weakerChecks[id].run(inOnePlace(20_000), { steps: 400_000 })).toEqual({ verdict: 'fine' })
+    expect(weakerChecks[id].run(singleRegisterHistory(20_000), { steps: 400_000 })).toEqual({ verdict: 'fine' })
   },
 )
 
 test.each(['weak-causal', 'causal', 'causal-convergence'] as const)(
   '%s: gives unknown if the vector clocks would exceed the memory limit',
   id => {
-    const history = written(...Array.from({ length: 10_000 }, (_, at) => `c${at} w x ${at}`))
+    const history = historyFromLines(...Array.from({ length: 10_000 }, (_, index) => `c${index} w x ${index}`))
     expect(weakerChecks[id].run(history, defaultBudget)).toEqual({
       verdict: 'unknown',
       why: expect.stringContaining('too many clients') as string,

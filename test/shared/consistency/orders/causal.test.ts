@@ -2,34 +2,34 @@ import { describe, expect, test } from 'vitest'
 import { causalChecks } from '#shared/consistency/causal.ts'
 import type { History } from '#shared/consistency/history.ts'
 import { causalByEnumeration } from '../oracles/causal.ts'
-import { longer } from '../oracles/made.ts'
+import { replicatedHistory } from '../oracles/made.ts'
 import { replicaHistory } from '../oracles/replicas.ts'
 import { causalMemoryBySerialization } from '../oracles/serial.ts'
 import { smallHistory } from '../oracles/small.ts'
-import { compareWith, expectSmallest } from '../oracles/witness.ts'
-import { written } from '../oracles/write.ts'
-import { withPlanted } from '../linearizable/planted.ts'
-import type { Change } from '../linearizable/planted.ts'
-import { draws, seedsTo } from '../../../draws.ts'
+import { compareWithOracle, expectMinimalWitness } from '../oracles/witness.ts'
+import { historyFromLines } from '../oracles/write.ts'
+import { withMutations } from '../linearizable/planted.ts'
+import type { Mutation } from '../linearizable/planted.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
 
 const levels = { 'weak-causal': 'weak', causal: 'memory', 'causal-convergence': 'convergence' } as const
 type Id = keyof typeof levels
 const ids = Object.keys(levels) as Id[]
 const budget = { steps: 1_000_000 }
-const COUNT = draws({ test: 1_500, soak: 100_000 })
+const COUNT = sampleSize({ test: 1_500, soak: 100_000 })
 /** The extra seeds exposed rare bugs. */
-const SEEDS = seedsTo(COUNT, [478, 750, 1363, 2781, 4210])
-const make = (seed: number): History => smallHistory(seed, { operations: 5, clients: 3, keys: 2 })
-const fine =
+const SEEDS = seedsUpTo(COUNT, [478, 750, 1363, 2781, 4210])
+const generate = (seed: number): History => smallHistory(seed, { operations: 5, clients: 3, keys: 2 })
+const oracleFor =
   (id: Id) =>
   (history: History): boolean =>
     causalByEnumeration(history, levels[id])
 
 test.each(ids)(`%s agrees with its definition on ${COUNT} small histories, with minimal witnesses`, id => {
-  const { disagrees, seen } = compareWith(causalChecks[id], fine(id), make, SEEDS)
-  expect(disagrees).toBeNull()
-  expect(seen['fine']).toBeGreaterThan(COUNT / 2)
-  const shapes = [
+  const { disagreement, counts } = compareWithOracle(causalChecks[id], oracleFor(id), generate, SEEDS)
+  expect(disagreement).toBeNull()
+  expect(counts['fine']).toBeGreaterThan(COUNT / 2)
+  const anomalies = [
     'thin-air-read',
     'write-co-read',
     'write-co-init-read',
@@ -37,29 +37,29 @@ test.each(ids)(`%s agrees with its definition on ${COUNT} small histories, with 
     'no-assignment',
     ...(id === 'causal' ? ['cyclic-hb'] : id === 'causal-convergence' ? ['cyclic-cf'] : []),
   ]
-  expect(shapes.filter(shape => seen[shape] === undefined)).toEqual([])
+  expect(anomalies.filter(anomaly => counts[anomaly] === undefined)).toEqual([])
 })
 
 /** The client's last read implies that it had seen a write before it read the initial value. */
 const initialReadLate = ['c1 w x 1', 'c1 w y 1', 'c1 w x 3', 'c2 w y 2', 'c2 r x 0', 'c2 r x 3', 'c2 r y 2']
 
 test(`causal memory agrees with per-client serializations on ${COUNT} longer histories`, () => {
-  const seen: { [verdict: string]: number } = {}
+  const counts: { [verdict: string]: number } = {}
   for (let seed = 0; seed < COUNT; seed++) {
-    const history = longer(seed, draws({ test: 8, soak: 10 }))
+    const history = replicatedHistory(seed, sampleSize({ test: 8, soak: 10 }))
     const expected = causalMemoryBySerialization(history)
     if (expected === null) continue
     const verdict = causalChecks.causal.run(history, budget)
     if (verdict.verdict !== (expected ? 'fine' : 'violated')) throw new Error(`seed ${seed}: ${verdict.verdict}`)
-    seen[verdict.verdict] = (seen[verdict.verdict] ?? 0) + 1
+    counts[verdict.verdict] = (counts[verdict.verdict] ?? 0) + 1
     if (verdict.verdict === 'violated')
-      expectSmallest(history, verdict.witness, one => causalMemoryBySerialization(one) === true)
+      expectMinimalWitness(history, verdict.witness, candidate => causalMemoryBySerialization(candidate) === true)
   }
-  expect(Math.min(seen['fine'] ?? 0, seen['violated'] ?? 0)).toBeGreaterThan(COUNT / 20)
+  expect(Math.min(counts['fine'] ?? 0, counts['violated'] ?? 0)).toBeGreaterThan(COUNT / 20)
 })
 
 describe('the comparison detects mutations', () => {
-  test.each<[string, Id, Change]>([
+  test.each<[string, Id, Mutation]>([
     [
       'an unanswered write comes after nothing',
       'weak-causal',
@@ -125,20 +125,23 @@ describe('the comparison detects mutations', () => {
       },
     ],
   ])('%s', async (_name, id, change) => {
-    const { disagrees } = await withPlanted('causal.ts', [change], (copy: { causalChecks: typeof causalChecks }) =>
-      compareWith(copy.causalChecks[id], fine(id), make, SEEDS, false),
+    const { disagreement } = await withMutations(
+      'causal.ts',
+      [change],
+      (mutant: { causalChecks: typeof causalChecks }) =>
+        compareWithOracle(mutant.causalChecks[id], oracleFor(id), generate, SEEDS, false),
     )
-    expect(disagrees).toMatch(/^seed \d+: /)
+    expect(disagreement).toMatch(/^seed \d+: /)
   })
 
   test('an access is not revisited after it gains a predecessor', async () => {
     const change = { file: 'causal/views.ts', from: 'this.due.push(from)', to: '' }
-    const { verdict } = await withPlanted('causal.ts', [change], (copy: { causalChecks: typeof causalChecks }) =>
-      copy.causalChecks.causal.run(written(...initialReadLate), budget),
+    const { verdict } = await withMutations('causal.ts', [change], (mutant: { causalChecks: typeof causalChecks }) =>
+      mutant.causalChecks.causal.run(historyFromLines(...initialReadLate), budget),
     )
     expect(verdict).toBe('fine')
-    expect(causalChecks.causal.run(written(...initialReadLate), budget).verdict).toBe('violated')
-    expect(causalMemoryBySerialization(written(...initialReadLate))).toBe(false)
+    expect(causalChecks.causal.run(historyFromLines(...initialReadLate), budget).verdict).toBe('violated')
+    expect(causalMemoryBySerialization(historyFromLines(...initialReadLate))).toBe(false)
   })
 })
 
@@ -175,10 +178,10 @@ describe('verdicts of each causal level', () => {
       ['c1 w? x 1', 'c1 w y 1', 'c2 r y 1', 'c2 r x 0'],
       [],
     ],
-  ])('%s', (_name, lines, broken) => expect(verdicts(written(...lines))).toEqual(broken))
+  ])('%s', (_name, lines, violated) => expect(verdicts(historyFromLines(...lines))).toEqual(violated))
 
   test('WriteHBInitRead: the witness contains the whole path from the write to the read', () => {
-    const verdict = causalChecks.causal.run(written(...initialReadLate, 'c3 r y 1'), budget)
+    const verdict = causalChecks.causal.run(historyFromLines(...initialReadLate, 'c3 r y 1'), budget)
     expect(verdict).toMatchObject({
       witness: {
         anomaly: 'write-hb-init-read',
@@ -190,7 +193,10 @@ describe('verdicts of each causal level', () => {
 
   test('the explanation describes the causal chain', () => {
     expect(
-      causalChecks.causal.run(written('c1 w x 1', 'c3 r x 1', 'c2 r x 1', 'c2 w y 2', 'c3 r y 2', 'c3 r x 0'), budget),
+      causalChecks.causal.run(
+        historyFromLines('c1 w x 1', 'c3 r x 1', 'c2 r x 1', 'c2 w y 2', 'c3 r y 2', 'c3 r x 0'),
+        budget,
+      ),
     ).toMatchObject({
       witness: {
         anomaly: 'write-co-init-read',
@@ -202,15 +208,15 @@ describe('verdicts of each causal level', () => {
 })
 
 test('with 30 clients, last-writer-wins replicas converge and others provide only causal memory', () => {
-  const room = { clients: 30, operations: 5_000, keys: 10, values: null, lostIn100: 3 }
-  const verdicts = (settle: boolean): string[] =>
-    ids.map(id => causalChecks[id].run(replicaHistory(1, room, settle), { steps: 20_000_000 }).verdict)
+  const workload = { clients: 30, operations: 5_000, keys: 10, values: null, lostPercent: 3 }
+  const verdicts = (lastWriterWins: boolean): string[] =>
+    ids.map(id => causalChecks[id].run(replicaHistory(1, workload, lastWriterWins), { steps: 20_000_000 }).verdict)
   expect(verdicts(true)[2]).toBe('fine')
   expect(verdicts(false)).toEqual(['fine', 'fine', 'violated'])
 })
 
 test('gives unknown, with a reason, for a non-register history', () => {
-  const history = written('c1 w x 1')
+  const history = historyFromLines('c1 w x 1')
   const appended: History = { ...history, operations: [{ ...history.operations[0]!, f: 'append' }] }
   expect(causalChecks.causal.run(appended, budget)).toEqual({
     verdict: 'unknown',
@@ -219,7 +225,7 @@ test('gives unknown, with a reason, for a non-register history', () => {
 })
 
 test.each(ids)('%s: an exhausted budget gives unknown, never fine', id => {
-  const history = written(
+  const history = historyFromLines(
     'c1 w x 1',
     'c2 w x 1',
     'c1 w x 2',

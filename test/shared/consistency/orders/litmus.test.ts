@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type { History } from '#shared/consistency/history.ts'
 import { checks } from '#shared/consistency/index.ts'
-import { written } from '../oracles/write.ts'
+import { historyFromLines } from '../oracles/write.ts'
 
 /** The checks, strongest first. The session guarantees apply to each object separately. */
 const ids = [
@@ -17,7 +17,7 @@ const ids = [
   'monotonic-writes',
   'writes-follow-reads',
 ]
-const brokenIn = (history: History): string[] =>
+const violatedChecks = (history: History): string[] =>
   ids.filter(id => {
     const { verdict } = checks[id]!.run(history, { steps: 1_000_000 })
     expect({ id, verdict }).not.toEqual({ id, verdict: 'unknown' })
@@ -79,12 +79,14 @@ describe('litmus tests of memory models (Adve and Gharachorloo, "Shared memory c
     ['one client alone', ['c1 w x 1', 'c1 r x 1', 'c1 w x 2', 'c1 r x 2'], []],
     ['the initial value, written again', ['c1 w x 1', 'c1 w x 0', 'c2 r x 1', 'c2 r x 0'], ['linearizable']],
     ['nothing', [], []],
-  ])('%s', (_name, lines, broken) => expect(brokenIn(written(...lines)).toSorted()).toEqual(broken.toSorted()))
+  ])('%s', (_name, lines, violated) =>
+    expect(violatedChecks(historyFromLines(...lines)).toSorted()).toEqual(violated.toSorted()),
+  )
 })
 
 describe('examples of the levels by Bouajjani, Enea, Guerraoui and Hamza, "On verifying causal consistency" (2017)', () => {
   const causally = (history: History): string[] =>
-    brokenIn(history).filter(id => ['sequential', 'causal-convergence', 'causal', 'weak-causal'].includes(id))
+    violatedChecks(history).filter(id => ['sequential', 'causal-convergence', 'causal', 'weak-causal'].includes(id))
   test.each<[string, readonly string[], readonly string[]]>([
     ['(a) CM but not CCv', ['c1 w x 1', 'c2 w x 2', 'c1 r x 2', 'c2 r x 1'], ['sequential', 'causal-convergence']],
     [
@@ -107,5 +109,7 @@ describe('examples of the levels by Bouajjani, Enea, Guerraoui and Hamza, "On ve
       ['c1 w x 1', 'c1 w y 1', 'c2 r y 1', 'c2 w x 2', 'c3 r x 2', 'c3 r x 1'],
       ['sequential', 'causal-convergence', 'causal', 'weak-causal'],
     ],
-  ])('%s', (_name, lines, broken) => expect(causally(written(...lines)).toSorted()).toEqual(broken.toSorted()))
+  ])('%s', (_name, lines, violated) =>
+    expect(causally(historyFromLines(...lines)).toSorted()).toEqual(violated.toSorted()),
+  )
 })

@@ -12,19 +12,19 @@ export function hasOrder(
   from: readonly Json[],
   before: (a: Operation, b: Operation) => boolean,
 ): boolean {
-  const go = (state: Json, left: readonly Operation[]): boolean =>
-    !left.some(({ status }) => status === 'ok') ||
-    left.some(next => {
-      if (left.some(other => other.status === 'ok' && before(other, next))) return false
+  const canComplete = (state: Json, remaining: readonly Operation[]): boolean =>
+    !remaining.some(({ status }) => status === 'ok') ||
+    remaining.some(next => {
+      if (remaining.some(other => other.status === 'ok' && before(other, next))) return false
       const after = model.step(state, next)
       return (
         after !== undefined &&
-        go(
+        canComplete(
           after,
-          left.filter(other => other !== next),
+          remaining.filter(other => other !== next),
         )
       )
     })
-  const tried = operations.filter(({ status }) => status !== 'fail')
-  return from.some(state => go(state, tried))
+  const candidates = operations.filter(({ status }) => status !== 'fail')
+  return from.some(state => canComplete(state, candidates))
 }

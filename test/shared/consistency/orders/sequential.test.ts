@@ -8,49 +8,49 @@ import { isSequentiallyConsistent } from '#shared/consistency/sequential/search.
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import type { Check, Verdict } from '#shared/consistency/verdict.ts'
 import { sequentialByEnumeration } from '../oracles/sequential.ts'
-import { ofModel } from '../oracles/made.ts'
+import { modelHistory } from '../oracles/made.ts'
 import { replicaHistory } from '../oracles/replicas.ts'
 import { smallHistory } from '../oracles/small.ts'
-import { compareWith } from '../oracles/witness.ts'
-import { written } from '../oracles/write.ts'
-import { withPlanted } from '../linearizable/planted.ts'
-import type { Change } from '../linearizable/planted.ts'
-import { draws, seedsTo } from '../../../draws.ts'
+import { compareWithOracle } from '../oracles/witness.ts'
+import { historyFromLines } from '../oracles/write.ts'
+import { withMutations } from '../linearizable/planted.ts'
+import type { Mutation } from '../linearizable/planted.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
 
 const budget = { steps: 1_000_000 }
-const fine = ({ model: { type, init }, operations }: History): boolean =>
+const oracle = ({ model: { type, init }, operations }: History): boolean =>
   sequentialByEnumeration(models[type]!.create(init), operations)
-const COUNT = draws({ test: 750, soak: 100_000 })
-const COUNT_OF_MODEL = draws({ test: 300, soak: 100_000 })
-const OPERATIONS = draws({ test: 6, soak: 7 })
+const COUNT = sampleSize({ test: 750, soak: 100_000 })
+const COUNT_OF_MODEL = sampleSize({ test: 300, soak: 100_000 })
+const OPERATIONS = sampleSize({ test: 6, soak: 7 })
 /** The extra seeds exposed rare bugs. */
-const SEEDS = seedsTo(COUNT, [280, 405, 2124, 2664])
-const make = (seed: number): History => smallHistory(seed, { operations: OPERATIONS, clients: 3, keys: 2 })
+const SEEDS = seedsUpTo(COUNT, [280, 405, 2124, 2664])
+const generate = (seed: number): History => smallHistory(seed, { operations: OPERATIONS, clients: 3, keys: 2 })
 
 test(`agrees with the definition on ${COUNT} small register histories, with minimal witnesses`, () => {
-  const { disagrees, seen } = compareWith(sequential, fine, make, SEEDS)
-  expect(disagrees).toBeNull()
-  expect(seen['fine']).toBeGreaterThan(COUNT / 4)
-  expect(['stale-read', 'thin-air', 'no-order'].filter(shape => seen[shape] === undefined)).toEqual([])
+  const { disagreement, counts } = compareWithOracle(sequential, oracle, generate, SEEDS)
+  expect(disagreement).toBeNull()
+  expect(counts['fine']).toBeGreaterThan(COUNT / 4)
+  expect(['stale-read', 'thin-air', 'no-order'].filter(anomaly => counts[anomaly] === undefined)).toEqual([])
 })
 
 test.each(Object.keys(models))(
   `%s: agrees with the definition on ${COUNT_OF_MODEL} small histories, with minimal witnesses`,
   type => {
-    const { disagrees, seen } = compareWith(
+    const { disagreement, counts } = compareWithOracle(
       sequential,
-      fine,
-      seed => ofModel(type, seed, OPERATIONS),
-      seedsTo(COUNT_OF_MODEL),
+      oracle,
+      seed => modelHistory(type, seed, OPERATIONS),
+      seedsUpTo(COUNT_OF_MODEL),
     )
-    expect(disagrees).toBeNull()
-    expect(seen['fine']).toBeGreaterThan(COUNT_OF_MODEL / 15)
-    expect(Object.keys(seen).length).toBeGreaterThan(1)
+    expect(disagreement).toBeNull()
+    expect(counts['fine']).toBeGreaterThan(COUNT_OF_MODEL / 15)
+    expect(Object.keys(counts).length).toBeGreaterThan(1)
   },
 )
 
 /** Wraps the search as a check, without the cheaper checks that normally precede it. */
-const searchOf = (search: typeof isSequentiallyConsistent): Check => ({
+const checkFromSearch = (search: typeof isSequentiallyConsistent): Check => ({
   ...sequential,
   run({ model: { type, init }, operations }): Verdict {
     const verdict = search(models[type]!.create(init), operations, new StepMeter(budget))
@@ -63,24 +63,25 @@ const searchOf = (search: typeof isSequentiallyConsistent): Check => ({
 })
 
 /** Two identical indeterminate writes, both of which must have taken effect. */
-const bothNeeded = written('c1 w? x 1', 'c2 w? x 1', 'c3 r x 1', 'c3 w x 2', 'c3 r x 1')
+const bothNeeded = historyFromLines('c1 w? x 1', 'c2 w? x 1', 'c3 r x 1', 'c3 w x 2', 'c3 r x 1')
 
 /**
  * Returns the first disagreement between the search and the definition, or null. Covers registers and compare-and-set
  * registers, whose indeterminate operations can depend on each other.
  */
-function wrongSearch(search: typeof isSequentiallyConsistent): string | null {
+function findDisagreement(search: typeof isSequentiallyConsistent): string | null {
   return (
-    compareWith(searchOf(search), fine, () => bothNeeded, [1], false).disagrees ??
-    compareWith(searchOf(search), fine, make, SEEDS, false).disagrees ??
-    compareWith(searchOf(search), fine, seed => ofModel('cas-register', seed), SEEDS, false).disagrees
+    compareWithOracle(checkFromSearch(search), oracle, () => bothNeeded, [1], false).disagreement ??
+    compareWithOracle(checkFromSearch(search), oracle, generate, SEEDS, false).disagreement ??
+    compareWithOracle(checkFromSearch(search), oracle, seed => modelHistory('cas-register', seed), SEEDS, false)
+      .disagreement
   )
 }
 
-test('the search alone agrees with the definition', () => expect(wrongSearch(isSequentiallyConsistent)).toBeNull())
+test('the search alone agrees with the definition', () => expect(findDisagreement(isSequentiallyConsistent)).toBeNull())
 
 describe('the comparison detects mutations of the search', () => {
-  test.each<[string, Change]>([
+  test.each<[string, Mutation]>([
     [
       'each object has an order of its own',
       {
@@ -139,8 +140,10 @@ describe('the comparison detects mutations of the search', () => {
     ],
   ])('%s', async (_name, change) => {
     expect(
-      await withPlanted('sequential/search.ts', [change], (copy: { isSequential: typeof isSequentiallyConsistent }) =>
-        wrongSearch(copy.isSequential),
+      await withMutations(
+        'sequential/search.ts',
+        [change],
+        (mutant: { isSequential: typeof isSequentiallyConsistent }) => findDisagreement(mutant.isSequential),
       ),
     ).toMatch(/^seed \d+: /)
   })
@@ -159,18 +162,18 @@ test(`stronger models imply weaker ones on ${SEEDS.length} histories`, () => {
     ['sessions', 'monotonic-writes'],
     ['sessions', 'writes-follow-reads'],
   ]
-  const apart = new Set<string>()
+  const distinguished = new Set<string>()
   for (const seed of SEEDS) {
-    const history = make(seed)
+    const history = generate(seed)
     const holds = Object.fromEntries(
       Object.entries(checks).map(([id, check]) => [id, check.run(history, budget).verdict === 'fine']),
     )
     for (const [strong, weak] of stronger) {
       if (holds[strong] && !holds[weak]) throw new Error(`seed ${seed}: ${strong} but not ${weak}`)
-      if (holds[weak] && !holds[strong]) apart.add(`${strong} ${weak}`)
+      if (holds[weak] && !holds[strong]) distinguished.add(`${strong} ${weak}`)
     }
   }
-  expect([...apart].sort()).toEqual(stronger.map(pair => pair.join(' ')).toSorted())
+  expect([...distinguished].sort()).toEqual(stronger.map(pair => pair.join(' ')).toSorted())
 })
 
 describe('sequential consistency verdicts', () => {
@@ -183,26 +186,28 @@ describe('sequential consistency verdicts', () => {
       ['c1 r x 0', 'c1 w? y 1', 'c2 r y 1', 'c2 w x 1', 'c1 r y 0'],
       true,
     ],
-  ])('%s', (_name, lines, holds) => expect(sequential.run(written(...lines), budget).verdict === 'fine').toBe(holds))
+  ])('%s', (_name, lines, holds) =>
+    expect(sequential.run(historyFromLines(...lines), budget).verdict === 'fine').toBe(holds),
+  )
 
   test('is not compositional: two valid objects can form an invalid history', () => {
-    const { model, operations } = written('c1 w x 1', 'c1 r y 0', 'c2 w y 1', 'c2 r x 0')
+    const { model, operations } = historyFromLines('c1 w x 1', 'c1 r y 0', 'c2 w y 1', 'c2 r x 0')
     for (const key of ['x', 'y'])
-      expect(sequential.run({ model, operations: operations.filter(one => one.key === key) }, budget).verdict).toBe(
+      expect(sequential.run({ model, operations: operations.filter(op => op.key === key) }, budget).verdict).toBe(
         'fine',
       )
     expect(sequential.run({ model, operations }, budget).verdict).toBe('violated')
   })
 
   test('causal memory allows two clients to see writes in different orders, unlike monotonic reads', () => {
-    const history = written('c1 w x 1', 'c2 w x 2', 'c3 r x 1', 'c3 r x 2', 'c4 r x 2', 'c4 r x 1')
+    const history = historyFromLines('c1 w x 1', 'c2 w x 2', 'c3 r x 1', 'c3 r x 2', 'c4 r x 2', 'c4 r x 1')
     expect(causalChecks.causal.run(history, budget).verdict).toBe('fine')
     expect(checks['monotonic-reads']!.run(history, budget).verdict).toBe('violated')
   })
 
   test('a witness across two objects is a cycle with an explanation', () => {
     expect(
-      sequential.run(written('c3 r x 0', 'c1 w x 1', 'c1 r y 0', 'c2 w y 1', 'c2 r x 0', 'c3 r x 1'), budget),
+      sequential.run(historyFromLines('c3 r x 0', 'c1 w x 1', 'c1 r y 0', 'c2 w y 1', 'c2 r x 0', 'c3 r x 1'), budget),
     ).toMatchObject({
       witness: {
         partition: null,
@@ -223,14 +228,14 @@ describe('sequential consistency verdicts', () => {
 
 test('finds a witness of four operations among 5,000 on lagging replicas', () => {
   const verdict = sequential.run(
-    replicaHistory(1, { clients: 30, operations: 5_000, keys: 10, values: null, lostIn100: 3 }, true),
+    replicaHistory(1, { clients: 30, operations: 5_000, keys: 10, values: null, lostPercent: 3 }, true),
     { steps: 20_000_000 },
   )
   expect(verdict.verdict === 'violated' && verdict.witness.operations.length).toBe(4)
 })
 
 test('an exhausted budget gives unknown, never fine', () => {
-  const history = written('c1 w x 1', 'c1 r y 0', 'c1 w x 1', 'c2 w y 1', 'c2 r x 0', 'c2 w y 1')
+  const history = historyFromLines('c1 w x 1', 'c1 r y 0', 'c1 w x 1', 'c2 w y 1', 'c2 r x 0', 'c2 w y 1')
   expect(sequential.run(history, budget).verdict).toBe('violated')
   for (let steps = 0; steps < 20; steps++) expect(sequential.run(history, { steps }).verdict).not.toBe('fine')
   expect(sequential.run(history, { steps: 1 }).verdict).toBe('unknown')

@@ -5,21 +5,21 @@ import { sessionsByEnumeration } from '../oracles/sessions.ts'
 import type { Guarantee } from '../oracles/sessions.ts'
 import { replicaHistory } from '../oracles/replicas.ts'
 import { smallHistory } from '../oracles/small.ts'
-import { compareWith } from '../oracles/witness.ts'
-import { written } from '../oracles/write.ts'
-import { withPlanted } from '../linearizable/planted.ts'
-import type { Change } from '../linearizable/planted.ts'
-import { draws, seedsTo } from '../../../draws.ts'
+import { compareWithOracle } from '../oracles/witness.ts'
+import { historyFromLines } from '../oracles/write.ts'
+import { withMutations } from '../linearizable/planted.ts'
+import type { Mutation } from '../linearizable/planted.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
 
 const all: readonly Guarantee[] = ['read-your-writes', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads']
 type Id = keyof typeof sessionChecks
 const ids = Object.keys(sessionChecks) as Id[]
 const budget = { steps: 1_000_000 }
-const COUNT = draws({ test: 750, soak: 100_000 })
-const SEEDS = seedsTo(COUNT)
-const make = (seed: number): History =>
-  smallHistory(seed, { operations: draws({ test: 6, soak: 7 }), clients: 3, keys: 2 })
-const fine =
+const COUNT = sampleSize({ test: 750, soak: 100_000 })
+const SEEDS = seedsUpTo(COUNT)
+const generate = (seed: number): History =>
+  smallHistory(seed, { operations: sampleSize({ test: 6, soak: 7 }), clients: 3, keys: 2 })
+const oracleFor =
   (id: Id) =>
   (history: History): boolean =>
     sessionsByEnumeration(history, id === 'sessions' ? all : [id])
@@ -27,17 +27,17 @@ const verdicts = (history: History): string[] =>
   ids.filter(id => sessionChecks[id].run(history, budget).verdict === 'violated')
 
 test.each(ids)(`%s agrees with its definition on ${COUNT} small histories, with minimal witnesses`, id => {
-  const { disagrees, seen } = compareWith(sessionChecks[id], fine(id), make, SEEDS)
-  expect(disagrees).toBeNull()
-  expect(seen['fine']).toBeGreaterThan(COUNT / 4)
-  expect(seen['thin-air']).toBeGreaterThan(COUNT / 40)
-  expect(['circle', 'no-assignment'].filter(shape => (seen[shape] ?? 0) > COUNT / 400)).toEqual(
+  const { disagreement, counts } = compareWithOracle(sessionChecks[id], oracleFor(id), generate, SEEDS)
+  expect(disagreement).toBeNull()
+  expect(counts['fine']).toBeGreaterThan(COUNT / 4)
+  expect(counts['thin-air']).toBeGreaterThan(COUNT / 40)
+  expect(['circle', 'no-assignment'].filter(anomaly => (counts[anomaly] ?? 0) > COUNT / 400)).toEqual(
     id === 'monotonic-writes' ? [] : ['circle', 'no-assignment'],
   )
 })
 
 describe('the comparison detects mutations', () => {
-  test.each<[string, Id, Change]>([
+  test.each<[string, Id, Mutation]>([
     [
       'an unanswered write holds back what follows',
       'monotonic-writes',
@@ -84,11 +84,14 @@ describe('the comparison detects mutations', () => {
     ],
   ])('%s', async (_name, id, change) => {
     // Monotonic writes is almost never violated on its own, so test its mutation with all four guarantees.
-    const shown = id === 'monotonic-writes' ? 'sessions' : id
-    const { disagrees } = await withPlanted('sessions.ts', [change], (copy: { sessionChecks: typeof sessionChecks }) =>
-      compareWith(copy.sessionChecks[shown], fine(shown), make, SEEDS, false),
+    const checkId = id === 'monotonic-writes' ? 'sessions' : id
+    const { disagreement } = await withMutations(
+      'sessions.ts',
+      [change],
+      (mutant: { sessionChecks: typeof sessionChecks }) =>
+        compareWithOracle(mutant.sessionChecks[checkId], oracleFor(checkId), generate, SEEDS, false),
     )
-    expect(disagrees).toMatch(/^seed \d+: /)
+    expect(disagreement).toMatch(/^seed \d+: /)
   })
 })
 
@@ -120,11 +123,11 @@ describe('verdicts of each session guarantee', () => {
     ['other objects do not count', ['c1 w x 1', 'c1 w y 1', 'c2 r y 1', 'c2 r x 0'], []],
     ['an unanswered write may have happened', ['c1 w? x 1', 'c2 r x 1'], []],
     ['an unanswered write holds nothing back', ['c1 w? x 1', 'c1 r x 0', 'c1 w x 2', 'c2 r x 2', 'c2 r x 1'], []],
-  ])('%s', (_name, lines, broken) => expect(verdicts(written(...lines))).toEqual(broken))
+  ])('%s', (_name, lines, violated) => expect(verdicts(historyFromLines(...lines))).toEqual(violated))
 
   test('a witness names the guarantees on its edges and the clients in its sentence', () => {
     const verdict = sessionChecks.sessions.run(
-      written('c1 w x 1', 'c1 w x 2', 'c2 r x 2', 'c2 r x 1', 'c3 r x 2'),
+      historyFromLines('c1 w x 1', 'c1 w x 2', 'c2 r x 2', 'c2 r x 1', 'c3 r x 2'),
       budget,
     )
     expect(verdict).toMatchObject({
@@ -143,13 +146,13 @@ describe('verdicts of each session guarantee', () => {
 })
 
 test('last-writer-wins replicas satisfy all guarantees, and others violate monotonic reads', () => {
-  const room = { clients: 30, operations: 5_000, keys: 10, values: null, lostIn100: 3 }
-  expect(verdicts(replicaHistory(1, room, true))).toEqual([])
-  expect(verdicts(replicaHistory(1, room, false))).toContain('monotonic-reads')
+  const workload = { clients: 30, operations: 5_000, keys: 10, values: null, lostPercent: 3 }
+  expect(verdicts(replicaHistory(1, workload, true))).toEqual([])
+  expect(verdicts(replicaHistory(1, workload, false))).toContain('monotonic-reads')
 })
 
 test('gives unknown, with a reason, for a non-register history', () => {
-  const history = written('c1 w x 1', 'c1 r x 1')
+  const history = historyFromLines('c1 w x 1', 'c1 r x 1')
   const appended: History = {
     ...history,
     operations: [{ ...history.operations[0]!, f: 'append' }, history.operations[1]!],
@@ -161,7 +164,7 @@ test('gives unknown, with a reason, for a non-register history', () => {
 })
 
 test('an exhausted budget gives unknown, never fine', () => {
-  const history = written(
+  const history = historyFromLines(
     'c1 w x 1',
     'c2 w x 1',
     'c1 w x 2',

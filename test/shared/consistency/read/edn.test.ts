@@ -5,12 +5,12 @@ import { ednToJson, formatEdn } from '#shared/consistency/read/edn-json.ts'
 import { parseEdn } from '#shared/consistency/read/edn.ts'
 import type { Edn } from '#shared/consistency/read/edn-json.ts'
 import { HistoryParseError } from '#shared/consistency/read/text.ts'
-import { runs } from '../../../draws.ts'
+import { propertyRuns } from '../../../draws.ts'
 
 /** Parses EDN text and converts each value to JSON. */
 const jsonOf = (text: string): unknown[] => parseEdn(text).map(({ value }) => ednToJson(value))
 /** Returns the parse error's message, or `read` if the text is valid. */
-function refusal(text: string): string {
+function parseErrorOf(text: string): string {
   try {
     parseEdn(text)
   } catch (error) {
@@ -82,7 +82,7 @@ test.each<[text: string, value: unknown]>([
 ])('parses %s', (text, value) => expect(jsonOf(text)).toEqual([value]))
 
 test('returns each top-level value with its character offset', () => {
-  expect(parseEdn('1 ; one\n [2]\n\n:c').map(({ offset: at }) => at)).toEqual([0, 9, 14])
+  expect(parseEdn('1 ; one\n [2]\n\n:c').map(({ offset }) => offset)).toEqual([0, 9, 14])
   expect(parseEdn(' ; nothing\n#_ 1')).toEqual([])
 })
 
@@ -157,20 +157,20 @@ test.each<[text: string, error: RegExp]>([
   ['[#_]', /a value to discard/],
   ['#a', /a value after the tag #a/],
   ['[#a]', /after the tag/],
-])('rejects %s', (text, error) => expect(refusal(text)).toMatch(error))
+])('rejects %s', (text, error) => expect(parseErrorOf(text)).toMatch(error))
 
 describe('hostile input', () => {
   test.each(['[', '(', '{', '#{', '#_', '#a ', '{1 '])(
     'rejects %s nested 100,000 times without overflowing the stack',
-    text => expect(refusal(text.repeat(100_000))).toMatch(/at most 100 values within one another/),
+    text => expect(parseErrorOf(text.repeat(100_000))).toMatch(/at most 100 values within one another/),
   )
   test('parses ten million characters of strings, comments, whitespace and keywords', () => {
-    const many = 10_000_000
-    expect(parseEdn(`"${'x'.repeat(many / 2)}" ${' '.repeat(many / 4)}:${'k'.repeat(many / 4)}`)).toHaveLength(2)
+    const size = 10_000_000
+    expect(parseEdn(`"${'x'.repeat(size / 2)}" ${' '.repeat(size / 4)}:${'k'.repeat(size / 4)}`)).toHaveLength(2)
     expect(parseEdn(`${';;\n'.repeat(100_000)} 1`)).toHaveLength(1)
   })
   test('rejects a character named like an Object method', () =>
-    expect(refusal('\\constructor')).toMatch(/found constructor/))
+    expect(parseErrorOf('\\constructor')).toMatch(/found constructor/))
 })
 
 /** Arbitrary atoms, as the parser returns them. */
@@ -210,9 +210,10 @@ const values: fc.Arbitrary<Edn> = fc.letrec<{ value: Edn }>(tie => ({
 })).value
 
 /** Prints a value with whitespace, comments or discarded values between its parts. `n` selects the separator. */
-function printed(value: Edn, n: number): string {
+function printWithNoise(value: Edn, n: number): string {
   const between = [' ', ',', '\n', ' ; a comment ]}\n', ' #_ {:gone [1 2]} ', ' #_#_ 1 "2" '][n % 6] ?? ' '
-  const all = (items: readonly Edn[]): string => items.map((item, at) => printed(item, n + at + 1)).join(between)
+  const all = (items: readonly Edn[]): string =>
+    items.map((item, index) => printWithNoise(item, n + index + 1)).join(between)
   if (typeof value !== 'object' || value === null)
     return typeof value === 'string' ? JSON.stringify(value) : formatEdn(value)
   switch (value.kind) {
@@ -225,7 +226,7 @@ function printed(value: Edn, n: number): string {
     case 'map':
       return `{${all(value.entries.flat())}}`
     case 'tagged':
-      return `#${value.tag}${between}${printed(value.value, n + 1)}`
+      return `#${value.tag}${between}${printWithNoise(value.value, n + 1)}`
     default:
       return formatEdn(value)
   }
@@ -234,34 +235,34 @@ function printed(value: Edn, n: number): string {
 test('round-trips any value, whatever separates its parts', () => {
   fc.assert(
     fc.property(fc.array(values, { maxLength: 4 }), fc.nat(5), (all, n) => {
-      const found = parseEdn(all.map(one => printed(one, n)).join('\n'))
-      expect(found.map(({ value }) => formatEdn(value))).toEqual(all.map(formatEdn))
-      expect(found.map(({ value }) => ednToJson(value))).toEqual(all.map(ednToJson))
+      const parsed = parseEdn(all.map(item => printWithNoise(item, n)).join('\n'))
+      expect(parsed.map(({ value }) => formatEdn(value))).toEqual(all.map(formatEdn))
+      expect(parsed.map(({ value }) => ednToJson(value))).toEqual(all.map(ednToJson))
     }),
-    runs({ test: 150, soak: 3_000 }),
+    propertyRuns({ test: 150, soak: 3_000 }),
   )
 })
 
 test('parses corrupted text or throws a parse error, never another error', () => {
   let read = 0
   let refused = 0
-  const marks = fc.constantFrom(...'()[]{}#_:;"\\ ,\n019.-+/MN^@\'nilu\u0000\ud800', '#{', '#_', '\\u')
+  const fragments = fc.constantFrom(...'()[]{}#_:;"\\ ,\n019.-+/MN^@\'nilu\u0000\ud800', '#{', '#_', '\\u')
   fc.assert(
     fc.property(
       fc.array(values, { minLength: 1, maxLength: 3 }),
       fc.nat(5),
-      fc.array(fc.tuple(fc.nat(), fc.nat(3), marks), { minLength: 1, maxLength: 3 }),
+      fc.array(fc.tuple(fc.nat(), fc.nat(3), fragments), { minLength: 1, maxLength: 3 }),
       (all, n, damages) => {
-        let text = all.map(one => printed(one, n)).join('\n')
-        for (const [where, gone, put] of damages) {
-          const at = where % (text.length + 1)
-          text = text.slice(0, at) + put + text.slice(at + gone)
+        let text = all.map(item => printWithNoise(item, n)).join('\n')
+        for (const [where, deleteCount, inserted] of damages) {
+          const index = where % (text.length + 1)
+          text = text.slice(0, index) + inserted + text.slice(index + deleteCount)
         }
-        if (refusal(text) === 'read') read++
+        if (parseErrorOf(text) === 'read') read++
         else refused++
       },
     ),
-    runs({ test: 350, soak: 7_000 }),
+    propertyRuns({ test: 350, soak: 7_000 }),
   )
   expect(Math.min(read, refused)).toBeGreaterThan(100)
 })

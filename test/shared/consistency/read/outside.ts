@@ -1,14 +1,14 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import type { Json } from '#shared/sim/model/json.ts'
-import { top } from '../../../tools/top.ts'
+import { REPO_ROOT } from '../../../tools/top.ts'
 
 /**
  * Returns the directory of external histories with known verdicts: `NETSPLIT_HISTORIES`, or a directory next to the
  * project. The files are read in place and never copied.
  */
 export const outsideFolder = (): string =>
-  resolve(process.env['NETSPLIT_HISTORIES'] ?? join(top, '..', 'shared', 'histories'))
+  resolve(process.env['NETSPLIT_HISTORIES'] ?? join(REPO_ROOT, '..', 'shared', 'histories'))
 
 /** An external history file. */
 export interface OutsideFile {

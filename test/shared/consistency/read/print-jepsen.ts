@@ -2,11 +2,11 @@ import type { History, Operation } from '#shared/consistency/history.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 
 /** Formats one event of a Jepsen history as an EDN map. */
-export const line = (process: number | string, type: string, f: string, value: string, more = ''): string =>
+export const formatEvent = (process: number | string, type: string, f: string, value: string, more = ''): string =>
   `{:process ${process}, :type :${type}, :f :${f}, :value ${value}${more}}`
 
 /** Formats a history as Jepsen would record it. Values of keyed operations are written as `[key value]`. */
-export function printed({ operations }: History): string {
+export function formatJepsenHistory({ operations }: History): string {
   const edn = (value: Json | undefined): string =>
     value === null || value === undefined
       ? 'nil'
@@ -17,15 +17,15 @@ export function printed({ operations }: History): string {
     const { f, key, arg, result } = operation
     const value = edn(arg ?? (type === 'ok' ? result : null))
     // Jepsen records a rejected compare-and-set as a failure.
-    const how = f === 'cas' && type === 'ok' && result === false ? 'fail' : type
-    return line(operation.client, how, f, key === null ? value : `[${edn(key)} ${value}]`)
+    const eventType = f === 'cas' && type === 'ok' && result === false ? 'fail' : type
+    return formatEvent(operation.client, eventType, f, key === null ? value : `[${edn(key)} ${value}]`)
   }
-  const events = operations.flatMap(one => [
-    { at: one.call, text: event(one, 'invoke') },
-    ...(one.ret === null ? [] : [{ at: one.ret, text: event(one, one.status) }]),
+  const events = operations.flatMap(op => [
+    { position: op.call, text: event(op, 'invoke') },
+    ...(op.ret === null ? [] : [{ position: op.ret, text: event(op, op.status) }]),
   ])
   return events
-    .sort((a, b) => a.at - b.at)
+    .sort((a, b) => a.position - b.position)
     .map(({ text }) => text)
     .join('\n')
 }

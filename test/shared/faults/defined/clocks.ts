@@ -1,38 +1,38 @@
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 import { CLOCK_START_MS } from '#shared/sim/model/limits.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import { bench } from '../../sim/probe.ts'
-import { itsNodes, misled } from './definition.ts'
-import type { Definition } from './definition.ts'
+import { createHarness } from '../../sim/probe.ts'
+import { nodeScope, withParams } from './definition.ts'
+import type { FaultDefinition } from './definition.ts'
 import { DRAWS, ensure, ensureEqual } from '../statistics.ts'
-import { numbers } from '../wire.ts'
+import { randomIntegers } from '../wire.ts'
 
 /** Checks the readings of faulty clocks against floating-point arithmetic. */
 
 const ROUNDS = 10
 const OFFSETS_MS = [-3_000, 1_234, 5_000]
 const FROM_MS = 7_001
-const LASTS_MS = 300_000
+const DURATION_MS = 300_000
 
 /** Checks at `times` random instants that each clock reads its exact value rounded down, and never below 0. */
-function ensureShows(
+function ensureReadings(
   sim: Simulation,
   untilMs: number,
   times: number,
   aheadMs: (seat: number, atMs: number) => number,
   what: string,
 ): void {
-  const next = numbers(what)
+  const next = randomIntegers(what)
   const fromMs = sim.world.nowMs
-  const ats = Array.from({ length: times }, () => next(fromMs, untilMs)).toSorted((a, b) => a - b)
-  for (const atMs of ats) {
+  const sampleTimes = Array.from({ length: times }, () => next(fromMs, untilMs)).toSorted((a, b) => a - b)
+  for (const atMs of sampleTimes) {
     sim.runUntil(atMs)
     for (let seat = 0; seat < OFFSETS_MS.length; seat++) {
       const exact = Math.max(0, atMs + CLOCK_START_MS + (OFFSETS_MS[seat] ?? 0) + aheadMs(seat, atMs))
-      const shown = sim.self(seat).clockMs
+      const reading = sim.self(seat).clockMs
       ensure(
-        shown <= exact + 1e-6 && shown > exact - 1 + 1e-6,
-        `${what}: at ${atMs} ms the clock of seat ${seat} shows ${shown}, not ${exact}`,
+        reading <= exact + 1e-6 && reading > exact - 1 + 1e-6,
+        `${what}: at ${atMs} ms the clock of seat ${seat} shows ${reading}, not ${exact}`,
       )
     }
   }
@@ -42,42 +42,48 @@ function ensureShows(
  * Applies a fault to B's clock for five minutes. `aheadMs` gives the expected offset by time since the start, and
  * `remainingMs` the offset that remains afterwards.
  */
-function bent(
+function checkReadings(
   registry: FaultRegistry,
   type: string,
   params: { readonly [name: string]: number },
   aheadMs: (sinceMs: number) => number,
-  staysMs: number,
+  remainingMs: number,
 ): void {
-  const end = FROM_MS + LASTS_MS
-  const one = bench({ registry, clockOffsetsMs: OFFSETS_MS })
+  const end = FROM_MS + DURATION_MS
+  const harness = createHarness({ registry, clockOffsetsMs: OFFSETS_MS })
   const what = `${type} ${JSON.stringify(params)}`
-  ensureShows(one.sim, FROM_MS - 1, 500, () => 0, `${what} before`)
-  one.fault(FROM_MS, 'f', type, { nodes: ['B'], ...params }, LASTS_MS)
-  ensureShows(
-    one.sim,
+  ensureReadings(harness.sim, FROM_MS - 1, 500, () => 0, `${what} before`)
+  harness.fault(FROM_MS, 'f', type, { nodes: ['B'], ...params }, DURATION_MS)
+  ensureReadings(
+    harness.sim,
     end - 1,
     DRAWS / ROUNDS - 1_000,
     (seat, atMs) => (seat === 1 ? aheadMs(atMs - FROM_MS) : 0),
     what,
   )
-  one.sim.runUntil(end)
-  ensureShows(one.sim, end + 20_000, 500, seat => (seat === 1 ? staysMs : 0), `${what} when it is over`)
-  one.sim.submit({ kind: 'set-clocks', atMs: end + 20_000 })
-  ensureShows(one.sim, end + 40_000, 100, () => 0, `${what} after all clocks were set`)
+  harness.sim.runUntil(end)
+  ensureReadings(harness.sim, end + 20_000, 500, seat => (seat === 1 ? remainingMs : 0), `${what} when it is over`)
+  harness.sim.submit({ kind: 'set-clocks', atMs: end + 20_000 })
+  ensureReadings(harness.sim, end + 40_000, 100, () => 0, `${what} after all clocks were set`)
 }
 
 /** Checks that healing reverts a shift at once but leaves accumulated drift. */
-function undone(
+function checkHealed(
   registry: FaultRegistry,
   type: string,
   params: { readonly [name: string]: number },
-  staysMs: number,
+  remainingMs: number,
 ): void {
-  const one = bench({ registry, clockOffsetsMs: OFFSETS_MS })
-  one.fault(FROM_MS, 'f', type, { nodes: ['B'], ...params }, LASTS_MS)
-  one.sim.submit({ kind: 'heal', atMs: FROM_MS + 10_000, id: 'f' })
-  ensureShows(one.sim, 100_000, 100, seat => (seat === 1 ? staysMs : 0), `${type} ${JSON.stringify(params)} undone`)
+  const harness = createHarness({ registry, clockOffsetsMs: OFFSETS_MS })
+  harness.fault(FROM_MS, 'f', type, { nodes: ['B'], ...params }, DURATION_MS)
+  harness.sim.submit({ kind: 'heal', atMs: FROM_MS + 10_000, id: 'f' })
+  ensureReadings(
+    harness.sim,
+    100_000,
+    100,
+    seat => (seat === 1 ? remainingMs : 0),
+    `${type} ${JSON.stringify(params)} undone`,
+  )
 }
 
 /**
@@ -90,14 +96,14 @@ function checkTimers(
   aheadMs: (sinceMs: number) => number,
 ): void {
   for (let inMs = 7_500; inMs < 60_000; inMs += 517) {
-    const one = bench({ registry, clockOffsetsMs: OFFSETS_MS })
-    one.act(1_000, 1, { kind: 'wind', inMs })
-    one.fault(FROM_MS, 'f', type, { nodes: ['B'], ...params }, LASTS_MS)
-    one.sim.runUntil(FROM_MS + LASTS_MS - 1)
+    const harness = createHarness({ registry, clockOffsetsMs: OFFSETS_MS })
+    harness.act(1_000, 1, { kind: 'wind', inMs })
+    harness.fault(FROM_MS, 'f', type, { nodes: ['B'], ...params }, DURATION_MS)
+    harness.sim.runUntil(FROM_MS + DURATION_MS - 1)
     let atMs = FROM_MS
     while (atMs + Math.floor(aheadMs(atMs - FROM_MS)) < 1_000 + inMs) atMs++
     ensureEqual(
-      one.of('timer').map(fact => fact.atMs),
+      harness.factsOfKind('timer').map(fact => fact.atMs),
       [atMs],
       `when an alarm goes off with ${type} ${JSON.stringify(params)}`,
     )
@@ -120,41 +126,41 @@ const STROBES = [
 const DRIFTS = [50, -50, 300, -300, 1, -1, 7, -13, 123, -299]
 
 const scaled = (name: string, factor: number) =>
-  misled(params => ({ ...params, [name]: Number(params[name]) * factor }))
-const neighbour = misled(params => ({ ...params, nodes: ['C'] }))
+  withParams(params => ({ ...params, [name]: Number(params[name]) * factor }))
+const wrongNode = withParams(params => ({ ...params, nodes: ['C'] }))
 
-export const clockBump: Definition = {
+export const clockBump: FaultDefinition = {
   sample: { nodes: ['A', 'D'], byMs: 7_500 },
-  touches: itsNodes,
+  scope: nodeScope,
   checks: {
     'what the clock shows': {
-      holds: registry => BUMPS_MS.forEach(byMs => bent(registry, 'clock-bump', { byMs }, () => byMs, byMs)),
-      planted: {
-        'at the neighbour': neighbour,
+      verify: registry => BUMPS_MS.forEach(byMs => checkReadings(registry, 'clock-bump', { byMs }, () => byMs, byMs)),
+      mutants: {
+        'at the neighbour': wrongNode,
         '1% off': scaled('byMs', 1.01),
         'the other way': scaled('byMs', -1),
         'when it is taken back at the end': fault => ({
           ...fault,
-          clock: (params, node, turn) => {
-            const effect = fault.clock?.(params, node, turn) ?? null
+          clock: (params, node, context) => {
+            const effect = fault.clock?.(params, node, context) ?? null
             return effect === null ? null : { ...effect, revertsOnEnd: true }
           },
         }),
       },
     },
     'that it is undone': {
-      holds: registry => BUMPS_MS.forEach(byMs => undone(registry, 'clock-bump', { byMs }, 0)),
-      planted: {
+      verify: registry => BUMPS_MS.forEach(byMs => checkHealed(registry, 'clock-bump', { byMs }, 0)),
+      mutants: {
         'at a clock that drifts': fault => ({
           ...fault,
-          clock: (params, node, turn) =>
-            (fault.clock?.(params, node, turn) ?? null) === null ? null : { driftPpm: 1_000 },
+          clock: (params, node, context) =>
+            (fault.clock?.(params, node, context) ?? null) === null ? null : { driftPpm: 1_000 },
         }),
       },
     },
     'when alarms go off': {
-      holds: registry => [5_000, -9_000].forEach(byMs => checkTimers(registry, 'clock-bump', { byMs }, () => byMs)),
-      planted: { 'at the neighbour': neighbour },
+      verify: registry => [5_000, -9_000].forEach(byMs => checkTimers(registry, 'clock-bump', { byMs }, () => byMs)),
+      mutants: { 'at the neighbour': wrongNode },
     },
   },
 }
@@ -164,40 +170,42 @@ const strobing =
   (sinceMs: number): number =>
     Math.floor(sinceMs / everyMs) % 2 === 0 ? byMs : 0
 
-export const clockStrobe: Definition = {
+export const clockStrobe: FaultDefinition = {
   sample: { nodes: ['B'], byMs: 5_000, everyMs: 1_000 },
-  touches: itsNodes,
+  scope: nodeScope,
   checks: {
     'what the clock shows': {
-      holds: registry =>
+      verify: registry =>
         STROBES.forEach(([byMs, everyMs]) =>
-          bent(registry, 'clock-strobe', { byMs, everyMs }, strobing(byMs, everyMs), 0),
+          checkReadings(registry, 'clock-strobe', { byMs, everyMs }, strobing(byMs, everyMs), 0),
         ),
-      planted: {
-        'at the neighbour': neighbour,
+      mutants: {
+        'at the neighbour': wrongNode,
         '1% too far': scaled('byMs', 1.01),
         '2 ms late at each turn': fault => ({ ...fault, phaseMs: params => Number(params['everyMs']) + 2 }),
         'that begins behind': fault => ({
           ...fault,
-          clock: (params, node, turn) => fault.clock?.(params, node, { ...turn, phase: turn.phase + 1 }) ?? null,
+          clock: (params, node, context) =>
+            fault.clock?.(params, node, { ...context, phase: context.phase + 1 }) ?? null,
         }),
         // Some of the strobes end while the clock is ahead.
         'that is not taken back': fault => ({
           ...fault,
-          clock: (params, node, turn) => {
-            const effect = fault.clock?.(params, node, turn) ?? null
+          clock: (params, node, context) => {
+            const effect = fault.clock?.(params, node, context) ?? null
             return effect === null ? null : { ...effect, revertsOnEnd: false }
           },
         }),
       },
     },
     'that it is undone': {
-      holds: registry => STROBES.forEach(([byMs, everyMs]) => undone(registry, 'clock-strobe', { byMs, everyMs }, 0)),
-      planted: {
+      verify: registry =>
+        STROBES.forEach(([byMs, everyMs]) => checkHealed(registry, 'clock-strobe', { byMs, everyMs }, 0)),
+      mutants: {
         'at a clock that drifts': fault => ({
           ...fault,
-          clock: (params, node, turn) =>
-            (fault.clock?.(params, node, turn) ?? null) === null ? null : { driftPpm: 1_000 },
+          clock: (params, node, context) =>
+            (fault.clock?.(params, node, context) ?? null) === null ? null : { driftPpm: 1_000 },
         }),
       },
     },
@@ -209,32 +217,40 @@ const drifting =
   (sinceMs: number): number =>
     (sinceMs / 1_000) * msPerSecond
 
-export const clockDrift: Definition = {
+export const clockDrift: FaultDefinition = {
   sample: { nodes: ['C', 'E'], msPerSecond: -100 },
-  touches: itsNodes,
+  scope: nodeScope,
   checks: {
     'what the clock shows': {
-      holds: registry =>
+      verify: registry =>
         DRIFTS.forEach(msPerSecond =>
-          bent(registry, 'clock-drift', { msPerSecond }, drifting(msPerSecond), drifting(msPerSecond)(LASTS_MS)),
+          checkReadings(
+            registry,
+            'clock-drift',
+            { msPerSecond },
+            drifting(msPerSecond),
+            drifting(msPerSecond)(DURATION_MS),
+          ),
         ),
-      planted: {
-        'at the neighbour': neighbour,
+      mutants: {
+        'at the neighbour': wrongNode,
         '1% off': scaled('msPerSecond', 1.01),
         'the other way': scaled('msPerSecond', -1),
       },
     },
     'what is kept when it is undone': {
-      holds: registry =>
-        DRIFTS.forEach(msPerSecond => undone(registry, 'clock-drift', { msPerSecond }, drifting(msPerSecond)(10_000))),
-      planted: { '1% off': scaled('msPerSecond', 1.01) },
+      verify: registry =>
+        DRIFTS.forEach(msPerSecond =>
+          checkHealed(registry, 'clock-drift', { msPerSecond }, drifting(msPerSecond)(10_000)),
+        ),
+      mutants: { '1% off': scaled('msPerSecond', 1.01) },
     },
     'when alarms go off': {
-      holds: registry =>
+      verify: registry =>
         [300, -300, 1].forEach(msPerSecond =>
           checkTimers(registry, 'clock-drift', { msPerSecond }, drifting(msPerSecond)),
         ),
-      planted: { '1% off': scaled('msPerSecond', 1.01) },
+      mutants: { '1% off': scaled('msPerSecond', 1.01) },
     },
   },
 }

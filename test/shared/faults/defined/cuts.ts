@@ -1,40 +1,40 @@
 import type { Fault, FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { bench } from '../../sim/probe.ts'
-import { altered, fromTo, linksWhere, misled, nodesOf } from './definition.ts'
-import type { Definition, Touched } from './definition.ts'
+import { createHarness } from '../../sim/probe.ts'
+import { withLinkEffect, linkScope, linksWhere, withParams, nodesOf } from './definition.ts'
+import type { FaultDefinition, FaultScope } from './definition.ts'
 import { DRAWS, ensure, ensureEqual } from '../statistics.ts'
-import { cutBy, numbers } from '../wire.ts'
+import { partitionedLinks, randomIntegers } from '../wire.ts'
 
 /** Reference definitions of partitions: exactly which links are down and when, for clusters of three to nine nodes. */
 
 const SIZES = [3, 4, 5, 6, 7, 8, 9]
-const named = ({ links }: Touched): string[] => links.map(([from, to]) => `${from}>${to}`)
+const linkNames = ({ links }: FaultScope): string[] => links.map(([from, to]) => `${from}>${to}`)
 
-function ensureCut(
+function ensurePartitioned(
   registry: FaultRegistry,
   type: string,
   params: FaultParams,
   nodes: number,
-  wanted: Touched,
+  expected: FaultScope,
   phase = 0,
 ): void {
   ensureEqual(
-    cutBy(registry, { type, params, phase }, nodes),
-    named(wanted),
+    partitionedLinks(registry, { type, params, phase }, nodes),
+    linkNames(expected),
     `${type} of ${nodes} nodes with ${JSON.stringify(params)}`,
   )
 }
 
 /** Returns all non-empty proper subsets of the nodes. */
-function sides(ids: readonly NodeId[]): NodeId[][] {
+function properSubsets(ids: readonly NodeId[]): NodeId[][] {
   return Array.from({ length: 2 ** ids.length - 2 }, (_, n) =>
-    ids.filter((_id, place) => Math.floor((n + 1) / 2 ** place) % 2 === 1),
+    ids.filter((_id, index) => Math.floor((n + 1) / 2 ** index) % 2 === 1),
   )
 }
 
-const across = (side: readonly NodeId[], ids: readonly NodeId[]): Touched => {
+const linksAcross = (side: readonly NodeId[], ids: readonly NodeId[]): FaultScope => {
   const rest = ids.filter(id => !side.includes(id))
   return linksWhere(
     ids,
@@ -45,101 +45,102 @@ const across = (side: readonly NodeId[], ids: readonly NodeId[]): Touched => {
 /** Mutants that leave one link open, or block one more. */
 const oneLinkOpen = (fault: Fault): Fault => ({
   ...fault,
-  link: (params, from, to, turn) =>
-    from === 'C' && to === 'A' ? null : (fault.link?.(params, from, to, turn) ?? null),
+  link: (params, from, to, context) =>
+    from === 'C' && to === 'A' ? null : (fault.link?.(params, from, to, context) ?? null),
 })
 const oneLinkMore = (fault: Fault): Fault => ({
   ...fault,
-  link: (params, from, to, turn) =>
-    from === 'A' && to === 'B' ? { partitioned: true } : (fault.link?.(params, from, to, turn) ?? null),
+  link: (params, from, to, context) =>
+    from === 'A' && to === 'B' ? { partitioned: true } : (fault.link?.(params, from, to, context) ?? null),
 })
 const backwards = (fault: Fault): Fault => ({
   ...fault,
-  link: (params, from, to, turn) => fault.link?.(params, to, from, turn) ?? null,
+  link: (params, from, to, context) => fault.link?.(params, to, from, context) ?? null,
 })
 
-export const partition: Definition = {
+export const partition: FaultDefinition = {
   sample: { side: ['B', 'D'] },
-  touches: (params, ids) => across(nodesOf(params, 'side'), ids),
+  scope: (params, ids) => linksAcross(nodesOf(params, 'side'), ids),
   checks: {
     // About 64,000 links for each phase of the two faults that isolate a side.
     'every side of every cluster': {
-      holds(registry) {
+      verify(registry) {
         for (const nodes of SIZES) {
           const ids = nodeIds(nodes)
-          for (const side of sides(ids)) ensureCut(registry, 'partition', { side }, nodes, across(side, ids))
+          for (const side of properSubsets(ids))
+            ensurePartitioned(registry, 'partition', { side }, nodes, linksAcross(side, ids))
         }
       },
-      planted: {
+      mutants: {
         'with one link open': oneLinkOpen,
         'with one link more': oneLinkMore,
         'one way only': fault => ({
           ...fault,
-          link: (params, from, to, turn) =>
-            nodesOf(params, 'side').includes(from) ? (fault.link?.(params, from, to, turn) ?? null) : null,
+          link: (params, from, to, context) =>
+            nodesOf(params, 'side').includes(from) ? (fault.link?.(params, from, to, context) ?? null) : null,
         }),
       },
     },
   },
 }
 
-export const oneWay: Definition = {
+export const oneWay: FaultDefinition = {
   sample: { from: ['A', 'C'], to: ['B', 'C'] },
-  touches: fromTo,
+  scope: linkScope,
   checks: {
     'both ends of every cluster': {
-      holds(registry) {
-        const next = numbers('one way')
+      verify(registry) {
+        const next = randomIntegers('one way')
         for (let links = 0; links < DRAWS;) {
           const nodes = SIZES[next(0, SIZES.length - 1)] ?? 3
           const ids = nodeIds(nodes)
-          const all = [...sides(ids), ids]
+          const all = [...properSubsets(ids), ids]
           const [from, to] = [all[next(0, all.length - 1)] ?? ids, all[next(0, all.length - 1)] ?? ids]
-          ensureCut(registry, 'one-way', { from, to }, nodes, fromTo({ from, to }, ids))
+          ensurePartitioned(registry, 'one-way', { from, to }, nodes, linkScope({ from, to }, ids))
           links += nodes * (nodes - 1)
         }
       },
-      planted: {
+      mutants: {
         backwards: backwards,
         'with one link open': oneLinkOpen,
         'both ways': fault => ({
           ...fault,
-          link: (params, from, to, turn) =>
-            fault.link?.(params, from, to, turn) ?? fault.link?.(params, to, from, turn) ?? null,
+          link: (params, from, to, context) =>
+            fault.link?.(params, from, to, context) ?? fault.link?.(params, to, from, context) ?? null,
         }),
       },
     },
   },
 }
 
-export const bridge: Definition = {
+export const bridge: FaultDefinition = {
   sample: { bridge: 'C', side: ['A', 'D'] },
-  touches: (params, ids) =>
-    across(
+  scope: (params, ids) =>
+    linksAcross(
       nodesOf(params, 'side'),
       ids.filter(id => id !== params['bridge']),
     ),
   checks: {
     'every bridge of every cluster': {
-      holds(registry) {
+      verify(registry) {
         for (const nodes of SIZES) {
           const ids = nodeIds(nodes)
-          for (const one of ids) {
-            const others = ids.filter(id => id !== one)
-            for (const side of sides(others))
-              ensureCut(registry, 'bridge', { bridge: one, side }, nodes, across(side, others))
+          for (const item of ids) {
+            const others = ids.filter(id => id !== item)
+            for (const side of properSubsets(others))
+              ensurePartitioned(registry, 'bridge', { bridge: item, side }, nodes, linksAcross(side, others))
           }
         }
       },
-      planted: {
+      mutants: {
         'that reaches one side only': fault => ({
           ...fault,
-          link: (params, from, to, turn) =>
+          link: (params, from, to, context) =>
             nodesOf(params, 'side').includes(from) && to === params['bridge']
               ? { partitioned: true }
-              : (fault.link?.(params, from, to, turn) ?? null),
+              : (fault.link?.(params, from, to, context) ?? null),
         }),
-        'that is not the one asked for': misled(params => ({
+        'that is not the one asked for': withParams(params => ({
           ...params,
           bridge: params['bridge'] === 'A' ? 'B' : 'A',
         })),
@@ -149,39 +150,39 @@ export const bridge: Definition = {
 }
 
 /** Returns the links that a ring blocks: those beyond the neighbours on each side that a majority needs. */
-function circle(ids: readonly NodeId[]): Touched {
+function ringLinks(ids: readonly NodeId[]): FaultScope {
   let steps = 1
   while ((2 * steps + 1) * 2 <= ids.length) steps++
   const reached = (from: NodeId): NodeId[] => {
-    const place = ids.indexOf(from)
-    return Array.from({ length: 2 * steps + 1 }, (_, n) => ids[(place - steps + n + ids.length) % ids.length] ?? from)
+    const index = ids.indexOf(from)
+    return Array.from({ length: 2 * steps + 1 }, (_, n) => ids[(index - steps + n + ids.length) % ids.length] ?? from)
   }
   return linksWhere(ids, (from, to) => !reached(from).includes(to))
 }
 
-export const ring: Definition = {
+export const ring: FaultDefinition = {
   sample: {},
-  touches: (_params, ids) => circle(ids),
+  scope: (_params, ids) => ringLinks(ids),
   checks: {
     'who reaches whom': {
-      holds(registry) {
-        for (const nodes of SIZES.filter(one => one >= 4)) {
-          ensureCut(registry, 'ring', {}, nodes, circle(nodeIds(nodes)))
-          const cut = new Set(cutBy(registry, { type: 'ring', params: {} }, nodes))
+      verify(registry) {
+        for (const nodes of SIZES.filter(item => item >= 4)) {
+          ensurePartitioned(registry, 'ring', {}, nodes, ringLinks(nodeIds(nodes)))
+          const partitioned = new Set(partitionedLinks(registry, { type: 'ring', params: {} }, nodes))
           const ids = nodeIds(nodes)
-          const reached = ids.map(from => ids.filter(to => !cut.has(`${from}>${to}`)))
+          const reached = ids.map(from => ids.filter(to => !partitioned.has(`${from}>${to}`)))
           ensure(
-            reached.every(one => one.length * 2 > nodes),
+            reached.every(item => item.length * 2 > nodes),
             `of ${nodes} nodes each reaches a majority`,
           )
-          ensureEqual(new Set(reached.map(one => one.join())).size, nodes, 'no two nodes reach the same majority')
+          ensureEqual(new Set(reached.map(item => item.join())).size, nodes, 'no two nodes reach the same majority')
           ensure(
-            [...cut].every(link => cut.has(link.split('>').toReversed().join('>'))),
+            [...partitioned].every(link => partitioned.has(link.split('>').toReversed().join('>'))),
             'a link is cut both ways or not at all',
           )
         }
       },
-      planted: {
+      mutants: {
         'with one link open': oneLinkOpen,
         'with one link more': oneLinkMore,
         'turned into halves': fault => ({
@@ -198,13 +199,17 @@ export const ring: Definition = {
  * Sends messages at random times over a flapping link without latency, and checks that exactly those sent during a
  * partitioned phase are lost.
  */
-function onAndOff(registry: FaultRegistry): void {
+function checkFlapping(registry: FaultRegistry): void {
   for (let round = 0; round < 10; round++) {
     const everyMs = 500 + round * 100
     const startedMs = 777
-    const { act, fault, of, sim } = bench({ registry, seed: round, latency: { shape: 'constant', ms: 0 } })
+    const { act, fault, factsOfKind, sim } = createHarness({
+      registry,
+      seed: round,
+      latency: { shape: 'constant', ms: 0 },
+    })
     fault(startedMs, 'f', 'flapping', { side: ['A'], everyMs }, null)
-    const next = numbers(`flapping ${round}`)
+    const next = randomIntegers(`flapping ${round}`)
     const lost: number[] = []
     let atMs = startedMs
     for (let n = 1; n <= DRAWS / 10; n++) {
@@ -214,48 +219,49 @@ function onAndOff(registry: FaultRegistry): void {
     }
     sim.runUntil(atMs)
     ensureEqual(
-      of('lost').map(fact => Number(fact.message.split('#')[1])),
+      factsOfKind('lost').map(fact => Number(fact.message.split('#')[1])),
       lost,
       `what is lost, turning every ${everyMs} ms`,
     )
   }
 }
 
-const phased =
-  (wanted: (phase: number) => number) =>
+const withPhase =
+  (expected: (phase: number) => number) =>
   (fault: Fault): Fault => ({
     ...fault,
-    link: (params, from, to, turn) => fault.link?.(params, from, to, { ...turn, phase: wanted(turn.phase) }) ?? null,
+    link: (params, from, to, context) =>
+      fault.link?.(params, from, to, { ...context, phase: expected(context.phase) }) ?? null,
   })
 
-export const flapping: Definition = {
+export const flapping: FaultDefinition = {
   sample: { side: ['E'], everyMs: 2_000 },
-  touches: (params, ids) => across(nodesOf(params, 'side'), ids),
+  scope: (params, ids) => linksAcross(nodesOf(params, 'side'), ids),
   checks: {
     'every side of every cluster, in every phase': {
-      holds(registry) {
+      verify(registry) {
         for (const nodes of SIZES) {
           const ids = nodeIds(nodes)
-          for (const side of sides(ids))
+          for (const side of properSubsets(ids))
             for (const phase of [0, 1, 2])
-              ensureCut(
+              ensurePartitioned(
                 registry,
                 'flapping',
                 { side, everyMs: 1_000 },
                 nodes,
-                phase === 1 ? { nodes: [], links: [] } : across(side, ids),
+                phase === 1 ? { nodes: [], links: [] } : linksAcross(side, ids),
                 phase,
               )
         }
       },
-      planted: { 'with one link open': oneLinkOpen, 'that never opens': phased(() => 0) },
+      mutants: { 'with one link open': oneLinkOpen, 'that never opens': withPhase(() => 0) },
     },
     'when it is cut': {
-      holds: onAndOff,
-      planted: {
-        'that begins open': phased(phase => phase + 1),
+      verify: checkFlapping,
+      mutants: {
+        'that begins open': withPhase(phase => phase + 1),
         '2 ms late at each turn': fault => ({ ...fault, phaseMs: params => Number(params['everyMs']) + 2 }),
-        'a hold, not a cut': altered(() => ({ hold: true })),
+        'a hold, not a cut': withLinkEffect(() => ({ hold: true })),
       },
     },
   },

@@ -2,7 +2,7 @@ import type { FaultId } from '#shared/faults/index.ts'
 import { clockBump, clockDrift, clockStrobe } from './clocks.ts'
 import { corrupt, duplicate } from './copies.ts'
 import { bridge, flapping, oneWay, partition, ring } from './cuts.ts'
-import type { Definition } from './definition.ts'
+import type { FaultDefinition } from './definition.ts'
 import { latency } from './latency.ts'
 import { burstLoss, loss } from './loss.ts'
 import { crash, pause, powerCut, restart } from './power.ts'
@@ -10,7 +10,7 @@ import { hold, rate, reorder } from './queues.ts'
 import { slowNode } from './slow.ts'
 
 /** The reference definition of each fault. Every fault must have one. */
-export const definitions: { readonly [id in FaultId]: Definition } = {
+export const definitions: { readonly [id in FaultId]: FaultDefinition } = {
   partition,
   'one-way': oneWay,
   flapping,

@@ -1,22 +1,22 @@
 import type { FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
-import { altered, fromTo, misled } from './definition.ts'
-import type { Definition } from './definition.ts'
-import { DRAWS, ensure, ensureDistribution, ensureMean, ensureShare, normalCdf } from '../statistics.ts'
-import { wireWith } from '../wire.ts'
+import { withLinkEffect, linkScope, withParams } from './definition.ts'
+import type { FaultDefinition } from './definition.ts'
+import { DRAWS, ensure, ensureDistribution, ensureMean, ensureProportion, normalCdf } from '../statistics.ts'
+import { createTestNetwork } from '../wire.ts'
 
 /**
  * Checks latency distributions against their distribution functions, computed in floating point from median and spread.
  */
 
 const HOUR_MS = 3_600_000
-const CUT_OFF_MS = 120_000
+const CLAMP_MS = 120_000
 /** The share of samples at or below median + spread, which corresponds to one standard deviation. */
-const WITHIN = normalCdf(1)
+const ONE_SIGMA_SHARE = normalCdf(1)
 /** The number of e-foldings of the tail probability between the median and median + spread. */
-const FOLDS = Math.log(0.5 / (1 - WITHIN))
+const SPREAD_E_FOLDINGS = Math.log(0.5 / (1 - ONE_SIGMA_SHARE))
 
 type Cdf = (ms: number) => number
-const tails = {
+const cdfs = {
   normal:
     (median: number, spread: number): Cdf =>
     ms =>
@@ -24,7 +24,7 @@ const tails = {
   exponential:
     (median: number, spread: number): Cdf =>
     ms =>
-      1 - Math.min(1, 0.5 * Math.exp((-FOLDS * (ms - median)) / spread)),
+      1 - Math.min(1, 0.5 * Math.exp((-SPREAD_E_FOLDINGS * (ms - median)) / spread)),
   'log-normal':
     (median: number, spread: number): Cdf =>
     ms =>
@@ -32,14 +32,14 @@ const tails = {
   pareto:
     (median: number, spread: number): Cdf =>
     ms =>
-      ms <= 0 ? 0 : 1 - Math.min(1, 0.5 * (ms / median) ** (-FOLDS / Math.log(1 + spread / median))),
+      ms <= 0 ? 0 : 1 - Math.min(1, 0.5 * (ms / median) ** (-SPREAD_E_FOLDINGS / Math.log(1 + spread / median))),
 }
 
 /** Adapts a distribution function to samples that are rounded down to whole ms and clamped to 0 to two minutes. */
 const rounded =
   (cdf: Cdf): Cdf =>
   k =>
-    k < 0 ? 0 : k >= CUT_OFF_MS ? 1 : cdf(k + 1)
+    k < 0 ? 0 : k >= CLAMP_MS ? 1 : cdf(k + 1)
 
 const paramsOf = (shape: string, extraMs: number, spreadMs: number, more: FaultParams = {}): FaultParams => ({
   from: ['A'],
@@ -53,37 +53,37 @@ const paramsOf = (shape: string, extraMs: number, spreadMs: number, more: FaultP
 })
 
 /** Samples the extra latency of messages sent at `timesMs(n)` over a link without base latency. */
-function drawn(
+function sampleLatencies(
   registry: FaultRegistry,
   params: FaultParams,
   timesMs: (n: number) => number = () => 0,
   draws = DRAWS,
 ): number[] {
-  const wire = wireWith(registry, [{ type: 'latency', params }])
+  const wire = createTestNetwork(registry, [{ type: 'latency', params }])
   return Array.from({ length: draws }, (_, n) => wire.copies(`A>B note x #${n}`, timesMs(n))[0]?.ms ?? -1)
 }
 
-function constant(registry: FaultRegistry): void {
+function checkConstant(registry: FaultRegistry): void {
   ensure(
-    drawn(registry, paramsOf('constant', 2_500, 1_000)).every(ms => ms === 2_500),
+    sampleLatencies(registry, paramsOf('constant', 2_500, 1_000)).every(ms => ms === 2_500),
     'constant means always the same',
   )
 }
 
-function uniform(registry: FaultRegistry): void {
+function checkUniform(registry: FaultRegistry): void {
   for (const [extraMs, spreadMs, minMs, maxMs] of [
     [500, 250, 250, 750],
     [300, 400, 0, 600],
   ] as const) {
-    const ms = drawn(registry, paramsOf('uniform', extraMs, spreadMs))
+    const ms = sampleLatencies(registry, paramsOf('uniform', extraMs, spreadMs))
     ensureDistribution(
       ms,
       k => Math.min(1, Math.max(0, (k - minMs + 1) / (maxMs - minMs + 1))),
       `uniform ${minMs} to ${maxMs}`,
     )
     // An off-by-one bound is too small for the statistical test, so check that both bounds are reached exactly.
-    ensure(ms.reduce((min, one) => Math.min(min, one)) === minMs, `the shortest is ${minMs}`)
-    ensure(ms.reduce((max, one) => Math.max(max, one)) === maxMs, `the longest is ${maxMs}`)
+    ensure(ms.reduce((min, value) => Math.min(min, value)) === minMs, `the shortest is ${minMs}`)
+    ensure(ms.reduce((max, value) => Math.max(max, value)) === maxMs, `the longest is ${maxMs}`)
   }
 }
 
@@ -107,20 +107,20 @@ const TAILS = {
   ],
 } as const
 
-function withTail(registry: FaultRegistry, shape: keyof typeof TAILS): void {
+function checkTail(registry: FaultRegistry, shape: keyof typeof TAILS): void {
   for (const [median, spread] of TAILS[shape]) {
     ensureDistribution(
-      drawn(registry, paramsOf(shape, median, spread)),
-      rounded(tails[shape](median, spread)),
+      sampleLatencies(registry, paramsOf(shape, median, spread)),
+      rounded(cdfs[shape](median, spread)),
       `${shape} ${median}, ${spread}`,
     )
   }
 }
 
-function share(registry: FaultRegistry): void {
-  const ms = drawn(registry, paramsOf('uniform', 500, 250, { share: 30 }))
-  const late = ms.filter(one => one > 0)
-  ensureShare(late.length, DRAWS, 0.3, 'the share of messages that are late')
+function checkShare(registry: FaultRegistry): void {
+  const ms = sampleLatencies(registry, paramsOf('uniform', 500, 250, { checkShare: 30 }))
+  const late = ms.filter(value => value > 0)
+  ensureProportion(late.length, DRAWS, 0.3, 'the share of messages that are late')
   ensureDistribution(late, k => Math.min(1, Math.max(0, (k - 249) / 501)), 'how late they are')
 }
 
@@ -129,20 +129,25 @@ const APART_MS = 200_000
 const KURTOSIS = 1.8
 
 /** Checks the correlation of pairs of seconds k apart. The pairs are far enough from each other to be independent. */
-function correlated(registry: FaultRegistry): void {
+function checkCorrelation(registry: FaultRegistry): void {
   const params = paramsOf('uniform', 5_000, 4_000, { correlation: 90 })
-  const evenly: Cdf = k => Math.min(1, Math.max(0, (k - 999) / 8_001))
+  const uniformCdf: Cdf = k => Math.min(1, Math.max(0, (k - 999) / 8_001))
   const deviation = Math.sqrt((8_001 ** 2 - 1) / 12)
-  const first = drawn(registry, params, n => HOUR_MS + n * APART_MS)
-  ensureDistribution(first, evenly, 'latency that is like that of the second before')
+  const first = sampleLatencies(registry, params, n => HOUR_MS + n * APART_MS)
+  ensureDistribution(first, uniformCdf, 'latency that is like that of the second before')
   for (const k of [1, 5]) {
-    const then = drawn(registry, params, n => HOUR_MS + n * APART_MS + k * 1_000)
-    const products = first.map((ms, n) => ((ms - 5_000) * ((then[n] ?? 0) - 5_000)) / deviation ** 2)
-    const wanted = 0.9 ** k
-    const standardError = Math.sqrt((wanted * KURTOSIS + (1 - wanted) - wanted ** 2) / DRAWS)
-    ensureMean(products.reduce((sum, one) => sum + one, 0) / DRAWS, wanted, standardError, `correlation ${k} s apart`)
+    const later = sampleLatencies(registry, params, n => HOUR_MS + n * APART_MS + k * 1_000)
+    const products = first.map((ms, n) => ((ms - 5_000) * ((later[n] ?? 0) - 5_000)) / deviation ** 2)
+    const expected = 0.9 ** k
+    const standardError = Math.sqrt((expected * KURTOSIS + (1 - expected) - expected ** 2) / DRAWS)
+    ensureMean(
+      products.reduce((sum, value) => sum + value, 0) / DRAWS,
+      expected,
+      standardError,
+      `correlation ${k} s apart`,
+    )
   }
-  const within = drawn(registry, params, n => HOUR_MS + (n % 1_000), 1_000)
+  const within = sampleLatencies(registry, params, n => HOUR_MS + (n % 1_000), 1_000)
   ensure(
     within.every(ms => ms === within[0]),
     'all messages of one second are as late',
@@ -150,9 +155,9 @@ function correlated(registry: FaultRegistry): void {
 }
 
 const scaled = (name: string, factor: number) =>
-  misled(params => ({ ...params, [name]: Number(params[name]) * factor }))
+  withParams(params => ({ ...params, [name]: Number(params[name]) * factor }))
 const uniformBy = (minMs: number, maxMs: number) =>
-  altered(effect => ({
+  withLinkEffect(effect => ({
     ...effect,
     ...(effect.latency?.shape === 'uniform'
       ? {
@@ -164,9 +169,9 @@ const uniformBy = (minMs: number, maxMs: number) =>
         }
       : {}),
   }))
-const asShape = (shape: string) => misled(params => ({ ...params, shape }))
+const asShape = (shape: string) => withParams(params => ({ ...params, shape }))
 
-export const latency: Definition = {
+export const latency: FaultDefinition = {
   sample: {
     from: ['A', 'B'],
     to: ['B', 'C', 'E'],
@@ -176,43 +181,43 @@ export const latency: Definition = {
     shape: 'exponential',
     correlation: 0,
   },
-  touches: fromTo,
+  scope: linkScope,
   checks: {
     'a constant shape': {
-      holds: constant,
-      planted: { '1 ms short': misled(params => ({ ...params, extraMs: Number(params['extraMs']) - 1 })) },
+      verify: checkConstant,
+      mutants: { '1 ms short': withParams(params => ({ ...params, extraMs: Number(params['extraMs']) - 1 })) },
     },
     'a uniform shape': {
-      holds: uniform,
-      planted: {
+      verify: checkUniform,
+      mutants: {
         'never reaches its upper end': uniformBy(0, -1),
         'begins 1 ms late': uniformBy(1, 0),
         'is normal': asShape('normal'),
       },
     },
     'a normal shape': {
-      holds: registry => withTail(registry, 'normal'),
-      planted: {
+      verify: registry => checkTail(registry, 'normal'),
+      mutants: {
         'has a spread 5% too large': scaled('spreadMs', 1.05),
         'has a median 1% too low': scaled('extraMs', 0.99),
       },
     },
     'an exponential shape': {
-      holds: registry => withTail(registry, 'exponential'),
-      planted: { 'has a spread 5% too small': scaled('spreadMs', 0.95) },
+      verify: registry => checkTail(registry, 'exponential'),
+      mutants: { 'has a spread 5% too small': scaled('spreadMs', 0.95) },
     },
     'a log-normal shape': {
-      holds: registry => withTail(registry, 'log-normal'),
-      planted: { 'has a median 2% too high': scaled('extraMs', 1.02), "is Pareto's": asShape('pareto') },
+      verify: registry => checkTail(registry, 'log-normal'),
+      mutants: { 'has a median 2% too high': scaled('extraMs', 1.02), "is Pareto's": asShape('pareto') },
     },
     "Pareto's shape": {
-      holds: registry => withTail(registry, 'pareto'),
-      planted: { 'has a spread 5% too large': scaled('spreadMs', 1.05), 'is log-normal': asShape('log-normal') },
+      verify: registry => checkTail(registry, 'pareto'),
+      mutants: { 'has a spread 5% too large': scaled('spreadMs', 1.05), 'is log-normal': asShape('log-normal') },
     },
-    'its share': { holds: share, planted: { 'is 3% too small': scaled('share', 0.97) } },
+    'its share': { verify: checkShare, mutants: { 'is 3% too small': scaled('share', 0.97) } },
     'its correlation': {
-      holds: correlated,
-      planted: { 'is 3% too small': scaled('correlation', 0.97), 'is missing': scaled('correlation', 0) },
+      verify: checkCorrelation,
+      mutants: { 'is 3% too small': scaled('correlation', 0.97), 'is missing': scaled('correlation', 0) },
     },
   },
 }

@@ -1,43 +1,43 @@
 import type { FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
-import { altered, fromTo, misled } from './definition.ts'
-import type { Definition } from './definition.ts'
-import { DRAWS, ensure, ensureMean, ensureShare } from '../statistics.ts'
-import { wireWith } from '../wire.ts'
+import { withLinkEffect, linkScope, withParams } from './definition.ts'
+import type { FaultDefinition } from './definition.ts'
+import { DRAWS, ensure, ensureMean, ensureProportion } from '../statistics.ts'
+import { createTestNetwork } from '../wire.ts'
 
 /** Checks independent loss and burst loss against their rates. */
 
 const scaled = (factor: number, ...names: string[]) =>
-  misled(params => ({ ...params, ...Object.fromEntries(names.map(name => [name, Number(params[name]) * factor])) }))
+  withParams(params => ({ ...params, ...Object.fromEntries(names.map(name => [name, Number(params[name]) * factor])) }))
 
-const evenly = (share: number): FaultParams => ({ from: ['A'], to: ['B'], share })
+const lossParams = (share: number): FaultParams => ({ from: ['A'], to: ['B'], share })
 
-function even(registry: FaultRegistry): void {
+function checkLossRate(registry: FaultRegistry): void {
   for (const share of [1, 20, 50, 97]) {
-    const wire = wireWith(registry, [{ type: 'loss', params: evenly(share) }])
-    const lost = Array.from({ length: DRAWS }, (_, n) => 'lost' in wire.fate(`A>B note x #${n}`, n * 10))
-    ensureShare(lost.filter(Boolean).length, DRAWS, share / 100, `${share}% are lost`)
+    const wire = createTestNetwork(registry, [{ type: 'loss', params: lossParams(share) }])
+    const lost = Array.from({ length: DRAWS }, (_, n) => 'lost' in wire.outcome(`A>B note x #${n}`, n * 10))
+    ensureProportion(lost.filter(Boolean).length, DRAWS, share / 100, `${share}% are lost`)
     if (share === 1) continue
     // Losses must be independent within disjoint pairs. At 1%, double losses are too rare to test.
-    const both = lost.filter((one, n) => n % 2 === 0 && one && lost[n + 1] === true).length
-    ensureShare(both, DRAWS / 2, (share / 100) ** 2, `of ${share}%, two in a row`)
+    const both = lost.filter((item, n) => n % 2 === 0 && item && lost[n + 1] === true).length
+    ensureProportion(both, DRAWS / 2, (share / 100) ** 2, `of ${share}%, two in a row`)
   }
 }
 
-function whole(registry: FaultRegistry): void {
-  const wire = wireWith(registry, [{ type: 'loss', params: evenly(100) }])
-  for (let n = 0; n < DRAWS; n++) ensure('lost' in wire.fate(`A>B note x #${n}`, n), 'of 100% nothing is left')
+function checkTotalLoss(registry: FaultRegistry): void {
+  const wire = createTestNetwork(registry, [{ type: 'loss', params: lossParams(100) }])
+  for (let n = 0; n < DRAWS; n++) ensure('lost' in wire.outcome(`A>B note x #${n}`, n), 'of 100% nothing is left')
 }
 
-export const loss: Definition = {
+export const loss: FaultDefinition = {
   sample: { from: ['A', 'C'], to: ['B', 'C', 'D'], share: 60 },
-  touches: fromTo,
+  scope: linkScope,
   checks: {
     'its share': {
-      holds: even,
-      planted: {
+      verify: checkLossRate,
+      mutants: {
         'is 3% too small': scaled(0.97, 'share'),
-        'is what arrives': misled(params => ({ ...params, share: 100 - Number(params['share']) })),
-        'comes in spells': altered(effect => ({
+        'is what arrives': withParams(params => ({ ...params, share: 100 - Number(params['share']) })),
+        'comes in spells': withLinkEffect(effect => ({
           burst: {
             pPpm: (effect.lossPpm ?? 0) / 10,
             rPpm: (1_000_000 - (effect.lossPpm ?? 0)) / 10,
@@ -47,13 +47,13 @@ export const loss: Definition = {
         })),
       },
     },
-    'a share of 100%': { holds: whole, planted: { 'is a little less': scaled(0.9999, 'share') } },
+    'a share of 100%': { verify: checkTotalLoss, mutants: { 'is a little less': scaled(0.9999, 'share') } },
   },
 }
 
 /** Seconds skipped before counting, because a channel starts in its good state. */
-const BEFORE = 1_000
-const bursts = (p: number, r: number, lossBad: number, lossGood: number): FaultParams => ({
+const WARM_UP_SECONDS = 1_000
+const burstParams = (p: number, r: number, lossBad: number, lossGood: number): FaultParams => ({
   from: ['A'],
   to: ['B'],
   p,
@@ -63,24 +63,27 @@ const bursts = (p: number, r: number, lossBad: number, lossGood: number): FaultP
 })
 
 function lostEachSecond(registry: FaultRegistry, params: FaultParams): boolean[] {
-  const wire = wireWith(registry, [{ type: 'burst-loss', params }])
-  return Array.from({ length: DRAWS }, (_, n) => 'lost' in wire.fate(`A>B note x #${n}`, (BEFORE + n) * 1_000))
+  const wire = createTestNetwork(registry, [{ type: 'burst-loss', params }])
+  return Array.from(
+    { length: DRAWS },
+    (_, n) => 'lost' in wire.outcome(`A>B note x #${n}`, (WARM_UP_SECONDS + n) * 1_000),
+  )
 }
 
 /**
  * Checks the long-run loss rate. The autocorrelation decays by a factor of 1 - p - r per second, which the standard
  * error accounts for.
  */
-function stationary(registry: FaultRegistry, p: number, r: number, lossBad: number, lossGood: number): void {
+function checkStationaryLoss(registry: FaultRegistry, p: number, r: number, lossBad: number, lossGood: number): void {
   const bad = p / (p + r)
-  const wanted = (bad * lossBad + (1 - bad) * lossGood) / 100
+  const expected = (bad * lossBad + (1 - bad) * lossGood) / 100
   const memory = (100 - p - r) / 100
   const shared = (bad * (1 - bad) * ((lossBad - lossGood) / 100) ** 2 * 2 * memory) / (1 - memory)
-  const lost = lostEachSecond(registry, bursts(p, r, lossBad, lossGood)).filter(Boolean).length
+  const lost = lostEachSecond(registry, burstParams(p, r, lossBad, lossGood)).filter(Boolean).length
   ensureMean(
     lost / DRAWS,
-    wanted,
-    Math.sqrt((wanted * (1 - wanted) + shared) / DRAWS),
+    expected,
+    Math.sqrt((expected * (1 - expected) + shared) / DRAWS),
     `the share lost with p ${p}, r ${r}, 1-h ${lossBad}, 1-k ${lossGood}`,
   )
 }
@@ -89,11 +92,11 @@ function stationary(registry: FaultRegistry, p: number, r: number, lossBad: numb
  * Checks the burst lengths. With total loss in the bad state and none in the good, runs of losses are geometric, on
  * average 1/r seconds long and 1/p seconds apart.
  */
-function spells(registry: FaultRegistry, p: number, r: number): void {
+function checkBurstLengths(registry: FaultRegistry, p: number, r: number): void {
   const lengths: { bad: number[]; good: number[] } = { bad: [], good: [] }
   let run = 0
   let last: boolean | null = null
-  for (const lost of lostEachSecond(registry, bursts(p, r, 100, 0))) {
+  for (const lost of lostEachSecond(registry, burstParams(p, r, 100, 0))) {
     if (last !== null && lost !== last) {
       lengths[last ? 'bad' : 'good'].push(run)
       run = 0
@@ -101,67 +104,68 @@ function spells(registry: FaultRegistry, p: number, r: number): void {
     run++
     last = lost
   }
-  for (const [state, leaves] of [
+  for (const [state, exitProbability] of [
     ['bad', r / 100],
     ['good', p / 100],
   ] as const) {
     // The first run began before counting did.
-    const found = lengths[state].slice(1)
-    const mean = found.reduce((sum, one) => sum + one, 0) / found.length
+    const runs = lengths[state].slice(1)
+    const mean = runs.reduce((sum, item) => sum + item, 0) / runs.length
     ensureMean(
       mean,
-      1 / leaves,
-      Math.sqrt(1 - leaves) / leaves / Math.sqrt(found.length),
+      1 / exitProbability,
+      Math.sqrt(1 - exitProbability) / exitProbability / Math.sqrt(runs.length),
       `the mean length in s of ${state} times with p ${p}, r ${r}`,
     )
-    ensureShare(
-      found.filter(one => one === 1).length,
-      found.length,
-      leaves,
+    ensureProportion(
+      runs.filter(item => item === 1).length,
+      runs.length,
+      exitProbability,
       `${state} times of one second with p ${p}, r ${r}`,
     )
   }
 }
 
 /** Checks the loss rate in each state. Two hundred messages per second suffice to distinguish 70% loss from 2%. */
-function inAndOut(registry: FaultRegistry): void {
-  const wire = wireWith(registry, [{ type: 'burst-loss', params: bursts(20, 20, 70, 2) }])
+function checkLossPerState(registry: FaultRegistry): void {
+  const wire = createTestNetwork(registry, [{ type: 'burst-loss', params: burstParams(20, 20, 70, 2) }])
   const each = 200
   const seconds = Array.from(
     { length: DRAWS / each },
     (_, second) =>
       Array.from(
         { length: each },
-        (_one, n) => 'lost' in wire.fate(`A>B note x #${second}.${n}`, (BEFORE + second) * 1_000 + n * 5),
+        (_one, n) => 'lost' in wire.outcome(`A>B note x #${second}.${n}`, (WARM_UP_SECONDS + second) * 1_000 + n * 5),
       ).filter(Boolean).length,
   )
-  for (const [what, inSpell, wanted] of [
+  for (const [what, inBurst, expected] of [
     ['in spells', true, 0.7],
     ['between spells', false, 0.02],
   ] as const) {
-    const counts = seconds.filter(lost => lost > each * 0.36 === inSpell)
-    ensureShare(
-      counts.reduce((sum, one) => sum + one, 0),
+    const counts = seconds.filter(lost => lost > each * 0.36 === inBurst)
+    ensureProportion(
+      counts.reduce((sum, item) => sum + item, 0),
       counts.length * each,
-      wanted,
+      expected,
       `the share lost ${what}`,
     )
   }
 }
 
-const swapped = (a: string, b: string) => misled(params => ({ ...params, [a]: params[b] ?? 0, [b]: params[a] ?? 0 }))
+const swapped = (a: string, b: string) =>
+  withParams(params => ({ ...params, [a]: params[b] ?? 0, [b]: params[a] ?? 0 }))
 
-export const burstLoss: Definition = {
+export const burstLoss: FaultDefinition = {
   sample: { from: ['A'], to: ['D', 'E'], p: 90, r: 10, lossBad: 100, lossGood: 40 },
-  touches: fromTo,
+  scope: linkScope,
   checks: {
     'the share lost in the long run': {
-      holds(registry) {
-        stationary(registry, 5, 20, 100, 0)
-        stationary(registry, 3, 6, 70, 2)
-        stationary(registry, 90, 60, 80, 10)
+      verify(registry) {
+        checkStationaryLoss(registry, 5, 20, 100, 0)
+        checkStationaryLoss(registry, 3, 6, 70, 2)
+        checkStationaryLoss(registry, 90, 60, 80, 10)
       },
-      planted: {
+      mutants: {
         'with r and p swapped': swapped('r', 'p'),
         'with r 10% too small': scaled(0.9, 'r'),
         'with half the loss in spells': scaled(0.5, 'lossBad'),
@@ -169,13 +173,13 @@ export const burstLoss: Definition = {
       },
     },
     'how long spells are, and how far apart': {
-      holds(registry) {
-        spells(registry, 5, 20)
-        spells(registry, 70, 80)
+      verify(registry) {
+        checkBurstLengths(registry, 5, 20)
+        checkBurstLengths(registry, 70, 80)
       },
-      planted: {
+      mutants: {
         'with r and p both 10% too large': scaled(1.1, 'r', 'p'),
-        'when all is even': altered(({ burst }) =>
+        'when all is even': withLinkEffect(({ burst }) =>
           burst === undefined
             ? null
             : { lossPpm: (burst.pPpm * burst.lossBadPpm + burst.rPpm * burst.lossGoodPpm) / (burst.pPpm + burst.rPpm) },
@@ -183,8 +187,8 @@ export const burstLoss: Definition = {
       },
     },
     'the shares lost in spells and between them': {
-      holds: inAndOut,
-      planted: { 'doubled between them': scaled(2, 'lossGood'), 'lowered by 3% in them': scaled(0.97, 'lossBad') },
+      verify: checkLossPerState,
+      mutants: { 'doubled between them': scaled(2, 'lossGood'), 'lowered by 3% in them': scaled(0.97, 'lossBad') },
     },
   },
 }

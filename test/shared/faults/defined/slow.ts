@@ -1,17 +1,17 @@
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
-import { bench } from '../../sim/probe.ts'
-import { itsNodes, misled } from './definition.ts'
-import type { Definition } from './definition.ts'
-import { chat, numberOf } from './queues.ts'
+import { createHarness } from '../../sim/probe.ts'
+import { nodeScope, withParams } from './definition.ts'
+import type { FaultDefinition } from './definition.ts'
+import { sendMessages, attemptOf } from './queues.ts'
 import { DRAWS, ensureEqual } from '../statistics.ts'
 
 /** Checks a slow node against a single-server queue that is simulated millisecond by millisecond. */
 
 const ROUNDS = 10
-const TRAVEL_MS = 100
+const LATENCY_MS = 100
 
 /** Returns when each arrival is handled by a server that is slow from `fromMs` until `untilMs`. */
-function dumbServer(arriveAtMs: readonly number[], workMs: number, fromMs: number, untilMs: number): number[] {
+function referenceServer(arriveAtMs: readonly number[], workMs: number, fromMs: number, untilMs: number): number[] {
   const handledAtMs: number[] = []
   let arrived = 0
   let readyAtMs: number | null = null
@@ -30,30 +30,30 @@ function dumbServer(arriveAtMs: readonly number[], workMs: number, fromMs: numbe
   return handledAtMs
 }
 
-function oneByOne(registry: FaultRegistry): void {
+function checkSequentialProcessing(registry: FaultRegistry): void {
   for (let round = 0; round < ROUNDS; round++) {
     const workMs = 100 + round * 20
-    const one = bench({ registry, seed: round, latency: { shape: 'constant', ms: TRAVEL_MS } })
-    one.fault(1_001, 'f', 'slow-node', { nodes: ['B'], workMs }, null)
+    const harness = createHarness({ registry, seed: round, latency: { shape: 'constant', ms: LATENCY_MS } })
+    harness.fault(1_001, 'f', 'slow-node', { nodes: ['B'], workMs }, null)
     // The node first falls behind, then catches up, and has a backlog again when the fault ends.
     const sentAtMs = [
-      ...chat(one, 900, 1_000, [0, workMs * 1.6], `slow ${round}`),
-      ...chat(one, DRAWS / ROUNDS - 1_100, one.sim.world.nowMs, [0, workMs * 2.1], `slower ${round}`),
-      ...chat(one, 200, one.sim.world.nowMs, [0, workMs], `slowest ${round}`),
+      ...sendMessages(harness, 900, 1_000, [0, workMs * 1.6], `slow ${round}`),
+      ...sendMessages(harness, DRAWS / ROUNDS - 1_100, harness.sim.world.nowMs, [0, workMs * 2.1], `slower ${round}`),
+      ...sendMessages(harness, 200, harness.sim.world.nowMs, [0, workMs], `slowest ${round}`),
     ]
-    const untilMs = one.sim.world.nowMs + 500
-    one.sim.submit({ kind: 'heal', atMs: untilMs, id: 'f' })
-    sentAtMs.push(...chat(one, 20, untilMs, [0, workMs], `quick ${round}`))
-    one.sim.runUntil(untilMs + 100_000)
-    const wanted = dumbServer(
-      sentAtMs.map(atMs => atMs + TRAVEL_MS),
+    const untilMs = harness.sim.world.nowMs + 500
+    harness.sim.submit({ kind: 'heal', atMs: untilMs, id: 'f' })
+    sentAtMs.push(...sendMessages(harness, 20, untilMs, [0, workMs], `quick ${round}`))
+    harness.sim.runUntil(untilMs + 100_000)
+    const expected = referenceServer(
+      sentAtMs.map(atMs => atMs + LATENCY_MS),
       workMs,
       1_001,
       untilMs,
     )
     ensureEqual(
-      one.of('delivered').map(fact => [numberOf(fact.message), fact.atMs]),
-      wanted.map((atMs, n) => [n + 1, atMs]),
+      harness.factsOfKind('delivered').map(fact => [attemptOf(fact.message), fact.atMs]),
+      expected.map((atMs, n) => [n + 1, atMs]),
       `when each is handled, ${workMs} ms each`,
     )
   }
@@ -65,48 +65,48 @@ function oneByOne(registry: FaultRegistry): void {
 function checkTimersAndActions(registry: FaultRegistry): void {
   for (let inMs = 500; inMs <= 9_000; inMs += 50) {
     const [fromMs, untilMs, workMs] = [2_000, 8_000, 1_500]
-    const one = bench({ registry, seed: inMs })
-    one.act(1_000, 1, { kind: 'wind', inMs })
-    one.fault(fromMs, 'f', 'slow-node', { nodes: ['B'], workMs }, untilMs - fromMs)
-    one.act(2_200, 1, { kind: 'mark' })
-    one.act(2_300, 1, { kind: 'mark' })
-    one.sim.runUntil(20_000)
+    const harness = createHarness({ registry, seed: inMs })
+    harness.act(1_000, 1, { kind: 'wind', inMs })
+    harness.fault(fromMs, 'f', 'slow-node', { nodes: ['B'], workMs }, untilMs - fromMs)
+    harness.act(2_200, 1, { kind: 'mark' })
+    harness.act(2_300, 1, { kind: 'mark' })
+    harness.sim.runUntil(20_000)
     const dueMs = 1_000 + inMs
     ensureEqual(
-      one.of('timer').map(fact => fact.atMs),
+      harness.factsOfKind('timer').map(fact => fact.atMs),
       [dueMs <= fromMs ? dueMs : Math.min(dueMs + workMs, Math.max(dueMs, untilMs))],
       `when an alarm due at ${dueMs} goes off`,
     )
     ensureEqual(
-      one.of('acted').map(fact => fact.atMs),
+      harness.factsOfKind('acted').map(fact => fact.atMs),
       [1_000, 3_700, 5_200],
       'when clicks are done',
     )
   }
 }
 
-const slower = (ms: number) => misled(params => ({ ...params, workMs: Number(params['workMs']) + ms }))
+const slower = (ms: number) => withParams(params => ({ ...params, workMs: Number(params['workMs']) + ms }))
 
-export const slowNode: Definition = {
+export const slowNode: FaultDefinition = {
   sample: { nodes: ['C', 'E'], workMs: 1_000 },
-  lastsMs: 10_000,
-  touches: itsNodes,
+  durationMs: 10_000,
+  scope: nodeScope,
   checks: {
     'one thing after the other': {
-      holds: oneByOne,
-      planted: {
+      verify: checkSequentialProcessing,
+      mutants: {
         '1 ms quicker': slower(-1),
         '1 ms slower': slower(1),
         'at a node that stands still': fault => ({
           ...fault,
-          node: (params, node, turn) =>
-            (fault.node?.(params, node, turn) ?? null) === null ? null : { power: 'pause' },
+          node: (params, node, context) =>
+            (fault.node?.(params, node, context) ?? null) === null ? null : { power: 'pause' },
         }),
       },
     },
     'alarms and clicks': {
-      holds: checkTimersAndActions,
-      planted: { '1 ms quicker': slower(-1), 'as quick as ever': fault => ({ ...fault, node: () => null }) },
+      verify: checkTimersAndActions,
+      mutants: { '1 ms quicker': slower(-1), 'as quick as ever': fault => ({ ...fault, node: () => null }) },
     },
   },
 }

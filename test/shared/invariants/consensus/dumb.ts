@@ -8,7 +8,7 @@ import type { NodeId } from '#shared/sim/model/types.ts'
  * all facts of a run at once, comparing every log with every other and every commit with every leader. It is
  * deliberately slow, and shares no code with the checkers.
  */
-interface DumbVerdict {
+interface OracleVerdict {
   'one-vote': boolean
   'election-safety': boolean
   'quorum-to-lead': boolean
@@ -29,38 +29,43 @@ interface Commit {
 }
 const has = (log: Log | undefined, { index, term }: { index: number; term: number }): boolean =>
   log?.[index - 1]?.term === term
-const sameTo = (a: Log, b: Log, index: number): boolean =>
+const samePrefix = (a: Log, b: Log, index: number): boolean =>
   a
     .slice(0, index)
-    .every((entry, at) => entry.term === b[at]?.term && JSON.stringify(entry.command) === JSON.stringify(b[at].command))
+    .every(
+      (entry, position) =>
+        entry.term === b[position]?.term && JSON.stringify(entry.command) === JSON.stringify(b[position].command),
+    )
 
 function matching(logs: readonly Log[]): boolean {
   const different = [
     ...new Map(logs.map(log => [JSON.stringify(log.map(({ term, command }) => [term, command])), log])).values(),
   ]
   return different.every(a =>
-    different.every(b => a.every((entry, at) => entry.term !== b[at]?.term || sameTo(a, b, at + 1))),
+    different.every(b =>
+      a.every((entry, position) => entry.term !== b[position]?.term || samePrefix(a, b, position + 1)),
+    ),
   )
 }
 
 /** Returns which invariants hold in a run. */
-export function keeps(facts: readonly Fact[], nodes: readonly NodeId[]): DumbVerdict {
+export function checkRaftInvariants(facts: readonly Fact[], nodes: readonly NodeId[]): OracleVerdict {
   const logs: Log[] = []
   const disks = new Map<NodeId, Log>()
   const leaders: { node: NodeId; term: number; log: Log | undefined }[] = []
   const commits: Commit[] = []
   const applied: { index: number; command: Command }[] = []
   const stored: { node: NodeId; operation: Operation }[] = []
-  const enough = (holders: number): boolean => holders * 2 > nodes.length
+  const isMajority = (holders: number): boolean => holders * 2 > nodes.length
   const votes: { node: NodeId; term: number; to: NodeId }[] = []
-  const heard: { node: NodeId; term: number; from: NodeId }[] = []
+  const deliveredVotes: { node: NodeId; term: number; from: NodeId }[] = []
   const led: { node: NodeId; term: number; voters: number }[] = []
   let commitsDurable = true
   let quorum = true
   /** Checks that, for each committed entry, the nodes not known to lack it form a majority. */
-  const look = (): void => {
+  const checkCommits = (): void => {
     commitsDurable &&= commits.every(commit =>
-      enough(nodes.filter(node => !disks.has(node) || has(disks.get(node), commit)).length),
+      isMajority(nodes.filter(node => !disks.has(node) || has(disks.get(node), commit)).length),
     )
   }
   for (const fact of facts) {
@@ -69,51 +74,51 @@ export function keeps(facts: readonly Fact[], nodes: readonly NodeId[]): DumbVer
       logs.push(log)
       disks.set(fact.node, log)
       for (const { command } of log) if (command !== null) stored.push({ node: fact.node, operation: command })
-      look()
+      checkCommits()
     } else if (fact.kind === 'sent') {
       const message = fact.body as Message
       const { kind, term } = message
       if (kind === 'ask-vote') votes.push({ node: fact.node, term, to: fact.node })
       if (kind === 'vote' && message.granted) votes.push({ node: fact.node, term, to: fact.to })
-      if (kind === 'append' && led.every(one => one.node !== fact.node || one.term !== term)) {
+      if (kind === 'append' && led.every(item => item.node !== fact.node || item.term !== term)) {
         const voters = new Set([
           fact.node,
-          ...heard.filter(one => one.node === fact.node && one.term === term).map(one => one.from),
+          ...deliveredVotes.filter(item => item.node === fact.node && item.term === term).map(item => item.from),
         ])
         led.push({ node: fact.node, term, voters: voters.size })
       }
-      if (kind === 'append' && leaders.every(one => one.node !== fact.node || one.term < term))
+      if (kind === 'append' && leaders.every(item => item.node !== fact.node || item.term < term))
         leaders.push({ node: fact.node, term, log: disks.get(fact.node) })
     } else if (fact.kind === 'delivered') {
       const message = fact.body as Message
       if (message.kind === 'vote' && message.granted)
-        heard.push({ node: fact.node, term: message.term, from: fact.from })
+        deliveredVotes.push({ node: fact.node, term: message.term, from: fact.from })
     } else if (fact.kind === 'acted') {
       const action = fact.action as Acted
       if (action.kind === 'apply')
-        applied.push(...action.commands.map((command, at) => ({ index: action.after + at + 1, command })))
+        applied.push(...action.commands.map((command, position) => ({ index: action.after + position + 1, command })))
       if (action.kind !== 'commit') continue
       commits.push({
         node: fact.node,
-        led: leaders.findLast(one => one.node === fact.node)?.term ?? null,
+        led: leaders.findLast(item => item.node === fact.node)?.term ?? null,
         index: action.index,
         term: action.term,
       })
-      look()
+      checkCommits()
     } else if (fact.kind === 'replied') {
       const { customer: client, number } = (fact.reply as Reply).operation
       const replicas = stored.filter(({ operation }) => operation.customer === client && operation.number === number)
-      quorum &&= enough(new Set(replicas.map(one => one.node)).size)
+      quorum &&= isMajority(new Set(replicas.map(item => item.node)).size)
     }
   }
   return {
     'one-vote': votes.every(a => votes.every(b => a.node !== b.node || a.term !== b.term || a.to === b.to)),
     'election-safety': led.every(a => led.every(b => a.term !== b.term || a.node === b.node)),
-    'quorum-to-lead': led.every(one => enough(one.voters)),
+    'quorum-to-lead': led.every(item => isMajority(item.voters)),
     'log-matching': matching(logs),
     'leader-completeness': commits.every(commit =>
       leaders.every(
-        one => commit.led === null || one.term <= commit.led || one.log === undefined || has(one.log, commit),
+        item => commit.led === null || item.term <= commit.led || item.log === undefined || has(item.log, commit),
       ),
     ),
     'no-lost-commit':

@@ -17,9 +17,9 @@ const steps = fc.array(
  * Builds every log both in the tree and as a plain array. Half of the steps continue from the latest log, so that logs
  * grow long.
  */
-function bothWays(
+function buildLogs(
   script: readonly Step[],
-  cut: typeof truncateTo,
+  truncate: typeof truncateTo,
 ): { tree: LogTree; logs: { id: number; terms: number[] }[] } {
   const tree = newLogTree()
   const logs: { id: number; terms: number[] }[] = [{ id: EMPTY_LOG, terms: [] }]
@@ -27,16 +27,16 @@ function bothWays(
     const from = logs[step.log % 2 === 0 ? logs.length - 1 : step.log % logs.length] as { id: number; terms: number[] }
     if (step.do === 'extend')
       logs.push({ id: appendEntry(tree, from.id, step.term), terms: [...from.terms, step.term] })
-    else logs.push({ id: cut(tree, from.id, step.length), terms: from.terms.slice(0, step.length) })
+    else logs.push({ id: truncate(tree, from.id, step.length), terms: from.terms.slice(0, step.length) })
   }
   return { tree, logs }
 }
 
-function agrees(script: readonly Step[], cut: typeof truncateTo): boolean {
-  const { tree, logs } = bothWays(script, cut)
+function agrees(script: readonly Step[], truncate: typeof truncateTo): boolean {
+  const { tree, logs } = buildLogs(script, truncate)
   return logs.every(
     ({ id, terms }) =>
-      tree.length[id] === terms.length && [...terms, null].every((term, at) => termAt(tree, id, at + 1) === term),
+      tree.length[id] === terms.length && [...terms, null].every((term, key) => termAt(tree, id, key + 1) === term),
   )
 }
 
@@ -65,9 +65,9 @@ describe('LogTree', () => {
     const counted = {
       ...tree,
       jump: new Proxy(tree.jump, {
-        get: (jump, at) => {
+        get: (jump, key) => {
           jumps++
-          return Reflect.get(jump, at) as unknown
+          return Reflect.get(jump, key) as unknown
         },
       }),
     }

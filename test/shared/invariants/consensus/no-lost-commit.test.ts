@@ -37,18 +37,18 @@ describe('no-lost-commit', () => {
   })
 
   test('keeps an entry committed when its leader later commits a lower index', () => {
-    const one = court(mission, 'no-lost-commit', 3)
-    one.does(0, 'A', { kind: 'commit', index: 2, term: 1 } as { kind: string })
-    one.does(0, 'A', { kind: 'commit', index: 1, term: 1 } as { kind: string })
+    const harness = court(mission, 'no-lost-commit', 3)
+    harness.does(0, 'A', { kind: 'commit', index: 2, term: 1 } as { kind: string })
+    harness.does(0, 'A', { kind: 'commit', index: 1, term: 1 } as { kind: string })
     for (const node of ['B', 'C'])
-      one.lay(0, {
+      harness.lay(0, {
         kind: 'stored',
         node,
         disk: { log: [{ term: 1, command: 1, written: 1 }] },
         before: [],
         because: [],
       })
-    expect(one.verdicts.map(verdict => verdict.key)).toEqual(['entry 2 term 1'])
+    expect(harness.verdicts.map(verdict => verdict.key)).toEqual(['entry 2 term 1'])
   })
 
   test('holds when three of five nodes have the entry', () => {
@@ -107,11 +107,11 @@ describe('no-lost-commit', () => {
   })
 
   test('is violated when another entry is committed at the same index, and names both leaders', () => {
-    const one = court(mission, 'no-lost-commit')
-    const first = one.does(1_000, 'A', { kind: 'commit', index: 2, term: 2 } as { kind: string })
-    one.does(1_500, 'B', { kind: 'commit', index: 2, term: 2 } as { kind: string })
-    const second = one.does(2_000, 'E', { kind: 'commit', index: 2, term: 3 } as { kind: string })
-    expect(one.verdicts).toMatchObject([
+    const harness = court(mission, 'no-lost-commit')
+    const first = harness.does(1_000, 'A', { kind: 'commit', index: 2, term: 2 } as { kind: string })
+    harness.does(1_500, 'B', { kind: 'commit', index: 2, term: 2 } as { kind: string })
+    const second = harness.does(2_000, 'E', { kind: 'commit', index: 2, term: 3 } as { kind: string })
+    expect(harness.verdicts).toMatchObject([
       {
         witness: [first, second],
         sentence: 'A committed entry 2 of term 2, and E committed one of term 3 in its place.',
@@ -120,20 +120,20 @@ describe('no-lost-commit', () => {
   })
 
   test('is violated when an entry below the highest commit is committed without a majority', () => {
-    const one = court(mission, 'no-lost-commit', 3)
+    const harness = court(mission, 'no-lost-commit', 3)
     const stores = (node: string, ...terms: number[]): FactNo =>
-      one.lay(0, {
+      harness.lay(0, {
         kind: 'stored',
         node,
-        disk: { log: terms.map((term, at) => ({ term, command: at, written: at + 1 })) } as never,
+        disk: { log: terms.map((term, index) => ({ term, command: index, written: index + 1 })) } as never,
         before: [],
         because: [],
       })
     const [a, b] = [stores('A', 1, 1), stores('B', 1, 1)]
     stores('C', 2)
-    one.does(1_000, 'A', { kind: 'commit', index: 2, term: 1 } as { kind: string })
-    const commit = one.does(2_000, 'C', { kind: 'commit', index: 1, term: 2 } as { kind: string })
-    expect(one.verdicts).toMatchObject([
+    harness.does(1_000, 'A', { kind: 'commit', index: 2, term: 1 } as { kind: string })
+    const commit = harness.does(2_000, 'C', { kind: 'commit', index: 1, term: 2 } as { kind: string })
+    expect(harness.verdicts).toMatchObject([
       {
         witness: [a, b, commit],
         sentence:
@@ -143,8 +143,8 @@ describe('no-lost-commit', () => {
   })
 
   test('ignores disks that no fact has reported', () => {
-    const one = court(mission, 'no-lost-commit')
-    one.does(1_000, 'A', { kind: 'commit', index: 2, term: 2 } as { kind: string })
-    expect(one.verdicts).toEqual([])
+    const harness = court(mission, 'no-lost-commit')
+    harness.does(1_000, 'A', { kind: 'commit', index: 2, term: 2 } as { kind: string })
+    expect(harness.verdicts).toEqual([])
   })
 })

@@ -3,16 +3,16 @@ import { withStartPosition } from '#shared/recording/play-headless.ts'
 import { clusterInfoOf } from '#shared/sim/create.ts'
 import { integerField } from '#shared/sim/model/fields.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { draws, seedsTo } from '../../../draws.ts'
-import { playWild } from '../../sim/wild.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { playFuzzed } from '../../sim/wild.ts'
 import { runMission } from '../missions.ts'
 import type { RunFacts } from '../stage.ts'
-import { keeps } from './dumb.ts'
+import { checkRaftInvariants } from './dumb.ts'
 import { mission, violations, witnessErrors } from './raft-mission.ts'
 
-const CORRECT_SEEDS = seedsTo(draws({ test: 12, soak: 1_000 }))
-const MISCONCEPTION_SEEDS = seedsTo(draws({ test: 8, soak: 300 }))
-const RANDOM_ACTION_SEEDS = seedsTo(draws({ test: 40, soak: 5_000 }))
+const CORRECT_SEEDS = seedsUpTo(sampleSize({ test: 12, soak: 1_000 }))
+const MISCONCEPTION_SEEDS = seedsUpTo(sampleSize({ test: 8, soak: 300 }))
+const RANDOM_ACTION_SEEDS = seedsUpTo(sampleSize({ test: 40, soak: 5_000 }))
 
 const nodesFor = (seed: number): number => 3 + (seed % 5)
 
@@ -34,11 +34,11 @@ const withSmallCommitIndex = {
 
 /** Plays two minutes in which students perform random actions beside correct bots. Two seeds in three add faults. */
 function randomActionRun(seed: number): RunFacts {
-  const { facts, settings } = playWild(withSmallCommitIndex, seed, {
+  const { facts, settings } = playFuzzed(withSmallCommitIndex, seed, {
     nodes: nodesFor(seed),
     durationMs: 120_000,
     gapMsMax: 500,
-    clicks: 'any',
+    actions: 'any',
     faults: seed % 3 > 0,
     level: 'L3',
   })
@@ -56,7 +56,7 @@ const violatedIn = (run: RunFacts): Set<string> => new Set(violations(run).map((
  */
 function disagreements(run: RunFacts, { arbitraryCommits = false } = {}): string[] {
   const violated = violatedIn(run)
-  const oracle = keeps(run.facts, run.cluster.nodes)
+  const oracle = checkRaftInvariants(run.facts, run.cluster.nodes)
   return Object.entries(oracle).flatMap(([id, holds]) => {
     if (violated.has(id)) return holds ? [`${id} reported a violation that the oracle does not see`] : []
     const mayMiss =

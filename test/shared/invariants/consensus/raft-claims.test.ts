@@ -7,7 +7,7 @@ import type { Court } from '../../missions/court.ts'
 import { mission } from './raft-mission.ts'
 
 /** Creates a harness for cases that are hard to script in the mission: unusual event orders and hand-built logs. */
-const court = (id: string): Court => courtOf(mission, id)
+const createHarness = (id: string): Court => courtOf(mission, id)
 type Entry = Pick<LogEntry, 'term' | 'command' | 'written'>
 
 /**
@@ -15,21 +15,21 @@ type Entry = Pick<LogEntry, 'term' | 'command' | 'written'>
  * index.
  */
 const entries = (terms: readonly number[], from = 1): Entry[] =>
-  terms.map((term, at) => ({ term, command: term * 10 + at + 1, written: from + at }))
-const stores = (one: Court, node: string, log: readonly Entry[]): FactNo =>
-  one.lay(0, { kind: 'stored', node, disk: { log }, before: [], because: [] })
-const leads = (one: Court, node: string, term: number): FactNo =>
-  one.says(0, node, 'Z', { kind: 'append', term } as { kind: string })
-const does = (one: Court, node: string, action: Acted): FactNo => one.does(0, node, action)
-const applies = (one: Court, node: string, index: number, command: Json): FactNo =>
-  does(one, node, { kind: 'apply', after: index - 1, commands: [command as Command] })
+  terms.map((term, index) => ({ term, command: term * 10 + index + 1, written: from + index }))
+const stores = (harness: Court, node: string, log: readonly Entry[]): FactNo =>
+  harness.lay(0, { kind: 'stored', node, disk: { log }, before: [], because: [] })
+const leads = (harness: Court, node: string, term: number): FactNo =>
+  harness.says(0, node, 'Z', { kind: 'append', term } as { kind: string })
+const does = (harness: Court, node: string, action: Acted): FactNo => harness.does(0, node, action)
+const applies = (harness: Court, node: string, index: number, command: Json): FactNo =>
+  does(harness, node, { kind: 'apply', after: index - 1, commands: [command as Command] })
 
 describe('log-matching', () => {
   test('is violated by different commands at the same index and term, and names both nodes', () => {
-    const one = court('log-matching')
-    const first = stores(one, 'A', entries([1, 2]))
-    const second = stores(one, 'B', [...entries([1]), { term: 2, command: 7, written: 2 }])
-    expect(one.verdicts).toMatchObject([
+    const harness = createHarness('log-matching')
+    const first = stores(harness, 'A', entries([1, 2]))
+    const second = stores(harness, 'B', [...entries([1]), { term: 2, command: 7, written: 2 }])
+    expect(harness.verdicts).toMatchObject([
       {
         witness: [first, second],
         sentence: 'A and B both had entry 2 of term 2, but in one it is command 22 and in the other command 7.',
@@ -38,10 +38,10 @@ describe('log-matching', () => {
   })
 
   test('is violated when a node changes an entry but keeps its term', () => {
-    const one = court('log-matching')
-    const first = stores(one, 'A', entries([1, 2]))
-    const second = stores(one, 'A', [...entries([1]), { term: 2, command: 7, written: 3 }])
-    expect(one.verdicts).toMatchObject([
+    const harness = createHarness('log-matching')
+    const first = stores(harness, 'A', entries([1, 2]))
+    const second = stores(harness, 'A', [...entries([1]), { term: 2, command: 7, written: 3 }])
+    expect(harness.verdicts).toMatchObject([
       {
         witness: [first, second],
         sentence: 'A had entry 2 of term 2 twice, but in one it is command 22 and in the other command 7.',
@@ -50,64 +50,64 @@ describe('log-matching', () => {
   })
 
   test('reports only the first entry after a divergence', () => {
-    const one = court('log-matching')
-    stores(one, 'A', entries([1, 2, 4, 4, 4]))
-    stores(one, 'B', entries([1, 3, 4, 4, 4]))
-    expect(one.verdicts.map(verdict => verdict.sentence)).toEqual([
+    const harness = createHarness('log-matching')
+    stores(harness, 'A', entries([1, 2, 4, 4, 4]))
+    stores(harness, 'B', entries([1, 3, 4, 4, 4]))
+    expect(harness.verdicts.map(verdict => verdict.sentence)).toEqual([
       'A and B both had entry 3 of term 4, but the entry before it was of term 2 in one log and of term 3 in the other.',
     ])
   })
 
   test('holds when logs diverge after a common prefix, are overwritten, or are rewritten identically', () => {
-    const one = court('log-matching')
-    stores(one, 'A', entries([1, 2, 2]))
-    stores(one, 'B', entries([1, 3]))
-    stores(one, 'B', entries([1]))
-    stores(one, 'B', [...entries([1]), ...entries([1, 2, 2], 3).slice(1)])
-    stores(one, 'A', entries([1, 2, 2]))
-    expect(one.verdicts).toEqual([])
+    const harness = createHarness('log-matching')
+    stores(harness, 'A', entries([1, 2, 2]))
+    stores(harness, 'B', entries([1, 3]))
+    stores(harness, 'B', entries([1]))
+    stores(harness, 'B', [...entries([1]), ...entries([1, 2, 2], 3).slice(1)])
+    stores(harness, 'A', entries([1, 2, 2]))
+    expect(harness.verdicts).toEqual([])
   })
 })
 
 test.each(['log-matching', 'leader-completeness', 'no-lost-commit', 'quorum-before-ack'])(
   '%s reads only the new entries of a long log',
   id => {
-    const one = court(id)
+    const harness = createHarness(id)
     const log = entries(Array.from({ length: 20_000 }, () => 1))
-    let looks = 0
+    let accesses = 0
     const counted = (of: Entry[]): Entry[] =>
       new Proxy(of, {
-        get: (target, at) => {
-          if (typeof at === 'string' && /^\d+$/.test(at)) looks++
-          return Reflect.get(target, at) as unknown
+        get: (target, index) => {
+          if (typeof index === 'string' && /^\d+$/.test(index)) accesses++
+          return Reflect.get(target, index) as unknown
         },
       })
-    stores(one, 'A', counted(log))
-    expect(looks).toBeGreaterThanOrEqual(20_000)
-    does(one, 'A', { kind: 'commit', index: 20_000, term: 1 })
-    looks = 0
-    stores(one, 'A', counted([...log, { term: 1, command: 0, written: 20_001 }]))
-    stores(one, 'A', counted(log.slice(0, 10_000)))
-    expect(looks).toBeLessThanOrEqual(12)
+    stores(harness, 'A', counted(log))
+    expect(accesses).toBeGreaterThanOrEqual(20_000)
+    does(harness, 'A', { kind: 'commit', index: 20_000, term: 1 })
+    accesses = 0
+    stores(harness, 'A', counted([...log, { term: 1, command: 0, written: 20_001 }]))
+    stores(harness, 'A', counted(log.slice(0, 10_000)))
+    expect(accesses).toBeLessThanOrEqual(12)
   },
 )
 
 describe('leader-completeness', () => {
   /** A leads term 2 and has entry 2, which B lacks. */
-  const begin = (): { one: Court; lead: FactNo; shown: FactNo } => {
-    const one = court('leader-completeness')
-    stores(one, 'A', entries([1, 2]))
-    const lead = leads(one, 'A', 2)
-    return { one, lead, shown: stores(one, 'B', entries([1])) }
+  const setup = (): { harness: Court; lead: FactNo; logFact: FactNo } => {
+    const harness = createHarness('leader-completeness')
+    stores(harness, 'A', entries([1, 2]))
+    const lead = leads(harness, 'A', 2)
+    return { harness, lead, logFact: stores(harness, 'B', entries([1])) }
   }
 
   test('is violated when a later leader has a shorter log', () => {
-    const { one, lead, shown } = begin()
-    const commit = does(one, 'A', { kind: 'commit', index: 2, term: 2 })
-    const led = leads(one, 'B', 3)
-    expect(one.verdicts).toMatchObject([
+    const { harness, lead, logFact } = setup()
+    const commit = does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    const led = leads(harness, 'B', 3)
+    expect(harness.verdicts).toMatchObject([
       {
-        witness: [lead, commit, shown, led].toSorted((a, b) => a - b),
+        witness: [lead, commit, logFact, led].toSorted((a, b) => a - b),
         sentence:
           'B led term 3 without entry 2 of term 2, which A committed as leader of term 2: the log of B ended before it.',
       },
@@ -115,120 +115,120 @@ describe('leader-completeness', () => {
   })
 
   test('is violated when a stale leader commits after the later leader was elected', () => {
-    const { one, lead, shown } = begin()
-    const led = leads(one, 'B', 3)
-    const commit = does(one, 'A', { kind: 'commit', index: 2, term: 2 })
-    expect(one.verdicts).toMatchObject([{ witness: [lead, shown, led, commit] }])
+    const { harness, lead, logFact } = setup()
+    const led = leads(harness, 'B', 3)
+    const commit = does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    expect(harness.verdicts).toMatchObject([{ witness: [lead, logFact, led, commit] }])
   })
 
   test('reports every later leader without the entry, in any order of appearance', () => {
-    const { one } = begin()
-    stores(one, 'C', entries([1]))
-    leads(one, 'C', 5)
-    leads(one, 'B', 3)
-    leads(one, 'B', 1)
-    does(one, 'A', { kind: 'commit', index: 2, term: 2 })
-    expect(one.verdicts.map(verdict => verdict.key)).toEqual(['C term 5 entry 2 term 2', 'B term 3 entry 2 term 2'])
+    const { harness } = setup()
+    stores(harness, 'C', entries([1]))
+    leads(harness, 'C', 5)
+    leads(harness, 'B', 3)
+    leads(harness, 'B', 1)
+    does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    expect(harness.verdicts.map(verdict => verdict.key)).toEqual(['C term 5 entry 2 term 2', 'B term 3 entry 2 term 2'])
   })
 
   test('checks the log that a leader had when it was elected', () => {
-    const { one } = begin()
-    stores(one, 'B', entries([1, 2]))
-    leads(one, 'B', 3)
-    stores(one, 'B', entries([1]))
-    does(one, 'A', { kind: 'commit', index: 2, term: 2 })
-    expect(one.verdicts).toEqual([])
+    const { harness } = setup()
+    stores(harness, 'B', entries([1, 2]))
+    leads(harness, 'B', 3)
+    stores(harness, 'B', entries([1]))
+    does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    expect(harness.verdicts).toEqual([])
   })
 
   test('ignores earlier leaders, the committer, unreported disks and commits by non-leaders', () => {
-    const { one } = begin()
-    leads(one, 'B', 1)
-    leads(one, 'E', 4)
-    does(one, 'D', { kind: 'commit', index: 2, term: 3 })
-    does(one, 'A', { kind: 'commit', index: 2, term: 2 })
-    leads(one, 'A', 5)
-    expect(one.verdicts).toEqual([])
+    const { harness } = setup()
+    leads(harness, 'B', 1)
+    leads(harness, 'E', 4)
+    does(harness, 'D', { kind: 'commit', index: 2, term: 3 })
+    does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    leads(harness, 'A', 5)
+    expect(harness.verdicts).toEqual([])
   })
 
   test('ignores another leader of the same term', () => {
-    const { one } = begin()
-    does(one, 'A', { kind: 'commit', index: 2, term: 2 })
-    leads(one, 'B', 2)
-    expect(one.verdicts).toEqual([])
+    const { harness } = setup()
+    does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    leads(harness, 'B', 2)
+    expect(harness.verdicts).toEqual([])
   })
 
   test("attributes a commit to its leader's latest term, even after a late message of an earlier term", () => {
-    const { one } = begin()
-    leads(one, 'A', 4)
-    leads(one, 'A', 2)
-    does(one, 'A', { kind: 'commit', index: 2, term: 2 })
-    leads(one, 'B', 3)
-    expect(one.verdicts).toEqual([])
+    const { harness } = setup()
+    leads(harness, 'A', 4)
+    leads(harness, 'A', 2)
+    does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    leads(harness, 'B', 3)
+    expect(harness.verdicts).toEqual([])
   })
 
   test('keeps an entry committed when its leader later commits a lower index', () => {
-    const one = court('leader-completeness')
-    stores(one, 'A', entries([1, 2, 2]))
-    stores(one, 'B', entries([1, 2]))
-    leads(one, 'A', 2)
-    does(one, 'A', { kind: 'commit', index: 3, term: 2 })
-    does(one, 'A', { kind: 'commit', index: 2, term: 2 })
-    leads(one, 'B', 3)
-    expect(one.verdicts.map(verdict => verdict.key)).toEqual(['B term 3 entry 3 term 2'])
+    const harness = createHarness('leader-completeness')
+    stores(harness, 'A', entries([1, 2, 2]))
+    stores(harness, 'B', entries([1, 2]))
+    leads(harness, 'A', 2)
+    does(harness, 'A', { kind: 'commit', index: 3, term: 2 })
+    does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    leads(harness, 'B', 3)
+    expect(harness.verdicts.map(verdict => verdict.key)).toEqual(['B term 3 entry 3 term 2'])
   })
 
   test("applies a stale leader's late commit to later leaders, even if a later term committed less", () => {
-    const one = court('leader-completeness')
-    stores(one, 'A', entries([1, 2, 2]))
-    stores(one, 'B', entries([1, 2]))
-    stores(one, 'C', entries([1, 2]))
-    leads(one, 'A', 2)
-    leads(one, 'B', 4)
-    does(one, 'B', { kind: 'commit', index: 2, term: 2 })
-    does(one, 'A', { kind: 'commit', index: 3, term: 2 })
-    leads(one, 'C', 5)
-    expect(one.verdicts.map(verdict => verdict.key)).toEqual(['B term 4 entry 3 term 2', 'C term 5 entry 3 term 2'])
+    const harness = createHarness('leader-completeness')
+    stores(harness, 'A', entries([1, 2, 2]))
+    stores(harness, 'B', entries([1, 2]))
+    stores(harness, 'C', entries([1, 2]))
+    leads(harness, 'A', 2)
+    leads(harness, 'B', 4)
+    does(harness, 'B', { kind: 'commit', index: 2, term: 2 })
+    does(harness, 'A', { kind: 'commit', index: 3, term: 2 })
+    leads(harness, 'C', 5)
+    expect(harness.verdicts.map(verdict => verdict.key)).toEqual(['B term 4 entry 3 term 2', 'C term 5 entry 3 term 2'])
   })
 
   test("requires only the entries committed before a leader's term", () => {
-    const one = court('leader-completeness')
-    stores(one, 'A', entries([1, 2, 4]))
-    stores(one, 'B', entries([1, 2]))
-    leads(one, 'A', 2)
-    does(one, 'A', { kind: 'commit', index: 2, term: 2 })
-    leads(one, 'A', 4)
-    does(one, 'A', { kind: 'commit', index: 3, term: 4 })
-    leads(one, 'B', 3)
-    expect(one.verdicts).toEqual([])
-    leads(one, 'B', 5)
-    expect(one.verdicts.map(verdict => verdict.key)).toEqual(['B term 5 entry 3 term 4'])
+    const harness = createHarness('leader-completeness')
+    stores(harness, 'A', entries([1, 2, 4]))
+    stores(harness, 'B', entries([1, 2]))
+    leads(harness, 'A', 2)
+    does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    leads(harness, 'A', 4)
+    does(harness, 'A', { kind: 'commit', index: 3, term: 4 })
+    leads(harness, 'B', 3)
+    expect(harness.verdicts).toEqual([])
+    leads(harness, 'B', 5)
+    expect(harness.verdicts.map(verdict => verdict.key)).toEqual(['B term 5 entry 3 term 4'])
   })
 })
 
 describe('state-machine-safety', () => {
   test('is violated when a node applies a different command after a crash', () => {
-    const one = court('state-machine-safety')
-    const first = applies(one, 'A', 1, 5)
-    one.crashes(0, 'A')
-    one.restarts(0, 'A')
-    applies(one, 'A', 2, 6)
-    const second = applies(one, 'A', 1, 6)
-    expect(one.verdicts).toMatchObject([
+    const harness = createHarness('state-machine-safety')
+    const first = applies(harness, 'A', 1, 5)
+    harness.crashes(0, 'A')
+    harness.restarts(0, 'A')
+    applies(harness, 'A', 2, 6)
+    const second = applies(harness, 'A', 1, 6)
+    expect(harness.verdicts).toMatchObject([
       { witness: [first, second], sentence: 'At index 1, A applied command 5, and later command 6.' },
     ])
   })
 
   test('abbreviates a long command', () => {
-    const one = court('state-machine-safety')
-    applies(one, 'A', 1, 5)
-    applies(one, 'B', 1, 'x'.repeat(100))
-    expect(one.verdicts[0]?.sentence).toBe('At index 1, A applied command 5, and B applied a long command.')
+    const harness = createHarness('state-machine-safety')
+    applies(harness, 'A', 1, 5)
+    applies(harness, 'B', 1, 'x'.repeat(100))
+    expect(harness.verdicts[0]?.sentence).toBe('At index 1, A applied command 5, and B applied a long command.')
   })
 
   test('holds when nodes reapply the same commands and one lags behind', () => {
-    const one = court('state-machine-safety')
-    for (const node of ['A', 'B', 'A']) for (const index of [1, 2, 3]) applies(one, node, index, index * 7)
-    applies(one, 'C', 1, 7)
-    expect(one.verdicts).toEqual([])
+    const harness = createHarness('state-machine-safety')
+    for (const node of ['A', 'B', 'A']) for (const index of [1, 2, 3]) applies(harness, node, index, index * 7)
+    applies(harness, 'C', 1, 7)
+    expect(harness.verdicts).toEqual([])
   })
 })

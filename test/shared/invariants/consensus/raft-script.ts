@@ -234,8 +234,8 @@ export class RaftScript {
 
   #received(node: NodeId, from: NodeId, kind: Message['kind']): FactOf<'delivered'> {
     const fact = this.facts
-      .filter(one => one.kind === 'delivered')
-      .findLast(one => one.node === node && one.from === from && one.body.kind === kind)
+      .filter(candidate => candidate.kind === 'delivered')
+      .findLast(candidate => candidate.node === node && candidate.from === from && candidate.body.kind === kind)
     if (fact === undefined) throw new Error(`${node} has received no ${kind} from ${from}`)
     return fact
   }

@@ -1,9 +1,9 @@
 import { causalDelivery } from '#shared/invariants/index.ts'
-import { example, instead } from '../example.ts'
-import { noted } from '../stage.ts'
+import { example, replaceStep } from '../example.ts'
+import { noteExtractor } from '../stage.ts'
 import type { Step } from '../stage.ts'
 
-const made = (node: string, operation: string, after: string[] = [], held = false) => ({
+const created = (node: string, operation: string, after: string[] = [], held = false) => ({
   shows: 'delivery',
   change: 'made',
   node,
@@ -14,49 +14,49 @@ const made = (node: string, operation: string, after: string[] = [], held = fals
 const applied = (node: string, operation: string) => ({ shows: 'delivery', change: 'applied', node, operation })
 /** The cancellation overtakes the order that it cancels. */
 const overtakes: Step[] = [
-  { atMs: 1_000, at: 'A', note: made('A', 'create') },
-  { atMs: 2_000, at: 'B', note: applied('B', 'create') },
-  { atMs: 3_000, at: 'B', note: made('B', 'cancel') },
-  { atMs: 4_000, at: 'B', note: applied('B', 'create') },
-  { atMs: 5_000, at: 'C', note: applied('C', 'cancel') },
-  { atMs: 6_000, at: 'C', note: applied('C', 'create') },
+  { atMs: 1_000, node: 'A', note: created('A', 'create') },
+  { atMs: 2_000, node: 'B', note: applied('B', 'create') },
+  { atMs: 3_000, node: 'B', note: created('B', 'cancel') },
+  { atMs: 4_000, node: 'B', note: applied('B', 'create') },
+  { atMs: 5_000, node: 'C', note: applied('C', 'cancel') },
+  { atMs: 6_000, node: 'C', note: applied('C', 'create') },
 ]
 /** One node creates two orders, with a crash in between. */
 const inOrder: Step[] = [
-  { atMs: 1_000, at: 'A', note: made('A', 'create 1') },
+  { atMs: 1_000, node: 'A', note: created('A', 'create 1') },
   { atMs: 2_000, fault: 'f', type: 'crash', params: { nodes: ['A'] }, durationMs: 1_000 },
-  { atMs: 4_000, at: 'A', note: made('A', 'create 2') },
-  { atMs: 5_000, at: 'B', note: applied('B', 'create 1') },
-  { atMs: 6_000, at: 'B', note: applied('B', 'create 2') },
+  { atMs: 4_000, node: 'A', note: created('A', 'create 2') },
+  { atMs: 5_000, node: 'B', note: applied('B', 'create 1') },
+  { atMs: 6_000, node: 'B', note: applied('B', 'create 2') },
 ]
 /** A client creates an order at A and cancels it at B, which has not received it yet. B holds the cancellation back. */
 const session: Step[] = [
-  { atMs: 1_000, at: 'A', note: made('A', 'create') },
-  { atMs: 2_000, at: 'B', note: made('B', 'cancel', ['create'], true) },
-  { atMs: 3_000, at: 'B', note: applied('B', 'create') },
-  { atMs: 4_000, at: 'B', note: applied('B', 'cancel') },
+  { atMs: 1_000, node: 'A', note: created('A', 'create') },
+  { atMs: 2_000, node: 'B', note: created('B', 'cancel', ['create'], true) },
+  { atMs: 3_000, node: 'B', note: applied('B', 'create') },
+  { atMs: 4_000, node: 'B', note: applied('B', 'cancel') },
 ]
 
 export const causal = [
   example(
     'causal-delivery',
     'a cancellation overtakes what it cancels',
-    causalDelivery(noted('delivery')),
+    causalDelivery(noteExtractor('delivery')),
     overtakes,
-    instead(overtakes, 1, null),
+    replaceStep(overtakes, 1, null),
   ),
   example(
     'causal-delivery',
     'a node applies its own operation before the one that its customer knew',
-    causalDelivery(noted('delivery')),
-    instead(session, 1, { atMs: 2_000, at: 'B', note: made('B', 'cancel', ['create'], false) }),
+    causalDelivery(noteExtractor('delivery')),
+    replaceStep(session, 1, { atMs: 2_000, node: 'B', note: created('B', 'cancel', ['create'], false) }),
     session,
   ),
   example(
     'causal-delivery',
     'what one node made before is left out',
-    causalDelivery(noted('delivery')),
-    instead(inOrder, 3, null),
+    causalDelivery(noteExtractor('delivery')),
+    replaceStep(inOrder, 3, null),
     inOrder,
   ),
 ]

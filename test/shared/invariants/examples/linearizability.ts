@@ -1,28 +1,29 @@
 import { linearizable } from '#shared/invariants/replication/linearizable.ts'
 import type { HistorySpec } from '#shared/sim/model/scenario.ts'
 import type { Json, MissionTypes } from '#shared/sim/model/types.ts'
-import { example, instead } from '../example.ts'
+import { example, replaceStep } from '../example.ts'
 import type { Step } from '../stage.ts'
 
-type Asks = { f: string; key: string | null; arg: Json }
+type Call = { f: string; key: string | null; arg: Json }
 /** Treats a scripted request as the call itself, and the reply to a read as its result. */
 const register: HistorySpec<MissionTypes> = {
   model: 'register',
   init: null,
-  call: operation => (operation as unknown as { says: Asks | null }).says ?? { f: 'read', key: 'idle', arg: null },
+  call: operation =>
+    (operation as unknown as { payload: Call | null }).payload ?? { f: 'read', key: 'idle', arg: null },
   response: (operation, reply) => ({
     status: 'ok',
-    result: register.call(operation)?.f === 'write' ? undefined : (reply as unknown as { says: Json }).says,
+    result: register.call(operation)?.f === 'write' ? undefined : (reply as unknown as { payload: Json }).payload,
   }),
 }
-const write = (arg: number): Asks => ({ f: 'write', key: 'x', arg })
-const read: Asks = { f: 'read', key: 'x', arg: null }
+const write = (arg: number): Call => ({ f: 'write', key: 'x', arg })
+const read: Call = { f: 'read', key: 'x', arg: null }
 
 /** The write of c0 completes at 2 s. c1 reads twice: during the write and after it. */
 const stale: Step[] = [
-  { atMs: 1_500, answer: 'c1/1', says: null },
-  { atMs: 2_000, answer: 'c0/1', says: null },
-  { atMs: 3_000, answer: 'c1/2', says: null },
+  { atMs: 1_500, answer: 'c1/1', payload: null },
+  { atMs: 2_000, answer: 'c0/1', payload: null },
+  { atMs: 3_000, answer: 'c1/2', payload: null },
 ]
 
 export const linearizability = [
@@ -31,7 +32,7 @@ export const linearizability = [
     'a customer reads what was there before a write that was answered',
     linearizable(register),
     stale,
-    instead(stale, 2, { atMs: 3_000, answer: 'c1/2', says: 1 }),
-    { asks: [[write(1)], [read, read]] },
+    replaceStep(stale, 2, { atMs: 3_000, answer: 'c1/2', payload: 1 }),
+    { requests: [[write(1)], [read, read]] },
   ),
 ]

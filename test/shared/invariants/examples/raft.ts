@@ -11,7 +11,7 @@ import {
 } from '../consensus/raft-script.ts'
 import type { RaftScript } from '../consensus/raft-script.ts'
 import type { Example } from '../example.ts'
-import type { Recorded } from '../stage.ts'
+import type { RecordedRun } from '../stage.ts'
 
 /** The leader answers a client. Before that, B has stored the request or has not. */
 function answerClient({ replicated }: { replicated: boolean }): RaftScript {
@@ -40,7 +40,7 @@ function overwriteEntry({ committed, applied }: { committed: boolean; applied: b
 }
 
 /** Ends a script and records it. Its steps are its inputs without their times. */
-function recorded(script: RaftScript): Recorded {
+function recorded(script: RaftScript): RecordedRun {
   script.end()
   const { cluster, facts, inputs, mission, settings } = script
   return {
@@ -52,12 +52,12 @@ function recorded(script: RaftScript): Recorded {
   }
 }
 
-const raftExample = (id: string, story: string, breaking: RaftScript, nearly: RaftScript): Example => ({
+const raftExample = (id: string, story: string, violating: RaftScript, nearMiss: RaftScript): Example => ({
   name: `${id}: ${story}`,
   id,
   invariant: mission.invariants[id]!,
-  breaking: recorded(breaking),
-  nearly: recorded(nearly),
+  violating: recorded(violating),
+  nearMiss: recorded(nearMiss),
 })
 
 /** Examples of the Raft invariants, scripted on the mission `replicated-log`. */

@@ -1,20 +1,20 @@
 import { monotonicReads, monotonicWrites, readYourWrites, writesFollowReads } from '#shared/invariants/index.ts'
 import type { SessionStep } from '#shared/invariants/replication/session-step.ts'
 import { example } from '../example.ts'
-import { noted } from '../stage.ts'
+import { noteExtractor } from '../stage.ts'
 import type { Step } from '../stage.ts'
 
-const steps = noted<SessionStep>('session')
+const steps = noteExtractor<SessionStep>('session')
 /**
  * Builds a step in which a client reads or writes a version of the cart. A version is a counter and the writing node.
  */
 const session = (
   atMs: number,
-  at: string,
+  node: string,
   client: string,
   kind: SessionStep['kind'],
   version: readonly (number | string)[],
-): Step => ({ atMs, at, note: { shows: 'session', session: `customer ${client}`, key: 'the cart', kind, version } })
+): Step => ({ atMs, node, note: { shows: 'session', session: `customer ${client}`, key: 'the cart', kind, version } })
 
 /** The writes of c0 at A reach B late. c1 reads the older version there, as its first read. */
 const writesAndReads = [
@@ -33,7 +33,7 @@ const writes = [
   session(2_000, 'A', 'c0', 'wrote', [2, 'A']),
   session(3_000, 'B', 'c1', 'wrote', [1, 'B']),
 ]
-const answers = [
+const readThenWrite = [
   session(1_000, 'A', 'c0', 'wrote', [1, 'A']),
   session(2_000, 'A', 'c0', 'wrote', [2, 'A']),
   session(3_000, 'A', 'c1', 'read', [2, 'A']),
@@ -65,7 +65,7 @@ export const sessions = [
     'writes-follow-reads',
     'an answer is written where the question is not known',
     writesFollowReads(steps),
-    [...answers, session(4_000, 'B', 'c1', 'wrote', [1, 'B'])],
-    [...answers, session(4_000, 'B', 'c1', 'wrote', [3, 'B'])],
+    [...readThenWrite, session(4_000, 'B', 'c1', 'wrote', [1, 'B'])],
+    [...readThenWrite, session(4_000, 'B', 'c1', 'wrote', [3, 'B'])],
   ),
 ]

@@ -6,34 +6,34 @@ import type { Invariant } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { chanceOf } from '../../sim/wild.ts'
-import type { Chance } from '../../sim/wild.ts'
-import { complaints } from '../contract.ts'
+import { createRandomInt } from '../../sim/wild.ts'
+import type { RandomInt } from '../../sim/wild.ts'
+import { contractErrors } from '../contract.ts'
 import type { RunFacts } from '../stage.ts'
-import { laid, shown } from '../laid.ts'
-import type { Laid } from '../laid.ts'
+import { syntheticRun, syntheticExtractor } from '../laid.ts'
+import type { SyntheticEvent } from '../laid.ts'
 
 const WITHIN_MS = 4_000
 const violationsOf = ({ facts }: RunFacts): FactOf<'breached'>[] => facts.filter(fact => fact.kind === 'breached')
 const ids = nodeIds(3)
 
 /** Generates random creations and applications of updates, one per second, while a fault starts and ends. */
-function spread(chance: Chance): Laid<Delivery>[] {
-  const events: Laid<Delivery>[] = []
-  let acts = false
-  for (let at = 0, made = 0; at < chance(4, 16); at++) {
-    const atMs = 1_000 * (at + 1)
-    const node = ids[chance(0, 2)] as string
-    if (chance(0, 3) === 0) {
-      acts = !acts
-      events.push({ atMs, fault: acts ? 'started' : 'ended' })
-    } else if (made === 0 || chance(0, 3) === 0)
+function generateEvents(rng: RandomInt): SyntheticEvent<Delivery>[] {
+  const events: SyntheticEvent<Delivery>[] = []
+  let faultActive = false
+  for (let index = 0, createdCount = 0; index < rng(4, 16); index++) {
+    const atMs = 1_000 * (index + 1)
+    const node = ids[rng(0, 2)] as string
+    if (rng(0, 3) === 0) {
+      faultActive = !faultActive
+      events.push({ atMs, fault: faultActive ? 'started' : 'ended' })
+    } else if (createdCount === 0 || rng(0, 3) === 0)
       events.push({
         atMs,
         node,
-        event: { change: 'made', operation: `u${made++}`, node, after: [], held: chance(0, 3) === 0 },
+        event: { change: 'made', operation: `u${createdCount++}`, node, after: [], held: rng(0, 3) === 0 },
       })
-    else events.push({ atMs, node, event: { change: 'applied', operation: `u${chance(0, made - 1)}`, node } })
+    else events.push({ atMs, node, event: { change: 'applied', operation: `u${rng(0, createdCount - 1)}`, node } })
   }
   return events
 }
@@ -42,25 +42,25 @@ function spread(chance: Chance): Laid<Delivery>[] {
  * Returns the nodes that lack an update throughout a fault-free period of `WITHIN_MS` after its creation. Examines
  * every period, update and node.
  */
-function lateBy(events: readonly Laid<Delivery>[]): string[] {
-  const calms: [SimMs, SimMs][] = [[0, Infinity]]
-  for (const one of events) {
-    if (!('fault' in one)) continue
-    if (one.fault === 'ended') calms.push([one.atMs, Infinity])
+function expectedLateNodes(events: readonly SyntheticEvent<Delivery>[]): string[] {
+  const faultFreePeriods: [SimMs, SimMs][] = [[0, Infinity]]
+  for (const item of events) {
+    if (!('fault' in item)) continue
+    if (item.fault === 'ended') faultFreePeriods.push([item.atMs, Infinity])
     else {
-      const last = calms[calms.length - 1]
-      if (last !== undefined) last[1] = one.atMs
+      const last = faultFreePeriods[faultFreePeriods.length - 1]
+      if (last !== undefined) last[1] = item.atMs
     }
   }
-  const shows = events.flatMap(one => ('event' in one ? [one] : []))
+  const deliveries = events.flatMap(item => ('event' in item ? [item] : []))
   return ids.filter(node =>
-    calms.some(([fromMs, toMs]) =>
-      shows.some(({ atMs, event: { change, operation } }) => {
+    faultFreePeriods.some(([fromMs, toMs]) =>
+      deliveries.some(({ atMs, event: { change, operation } }) => {
         const dueMs = Math.max(atMs, fromMs) + WITHIN_MS
         return (
           change === 'made' &&
           dueMs <= toMs &&
-          !shows.some(
+          !deliveries.some(
             ({ event, atMs: appliedMs }) =>
               event.operation === operation &&
               event.node === node &&
@@ -74,40 +74,47 @@ function lateBy(events: readonly Laid<Delivery>[]): string[] {
 }
 
 describe('applied-everywhere', () => {
-  const search = (withinMs: number): { wrong: string | null; broken: number } => {
-    const invariant = appliedEverywhere(shown<Delivery>(), withinMs) as unknown as Invariant
-    let broken = 0
+  const search = (withinMs: number): { error: string | null; violated: number } => {
+    const invariant = appliedEverywhere(syntheticExtractor<Delivery>(), withinMs) as unknown as Invariant
+    let violated = 0
     for (let seed = 1; seed <= 300; seed++) {
-      const events = spread(chanceOf(seed, 'spread'))
-      const run = laid('applied-everywhere', invariant, events)
-      const nodes = [...new Set(violationsOf(run).map(one => String(one.values['node'])))].toSorted()
-      if (nodes.join() !== lateBy(events).join())
-        return { wrong: `seed ${seed}: late are ${nodes.join()}, by definition ${lateBy(events).join()}`, broken }
-      const [complaint] = complaints('applied-everywhere', invariant, run)
-      if (complaint !== undefined) return { wrong: `seed ${seed}: ${complaint}`, broken }
-      if (nodes.length > 0) broken++
+      const events = generateEvents(createRandomInt(seed, 'spread'))
+      const run = syntheticRun('applied-everywhere', invariant, events)
+      const nodes = [...new Set(violationsOf(run).map(item => String(item.values['node'])))].toSorted()
+      if (nodes.join() !== expectedLateNodes(events).join())
+        return {
+          error: `seed ${seed}: late are ${nodes.join()}, by definition ${expectedLateNodes(events).join()}`,
+          violated,
+        }
+      const [contractError] = contractErrors('applied-everywhere', invariant, run)
+      if (contractError !== undefined) return { error: `seed ${seed}: ${contractError}`, violated }
+      if (nodes.length > 0) violated++
     }
-    return { wrong: null, broken }
+    return { error: null, violated }
   }
   test('reports the same late nodes as the definition on random runs', () => {
-    const { wrong, broken } = search(WITHIN_MS)
-    expect(wrong).toBeNull()
-    expect(broken).toBeGreaterThan(30)
-    expect(broken).toBeLessThan(270)
+    const { error, violated } = search(WITHIN_MS)
+    expect(error).toBeNull()
+    expect(violated).toBeGreaterThan(30)
+    expect(violated).toBeLessThan(270)
   })
   test('the comparison detects a deadline that is one second too long', () =>
-    expect(search(WITHIN_MS + 1_000).wrong).not.toBeNull())
+    expect(search(WITHIN_MS + 1_000).error).not.toBeNull())
   test('postpones the deadline if a fault starts before it', () => {
-    const invariant = appliedEverywhere(shown<Delivery>(), WITHIN_MS) as unknown as Invariant
-    const made: Laid<Delivery> = {
+    const invariant = appliedEverywhere(syntheticExtractor<Delivery>(), WITHIN_MS) as unknown as Invariant
+    const createdCount: SyntheticEvent<Delivery> = {
       atMs: 1_000,
       node: 'A',
       event: { change: 'made', operation: 'x', node: 'A', after: [], held: false },
     }
     const nodesAt = (faultMs: SimMs): SimMs[] =>
       violationsOf(
-        laid('late', invariant, [made, { atMs: faultMs, fault: 'started' }, { atMs: 20_000, fault: 'ended' }]),
-      ).map(one => one.atMs)
+        syntheticRun('late', invariant, [
+          createdCount,
+          { atMs: faultMs, fault: 'started' },
+          { atMs: 20_000, fault: 'ended' },
+        ]),
+      ).map(item => item.atMs)
     expect(nodesAt(4_999)).toEqual([24_000, 24_000])
     expect(nodesAt(5_000)).toEqual([5_000, 5_000, 24_000, 24_000])
   })
@@ -118,28 +125,28 @@ describe('merge-laws', () => {
   const states = Array.from({ length: size }, (_, state) => state)
   type Op = readonly (readonly number[])[]
   const invariantOf = (op: Op): Invariant =>
-    mergeLaws(shown<MergeEvent>(), {
+    mergeLaws(syntheticExtractor<MergeEvent>(), {
       op: (left, right) => op[Number(left)]?.[Number(right)] ?? 0,
     }) as unknown as Invariant
   const lawsOf = (op: Op, pairs: readonly (readonly [number, number])[]): string[] =>
     violationsOf(
-      laid(
+      syntheticRun(
         'merge-laws',
         invariantOf(op),
-        pairs.map(([left, right], at) => ({
-          atMs: 1_000 * at,
+        pairs.map(([left, right], index) => ({
+          atMs: 1_000 * index,
           node: 'A',
           event: { node: 'A', by: 'op', left, right },
         })),
       ),
     )
-      .map(one => String(one.values['law']))
+      .map(item => String(item.values['law']))
       .toSorted()
   /** Lists the violated laws by testing all states. */
-  const brokenIn = (op: Op): string[] => {
+  const violatedLaws = (op: Op): string[] => {
     const join = (a: number, b: number): number => op[a]?.[b] ?? 0
-    const some = (breaks: (a: number, b: number, c: number) => boolean): boolean =>
-      states.some(a => states.some(b => states.some(c => breaks(a, b, c))))
+    const some = (violates: (a: number, b: number, c: number) => boolean): boolean =>
+      states.some(a => states.some(b => states.some(c => violates(a, b, c))))
     return [
       ...(some((a, b, c) => join(join(a, b), c) !== join(a, join(b, c))) ? ['associative'] : []),
       ...(some((a, b) => join(a, b) !== join(b, a)) ? ['commutative'] : []),
@@ -150,8 +157,8 @@ describe('merge-laws', () => {
     ]
   }
   /** Generates a merge function that is the maximum, apart from a few random entries. */
-  const opOf = (chance: Chance): Op =>
-    states.map(a => states.map(b => (chance(0, 11) === 0 ? chance(0, size - 1) : Math.max(a, b))))
+  const opOf = (rng: RandomInt): Op =>
+    states.map(a => states.map(b => (rng(0, 11) === 0 ? rng(0, size - 1) : Math.max(a, b))))
   // The first three merges put every state into the sample, which holds eight.
   const everyPair = [
     [0, 0],
@@ -166,62 +173,64 @@ describe('merge-laws', () => {
   ] as const
 
   test('reports exactly the violated laws of random functions on three states, given all pairs', () => {
-    const sorts = new Set<string>()
+    const combinations = new Set<string>()
     for (let seed = 1; seed <= 400; seed++) {
-      const op = opOf(chanceOf(seed, 'merge function'))
-      const broken = brokenIn(op)
-      expect(lawsOf(op, everyPair), `seed ${seed}, ${JSON.stringify(op)}`).toEqual(broken)
-      sorts.add(broken.join())
+      const op = opOf(createRandomInt(seed, 'merge function'))
+      const violated = violatedLaws(op)
+      expect(lawsOf(op, everyPair), `seed ${seed}, ${JSON.stringify(op)}`).toEqual(violated)
+      combinations.add(violated.join())
     }
-    expect(sorts.has('')).toBe(true)
-    expect(sorts.size).toBeGreaterThan(5)
+    expect(combinations.has('')).toBe(true)
+    expect(combinations.size).toBeGreaterThan(5)
   })
   test("tests associativity with a merge's own inputs and with sampled earlier states", () => {
     for (let seed = 1; seed <= 400; seed++) {
-      const chance = chanceOf(seed, 'two merges')
-      const op = states.map(() => states.map(() => chance(0, size - 1)))
+      const rng = createRandomInt(seed, 'two merges')
+      const op = states.map(() => states.map(() => rng(0, size - 1)))
       const join = (a: number, b: number): number => op[a]?.[b] ?? 0
-      const breaks = (a: number, b: number, c: number): boolean => join(join(a, b), c) !== join(a, join(b, c))
+      const violates = (a: number, b: number, c: number): boolean => join(join(a, b), c) !== join(a, join(b, c))
       const [first, second] = [
-        [chance(0, 2), chance(0, 2)],
-        [chance(0, 2), chance(0, 2)],
+        [rng(0, 2), rng(0, 2)],
+        [rng(0, 2), rng(0, 2)],
       ] as [[number, number], [number, number]]
-      const tried = [
+      const triples = [
         [...first, first[0]],
         [...first, first[1]],
         [...second, second[0]],
         [...second, second[1]],
         [...second, first[1]],
       ] as [number, number, number][]
-      const broken = tried.some(([left, right, third]) => breaks(left, right, third) || breaks(left, third, right))
-      expect(lawsOf(op, [first, second]).includes('associative'), `seed ${seed}`).toBe(broken)
+      const violated = triples.some(
+        ([left, right, third]) => violates(left, right, third) || violates(left, third, right),
+      )
+      expect(lawsOf(op, [first, second]).includes('associative'), `seed ${seed}`).toBe(violated)
     }
   })
   test('reports only real violations, with valid witnesses, after many merges', () => {
     for (let seed = 1; seed <= 60; seed++) {
-      const chance = chanceOf(seed, 'many merges')
-      const op = opOf(chance)
+      const rng = createRandomInt(seed, 'many merges')
+      const op = opOf(rng)
       const invariant = invariantOf(op)
-      const run = laid(
+      const run = syntheticRun(
         'merge-laws',
         invariant,
-        Array.from({ length: 40 }, (_, at) => ({
-          atMs: 1_000 * at,
+        Array.from({ length: 40 }, (_, index) => ({
+          atMs: 1_000 * index,
           node: 'A',
-          event: { node: 'A', by: 'op', left: chance(0, 2), right: chance(0, 2) },
+          event: { node: 'A', by: 'op', left: rng(0, 2), right: rng(0, 2) },
         })),
       )
-      for (const { values } of violationsOf(run)) expect(brokenIn(op), `seed ${seed}`).toContain(values['law'])
-      expect(complaints('merge-laws', invariant, run), `seed ${seed}`).toEqual([])
+      for (const { values } of violationsOf(run)) expect(violatedLaws(op), `seed ${seed}`).toContain(values['law'])
+      expect(contractErrors('merge-laws', invariant, run), `seed ${seed}`).toEqual([])
     }
   })
   test('samples at most eight of 1,000 states', () => {
-    const invariant = mergeLaws(shown<MergeEvent>(), {
+    const invariant = mergeLaws(syntheticExtractor<MergeEvent>(), {
       largest: (left, right) => Math.max(Number(left), Number(right)),
     })
-    const judge = { nowMs: 0, reportViolation: () => {}, checkAt: () => {} }
+    const checker = { nowMs: 0, reportViolation: () => {}, checkAt: () => {} }
     const cluster = { nodes: ids, timings: {}, majority: 2 }
-    const state = invariant.init(cluster, judge)
+    const state = invariant.init(cluster, checker)
     for (let n = 0; n < 1_000; n++)
       invariant.folds.acted?.(
         state,
@@ -237,13 +246,13 @@ describe('merge-laws', () => {
           request: null,
           action: { kind: 'shows', event: { node: 'A', by: 'largest', left: n, right: n } } as never,
         },
-        judge,
+        checker,
         cluster,
       )
-    const sample = state.merges['largest']?.states.map(one => Number(one.state)) ?? []
+    const sample = state.merges['largest']?.states.map(item => Number(item.state)) ?? []
     expect(sample).toHaveLength(8)
     // The sample is uniform, rather than the first or last eight.
-    expect(sample.filter(one => one >= 250).length).toBeGreaterThan(2)
-    expect(sample.filter(one => one < 750).length).toBeGreaterThan(2)
+    expect(sample.filter(item => item >= 250).length).toBeGreaterThan(2)
+    expect(sample.filter(item => item < 750).length).toBeGreaterThan(2)
   })
 })

@@ -3,37 +3,37 @@ import type { Operation, Status } from '#shared/consistency/history.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { eventsOf } from '../../consistency/online/events.ts'
-import type { Event } from '../../consistency/online/events.ts'
-import { classRound, roundOf } from '../../consistency/online/rounds.ts'
-import { randomHistory, sizesSmall } from '../../consistency/random.ts'
-import { aloneOf, genericInvariant } from './linearizable-alone.ts'
+import type { HistoryEvent } from '../../consistency/online/events.ts'
+import { classRound, generateRound } from '../../consistency/online/rounds.ts'
+import { randomHistory, SMALL_SIZES } from '../../consistency/random.ts'
+import { checkWitnesses, genericInvariant } from './linearizable-alone.ts'
 
 describe('every linearizability witness is minimal and reproduces its violation', () => {
   test.each(Object.keys(models))('in small random rounds: %s', type => {
-    const wrong: string[] = []
+    const errors: string[] = []
     let violations = 0
     for (let seed = 1; seed <= 300; seed++) {
       const {
         model: { init },
         operations,
-      } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
-      const { sizes, complaints } = aloneOf(genericInvariant(type, init), eventsOf(operations, seed))
+      } = randomHistory(type, seed, { ...SMALL_SIZES, operationsMin: 6, operationsMax: 9 })
+      const { sizes, errors: complaints } = checkWitnesses(genericInvariant(type, init), eventsOf(operations, seed))
       violations += sizes.length
-      wrong.push(...complaints.map(text => `seed ${seed}: ${text}`))
+      errors.push(...complaints.map(text => `seed ${seed}: ${text}`))
     }
-    expect(wrong).toEqual([])
+    expect(errors).toEqual([])
     expect(violations).toBeGreaterThan(80)
   })
 
   test.each(['register', 'cas-register', 'kv'])('in class-sized rounds, where witnesses are small: %s', type => {
     const rounds = [1, 2, 3, 4].map(seed =>
-      aloneOf(
+      checkWitnesses(
         genericInvariant(type, models[type]!.defaultInit),
-        roundOf(type, seed, { ...classRound, lostPercent: 15 }, 8),
+        generateRound(type, seed, { ...classRound, lostPercent: 15 }, 8),
       ),
     )
-    expect(rounds.flatMap(({ complaints }) => complaints)).toEqual([])
-    const sizes = rounds.flatMap(one => one.sizes).sort((a, b) => a - b)
+    expect(rounds.flatMap(({ errors }) => errors)).toEqual([])
+    const sizes = rounds.flatMap(item => item.sizes).sort((a, b) => a - b)
     expect(sizes.length).toBeGreaterThan(3)
     expect(sizes[sizes.length >> 1]).toBeLessThanOrEqual(3)
   })
@@ -46,17 +46,17 @@ describe('every linearizability witness is minimal and reproduces its violation'
       steps: 50_000,
       retained: 2,
     })
-    const events = roundOf('register', 1, { ...classRound, clients: 3, keys: 1, lostPercent: 0 }, 15)
-    expect(aloneOf(invariant, events).complaints).not.toEqual([])
+    const events = generateRound('register', 1, { ...classRound, clients: 3, keys: 1, lostPercent: 0 }, 15)
+    expect(checkWitnesses(invariant, events).errors).not.toEqual([])
   })
 })
 
 /** Builds the events of operations that run one after another. */
-function inTurn(
+function sequentialEvents(
   type: string,
   steps: readonly (readonly [f: string, arg: Json, result?: Json, status?: Status])[],
-): Event[] {
-  return steps.flatMap(([f, arg, result, status = 'ok'], id): Event[] => {
+): HistoryEvent[] {
+  return steps.flatMap(([f, arg, result, status = 'ok'], id): HistoryEvent[] => {
     const operation: Operation = {
       id,
       client: id % 3,
@@ -77,19 +77,19 @@ function inTurn(
 }
 
 describe('reports the effects of one fault once', () => {
-  const many = <T>(one: T): T[] => Array.from({ length: 20 }, () => one)
-  test.each<[string, Json, Parameters<typeof inTurn>[1], number]>([
-    ['register', 0, [['write', 1], ...many(['read', null, 0] as const)], 1],
-    ['cas-register', 0, [['write', 1], ['cas', [0, 2], true], ...many(['read', null, 2] as const)], 1],
+  const repeated = <T>(item: T): T[] => Array.from({ length: 20 }, () => item)
+  test.each<[string, Json, Parameters<typeof sequentialEvents>[1], number]>([
+    ['register', 0, [['write', 1], ...repeated(['read', null, 0] as const)], 1],
+    ['cas-register', 0, [['write', 1], ['cas', [0, 2], true], ...repeated(['read', null, 2] as const)], 1],
     [
       'kv',
       '',
       [
         ['append', 'a'],
         ['append', 'b'],
-        ...many(['get', null, 'b'] as const),
+        ...repeated(['get', null, 'b'] as const),
         ['append', 'c'],
-        ...many(['get', null, 'bc'] as const),
+        ...repeated(['get', null, 'bc'] as const),
       ],
       1,
     ],
@@ -99,9 +99,9 @@ describe('reports the effects of one fault once', () => {
       [
         ['increment', 5],
         ['increment', 1],
-        ...many(['read', null, 1] as const),
+        ...repeated(['read', null, 1] as const),
         ['increment', 1],
-        ...many(['read', null, 2] as const),
+        ...repeated(['read', null, 2] as const),
       ],
       1,
     ],
@@ -120,15 +120,17 @@ describe('reports the effects of one fault once', () => {
       1,
     ],
   ])('a lost update: %s', (type, init, steps, violations) => {
-    expect(aloneOf(genericInvariant(type, init), inTurn(type, steps)).sentences).toHaveLength(violations)
+    expect(checkWitnesses(genericInvariant(type, init), sequentialEvents(type, steps)).sentences).toHaveLength(
+      violations,
+    )
   })
 
   test('reports a second lost write, and a value that reappears, separately', () => {
-    const { sentences, complaints } = aloneOf(
+    const { sentences, errors } = checkWitnesses(
       genericInvariant('register', 0),
-      inTurn('register', [
+      sequentialEvents('register', [
         ['write', 1],
-        ...many(['read', null, 0] as const),
+        ...repeated(['read', null, 0] as const),
         ['write', 2],
         ['read', null, 2],
         ['read', null, 1],
@@ -137,7 +139,7 @@ describe('reports the effects of one fault once', () => {
         ['read', null, 2],
       ]),
     )
-    expect(complaints).toEqual([])
+    expect(errors).toEqual([])
     expect(sentences).toHaveLength(3)
   })
 })

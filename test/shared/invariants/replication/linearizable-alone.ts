@@ -7,18 +7,18 @@ import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import type { HistorySpec } from '#shared/sim/model/scenario.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
-import type { Event } from '../../consistency/online/events.ts'
-import { judged, violationErrors } from '../contract.ts'
+import type { HistoryEvent } from '../../consistency/online/events.ts'
+import { runInvariant, violationErrors } from '../contract.ts'
 import type { RunFacts } from '../stage.ts'
 
-interface Any extends MissionTypes {
+interface GenericShape extends MissionTypes {
   operation: { kind: 'any'; request: Pick<Operation, 'f' | 'key' | 'arg'> }
   reply: { kind: 'any'; response: Pick<Operation, 'status' | 'result'> }
 }
 
 /** Creates the linearizability invariant for clients that send a model's operations directly. */
 export function genericInvariant(type: string, init: Json, limits: OnlineLimits = ONLINE_LIMITS): Invariant {
-  const spec: HistorySpec<Any> = {
+  const spec: HistorySpec<GenericShape> = {
     model: type,
     init,
     call: ({ request }) => request,
@@ -28,7 +28,7 @@ export function genericInvariant(type: string, init: Json, limits: OnlineLimits 
 }
 
 /** Converts the events of a history to facts. */
-function factsOf(events: readonly Event[]): Fact[] {
+function factsOf(events: readonly HistoryEvent[]): Fact[] {
   return events.map((event, n) => {
     const { id, client, f, key, arg } = event.operation
     const head = {
@@ -57,13 +57,13 @@ function factsOf(events: readonly Event[]): Fact[] {
 }
 
 /** Runs the invariant on the events. Returns the size of each witness, the contract errors, and the sentences. */
-export function aloneOf(
+export function checkWitnesses(
   invariant: Invariant,
-  events: readonly Event[],
-): { sizes: number[]; complaints: string[]; sentences: string[] } {
+  events: readonly HistoryEvent[],
+): { sizes: number[]; errors: string[]; sentences: string[] } {
   const run: RunFacts = { cluster: { nodes: ['A'], timings: {}, majority: 1 }, facts: factsOf(events) }
-  const reported = judged(invariant, run.cluster, run.facts, 0)
-  const complaints = reported.flatMap(({ key, atMs, witness, values }) =>
+  const reported = runInvariant(invariant, run.cluster, run.facts, 0)
+  const errors = reported.flatMap(({ key, atMs, witness, values }) =>
     violationErrors(invariant, run, {
       kind: 'breached',
       n: run.facts.length,
@@ -75,7 +75,7 @@ export function aloneOf(
   )
   return {
     sizes: reported.map(({ values }) => (values['operations'] as Json[]).length),
-    complaints,
+    errors,
     sentences: reported.map(({ sentence }) => sentence),
   }
 }

@@ -13,11 +13,11 @@ import type { LinearizableState } from '#shared/invariants/replication/lineariza
 import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
 import { bruteLinearizable } from '../../consistency/linearizable/brute.ts'
 import { eventsOf } from '../../consistency/online/events.ts'
-import { randomHistory, sizesSmall } from '../../consistency/random.ts'
+import { randomHistory, SMALL_SIZES } from '../../consistency/random.ts'
 import { court as courtOf } from '../../missions/court.ts'
 import type { Court } from '../../missions/court.ts'
-import { bench, probe } from '../../sim/probe.ts'
-import { draws } from '../../../draws.ts'
+import { createHarness, probe } from '../../sim/probe.ts'
+import { sampleSize } from '../../../draws.ts'
 
 interface Store extends MissionTypes {
   operation: { kind: 'put'; key: string; value: number } | { kind: 'get'; key: string }
@@ -40,13 +40,13 @@ const invariant = linearizable(spec)
 const mission = { ...probe, invariants: { linearizable: invariant } } as unknown as Mission
 
 /** Returns helpers that feed requests and their outcomes to the invariant. */
-function requests(court: Court) {
+function requests(harness: Court) {
   const empty = { before: [], because: [] }
   const of = (client: number, n: number) => ({ request: `c${client}/${n}`, customer: client, local: n, ...empty })
-  const asks = (atMs: number, client: number, n: number, operation: Store['operation'], hop = 0): number =>
-    court.lay(atMs, { ...of(client, n), kind: 'requested', node: 'A', hop, operation, deadlineAtMs: atMs + 5_000 })
-  const waits = (atMs: number, client: number, n: number, operation: Store['operation']): number =>
-    court.lay(atMs, {
+  const requested = (atMs: number, client: number, n: number, operation: Store['operation'], hop = 0): number =>
+    harness.lay(atMs, { ...of(client, n), kind: 'requested', node: 'A', hop, operation, deadlineAtMs: atMs + 5_000 })
+  const queued = (atMs: number, client: number, n: number, operation: Store['operation']): number =>
+    harness.lay(atMs, {
       request: `c${client}/${n}`,
       customer: client,
       ...empty,
@@ -57,105 +57,105 @@ function requests(court: Court) {
       deadlineAtMs: atMs + 5_000,
     })
   return {
-    waits,
+    queued,
     puts: (atMs: number, client: number, n: number, value: number, hop = 0) =>
-      asks(atMs, client, n, { kind: 'put', key: 'x', value }, hop),
+      requested(atMs, client, n, { kind: 'put', key: 'x', value }, hop),
     gets: (atMs: number, client: number, n: number, hop = 0, key = 'x') =>
-      asks(atMs, client, n, { kind: 'get', key }, hop),
+      requested(atMs, client, n, { kind: 'get', key }, hop),
     replied: (atMs: number, client: number, n: number, reply: Store['reply']) =>
-      court.lay(atMs, { ...of(client, n), kind: 'replied', node: 'A', reply, tookMs: 0 }),
+      harness.lay(atMs, { ...of(client, n), kind: 'replied', node: 'A', reply, tookMs: 0 }),
     expires: (atMs: number, client: number, n: number) =>
-      court.lay(atMs, { ...of(client, n), kind: 'expired', node: null }),
+      harness.lay(atMs, { ...of(client, n), kind: 'expired', node: null }),
     unreached: (atMs: number, client: number, n: number) =>
-      court.lay(atMs, { ...of(client, n), kind: 'unreached', node: null, to: 'B' }),
+      harness.lay(atMs, { ...of(client, n), kind: 'unreached', node: null, to: 'B' }),
   }
 }
-const court = (): Court => courtOf(mission, 'linearizable', 3)
+const linearizableHarness = (): Court => courtOf(mission, 'linearizable', 3)
 const value = (of: number): Store['reply'] => ({ kind: 'value', value: of })
 
 describe('linearizable', () => {
   test('is violated when a read after a completed write returns the old value', () => {
-    const one = court()
-    const { puts, gets, replied } = requests(one)
+    const subject = linearizableHarness()
+    const { puts, gets, replied } = requests(subject)
     const facts = [
       puts(1_000, 0, 1, 3),
       replied(2_000, 0, 1, { kind: 'stored' }),
       gets(3_000, 1, 1),
       replied(4_000, 1, 1, value(0)),
     ]
-    expect(one.verdicts).toMatchObject([{ witness: facts, atMs: 4_000 }])
+    expect(subject.verdicts).toMatchObject([{ witness: facts, atMs: 4_000 }])
     // Clients are numbered from 1, as in the descriptions of facts.
-    expect(one.verdicts[0]?.sentence).toMatch(/customer 2 .*customer 1/i)
+    expect(subject.verdicts[0]?.sentence).toMatch(/customer 2 .*customer 1/i)
   })
 
   test('holds when the read is concurrent with the write', () => {
-    const one = court()
-    const { puts, gets, replied } = requests(one)
+    const subject = linearizableHarness()
+    const { puts, gets, replied } = requests(subject)
     puts(1_000, 0, 1, 3)
     gets(1_900, 1, 1)
     replied(2_000, 0, 1, { kind: 'stored' })
     replied(4_000, 1, 1, value(0))
     gets(5_000, 1, 2)
     replied(6_000, 1, 2, value(3))
-    expect(one.verdicts).toEqual([])
+    expect(subject.verdicts).toEqual([])
   })
 
   test('is violated by a new-old inversion during a pending write', () => {
-    const one = court()
-    const { puts, gets, replied } = requests(one)
+    const subject = linearizableHarness()
+    const { puts, gets, replied } = requests(subject)
     const write = puts(1_000, 0, 1, 3)
     const newer = [gets(1_500, 1, 1), replied(2_000, 1, 1, value(3))]
     const older = [gets(2_500, 2, 1), replied(3_000, 2, 1, value(0))]
-    expect(one.verdicts.map(({ witness }) => witness)).toEqual([
-      [write, ...newer, ...older].filter(fact => one.verdicts[0]!.witness.includes(fact)),
+    expect(subject.verdicts.map(({ witness }) => witness)).toEqual([
+      [write, ...newer, ...older].filter(fact => subject.verdicts[0]!.witness.includes(fact)),
     ])
-    expect(one.verdicts[0]?.witness).toEqual(expect.arrayContaining([...newer, ...older]))
+    expect(subject.verdicts[0]?.witness).toEqual(expect.arrayContaining([...newer, ...older]))
   })
 
   test('allows an expired write to take effect much later, but not the old value to return', () => {
-    const one = court()
-    const { puts, gets, replied, expires } = requests(one)
+    const subject = linearizableHarness()
+    const { puts, gets, replied, expires } = requests(subject)
     puts(1_000, 0, 1, 3)
     expires(6_000, 0, 1)
     gets(60_000, 1, 1)
     replied(61_000, 1, 1, value(0))
     gets(62_000, 1, 2)
     replied(63_000, 1, 2, value(3))
-    expect(one.verdicts).toEqual([])
+    expect(subject.verdicts).toEqual([])
     gets(64_000, 1, 3)
     replied(65_000, 1, 3, value(0))
-    expect(one.verdicts).toHaveLength(1)
+    expect(subject.verdicts).toHaveLength(1)
   })
 
   test('treats an uncertain reply as indeterminate, and a rejection as having no effect', () => {
-    const one = court()
-    const { puts, gets, replied } = requests(one)
+    const subject = linearizableHarness()
+    const { puts, gets, replied } = requests(subject)
     puts(1_000, 0, 1, 3)
     replied(2_000, 0, 1, { kind: 'unsure' })
     puts(3_000, 0, 2, 4)
     replied(4_000, 0, 2, { kind: 'refused' })
     gets(5_000, 1, 1)
     replied(6_000, 1, 1, value(3))
-    expect(one.verdicts).toEqual([])
+    expect(subject.verdicts).toEqual([])
     gets(7_000, 1, 2)
     replied(8_000, 1, 2, value(4))
-    expect(one.verdicts).toHaveLength(1)
+    expect(subject.verdicts).toHaveLength(1)
   })
 
   test('is violated when a write is rejected after its value was read', () => {
-    const one = court()
-    const { puts, gets, replied } = requests(one)
+    const subject = linearizableHarness()
+    const { puts, gets, replied } = requests(subject)
     puts(1_000, 0, 1, 3)
     gets(1_200, 1, 1)
     replied(1_500, 1, 1, value(3))
-    expect(one.verdicts).toEqual([])
+    expect(subject.verdicts).toEqual([])
     replied(2_000, 0, 1, { kind: 'refused' })
-    expect(one.verdicts).toHaveLength(1)
+    expect(subject.verdicts).toHaveLength(1)
   })
 
   test('treats a redirected request as one operation, indeterminate if the target is unreachable', () => {
-    const one = court()
-    const { puts, gets, replied, unreached } = requests(one)
+    const subject = linearizableHarness()
+    const { puts, gets, replied, unreached } = requests(subject)
     puts(1_000, 0, 1, 3)
     gets(1_100, 1, 1)
     puts(1_200, 0, 1, 3, 1)
@@ -163,47 +163,47 @@ describe('linearizable', () => {
     unreached(1_800, 0, 1)
     gets(2_000, 1, 2)
     replied(3_000, 1, 2, value(3))
-    expect(one.verdicts).toEqual([])
+    expect(subject.verdicts).toEqual([])
   })
 
   test('ignores a request that never arrived', () => {
-    const one = court()
-    const { gets, replied, unreached, expires } = requests(one)
+    const subject = linearizableHarness()
+    const { gets, replied, unreached, expires } = requests(subject)
     unreached(1_000, 0, 1)
     expires(1_500, 0, 2)
     gets(2_000, 1, 1)
     replied(3_000, 1, 1, value(0))
-    expect(one.verdicts).toEqual([])
+    expect(subject.verdicts).toEqual([])
   })
 
   test('dates a request to a paused node from its arrival', () => {
-    const one = court()
-    const { waits, puts, gets, replied } = requests(one)
-    waits(1_000, 0, 1, { kind: 'get', key: 'x' })
+    const subject = linearizableHarness()
+    const { queued, puts, gets, replied } = requests(subject)
+    queued(1_000, 0, 1, { kind: 'get', key: 'x' })
     puts(2_000, 1, 1, 3)
     replied(3_000, 1, 1, { kind: 'stored' })
     gets(4_000, 0, 1)
     replied(5_000, 0, 1, value(0))
-    expect(one.verdicts).toEqual([])
-    const late = waits(6_000, 0, 2, { kind: 'get', key: 'x' })
+    expect(subject.verdicts).toEqual([])
+    const late = queued(6_000, 0, 2, { kind: 'get', key: 'x' })
     gets(7_000, 0, 2)
     const answer = replied(8_000, 0, 2, value(0))
-    expect(one.verdicts[0]?.witness).toEqual(expect.arrayContaining([late, answer]))
+    expect(subject.verdicts[0]?.witness).toEqual(expect.arrayContaining([late, answer]))
   })
 
   test.each(['expires', 'unreached'] as const)('a request that no node accepted has no effect: %s', end => {
-    const one = court()
-    const { waits, gets, replied, [end]: ends } = requests(one)
-    waits(1_000, 0, 1, { kind: 'put', key: 'x', value: 3 })
+    const subject = linearizableHarness()
+    const { queued, gets, replied, [end]: ends } = requests(subject)
+    queued(1_000, 0, 1, { kind: 'put', key: 'x', value: 3 })
     ends(2_000, 0, 1)
     gets(3_000, 1, 1)
     replied(4_000, 1, 1, value(3))
-    expect(one.verdicts).toHaveLength(1)
+    expect(subject.verdicts).toHaveLength(1)
   })
 
   test('reports the effects of one fault once, and checks each object separately', () => {
-    const one = court()
-    const { puts, gets, replied } = requests(one)
+    const subject = linearizableHarness()
+    const { puts, gets, replied } = requests(subject)
     puts(1_000, 0, 1, 3)
     replied(2_000, 0, 1, { kind: 'stored' })
     for (const [n, atMs] of [3_000, 5_000].entries()) {
@@ -212,7 +212,7 @@ describe('linearizable', () => {
       gets(atMs + 1_000, 1, 2 * n + 2, 0, 'y')
       replied(atMs + 1_500, 1, 2 * n + 2, value(0))
     }
-    expect(one.verdicts.map(({ atMs }) => atMs)).toEqual([3_500])
+    expect(subject.verdicts.map(({ atMs }) => atMs)).toEqual([3_500])
   })
 
   test('reports nothing for an object that exceeded a limit', () => {
@@ -226,12 +226,12 @@ describe('linearizable', () => {
         ),
       },
     } as unknown as Mission
-    const one = courtOf(small, 'linearizable', 3)
-    const { puts, gets, replied } = requests(one)
+    const subject = courtOf(small, 'linearizable', 3)
+    const { puts, gets, replied } = requests(subject)
     for (let client = 0; client < 3; client++) puts(1_000, client, 1, client + 1)
     gets(2_000, 3, 1)
     replied(3_000, 3, 1, value(99))
-    expect(one.verdicts).toEqual([])
+    expect(subject.verdicts).toEqual([])
   })
 
   test('throws for a model that is not in the registry', () =>
@@ -239,38 +239,38 @@ describe('linearizable', () => {
 })
 
 describe('random client histories with minimal retention', () => {
-  interface Any extends MissionTypes {
+  interface GenericShape extends MissionTypes {
     operation: { kind: 'any'; request: Pick<Operation, 'f' | 'key' | 'arg'> }
     reply: { kind: 'any'; replied: Pick<Operation, 'status' | 'result'> }
   }
 
   test.each(Object.keys(models))('every violation is real, and has a witness or is marked too-far: %s', type => {
-    let shown = 0
+    let explained = 0
     let tooFar = 0
-    const COUNT = draws({ test: 250, soak: 5_000 })
+    const COUNT = sampleSize({ test: 250, soak: 5_000 })
     const wrong: string[] = []
     for (let seed = 1; seed <= COUNT; seed++) {
       const {
         model: { init },
         operations,
-      } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
+      } = randomHistory(type, seed, { ...SMALL_SIZES, operationsMin: 6, operationsMax: 9 })
       const model = models[type]!.create(init)
-      const history: HistorySpec<Any> = {
+      const history: HistorySpec<GenericShape> = {
         model: type,
         init,
         call: ({ request }) => request,
         response: (_operation, { replied }) => replied,
       }
-      const one = linearizable(history, {}, { ...ONLINE_LIMITS, retained: 2 })
+      const subject = linearizable(history, {}, { ...ONLINE_LIMITS, retained: 2 })
       const replied: { key: string; values: { readonly [name: string]: Json } }[] = []
-      const judge = {
+      const checker = {
         nowMs: 0,
         reportViolation: (key: string, _witness: readonly number[], values: { readonly [name: string]: Json }) => {
           replied.push({ key, values })
         },
         checkAt: () => undefined,
       }
-      const state = one.init({ nodes: ['A'], timings: {}, majority: 1 }, judge)
+      const state = subject.init({ nodes: ['A'], timings: {}, majority: 1 }, checker)
       for (const [n, event] of eventsOf(operations, seed).entries()) {
         const { id, client, f, key, arg } = event.operation
         const head = {
@@ -300,7 +300,7 @@ describe('random client histories with minimal retention', () => {
                   tookMs: 0,
                   reply: { kind: 'any', replied: { status: event.status, result: event.result } },
                 }
-        foldInto(one, state, fact as unknown as Fact, judge)
+        foldInto(subject, state, fact as unknown as Fact, checker)
       }
       if (replied.length > 0 && bruteLinearizable(model, operations)) wrong.push(`seed ${seed}: nothing is broken`)
       for (const { values } of replied) {
@@ -309,9 +309,9 @@ describe('random client histories with minimal retention', () => {
           from,
           shape,
         } = values as unknown as { operations: Operation[]; from: Json[]; shape: string }
-        if (!/customer [1-9]/i.test(one.sentence(values))) wrong.push(`seed ${seed}: nobody is named`)
+        if (!/customer [1-9]/i.test(subject.sentence(values))) wrong.push(`seed ${seed}: nobody is named`)
         if (shape === 'too-far') tooFar++
-        else shown++
+        else explained++
         if (
           shape !== 'too-far' &&
           (bruteLinearizable(model, witness, from) ||
@@ -321,8 +321,8 @@ describe('random client histories with minimal retention', () => {
       }
     }
     expect(wrong).toEqual([])
-    expect(shown).toBeGreaterThan(COUNT / 10)
-    expect(tooFar).toBeLessThanOrEqual(shown / 20)
+    expect(explained).toBeGreaterThan(COUNT / 10)
+    expect(tooFar).toBeLessThanOrEqual(explained / 20)
   })
 })
 
@@ -330,8 +330,8 @@ describe('random client histories with minimal retention', () => {
  * Returns a mission with three replicas. A put is stored where it arrives and sent to the others, and a get is served
  * locally. With `primary`, every request is redirected to A.
  */
-function copies(primary: boolean): Partial<Mission> {
-  const own: HistorySpec<MissionTypes> = {
+function replicatedRegister(primary: boolean): Partial<Mission> {
+  const history: HistorySpec<MissionTypes> = {
     model: 'register',
     init: 0,
     call: operation => ({
@@ -347,7 +347,7 @@ function copies(primary: boolean): Partial<Mission> {
   }
   const base = probe as unknown as Mission
   return {
-    invariants: { linearizable: linearizable(own) as unknown as Invariant },
+    invariants: { linearizable: linearizable(history) as unknown as Invariant },
     arrive(self, _from, message) {
       ;(self.disk as { value: number }).value = Number((message as unknown as { text: string }).text)
     },
@@ -356,7 +356,7 @@ function copies(primary: boolean): Partial<Mission> {
       serve: {
         ...base.actions['serve']!,
         perform(self, action, out) {
-          const on = self.requests.find(one => one.n === action.request)
+          const on = self.requests.find(subject => subject.n === action.request)
           if (on === undefined) return
           if (primary && self.id !== 'A') return out.redirect(on, 'A')
           const disk = self.disk as { value: number }
@@ -388,19 +388,19 @@ describe('a round of a register with three replicas', () => {
   const play = (
     primary: boolean,
   ): { facts: Fact[]; violations: FactOf<'breached'>[]; invariant: Invariant<LinearizableState> } => {
-    const mission = copies(primary)
-    const one = bench({
-      by: 'bot',
+    const mission = replicatedRegister(primary)
+    const subject = createHarness({
+      player: 'bot',
       level: 'L3',
       customers: true,
       mission,
       latency: { shape: 'constant', ms: 2_000 },
       durationMs: 120_000,
     })
-    one.sim.runUntil(120_000)
+    subject.sim.runUntil(120_000)
     return {
-      facts: one.facts,
-      violations: one.of('breached'),
+      facts: subject.facts,
+      violations: subject.factsOfKind('breached'),
       invariant: mission.invariants!['linearizable'] as unknown as Invariant<LinearizableState>,
     }
   }
@@ -420,16 +420,16 @@ describe('a round of a register with three replicas', () => {
       expect(bruteLinearizable(model, operations, from), `breach ${key}`).toBe(false)
       expect(showsAnomaly(shape, 'register', { operations, from, before: realTimeOrder }), `breach ${key}`).toBe(true)
       const keys: string[] = []
-      const judge = {
+      const checker = {
         nowMs: 0,
-        reportViolation: (found: string) => {
-          keys.push(found)
+        reportViolation: (reported: string) => {
+          keys.push(reported)
         },
         checkAt: () => undefined,
       }
       const cluster = { nodes: ['A', 'B', 'C'], timings: {}, majority: 2 }
-      const state = stale.invariant.init(cluster, judge)
-      for (const n of because) foldInto(stale.invariant, state, stale.facts[n]!, judge)
+      const state = stale.invariant.init(cluster, checker)
+      for (const n of because) foldInto(stale.invariant, state, stale.facts[n]!, checker)
       expect(keys).toEqual([key])
     }
   })
@@ -440,28 +440,33 @@ describe('a round of a register with three replicas', () => {
   })
 
   test('cloning the state at every fact gives the same violations', () => {
-    const found: string[] = []
-    const judge = {
+    const reported: string[] = []
+    const checker = {
       nowMs: 0,
       reportViolation: (key: string, witness: readonly number[]) => {
-        if (!found.some(one => one.startsWith(`${key}: `))) found.push(`${key}: ${witness.join(' ')}`)
+        if (!reported.some(subject => subject.startsWith(`${key}: `))) reported.push(`${key}: ${witness.join(' ')}`)
       },
       checkAt: () => undefined,
     }
-    let state = stale.invariant.init({ nodes: ['A', 'B', 'C'], timings: {}, majority: 2 }, judge)
+    let state = stale.invariant.init({ nodes: ['A', 'B', 'C'], timings: {}, majority: 2 }, checker)
     for (const fact of stale.facts) {
       state = cloneJson(state)
-      foldInto(stale.invariant, state, fact, judge)
+      foldInto(stale.invariant, state, fact, checker)
     }
-    expect(found).toEqual(stale.violations.map(({ key, because }) => `${key}: ${because.join(' ')}`))
+    expect(reported).toEqual(stale.violations.map(({ key, because }) => `${key}: ${because.join(' ')}`))
   })
 })
 
-type Judge = Parameters<Invariant['init']>[1]
+type Checker = Parameters<Invariant['init']>[1]
 
-function foldInto(invariant: Invariant<LinearizableState>, state: LinearizableState, fact: Fact, judge: Judge): void {
+function foldInto(
+  invariant: Invariant<LinearizableState>,
+  state: LinearizableState,
+  fact: Fact,
+  checker: Checker,
+): void {
   const fold = invariant.folds[fact.kind] as
-    | ((state: LinearizableState, fact: Fact, judge: Judge, cluster: unknown) => void)
+    | ((state: LinearizableState, fact: Fact, checker: Checker, cluster: unknown) => void)
     | undefined
-  fold?.(state, fact, judge, {})
+  fold?.(state, fact, checker, {})
 }

@@ -55,22 +55,22 @@ describe('quorum-before-ack', () => {
       },
       { replied: fact => ({ node: fact.node, dependsOn: (fact.reply as unknown as { rests: string }).rests }) },
     )
-    const one = court({ ...mission, invariants: { ack: invariant } } as unknown as Mission, 'ack', 3)
+    const harness = court({ ...mission, invariants: { ack: invariant } } as unknown as Mission, 'ack', 3)
     const stores = (node: string, ...names: string[]): void => {
-      one.lay(0, {
+      harness.lay(0, {
         kind: 'stored',
         node,
-        disk: { node, entries: names.map((name, at) => ({ name, written: at + 1 })) },
+        disk: { node, entries: names.map((name, index) => ({ name, written: index + 1 })) },
         before: [],
         because: [],
       })
     }
-    one.answers(0, 'A', { rests: 'constructor' } as unknown as { kind: string })
+    harness.answers(0, 'A', { rests: 'constructor' } as unknown as { kind: string })
     stores('A', 'constructor')
     stores('B', 'constructor')
     stores('B')
-    one.answers(0, 'C', { rests: 'constructor' } as unknown as { kind: string })
-    expect(one.verdicts.map(verdict => verdict.sentence)).toEqual([
+    harness.answers(0, 'C', { rests: 'constructor' } as unknown as { kind: string })
+    expect(harness.verdicts.map(verdict => verdict.sentence)).toEqual([
       'A answered a customer when 0 of 3 disks had taken constructor. It takes 2.',
     ])
   })

@@ -3,9 +3,9 @@ import { monotonicReads, monotonicWrites, readYourWrites, writesFollowReads } fr
 import { compareVersions } from '#shared/invariants/replication/session-step.ts'
 import type { SessionStep, Version } from '#shared/invariants/replication/session-step.ts'
 import type { Invariant } from '#shared/sim/model/claim.ts'
-import { chance } from '../../consistency/oracles/small.ts'
-import { complaints, judged } from '../contract.ts'
-import { laid, shown } from '../laid.ts'
+import { createRng } from '../../consistency/oracles/small.ts'
+import { contractErrors, runInvariant } from '../contract.ts'
+import { syntheticRun, syntheticExtractor } from '../laid.ts'
 
 const invariants = {
   'read-your-writes': readYourWrites,
@@ -20,7 +20,7 @@ const kinds: { readonly [I in Id]: readonly [first: SessionStep['kind'], then: S
   'monotonic-writes': ['wrote', 'wrote'],
   'writes-follow-reads': ['read', 'wrote'],
 }
-const invariantOf = (id: Id): Invariant => invariants[id](shown()) as unknown as Invariant
+const invariantOf = (id: Id): Invariant => invariants[id](syntheticExtractor()) as unknown as Invariant
 const step = (session: string, kind: SessionStep['kind'], version: Version, key = 'x'): SessionStep => ({
   session,
   kind,
@@ -28,16 +28,16 @@ const step = (session: string, kind: SessionStep['kind'], version: Version, key 
   key,
 })
 const runSteps = (id: Id, steps: readonly SessionStep[]) =>
-  laid(
+  syntheticRun(
     id,
     invariantOf(id),
-    steps.map((event, at) => ({ atMs: 1_000 * (at + 1), node: 'A', event })),
+    steps.map((event, index) => ({ atMs: 1_000 * (index + 1), node: 'A', event })),
   )
 const violations = (id: Id, steps: readonly SessionStep[]): string[] =>
   runSteps(id, steps).facts.flatMap(fact => (fact.kind === 'breached' ? [fact.key] : []))
 
 /** The cross-object definition, checked naively over every four steps. */
-const breaksAcross = (round: readonly SessionStep[], first: SessionStep['kind']): boolean =>
+const violatesAcrossObjects = (round: readonly SessionStep[], first: SessionStep['kind']): boolean =>
   round.some(
     (a, i) =>
       a.kind === first &&
@@ -82,9 +82,9 @@ describe.each(['monotonic-writes', 'writes-follow-reads'] as const)('%s, across 
       [0, 2, 1, 3],
       [0, 2, 3, 1],
     ]) {
-      const steps = order.map(at => chain[at]!)
+      const steps = order.map(index => chain[index]!)
       expect(violations(id, steps)).toEqual(['ben x 1 after y 1'])
-      expect(complaints(id, invariantOf(id), runSteps(id, steps))).toEqual([])
+      expect(contractErrors(id, invariantOf(id), runSteps(id, steps))).toEqual([])
     }
   })
 
@@ -109,8 +109,10 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
     const round = runSteps(id, steps)
     const violated = round.facts.filter(fact => fact.kind === 'breached')
     expect(violated.map(({ key, because }) => [key, because])).toEqual([['customer c1 x 2-c9/1 after 3-c1/1', [0, 3]]])
-    expect(complaints(id, invariantOf(id), round)).toEqual([])
-    expect(judged(invariantOf(id), round.cluster, [round.facts[0]!, round.facts[3]!], 9_000)[0]?.sentence).toMatch(
+    expect(contractErrors(id, invariantOf(id), round)).toEqual([])
+    expect(
+      runInvariant(invariantOf(id), round.cluster, [round.facts[0]!, round.facts[3]!], 9_000)[0]?.sentence,
+    ).toMatch(
       /^Customer c1 (wrote|read) version 3-c1\/1 of x at 1 s and then (wrote|read) the older version 2-c9\/1 at 4 s\.$/,
     )
   })
@@ -128,26 +130,26 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
   test('uses the first of equal versions as the witness, despite an older one in between', () => {
     const round = runSteps(id, [step('s', first, 5), step('s', first, 5), step('s', first, 4), step('s', then, 3)])
     expect(round.facts.findLast(fact => fact.kind === 'breached')?.because).toEqual([0, 3])
-    expect(complaints(id, invariantOf(id), round)).toEqual([])
+    expect(contractErrors(id, invariantOf(id), round)).toEqual([])
   })
 
   test('agrees with the definition on 1,000 random runs', () => {
-    let broken = 0
+    let violatingRuns = 0
     for (let seed = 0; seed < 1_000; seed++) {
-      const below = chance(seed)
-      const round = Array.from({ length: 2 + below(9) }, () =>
+      const random = createRng(seed)
+      const round = Array.from({ length: 2 + random(9) }, () =>
         step(
-          `s${below(2)}`,
-          below(2) === 0 ? 'read' : 'wrote',
-          below(2) === 0 ? below(4) : [below(4), ...(below(2) === 0 ? [] : ['ab'[below(2)]!])],
-          `k${below(2)}`,
+          `s${random(2)}`,
+          random(2) === 0 ? 'read' : 'wrote',
+          random(2) === 0 ? random(4) : [random(4), ...(random(2) === 0 ? [] : ['ab'[random(2)]!])],
+          `k${random(2)}`,
         ),
       )
       const wrong = round.filter(
-        (b, at) =>
+        (b, index) =>
           b.kind === then &&
           round
-            .slice(0, at)
+            .slice(0, index)
             .some(
               a =>
                 a.kind === first &&
@@ -160,19 +162,19 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
       const facts = runSteps(id, round)
       const violated = facts.facts.filter(fact => fact.kind === 'breached')
       expect(violated.length > 0, `seed ${seed}`).toBe(
-        wrong.length > 0 || (then === 'wrote' && breaksAcross(round, first)),
+        wrong.length > 0 || (then === 'wrote' && violatesAcrossObjects(round, first)),
       )
-      expect(complaints(id, invariantOf(id), facts), `seed ${seed}`).toEqual([])
-      if (wrong.length > 0) broken++
+      expect(contractErrors(id, invariantOf(id), facts), `seed ${seed}`).toEqual([])
+      if (wrong.length > 0) violatingRuns++
     }
-    expect(broken).toBeGreaterThan(100)
+    expect(violatingRuns).toBeGreaterThan(100)
   })
 })
 
 test('orders versions numerically and lexicographically, with a list after its prefixes', () => {
   const rising: Version[] = [[], 0, [0, 1], [0, 1, 'a'], [0, 'a'], [0, 'b'], 1, [2, 'A'], 10, ['a']]
-  for (const [a, one] of rising.entries())
+  for (const [a, version] of rising.entries())
     for (const [b, other] of rising.entries())
-      expect(compareVersions(one, other) < 0, `${JSON.stringify(one)} ${JSON.stringify(other)}`).toBe(a < b)
+      expect(compareVersions(version, other) < 0, `${JSON.stringify(version)} ${JSON.stringify(other)}`).toBe(a < b)
   expect(compareVersions(3, [3])).toBe(0)
 })

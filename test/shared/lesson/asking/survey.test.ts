@@ -15,26 +15,29 @@ import {
 } from '#shared/lesson/survey/sittings.ts'
 import { surveyText } from '#shared/lesson/survey/words/en.ts'
 
-function must(change: ClassChange): ClassRecord {
+function unwrap(change: ClassChange): ClassRecord {
   if (!change.ok) throw new Error(change.reason)
   return change.record
 }
-const refusal = (change: ClassChange): string | null => (change.ok ? null : change.reason)
+const rejectionOf = (change: ClassChange): string | null => (change.ok ? null : change.reason)
 
-const unknowing = SURVEY_QUESTIONS.map(() => DO_NOT_KNOW)
+const allUnknown = SURVEY_QUESTIONS.map(() => DO_NOT_KNOW)
 /** All correct except the first, which is "B has crashed". */
-const nearly = CORRECT_OPTIONS.with(0, 0)
+const oneWrong = CORRECT_OPTIONS.with(0, 0)
 const times = (count: number, choices: readonly number[]) => Array.from({ length: count }, () => choices)
 
 const answered = (record: ClassRecord, time: SurveyTime, all: readonly (readonly number[])[]): ClassRecord =>
-  all.reduce((so, choices, at) => must(answerSurvey(so, time, `r${at}`, choices)), must(openSurvey(record, time)))
-const taken = (record: ClassRecord, time: SurveyTime, all: readonly (readonly number[])[]): ClassRecord =>
-  must(closeSurvey(answered(record, time, all), time))
+  all.reduce(
+    (current, choices, index) => unwrap(answerSurvey(current, time, `r${index}`, choices)),
+    unwrap(openSurvey(record, time)),
+  )
+const completed = (record: ClassRecord, time: SurveyTime, all: readonly (readonly number[])[]): ClassRecord =>
+  unwrap(closeSurvey(answered(record, time, all), time))
 const empty = newClass('Class')
 
 describe('survey', () => {
   test('the answer key points at the correct options', () => {
-    expect(SURVEY_QUESTIONS.map((id, at) => surveyText[id].options[CORRECT_OPTIONS[at]!])).toEqual([
+    expect(SURVEY_QUESTIONS.map((id, index) => surveyText[id].options[CORRECT_OPTIONS[index]!])).toEqual([
       'Only that nothing arrived.',
       'Nothing: no cut, no choice.',
       'The number of reads that can be served.',
@@ -56,42 +59,42 @@ describe('survey', () => {
   })
 
   test('stores nothing about who answered what, or in which order', () => {
-    const open = must(openSurvey(empty, 'before'))
-    const both = (...given: [string, readonly number[]][]) =>
-      given.reduce((so, [receipt, choices]) => must(answerSurvey(so, 'before', receipt, choices)), open)
-    expect(both(['a', nearly], ['b', unknowing])).toEqual(both(['b', nearly], ['a', unknowing]))
+    const open = unwrap(openSurvey(empty, 'before'))
+    const both = (...responses: [string, readonly number[]][]) =>
+      responses.reduce((current, [receipt, choices]) => unwrap(answerSurvey(current, 'before', receipt, choices)), open)
+    expect(both(['a', oneWrong], ['b', allUnknown])).toEqual(both(['b', oneWrong], ['a', allUnknown]))
   })
 
   test('counts a receipt once, and rejects invalid or excess responses', () => {
-    const open = answered(empty, 'before', [nearly])
-    const closed = must(closeSurvey(open, 'before'))
-    expect(must(answerSurvey(open, 'before', 'r0', unknowing))).toBe(open)
-    expect(must(answerSurvey(closed, 'before', 'r0', nearly))).toBe(closed)
-    expect(refusal(answerSurvey(closed, 'before', 'new', nearly))).toBe('These questions are not open.')
-    expect(refusal(answerSurvey(open, 'after', 'new', nearly))).toBe('These questions are not open.')
-    for (const bad of [[], nearly.slice(1), [...nearly, 0], nearly.with(3, DO_NOT_KNOW + 1)])
-      expect(refusal(answerSurvey(open, 'before', 'new', bad))).toBe('Choose one answer for each question.')
-    const full = answered(empty, 'before', times(RECEIPTS_MAX, nearly))
-    expect(refusal(answerSurvey(full, 'before', 'new', nearly))).toMatch(/^Too many/)
+    const open = answered(empty, 'before', [oneWrong])
+    const closed = unwrap(closeSurvey(open, 'before'))
+    expect(unwrap(answerSurvey(open, 'before', 'r0', allUnknown))).toBe(open)
+    expect(unwrap(answerSurvey(closed, 'before', 'r0', oneWrong))).toBe(closed)
+    expect(rejectionOf(answerSurvey(closed, 'before', 'new', oneWrong))).toBe('These questions are not open.')
+    expect(rejectionOf(answerSurvey(open, 'after', 'new', oneWrong))).toBe('These questions are not open.')
+    for (const bad of [[], oneWrong.slice(1), [...oneWrong, 0], oneWrong.with(3, DO_NOT_KNOW + 1)])
+      expect(rejectionOf(answerSurvey(open, 'before', 'new', bad))).toBe('Choose one answer for each question.')
+    const full = answered(empty, 'before', times(RECEIPTS_MAX, oneWrong))
+    expect(rejectionOf(answerSurvey(full, 'before', 'new', oneWrong))).toMatch(/^Too many/)
   })
 
   test('discloses counts only after closing, and only for five or more students', () => {
-    const five = answered(empty, 'before', times(5, nearly))
-    const four = taken(empty, 'before', times(4, nearly))
-    const shown = must(closeSurvey(five, 'before'))
+    const five = answered(empty, 'before', times(5, oneWrong))
+    const four = completed(empty, 'before', times(4, oneWrong))
+    const closedWithFive = unwrap(closeSurvey(five, 'before'))
     expect(summarizeSurveys(five).before).toEqual({ open: true, responseCount: 5, counts: null })
     expect(summarizeSurveys(four).before).toEqual({ open: false, responseCount: 4, counts: null })
-    expect(summarizeSurveys(shown).before?.counts?.[0]).toEqual([5, 0, 0, 0, 0])
-    expect(summarizeSurveys({ ...five, phase: 'closed' })).toEqual(summarizeSurveys(shown))
-    expect(refusal(openSurvey(shown, 'before'))).toBe('These questions are closed for good.')
-    expect(summarizeSurveys(must(openSurvey(four, 'before'))).before).toMatchObject({ open: true, responseCount: 4 })
+    expect(summarizeSurveys(closedWithFive).before?.counts?.[0]).toEqual([5, 0, 0, 0, 0])
+    expect(summarizeSurveys({ ...five, phase: 'closed' })).toEqual(summarizeSurveys(closedWithFive))
+    expect(rejectionOf(openSurvey(closedWithFive, 'before'))).toBe('These questions are closed for good.')
+    expect(summarizeSurveys(unwrap(openSurvey(four, 'before'))).before).toMatchObject({ open: true, responseCount: 4 })
   })
 
   test('discloses the correct answers when the post-course survey closes, which is final', () => {
-    const first = taken(empty, 'before', [nearly])
-    const second = answered(first, 'after', [nearly])
-    const over = must(closeSurvey(second, 'after'))
-    expect(refusal(openSurvey(answered(empty, 'before', []), 'after'))).toMatch(/still open/)
+    const first = completed(empty, 'before', [oneWrong])
+    const second = answered(first, 'after', [oneWrong])
+    const over = unwrap(closeSurvey(second, 'after'))
+    expect(rejectionOf(openSurvey(answered(empty, 'before', []), 'after'))).toMatch(/still open/)
     expect([first, second, over].map(record => studentSurveyView(record, () => 'r0'))).toEqual([
       null,
       { stage: 'open', time: 'after', hasAnswered: true },
@@ -103,12 +106,12 @@ describe('survey', () => {
 
 describe('survey results', () => {
   test('compare shares, so a smaller class alone shows no gain', () => {
-    const before = taken(empty, 'before', [...times(10, nearly), ...times(10, unknowing)])
+    const before = completed(empty, 'before', [...times(10, oneWrong), ...times(10, allUnknown)])
     const same = computeSurveyResults(
-      summarizeSurveys(taken(before, 'after', [...times(5, nearly), ...times(5, unknowing)])),
+      summarizeSurveys(completed(before, 'after', [...times(5, oneWrong), ...times(5, allUnknown)])),
     )
     const better = computeSurveyResults(
-      summarizeSurveys(taken(before, 'after', [...times(4, CORRECT_OPTIONS), unknowing])),
+      summarizeSurveys(completed(before, 'after', [...times(4, CORRECT_OPTIONS), allUnknown])),
     )
     expect(same?.gain).toBe(0)
     expect(same?.misconceptions[0]).toMatchObject({
@@ -119,7 +122,7 @@ describe('survey results', () => {
     })
     // 70 of 160 before and 32 of 40 after.
     expect(better?.gain).toBeCloseTo(0.6444, 4)
-    expect(better?.misconceptions.map(({ trend: fate }) => fate)).toEqual(['went', ...Array<string>(23).fill('rare')])
+    expect(better?.misconceptions.map(({ trend }) => trend)).toEqual(['went', ...Array<string>(23).fill('rare')])
     expect(computeSurveyResults(summarizeSurveys(before))).toMatchObject({ gain: null, correct: { after: null } })
     expect(computeSurveyResults(summarizeSurveys(empty))).toBeNull()
   })
@@ -135,7 +138,7 @@ describe('survey results', () => {
     [4, 5, 'came'],
     [20, 10, 'shrank'],
     [20, 11, 'stayed'],
-  ])('a misconception chosen by %i and then %i of 40 has the trend %s', (before, after, fate) => {
-    expect(trendOf({ count: before, total: 40 }, { count: after, total: 40 })).toBe(fate)
+  ])('a misconception chosen by %i and then %i of 40 has the trend %s', (before, after, trend) => {
+    expect(trendOf({ count: before, total: 40 }, { count: after, total: 40 })).toBe(trend)
   })
 })

@@ -15,7 +15,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { draws } from '../../../draws.ts'
+import { sampleSize } from '../../../draws.ts'
 import { check, DUE_AT_MS, solve, taskOf } from './solved.ts'
 
 const rounds: [string, Level][] = [
@@ -47,18 +47,18 @@ describe.each(rounds)('the homework code for %s at %s', (id, level) => {
   test('is rejected if any character is changed, dropped, doubled or swapped with the next', () => {
     // The checksum is independent of the mission, so try all substitutions for one code and a few for the others.
     const others = `${ALPHABET}U`
-    const tried = id === 'heartbeat' ? others.length : draws({ test: 2, soak: others.length })
+    const substitutions = id === 'heartbeat' ? others.length : sampleSize({ test: 2, soak: others.length })
     const chars = code.replaceAll(' ', '')
-    const changed = chars.split('').flatMap((char, at) => {
-      const [before, after] = [chars.slice(0, at), chars.slice(at + 1)]
+    const changed = chars.split('').flatMap((char, index) => {
+      const [before, after] = [chars.slice(0, index), chars.slice(index + 1)]
       return [
-        ...Array.from({ length: tried }, (_, n) => before + others.charAt((at + n) % others.length) + after),
+        ...Array.from({ length: substitutions }, (_, n) => before + others.charAt((index + n) % others.length) + after),
         before + after,
         before + after.slice(0, 1) + char + after.slice(1),
-        ...(at === 0 ? [] : [before + char + char + after]),
+        ...(index === 0 ? [] : [before + char + char + after]),
       ]
     })
-    expect(changed.filter(one => one !== chars && decodeSolution(one, [task]).ok)).toEqual([])
+    expect(changed.filter(item => item !== chars && decodeSolution(item, [task]).ok)).toEqual([])
   })
 })
 
@@ -66,25 +66,25 @@ describe('homework code verification', () => {
   const task = taskOf('election', { sheets: ['explain', 'reflection'] })
   const solution = { ...solve(task).solution, sheets: ['{"text":"¿Por qué? 分区 🙂\\n"}', ''] }
   const code = encodeSolution(task, solution)
-  const refusalOf = (text: string, against = task): unknown => {
+  const rejectionOf = (text: string, against = task): unknown => {
     const checked = check(text, against)
     return checked.ok ? 'accepted' : checked.refusal
   }
-  const forged = (differs: Partial<Solution>): string => encodeSolution(task, { ...solution, ...differs })
+  const forged = (overrides: Partial<Solution>): string => encodeSolution(task, { ...solution, ...overrides })
 
   test('tolerates wrapping, quoting, lower case, look-alikes and surrounding text', () => {
     const mailed = code.toLowerCase().replaceAll('0', 'O').replaceAll('1', 'l').replaceAll(/.{17}/g, '$&\u200b\r\n> ')
-    const found = findCodes(
+    const codes = findCodes(
       `Dear Dr Ito, my Netsplit homework:\n> ${mailed}\nRegards\n[10:31] Ben: *${forged({ name: 'Ben' })}*`,
     )
-    expect(found.map(one => decodeSolution(one, [taskOf('cap'), task]))).toMatchObject([
+    expect(codes.map(item => decodeSolution(item, [taskOf('cap'), task]))).toMatchObject([
       { solution },
       { solution: { name: 'Ben' } },
     ])
   })
 
   test('rejects a truncated code without affecting its neighbours', () => {
-    expect(findCodes(`${code.slice(0, 60)} ${code} ${code.slice(20)}`).map(one => refusalOf(one))).toEqual([
+    expect(findCodes(`${code.slice(0, 60)} ${code} ${code.slice(20)}`).map(item => rejectionOf(item))).toEqual([
       { code: 'cut-off', at: 'end' },
       'accepted',
       { code: 'cut-off', at: 'beginning' },
@@ -92,35 +92,37 @@ describe('homework code verification', () => {
   })
 
   test('reports a distinct reason for each kind of failure', () => {
-    const { moves, reported: claimed } = solution
+    const { moves, reported } = solution
     const messageMoveIndex = moves.findIndex(({ action }) => 'letter' in action)
-    const neverCame = moves.map((move, at) =>
-      at === messageMoveIndex ? { ...move, action: { ...move.action, letter: 900 } } : move,
+    const withUnknownMessage = moves.map((move, index) =>
+      index === messageMoveIndex ? { ...move, action: { ...move.action, letter: 900 } } : move,
     )
-    expect(refusalOf(code.slice(0, 18) + code.slice(29))).toEqual({ code: 'changed' })
-    expect(refusalOf(code, taskOf('election', { ...task.exercise, seed: 4712 }))).toEqual({ code: 'other-exercise' })
-    expect(refusalOf(code, taskOf('election', { ...task.exercise, id: 'second' }))).toEqual({ code: 'other-exercise' })
-    expect(refusalOf(code, { ...task, mission: { ...task.mission, version: 99 } })).toEqual({ code: 'other-version' })
-    expect(refusalOf(forged({ moves: neverCame }))).toMatchObject({
+    expect(rejectionOf(code.slice(0, 18) + code.slice(29))).toEqual({ code: 'changed' })
+    expect(rejectionOf(code, taskOf('election', { ...task.exercise, seed: 4712 }))).toEqual({ code: 'other-exercise' })
+    expect(rejectionOf(code, taskOf('election', { ...task.exercise, id: 'second' }))).toEqual({
+      code: 'other-exercise',
+    })
+    expect(rejectionOf(code, { ...task, mission: { ...task.mission, version: 99 } })).toEqual({ code: 'other-version' })
+    expect(rejectionOf(forged({ moves: withUnknownMessage }))).toMatchObject({
       code: 'impossible',
       move: messageMoveIndex + 1,
       why: { code: 'letter-gone' },
     })
-    expect(refusalOf(forged({ moves: [...moves, { ...moves[0]!, atMs: 2 ** 37 }] }))).toMatchObject({
+    expect(rejectionOf(forged({ moves: [...moves, { ...moves[0]!, atMs: 2 ** 37 }] }))).toMatchObject({
       code: 'impossible',
       why: null,
     })
-    expect(refusalOf(forged({ reported: { ...claimed, earned: claimed.earned + 5 } }))).toEqual({
+    expect(rejectionOf(forged({ reported: { ...reported, earned: reported.earned + 5 } }))).toEqual({
       code: 'does-not-follow',
-      claimed: claimed.earned + 5,
-      earned: claimed.earned,
+      claimed: reported.earned + 5,
+      earned: reported.earned,
     })
-    expect(refusalOf(forged({ moves: moves.slice(0, -1) }))).toMatchObject({ code: 'does-not-follow' })
+    expect(rejectionOf(forged({ moves: moves.slice(0, -1) }))).toMatchObject({ code: 'does-not-follow' })
   })
 
   test("rejects a round played without the exercise's faults", () => {
-    const calm = solve({ ...task, mission: { ...task.mission, chaos: [] } }).solution
-    expect(refusalOf(encodeSolution(task, calm))).toMatchObject({
+    const faultFree = solve({ ...task, mission: { ...task.mission, chaos: [] } }).solution
+    expect(rejectionOf(encodeSolution(task, faultFree))).toMatchObject({
       code: expect.stringMatching(/impossible|does-not-follow/),
     })
   })
@@ -140,24 +142,24 @@ describe('homework code verification', () => {
     endless.natural(2 ** 38)
     for (let n = 0; n < 300; n++) {
       const prefix = bits.slice(0, drawBetween(1, 'kept', n, 0, 0, bits.length))
-      const noise = Array.from({ length: 400 }, (_, at): Bit =>
-        drawBetween(1, 'noise', n, at, 0, n % 9) === 0 ? 1 : 0,
+      const noise = Array.from({ length: 400 }, (_, index): Bit =>
+        drawBetween(1, 'noise', n, index, 0, n % 9) === 0 ? 1 : 0,
       )
       expect(decodeSolution(wrapCode([...prefix, ...(n % 2 === 0 ? endless.bits : []), ...noise]), [task]).ok).toBe(
         false,
       )
     }
     const [first] = solution.moves
-    expect(refusalOf(forged({ moves: Array.from({ length: MOVES_MAX + 1 }, () => first!) }))).toEqual({
+    expect(rejectionOf(forged({ moves: Array.from({ length: MOVES_MAX + 1 }, () => first!) }))).toEqual({
       code: 'unreadable',
     })
-    expect(refusalOf(`NSPLIT ${'7'.repeat(CODE_CHARS_MAX + 1)} TILPSN`)).toEqual({ code: 'too-long' })
+    expect(rejectionOf(`NSPLIT ${'7'.repeat(CODE_CHARS_MAX + 1)} TILPSN`)).toEqual({ code: 'too-long' })
   })
 
   test('detects a copy with a move removed, but not two empty attempts', () => {
     const own = solution.moves.map(move => ({ ...move, atMs: move.atMs + 137 }))
-    const tries = { ana: solution.moves, ben: solution.moves.slice(1), cleo: own, dan: [], eva: [] }
-    expect(Object.fromEntries(findSimilarAttempts(new Map(Object.entries(tries))))).toEqual({
+    const attempts = { ana: solution.moves, ben: solution.moves.slice(1), cleo: own, dan: [], eva: [] }
+    expect(Object.fromEntries(findSimilarAttempts(new Map(Object.entries(attempts))))).toEqual({
       ana: ['ben'],
       ben: ['ana'],
       cleo: [],
@@ -168,12 +170,12 @@ describe('homework code verification', () => {
 
   test("trusts the server's clock for lateness, and marks the code's clock as unverified", () => {
     const checked = check(code, task)
-    const lateness = (by: 'student' | 'instructor', afterMs: number, madeAfterMs: number): unknown =>
+    const lateness = (by: 'student' | 'instructor', afterMs: number, createdAfterMs: number): unknown =>
       checked.ok &&
       homeworkResultOf(task.exercise, {
         by,
         atMs: DUE_AT_MS + afterMs,
-        found: { ...verifiedResultOf(checked), madeAtMs: DUE_AT_MS + madeAfterMs },
+        found: { ...verifiedResultOf(checked), madeAtMs: DUE_AT_MS + createdAfterMs },
       }).lateness
     expect(lateness('student', 0, 999)).toEqual({ is: 'in-time' })
     expect(lateness('student', 1, -999)).toEqual({ is: 'late', byMs: 1 })

@@ -9,14 +9,14 @@ import { watchEarned } from '#shared/analysis/earned.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { missionOf, replay } from '#shared/recording/replay.ts'
 import { runToCompletion } from '#shared/recording/run-steps.ts'
-import { sit } from '../../reveal/students.ts'
-import type { Sitting } from '../../reveal/students.ts'
+import { playWithStudents } from '../../reveal/students.ts'
+import type { StudentSetup } from '../../reveal/students.ts'
 
 /** Solves homework as a student would. It plays and scores the round without the homework module's own replay. */
 
 export const DUE_AT_MS = Date.UTC(2030, 0, 10)
 
-export function taskOf(id: string, differs: Partial<Exercise> = {}): HomeworkTask {
+export function taskOf(id: string, overrides: Partial<Exercise> = {}): HomeworkTask {
   const mission = missionOf({ scenario: id })
   return {
     mission,
@@ -30,7 +30,7 @@ export function taskOf(id: string, differs: Partial<Exercise> = {}): HomeworkTas
       sheets: [],
       dueAtMs: DUE_AT_MS,
       par: { total: 20, low: 18, high: 22 },
-      ...differs,
+      ...overrides,
     },
   }
 }
@@ -38,11 +38,16 @@ export function taskOf(id: string, differs: Partial<Exercise> = {}): HomeworkTas
 /** `mistakePercent` is as in `StudentSetup`. */
 export function solve(
   task: HomeworkTask,
-  slips: Sitting['slips'] = 10,
+  mistakePercent: StudentSetup['mistakePercent'] = 10,
 ): { solution: Solution; recording: Recording; digest: string } {
   const { mission, exercise } = task
   const durationMs = simulatedMs(mission, exercise.level, exercise.minutes)
-  const { recording } = sit(mission, { ...exercise, seats: [studentSeatOf(mission)], durationMs, slips })
+  const { recording } = playWithStudents(mission, {
+    ...exercise,
+    seats: [studentSeatOf(mission)],
+    durationMs,
+    mistakePercent,
+  })
   const { facts, digest } = replay(recording)
   const earned = watchEarned(mission, recording.header)
   for (const fact of facts) earned.onFact(fact)

@@ -22,16 +22,16 @@ import { courseStops } from '#shared/missions/registry.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 
 const { lesson, game } = presetPlans
-const at = (minute: number) => ({ connected: ['ada'], nowMs: minute * 60_000 })
+const atMinute = (minute: number) => ({ connected: ['ada'], nowMs: minute * 60_000 })
 
 /** Unwraps a change and synchronises the session, as the server does. */
 function commit(change: ClassChange, minute = 0): ClassRecord {
   if (!change.ok) throw new Error(change.reason)
   return syncSession(change.record, minute * 60_000)
 }
-const begun = (plan: SessionPlan): ClassRecord => commit(beginSession(newClass('Tuesday'), plan, at(0)))
+const begun = (plan: SessionPlan): ClassRecord => commit(beginSession(newClass('Tuesday'), plan, atMinute(0)))
 const go = (record: ClassRecord, step: number, cue = 0, minute = 0): ClassRecord =>
-  commit(goToCue(record, { step, cue }, at(minute)), minute)
+  commit(goToCue(record, { step, cue }, atMinute(minute)), minute)
 const started = (record: ClassRecord, minute = 0): ClassRecord =>
   commit(startRound(record, [{ recordingId: 'r', seed: 1 }], true, new Set(['ada'])), minute)
 const sessionOf = ({ session }: ClassRecord): RunningSession => session as RunningSession
@@ -40,9 +40,9 @@ const sessionOf = ({ session }: ClassRecord): RunningSession => session as Runni
 function stepsByHand(first: ClassRecord, rounds: number): number[] {
   let record = first
   const moves = [
-    (one: ClassRecord) => commit(startBriefing(one, ['ada'])),
+    (current: ClassRecord) => commit(startBriefing(current, ['ada'])),
     started,
-    (one: ClassRecord) => commit(startDebrief(one)),
+    (current: ClassRecord) => commit(startDebrief(current)),
   ]
   return Array.from({ length: rounds }, () => moves.map(move => sessionOf((record = move(record))).at.step)).flat()
 }
@@ -88,9 +88,12 @@ test('no slide can cover a running round', () => {
   expect(playing.shown).toBeUndefined()
   expect(showSlide(playing, { kind: 'terms' }, 0)).toEqual(refused)
   expect(blankProjector(playing, true, 0)).toEqual(refused)
-  expect(goToCue(playing, { step: 3, cue: 0 }, at(0))).toEqual(refused)
-  expect(commit(shortenStep(playing, 2, true, at(0))).shown).toBeUndefined()
-  expect(commit(beginSession(playing, game, at(0)))).toMatchObject({ phase: 'round', session: { at: { step: 2 } } })
+  expect(goToCue(playing, { step: 3, cue: 0 }, atMinute(0))).toEqual(refused)
+  expect(commit(shortenStep(playing, 2, true, atMinute(0))).shown).toBeUndefined()
+  expect(commit(beginSession(playing, game, atMinute(0)))).toMatchObject({
+    phase: 'round',
+    session: { at: { step: 2 } },
+  })
 })
 
 test('reports how late a session is, and shortening a step recovers time', () => {
@@ -98,25 +101,25 @@ test('reports how late a session is, and shortening a step recovers time', () =>
   expect(behindMs(sessionOf(late), 34 * 60_000)).toBe(4 * 60_000)
   expect(behindMs(sessionOf(late), 49 * 60_000)).toBe(6 * 60_000)
   expect(stepToShorten(sessionOf(late))).toBe(5)
-  const short = sessionOf(commit(shortenStep(late, 5, true, at(34))))
+  const short = sessionOf(commit(shortenStep(late, 5, true, atMinute(34))))
   expect(behindMs(short, 34 * 60_000)).toBe(60_000)
   expect(stepToShorten(short)).toBe(6)
   expect(cuePositionsFrom(short, { step: 5, cue: 1 }, 1)[0]).toEqual({ step: 5, cue: 3 })
 })
 
 test('shortening updates the slide at once, and assigns a shortened worksheet as homework', () => {
-  expect(commit(shortenStep(go(begun(lesson), 1), 1, true, at(0))).shown?.slide).toEqual({
+  expect(commit(shortenStep(go(begun(lesson), 1), 1, true, atMinute(0))).shown?.slide).toEqual({
     kind: 'card',
     card: 'silence',
   })
-  const short = commit(shortenStep(go(begun(lesson), 4, 0, 20), 4, true, at(21)))
+  const short = commit(shortenStep(go(begun(lesson), 4, 0, 20), 4, true, atMinute(21)))
   expect(short.shown).toMatchObject({ slide: { sheet: 'partition-table', minutes: 2 }, sinceMs: 20 * 60_000 })
   expect(go(short, 8, 1).shown?.slide).toEqual({
     kind: 'home',
     sheets: ['time-budget', 'explain', 'reflection', 'partition-table'],
   })
-  expect(commit(shortenStep(short, 4, false, at(21))).shown?.slide).toMatchObject({ minutes: 5 })
-  expect(commit(shortenStep(go(begun(game), 4), 4, true, at(0))).setUp.minutes).toBe(4)
+  expect(commit(shortenStep(short, 4, false, atMinute(21))).shown?.slide).toMatchObject({ minutes: 5 })
+  expect(commit(shortenStep(go(begun(game), 4), 4, true, atMinute(0))).setUp.minutes).toBe(4)
 })
 
 test('unblanking restores the slide, and unknown slides and cues are rejected', () => {
@@ -125,16 +128,16 @@ test('unblanking restores the slide, and unknown slides and cues are rejected', 
   expect(commit(blankProjector(commit(blankProjector(newClass(''), true, 5)), false, 9)).shown).toBeUndefined()
   expect(showSlide(writing, { kind: 'card', card: 'constructor' }, 0).ok).toBe(false)
   expect(showSlide(writing, { kind: 'demo', scenario: 'chess' }, 0).ok).toBe(false)
-  expect(goToCue(writing, { step: 2, cue: 9 }, at(0)).ok).toBe(false)
+  expect(goToCue(writing, { step: 2, cue: 9 }, atMinute(0)).ok).toBe(false)
 })
 
 test('every preset runs to its end, has the right length, and can prefill its worksheets', () => {
   for (const plan of [lesson, game, ...coursePlans]) {
     const mission = scenarios[plan.mission.scenario] as Mission
     let record = begun(plan)
-    for (const place of cuePositionsOf(plan)) {
-      const cue = cueAt(plan, place)
-      record = go(record, place.step, place.cue)
+    for (const position of cuePositionsOf(plan)) {
+      const cue = cueAt(plan, position)
+      record = go(record, position.step, position.cue)
       expect(cue?.kind !== 'sheet' || (isSheetId(cue.sheet) && canPrefillFrom(cue.sheet, mission.id))).toBe(true)
       if (cue?.kind !== 'round') continue
       expect(record.plan === undefined ? null : validatePlan(record.plan, { mission, nodes: 3 })).toBeNull()
@@ -151,13 +154,15 @@ test('each mission is played in the class with its number on the course map', ()
 })
 
 test('rejects a plan with an unplayable round when the session starts', () => {
-  const why = (mission: Partial<SessionPlan['mission']>, minutes: number): unknown => {
+  const tryBegin = (mission: Partial<SessionPlan['mission']>, minutes: number): unknown => {
     const steps = [{ kind: 'play', minutes, cues: [{ kind: 'code' }, { kind: 'round', minutes }] }] as const
-    return beginSession(newClass(''), { ...lesson, mission: { ...lesson.mission, ...mission }, steps }, at(0))
+    return beginSession(newClass(''), { ...lesson, mission: { ...lesson.mission, ...mission }, steps }, atMinute(0))
   }
-  expect(why({ level: 'L3' }, 10)).toMatchObject({ ok: true })
-  expect(why({ level: 'L3' }, 11)).toMatchObject({ reason: 'At L3 a round of this mission lasts at most 10 minutes.' })
-  expect(why({ faults: 'leader-paused' }, 5)).toMatchObject({
+  expect(tryBegin({ level: 'L3' }, 10)).toMatchObject({ ok: true })
+  expect(tryBegin({ level: 'L3' }, 11)).toMatchObject({
+    reason: 'At L3 a round of this mission lasts at most 10 minutes.',
+  })
+  expect(tryBegin({ faults: 'leader-paused' }, 5)).toMatchObject({
     reason: expect.stringContaining('Nobody leads') as string,
   })
 })
@@ -171,8 +176,8 @@ test('each preset round is followed by a debrief step whose results are never sk
 })
 
 test("built-in text appears at its target cue, and custom notes at the step's first cue", () => {
-  const where = (step: SessionStep, line: 'students' | 'say', first = 0): number[] =>
-    step.cues.flatMap((_, index) => (appliesAtCue(step, line, index, first) ? [index] : []))
+  const where = (step: SessionStep, field: 'students' | 'say', first = 0): number[] =>
+    step.cues.flatMap((_, index) => (appliesAtCue(step, field, index, first) ? [index] : []))
   const time = lesson.steps[5] as SessionStep
   expect([where(time, 'students'), where(time, 'say')]).toEqual([[1], [3]])
   expect(where({ ...time, cues: time.cues.toReversed() }, 'say')).toEqual([1])
@@ -186,11 +191,11 @@ test("built-in text appears at its target cue, and custom notes at the step's fi
 test('the replicated log class plays Figure 8 second with five nodes; unknown positions are rejected', () => {
   const plan = coursePlans.find(({ mission }) => mission.scenario === 'replicated-log') as SessionPlan
   const fresh = newClass('Tuesday')
-  const first = go(commit(beginSession({ ...fresh, setUp: { ...fresh.setUp, clusterSize: 3 } }, plan, at(0))), 2)
+  const first = go(commit(beginSession({ ...fresh, setUp: { ...fresh.setUp, clusterSize: 3 } }, plan, atMinute(0))), 2)
   expect([first.setUp.position, first.setUp.clusterSize]).toEqual([undefined, 3])
   expect(go(first, 4)).toMatchObject({ phase: 'briefing', setUp: { position: 'figure-8', clusterSize: 5 } })
   expect(go(go(first, 4), 2).setUp.position).toBeUndefined()
-  expect(beginSession(fresh, { ...plan, mission: game.mission }, at(0))).toMatchObject({
+  expect(beginSession(fresh, { ...plan, mission: game.mission }, atMinute(0))).toMatchObject({
     reason: 'election has no start position figure-8, nor any other.',
   })
 })

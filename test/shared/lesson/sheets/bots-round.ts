@@ -9,7 +9,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 export function botsRound(missionId: string, plan: Partial<HeadlessOptions> = {}): OwnRound {
   const mission = missionOf({ scenario: missionId })
   const facts: Fact[] = []
-  const whole: HeadlessOptions = {
+  const options: HeadlessOptions = {
     seed: 1,
     nodes: mission.nodes.defaultCount,
     durationMs: 150_000,
@@ -17,6 +17,6 @@ export function botsRound(missionId: string, plan: Partial<HeadlessOptions> = {}
     chaos: 'default',
     ...plan,
   }
-  const { settings } = playRound(mission, whole, fact => facts.push(fact))
-  return { header: createHeader(mission, whole.seed, settings, 'Heron', 1), mission, facts, node: 'B' }
+  const { settings } = playRound(mission, options, fact => facts.push(fact))
+  return { header: createHeader(mission, options.seed, settings, 'Heron', 1), mission, facts, node: 'B' }
 }

@@ -15,7 +15,7 @@ import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { atLeast } from '#shared/lesson/sheets/worksheet.ts'
 import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { draws } from '../../../draws.ts'
+import { sampleSize } from '../../../draws.ts'
 import { botsRound } from './bots-round.ts'
 
 /**
@@ -23,7 +23,7 @@ import { botsRound } from './bots-round.ts'
  */
 
 const LANGUAGES = ['en', 'es'] as const
-const throughJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
+const jsonRoundTrip = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
 const isObject = (value: unknown): value is { [key: string]: unknown } => typeof value === 'object' && value !== null
 
 /** Returns every string in a value, with its path. */
@@ -35,16 +35,16 @@ const textsIn = (value: unknown, path = ''): [string, string][] =>
       : []
 
 /** Yields the value with one part replaced, for the root and for each nested part in turn. */
-function* withOnePart(value: unknown, replace: (part: unknown) => unknown): Generator {
+function* mutations(value: unknown, replace: (part: unknown) => unknown): Generator {
   yield replace(value)
   if (!isObject(value)) return
   for (const [key, part] of Object.entries(value).slice(0, Array.isArray(value) ? 2 : undefined))
-    for (const other of withOnePart(part, replace))
+    for (const other of mutations(part, replace))
       yield Array.isArray(value) ? value.with(Number(key), other) : { ...value, [key]: other }
 }
 
 /** Returns the paths at which a JSON Schema allows a string, array or object of unlimited size. */
-function unbounded(schema: unknown, path = ''): string[] {
+function unboundedPaths(schema: unknown, path = ''): string[] {
   if (!isObject(schema)) return []
   const has = (...names: string[]): boolean => names.some(name => name in schema)
   const isOpen =
@@ -53,11 +53,11 @@ function unbounded(schema: unknown, path = ''): string[] {
     (schema['type'] === 'object' && schema['additionalProperties'] !== false)
   return [
     ...(isOpen ? [path] : []),
-    ...Object.entries(schema).flatMap(([key, part]) => unbounded(part, `${path}.${key}`)),
+    ...Object.entries(schema).flatMap(([key, part]) => unboundedPaths(part, `${path}.${key}`)),
   ]
 }
 
-const HOSTILE: readonly ((part: unknown) => unknown)[] = [
+const HOSTILE_MUTATIONS: readonly ((part: unknown) => unknown)[] = [
   ...[null, -1, 0, 0.5, 7, 1e300, true, '', 'K', '__proto__', '<img src=x>\u202e\ud800', [], {}].map(
     value => () => value,
   ),
@@ -65,13 +65,13 @@ const HOSTILE: readonly ((part: unknown) => unknown)[] = [
   part => (Array.isArray(part) ? part.toReversed().slice(1) : part),
 ]
 
-let played: OwnRound[] | undefined
+let cachedRounds: OwnRound[] | undefined
 /** For each mission, rounds with its default faults, and with random faults in its largest cluster. */
 const rounds = (): OwnRound[] =>
-  (played ??= Object.entries(scenarios).flatMap(([id, { nodes }]) =>
-    Array.from({ length: draws({ test: 1, soak: 20 }) }, (_, at) => [
-      botsRound(id, { seed: at + 1 }),
-      botsRound(id, { seed: at + 1, chaos: 'monkey', nodes: nodes.max, durationMs: 40_000 }),
+  (cachedRounds ??= Object.entries(scenarios).flatMap(([id, { nodes }]) =>
+    Array.from({ length: sampleSize({ test: 1, soak: 20 }) }, (_, index) => [
+      botsRound(id, { seed: index + 1 }),
+      botsRound(id, { seed: index + 1, chaos: 'monkey', nodes: nodes.max, durationMs: 40_000 }),
     ]).flat(),
   ))
 
@@ -84,63 +84,63 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('worksheet %s', (
   })
 
   test('bounds every string, array and object in its schemas', () => {
-    expect(unbounded(z.toJSONSchema(sheet.prefillSchema, { io: 'input' }))).toEqual([])
-    expect(unbounded(z.toJSONSchema(sheet.answersSchema, { io: 'input' }))).toEqual([])
+    expect(unboundedPaths(z.toJSONSchema(sheet.prefillSchema, { io: 'input' }))).toEqual([])
+    expect(unboundedPaths(z.toJSONSchema(sheet.answersSchema, { io: 'input' }))).toEqual([])
   })
 
   test('starts blank, survives a JSON round trip, and is below the minimum', () => {
     const work = createSheetWork(id)
-    expect(parseSheetWork(throughJson(work))).toEqual({ ok: true, work })
+    expect(parseSheetWork(jsonRoundTrip(work))).toEqual({ ok: true, work })
     expect(isBlank(work)).toBe(true)
     expect(highestAttainableLevel(criteriaOf(work))).toBeNull()
   })
 
   test.each(LANGUAGES)('has an example in %s that meets all criteria', async language => {
     const work = await exampleIn(language)
-    expect(parseSheetWork(throughJson(work))).toEqual({ ok: true, work })
+    expect(parseSheetWork(jsonRoundTrip(work))).toEqual({ ok: true, work })
     expect(isBlank(work)).toBe(false)
     expect(graderCriteriaOf(work).filter(({ isMet }) => !isMet)).toEqual([])
   })
 
   test('translates every criterion, sentence and title', async () => {
     const [english, spanish] = [(await sheet.text.en()).text, (await sheet.text.es()).text]
-    const counts = [createSheetWork(id), await exampleIn('en')].flatMap(graderCriteriaOf)
+    const criteria = [createSheetWork(id), await exampleIn('en')].flatMap(graderCriteriaOf)
     const textsOf = (catalogue: typeof english) =>
-      textsIn([catalogue, counts.map(count => catalogue.criteria[count.code]?.(count) ?? 'undefined')])
-    const there = new Map(textsOf(spanish))
-    expect([...there.keys()].toSorted()).toEqual(
+      textsIn([catalogue, criteria.map(criterion => catalogue.criteria[criterion.code]?.(criterion) ?? 'undefined')])
+    const spanishTexts = new Map(textsOf(spanish))
+    expect([...spanishTexts.keys()].toSorted()).toEqual(
       textsOf(english)
         .map(([path]) => path)
         .toSorted(),
     )
-    expect([...textsOf(english), ...there].filter(([, text]) => /undefined|NaN/.test(text))).toEqual([])
+    expect([...textsOf(english), ...spanishTexts].filter(([, text]) => /undefined|NaN/.test(text))).toEqual([])
     expect(
-      textsOf(english).filter(([path, text]) => /[a-z]{2} [a-z]{2}/.test(text) && there.get(path) === text),
+      textsOf(english).filter(([path, text]) => /[a-z]{2} [a-z]{2}/.test(text) && spanishTexts.get(path) === text),
     ).toEqual([])
     expect(sheetTitle(id, 'es')).not.toBe(sheetTitle(id, 'en'))
   })
 
   test('rejects hostile content with its path, or evaluates it safely', async () => {
     const example = await exampleIn('en')
-    const read = HOSTILE.flatMap(replace => Array.from(withOnePart(example, replace), parseSheetWork))
-    const errors = read.flatMap(one => (one.ok ? [] : [one.error]))
-    const taken = read.flatMap(one => (one.ok ? [one.work] : []))
-    expect(Math.min(errors.length, taken.length)).toBeGreaterThan(0)
+    const results = HOSTILE_MUTATIONS.flatMap(replace => Array.from(mutations(example, replace), parseSheetWork))
+    const errors = results.flatMap(result => (result.ok ? [] : [result.error]))
+    const accepted = results.flatMap(result => (result.ok ? [result.work] : []))
+    expect(Math.min(errors.length, accepted.length)).toBeGreaterThan(0)
     expect(errors.filter(error => !/^This is no worksheet: (work|given|answers)/.test(error))).toEqual([])
     expect(
-      taken.flatMap(graderCriteriaOf).filter(({ actual: have, required: want }) => !Number.isFinite(have + want)),
+      accepted.flatMap(graderCriteriaOf).filter(({ actual, required }) => !Number.isFinite(actual + required)),
     ).toEqual([])
-    expect(() => taken.map(isBlank)).not.toThrow()
-    for (const value of withOnePart(example, () => 'x'.repeat(SHEET_CHARS_MAX)))
+    expect(() => accepted.map(isBlank)).not.toThrow()
+    for (const value of mutations(example, () => 'x'.repeat(SHEET_CHARS_MAX)))
       expect(parseSheetWork(value).ok).toBe(false)
   })
 
   test('prefills from any seat in rounds of its missions, and from no others', () => {
     const fromRounds = rounds().flatMap(round =>
       [round, { ...round, facts: [] }, ...round.header.nodes.slice(-2).map(node => ({ ...round, node }))].flatMap(
-        seen => {
-          const work = createSheetWork(id, seen, 'abc')
-          expect(parseSheetWork(throughJson(work)), `${round.header.scenario}, seed ${round.header.seed}`).toEqual({
+        variant => {
+          const work = createSheetWork(id, variant, 'abc')
+          expect(parseSheetWork(jsonRoundTrip(work)), `${round.header.scenario}, seed ${round.header.seed}`).toEqual({
             ok: true,
             work,
           })

@@ -5,7 +5,7 @@ import { reflection } from '#shared/lesson/sheets/reflection/sheet.ts'
 import type { Criterion } from '#shared/lesson/sheets/worksheet.ts'
 import { botsRound } from './bots-round.ts'
 
-const lacking = (counts: Criterion[]): string[] => counts.flatMap(({ code, isMet }) => (isMet ? [] : [code]))
+const unmetCodes = (criteria: Criterion[]): string[] => criteria.flatMap(({ code, isMet }) => (isMet ? [] : [code]))
 const textOfLength = (count: number): string => 'word '.repeat(count)
 
 describe('essay worksheets', () => {
@@ -14,7 +14,7 @@ describe('essay worksheets', () => {
   })
 
   test('an explanation needs both terms in either language, and at most 200 words', () => {
-    const count = (text: string) => lacking(explain.evaluate(explain.examplePrefill, { product: 'A shop', text }))
+    const count = (text: string) => unmetCodes(explain.evaluate(explain.examplePrefill, { product: 'A shop', text }))
     expect(count(`Réplicas, shards ${textOfLength(198)}`)).toEqual([])
     expect(count(`Replication, fragmentos ${textOfLength(199)}`)).toEqual(['words'])
     expect(count('Replication and more replication')).toEqual(['terms'])
@@ -22,7 +22,7 @@ describe('essay worksheets', () => {
 
   test('a reflection needs 50 to 150 words, and starts with the assigned question', () => {
     const count = (length: number) =>
-      lacking(reflection.evaluate(reflection.examplePrefill, { question: 'order', text: textOfLength(length) }))
+      unmetCodes(reflection.evaluate(reflection.examplePrefill, { question: 'order', text: textOfLength(length) }))
     expect([49, 50, 150, 151].map(count)).toEqual([['words'], [], [], ['words']])
     expect([undefined, 0, 3, 6].map(n => reflection.blank(reflection.examplePrefill, n).question)).toEqual([
       null,
@@ -35,8 +35,8 @@ describe('essay worksheets', () => {
   test('unreachable replicas are those on the other side of the partition', () => {
     const round = botsRound('quorum-store')
     const outOfReach = round.header.nodes.map(node => {
-      const given = explain.prefill({ ...round, node })
-      return given?.kind === 'copies' ? given.partition?.outOfReach : null
+      const prefill = explain.prefill({ ...round, node })
+      return prefill?.kind === 'copies' ? prefill.partition?.outOfReach : null
     })
     expect(outOfReach.map(String).toSorted()).toEqual(['2', '2', '2', '3', '3'])
   })
@@ -45,10 +45,10 @@ describe('essay worksheets', () => {
     const played = botsRound('quorum-store', { rules: 'no-overlap' })
     const violation = played.facts.find(fact => fact.kind === 'breached' && fact.severity === 'severe')
     const node = violation?.because.flatMap(n => played.facts[n]?.node ?? [])[0] ?? ''
-    const given = reflection.prefill({ ...played, node })
-    expect(given).toMatchObject({ atMs: violation?.atMs, incident: { kind: 'breach' }, node })
-    expect(given?.lastHeard).toHaveLength(4)
-    for (const { peer, agoMs } of given?.lastHeard ?? []) {
+    const prefill = reflection.prefill({ ...played, node })
+    expect(prefill).toMatchObject({ atMs: violation?.atMs, incident: { kind: 'breach' }, node })
+    expect(prefill?.lastHeard).toHaveLength(4)
+    for (const { peer, agoMs } of prefill?.lastHeard ?? []) {
       const last = played.facts.findLast(
         fact => fact.n < (violation?.n ?? 0) && fact.kind === 'delivered' && fact.node === node && fact.from === peer,
       )

@@ -6,54 +6,58 @@ import { groundTruthOf } from '#shared/reveal/truth.ts'
 import type { Self } from '#shared/missions/election/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import { draws, seedsTo } from '../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
 import { playedRound } from './played-round.ts'
 
 describe('leader moments', () => {
-  test.each(seedsTo(draws({ test: 2, soak: 30 })))(
+  test.each(seedsUpTo(sampleSize({ test: 2, soak: 30 })))(
     'seed %i: reported leaders and partitions match the simulation',
     seed => {
       const { recording, rounds } = playedRound('election', { seed })
       const { moments } = leaderMap.prefillSchema.parse(leaderMap.prefill(rounds[0]!))
-      const ofLeaders = moments.filter(moment => 'old' in moment || 'leader' in moment)
+      const leaderMoments = moments.filter(moment => 'old' in moment || 'leader' in moment)
       // A crash clears the node's memory, so sample just before it.
-      const lookMs = ofLeaders.map(({ kind, atMs }) => (kind === 'crashed' ? atMs - 1 : atMs))
-      const seen: unknown[] = []
-      const look = (sim: Simulation): void => {
-        const moment = ofLeaders[lookMs.indexOf(sim.world.nowMs)]
+      const sampleTimesMs = leaderMoments.map(({ kind, atMs }) => (kind === 'crashed' ? atMs - 1 : atMs))
+      const observed: unknown[] = []
+      const onSample = (sim: Simulation): void => {
+        const moment = leaderMoments[sampleTimesMs.indexOf(sim.world.nowMs)]
         const truth = groundTruthOf(sim)
         if (moment === undefined) return
-        const reign = (node: string, state = 'ok') => {
-          const one = truth.nodes.find(({ self }) => self.id === node)!
-          const { memory, disk } = one.self as Self
-          return memory.role === 'leader' && one.state === state ? { node, term: disk.term } : null
+        const leadership = (node: string, state = 'ok') => {
+          const entry = truth.nodes.find(({ self }) => self.id === node)!
+          const { memory, disk } = entry.self as Self
+          return memory.role === 'leader' && entry.state === state ? { node, term: disk.term } : null
         }
-        seen.push(
+        observed.push(
           'old' in moment
             ? {
                 ...moment,
-                old: reign(moment.old.node),
-                next: reign(moment.next.node),
+                old: leadership(moment.old.node),
+                next: leadership(moment.next.node),
                 isPartitioned: truth.link(moment.next.node, moment.old.node) !== 'open',
               }
-            : { ...moment, leader: reign(moment.leader.node, moment.kind === 'paused' ? 'paused' : 'ok') },
+            : { ...moment, leader: leadership(moment.leader.node, moment.kind === 'paused' ? 'paused' : 'ok') },
         )
       }
       Array.from(
-        replayWithObservers(scenarios['election']!, recording, [{ onSample: look, extraSampleTimesMs: lookMs }]),
+        replayWithObservers(scenarios['election']!, recording, [{ onSample, extraSampleTimesMs: sampleTimesMs }]),
       )
-      expect(seen).toEqual(ofLeaders)
-      expect(ofLeaders.length).toBeGreaterThan(1)
+      expect(observed).toEqual(leaderMoments)
+      expect(leaderMoments.length).toBeGreaterThan(1)
     },
   )
 
   test('additional violations fill the remaining rows without displacing other kinds', () => {
-    const { facts, rounds } = playedRound('election', { seats: [0, 1, 2, 3, 4], slips: 60, durationMs: 200_000 })
-    const broken = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
+    const { facts, rounds } = playedRound('election', {
+      seats: [0, 1, 2, 3, 4],
+      mistakePercent: 60,
+      durationMs: 200_000,
+    })
+    const violated = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
     const { moments } = leaderMap.prefillSchema.parse(leaderMap.prefill(rounds[0]!))
     const invariants = moments.flatMap(moment => ('invariant' in moment ? [moment.invariant] : []))
-    expect(invariants).toEqual([...broken].slice(0, invariants.length))
-    expect([invariants.length > 0, invariants.length < broken.size, moments.length]).toEqual([true, true, 5])
+    expect(invariants).toEqual([...violated].slice(0, invariants.length))
+    expect([invariants.length > 0, invariants.length < violated.size, moments.length]).toEqual([true, true, 5])
     expect(moments.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['two-leaders', 'expired']))
   })
 
@@ -62,8 +66,15 @@ describe('leader moments', () => {
 })
 
 test('counts each failure mode once, and compares "other" by its text', () => {
-  const row = (what: Row['failureMode'], other = ''): Row => ({ failureMode: what, other, symptom: '', observer: null })
-  const ways = (...rows: Row[]) => leaderMap.evaluate(leaderMap.examplePrefill, { rows })[0]?.actual
-  expect(ways(row('two-leaders'), row('two-leaders', 'left over'), row('other'), row(null), row('lost-write'))).toBe(2)
-  expect(ways(row('other', 'No leader'), row('other', ' no leader '), row('other', 'full disk'))).toBe(2)
+  const row = (failureMode: Row['failureMode'], other = ''): Row => ({
+    failureMode,
+    other,
+    symptom: '',
+    observer: null,
+  })
+  const countModes = (...rows: Row[]) => leaderMap.evaluate(leaderMap.examplePrefill, { rows })[0]?.actual
+  expect(
+    countModes(row('two-leaders'), row('two-leaders', 'left over'), row('other'), row(null), row('lost-write')),
+  ).toBe(2)
+  expect(countModes(row('other', 'No leader'), row('other', ' no leader '), row('other', 'full disk'))).toBe(2)
 })

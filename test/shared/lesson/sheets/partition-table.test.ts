@@ -8,13 +8,13 @@ import { collectStates } from '#shared/lesson/sheets/partition-table/states.ts'
 import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
 import type { Message, Operation, QuorumStore, Reply } from '#shared/missions/quorum-store/types.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
-import { draws, seedsTo } from '../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
 import { botsRound } from './bots-round.ts'
 
-const all = <K extends FactKind>(facts: readonly Fact[], kind: K): FactOf<K>[] =>
+const factsOfKind = <K extends FactKind>(facts: readonly Fact[], kind: K): FactOf<K>[] =>
   facts.filter((fact): fact is FactOf<K> => fact.kind === kind)
 
-const copiesOf = ({ key, far, near }: ReplicaState): string => JSON.stringify([key, far, near])
+const replicasKey = ({ key, far, near }: ReplicaState): string => JSON.stringify([key, far, near])
 
 /** Turns client timeouts into failure replies, which bots never send. */
 const withRefusals = (round: OwnRound): OwnRound => ({
@@ -26,7 +26,7 @@ const withRefusals = (round: OwnRound): OwnRound => ({
   ),
 })
 
-const rounds = seedsTo(draws({ test: 3, soak: 200 }), [16]).flatMap(seed => {
+const rounds = seedsUpTo(sampleSize({ test: 3, soak: 200 }), [16]).flatMap(seed => {
   const [good, wrong] = ['good', 'no-overlap'].map(rules =>
     botsRound('quorum-store', { seed, rules, durationMs: 110_000 }),
   )
@@ -37,39 +37,41 @@ const rounds = seedsTo(draws({ test: 3, soak: 200 }), [16]).flatMap(seed => {
 rounds.push(botsRound('quorum-store', { seed: 12, nodes: 3, durationMs: 110_000 }))
 
 /** Checks a row's diagram and each of its English sentences against the facts, by parsing the text. */
-function holds(state: ReplicaState, facts: readonly Fact[], nodes: readonly string[]): boolean {
+function isRowAccurate(state: ReplicaState, facts: readonly Fact[], nodes: readonly string[]): boolean {
   const valueIn = ({ disk }: FactOf<'stored'>) => (disk as QuorumStore['disk']).copies[state.key]?.value ?? null
-  const stored = all(facts, 'stored')
-  const on = (node: string) =>
+  const stored = factsOfKind(facts, 'stored')
+  const valueOn = (node: string) =>
     stored
       .filter(fact => fact.node === node)
       .map(valueIn)
       .at(-1) ?? null
-  const having = (value = '') => nodes.filter(node => on(node) === value).join('')
+  const holdersOf = (value = '') => nodes.filter(node => valueOn(node) === value).join('')
   const nodeIdsIn = (names = '') => names.replace(/and|[, ]/g, '')
   const requestOf = (value = '') =>
-    all(facts, 'requested').find(({ operation }) => 'value' in operation && operation.value === value)
-  const end = (value = '') =>
-    [...all(facts, 'replied'), ...all(facts, 'expired')].find(({ request }) => request === requestOf(value)?.request)
-  const heard = (value = '') => {
-    const fact = end(value)
+    factsOfKind(facts, 'requested').find(({ operation }) => 'value' in operation && operation.value === value)
+  const endOf = (value = '') =>
+    [...factsOfKind(facts, 'replied'), ...factsOfKind(facts, 'expired')].find(
+      ({ request }) => request === requestOf(value)?.request,
+    )
+  const outcomeOf = (value = '') => {
+    const fact = endOf(value)
     return fact?.kind === 'replied' ? `${fact.node} ${fact.reply.kind}` : fact?.kind
   }
   /** Returns true if the replies that a write was based on included the other write. */
   const knew = (value = '', other = '') => {
-    const sent = all(facts, 'sent').filter(({ body }) => body.kind === 'store')
-    const version = (of: string) =>
+    const sent = factsOfKind(facts, 'sent').filter(({ body }) => body.kind === 'store')
+    const version = (writtenValue: string) =>
       sent.flatMap(({ body }) =>
-        (body as Extract<Message, { kind: 'store' }>).copy.value === of
+        (body as Extract<Message, { kind: 'store' }>).copy.value === writtenValue
           ? [body as Extract<Message, { kind: 'store' }>]
           : [],
       )[0]
-    const [own, its] = [version(value), version(other)]
+    const [own, theirs] = [version(value), version(other)]
     return (
       own !== undefined &&
-      its !== undefined &&
-      own.copy.version[0] > its.copy.version[0] &&
-      all(facts, 'delivered').some(
+      theirs !== undefined &&
+      own.copy.version[0] > theirs.copy.version[0] &&
+      factsOfKind(facts, 'delivered').some(
         ({ body }) =>
           body.kind === 'value' && (body as Message).op === own.op && JSON.stringify(body).includes(`"${other}"`),
       )
@@ -82,34 +84,38 @@ function holds(state: ReplicaState, facts: readonly Fact[], nodes: readonly stri
         (stored.findLast(fact => fact.node === node)?.disk as QuorumStore['disk'] | undefined)?.copies[state.key] ?? [],
     )
     .toSorted(({ version: a }, { version: b }) => b[0] - a[0] || b[1].localeCompare(a[1]))
-  const assertions: [RegExp, (...found: string[]) => boolean][] = [
-    [/^(?:So far only|Only) (.+) had (\d+)$/, (who, value) => having(value) === nodeIdsIn(who)],
+  const assertions: [RegExp, (...groups: string[]) => boolean][] = [
+    [/^(?:So far only|Only) (.+) had (\d+)$/, (who, value) => holdersOf(value) === nodeIdsIn(who)],
     [
       /^(.+) had (\d+); (.+) (?:did not yet|still did not)$/,
-      (who, value, rest) => having(value) === nodeIdsIn(who) && nodeIdsIn(who + rest).length === nodes.length,
+      (who, value, rest) => holdersOf(value) === nodeIdsIn(who) && nodeIdsIn(who + rest).length === nodes.length,
     ],
-    [/^([A-G ,and]+) had (\d+)$/, (who, value) => having(value) === nodeIdsIn(who)],
-    [/^(.) told the customer: (\w+)$/, (who, what) => heard(about) === `${who} ${what}`],
-    [/^The customer got no answer$/, () => heard(about) === 'expired'],
-    [/^The customer was still waiting$/, () => heard(about) === undefined],
+    [/^([A-G ,and]+) had (\d+)$/, (who, value) => holdersOf(value) === nodeIdsIn(who)],
+    [/^(.) told the customer: (\w+)$/, (who, what) => outcomeOf(about) === `${who} ${what}`],
+    [/^The customer got no answer$/, () => outcomeOf(about) === 'expired'],
+    [/^The customer was still waiting$/, () => outcomeOf(about) === undefined],
     [
       /^(.) had to write (\d+), but no disk took it$/,
       (who, value) => requestOf(value)?.node === who && !stored.map(valueIn).includes(value),
     ],
     [
       /^(.) wrote (\d+), (.) wrote (\d+)$/,
-      (a, x, b, y) => requestOf(x)?.node === a && requestOf(y)?.node === b && having(x) !== '' && having(y) !== '',
+      (a, x, b, y) =>
+        requestOf(x)?.node === a && requestOf(y)?.node === b && holdersOf(x) !== '' && holdersOf(y) !== '',
     ],
     [
       /^Neither write knew of the other$/,
       () => !knew(about, state.other?.value ?? '') && !knew(state.other?.value ?? '', about),
     ],
-    [/^(\d+) was already confirmed$/, value => heard(value)?.endsWith('stored') === true],
+    [/^(\d+) was already confirmed$/, value => outcomeOf(value)?.endsWith('stored') === true],
     [
       /^(.) answered a later read with (\w+)$/,
       (who, value) =>
-        all(facts, 'replied').some(({ node, atMs, reply, request }) => {
-          const [typedReply, read] = [reply as Reply, all(facts, 'requested').find(fact => fact.request === request)]
+        factsOfKind(facts, 'replied').some(({ node, atMs, reply, request }) => {
+          const [typedReply, read] = [
+            reply as Reply,
+            factsOfKind(facts, 'requested').find(fact => fact.request === request),
+          ]
           return (
             node === who &&
             atMs === state.atMs &&
@@ -117,31 +123,31 @@ function holds(state: ReplicaState, facts: readonly Fact[], nodes: readonly stri
             (typedReply.value ?? 'nothing') === value &&
             value !== about &&
             (read?.operation as Operation | undefined)?.key === state.key &&
-            (read?.n ?? 0) > (end(about)?.n ?? Infinity)
+            (read?.n ?? 0) > (endOf(about)?.n ?? Infinity)
           )
         }),
     ],
     [
       /^The cut had just ended$/,
-      () => all(facts, 'fault-ended').some(({ type, atMs }) => type === 'partition' && atMs === state.atMs),
+      () => factsOfKind(facts, 'fault-ended').some(({ type, atMs }) => type === 'partition' && atMs === state.atMs),
     ],
   ]
-  const cut = all(facts, 'fault-started').findLast(({ type }) => type === 'partition')
-  const isCut = state.far.every(far =>
-    state.near.every(near => cut?.links.some(([a, b]) => a === far.node && b === near.node)),
+  const partition = factsOfKind(facts, 'fault-started').findLast(({ type }) => type === 'partition')
+  const isPartitioned = state.far.every(far =>
+    state.near.every(near => partition?.links.some(([a, b]) => a === far.node && b === near.node)),
   )
   return (
-    isCut &&
+    isPartitioned &&
     state.newest === (newest?.value ?? null) &&
-    (state.kind === 'healed' || state.atMs < (cut?.endsAtMs ?? 0)) &&
-    [...state.far, ...state.near].every(({ node, value }) => on(node) === value) &&
+    (state.kind === 'healed' || state.atMs < (partition?.endsAtMs ?? 0)) &&
+    [...state.far, ...state.near].every(({ node, value }) => valueOn(node) === value) &&
     text
       .describeState(state, null)
       .replaceAll('*', '')
       .split(/\. ?/)
       .slice(0, -1)
       .every(sentence => {
-        const [pattern, isTrue] = assertions.find(([one]) => one.test(sentence)) ?? []
+        const [pattern, isTrue] = assertions.find(([candidate]) => candidate.test(sentence)) ?? []
         return isTrue?.(...(pattern?.exec(sentence)?.slice(1) ?? [])) === true
       })
   )
@@ -155,7 +161,7 @@ describe('the partition table', () => {
         kinds.add(state.kind)
         const { facts, header } = round
         const isTrue = facts.some(
-          ({ atMs, n }) => atMs === state.atMs && holds(state, facts.slice(0, n + 1), header.nodes),
+          ({ atMs, n }) => atMs === state.atMs && isRowAccurate(state, facts.slice(0, n + 1), header.nodes),
         )
         expect(isTrue, `seed ${header.seed}, ${state.atMs} ms: ${text.describeState(state, null)}`).toBe(true)
       }
@@ -166,16 +172,16 @@ describe('the partition table', () => {
     for (const round of rounds) {
       const states = partitionTable.prefill(round)?.states ?? PRACTICE_STATES
       const own = states.filter(({ isExample }) => !isExample)
-      const found = collectStates(round)
+      const allStates = collectStates(round)
       const kinds = new Set(own.map(({ kind }) => kind))
-      const leftOut = found.filter(state => !own.some(taken => copiesOf(taken) === copiesOf(state)))
+      const omitted = allStates.filter(state => !own.some(taken => replicasKey(taken) === replicasKey(state)))
       expect(states).toHaveLength(4)
-      expect(own).toHaveLength(Math.min(4, new Set(found.map(copiesOf)).size))
-      expect(kinds.size === 4 || leftOut.every(({ kind }) => kinds.has(kind))).toBe(true)
+      expect(own).toHaveLength(Math.min(4, new Set(allStates.map(replicasKey)).size))
+      expect(kinds.size === 4 || omitted.every(({ kind }) => kinds.has(kind))).toBe(true)
       expect(states.filter(({ isExample, kind }) => isExample && kinds.has(kind))).toEqual([])
       expect(states.slice(0, own.length)).toEqual(own.toSorted((a, b) => a.atMs - b.atMs))
-      expect(found).toEqual(expect.arrayContaining(own))
-      expect(new Set(own.map(copiesOf)).size).toBe(own.length)
+      expect(allStates).toEqual(expect.arrayContaining(own))
+      expect(new Set(own.map(replicasKey)).size).toBe(own.length)
       expect(own.every(({ near }) => near.some(({ node }) => node === round.node))).toBe(true)
     }
   })
@@ -187,7 +193,7 @@ describe('the partition table', () => {
   test('counts two prefilled states of one kind separately', () => {
     const states = PRACTICE_STATES.map((state): ReplicaState => ({ ...state, kind: 'behind' }))
     const rows = states.map((): Row => ({ state: '', verdict: 'safe', explanation: 'Why' }))
-    expect(partitionTable.evaluate({ states }, { rows }).map(({ actual: have }) => have)).toEqual([4, 4])
+    expect(partitionTable.evaluate({ states }, { rows }).map(({ actual }) => actual)).toEqual([4, 4])
   })
 
   test('ignores rows without a state, duplicate states and empty explanations', () => {
@@ -201,7 +207,7 @@ describe('the partition table', () => {
             }),
           ),
         })
-        .map(({ actual: have }) => have)
+        .map(({ actual }) => actual)
     const added = { state: 'Only A has it', verdict: 'repair', explanation: 'Send it' } as const
     expect(count()).toEqual([1, 0])
     expect(count({ ...added, state: ' ' })).toEqual([1, 0])

@@ -9,73 +9,79 @@ import { timestamps } from '#shared/lesson/sheets/stamps/sheet.ts'
 import { relationOf } from '#shared/missions/logical-clocks/state.ts'
 import type { Entry, Reply } from '#shared/missions/logical-clocks/types.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
-import { draws, seedsTo } from '../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
 import { playedRound } from './played-round.ts'
 
 const example = timestamps.examplePrefill
 /** Builds answers from rows for create, pay, ship and cancel. Each row is a Lamport clock followed by a vector. */
-const written = (rows: number[][], concurrent = EXAMPLE_SOLUTION.concurrent): Answers => ({
+const answersFrom = (rows: number[][], concurrent = EXAMPLE_SOLUTION.concurrent): Answers => ({
   timestamps: rows.map(([clock = null, ...vector]) => ({ clock, vector })),
   concurrent,
   note: '',
 })
-const right = [
+const correctRows = [
   [1, 1, 0, 0],
   [3, 1, 2, 0],
   [5, 1, 2, 3],
   [2, 2, 0, 0],
 ]
-const checked = (answers: Answers): { [code: string]: number } =>
-  Object.fromEntries(timestamps.check!(example, answers).map(({ code, actual: have }) => [code, have]))
+const checkResults = (answers: Answers): { [code: string]: number } =>
+  Object.fromEntries(timestamps.check!(example, answers).map(({ code, actual }) => [code, actual]))
 
 describe('checking timestamps', () => {
   test('gives the hand-computed example all 14 points', () => {
-    expect(computeTimestamps(example)).toEqual(written(right).timestamps)
-    expect(checked({ ...EXAMPLE_SOLUTION, note: '' })).toEqual({ grow: 1, points: 14 })
+    expect(computeTimestamps(example)).toEqual(answersFrom(correctRows).timestamps)
+    expect(checkResults({ ...EXAMPLE_SOLUTION, note: '' })).toEqual({ grow: 1, points: 14 })
   })
 
   test('deducts one point for a mistake that later timestamps build on', () => {
-    expect(checked(written(right.with(1, [2, 1, 2, 0]).with(2, [4, 1, 2, 3])))['points']).toBe(13)
-    expect(checked(written(right.with(1, [3, 1, 1, 0]).with(2, [5, 1, 1, 3])))['points']).toBe(13)
+    expect(checkResults(answersFrom(correctRows.with(1, [2, 1, 2, 0]).with(2, [4, 1, 2, 3])))['points']).toBe(13)
+    expect(checkResults(answersFrom(correctRows.with(1, [3, 1, 1, 0]).with(2, [5, 1, 1, 3])))['points']).toBe(13)
   })
 
   test('deducts one point for an isolated mistake, which also fails the clock condition', () =>
-    expect(checked(written(right.with(1, [8, 1, 2, 0])))).toEqual({ grow: 0, points: 13 }))
+    expect(checkResults(answersFrom(correctRows.with(1, [8, 1, 2, 0])))).toEqual({ grow: 0, points: 13 }))
 
   test('accepts pairs that follow from a wrong vector', () => {
-    const cancelKnowsPay = right.with(3, [2, 2, 2, 0])
-    expect(checked(written(cancelKnowsPay, [false, false, false, false, false, true]))['points']).toBe(13)
+    const cancelKnowsPay = correctRows.with(3, [2, 2, 2, 0])
+    expect(checkResults(answersFrom(cancelKnowsPay, [false, false, false, false, false, true]))['points']).toBe(13)
   })
 
   test('deducts a second point for a second mistake', () =>
-    expect(checked(written(right.with(1, [2, 1, 2, 0]).with(2, [3, 1, 2, 3])))).toEqual({ grow: 1, points: 12 }))
+    expect(checkResults(answersFrom(correctRows.with(1, [2, 1, 2, 0]).with(2, [3, 1, 2, 3])))).toEqual({
+      grow: 1,
+      points: 12,
+    }))
 
   test('treats an empty box in a partly filled vector as 0', () => {
-    const whole = written(right)
-    const lazy = {
-      ...whole,
-      timestamps: whole.timestamps.map(one => ({ ...one, vector: one.vector.map(n => (n === 0 ? null : n)) })),
+    const complete = answersFrom(correctRows)
+    const withBlanks = {
+      ...complete,
+      timestamps: complete.timestamps.map(timestamp => ({
+        ...timestamp,
+        vector: timestamp.vector.map(n => (n === 0 ? null : n)),
+      })),
     }
-    expect(checked(lazy)['points']).toBe(14)
-    expect(timestamps.evaluate(example, lazy)).toEqual(timestamps.evaluate(example, whole))
+    expect(checkResults(withBlanks)['points']).toBe(14)
+    expect(timestamps.evaluate(example, withBlanks)).toEqual(timestamps.evaluate(example, complete))
   })
 
   test('gives a blank worksheet no points', () =>
-    expect(checked(timestamps.blank(example))).toEqual({ grow: 0, points: 0 }))
+    expect(checkResults(timestamps.blank(example))).toEqual({ grow: 0, points: 0 }))
 })
 
 describe('the solution is not leaked', () => {
   test('students get the same feedback for right and wrong numbers, but graders do not', () => {
     const work = (answers: Answers) => ({ sheet: 'stamps' as const, from: null, given: example, answers })
-    const wrong = written(right.toReversed(), EXAMPLE_SOLUTION.concurrent.toReversed())
-    expect(criteriaOf(work(wrong))).toEqual(criteriaOf(work(written(right))))
-    expect(graderCriteriaOf(work(wrong))).not.toEqual(graderCriteriaOf(work(written(right))))
+    const wrong = answersFrom(correctRows.toReversed(), EXAMPLE_SOLUTION.concurrent.toReversed())
+    expect(criteriaOf(work(wrong))).toEqual(criteriaOf(work(answersFrom(correctRows))))
+    expect(graderCriteriaOf(work(wrong))).not.toEqual(graderCriteriaOf(work(answersFrom(correctRows))))
   })
 
   test('the practice diagram cannot be solved by copying the example', () => {
-    const given = timestamps.prefillSchema.parse(createSheetWork('stamps').given)
-    expect(concurrentPairs(computeTimestamps(given))).toContain(true)
-    expect(checkTimestamps(given, written(right).timestamps, []).vectors).not.toContain(true)
+    const prefill = timestamps.prefillSchema.parse(createSheetWork('stamps').given)
+    expect(concurrentPairs(computeTimestamps(prefill))).toContain(true)
+    expect(checkTimestamps(prefill, answersFrom(correctRows).timestamps, []).vectors).not.toContain(true)
   })
 
   test('rejects a diagram in which a request has no event', () =>
@@ -84,35 +90,37 @@ describe('the solution is not leaked', () => {
 
 describe('selectFourRequests', () => {
   // With seed 3, the best four would look concurrent in the diagram but be ordered by facts that it omits.
-  const sittings = seedsTo(draws({ test: 0, soak: 20 }), [3]).flatMap(seed => [
+  const studentSetups = seedsUpTo(sampleSize({ test: 0, soak: 20 }), [3]).flatMap(seed => [
     { seed },
-    { seed, seats: [0, 1, 2, 3, 4], slips: 10 },
+    { seed, seats: [0, 1, 2, 3, 4], mistakePercent: 10 },
   ])
 
-  test.each(sittings)("agrees on concurrency with the mission's vector clocks and with all facts: %o", sitting => {
-    const { facts, rounds } = playedRound('logical-clocks', { ...sitting, durationMs: 200_000 })
+  test.each(studentSetups)("agrees on concurrency with the mission's vector clocks and with all facts: %o", setup => {
+    const { facts, rounds } = playedRound('logical-clocks', { ...setup, durationMs: 200_000 })
     const knowledge = new CausalHistory(facts, rounds[0]!.header.nodes)
     const entries = facts
       .flatMap(fact => (fact.kind === 'replied' ? [fact.reply as Reply] : []))
       .flatMap(reply => (reply.kind === 'placed' ? [reply.entry] : []))
     for (const round of rounds.slice(0, 2)) {
-      const given = timestamps.prefillSchema.parse(timestamps.prefill(round))
-      const made = given.createdAtMs.map((atMs, request) => {
-        const maker = given.nodes[given.events[creationIndexOf(given, request)]!.lane]
-        const isIt = (entry: Entry, fact: FactOf<'acted'>) =>
-          entry.name === `${maker}${fact.action.request}` &&
-          entry.order === given.order &&
-          entry.verb === given.verbs[request]
+      const prefill = timestamps.prefillSchema.parse(timestamps.prefill(round))
+      const creations = prefill.createdAtMs.map((atMs, request) => {
+        const creator = prefill.nodes[prefill.events[creationIndexOf(prefill, request)]!.lane]
+        const isMatch = (entry: Entry, fact: FactOf<'acted'>) =>
+          entry.name === `${creator}${fact.action.request}` &&
+          entry.order === prefill.order &&
+          entry.verb === prefill.verbs[request]
         const acts = facts.filter(
-          (fact): fact is FactOf<'acted'> => fact.kind === 'acted' && fact.atMs === atMs && fact.node === maker,
+          (fact): fact is FactOf<'acted'> => fact.kind === 'acted' && fact.atMs === atMs && fact.node === creator,
         )
-        const act = acts.find(fact => fact.action.kind === 'stamp' && entries.some(entry => isIt(entry, fact)))!
-        return { n: act.n, stamp: entries.find(entry => isIt(entry, act))!.stamp }
+        const act = acts.find(fact => fact.action.kind === 'stamp' && entries.some(entry => isMatch(entry, fact)))!
+        return { n: act.n, stamp: entries.find(entry => isMatch(entry, act))!.stamp }
       })
-      const drawn = concurrentPairs(computeTimestamps(given))
+      const drawn = concurrentPairs(computeTimestamps(prefill))
       expect(drawn).toContain(true)
-      expect(drawn).toEqual(PAIRS.map(([a, b]) => relationOf(made[a]!.stamp, made[b]!.stamp) === 'concurrent'))
-      expect(drawn).toEqual(PAIRS.map(([a, b]) => !knowledge.isInPast(made[a]!.n, made[b]!.n)))
+      expect(drawn).toEqual(
+        PAIRS.map(([a, b]) => relationOf(creations[a]!.stamp, creations[b]!.stamp) === 'concurrent'),
+      )
+      expect(drawn).toEqual(PAIRS.map(([a, b]) => !knowledge.isInPast(creations[a]!.n, creations[b]!.n)))
     }
   })
 

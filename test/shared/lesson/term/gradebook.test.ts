@@ -3,12 +3,12 @@ import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
 import { matchStudents, personOf } from '#shared/lesson/term/gradebook/match.ts'
 import type { ManualMatches } from '#shared/lesson/term/gradebook/match.ts'
 import { PEOPLE_MAX, parseRoster } from '#shared/lesson/term/gradebook/roster.ts'
-import { gradebookFor, LISTS, POINTS, rosterOf, term } from './small-term.ts'
+import { gradebookFor, PLATFORM_EXPORTS, POINTS, rosterOf, term } from './small-term.ts'
 
 describe('parseRoster', () => {
   test('detects the platform by its columns, and skips rows without an id', () => {
-    expect(Object.values(LISTS).map(list => rosterOf(list).platform)).toEqual(Object.keys(LISTS))
-    expect(rosterOf(LISTS.canvas).people.map(({ id }) => id)).toEqual(['101', '102', '199'])
+    expect(Object.values(PLATFORM_EXPORTS).map(list => rosterOf(list).platform)).toEqual(Object.keys(PLATFORM_EXPORTS))
+    expect(rosterOf(PLATFORM_EXPORTS.canvas).people.map(({ id }) => id)).toEqual(['101', '102', '199'])
     expect(rosterOf('LastName,FirstName,ID,Section\nRuiz,Ana,7,A').people[0]?.name).toBe('Ana Ruiz')
     expect(rosterOf('Prénom,Nom,Courriel\nAna,Ruiz,a@b.fr').people[0]?.identity).toEqual(['Ana', 'Ruiz', 'a@b.fr'])
   })
@@ -27,8 +27,8 @@ describe('parseRoster', () => {
     ['Student,ID,Section\nPoints Possible,,', 'empty'],
     ['Name,Grade\nAna,"1', 'unknown'],
     [`Name,Mail\n${'Ana,a@b.c\n'.repeat(PEOPLE_MAX + 1)}`, 'too-large'],
-  ])('rejects an invalid file with a reason (%#)', (text, why) => {
-    expect(parseRoster(Buffer.from(text))).toEqual({ ok: false, reason: why })
+  ])('rejects an invalid file with a reason (%#)', (text, reason) => {
+    expect(parseRoster(Buffer.from(text))).toEqual({ ok: false, reason })
   })
 })
 
@@ -43,7 +43,7 @@ describe('matchStudents', () => {
     'Bo Ek',
     'Bo Ek Lund',
   ]
-  const { people } = rosterOf(['Name,Mail', ...NAMES.map((name, at) => `${name},${at}@uni.example`)].join('\n'))
+  const { people } = rosterOf(['Name,Mail', ...NAMES.map((name, index) => `${name},${index}@uni.example`)].join('\n'))
   const matchOf = (name: string, choices: ManualMatches = {}) =>
     matchStudents([{ id: 's', name }], people, choices).get('s')
 

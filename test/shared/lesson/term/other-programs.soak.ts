@@ -14,9 +14,9 @@ import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { reportText } from '#shared/report/words.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { needs } from '../../../needs.ts'
+import { isMissing } from '../../../needs.ts'
 import { readCsv } from '../../export/csv-reader.ts'
-import { gradebookFor, naming, POINTS, term } from './small-term.ts'
+import { gradebookFor, labelContext, POINTS, term } from './small-term.ts'
 
 /** Checks the exported files with third-party programs. */
 
@@ -24,11 +24,11 @@ const folder = mkdtempSync(join(tmpdir(), 'netsplit-files-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** A spreadsheet cell: a number, text, empty, or an unwanted type such as a date or formula. */
-type Held = number | string | null | { type: string }
+type CellValue = number | string | null | { type: string }
 
 const ENTITIES: { readonly [name: string]: string } = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" }
 
-function heldIn(attributes: string, inner: string): Held {
+function parseCell(attributes: string, inner: string): CellValue {
   const type = attributes.includes('table:formula') ? 'formula' : /office:value-type="(\w+)"/.exec(attributes)?.[1]
   if (type === undefined) return null
   if (type === 'float') return Number(/office:value="([^"]+)"/.exec(attributes)?.[1])
@@ -40,12 +40,12 @@ function heldIn(attributes: string, inner: string): Held {
 }
 
 /** Parses the cells of a flat OpenDocument spreadsheet. */
-const cellsIn = (xml: string): Held[][] =>
+const parseSpreadsheet = (xml: string): CellValue[][] =>
   [...xml.matchAll(/<table:table-row[^>]*>(.*?)<\/table:table-row>/gs)].map(([, row = '']) =>
     [...row.matchAll(/<table:table-cell([^>]*?)(?:\/>|>(.*?)<\/table:table-cell>)/gs)].flatMap(
       ([, attributes = '', inner = '']) =>
         Array.from({ length: Number(/columns-repeated="(\d+)"/.exec(attributes)?.[1] ?? 1) }, () =>
-          heldIn(attributes, inner),
+          parseCell(attributes, inner),
         ),
     ),
   )
@@ -54,26 +54,32 @@ const cellsIn = (xml: string): Held[][] =>
  * Imports UTF-8 files into LibreOffice Calc with a locale's list separator, and with date and formula detection on.
  * `language` is the locale's Windows language id, which the import filter requires.
  */
-function opened(files: { [name: string]: string }, separator: string, language: number): { [name: string]: Held[][] } {
-  const here = join(folder, String(language))
+function openInLibreOffice(
+  files: { [name: string]: string },
+  separator: string,
+  language: number,
+): { [name: string]: CellValue[][] } {
+  const directory = join(folder, String(language))
   const names = Object.keys(files)
-  mkdirSync(here)
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(here, `${name}.csv`), text)
+  mkdirSync(directory)
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, `${name}.csv`), text)
   const filter = `CSV:${separator.charCodeAt(0)},34,76,1,,${language},false,true,false,false,false,0,true`
   const profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile')).href}`
   execFileSync(
     'soffice',
     [profile, '--headless', `--infilter=${filter}`, '--convert-to', 'fods', ...names.map(name => `${name}.csv`)],
-    { cwd: here, stdio: 'ignore' },
+    { cwd: directory, stdio: 'ignore' },
   )
-  return Object.fromEntries(names.map(name => [name, cellsIn(readFileSync(join(here, `${name}.fods`), 'utf8'))]))
+  return Object.fromEntries(
+    names.map(name => [name, parseSpreadsheet(readFileSync(join(directory, `${name}.fods`), 'utf8'))]),
+  )
 }
 
-describe.skipIf(needs('soffice'))('tables in LibreOffice (needs soffice)', () => {
+describe.skipIf(isMissing('soffice'))('tables in LibreOffice (needs soffice)', () => {
   const mission = scenarios['election']!
   const round = recordRound(mission, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })
   const named = [{ report: buildReport(replay(round), mission), recordingInfo: null }]
-  const filesFor = (locale: string, context: typeof naming): { [name: string]: string } =>
+  const filesFor = (locale: string, context: typeof labelContext): { [name: string]: string } =>
     Object.fromEntries(
       [
         ...TERM_TABLES.map(table => [table, termCsv(table, term, POINTS, context, csvDialectFor(locale))] as const),
@@ -83,54 +89,56 @@ describe.skipIf(needs('soffice'))('tables in LibreOffice (needs soffice)', () =>
       ].map(([table, parts]) => [table, [...parts].join('')]),
     )
   /** Returns the expected cells, from the file in the English dialect. */
-  const meant = (text: string): Held[][] =>
+  const expectedCells = (text: string): CellValue[][] =>
     readCsv(text.slice(1)).map(row =>
       row.map(cell => (cell === '' ? null : /^-?\d+(\.\d+)?$/.test(cell) ? Number(cell) : cell)),
     )
 
   test.each([
-    ['en-US', ',', 1033, naming],
-    ['de-DE', ';', 1031, naming],
-    ['es-ES', ';', 3082, { ...naming, language: 'es', t: spanish }],
-    ['es-MX', ',', 2058, { ...naming, language: 'es', t: spanish }],
-    ['de-CH', ';', 2055, naming],
+    ['en-US', ',', 1033, labelContext],
+    ['de-DE', ';', 1031, labelContext],
+    ['es-ES', ';', 3082, { ...labelContext, language: 'es', t: spanish }],
+    ['es-MX', ',', 2058, { ...labelContext, language: 'es', t: spanish }],
+    ['de-CH', ';', 2055, labelContext],
   ] as const)('in %s, columns, numbers and text are preserved', (locale, separator, language, context) => {
-    const { careless, ...held } = opened(
+    const { careless: unescaped, ...actual } = openInLibreOffice(
       {
         ...filesFor(locale, context),
-        careless: `2024-03-04${separator}=1+1${separator}7${csvDialectFor(locale).decimalMark === ',' ? '.' : ','}5\r\n`,
+        unescaped: `2024-03-04${separator}=1+1${separator}7${csvDialectFor(locale).decimalMark === ',' ? '.' : ','}5\r\n`,
       },
       separator,
       language,
     )
     // Control: without escaping, this import creates dates and formulas, and misreads the other decimal separator.
-    expect(careless?.[0]?.slice(0, 2)).toEqual([{ type: 'date' }, { type: 'formula' }])
-    expect(careless?.[0]?.[2]).not.toBe(7.5)
-    expect(held['students']?.slice(1, 4)).toEqual([
+    expect(unescaped?.[0]?.slice(0, 2)).toEqual([{ type: 'date' }, { type: 'formula' }])
+    expect(unescaped?.[0]?.[2]).not.toBe(7.5)
+    expect(actual['students']?.slice(1, 4)).toEqual([
       ['José Ñúñez', 2, 95, 2, 2, 17.5, 8.75, 7.5, 10, 50, 100],
       ['Zoë Müller', 2, 38, 1, 1, 0, 0, 0, null, 0, 75],
       ["'Jan 2", 0, null, 1, 0, null, null, null, null, null, null],
     ])
     for (const [table, text] of Object.entries(filesFor('en', context))) {
       // The time of a violation is correctly detected as a time.
-      const rows = meant(text).map((row, at) => (table === 'breaches' && at > 0 ? row.with(1, { type: 'time' }) : row))
-      expect([table, held[table]]).toEqual([table, rows])
+      const rows = expectedCells(text).map((row, index) =>
+        table === 'breaches' && index > 0 ? row.with(1, { type: 'time' }) : row,
+      )
+      expect([table, actual[table]]).toEqual([table, rows])
     }
   })
 })
 
 describe('gradebook files', () => {
   /** Runs a program on a platform's file and parses its JSON output. */
-  function readBy(platform: PlatformId, program: string, ...script: string[]): unknown {
+  function parseWith(platform: PlatformId, program: string, ...script: string[]): unknown {
     const path = join(folder, `${platform}.csv`)
     writeFileSync(path, gradebookFor(platform))
     return JSON.parse(execFileSync(program, [...script, path], { encoding: 'utf8' }))
   }
   const [sheet, homework] = ['After round 2: Replication or sharding?', 'Homework 1: Election']
 
-  test.skipIf(needs('ruby'))("Canvas's file parses with Ruby's CSV, which Canvas uses (needs ruby)", () => {
+  test.skipIf(isMissing('ruby'))("Canvas's file parses with Ruby's CSV, which Canvas uses (needs ruby)", () => {
     const script = 'puts CSV.read(ARGV[0], encoding: "utf-8", skip_lines: /^[;, ]+$/).to_json'
-    expect(readBy('canvas', 'ruby', '-rcsv', '-rjson', '-e', script)).toEqual([
+    expect(parseWith('canvas', 'ruby', '-rcsv', '-rjson', '-e', script)).toEqual([
       ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', sheet, homework],
       ['Points Possible', null, null, null, null, '10', '10'],
       ['Ñúñez, José', '101', '007', 'jose', 'DS, group 1', '7.5', '10'],
@@ -138,20 +146,20 @@ describe('gradebook files', () => {
     ])
   })
 
-  test.skipIf(needs('php'))("Moodle's file parses with PHP's fgetcsv, which Moodle uses (needs php)", () => {
+  test.skipIf(isMissing('php'))("Moodle's file parses with PHP's fgetcsv, which Moodle uses (needs php)", () => {
     const script =
       '$f = fopen($argv[1], "r"); while ($row = fgetcsv($f, 0, ",", "\\"", "\\\\")) $all[] = $row; echo json_encode($all);'
-    expect(readBy('moodle', 'php', '-r', script)).toEqual([
+    expect(parseWith('moodle', 'php', '-r', script)).toEqual([
       ['Nombre', 'Apellido(s)', 'Dirección de correo', 'Número de ID', sheet, homework],
       ['José', 'Ñúñez', 'jose@uni.example', '007', '7.5', '10'],
       ['Zoë', 'Mueller', 'zoe@uni.example', '008', '0', '-'],
     ])
   })
 
-  test.skipIf(needs('python3'))("Brightspace's file parses with Python's csv (needs python3)", () => {
+  test.skipIf(isMissing('python3'))("Brightspace's file parses with Python's csv (needs python3)", () => {
     const script =
       'import csv, json, sys; print(json.dumps(list(csv.reader(open(sys.argv[1], encoding="utf-8", newline=""), strict=True))))'
-    expect(readBy('brightspace', 'python3', '-c', script)).toEqual([
+    expect(parseWith('brightspace', 'python3', '-c', script)).toEqual([
       ['OrgDefinedId', 'Username', `${sheet} Points Grade`, `${homework} Points Grade`, 'End-of-Line Indicator'],
       ['#007', '#jose', '7.5', '10', '#'],
       ['#008', '#zoe', '0', '', '#'],

@@ -32,7 +32,7 @@ export const exercise: Exercise = {
   dueAtMs: DUE_MS,
   par: { total: 20, low: 18, high: 22 },
 }
-export const naming: LabelContext = { language: 'en', t: termText, exercises: [exercise] }
+export const labelContext: LabelContext = { language: 'en', t: termText, exercises: [exercise] }
 export const sheet: WorkItem = { kind: 'sheet', name: 'explain', occasion: 'r2' }
 export const homework: WorkItem = { kind: 'round', name: 'election', occasion: 'hone' }
 
@@ -40,7 +40,7 @@ export const piece = (
   student: string,
   item: WorkItem,
   level: GradeLevel | null,
-  line = '',
+  feedback = '',
   atMs = 1,
 ): SubmittedPiece => ({
   student,
@@ -52,7 +52,7 @@ export const piece = (
     by: 'student',
     found: item.kind === 'round' ? { earned: -4, offered: 8, agreed: 6, madeAtMs: atMs } : null,
   },
-  grade: level === null ? null : { level, line, of: 1, atMs },
+  grade: level === null ? null : { level, line: feedback, of: 1, atMs },
 })
 
 export const work: ClassWork = {
@@ -79,14 +79,14 @@ export const rounds: readonly SeatedRound[] = [
 const roundMetrics = (earned: number, ...seats: [number, number, number][]): RoundMetrics => ({
   level: 'L1',
   earned,
-  seats: seats.map(([played, agreed, offered], at) => ({
-    node: 'ABC'.charAt(at),
+  seats: seats.map(([played, agreed, offered], index) => ({
+    node: 'ABC'.charAt(index),
     played,
     decisions: played === 0 ? null : { agreed, offered },
   })),
 })
 
-export const reckoned: ComputedRounds = {
+export const computedRounds: ComputedRounds = {
   figures: new Map([
     ['r1', roundMetrics(-12, [100, 1, 2], [100, 0, 4], [0, 0, 0])],
     ['r2', roundMetrics(30, [20, 1, 1], [100, 18, 18], [70, 2, 3])],
@@ -94,10 +94,10 @@ export const reckoned: ComputedRounds = {
   pars: new Map([['r1', { total: 25, low: 22, high: 28 }]]),
 }
 
-export const term = buildTermTable(work, rounds, reckoned)
+export const term = buildTermTable(work, rounds, computedRounds)
 
 /** Rosters in each platform's export format. */
-export const LISTS: { readonly [P in PlatformId]: string } = {
+export const PLATFORM_EXPORTS: { readonly [P in PlatformId]: string } = {
   moodle: [
     'Nombre,Apellido(s),"Número de ID",Institución,"Dirección de correo","Total del curso (Real)"',
     'José,Ñúñez,007,,jose@uni.example,-',
@@ -120,16 +120,16 @@ export const LISTS: { readonly [P in PlatformId]: string } = {
 }
 
 export function rosterOf(text: string): Roster {
-  const read = parseRoster(new TextEncoder().encode(text))
-  if (!read.ok) throw new Error(read.reason)
-  return read.roster
+  const parsed = parseRoster(new TextEncoder().encode(text))
+  if (!parsed.ok) throw new Error(parsed.reason)
+  return parsed.roster
 }
 
 export function gradebookFor(platform: PlatformId): string {
-  const roster = rosterOf(LISTS[platform])
+  const roster = rosterOf(PLATFORM_EXPORTS[platform])
   return gradebookCsv(term, roster, matchStudents(term.rows, roster.people, {}), {
     points: POINTS,
-    titleOf: item => fullTitle(item, naming),
+    titleOf: item => fullTitle(item, labelContext),
     roundsTitle: null,
   })
 }

@@ -16,22 +16,23 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { play } from '../../analysis/decisions.ts'
 import { readCsv } from '../../export/csv-reader.ts'
-import { homework, naming, piece, POINTS, reckoned, rounds, sheet, term, work } from './small-term.ts'
+import { homework, labelContext, piece, POINTS, computedRounds, rounds, sheet, term, work } from './small-term.ts'
 
 describe('computeRoundMetrics', () => {
   const mission = scenarios['election']!
-  const played = (...more: Input[]) => play(mission, { seed: 4, level: 'L0', who: 'eager', minutes: 1, more }).recording
+  const played = (...extraInputs: Input[]) =>
+    play(mission, { seed: 4, level: 'L0', strategy: 'eager', minutes: 1, extraInputs }).recording
   const recording = played({ kind: 'seat', atMs: 45_000, seat: 0, playedBy: 'bot', reason: 'absent' })
   const replayed = replay(recording)
   const metrics = computeRoundMetrics(encodeRecording(recording))
 
   test("matches the report, and gives a bot's seat no time or decisions", () => {
     const report = buildReport(replayed, mission)
-    const { decisionCount: offered = 0, soundCount: agreed } = report.seats[0]?.quality ?? {}
-    expect(offered).toBeGreaterThan(0)
+    const { decisionCount = 0, soundCount } = report.seats[0]?.quality ?? {}
+    expect(decisionCount).toBeGreaterThan(0)
     expect(metrics?.earned).toBe(report.metrics.earned.total)
     expect(metrics?.seats.slice(0, 2)).toEqual([
-      { node: 'A', played: 75, decisions: { offered, agreed } },
+      { node: 'A', played: 75, decisions: { offered: decisionCount, agreed: soundCount } },
       { node: 'B', played: 0, decisions: null },
     ])
   })
@@ -91,8 +92,11 @@ describe('the term table', () => {
 
   test('distinguishes pending and unknown rounds from absence', () => {
     const unseated = { round: 3, mission: 'cap', clusters: [{ id: 'r3', name: 'Heron', seats: [] }] }
-    const [row] = buildTermTable(work, [...rounds, unseated], { ...reckoned, figures: new Map([['r1', null]]) }).rows
-    expect(row?.participations.map(({ status: is }) => is)).toEqual(['unknown', 'pending', 'unknown'])
+    const [row] = buildTermTable(work, [...rounds, unseated], {
+      ...computedRounds,
+      figures: new Map([['r1', null]]),
+    }).rows
+    expect(row?.participations.map(({ status }) => status)).toEqual(['unknown', 'pending', 'unknown'])
     expect(summaryOf(row!, POINTS).rounds).toBeNull()
   })
 
@@ -106,8 +110,8 @@ describe('the term table', () => {
     expect([49, 50, 75, 90].map(agreed => level(agreed, 100))).toEqual(GRADE_LEVELS)
     expect(level(0, 0)).toBeNull()
     const pieces = [piece('zoe', homework, null), piece('jan', homework, 'minimum'), piece('jan', sheet, null)]
-    const levels = (from: typeof DEFAULT_THRESHOLDS | null) =>
-      withAutomaticGrades({ ...work, pieces }, from).pieces.map(({ grade: mark }) => mark?.level)
+    const levels = (thresholds: typeof DEFAULT_THRESHOLDS | null) =>
+      withAutomaticGrades({ ...work, pieces }, thresholds).pieces.map(({ grade }) => grade?.level)
     expect(levels(DEFAULT_THRESHOLDS)).toEqual(['target', 'minimum', undefined])
     expect(levels(null)).toEqual([undefined, 'minimum', undefined])
   })
@@ -120,12 +124,12 @@ describe('the term table', () => {
 
 describe('termCsv', () => {
   const lines = (table: TermTable, locale: string): string[] =>
-    [...termCsv(table, term, POINTS, naming, csvDialectFor(locale))].join('').split('\r\n')
+    [...termCsv(table, term, POINTS, labelContext, csvDialectFor(locale))].join('').split('\r\n')
 
   test('writes rectangular tables with distinct headings', () => {
     for (const table of TERM_TABLES) {
-      const [head = [], ...rows] = readCsv(lines(table, 'de').join('\r\n'), ';')
-      expect([...new Set(rows.map(row => row.length))]).toEqual([new Set(head).size])
+      const [headings = [], ...rows] = readCsv(lines(table, 'de').join('\r\n'), ';')
+      expect([...new Set(rows.map(row => row.length))]).toEqual([new Set(headings).size])
     }
   })
 
@@ -138,7 +142,7 @@ describe('termCsv', () => {
       "'3-4;0;;0;0;;;;;;",
       '',
     ])
-    expect([1, 5].map(at => lines('rounds', 'en')[at])).toEqual([
+    expect([1, 5].map(index => lines('rounds', 'en')[index])).toEqual([
       'José Ñúñez,1,Election,took part,Heron,A,L1,100,2,1,50,-12,25,22,28',
       "'Jan 2,1,Election,absent,,,,,,,,,,,",
     ])

@@ -5,9 +5,9 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { cap } from '#shared/missions/cap/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { draws, seedsTo } from '../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
 
-const NIGHTS = draws({ test: 2, soak: 200 })
+const NIGHTS = sampleSize({ test: 2, soak: 200 })
 const NIGHT_MS = 300_000
 const mission = cap as unknown as Mission
 
@@ -27,9 +27,9 @@ const WAYS: { readonly [way: string]: Pick<HeadlessOptions, 'rules' | 'parameter
 
 /** What the nights of one way earn at each set of prices, in their order. */
 function earnedBy(way: Pick<HeadlessOptions, 'rules' | 'parameters'>): number[] {
-  const nights = seedsTo(NIGHTS).map(seed => {
-    const watches = Object.values(PRICES).map(chosen =>
-      watchEarned(mission, roundStartOf({ seed, nodes: 5, parameters: chosen })),
+  const nights = seedsUpTo(NIGHTS).map(seed => {
+    const watches = Object.values(PRICES).map(parameters =>
+      watchEarned(mission, roundStartOf({ seed, nodes: 5, parameters })),
     )
     playRound(mission, { ...way, seed, nodes: 5, durationMs: NIGHT_MS, chaos: 'default' }, fact => {
       for (const watch of watches) watch.onFact(fact)
@@ -46,8 +46,8 @@ test('under the same cuts each set of prices has another winner', () => {
 })
 
 test('each answer costs its seat the price that was chosen, and silence costs more than a refusal', () => {
-  const chosen = { refusedCosts: 4, markedCosts: 3, wrongCosts: 7 }
-  const watch = watchEarned(mission, roundStartOf({ seed: 1, nodes: 5, parameters: chosen }))
+  const parameters = { refusedCosts: 4, markedCosts: 3, wrongCosts: 7 }
+  const watch = watchEarned(mission, roundStartOf({ seed: 1, nodes: 5, parameters }))
   const facts = [
     { kind: 'replied', node: 'A', reply: { kind: 'balance', isSure: true } },
     { kind: 'replied', node: 'B', reply: { kind: 'balance', isSure: false } },

@@ -15,11 +15,11 @@ import type { Branch } from './branch.ts'
 const cardsOf = ({ self }: Branch): string[] => self.inbox.map(message => cap.describeMessage(self, message).text)
 const drawn = ({ self }: Branch): string => JSON.stringify(cap.drawing?.(self, CANVASES[0], null).marks)
 
-function borrows(asker: Branch, lender: Branch, amount: number): void {
-  asker.does({ kind: 'borrow', request: asker.isAsked({ kind: 'withdraw', amount }).n, from: lender.self.id })
-  lender.does({ kind: 'lend', letter: lender.hears(asker) })
+function borrows(requester: Branch, lender: Branch, amount: number): void {
+  requester.does({ kind: 'borrow', request: requester.isAsked({ kind: 'withdraw', amount }).n, from: lender.self.id })
+  lender.does({ kind: 'lend', letter: lender.hears(requester) })
   lender.self.inbox.at(-1)!.handled = true
-  asker.does({ kind: 'merge', letter: asker.hears(lender) })
+  requester.does({ kind: 'merge', letter: requester.hears(lender) })
 }
 
 test('a lender reads what it lent, and no card has a part that the drawing could contradict', () => {
@@ -93,13 +93,13 @@ test('a reply that was held is seen below its post, though a newer thread comes 
 })
 
 test('a customer who left is told before slow answers where that cost points, though no key was due', () => {
-  const slow = ['Pay', 'Borrow', 'Refuse'].map((key, at): Moment => ({
+  const slow = ['Pay', 'Borrow', 'Refuse'].map((buttonLabel, at): Moment => ({
     kind: 'passed',
     atMs: at * 20_000,
     verdict: 'mistake',
     cost: 0,
     subject: 'withdraw',
-    buttonLabel: key,
+    buttonLabel,
   }))
   const isTold = (price: number): boolean =>
     selectKeyMoments([

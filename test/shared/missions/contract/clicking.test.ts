@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
-import { draws } from '../../../draws.ts'
+import { sampleSize } from '../../../draws.ts'
 import { clickAtRandom } from './clicking.ts'
 import { searchedMissions } from '../../../missions.ts'
 
-const ROUNDS = draws({ test: 10, soak: 10_000 })
+const ROUNDS = sampleSize({ test: 10, soak: 10_000 })
 
 test.each(Object.values(searchedMissions))(
   `$id: ${ROUNDS} rounds of random legal clicking throw nothing and break no law of physics`,

@@ -4,8 +4,8 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
-import { physics } from '../../sim/physics.ts'
-import { playWild } from '../../sim/wild.ts'
+import { createHistoryChecker } from '../../sim/physics.ts'
+import { playFuzzed } from '../../sim/wild.ts'
 import { nodesFor } from './rounds.ts'
 
 /** Entries of settled lists are shared with every copy of the disk: from here on whoever changes one throws. */
@@ -25,22 +25,22 @@ function freezeSettled(lists: readonly unknown[]): void {
 export function clickAtRandom(mission: Mission, from: Seed, to: Seed): void {
   for (let seed = from; seed <= to; seed++) {
     try {
-      playWild(
+      playFuzzed(
         mission,
         seed,
         {
           nodes: nodesFor(mission, seed),
           durationMs: 120_000,
           gapMsMax: 1_500,
-          clicks: 'legal',
+          actions: 'legal',
           faults: seed % 4 > 0,
           level: LEVELS[seed % LEVELS.length] ?? 'L0',
         },
         sim => {
           const trials = watchCoverage(mission, sim.world)
-          const laws = physics(cloneJson(sim.world), sim.world.settings, faults)
+          const laws = createHistoryChecker(cloneJson(sim.world), sim.world.settings, faults)
           return fact => {
-            laws.watch(fact, sim.world)
+            laws.check(fact, sim.world)
             if (fact.kind === 'breached' && trials.outcomeOf(fact.claim, fact.atMs).state === 'untried')
               throw new Error(`${fact.claim} broke, and nothing had tried it`)
             trials.onFact(fact)
@@ -54,8 +54,8 @@ export function clickAtRandom(mission: Mission, from: Seed, to: Seed): void {
                 (mission.settled ?? []).map(part => (fact.disk as { readonly [part: string]: unknown })[part]),
               )
             if (fact.kind !== 'acted') return
-            const { self, isUp: up } = sim.world.nodes[sim.ids.indexOf(fact.node)] ?? { self: null, isUp: false }
-            if (self === null || !up) throw new Error(`${fact.node} acted and is not there`)
+            const { self, isUp } = sim.world.nodes[sim.ids.indexOf(fact.node)] ?? { self: null, isUp: false }
+            if (self === null || !isUp) throw new Error(`${fact.node} acted and is not there`)
             mission.view(self)
             for (const message of self.inbox) mission.describeMessage(self, message)
             for (const request of self.requests) mission.describeRequest(self, request)

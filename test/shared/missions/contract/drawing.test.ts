@@ -4,12 +4,12 @@ import { box, text } from '#shared/missions/marks.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { draws } from '../../../draws.ts'
-import { sit } from '../../reveal/students.ts'
+import { sampleSize } from '../../../draws.ts'
+import { playWithStudents } from '../../reveal/students.ts'
 import { inSpanish } from '../in-spanish.ts'
 import { misfitsIn } from '../misfits.ts'
 
-const ROUNDS = draws({ test: 1, soak: 30 })
+const ROUNDS = sampleSize({ test: 1, soak: 30 })
 
 /** Of students who slip, and of the largest cluster in a monkey's night: every node, now and then. */
 function misfitsOf(mission: Mission, seed: number): string[] {
@@ -21,17 +21,17 @@ function misfitsOf(mission: Mission, seed: number): string[] {
       for (const one of misfitsIn(marks, canvas)) found.add(one)
     }
   }
-  sit(mission, {
+  playWithStudents(mission, {
     seed,
     seats: [0, 1, 2],
-    slips: 10,
+    mistakePercent: 10,
     onFact(fact, sim) {
       if (fact.kind === 'acted' && fact.n % 5 === 0) look(sim.self(sim.ids.indexOf(fact.node)))
     },
   })
   for (const nodes of [mission.nodes.min, mission.nodes.max]) {
     const { sim } = playRound(mission, { seed, nodes, durationMs: 90_000, rules: 'good', chaos: 'monkey' }, () => {})
-    for (const [seat, { isUp: up }] of sim.world.nodes.entries()) if (up) look(sim.self(seat))
+    for (const [seat, { isUp }] of sim.world.nodes.entries()) if (isUp) look(sim.self(seat))
   }
   return [...found].slice(0, 10)
 }

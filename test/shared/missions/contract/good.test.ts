@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
-import { draws, seedsTo } from '../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
 import { playGood } from './good.ts'
 import { goodPlan, playWatched } from './rounds.ts'
 import { searchedMissions } from '../../../missions.ts'
 
-const ROUNDS = draws({ test: 12, soak: 10_000 })
+const ROUNDS = sampleSize({ test: 12, soak: 10_000 })
 
 describe.each(Object.entries(searchedMissions))('%s', (id, { misconceptions }) => {
   test(`bots that play well breach nothing in ${ROUNDS} rounds of random chaos, and return in time`, () =>
@@ -34,5 +34,5 @@ describe('the recovery of sharding', () => {
     expect(recoveryMs(610, 'good')).toBeLessThan(30_000))
 
   test('a range that is lost for good does', () =>
-    expect(seedsTo(12).some(seed => (recoveryMs(seed, 'send-once') ?? 0) > 120_000)).toBe(true))
+    expect(seedsUpTo(12).some(seed => (recoveryMs(seed, 'send-once') ?? 0) > 120_000)).toBe(true))
 })

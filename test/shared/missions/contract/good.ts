@@ -20,8 +20,8 @@ export function playGood(id: string, from: Seed, to: Seed, rules = 'good'): void
       expect.fail(`${violations.map(one => inWords(id, one)).join('\n')}\nRepeat: ${repeat(id, plan)}`)
     for (const [name, all] of values) all.push({ seed, value: metrics[name] ?? Infinity })
   }
-  for (const [name, { title, percentileBounds: shares = [] }] of shared) {
-    for (const { percent, atMost } of shares) {
+  for (const [name, { title, percentileBounds = [] }] of shared) {
+    for (const { percent, atMost } of percentileBounds) {
       const all = values.get(name) ?? []
       const late = all.filter(({ value }) => value > atMost)
       const allowed = Math.floor((all.length * (100 - percent)) / 100)

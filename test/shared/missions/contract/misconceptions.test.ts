@@ -9,9 +9,9 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Invariant } from '#shared/sim/model/claim.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { draws } from '../../../draws.ts'
-import { englishIn, putIn } from '../../../english.ts'
-import { complaints } from '../../invariants/contract.ts'
+import { sampleSize } from '../../../draws.ts'
+import { findEnglishWord, extractInterpolatedValues } from '../../../english.ts'
+import { contractErrors } from '../../invariants/contract.ts'
 import type { RunFacts } from '../../invariants/stage.ts'
 import { runMission } from '../../invariants/missions.ts'
 import { court } from '../court.ts'
@@ -22,9 +22,9 @@ import { wrongPlan } from './misconceptions.ts'
 import { repeat } from './rounds.ts'
 
 /** Rounds of each misconception. Each is played once, and every check in this file reads its facts. */
-const SEEDS = draws({ test: 1, soak: 20 })
+const SEEDS = sampleSize({ test: 1, soak: 20 })
 /** Of so many rounds one is held against the claims that did not break, too. */
-const WHOLE_EVERY = draws({ test: 4, soak: 20 })
+const WHOLE_EVERY = sampleSize({ test: 4, soak: 20 })
 
 /** The first few rounds of each misconception, those that are kept of how each breaks its claims, and good ones. */
 const plansOf = (mission: Mission): HeadlessOptions[] =>
@@ -37,7 +37,7 @@ const plansOf = (mission: Mission): HeadlessOptions[] =>
 const invariantsAgainst = ({ invariants }: Mission, told: RunFacts, whole: boolean): string[] => {
   const broken = new Set(told.facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
   return Object.entries(invariants).flatMap(([id, invariant]) =>
-    broken.has(id) || whole ? complaints(id, invariant, told).map(one => `${id}: ${one}`) : [],
+    broken.has(id) || whole ? contractErrors(id, invariant, told).map(one => `${id}: ${one}`) : [],
   )
 }
 
@@ -47,14 +47,14 @@ function untranslated(fact: Fact, english: Mission, spanish: Mission): string | 
   const there = enEspanol(fact, spanish)
   const isSpanish =
     here !== there &&
-    englishIn(there) === null &&
+    findEnglishWord(there) === null &&
     /^«?[A-ZÁÉÍÓÚ].*\.$/.test(there) &&
     !/undefined|null|NaN|\[object/.test(there)
   if (!isSpanish) return `${fact.kind}: ${there}`
   // An order that cannot be is told as what was done and when, not why: of that there are a dozen shapes.
   if (fact.kind === 'breached' && fact.claim === 'linearizable') return null
-  const parts = putIn(there)
-  return putIn(here).every(part => parts.includes(part)) ? null : `${here} / ${there}`
+  const parts = extractInterpolatedValues(there)
+  return extractInterpolatedValues(here).every(part => parts.includes(part)) ? null : `${here} / ${there}`
 }
 
 interface Seen {
@@ -93,7 +93,7 @@ describe.each(Object.values(scenarios))('rounds of the misconceptions of $id', m
   test('every breach keeps the contract of claims', () => {
     expect(seen().invariants).toEqual([])
     expect([...seen().broken]).toEqual(
-      expect.arrayContaining(Object.values(mission.misconceptions).flatMap(({ violates: breaks }) => breaks)),
+      expect.arrayContaining(Object.values(mission.misconceptions).flatMap(({ violates }) => violates)),
     )
   })
 

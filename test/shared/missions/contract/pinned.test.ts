@@ -10,9 +10,9 @@ for (const { mission, plan, why } of pinned) {
       violations.map(one => inWords(mission, one)),
       `${repeat(mission, plan)}`,
     ).toEqual([])
-    for (const [id, { percentileBounds: shares }] of sharedMetrics(missionOf(mission))) {
+    for (const [id, { percentileBounds }] of sharedMetrics(missionOf(mission))) {
       expect(metrics[id] ?? Infinity, `${id}: ${repeat(mission, plan)}`).toBeLessThanOrEqual(
-        shares?.find(({ percent }) => percent === 100)?.atMost ?? Infinity,
+        percentileBounds?.find(({ percent }) => percent === 100)?.atMost ?? Infinity,
       )
     }
   })

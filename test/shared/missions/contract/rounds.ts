@@ -7,7 +7,7 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Metric } from '#shared/sim/model/figure.ts'
-import { physics } from '../../sim/physics.ts'
+import { createHistoryChecker } from '../../sim/physics.ts'
 
 /** The mission of the registry with this id. */
 export function missionOf(id: string): Mission {
@@ -59,14 +59,14 @@ export function playWatched(id: string, plan: HeadlessOptions): Outcome {
   const violations: FactOf<'breached'>[] = []
   const ids = nodeIds(plan.nodes)
   const settings = botSettings(mission, plan)
-  const laws = physics(createWorld(mission, plan.seed, settings), settings, faults)
+  const laws = createHistoryChecker(createWorld(mission, plan.seed, settings), settings, faults)
   const cluster = { nodes: ids, timings: mission.timings(settings.level), majority: (ids.length >> 1) + 1 }
   const metrics = sharedMetrics(mission).map(([name, metric]) => ({ name, metric, state: metric.init(cluster) }))
   try {
     const { sim } = playRound(mission, plan, (fact: Fact) => {
       for (const { metric, state } of metrics) metric.fold(state, fact)
       if (fact.kind === 'breached') violations.push(fact)
-      laws.watch(fact)
+      laws.check(fact)
     })
     laws.finish(sim.world)
     return {

@@ -66,10 +66,10 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
     let asked = 0
     for (const { desk } of snapshots) {
       const { tickets, cards, dock } = desk
-      for (const { openFields: asks, label, consequence } of [...tickets, ...cards]
+      for (const { openFields, label, consequence } of [...tickets, ...cards]
         .flatMap(one => one.buttons)
         .concat(dock)) {
-        if (!asks.some(({ field }) => field.type === 'peer')) continue
+        if (!openFields.some(({ field }) => field.type === 'peer')) continue
         asked++
         expect(`${label} ${consequence ?? ''}`).not.toMatch(/\b[A-E]\b/)
       }
@@ -80,10 +80,10 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
   test('a card that is held out to the student can be dealt with well: one of its keys warns of nothing', () => {
     let hot = 0
     for (const { desk } of snapshots) {
-      for (const { state, buttons: choices } of desk.cards) {
+      for (const { state, buttons } of desk.cards) {
         if (state !== 'hot') continue
         hot++
-        expect(choices.some(({ warning, refusal }) => warning === null && refusal === null)).toBe(true)
+        expect(buttons.some(({ warning, refusal }) => warning === null && refusal === null)).toBe(true)
       }
     }
     expect(hot).toBeGreaterThanOrEqual(thresholds.decisionCardsMin(mission.id))
@@ -92,8 +92,8 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
   test('a card that was dealt with says the same for ever, or that it is over', () => {
     const said = new Map<string, Set<string>>()
     for (const { desk, boots } of snapshots) {
-      for (const { letter: message, description, buttons: choices } of desk.cards) {
-        if (!message.handled || choices.length > 0) continue
+      for (const { letter: message, description, buttons } of desk.cards) {
+        if (!message.handled || buttons.length > 0) continue
         const name = `${boots} ${message.n}`
         said.set(
           name,
@@ -127,15 +127,15 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
         timers: [],
         isBot: () => false,
       })
-      for (const { id, labelLines: lines } of nodes.filter(({ own }) => !own)) {
-        const { lastHeardAtMs: heardAtMs, suspectAfterMs: patienceMs, aliveMs = patienceMs } = view.peers[id]!
+      for (const { id, labelLines } of nodes.filter(({ own }) => !own)) {
+        const { lastHeardAtMs, suspectAfterMs, aliveMs = suspectAfterMs } = view.peers[id]!
         const before = heard.get(`${boots} ${id}`) ?? null
-        expect(heardAtMs ?? -1).toBeGreaterThanOrEqual(before ?? -1)
-        if (heardAtMs === null) continue
-        heard.set(`${boots} ${id}`, heardAtMs)
-        if (self.clockMs - heardAtMs <= aliveMs) continue
+        expect(lastHeardAtMs ?? -1).toBeGreaterThanOrEqual(before ?? -1)
+        if (lastHeardAtMs === null) continue
+        heard.set(`${boots} ${id}`, lastHeardAtMs)
+        if (self.clockMs - lastHeardAtMs <= aliveMs) continue
         silent++
-        expect(lines).not.toContain(texts.alive)
+        expect(labelLines).not.toContain(texts.alive)
       }
     }
     expect(silent).toBeGreaterThan(10)

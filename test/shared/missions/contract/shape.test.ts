@@ -12,8 +12,8 @@ import type { ActionSpec, Rule, Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeEvent, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { OPTIONS_MAX, OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
-import { playWild } from '../../sim/wild.ts'
-import { draws } from '../../../draws.ts'
+import { playFuzzed } from '../../sim/wild.ts'
+import { sampleSize } from '../../../draws.ts'
 
 const words = (text: string): number => text.split(/\s+/).filter(word => word !== '').length
 const isSentence = /^["A-Z].*[.!?]"?$/
@@ -142,11 +142,11 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
         .filter(([, spec]) => !('letter' in spec.fields) && !('request' in spec.fields) && spec.isOffered(self, null))
         .map(([, spec]) => spec.label(self))
     let max = 0
-    for (let seed = 1; seed <= draws({ test: 6, soak: 20 }); seed++) {
-      playWild(
+    for (let seed = 1; seed <= sampleSize({ test: 6, soak: 20 }); seed++) {
+      playFuzzed(
         mission,
         seed,
-        { nodes: mission.nodes.min, durationMs: 60_000, gapMsMax: 800, clicks: 'legal', faults: true, level: 'L0' },
+        { nodes: mission.nodes.min, durationMs: 60_000, gapMsMax: 800, actions: 'legal', faults: true, level: 'L0' },
         sim => fact => {
           const node = sim.world.nodes.find(one => one.self.id === fact.node)
           if (node === undefined || !node.isUp) return
@@ -189,7 +189,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
       ...mission,
       rules: Object.fromEntries(Object.entries(mission.rules).map(([name, rule]) => [name, watched(rule)])),
     }
-    const rounds = draws({ test: 6, soak: 30 })
+    const rounds = sampleSize({ test: 6, soak: 30 })
     for (let seed = 1; seed <= rounds; seed++)
       playRound(
         under,

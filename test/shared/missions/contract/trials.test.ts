@@ -8,16 +8,16 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Invariant } from '#shared/sim/model/claim.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { draws, seedsTo } from '../../../draws.ts'
-import { playedBy } from '../../analysis/nights.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { withStrategy } from '../../analysis/nights.ts'
 import { wrongPlan } from './misconceptions.ts'
 import { nodesFor } from './rounds.ts'
 import { thresholds } from '../../../missions.ts'
 
 /** Nights of each sort. Few show a leader that somebody could take for the present one. */
-const NIGHTS = draws({ test: 8, soak: 500 })
+const NIGHTS = sampleSize({ test: 8, soak: 500 })
 /** Rounds of each misconception. In the fast tier, misconceptions.test.ts checks this on the rounds that it plays. */
-const WRONG_NIGHTS = draws({ test: 1, soak: 500 })
+const WRONG_NIGHTS = sampleSize({ test: 1, soak: 500 })
 const NIGHT_MS = 300_000
 
 const missions = Object.values(scenarios) as Mission[]
@@ -40,7 +40,7 @@ function watched(
 /** Claims that broke in a night of a misconception though nothing had tried them. */
 const brokeUntried = (mission: Mission): string[] =>
   Object.keys(mission.misconceptions).flatMap(rules =>
-    seedsTo(WRONG_NIGHTS).flatMap(seed => {
+    seedsUpTo(WRONG_NIGHTS).flatMap(seed => {
       const found: string[] = []
       const plan = wrongPlan(mission, rules, seed)
       watched(mission, plan, (invariant, trials) => {
@@ -56,7 +56,7 @@ const needsKeys = ({ id }: Mission, invariant: string, level: 'L0' | 'L2'): bool
 /** Claims that a class of students who touch no key is said to have kept. */
 const keptAsleep = (mission: Mission): string[] =>
   (['L0', 'L2'] as const).flatMap(level =>
-    seedsTo(NIGHTS).flatMap(seed => {
+    seedsUpTo(NIGHTS).flatMap(seed => {
       const chaos = (['default', 'monkey', 'none'] as const)[seed % 3] ?? 'none'
       const plan: HeadlessOptions = {
         seed,
@@ -66,7 +66,7 @@ const keptAsleep = (mission: Mission): string[] =>
         chaos,
         level,
       }
-      const trials = watched(playedBy(mission, 'idle', level), plan)
+      const trials = watched(withStrategy(mission, 'idle', level), plan)
       const states = Object.keys(mission.invariants).map(invariant => ({
         invariant,
         ...trials.outcomeOf(invariant, NIGHT_MS),
@@ -85,7 +85,7 @@ const keptAsleep = (mission: Mission): string[] =>
 
 /** Claims that nothing tries in any night of bots that play well under the mission's own plan. */
 function neverTried(mission: Mission): string[] {
-  const nights = seedsTo(NIGHTS).map(seed =>
+  const nights = seedsUpTo(NIGHTS).map(seed =>
     watched(mission, {
       seed,
       nodes: mission.nodes.defaultCount,

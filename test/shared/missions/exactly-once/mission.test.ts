@@ -17,8 +17,8 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { draws, seedsTo } from '../../../draws.ts'
-import { playedBy } from '../../analysis/nights.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { withStrategy } from '../../analysis/nights.ts'
 
 const mission = scenarios['exactly-once']!
 const ROUND_MS = 300_000
@@ -137,12 +137,12 @@ describe('each role', () => {
     chaos: 'default',
   })
 
-  const nights = seedsTo(draws({ test: 1, soak: 5 }))
+  const nights = seedsUpTo(sampleSize({ test: 1, soak: 5 }))
 
   /** What the bank earns and what a till earns, over some nights in which all play in one way. */
   function earnedBy(way: string): { bank: number; tills: number } {
     const sum = { bank: 0, tills: 0 }
-    const scenario = playedBy(mission, way)
+    const scenario = withStrategy(mission, way)
     for (const plan of nights.map(seed => night(seed, way in mission.misconceptions ? way : 'good'))) {
       const earned = watchEarned(scenario, roundStartOf(plan))
       playRound(scenario, plan, earned.onFact)
@@ -185,7 +185,7 @@ describe('each role', () => {
   })
 
   test('is hit by the plan wherever it sits', () => {
-    const crashed = seedsTo(4).map(seed => {
+    const crashed = seedsUpTo(4).map(seed => {
       const nodes: string[] = []
       const { sim } = playRound(mission, night(seed, 'good'), fact => fact.kind === 'crashed' && nodes.push(fact.node))
       expect(nodes.map(id => sim.self(0).roles?.[id])).toEqual(['bank'])
@@ -239,12 +239,12 @@ test('the keys go to the customer whose time has come, unless the student has ta
   fault(0, 'one-way', unheard, 60_000)
   sim.runUntil(2_000)
   const self = structuredClone([1, 2].map(seat => sim.self(seat)).find(({ requests }) => requests.length === 2)) as Self
-  const hot = (takenRequest?: number) =>
+  const hot = (pinnedRequest?: number) =>
     buildActionPanel(
       mission,
       self,
       'L2',
-      { letter: null, request: 1, pinnedMessage: null, pinnedRequest: takenRequest, lastColumn: null },
+      { letter: null, request: 1, pinnedMessage: null, pinnedRequest, lastColumn: null },
       null,
     ).selection.request
   expect(hot()).toBe(1)

@@ -9,7 +9,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { seedsTo } from '../../../draws.ts'
+import { seedsUpTo } from '../../../draws.ts'
 
 const mission = scenarios['exactly-once']!
 const CANVAS = { width: 700, height: 260, isCompact: false }
@@ -99,7 +99,7 @@ test.each([
 
 test('under the plan, three tills in four have a silence to decide on within 40 s', () => {
   const tills = new Set<string>()
-  for (const seed of seedsTo(10))
+  for (const seed of seedsUpTo(10))
     playRound(mission, { seed, nodes: 5, durationMs: 40_000, rules: 'good', chaos: 'default', level: 'L2' }, fact => {
       if (fact.kind === 'acted' && fact.action.kind === 'again') tills.add(`${seed} ${fact.node}`)
     })

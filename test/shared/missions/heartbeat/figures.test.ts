@@ -129,12 +129,12 @@ test('detection: a crash that one node did not notice in time is not hidden by t
 
 test('detection: in whole rounds no crash that was noticed too late leaves the objective met', () => {
   const told = [1, 2, 3, 4, 5, 6].flatMap(seed => {
-    const { violations, missionMetrics: mission } = buildReport(
+    const { violations, missionMetrics } = buildReport(
       replay(recordRound(heartbeat, { seed, nodes: 5, durationMs: 300_000, rules: 'trusting', chaos: 'default' })),
       heartbeat,
     )
     return violations.some(({ invariant }) => invariant === 'strong-completeness')
-      ? [mission.find(({ id }) => id === 'detection')?.met]
+      ? [missionMetrics.find(({ id }) => id === 'detection')?.met]
       : []
   })
   expect(told.length).toBeGreaterThan(0)

@@ -90,8 +90,8 @@ test('what was heard before a suspicion says nothing against it; the next heartb
       null,
     )
       .cards.filter(({ letter: message }) => message.from === 'B')
-      .flatMap(({ buttons: choices, description }) => [
-        ...choices.map(({ action }) => action.kind),
+      .flatMap(({ buttons, description }) => [
+        ...buttons.map(({ action }) => action.kind),
         ...(description.why === null ? [] : ['?']),
       ])
   sim.runUntil(60_000)

@@ -14,7 +14,7 @@ import type { Action, Message, Reply, Self } from '#shared/missions/latency-budg
 import { nodeIds } from '#shared/sim/create.ts'
 import type { ActionSpec, Effects } from '#shared/sim/model/scenario.ts'
 import type { NodeId, MissionTypes } from '#shared/sim/model/types.ts'
-import { seedsTo } from '../../../draws.ts'
+import { seedsUpTo } from '../../../draws.ts'
 import { play } from '../../analysis/decisions.ts'
 
 const mission = scenarios['latency-budget']!
@@ -53,10 +53,10 @@ function nodeAt(clockMs: number) {
       return said.splice(0)
     },
     hears(from: NodeId, kind: Message['kind'], part: Message['part']): number {
-      const message = { kind, request: 1, page: 40, part }
+      const body = { kind, request: 1, page: 40, part }
       const n = self.inbox.length + 1
-      self.inbox.push({ n, from, body: message, atMs: self.clockMs, handled: false })
-      arrive(self, from, message)
+      self.inbox.push({ n, from, body, atMs: self.clockMs, handled: false })
+      arrive(self, from, body)
       return n
     },
     allows: (action: Action) => latencyBudget.allows(self, { on: 'request', request }, action),
@@ -65,7 +65,7 @@ function nodeAt(clockMs: number) {
 
 describe('a desk', () => {
   test.each([3, 5, 7])('of %i each is closed for an eighth of the time, and never two at once', nodes => {
-    const closed = seedsTo(PERIOD_MS / 1_000).map(second =>
+    const closed = seedsUpTo(PERIOD_MS / 1_000).map(second =>
       nodeIds(nodes).filter(id => closedForMs(selfOf(id, second * 1_000, nodes)) > 0),
     )
     expect(Math.max(...closed.map(ids => ids.length))).toBe(1)
@@ -110,7 +110,7 @@ describe('a desk', () => {
 describe('a page', () => {
   test('has each part with two peers, in a cluster of any size', () => {
     for (const nodes of [3, 4, 5, 6, 7])
-      for (const page of seedsTo(6))
+      for (const page of seedsUpTo(6))
         for (const part of PARTS) expect(new Set(['B', ...holdersOf(selfOf('B', 0, nodes), page, part)]).size).toBe(3)
   })
 
@@ -136,7 +136,7 @@ describe('a page', () => {
   test('no part is asked for without end', () => {
     const { does } = nodeAt(0)
     does({ kind: 'ask', request: 1 })
-    expect(seedsTo(ASKS_MAX).map(() => does({ kind: 'hedge', request: 1 }))).toEqual([
+    expect(seedsUpTo(ASKS_MAX).map(() => does({ kind: 'hedge', request: 1 }))).toEqual([
       ['get picture C', 'get text D', 'get prices E'],
       ['get picture B', 'get text C', 'get prices D'],
       ['get picture C', 'get text D', 'get prices E'],
@@ -219,13 +219,13 @@ describe('the screen', () => {
 describe('wrong ideas', () => {
   test.each(Object.entries(mission.misconceptions))(
     '%s breaks what it is known for, and nothing else',
-    (rules, { violates: breaks }) => {
+    (rules, { violates }) => {
       const broken = new Set<string>()
-      for (const seed of seedsTo(6))
+      for (const seed of seedsUpTo(6))
         playRound(mission, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'monkey' }, fact => {
           if (fact.kind === 'breached') broken.add(fact.claim)
         })
-      expect([...broken]).toEqual(breaks)
+      expect([...broken]).toEqual(violates)
     },
   )
 
@@ -235,8 +235,8 @@ describe('wrong ideas', () => {
     ['endless-line', /^You turned nobody away\. So \d+ were stuck/],
     ['never-twice', /^You waited \d+ s for [B-E]\. /],
     ['both-at-once', /^You asked twice, to be quick\. /],
-  ])('a student who plays %s has a headline of their own when the fog lifts', (who, headline) => {
-    const { recording } = play(mission, { seed: 2, level: 'L1', who, together: true, minutes: 3 })
+  ])('a student who plays %s has a headline of their own when the fog lifts', (strategy, headline) => {
+    const { recording } = play(mission, { seed: 2, level: 'L1', strategy, allStudents: true, minutes: 3 })
     const error = runToCompletion(debriefSteps(mission, recording, 0)).worst?.error
     expect(error?.kind === 'mission' && error.headline.join(' ')).toMatch(headline)
   })

@@ -21,7 +21,7 @@ import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { seedsTo } from '../../../draws.ts'
+import { seedsUpTo } from '../../../draws.ts'
 import { play } from '../../analysis/decisions.ts'
 import { inSpanish } from '../in-spanish.ts'
 import { misfitsIn } from '../misfits.ts'
@@ -87,7 +87,7 @@ describe('settings', () => {
   test('each slider says what it costs, and moves for the whole cluster', () => {
     const { sim, sets } = cluster()
     sets(3, { kind: 'set-line', places: 2 })
-    expect(buildSliders(mission, sim.self(0), null).map(({ value: now, note }) => [now, note])).toEqual([
+    expect(buildSliders(mission, sim.self(0), null).map(({ value, note }) => [value, note])).toEqual([
       [40_000, 'sooner: more asks'],
       [50_000, 'sooner: more pages in part'],
       [2, 'fewer: more turned away'],
@@ -108,7 +108,7 @@ describe('what is judged', () => {
   })
 
   test('below L3 good play misses no objective, and a round that ends in a fault keeps its last recovery', () => {
-    for (const seed of seedsTo(3)) {
+    for (const seed of seedsUpTo(3)) {
       const plan: HeadlessOptions = { ...planOf(13), seed, level: 'L2' }
       const watch = watchMetrics(mission, roundStartOf(plan))
       playRound(mission, plan, fact => watch.onFact(fact))
@@ -119,8 +119,8 @@ describe('what is judged', () => {
   })
 
   test('the headline tells what a slider has gained, and only if one was moved', () => {
-    const headlineAfter = (more: Input[]): string => {
-      const { recording } = play(mission, { seed: 1, level: 'L3', who: 'idle', minutes: 4, more })
+    const headlineAfter = (extraInputs: Input[]): string => {
+      const { recording } = play(mission, { seed: 1, level: 'L3', strategy: 'idle', minutes: 4, extraInputs })
       const error = runToCompletion(debriefSteps(mission, recording, 0)).worst?.error
       return error?.kind === 'mission' ? error.headline.join(' ') : ''
     }

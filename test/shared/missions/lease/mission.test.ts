@@ -15,8 +15,8 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { draws, seedsTo } from '../../../draws.ts'
-import { sit } from '../../reveal/students.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { playWithStudents } from '../../reveal/students.ts'
 
 const mission = scenarios['lease']!
 const none = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
@@ -51,7 +51,7 @@ function office(students: readonly string[]) {
   const wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms)
   const keys = (id: string) => {
     const { dock, cards } = buildActionPanel(scenario, self(id), 'L2', none, null)
-    return [...cards.flatMap(({ state, buttons: choices }) => (state === 'hot' ? choices : [])), ...dock]
+    return [...cards.flatMap(({ state, buttons }) => (state === 'hot' ? buttons : [])), ...dock]
   }
   function until(holds: () => boolean): void {
     for (let step = 0; !holds(); step++) {
@@ -297,10 +297,10 @@ test('as the turn goes round each seat has the lock and the file once, and each 
 })
 
 test('the plan puts a lone student to sleep at work, and brings the file a write that is too old', () => {
-  for (const seed of seedsTo(draws({ test: 3, soak: 100 }))) {
+  for (const seed of seedsUpTo(sampleSize({ test: 3, soak: 100 }))) {
     const seat = (specialSeatOf({ seed, settings: { nodes: 5, level: 'L2' } }) + 1) % 5
     const seen = new Set<string>()
-    sit(mission, {
+    playWithStudents(mission, {
       seed,
       seats: [seat],
       onFact(fact, sim) {

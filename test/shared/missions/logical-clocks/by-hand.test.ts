@@ -3,10 +3,10 @@ import { clockCondition } from '#shared/invariants/causality/clock-condition.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { playAllByHand, playByHand } from './by-hand.ts'
-import { draws } from '../../../draws.ts'
+import { sampleSize } from '../../../draws.ts'
 
 const mission = scenarios['logical-clocks'] as Mission
-const ROUNDS = draws({ test: 40, soak: 10_000 })
+const ROUNDS = sampleSize({ test: 40, soak: 10_000 })
 
 test(`in ${ROUNDS} rounds of stamps typed by hand each right one is the true one and blames nobody, and each wrong one is named as soon as a pair shows it, by that pair`, () => {
   const { rounds, right, typed, slips } = playAllByHand(1, ROUNDS)

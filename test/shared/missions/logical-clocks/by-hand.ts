@@ -13,8 +13,8 @@ import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { chanceOf } from '../../sim/wild.ts'
-import type { Chance } from '../../sim/wild.ts'
+import { createRandomInt } from '../../sim/wild.ts'
+import type { RandomInt } from '../../sim/wild.ts'
 import { offers, refusal, warning } from './laid.ts'
 import { watch } from './watch.ts'
 import type { Watched } from './watch.ts'
@@ -33,7 +33,7 @@ const plus = (stamp: readonly number[], by: number, ...places: number[]): number
 /** By the book: of each number the maximum, then one more of the clock and of the own entry. */
 const right = ({ own, told, seat }: Job): number[] => plus(larger(own, told), 1, 0, seat + 1)
 /** What students type instead. Not all of it breaks anything: a clock may skip numbers. */
-const slips: { readonly [slip: string]: (job: Job, chance: Chance) => number[] } = {
+const slips: { readonly [slip: string]: (job: Job, chance: RandomInt) => number[] } = {
   'clock one too low': job => plus(right(job), -1, 0),
   'clock one too high': job => plus(right(job), 1, 0),
   'clock without the maximum': job => [(job.own[0] ?? 0) + 1, ...right(job).slice(1)],
@@ -63,7 +63,7 @@ function nextMove(
   self: Self,
   ids: { letter(n: number): string | undefined; request(n: number): string | undefined },
   hasty: boolean,
-  chance: Chance,
+  chance: RandomInt,
 ): { action: RecordedAction; told: Stamp | null } | null {
   const found: { action: RecordedAction; told: Stamp | null }[] = []
   for (const message of self.inbox) {
@@ -89,7 +89,7 @@ function nextMove(
  * they are found out.
  */
 export function playByHand(seed: Seed, mission = scenarios['logical-clocks'] as Mission): ByHand {
-  const chance = chanceOf(seed, 'by hand')
+  const chance = createRandomInt(seed, 'by hand')
   const nodes = chance(3, 6)
   const seat = chance(0, nodes - 1)
   const hasty = chance(0, 4) === 0

@@ -5,7 +5,7 @@ import type { Relation, Stamp } from '#shared/missions/logical-clocks/types.ts'
 import type { Invariant } from '#shared/sim/model/claim.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
-import { complaints } from '../../invariants/contract.ts'
+import { contractErrors } from '../../invariants/contract.ts'
 import { runMission } from '../../invariants/missions.ts'
 import { court as courtOf } from '../court.ts'
 import type { Court } from '../court.ts'
@@ -222,7 +222,7 @@ describe('right-answer', () => {
       for (let seed = 1; seed <= 2; seed++) {
         const told = runMission(always, { seed, nodes: 5, durationMs: 240_000, rules: 'good', chaos: 'default' })
         violations += told.facts.filter(fact => fact.kind === 'breached' && fact.claim === 'right-answer').length
-        expect(complaints('right-answer', always.invariants['right-answer'] as Invariant, told)).toEqual([])
+        expect(contractErrors('right-answer', always.invariants['right-answer'] as Invariant, told)).toEqual([])
       }
       expect(violations).toBeGreaterThan(5)
     },

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
-import { sit } from '../../reveal/students.ts'
+import { playWithStudents } from '../../reveal/students.ts'
 
 test('"which came first?" keeps its two operations while the book grows', () => {
   const mission = scenarios['logical-clocks']!
   const asked = new Map<number, { commands: Set<string>; books: Set<string> }>()
-  sit(mission, {
+  playWithStudents(mission, {
     seed: 1,
     seats: [0],
-    slips: 'idle',
+    mistakePercent: 'idle',
     onFact({ atMs }, sim) {
       const self = sim.self(0)
       const request = self.requests.find(({ operation }) => operation.kind === 'compare')

@@ -44,10 +44,13 @@ test.each([0, 4_000])(
         // All of them on one screen, as it was before the first was done.
         const { cards, tickets } = buildActionPanel(scenario, structuredClone(sim.self(0)), 'L1', nothing, null)
         const keys = [...cards, ...tickets]
-          .flatMap(({ buttons: choices }) => choices)
+          .flatMap(({ buttons }) => buttons)
           .filter(
-            ({ action, openFields: asks, refusal, warning }) =>
-              ['stamp', 'apply'].includes(action.kind) && asks.length === 0 && refusal === null && warning === null,
+            ({ action, openFields, refusal, warning }) =>
+              ['stamp', 'apply'].includes(action.kind) &&
+              openFields.length === 0 &&
+              refusal === null &&
+              warning === null,
           )
         const hands = createInputController({
           isPaused: () => false,

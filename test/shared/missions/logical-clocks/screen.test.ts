@@ -16,18 +16,18 @@ const before = { name: 'B1', stamp: B1.stamp }
 
 describe('the page', () => {
   test('has the clock, the orders and what is not everywhere on its plate, and all of it is on disk', () => {
-    const { statePanel: plate, role } = logicalClocks.view(
+    const { statePanel, role } = logicalClocks.view(
       node({ stamp: [5, 2, 4, 0], log: [A1, B1], outbox: [{ name: 'A1', acks: ['B'] }] }),
     )
     expect(role).toBe('2 in the book')
-    expect(plate.map(({ label, value }) => `${label}: ${value}`)).toEqual([
+    expect(statePanel.map(({ label, value }) => `${label}: ${value}`)).toEqual([
       'Your clock: 5',
       'Order 1: paid',
       'Order 2: none',
       'Order 3: none',
       'Not everywhere: 1',
     ])
-    expect(plate.every(({ where }) => where === 'disk')).toBe(true)
+    expect(statePanel.every(({ where }) => where === 'disk')).toBe(true)
   })
 
   test('shows the vector with a counter for each node in the order of the stamp, its own marked', () => {
@@ -61,7 +61,7 @@ describe('the page', () => {
   })
 
   test('says of each peer what it may lack, and when an own operation is sent again', () => {
-    const { peers, countdown: ring } = logicalClocks.view(
+    const { peers, countdown } = logicalClocks.view(
       node({
         log: [A1],
         outbox: [
@@ -75,7 +75,7 @@ describe('the page', () => {
       { note: 'may lack 1', belief: 'alive', lastHeardAtMs: 90_000 },
       { note: 'may lack 2', belief: 'silent', lastHeardAtMs: null },
     ])
-    expect(ring).toEqual({ label: 'send again', fromMs: 99_000, dueMs: 107_000 })
+    expect(countdown).toEqual({ label: 'send again', fromMs: 99_000, dueMs: 107_000 })
     expect(logicalClocks.view(node())).toMatchObject({ role: 'an empty book', countdown: null, prompt: null })
   })
 
@@ -139,11 +139,7 @@ describe('the keys', () => {
       { letter: null, request: null, pinnedMessage: null, lastColumn: null },
       null,
     )
-    return [
-      ...cards.flatMap(({ buttons: choices }) => choices),
-      ...tickets.flatMap(({ buttons: choices }) => choices),
-      ...dock,
-    ]
+    return [...cards.flatMap(({ buttons }) => buttons), ...tickets.flatMap(({ buttons }) => buttons), ...dock]
   }
   const key = (self: Self, level: Level, kind: string): ActionButton | undefined =>
     keys(self, level).find(({ action }) => action.kind === kind)

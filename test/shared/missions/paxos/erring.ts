@@ -2,7 +2,7 @@ import { paxos } from '#shared/missions/paxos/index.ts'
 import { proposing } from '#shared/missions/paxos/rules.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { sit } from '../../reveal/students.ts'
+import { playWithStudents } from '../../reveal/students.ts'
 import type { PaxosRule } from '#shared/missions/paxos/rules.ts'
 
 /** A rule that A follows wrongly. */
@@ -31,7 +31,14 @@ export function playedFrom(mission: Mission, position: string, seed: number) {
   const facts: Fact[] = []
   const watch = mission.positions![position]!.closing.watch()
   const onFact = (fact: Fact): void => void facts.push(fact)
-  const { recording } = sit(mission, { seed, seats: [0], position, durationMs: 120_000, keyS: [2, 12], onFact })
+  const { recording } = playWithStudents(mission, {
+    seed,
+    seats: [0],
+    position,
+    durationMs: 120_000,
+    reactionS: [2, 12],
+    onFact,
+  })
   for (const fact of facts) watch.onFact(fact)
   return { recording, facts, ending: watch.outcome() }
 }

@@ -15,8 +15,8 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { draws, seedsTo } from '../../../draws.ts'
-import { sit } from '../../reveal/students.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { playWithStudents } from '../../reveal/students.ts'
 
 const mission = scenarios['paxos']!
 const flight = 7
@@ -45,9 +45,9 @@ function proposer() {
   }
   const does = (action: Action): void =>
     (paxos.actions[action.kind] as ActionSpec<Paxos, Action>).perform(self, action, out)
-  const gets = (from: string, message: Message): number => {
-    hear(self, from, message)
-    return self.inbox.push({ n: self.inbox.length + 1, from, body: message, atMs: 0, handled: false })
+  const gets = (from: string, body: Message): number => {
+    hear(self, from, body)
+    return self.inbox.push({ n: self.inbox.length + 1, from, body, atMs: 0, handled: false })
   }
   does({ kind: 'prepare', request: 1 })
   return { self, sent, does, gets }
@@ -68,7 +68,7 @@ test('the screen states the reports, and no key gives the gate away', () => {
     'It had accepted nothing.',
     'It had accepted south #11.',
   ])
-  expect(tickets[0]?.buttons.map(({ shortcut: number, label, warning }) => [number, label, warning])).toEqual([
+  expect(tickets[0]?.buttons.map(({ shortcut, label, warning }) => [shortcut, label, warning])).toEqual([
     [3, 'Propose north', null],
     [4, 'Propose south', null],
     [5, 'Propose west', null],
@@ -209,11 +209,11 @@ test('proposers who do not rest duel: that costs customers, and breaks nothing',
 })
 
 test('a student finds another gate reported, and a number below the promise, several times a round', () => {
-  const rounds = draws({ test: 3, soak: 100 })
+  const rounds = sampleSize({ test: 3, soak: 100 })
   const seats = [0, 1, 2, 3, 4]
   const met = { otherGate: 0, below: 0 }
-  for (const seed of seedsTo(rounds))
-    sit(mission, {
+  for (const seed of seedsUpTo(rounds))
+    playWithStudents(mission, {
       seed,
       seats,
       onFact(fact, sim) {

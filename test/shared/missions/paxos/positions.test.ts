@@ -7,13 +7,13 @@ import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { english } from '#shared/missions/paxos/positions/words-en.ts'
-import { draws, seedsTo } from '../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
 import { playWatched } from '../contract/rounds.ts'
 import { erring, playedFrom } from './erring.ts'
 
 const mission = scenarios['paxos']!
 const { verdicts } = english.ending
-const SEEDS = seedsTo(draws({ test: 2, soak: 100 }))
+const SEEDS = seedsUpTo(sampleSize({ test: 2, soak: 100 }))
 
 describe.each(Object.entries(mission.positions!))('%s', (id, position) => {
   test('has a short brief, and a plan that may be played', () => {
@@ -71,7 +71,7 @@ describe('a second gate', () => {
     expect(getDebriefCaption(worst, debrief)).toContain(
       'C, D and E had chosen west #15. Then A, B and C chose south #21.',
     )
-    expect(worst.peers.map(({ stateText: held }) => held).slice(0, 2)).toEqual([
+    expect(worst.peers.map(({ stateText }) => stateText).slice(0, 2)).toEqual([
       'In one majority: south #21.',
       'In both majorities: west #15, then south #21.',
     ])

@@ -9,7 +9,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import { draws, seedsTo } from '../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
 
 /**
  * R and W belong to the whole cluster. `quorum-before-ack` holds a node to the W with which its customer asked, not to
@@ -143,7 +143,7 @@ describe('one R and W for the whole cluster', () => {
   })
 
   test('numbers that overlap break nothing, also when they are turned round in the midst of a night', () => {
-    for (const seed of seedsTo(draws({ test: 12, soak: 500 })))
+    for (const seed of seedsUpTo(sampleSize({ test: 12, soak: 500 })))
       for (const [first, then] of [
         [
           [5, 1],

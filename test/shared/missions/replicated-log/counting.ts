@@ -2,7 +2,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { sit } from '../../reveal/students.ts'
+import { playWithStudents } from '../../reveal/students.ts'
 
 export const mission = scenarios['replicated-log']!
 
@@ -15,7 +15,7 @@ export const counting = {
 /** Figure 8 with such a student at A, and when A cuts its log. */
 export function countedInFigure8(): { recording: Recording; cutAtMs: SimMs } {
   let cutAtMs = 0
-  const { recording } = sit(counting, {
+  const { recording } = playWithStudents(counting, {
     seed: 1,
     seats: [0],
     position: 'figure-8',

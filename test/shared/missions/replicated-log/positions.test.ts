@@ -7,9 +7,9 @@ import { english } from '#shared/missions/replicated-log/positions/words-en.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PositionOutcome } from '#shared/sim/model/shown/position.ts'
-import { draws, seedsTo } from '../../../draws.ts'
-import { sit } from '../../reveal/students.ts'
-import type { Sitting } from '../../reveal/students.ts'
+import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { playWithStudents } from '../../reveal/students.ts'
+import type { StudentSetup } from '../../reveal/students.ts'
 import { playWatched } from '../contract/rounds.ts'
 import { inSpanish } from '../in-spanish.ts'
 import { counting, mission } from './counting.ts'
@@ -50,8 +50,8 @@ const planOf = (position: string, own: Partial<HeadlessOptions>): HeadlessOption
 })
 const byBots = (position: string, own: Partial<HeadlessOptions> = {}): Seen =>
   seen(position, take => playRound(mission, planOf(position, own), take))
-const byStudents = (who: Mission, sitting: Sitting): Seen =>
-  seen('figure-8', onFact => sit(who, { ...sitting, position: 'figure-8', onFact }))
+const byStudents = (who: Mission, sitting: StudentSetup): Seen =>
+  seen('figure-8', onFact => playWithStudents(who, { ...sitting, position: 'figure-8', onFact }))
 
 describe.each(Object.entries(positions))('%s', (id, position) => {
   test('has a short brief in both languages, seats that it has, and a plan that may be played', () => {
@@ -65,13 +65,13 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
   })
 
   test('from it, bots that play well break nothing under random faults', () => {
-    for (const seed of seedsTo(draws({ test: 1, soak: 300 })))
+    for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 300 })))
       expect(playWatched(mission.id, planOf(id, { seed, chaos: 'monkey', durationMs: 300_000 })).violations).toEqual([])
   })
 })
 
 describe('figure 8', () => {
-  const SEEDS = seedsTo(draws({ test: 1, soak: 200 }))
+  const SEEDS = seedsUpTo(sampleSize({ test: 1, soak: 200 }))
 
   test('is caught with the rule that counts old terms, and passed with the right one', () => {
     for (const seed of SEEDS) {
@@ -87,7 +87,7 @@ describe('figure 8', () => {
     ['among four others', [0, 1, 2, 3, 4]],
   ])('a student at A, %s, who take 2 to 20 s for a key: the entry is cut from the own log', (_, seats) => {
     for (const seed of SEEDS) {
-      const sitting = { seed, seats, keyS: [2, 20] } as const
+      const sitting = { seed, seats, reactionS: [2, 20] } as const
       const counted = byStudents(counting, sitting)
       expect(counted, `seed ${seed}`).toMatchObject({ verdict: verdicts.lost, lostFrom: { A: 1 } })
       expect(counted.broken).toContain('no-lost-commit')
@@ -96,11 +96,13 @@ describe('figure 8', () => {
   })
 
   test('comes about even where everybody takes 20 s for every key', () => {
-    for (const seed of seedsTo(draws({ test: 1, soak: 50 })))
-      expect(byStudents(counting, { seed, seats: [0, 1, 2, 3, 4], keyS: [20, 20] }), `seed ${seed}`).toMatchObject({
-        verdict: verdicts.lost,
-        lostFrom: { A: 1 },
-      })
+    for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 50 })))
+      expect(byStudents(counting, { seed, seats: [0, 1, 2, 3, 4], reactionS: [20, 20] }), `seed ${seed}`).toMatchObject(
+        {
+          verdict: verdicts.lost,
+          lostFrom: { A: 1 },
+        },
+      )
   })
 
   test('without its faults ends as (e) does: the old entry is committed with a new one, and E loses its own', () => {
@@ -127,7 +129,7 @@ describe('figure 8', () => {
     for (const seed of SEEDS)
       for (const seats of [[0], [0, 1, 2, 3, 4]]) {
         const ended = seen('figure-8e', onFact =>
-          sit(mission, { seed, seats, keyS: [2, 20], position: 'figure-8e', onFact }),
+          playWithStudents(mission, { seed, seats, reactionS: [2, 20], position: 'figure-8e', onFact }),
         )
         expect(ended, `seed ${seed}`).toMatchObject({ verdict: verdicts.kept, broken: [] })
         expect(ended.lostFrom, `seed ${seed}`).toEqual({ E: 1 })
@@ -136,10 +138,10 @@ describe('figure 8', () => {
 
   test('who waits is praised for it and loses no customer; who commits, however late, is not praised', () => {
     const momentsOf = (who: Mission) => {
-      const { recording } = sit(who, {
+      const { recording } = playWithStudents(who, {
         seed: 1,
         seats: [0],
-        keyS: [14, 14],
+        reactionS: [14, 14],
         position: 'figure-8',
         durationMs: 90_000,
       })
@@ -174,7 +176,7 @@ describe('figure 7', () => {
 
   test('is won by A, B, D and E, and by nobody else; what is cut follows from who won', () => {
     const winners = new Set<string>()
-    for (const seed of seedsTo(draws({ test: 2, soak: 200 }), [7, 14])) {
+    for (const seed of seedsUpTo(sampleSize({ test: 2, soak: 200 }), [7, 14])) {
       const { verdict, lostFrom, story, broken } = byBots('figure-7', { seed, chaos: 'none', durationMs: 180_000 })
       const winner = verdict.slice(0, 1)
       winners.add(winner)

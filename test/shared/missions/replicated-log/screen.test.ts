@@ -62,10 +62,10 @@ describe('the desk', () => {
     const a = node([1, 1])
     const keyOf = (index: number) => a.desk().dock.find(({ action }) => action['index'] === index)
     a.leads()
-    const { id, shortcut: number } = keyOf(3)!
+    const { id, shortcut } = keyOf(3)!
     a.does({ kind: 'commit', index: 1 })
     a.self.disk.log.push({ written: 4, term: 2, command: null })
-    expect(keyOf(3)).toMatchObject({ id, shortcut: number })
+    expect(keyOf(3)).toMatchObject({ id, shortcut })
     expect(a.desk().dock.map(key => key.shortcut)).toEqual([5, 6, 7])
   })
 

@@ -10,8 +10,8 @@ import type { Reply } from '#shared/missions/sharding/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ReplyCounts } from '#shared/sim/model/shown/counterfactual.ts'
-import { draws } from '../../../draws.ts'
-import { sit } from '../../reveal/students.ts'
+import { sampleSize } from '../../../draws.ts'
+import { playWithStudents } from '../../reveal/students.ts'
 import { inSpanish } from '../in-spanish.ts'
 
 const sharding = scenarios['sharding']!
@@ -19,7 +19,7 @@ const copying = await sharding.counterfactual!.load()
 const plan: HeadlessOptions = {
   seed: 1,
   nodes: 5,
-  durationMs: draws({ test: 150_000, soak: 300_000 }),
+  durationMs: sampleSize({ test: 150_000, soak: 300_000 }),
   rules: 'good',
   chaos: 'default',
 }
@@ -58,11 +58,11 @@ test('the fork has the seed and the faults of its round, and rounds add up', () 
 })
 
 test('the round is what its students did, and bots play the fork: copies beat a class that moved nothing', () => {
-  const { recording } = sit(sharding, {
+  const { recording } = playWithStudents(sharding, {
     seed: plan.seed,
     durationMs: plan.durationMs,
     seats: [0, 1, 2, 3, 4],
-    slips: 'idle',
+    mistakePercent: 'idle',
   })
   const { round, fork } = runToCompletion(counterfactualSteps(sharding, copying, [recording]))
   expect(fork).toEqual(copied.served)

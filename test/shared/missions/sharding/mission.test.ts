@@ -103,7 +103,7 @@ describe('a move', () => {
       give(3)
       fail(type, 'B')
       wait(20_000)
-      return [self(B).disk.leaving !== null, self(E).inbox.some(({ body: message }) => message.kind === 'move')]
+      return [self(B).disk.leaving !== null, self(E).inbox.some(({ body }) => body.kind === 'move')]
     }
     expect([outcome('power-cut'), outcome('crash')]).toEqual([
       [false, false],

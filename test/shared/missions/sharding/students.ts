@@ -36,9 +36,7 @@ export function students(nodes = 5, seed = 3, others: PlayedBy = 'student', leve
     self: (seat: number) => sim.self(seat) as Self,
     keys(seat: number): string[] {
       const { dock, cards } = buildActionPanel(sharding, sim.self(seat), level, NOTHING_PICKED, null)
-      return [...dock, ...cards.flatMap(card => card.buttons)].map(
-        ({ shortcut: number, label }) => `${number} ${label}`,
-      )
+      return [...dock, ...cards.flatMap(card => card.buttons)].map(({ shortcut, label }) => `${shortcut} ${label}`)
     },
     give(range: number, to = 'E'): void {
       act(B, { kind: 'pick', range: String(range) })

@@ -24,9 +24,9 @@ function textOf(
   facts: readonly Fact[],
   told: readonly Fact[] = facts,
 ): string {
-  const { statement: idea, heldBy } = mission.misconceptions[plan.rules] ?? { statement: '', heldBy: 'one' }
+  const { statement, heldBy } = mission.misconceptions[plan.rules] ?? { statement: '', heldBy: 'one' }
   return [
-    `${mission.title} ${heldBy === 'one' ? 'One who believes' : 'All believe'} "${idea}" ${what}`,
+    `${mission.title} ${heldBy === 'one' ? 'One who believes' : 'All believe'} "${statement}" ${what}`,
     `plan: seed ${plan.seed}, ${plan.nodes} nodes, chaos ${String(plan.chaos)}, ${plan.durationMs} ms${plan.position === undefined ? '' : `, from ${plan.position}`}`,
     `repeat: ${repeat(mission.id, plan)}`,
     `Lines with a star are the witness. Chores are left out: ${facts.length} facts in all.`,
@@ -83,8 +83,8 @@ const SEARCH_MS = 300_000
 const expected: string[] = []
 for (const [id, mission] of Object.entries(scenarios)) {
   describe(id, () => {
-    for (const [rules, { violates: breaks, missesObjective: misses }] of Object.entries(mission.misconceptions)) {
-      for (const invariant of breaks) {
+    for (const [rules, { violates, missesObjective }] of Object.entries(mission.misconceptions)) {
+      for (const invariant of violates) {
         const name = nameOf(id, rules, invariant)
         expected.push(name)
         test(
@@ -99,17 +99,17 @@ for (const [id, mission] of Object.entries(scenarios)) {
           SEARCH_MS,
         )
       }
-      if (misses === undefined) continue
-      const name = nameOf(id, rules, misses)
+      if (missesObjective === undefined) continue
+      const name = nameOf(id, rules, missesObjective)
       expected.push(name)
       test(
-        `the story of how ${rules} misses ${misses}`,
+        `the story of how ${rules} misses ${missesObjective}`,
         () =>
           keep(
             name,
             rules,
-            () => shortestMiss(mission, rules, misses),
-            plan => missText(mission, plan, misses),
+            () => shortestMiss(mission, rules, missesObjective),
+            plan => missText(mission, plan, missesObjective),
           ),
         SEARCH_MS,
       )

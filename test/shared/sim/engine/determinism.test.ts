@@ -9,11 +9,11 @@ import type { Rule, Mission } from '#shared/sim/model/scenario.ts'
 import { resumeSimulation, startSimulation } from '#shared/sim/simulation.ts'
 import type { Settings, MissionTypes } from '#shared/sim/model/types.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
-import { draws } from '../../../draws.ts'
-import { physics } from '../physics.ts'
+import { sampleSize } from '../../../draws.ts'
+import { createHistoryChecker } from '../physics.ts'
 import { probe } from '../probe.ts'
-import { playWild } from '../wild.ts'
-import type { WildOptions } from '../wild.ts'
+import { playFuzzed } from '../wild.ts'
+import type { FuzzOptions } from '../wild.ts'
 import { engineMissions } from '../../../missions.ts'
 
 interface Run {
@@ -24,14 +24,14 @@ interface Run {
 type Play = (mission: Mission, seed: number, settings: Settings, inputs: readonly Input[]) => Run
 
 /** Advances the simulation only by submitting inputs. */
-const leap: Play = (mission, seed, settings, inputs) => {
+const inOneGo: Play = (mission, seed, settings, inputs) => {
   const facts: Fact[] = []
   const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, seed, settings)
   for (const input of inputs) sim.submit(input)
   return { facts, digest: sim.digest(), world: JSON.stringify(sim.world) }
 }
 
-const steps: Play = (mission, seed, settings, inputs) => {
+const inSmallSteps: Play = (mission, seed, settings, inputs) => {
   const facts: Fact[] = []
   const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, seed, settings)
   for (const input of inputs) {
@@ -42,18 +42,18 @@ const steps: Play = (mission, seed, settings, inputs) => {
 }
 
 /** Resumes from a clone of the world after every event and every input. */
-const clones: Play = (mission, seed, settings, inputs) => {
+const viaClones: Play = (mission, seed, settings, inputs) => {
   const facts: Fact[] = []
-  const parts = {
+  const deps = {
     mission,
     faults,
     sink: (fact: Fact) => {
       facts.push(fact)
     },
   }
-  let sim = startSimulation(parts, seed, settings)
+  let sim = startSimulation(deps, seed, settings)
   const renew = (): void => {
-    sim = resumeSimulation(parts, cloneJson(sim.world))
+    sim = resumeSimulation(deps, cloneJson(sim.world))
   }
   for (const input of inputs) {
     for (let atMs = sim.nextAtMs(); atMs !== null && atMs < input.atMs; atMs = sim.nextAtMs()) {
@@ -67,7 +67,7 @@ const clones: Play = (mission, seed, settings, inputs) => {
 }
 
 /** Encodes and decodes the inputs as a recording first. */
-const recorded: Play = (mission, seed, settings, inputs) => {
+const viaRecording: Play = (mission, seed, settings, inputs) => {
   const text = encodeRecording({
     header: createHeader(mission, seed, settings, 'Heron', 1),
     entries: inputs.map(input => ({ t: 'input', input })),
@@ -79,17 +79,17 @@ const recorded: Play = (mission, seed, settings, inputs) => {
   )
   if (!decoded.ok || decoded.damage !== null) throw new Error('a recording could not be read back')
   const { header, entries } = decoded.recording
-  return leap(mission, header.seed, header.settings, inputsOf({ entries }))
+  return inOneGo(mission, header.seed, header.settings, inputsOf({ entries }))
 }
 
-const SEEDS = draws({ test: 5, soak: 500 })
+const SEEDS = sampleSize({ test: 5, soak: 500 })
 
-function optionsFor(seed: number, nodesMin = 3): WildOptions {
+function optionsFor(seed: number, nodesMin = 3): FuzzOptions {
   return {
     nodes: Math.max(nodesMin, 3 + (seed % 5)),
     durationMs: 24_000,
     gapMsMax: 1_200,
-    clicks: 'any',
+    actions: 'any',
     faults: true,
     level: LEVELS[seed % LEVELS.length] ?? 'L0',
   }
@@ -97,20 +97,20 @@ function optionsFor(seed: number, nodesMin = 3): WildOptions {
 
 /** Returns the first difference between the ways of playing this seed's round, or null if there is none. */
 function difference(mission: Mission, seed: number): string | null {
-  const { settings, inputs, facts, digest } = playWild(mission, seed, optionsFor(seed, mission.nodes.min), sim => {
-    const laws = physics(cloneJson(sim.world), sim.world.settings, faults)
-    return fact => laws.watch(fact, sim.world)
+  const { settings, inputs, facts, digest } = playFuzzed(mission, seed, optionsFor(seed, mission.nodes.min), sim => {
+    const checker = createHistoryChecker(cloneJson(sim.world), sim.world.settings, faults)
+    return fact => checker.check(fact, sim.world)
   })
   const expected = JSON.stringify(facts)
   // Inspecting a node may update its clock reading, so compare the final worlds only among the unobserved runs.
   let world: string | null = null
-  for (const [name, play] of Object.entries({ leap, steps, clones, recorded })) {
+  for (const [name, play] of Object.entries({ inOneGo, inSmallSteps, viaClones, viaRecording })) {
     const run = play(mission, seed, settings, inputs)
-    const found = JSON.stringify(run.facts)
+    const actual = JSON.stringify(run.facts)
     world ??= run.world
-    if (found !== expected) {
-      const at = run.facts.findIndex((fact, n) => JSON.stringify(fact) !== JSON.stringify(facts[n]))
-      return `seed ${seed}, ${name}, fact ${at}: ${JSON.stringify(run.facts[at])}, not ${JSON.stringify(facts[at])}`
+    if (actual !== expected) {
+      const index = run.facts.findIndex((fact, n) => JSON.stringify(fact) !== JSON.stringify(facts[n]))
+      return `seed ${seed}, ${name}, fact ${index}: ${JSON.stringify(run.facts[index])}, not ${JSON.stringify(facts[index])}`
     }
     if (run.world !== world) return `seed ${seed}, ${name}: another world at the end`
     if (run.digest !== digest) return `seed ${seed}, ${name}: another digest`
@@ -120,8 +120,8 @@ function difference(mission: Mission, seed: number): string | null {
 
 function firstDifference(mission: Mission, from: number, count: number): string | null {
   for (let seed = from; seed < from + count; seed++) {
-    const found = difference(mission, seed)
-    if (found !== null) return found
+    const actual = difference(mission, seed)
+    if (actual !== null) return actual
   }
   return null
 }
@@ -142,6 +142,6 @@ test('detects a mission that keeps state outside the world', () => {
     callCounts.set(self.memory, times)
     return times === 5 ? [] : serve.act(self, event, rng)
   }
-  const forgetful = { ...missions['probe']!, rules: { ...missions['probe']!.rules, serve: { ...serve, act } } }
-  expect(firstDifference(forgetful, 1, SEEDS)).toMatch(/^seed \d+, clones/)
+  const withHiddenState = { ...missions['probe']!, rules: { ...missions['probe']!.rules, serve: { ...serve, act } } }
+  expect(firstDifference(withHiddenState, 1, SEEDS)).toMatch(/^seed \d+, clones/)
 })

@@ -4,7 +4,7 @@ import { faults } from '#shared/faults/index.ts'
 import { digestHex, mixValue } from '#shared/sim/engine/digest.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { bench } from '../probe.ts'
+import { createHarness } from '../probe.ts'
 
 const election = scenarios['election']
 if (election === undefined) throw new Error('the mission election is gone')
@@ -26,7 +26,7 @@ describe('the digest', () => {
 
   test('distinguishes two corruptions of the same message', () => {
     const digests = ['1', '2'].map(text => {
-      const { sim, fault, act } = bench({ mission: { garble: message => ({ ...message, text }) } })
+      const { sim, fault, act } = createHarness({ mission: { garble: message => ({ ...message, text }) } })
       fault(0, 'c', 'corrupt', { from: ['A'], to: ['B'], share: 100, damage: 'let through' }, null)
       act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
       sim.runUntil(2_000)
@@ -45,15 +45,15 @@ test("reading a node's `self` does not change the world", () => {
       3,
       createSettings(election, 3, 3, 60_000, 'L2', ['bot', 'bot', 'bot']),
     )
-  const looked = make()
-  const left = make()
+  const observed = make()
+  const unobserved = make()
   for (let atMs = 0; atMs <= 30_000; atMs += 137) {
-    looked.runUntil(atMs)
+    observed.runUntil(atMs)
     for (const seat of [0, 1, 2])
-      expect(looked.self(seat).clockMs - looked.self(0).clockMs).toBe(
-        (looked.world.nodes[seat]?.clock.offsetMs ?? 0) - (looked.world.nodes[0]?.clock.offsetMs ?? 0),
+      expect(observed.self(seat).clockMs - observed.self(0).clockMs).toBe(
+        (observed.world.nodes[seat]?.clock.offsetMs ?? 0) - (observed.world.nodes[0]?.clock.offsetMs ?? 0),
       )
   }
-  left.runUntil(looked.world.nowMs)
-  expect(looked.world).toEqual(left.world)
+  unobserved.runUntil(observed.world.nowMs)
+  expect(observed.world).toEqual(unobserved.world)
 })

@@ -48,11 +48,11 @@ test('a snapshot equals a deep copy and shares unchanged values with the previou
   fc.assert(
     fc.property(disks, ([before, now]) => {
       const previous = cloneJson(before)
-      const was = cloneJson(now)
+      const expected = cloneJson(now)
       const copy = snapshotDisk(now, previous)
-      expect(copy).toEqual(was)
+      expect(copy).toEqual(expected)
       expect(previous).toEqual(before)
-      expect(JSON.stringify(copy)).toBe(JSON.stringify(was))
+      expect(JSON.stringify(copy)).toBe(JSON.stringify(expected))
     }),
     { seed: 2, numRuns: 2_000 },
   )
@@ -60,7 +60,7 @@ test('a snapshot equals a deep copy and shares unchanged values with the previou
   const now = { log: [{ n: 1 }, { n: 5 }, { n: 2 }] }
   const copy = snapshotDisk(now, earlier)
   expect(
-    (copy['log'] as object[]).map((entry, at) => entry === [earlier.log[0], undefined, earlier.log[1]][at]),
+    (copy['log'] as object[]).map((entry, index) => entry === [earlier.log[0], undefined, earlier.log[1]][index]),
   ).toEqual([true, false, true])
   // A snapshot never shares mutable entries with the live disk.
   expect((copy['log'] as object[]).some(entry => now.log.includes(entry as { n: number }))).toBe(false)
@@ -79,13 +79,15 @@ test('a snapshot shares the entries of an immutable list, and reuses an unchange
   expect([first['log'] === log, second['log'] === first['log']]).toEqual([false, true])
   log.push({ n: 3 })
   expect(first['log']).toEqual([{ n: 1 }, { n: 2 }])
-  expect((snapshotDisk({ log }, first, ['log'])['log'] as object[]).every((entry, at) => entry === log[at])).toBe(true)
+  expect((snapshotDisk({ log }, first, ['log'])['log'] as object[]).every((entry, index) => entry === log[index])).toBe(
+    true,
+  )
 })
 
 test('isDeepEqual agrees with comparing canonical JSON', () => {
   fc.assert(
     fc.property(json, json, (one, other) => {
-      expect(isDeepEqual(one, other)).toBe(JSON.stringify(one, ordered) === JSON.stringify(other, ordered))
+      expect(isDeepEqual(one, other)).toBe(JSON.stringify(one, sortKeys) === JSON.stringify(other, sortKeys))
     }),
     { seed: 3, numRuns: 2_000 },
   )
@@ -97,7 +99,7 @@ test('isDeepEqual agrees with comparing canonical JSON', () => {
     isDeepEqual({ a: null }, {}),
   ]).toEqual([true, true, false, false, false])
 })
-const ordered = (_key: string, value: unknown): unknown =>
+const sortKeys = (_key: string, value: unknown): unknown =>
   value !== null && typeof value === 'object' && !Array.isArray(value)
     ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
     : Object.is(value, -0)

@@ -12,11 +12,11 @@ test('pops by time and then by sequence number, like a sorted list, also across 
       let list: HeapEntry[] = []
       let order = 0
       const popped: [HeapEntry | undefined, HeapEntry | undefined][] = []
-      for (const one of steps) {
-        if (one === 'clone') heap = cloneJson(heap)
-        else if (one === 'pop') popped.push([pop(heap), list.shift()])
+      for (const operation of steps) {
+        if (operation === 'clone') heap = cloneJson(heap)
+        else if (operation === 'pop') popped.push([pop(heap), list.shift()])
         else {
-          const item = { atMs: one.push, sequence: order++ }
+          const item = { atMs: operation.push, sequence: order++ }
           push(heap, item)
           list = [...list, item].toSorted((a, b) => a.atMs - b.atMs || a.sequence - b.sequence)
         }

@@ -11,8 +11,8 @@ import type { MessageIdPrefixCache } from '#shared/sim/model/run.ts'
 import { findInboxIndex } from '#shared/sim/engine/inbox.ts'
 import { ATTEMPT_COUNTERS_MAX, TIMER_HISTORY_MAX } from '#shared/sim/model/limits.ts'
 import { hasFired, recordFired } from '#shared/sim/node/alarms.ts'
-import { bench } from '../probe.ts'
-import { runs } from '../../../draws.ts'
+import { createHarness } from '../probe.ts'
+import { propertyRuns } from '../../../draws.ts'
 
 /** Checks each optimised path against its naive definition. */
 
@@ -43,27 +43,22 @@ describe('hashes', () => {
 
   test('a message id is built from its parts and has the hash of the whole string', () => {
     const ids = ['A', 'B', 'C']
-    const openings: MessageIdPrefixCache = ids.flatMap(() => ids.map(() => new Map()))
+    const prefixes: MessageIdPrefixCache = ids.flatMap(() => ids.map(() => new Map()))
     for (const [from, to, kind, about, attempt] of [
       [0, 1, 'beat', '3.17', 1],
       [0, 1, 'beat', '3.18', 2],
       [2, 0, 'ask-vote', '4', 12],
       [0, 1, 'beat', '3.17', 1],
     ] as const) {
-      const message = buildMessageId(getIdPrefix(openings, ids, from, to, kind), about, attempt)
+      const message = buildMessageId(getIdPrefix(prefixes, ids, from, to, kind), about, attempt)
       expect(message).toBe(`${ids[from]}>${ids[to]} ${kind} ${about} #${attempt}`)
       expect(hashOnce(message)).toBe(slowHash(message))
     }
-    const what = (to: number, kind: string, about: string): number =>
-      attemptKey(getIdPrefix(openings, ids, 0, to, kind), about)
+    const key = (to: number, kind: string, about: string): number =>
+      attemptKey(getIdPrefix(prefixes, ids, 0, to, kind), about)
     expect(
-      new Set([
-        what(1, 'beat', '1'),
-        what(2, 'beat', '1'),
-        what(1, 'vote', '1'),
-        what(1, 'beat', '2'),
-        what(1, 'beat', '1'),
-      ]).size,
+      new Set([key(1, 'beat', '1'), key(2, 'beat', '1'), key(1, 'vote', '1'), key(1, 'beat', '2'), key(1, 'beat', '1')])
+        .size,
     ).toBe(4)
   })
 
@@ -81,10 +76,10 @@ describe('hashes', () => {
       { requiredKeys: ['kind'] },
     )
     fc.assert(
-      fc.property(object, fc.integer(), (one, h) => {
-        expect(mixMessage(h, one)).toBe(mixValue(h, one))
-        const turned = Object.fromEntries(Object.entries(one).reverse())
-        expect(mixAction(h, { ...turned, kind: one.kind })).toBe(mixValue(h, one))
+      fc.property(object, fc.integer(), (item, h) => {
+        expect(mixMessage(h, item)).toBe(mixValue(h, item))
+        const reversed = Object.fromEntries(Object.entries(item).reverse())
+        expect(mixAction(h, { ...reversed, kind: item.kind })).toBe(mixValue(h, item))
       }),
     )
   })
@@ -133,9 +128,9 @@ describe('attempt counters', () => {
       fc.property(fc.array(hash, { maxLength: 300 }), hashes => {
         const attempts = createAttemptCounters()
         const counts = new Map<number, number>()
-        for (const what of hashes) {
-          counts.set(what, (counts.get(what) ?? 0) + 1)
-          expect(countAttempt(attempts, what)).toBe(counts.get(what))
+        for (const key of hashes) {
+          counts.set(key, (counts.get(key) ?? 0) + 1)
+          expect(countAttempt(attempts, key)).toBe(counts.get(key))
         }
       }),
     )
@@ -162,7 +157,7 @@ test('a generator with cached purposes gives the same draws as drawBetween', () 
 test('hasFired is true exactly for the recorded due times', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 12 }), { maxLength: TIMER_HISTORY_MAX }), dues => {
-      const node = bench().sim.world.nodes[0]
+      const node = createHarness().sim.world.nodes[0]
       if (node === undefined) throw new Error('the first node is gone')
       dues.forEach((dueMs, n) => {
         recordFired(node, 'beat', dueMs)
@@ -170,22 +165,22 @@ test('hasFired is true exactly for the recorded due times', () => {
         expect(hasFired(node, 'stand', dueMs)).toBe(false)
       })
     }),
-    runs({ test: 30, soak: 300 }),
+    propertyRuns({ test: 30, soak: 300 }),
   )
 })
 
 test('findInboxIndex agrees with a forward search', () => {
   const inbox = [3, 4, 5, 9].map(n => ({ n, from: 'A', body: { kind: 'x' }, atMs: 0, handled: false }))
-  for (let n = 0; n < 12; n++) expect(findInboxIndex(inbox, n)).toBe(inbox.findIndex(one => one.n === n))
+  for (let n = 0; n < 12; n++) expect(findInboxIndex(inbox, n)).toBe(inbox.findIndex(item => item.n === n))
   expect(findInboxIndex([], 1)).toBe(-1)
 })
 
 test('latestOfMajority agrees with sorting', () => {
   const acks = fc.dictionary(fc.constantFrom('A', 'B', 'C', 'D', 'E', 'F'), fc.integer({ min: 0, max: 9 }))
   fc.assert(
-    fc.property(acks, fc.integer({ min: 2, max: 4 }), (given, majority) => {
-      const sorted = Object.values(given).sort((a, b) => b - a)
-      expect(latestOfMajority(given, majority)).toBe(sorted[majority - 2] ?? null)
+    fc.property(acks, fc.integer({ min: 2, max: 4 }), (ackTimes, majority) => {
+      const sorted = Object.values(ackTimes).sort((a, b) => b - a)
+      expect(latestOfMajority(ackTimes, majority)).toBe(sorted[majority - 2] ?? null)
     }),
   )
 })

@@ -3,13 +3,13 @@ import { draw, drawBetween, scaleToRange, threefry } from '#shared/sim/engine/ra
 import { finalizeHash, hashOnce, hashText, checksumHex } from '#shared/sim/engine/hash.ts'
 
 /** The known-answer vectors of Random123 1.14 (`kat_vectors`, threefry2x32, 20 rounds). */
-const known = [
+const testVectors = [
   { key: [0, 0], counter: [0, 0], output: [0x6b200159, 0x99ba4efe] },
   { key: [0xffffffff, 0xffffffff], counter: [0xffffffff, 0xffffffff], output: [0x1cb996fc, 0xbb002be7] },
   { key: [0x13198a2e, 0x03707344], counter: [0x243f6a88, 0x85a308d3], output: [0xc4923a9c, 0x483df7a0] },
 ] as const
 
-test.each(known)('Threefry-2x32-20 gives the published answer for the key $key', ({ key, counter, output }) => {
+test.each(testVectors)('Threefry-2x32-20 gives the published answer for the key $key', ({ key, counter, output }) => {
   expect(threefry(key[0], key[1], counter[0], counter[1])).toBe(output[0])
   expect(threefry(key[0], key[1], counter[0], counter[1], true)).toBe(output[1])
 })
@@ -26,7 +26,7 @@ test('a draw depends on each of seed, purpose, key and n, and on nothing else', 
     draw(2 ** 53 - 1, 'latency', 1, 0),
   ]
   expect(new Set([base, ...others]).size).toBe(7)
-  for (const one of [base, ...others]) expect(Number.isInteger(one) && one >= 0 && one < 2 ** 32).toBe(true)
+  for (const value of [base, ...others]) expect(Number.isInteger(value) && value >= 0 && value < 2 ** 32).toBe(true)
 })
 
 test('draws stay within their range, reach both ends and are uniform', () => {
@@ -44,7 +44,7 @@ test('draws stay within their range, reach both ends and are uniform', () => {
 test('neighbouring seeds do not give shifted copies of one stream', () => {
   const stream = (seed: number): number[] => Array.from({ length: 200 }, (_, n) => draw(seed, 'x', 0, n))
   const first = new Set(stream(1))
-  expect(stream(2).filter(one => first.has(one))).toEqual([])
+  expect(stream(2).filter(value => first.has(value))).toEqual([])
 })
 
 test('hashes are the same with a warm, cold or evicted cache', () => {

@@ -2,18 +2,18 @@ import { describe, expect, test } from 'vitest'
 import { createWorld, validateSettings } from '#shared/sim/create.ts'
 import type { Invariant, ClusterInfo } from '#shared/sim/model/claim.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { bench, probe } from '../probe.ts'
+import { createHarness, probe } from '../probe.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { createMetricFolds } from '#shared/analysis/figures.ts'
 import { recordRound, faultStepsOf } from '#shared/recording/play-headless.ts'
-import { seedsTo } from '../../../draws.ts'
-import { madeUp } from './made-up-position.ts'
+import { seedsUpTo } from '../../../draws.ts'
+import { fakePosition } from './made-up-position.ts'
 
 /** Tests what a mission can define for the whole cluster: roles, contacted nodes, start positions and parameters. */
 
-const cast: NonNullable<Mission['cast']> = (nodes, turn) =>
-  Object.fromEntries(nodes.map((id, seat) => [id, seat === turn ? 'lock' : 'worker']))
+const cast: NonNullable<Mission['cast']> = (nodes, specialSeat) =>
+  Object.fromEntries(nodes.map((id, seat) => [id, seat === specialSeat ? 'lock' : 'worker']))
 
 describe('a cluster', () => {
   test('draws its roles from the seed; each node knows its own, and invariants know all', () => {
@@ -31,23 +31,25 @@ describe('a cluster', () => {
       folds: {},
       coverage: { init: () => ({ exercisedCount: 0 }), folds: {} },
     } as unknown as Invariant
-    const dealt = (seed: number) =>
-      bench({ seed, mission: { cast, invariants: { invariant } } }).sim.world.nodes.map(({ self }) => self.role ?? '')
-    expect(dealt(1).toSorted()).toEqual(['lock', 'worker', 'worker'])
-    expect(received).toMatchObject({ roles: Object.fromEntries(dealt(1).map((role, at) => ['ABC'[at], role])) })
-    expect(dealt(1)).toEqual(dealt(1))
-    expect(new Set(Array.from({ length: 20 }, (_, seed) => dealt(seed + 1).indexOf('lock')))).toEqual(
+    const rolesFor = (seed: number) =>
+      createHarness({ seed, mission: { cast, invariants: { invariant } } }).sim.world.nodes.map(
+        ({ self }) => self.role ?? '',
+      )
+    expect(rolesFor(1).toSorted()).toEqual(['lock', 'worker', 'worker'])
+    expect(received).toMatchObject({ roles: Object.fromEntries(rolesFor(1).map((role, seat) => ['ABC'[seat], role])) })
+    expect(rolesFor(1)).toEqual(rolesFor(1))
+    expect(new Set(Array.from({ length: 20 }, (_, seed) => rolesFor(seed + 1).indexOf('lock')))).toEqual(
       new Set([0, 1, 2]),
     )
-    expect(bench().sim.world.nodes[0]?.self).not.toHaveProperty('role')
+    expect(createHarness().sim.world.nodes[0]?.self).not.toHaveProperty('role')
   })
 
   test('receives requests at the nodes that the mission names, or at all by default', () => {
-    const contactedNodes = (seats?: Mission['workload']['contactNodes']) => {
-      const workload = { ...probe.workload, stickyPercent: 0, ...(seats === undefined ? {} : { contactNodes: seats }) }
-      const plain = bench({ customers: true, mission: { cast, workload } as unknown as Partial<Mission> })
-      plain.sim.runUntil(60_000)
-      return new Set(plain.of('requested').map(({ node }) => node))
+    const contactedNodes = (contactNodes?: Mission['workload']['contactNodes']) => {
+      const workload = { ...probe.workload, stickyPercent: 0, ...(contactNodes === undefined ? {} : { contactNodes }) }
+      const harness = createHarness({ customers: true, mission: { cast, workload } as unknown as Partial<Mission> })
+      harness.sim.runUntil(60_000)
+      return new Set(harness.factsOfKind('requested').map(({ node }) => node))
     }
     expect(contactedNodes()).toEqual(new Set(['A', 'B', 'C']))
     expect(contactedNodes(roles => Object.keys(roles).filter(id => roles[id] === 'worker')).size).toBe(2)
@@ -55,9 +57,9 @@ describe('a cluster', () => {
 
   test('can begin in a start position, whose disks appear as the first facts', () => {
     const positions = {
-      seven: madeUp({ state: (id, { memory }) => ({ disk: { value: id === 'A' ? 8 : 7 }, memory }) }),
+      seven: fakePosition({ state: (id, { memory }) => ({ disk: { value: id === 'A' ? 8 : 7 }, memory }) }),
     }
-    const { sim, facts } = bench({ position: 'seven', mission: { positions } })
+    const { sim, facts } = createHarness({ position: 'seven', mission: { positions } })
     sim.runUntil(1_000)
     expect(facts.slice(0, 3).map(fact => [fact.kind, fact.node, 'disk' in fact ? fact.disk : null])).toEqual([
       ['stored', 'A', { value: 8 }],
@@ -80,16 +82,15 @@ describe('a cluster', () => {
       },
     }
     const mission = { choices, actions } as unknown as Partial<Mission>
-    const { sim, act, of } = bench({ mission })
+    const { sim, act, factsOfKind } = createHarness({ mission })
     const sizes = () => sim.world.nodes.map(({ self }) => self.timings['size'])
-    expect([sizes(), bench({ mission, chosen: { size: 4 } }).sim.world.nodes[2]?.self.timings['size']]).toEqual([
-      [3, 3, 3],
-      4,
-    ])
+    expect([sizes(), createHarness({ mission, chosen: { size: 4 } }).sim.world.nodes[2]?.self.timings['size']]).toEqual(
+      [[3, 3, 3], 4],
+    )
     act(1_000, 1, { kind: 'grow' })
     act(2_000, 2, { kind: 'grow' })
     expect(sizes()).toEqual([5, 5, 5])
-    expect(of('chosen').map(({ node, by }) => [node, by])).toEqual([
+    expect(factsOfKind('chosen').map(({ node, by }) => [node, by])).toEqual([
       ['A', 'B'],
       ['B', 'B'],
       ['C', 'B'],
@@ -116,7 +117,7 @@ test('a start position supplies its own fault plan and is stored in the recordin
   const chaos = heartbeat.chaos.slice(0, 1)
   const mission = {
     ...heartbeat,
-    positions: { late: madeUp({ chaos }) },
+    positions: { late: fakePosition({ chaos }) },
   }
   const plan = { seed: 1, nodes: 3, durationMs: 60_000, rules: 'good', chaos: 'default', position: 'late' } as const
   expect(faultStepsOf(mission, plan)).toEqual(chaos)
@@ -126,7 +127,7 @@ test('a start position supplies its own fault plan and is stored in the recordin
 test("initial clock offsets stay within the mission's bound, and larger ones are rejected", () => {
   const mission: Mission = { ...heartbeat, timings: level => ({ ...heartbeat.timings(level), clockErrorMs: 200 }) }
   const settingsAt = (seed: number) => createSettings(mission, seed, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
-  const furthestMs = Math.max(...seedsTo(50).flatMap(seed => settingsAt(seed).clockOffsetsMs.map(Math.abs)))
+  const furthestMs = Math.max(...seedsUpTo(50).flatMap(seed => settingsAt(seed).clockOffsetsMs.map(Math.abs)))
   expect(furthestMs).toBeGreaterThan(150)
   expect(furthestMs).toBeLessThanOrEqual(200)
   expect(validateSettings(mission, 1, { ...settingsAt(1), clockOffsetsMs: [0, -201, 0] })).toMatch(/at most 200 ms/)

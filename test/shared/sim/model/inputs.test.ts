@@ -9,13 +9,13 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { describeRefusal } from '#shared/describe/refusals.ts'
 import { forkSimulation, resumeSimulation, startSimulation } from '#shared/sim/simulation.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
-import { bench, probe } from '../probe.ts'
+import { createHarness, probe } from '../probe.ts'
 
 const mission = probe as unknown as Mission
 
 describe('time', () => {
   test('an input in the past throws and changes nothing', () => {
-    const { sim, facts } = bench()
+    const { sim, facts } = createHarness()
     sim.runUntil(5_000)
     const before = JSON.stringify(sim.world)
     expect(() => sim.submit({ kind: 'act', atMs: 4_999, seat: 0, action: { kind: 'mark' } })).toThrow(
@@ -26,11 +26,11 @@ describe('time', () => {
   })
 
   test.each([1.5, NaN, Infinity, TIME_MS_MAX + 1])('time %s throws', atMs => {
-    expect(() => bench().sim.runUntil(atMs)).toThrow(/whole number/)
+    expect(() => createHarness().sim.runUntil(atMs)).toThrow(/whole number/)
   })
 
   test('time does not run back, and nothing happens after the end', () => {
-    const { sim, facts, act } = bench({ customers: true })
+    const { sim, facts, act } = createHarness({ customers: true })
     sim.runUntil(5_000)
     sim.runUntil(1_000)
     expect(sim.world.nowMs).toBe(5_000)
@@ -44,7 +44,7 @@ describe('time', () => {
   })
 
   test('nothing happens before the time that nextAtMs returns', () => {
-    const { sim, facts } = bench({ customers: true, by: 'bot' })
+    const { sim, facts } = createHarness({ customers: true, player: 'bot' })
     for (let n = 0; n < 50; n++) {
       const atMs = sim.nextAtMs()
       if (atMs === null) throw new Error('customers never stop')
@@ -70,33 +70,38 @@ describe('a student action', () => {
     ['with a field too many', { kind: 'mark', more: 1 }, 'This action has no field "more".'],
     ['that is durable by text', { kind: 'write', value: 1, to: 'B', durable: 'yes' }, 'durable must be true or false.'],
   ])('%s is refused with an error message', (_what, action, reason) => {
-    const { act, of, sim } = bench()
+    const { act, factsOfKind, sim } = createHarness()
     const before = JSON.stringify(sim.world.nodes.map(node => node.self.memory))
     act(1_000, 0, { ...action, kind: String(action['kind']) })
-    expect(of('refused').map(fact => describeRefusal(fact.reason, mission))).toEqual([reason])
-    expect(of('acted')).toEqual([])
+    expect(factsOfKind('refused').map(fact => describeRefusal(fact.reason, mission))).toEqual([reason])
+    expect(factsOfKind('acted')).toEqual([])
     expect(JSON.stringify(sim.world.nodes.map(node => node.self.memory))).toBe(before)
   })
 
   test("that the mission refuses is described with the mission's text", () => {
-    const { act, of } = bench()
+    const { act, factsOfKind } = createHarness()
     act(1_000, 0, { kind: 'write', value: 99, to: 'B', durable: false })
     act(1_001, 0, { kind: 'mark' })
-    expect(of('refused').map(fact => fact.reason)).toEqual([{ code: 'page-full', value: 99 }])
-    expect(of('refused').map(fact => describeRefusal(fact.reason, mission))).toEqual(['The page is full: it has 99.'])
+    expect(factsOfKind('refused').map(fact => fact.reason)).toEqual([{ code: 'page-full', value: 99 }])
+    expect(factsOfKind('refused').map(fact => describeRefusal(fact.reason, mission))).toEqual([
+      'The page is full: it has 99.',
+    ])
   })
 
   test('refers to its message by global id, which its fact records', () => {
-    const { act, of, sim } = bench()
+    const { act, factsOfKind, sim } = createHarness()
     act(1_000, 1, { kind: 'say', to: 'A', text: 'x' })
     act(1_000, 2, { kind: 'say', to: 'A', text: 'y' })
     act(2_000, 0, { kind: 'answer', letter: 'C>A note y #1' })
-    expect(of('acted').at(-1)).toMatchObject({ message: 'C>A note y #1', action: { kind: 'answer', letter: 2 } })
+    expect(factsOfKind('acted').at(-1)).toMatchObject({
+      message: 'C>A note y #1',
+      action: { kind: 'answer', letter: 2 },
+    })
     expect(sim.self(0).inbox.map(message => message.handled)).toEqual([false, true])
   })
 
   test('is durable by default', () => {
-    expect(parseFields(probe.actions.write.fields, { value: 1, to: 'B' }, bench().sim.self(0))).toEqual({
+    expect(parseFields(probe.actions.write.fields, { value: 1, to: 'B' }, createHarness().sim.self(0))).toEqual({
       ok: true,
       value: { value: 1, to: 'B', durable: true },
     })
@@ -104,7 +109,7 @@ describe('a student action', () => {
 })
 
 describe('settings', () => {
-  const good: Settings = bench().sim.world.settings
+  const good: Settings = createHarness().sim.world.settings
   test.each<[string, Partial<Settings>]>([
     ['too few nodes', { nodes: 1, playedBy: ['bot'], clockOffsetsMs: [0] }],
     ['half a node', { nodes: 2.5 }],
@@ -132,15 +137,15 @@ describe('settings', () => {
 
 describe('a fork', () => {
   test('has the same past and future until it receives other inputs', () => {
-    const { sim, act, facts } = bench({ customers: true, by: 'bot' })
+    const { sim, act, facts } = createHarness({ customers: true, player: 'bot' })
     act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
     sim.runUntil(10_000)
-    const seen: string[] = []
-    const other = forkSimulation({ mission, faults, sink: fact => seen.push(JSON.stringify(fact)) }, sim)
+    const forkFacts: string[] = []
+    const other = forkSimulation({ mission, faults, sink: fact => forkFacts.push(JSON.stringify(fact)) }, sim)
     const from = facts.length
     other.runUntil(30_000)
     sim.runUntil(30_000)
-    expect(seen).toEqual(facts.slice(from).map(fact => JSON.stringify(fact)))
+    expect(forkFacts).toEqual(facts.slice(from).map(fact => JSON.stringify(fact)))
     expect(other.digest()).toBe(sim.digest())
     const before = JSON.stringify(sim.world)
     other.submit({
@@ -158,12 +163,12 @@ describe('a fork', () => {
 
   test('of a world of another mission throws', () => {
     expect(() =>
-      resumeSimulation({ mission: { ...mission, id: 'other' }, faults }, cloneJson(bench().sim.world)),
+      resumeSimulation({ mission: { ...mission, id: 'other' }, faults }, cloneJson(createHarness().sim.world)),
     ).toThrow(/mission probe/)
   })
 
   test('the world is plain JSON at any time', () => {
-    const { sim, fault } = bench({ customers: true, by: 'bot' })
+    const { sim, fault } = createHarness({ customers: true, player: 'bot' })
     fault(2_000, 'p', 'pause', { nodes: ['A'] }, 3_000)
     for (let atMs = 2_000; atMs < 20_000; atMs += 500) {
       sim.runUntil(atMs)
@@ -172,7 +177,7 @@ describe('a fork', () => {
   })
 
   test('the sink is optional', () => {
-    const sim = startSimulation({ mission, faults }, 1, bench().sim.world.settings)
+    const sim = startSimulation({ mission, faults }, 1, createHarness().sim.world.settings)
     sim.runUntil(1_000)
     expect(sim.digest()).toMatch(/^[0-9a-f]{16}$/)
   })

@@ -2,14 +2,16 @@ import type { StartPosition } from '#shared/sim/model/shown/position.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
 
 /** Returns a three-node start position that equals the mission's initial state, apart from the overrides. */
-export const madeUp = <S extends MissionTypes = MissionTypes>(own: Partial<StartPosition<S>>): StartPosition<S> => ({
+export const fakePosition = <S extends MissionTypes = MissionTypes>(
+  overrides: Partial<StartPosition<S>>,
+): StartPosition<S> => ({
   title: 'Made up',
   brief: 'Play.',
   runbook: [],
   nodes: 3,
   minutes: 1,
   seats: ['A'],
-  state: (_id, fresh) => fresh,
+  state: (_id, initial) => initial,
   chaos: [],
   closing: {
     question: 'What happened?',
@@ -17,5 +19,5 @@ export const madeUp = <S extends MissionTypes = MissionTypes>(own: Partial<Start
     picture: { legend: '', lost: '', rows: {} },
     watch: () => ({ onFact: () => {}, outcome: () => ({ verdict: 'Nothing.', story: '', lostFrom: {} }) }),
   },
-  ...own,
+  ...overrides,
 })

@@ -10,7 +10,7 @@ import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { validatePosition } from '#shared/sim/model/shown/position.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { missionOf } from '../../missions/contract/rounds.ts'
-import { madeUp } from './made-up-position.ts'
+import { fakePosition } from './made-up-position.ts'
 
 const election = missionOf('election')
 const termOf = (disk: object): number => (disk as { term: number }).term
@@ -21,7 +21,7 @@ const chaos: PlanStep[] = [
 const mission: Mission = {
   ...election,
   positions: {
-    late: madeUp({
+    late: fakePosition({
       state: (_id, { disk, memory }) => ({ disk: { ...disk, term: 7 }, memory }),
       milestones: { 'next-term': { isReached: disks => disks.some(disk => termOf(disk) > 7) } },
       chaos,
@@ -37,9 +37,9 @@ const plan: HeadlessOptions = {
   position: 'late',
 }
 
-function factsOf(played: HeadlessOptions): Fact[] {
+function factsOf(options: HeadlessOptions): Fact[] {
   const facts: Fact[] = []
-  playRound(mission, played, fact => facts.push(fact))
+  playRound(mission, options, fact => facts.push(fact))
   return facts
 }
 
@@ -70,16 +70,19 @@ describe('a start position', () => {
     [mission, 'late', 5, 'The start position late has 3 nodes, not 5.'],
     [mission, 'toString', 3, 'election has no start position toString. It has late.'],
     [election, 'late', 3, 'election has no start position late, nor any other.'],
-  ])('is rejected if it is unknown or needs another cluster size (%#)', (of, id, nodes, errorText) => {
-    expect(validatePosition(of, id, nodes)).toBe(errorText)
+  ])('is rejected if it is unknown or needs another cluster size (%#)', (candidate, id, nodes, errorText) => {
+    expect(validatePosition(candidate, id, nodes)).toBe(errorText)
   })
 
   test('is selected for a misconception that needs it', () => {
     const eager = { ...election.misconceptions['eager']!, position: 'late' }
-    const held = { ...mission, misconceptions: { eager } }
+    const withMisconception = { ...mission, misconceptions: { eager } }
     const { position: _none, ...plain } = { ...plan, nodes: 7 }
-    expect(withStartPosition(held, { ...plain, rules: 'eager' })).toMatchObject({ position: 'late', nodes: 3 })
-    expect(withStartPosition(held, plain)).toEqual(plain)
+    expect(withStartPosition(withMisconception, { ...plain, rules: 'eager' })).toMatchObject({
+      position: 'late',
+      nodes: 3,
+    })
+    expect(withStartPosition(withMisconception, plain)).toEqual(plain)
   })
 
   test.each([
@@ -108,8 +111,8 @@ describe('a start position', () => {
   })
 
   test('counts clusters by outcome, the most common first', () => {
-    const endings = ['Lost.', 'Kept.', 'Kept.'].map(verdict => ({ verdict, story: '', lostFrom: {} }))
-    expect(countVerdicts(endings)).toEqual([
+    const outcomes = ['Lost.', 'Kept.', 'Kept.'].map(verdict => ({ verdict, story: '', lostFrom: {} }))
+    expect(countVerdicts(outcomes)).toEqual([
       { verdict: 'Kept.', rounds: 2 },
       { verdict: 'Lost.', rounds: 1 },
     ])

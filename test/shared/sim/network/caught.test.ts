@@ -15,7 +15,7 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 const heartbeat = scenarios['heartbeat']!
 
 /** Runs a round of bots until one second after a message was sent that has more than two seconds left to travel. */
-function inFlight(): { sim: Simulation; facts: Fact[]; sent: FactOf<'sent'>; dueMs: number } {
+function runUntilInFlight(): { sim: Simulation; facts: Fact[]; sent: FactOf<'sent'>; dueMs: number } {
   const facts: Fact[] = []
   const bots = ['bot', 'bot', 'bot'] as const
   const sim = startSimulation(
@@ -31,8 +31,8 @@ function inFlight(): { sim: Simulation; facts: Fact[]; sent: FactOf<'sent'>; due
       return { sim, facts, sent, dueMs: sent.atMs + (sent.arrivals[0] ?? 0) }
   }
 }
-const caught = (how: InterceptMode) => {
-  const round = inFlight()
+const intercept = (how: InterceptMode) => {
+  const round = runUntilInFlight()
   const { sim, facts, sent } = round
   const atMs = sim.world.nowMs
   sim.submit({ kind: 'catch', atMs, message: sent.message, copy: 0, how })
@@ -45,22 +45,22 @@ const caught = (how: InterceptMode) => {
 
 describe('an intercepted message', () => {
   test('is dropped, delayed, sped up or duplicated', () => {
-    const lost = caught('lose')
+    const lost = intercept('lose')
     expect(lost.arrivedMs).toEqual([])
     expect(lost.facts.find(fact => fact.kind === 'lost')).toMatchObject({
       reason: 'caught',
       message: lost.sent.message,
     })
-    const held = caught('hold')
+    const held = intercept('hold')
     expect(held.arrivedMs).toEqual([held.dueMs + INTERCEPT_DELAY_MS])
-    const hurried = caught('hurry')
+    const hurried = intercept('hurry')
     expect(hurried.arrivedMs).toEqual([hurried.atMs + 300])
-    const doubled = caught('double')
+    const doubled = intercept('double')
     expect(doubled.arrivedMs).toEqual([doubled.dueMs, doubled.dueMs + 2_000])
   })
 
   test('cannot be intercepted after it has arrived, or duplicated twice', () => {
-    const { sim, facts, sent, arrivedMs } = caught('double')
+    const { sim, facts, sent, arrivedMs } = intercept('double')
     const before = facts.length
     expect(findInFlight(sim.world, sent.message, 0)).toBeUndefined()
     for (const how of INTERCEPT_MODES)
@@ -68,8 +68,8 @@ describe('an intercepted message', () => {
     expect(facts.slice(before).filter(({ kind }) => kind === 'caught')).toEqual([])
     expect(arrivedMs).toHaveLength(2)
 
-    const again = inFlight()
-    const catchIt = (copy: number): void =>
+    const again = runUntilInFlight()
+    const duplicate = (copy: number): void =>
       again.sim.submit({
         kind: 'catch',
         atMs: again.sim.world.nowMs,
@@ -77,17 +77,17 @@ describe('an intercepted message', () => {
         copy,
         how: 'double',
       })
-    catchIt(0)
+    duplicate(0)
     const copies = again.sim.world.queue.flatMap(({ event }) =>
       event.kind === 'deliver' && event.packet.message === again.sent.message ? [event] : [],
     )
     expect(copies.map(canDuplicate)).toEqual([false, false])
-    for (const { packet: flight } of copies) catchIt(flight.copy)
+    for (const { packet } of copies) duplicate(packet.copy)
     expect(again.facts.filter(({ kind }) => kind === 'caught')).toHaveLength(1)
   })
 
   test('produces a fact that no node observes', () => {
-    const { facts } = caught('hold')
+    const { facts } = intercept('hold')
     expect(facts.filter(({ kind }) => kind === 'caught').map(({ node }) => node)).toEqual([null])
   })
 })

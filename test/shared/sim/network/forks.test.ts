@@ -9,63 +9,63 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { draws } from '../../../draws.ts'
+import { sampleSize } from '../../../draws.ts'
 import { engineMissions, thresholds } from '../../../missions.ts'
 
 /** The outcome drawn for a message on sending, and the faults that were active on its link. */
-interface Fate {
+interface MessageOutcome {
   faults: string
   arrivals: string
   atMs: SimMs
-  weather: boolean
-  crowd: boolean
+  timeDependent: boolean
+  loadDependent: boolean
 }
 
-function fatesOf(
+function outcomesOf(
   mission: Mission,
   plan: HeadlessOptions,
   inputs: readonly Input[],
   registry: FaultRegistry = faults,
-): { fates: Map<string, Fate>; deliveries: Map<string, SimMs> } {
-  const fates = new Map<string, Fate>()
+): { outcomes: Map<string, MessageOutcome>; deliveries: Map<string, SimMs> } {
+  const outcomes = new Map<string, MessageOutcome>()
   const deliveries = new Map<string, SimMs>()
   const active = new Map<string, Set<string>>()
   /** Faults whose effect depends on the send time, and (below) on the other traffic on the link. */
-  const weather = new Set<string>()
-  const crowd = new Set<string>()
+  const timeDependent = new Set<string>()
+  const loadDependent = new Set<string>()
   const sink = (fact: Fact): void => {
     if (fact.kind === 'fault-started' && (fact.type === 'burst-loss' || fact.type === 'latency'))
-      weather.add(fact.fault)
-    if (fact.kind === 'fault-started' && fact.type === 'rate') crowd.add(fact.fault)
+      timeDependent.add(fact.fault)
+    if (fact.kind === 'fault-started' && fact.type === 'rate') loadDependent.add(fact.fault)
     if (fact.kind === 'fault-started' || fact.kind === 'fault-turned')
       active.set(fact.fault, new Set(fact.links.map(([from, to]) => `${from}>${to}`)))
     else if (fact.kind === 'fault-ended') active.delete(fact.fault)
     else if (fact.kind === 'delivered') deliveries.set(`${fact.message} ${fact.copy} at ${fact.atMs}`, fact.atMs)
     else if (fact.kind === 'sent') {
       const link = `${fact.node}>${fact.to}`
-      const acting = [...active].filter(([, links]) => links.has(link)).map(([id]) => id)
-      fates.set(fact.message, {
-        faults: acting.join(' '),
+      const activeIds = [...active].filter(([, links]) => links.has(link)).map(([id]) => id)
+      outcomes.set(fact.message, {
+        faults: activeIds.join(' '),
         arrivals: fact.arrivals.join(' '),
         atMs: fact.atMs,
-        weather: acting.some(id => weather.has(id)),
-        crowd: acting.some(id => crowd.has(id)),
+        timeDependent: activeIds.some(id => timeDependent.has(id)),
+        loadDependent: activeIds.some(id => loadDependent.has(id)),
       })
     }
   }
   const sim = startSimulation({ mission, faults: registry, sink }, plan.seed, botSettings(mission, plan))
   for (const input of inputs) sim.submit(input)
-  return { fates, deliveries }
+  return { outcomes, deliveries }
 }
 
-const SEEDS = draws({ test: 8, soak: 40 })
+const SEEDS = sampleSize({ test: 8, soak: 40 })
 const COMPARED_MIN = 125 * SEEDS
 
 /**
  * Removes one fault from each of many rounds. `changed` lists the messages that it did not affect but whose outcome
  * changed.
  */
-function withoutOne(
+function compareWithoutOneFault(
   mission: Mission,
   registry: () => FaultRegistry = () => faults,
 ): { changed: string[]; compared: number; unchangedShare: number } {
@@ -85,25 +85,26 @@ function withoutOne(
     const { inputs } = playRound(mission, plan, () => {})
     const removed = inputs.find((input, n) => input.kind === 'fault' && n >= 2)
     if (removed === undefined || removed.kind !== 'fault') continue
-    const whole = fatesOf(mission, plan, inputs, registry())
-    const without = fatesOf(
+    const original = outcomesOf(mission, plan, inputs, registry())
+    const without = outcomesOf(
       mission,
       plan,
       inputs.filter(input => input !== removed),
       registry(),
     )
-    for (const [message, fate] of whole.fates) {
-      const other = without.fates.get(message)
+    for (const [message, outcome] of original.outcomes) {
+      const other = without.outcomes.get(message)
       // Compare only messages that met the same faults in both runs, not including the removed one.
-      if (other === undefined || other.faults !== fate.faults || fate.faults.split(' ').includes(removed.id)) continue
+      if (other === undefined || other.faults !== outcome.faults || outcome.faults.split(' ').includes(removed.id))
+        continue
       // Under a time-dependent fault, a message sent at another time may have another outcome.
-      if (fate.weather && other.atMs !== fate.atMs) continue
+      if (outcome.timeDependent && other.atMs !== outcome.atMs) continue
       // What a rate limit drops depends on the other traffic.
-      if (fate.crowd) continue
+      if (outcome.loadDependent) continue
       compared++
-      if (other.arrivals !== fate.arrivals) changed.push(`seed ${seed} without ${removed.id}: ${message}`)
+      if (other.arrivals !== outcome.arrivals) changed.push(`seed ${seed} without ${removed.id}: ${message}`)
     }
-    for (const [delivery, atMs] of whole.deliveries) {
+    for (const [delivery, atMs] of original.deliveries) {
       if (atMs < removed.atMs) continue
       all++
       if (without.deliveries.has(delivery)) unchanged++
@@ -113,7 +114,7 @@ function withoutOne(
 }
 
 /** Returns faults that add a delay based on the number of earlier calls, as draws from one sequential stream would. */
-function drawnInTurn(): FaultRegistry {
+function sequentialDrawRegistry(): FaultRegistry {
   let calls = 0
   return Object.fromEntries(
     Object.entries(faults as FaultRegistry).map(([id, fault]) => [
@@ -122,8 +123,8 @@ function drawnInTurn(): FaultRegistry {
         ? fault
         : {
             ...fault,
-            link: (...given) => {
-              const effect = fault.link?.(...given) ?? null
+            link: (...args) => {
+              const effect = fault.link?.(...args) ?? null
               return effect === null ? null : { ...effect, latency: { shape: 'constant', ms: 1 + (calls++ % 997) } }
             },
           },
@@ -133,7 +134,7 @@ function drawnInTurn(): FaultRegistry {
 
 describe.each(Object.entries(engineMissions))('%s', (_id, mission) => {
   test('removing a fault does not change the outcome of messages that it did not affect', () => {
-    const { changed, compared, unchangedShare } = withoutOne(mission)
+    const { changed, compared, unchangedShare } = compareWithoutOneFault(mission)
     expect(changed).toEqual([])
     expect(compared).toBeGreaterThan(COMPARED_MIN)
     // A sequential stream of random numbers would leave almost no later message unchanged.
@@ -157,10 +158,10 @@ describe.each(Object.entries(engineMissions))('%s', (_id, mission) => {
       params: { from: ['A'], to: ['A'], extraMs: 5_000, spreadMs: 0, share: 100, shape: 'constant', correlation: 0 },
       durationMs: null,
     }
-    const [with_, without] = [fatesOf(mission, plan, [idle, ...inputs]), fatesOf(mission, plan, inputs)]
-    expect([...with_.deliveries]).toEqual([...without.deliveries])
+    const [withIdle, without] = [outcomesOf(mission, plan, [idle, ...inputs]), outcomesOf(mission, plan, inputs)]
+    expect([...withIdle.deliveries]).toEqual([...without.deliveries])
   })
 })
 
 test('the check detects faults that draw from a sequential stream', () =>
-  expect(withoutOne(scenarios['election']!, drawnInTurn).changed.length).toBeGreaterThan(0))
+  expect(compareWithoutOneFault(scenarios['election']!, sequentialDrawRegistry).changed.length).toBeGreaterThan(0))

@@ -34,14 +34,14 @@ describe.each(shapes)('$shape', shape => {
 })
 
 test('the human-scale latency has a median near 2.5 s and log-normal tails', () => {
-  const drawn = Array.from({ length: 20_000 }, (_, n) => sampleLatencyMs(human, draw(3, 'latency', 0, n))).toSorted(
+  const samples = Array.from({ length: 20_000 }, (_, n) => sampleLatencyMs(human, draw(3, 'latency', 0, n))).toSorted(
     (a, b) => a - b,
   )
-  const at = (share: number): number => drawn[Math.floor(drawn.length * share)] ?? 0
-  expect(Math.abs(at(0.5) - 2_500)).toBeLessThan(40)
+  const quantile = (share: number): number => samples[Math.floor(samples.length * share)] ?? 0
+  expect(Math.abs(quantile(0.5) - 2_500)).toBeLessThan(40)
   // exp(0.4 z) of the standard normal quantiles -1.2816 and 1.2816.
-  expect(Math.abs(at(0.1) - 2_500 * 0.5989)).toBeLessThan(40)
-  expect(Math.abs(at(0.9) - 2_500 * 1.6697)).toBeLessThan(80)
+  expect(Math.abs(quantile(0.1) - 2_500 * 0.5989)).toBeLessThan(40)
+  expect(Math.abs(quantile(0.9) - 2_500 * 1.6697)).toBeLessThan(80)
 })
 
 test('the quantile table is increasing and symmetric on a log scale', () => {

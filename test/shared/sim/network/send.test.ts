@@ -2,186 +2,192 @@ import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { describeFaultRefusal } from '#shared/describe/refusals.ts'
 import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
-import type { Bench } from '../probe.ts'
-import { bench } from '../probe.ts'
+import type { Harness } from '../probe.ts'
+import { createHarness } from '../probe.ts'
 
 const all = ['A', 'B', 'C']
 /** Sends `count` messages from A to B, one every 10 ms from 1 s on, and runs until 60 s. */
-function chatter(one: Bench, count: number): void {
-  for (let n = 0; n < count; n++) one.act(1_000 + 10 * n, 0, { kind: 'say', to: 'B', text: 'x' })
-  one.sim.runUntil(60_000)
+function sendMany(harness: Harness, count: number): void {
+  for (let n = 0; n < count; n++) harness.act(1_000 + 10 * n, 0, { kind: 'say', to: 'B', text: 'x' })
+  harness.sim.runUntil(60_000)
 }
 
 describe('message ids', () => {
   test('consist of sender, receiver, kind, subject and attempt', () => {
-    const one = bench()
-    chatter(one, 2)
-    one.act(61_000, 0, { kind: 'say', to: 'C', text: 'x' })
-    expect(one.of('sent').map(fact => fact.message)).toEqual(['A>B note x #1', 'A>B note x #2', 'A>C note x #1'])
+    const harness = createHarness()
+    sendMany(harness, 2)
+    harness.act(61_000, 0, { kind: 'say', to: 'C', text: 'x' })
+    expect(harness.factsOfKind('sent').map(fact => fact.message)).toEqual([
+      'A>B note x #1',
+      'A>B note x #2',
+      'A>C note x #1',
+    ])
   })
 
   test('stay unique across a crash, because attempt counters survive it', () => {
-    const one = bench()
-    one.act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
-    one.fault(2_000, 'c', 'crash', { nodes: ['A'] }, 100)
-    one.act(3_000, 0, { kind: 'say', to: 'B', text: 'x' })
-    expect(one.of('sent').map(fact => fact.message)).toEqual(['A>B note x #1', 'A>B note x #2'])
+    const harness = createHarness()
+    harness.act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
+    harness.fault(2_000, 'c', 'crash', { nodes: ['A'] }, 100)
+    harness.act(3_000, 0, { kind: 'say', to: 'B', text: 'x' })
+    expect(harness.factsOfKind('sent').map(fact => fact.message)).toEqual(['A>B note x #1', 'A>B note x #2'])
   })
 })
 
 describe('a partition', () => {
   test('drops messages sent across it or arriving during it, and no others', () => {
-    const one = bench()
-    one.act(950, 0, { kind: 'say', to: 'B', text: 'x' })
-    one.fault(1_000, 'cut', 'partition', { side: ['A'] }, 500)
-    one.act(1_100, 0, { kind: 'say', to: 'B', text: 'y' })
-    one.act(1_100, 1, { kind: 'say', to: 'C', text: 'y' })
-    one.act(1_450, 1, { kind: 'say', to: 'A', text: 'z' })
-    one.act(1_500, 0, { kind: 'say', to: 'B', text: 'z' })
-    one.sim.runUntil(3_000)
-    expect(one.of('lost').map(fact => [fact.message, fact.reason, fact.atMs])).toEqual([
+    const harness = createHarness()
+    harness.act(950, 0, { kind: 'say', to: 'B', text: 'x' })
+    harness.fault(1_000, 'cut', 'partition', { side: ['A'] }, 500)
+    harness.act(1_100, 0, { kind: 'say', to: 'B', text: 'y' })
+    harness.act(1_100, 1, { kind: 'say', to: 'C', text: 'y' })
+    harness.act(1_450, 1, { kind: 'say', to: 'A', text: 'z' })
+    harness.act(1_500, 0, { kind: 'say', to: 'B', text: 'z' })
+    harness.sim.runUntil(3_000)
+    expect(harness.factsOfKind('lost').map(fact => [fact.message, fact.reason, fact.atMs])).toEqual([
       ['A>B note x #1', 'cut', 1_050],
       ['A>B note y #1', 'cut', 1_100],
       ['B>A note z #1', 'cut', 1_450],
     ])
-    expect(one.of('delivered').map(fact => fact.message)).toEqual(['B>C note y #1', 'A>B note z #1'])
+    expect(harness.factsOfKind('delivered').map(fact => fact.message)).toEqual(['B>C note y #1', 'A>B note z #1'])
   })
 
   test('does not affect a message in flight if it heals before the arrival', () => {
-    const one = bench()
-    one.act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
-    one.fault(1_010, 'cut', 'partition', { side: ['A'] }, 20)
-    one.sim.runUntil(3_000)
-    expect(one.of('delivered').map(fact => fact.atMs)).toEqual([1_100])
+    const harness = createHarness()
+    harness.act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
+    harness.fault(1_010, 'cut', 'partition', { side: ['A'] }, 20)
+    harness.sim.runUntil(3_000)
+    expect(harness.factsOfKind('delivered').map(fact => fact.atMs)).toEqual([1_100])
   })
 
   test('drops only one direction if it is one-way', () => {
-    const one = bench()
-    one.fault(1_000, 'cut', 'one-way', { from: ['A'], to: ['B'] }, null)
-    one.act(1_100, 0, { kind: 'say', to: 'B', text: 'x' })
-    one.act(1_100, 1, { kind: 'say', to: 'A', text: 'x' })
-    one.sim.runUntil(3_000)
-    expect(one.of('lost').map(fact => [fact.from, fact.to])).toEqual([['A', 'B']])
-    expect(one.of('delivered').map(fact => [fact.from, fact.node])).toEqual([['B', 'A']])
+    const harness = createHarness()
+    harness.fault(1_000, 'cut', 'one-way', { from: ['A'], to: ['B'] }, null)
+    harness.act(1_100, 0, { kind: 'say', to: 'B', text: 'x' })
+    harness.act(1_100, 1, { kind: 'say', to: 'A', text: 'x' })
+    harness.sim.runUntil(3_000)
+    expect(harness.factsOfKind('lost').map(fact => [fact.from, fact.to])).toEqual([['A', 'B']])
+    expect(harness.factsOfKind('delivered').map(fact => [fact.from, fact.node])).toEqual([['B', 'A']])
   })
 
   test("appears in a loss's `because`, not in its `before`", () => {
-    const one = bench()
-    one.fault(1_000, 'cut', 'partition', { side: ['A'] }, null)
-    one.act(1_100, 0, { kind: 'say', to: 'B', text: 'x' })
-    const [start, lost] = [one.of('fault-started')[0], one.of('lost')[0]]
-    expect(lost).toMatchObject({ because: [start?.n], before: [one.of('sent')[0]?.n] })
+    const harness = createHarness()
+    harness.fault(1_000, 'cut', 'partition', { side: ['A'] }, null)
+    harness.act(1_100, 0, { kind: 'say', to: 'B', text: 'x' })
+    const [start, lost] = [harness.factsOfKind('fault-started')[0], harness.factsOfKind('lost')[0]]
+    expect(lost).toMatchObject({ because: [start?.n], before: [harness.factsOfKind('sent')[0]?.n] })
   })
 })
 
 describe('loss, duplication and latency', () => {
   test('two loss faults drop their shares independently', () => {
-    const one = bench()
-    one.fault(0, 'a', 'loss', { from: all, to: all, share: 20 }, null)
-    one.fault(0, 'b', 'loss', { from: all, to: all, share: 50 }, null)
-    chatter(one, 2_000)
+    const harness = createHarness()
+    harness.fault(0, 'a', 'loss', { from: all, to: all, share: 20 }, null)
+    harness.fault(0, 'b', 'loss', { from: all, to: all, share: 50 }, null)
+    sendMany(harness, 2_000)
     // 60% of 2000; six standard deviations are 131.
-    expect(Math.abs(one.of('lost').length - 1_200)).toBeLessThan(131)
+    expect(Math.abs(harness.factsOfKind('lost').length - 1_200)).toBeLessThan(131)
   })
 
   test('100% loss drops everything on its links and nothing on others', () => {
-    const one = bench()
-    one.fault(0, 'a', 'loss', { from: ['A'], to: ['C'], share: 100 }, null)
-    chatter(one, 200)
-    expect(one.of('lost')).toEqual([])
-    one.act(61_000, 0, { kind: 'say', to: 'C', text: 'x' })
-    expect(one.of('lost')).toHaveLength(1)
+    const harness = createHarness()
+    harness.fault(0, 'a', 'loss', { from: ['A'], to: ['C'], share: 100 }, null)
+    sendMany(harness, 200)
+    expect(harness.factsOfKind('lost')).toEqual([])
+    harness.act(61_000, 0, { kind: 'say', to: 'C', text: 'x' })
+    expect(harness.factsOfKind('lost')).toHaveLength(1)
   })
 
   test('copies have independent latencies, and there are at most four', () => {
-    const one = bench({ latency: { shape: 'uniform', leastMs: 100, mostMs: 900 } })
-    for (let n = 0; n < 6; n++) one.fault(0, `d${n}`, 'duplicate', { from: all, to: all, share: 100 }, null)
-    chatter(one, 20)
-    const sent = one.of('sent')
+    const harness = createHarness({ latency: { shape: 'uniform', leastMs: 100, mostMs: 900 } })
+    for (let n = 0; n < 6; n++) harness.fault(0, `d${n}`, 'duplicate', { from: all, to: all, share: 100 }, null)
+    sendMany(harness, 20)
+    const sent = harness.factsOfKind('sent')
     expect(sent.every(fact => fact.arrivals.length === 4)).toBe(true)
     expect(sent.some(fact => new Set(fact.arrivals).size > 1)).toBe(true)
-    expect(one.of('delivered')).toHaveLength(80)
+    expect(harness.factsOfKind('delivered')).toHaveLength(80)
   })
 
   test('removing one duplication fault does not change the copies of another', () => {
-    const arrivals = (...ids: string[]): number[][] => {
-      const one = bench({ latency: { shape: 'uniform', leastMs: 100, mostMs: 900 } })
-      for (const id of ids) one.fault(0, id, 'duplicate', { from: all, to: all, share: 100 }, null)
-      chatter(one, 50)
-      return one.of('sent').map(fact => [...fact.arrivals])
+    const latenciesWith = (...ids: string[]): number[][] => {
+      const harness = createHarness({ latency: { shape: 'uniform', leastMs: 100, mostMs: 900 } })
+      for (const id of ids) harness.fault(0, id, 'duplicate', { from: all, to: all, share: 100 }, null)
+      sendMany(harness, 50)
+      return harness.factsOfKind('sent').map(fact => [...fact.arrivals])
     }
-    const [both, second, none] = [arrivals('d', 'e'), arrivals('e'), arrivals()]
+    const [both, second, none] = [latenciesWith('d', 'e'), latenciesWith('e'), latenciesWith()]
     expect(second).toEqual(both.map(([original, , copy]) => [original, copy]))
     expect(none).toEqual(both.map(([original]) => [original]))
   })
 
   test('removing one duplication fault does not change how other copies are corrupted', () => {
-    const lies = (...ids: string[]): string[] => {
-      const one = bench({
+    const corruptedBodies = (...ids: string[]): string[] => {
+      const harness = createHarness({
         mission: { garble: (message, rng) => ({ ...message, text: `lie ${rng.between('lie', '', 0, 999_999)}` }) },
       })
-      one.fault(0, 'c', 'corrupt', { from: all, to: all, share: 100, damage: 'let through' }, null)
-      for (const id of ids) one.fault(0, id, 'duplicate', { from: all, to: all, share: 100 }, null)
-      chatter(one, 20)
-      return one.of('delivered').map(fact => JSON.stringify(fact.body))
+      harness.fault(0, 'c', 'corrupt', { from: all, to: all, share: 100, damage: 'let through' }, null)
+      for (const id of ids) harness.fault(0, id, 'duplicate', { from: all, to: all, share: 100 }, null)
+      sendMany(harness, 20)
+      return harness.factsOfKind('delivered').map(fact => JSON.stringify(fact.body))
     }
-    const [both, first, second] = [lies('d', 'e'), lies('d'), lies('e')]
+    const [both, first, second] = [corruptedBodies('d', 'e'), corruptedBodies('d'), corruptedBodies('e')]
     expect(new Set(both).size).toBe(60)
     expect(first).toEqual(both.filter((_, n) => n % 3 !== 2))
     expect(second).toEqual(both.filter((_, n) => n % 3 !== 1))
   })
 
   test('each copy is a separate inbox message that can be answered on its own', () => {
-    const one = bench()
-    one.fault(0, 'd', 'duplicate', { from: all, to: all, share: 100 }, null)
-    one.act(1_000, 1, { kind: 'say', to: 'A', text: 'x' })
-    one.sim.runUntil(2_000)
-    const node = one.sim.world.nodes[0]
+    const harness = createHarness()
+    harness.fault(0, 'd', 'duplicate', { from: all, to: all, share: 100 }, null)
+    harness.act(1_000, 1, { kind: 'say', to: 'A', text: 'x' })
+    harness.sim.runUntil(2_000)
+    const node = harness.sim.world.nodes[0]
     if (node === undefined) throw new Error('the first node is gone')
     expect(node.self.inbox.map(({ n }) => toGlobalMessageId(node, n))).toEqual([
       'B>A note x #1',
       'B>A note x #1 copy 1',
     ])
-    one.act(3_000, 0, { kind: 'answer', letter: toGlobalMessageId(node, 2) ?? '' })
-    expect(one.sim.self(0).inbox.map(message => message.handled)).toEqual([false, true])
+    harness.act(3_000, 0, { kind: 'answer', letter: toGlobalMessageId(node, 2) ?? '' })
+    expect(harness.sim.self(0).inbox.map(message => message.handled)).toEqual([false, true])
     // The fact has the message id that both copies share.
-    expect(one.of('acted').at(-1)?.message).toBe('B>A note x #1')
+    expect(harness.factsOfKind('acted').at(-1)?.message).toBe('B>A note x #1')
   })
 
   test('a lost message has no copies', () => {
-    const one = bench()
-    one.fault(0, 'd', 'duplicate', { from: all, to: all, share: 100 }, null)
-    one.fault(0, 'l', 'loss', { from: all, to: all, share: 100 }, null)
-    chatter(one, 10)
-    expect(one.of('lost').map(fact => [fact.copy, fact.reason])).toEqual(Array.from({ length: 10 }, () => [0, 'loss']))
+    const harness = createHarness()
+    harness.fault(0, 'd', 'duplicate', { from: all, to: all, share: 100 }, null)
+    harness.fault(0, 'l', 'loss', { from: all, to: all, share: 100 }, null)
+    sendMany(harness, 10)
+    expect(harness.factsOfKind('lost').map(fact => [fact.copy, fact.reason])).toEqual(
+      Array.from({ length: 10 }, () => [0, 'loss']),
+    )
   })
 
   test('extra latencies add up, each for its share of the messages', () => {
-    const one = bench()
-    one.fault(
+    const harness = createHarness()
+    harness.fault(
       0,
       'a',
       'latency',
       { from: ['A'], to: ['B'], extraMs: 1_000, spreadMs: 0, share: 100, shape: 'constant', correlation: 0 },
       null,
     )
-    one.fault(
+    harness.fault(
       0,
       'b',
       'latency',
       { from: ['A'], to: ['B'], extraMs: 7_000, spreadMs: 0, share: 50, shape: 'constant', correlation: 0 },
       null,
     )
-    chatter(one, 400)
-    const times = one.of('sent').map(fact => fact.arrivals[0])
+    sendMany(harness, 400)
+    const times = harness.factsOfKind('sent').map(fact => fact.arrivals[0])
     expect(new Set(times)).toEqual(new Set([1_100, 8_100]))
     expect(Math.abs(times.filter(ms => ms === 8_100).length - 200)).toBeLessThan(60)
   })
 
   test('a faster message overtakes a slower one: links are not FIFO', () => {
-    const one = bench({ latency: { shape: 'uniform', leastMs: 100, mostMs: 5_000 } })
-    chatter(one, 50)
-    const order = one.of('delivered').map(fact => Number(fact.message.split('#')[1]))
+    const harness = createHarness({ latency: { shape: 'uniform', leastMs: 100, mostMs: 5_000 } })
+    sendMany(harness, 50)
+    const order = harness.factsOfKind('delivered').map(fact => Number(fact.message.split('#')[1]))
     expect(order).not.toEqual(order.toSorted((a, b) => a - b))
   })
 })
@@ -203,44 +209,44 @@ describe('faults', () => {
     ['no time at all', 'crash', { nodes: ['A'] }, 0],
     ['half a millisecond', 'crash', { nodes: ['A'] }, 1.5],
   ])('refuses %s with an error message and changes nothing', (_what, type, params, durationMs) => {
-    const one = bench()
-    one.fault(1_000, 'f', type, params, durationMs)
-    expect(one.of('fault-refused')).toHaveLength(1)
+    const harness = createHarness()
+    harness.fault(1_000, 'f', type, params, durationMs)
+    expect(harness.factsOfKind('fault-refused')).toHaveLength(1)
     expect(
-      one
-        .of('fault-refused')
+      harness
+        .factsOfKind('fault-refused')
         .map(({ reason }) => describeFaultRefusal(reason, faults))
         .join(),
     ).toMatch(/^\w.* .*\.$/)
-    expect(one.facts).toHaveLength(1)
-    expect(one.sim.world.faults).toEqual([])
+    expect(harness.facts).toHaveLength(1)
+    expect(harness.sim.world.faults).toEqual([])
   })
 
   test('refuses a duplicate id and a thirty-third active fault', () => {
-    const one = bench()
-    for (let n = 0; n < 33; n++) one.fault(1_000, `f${n}`, 'loss', { from: all, to: all, share: 1 }, null)
-    one.fault(1_000, 'f1', 'loss', { from: all, to: all, share: 1 }, null)
-    expect(one.of('fault-refused').map(fact => fact.fault)).toEqual(['f32', 'f1'])
+    const harness = createHarness()
+    for (let n = 0; n < 33; n++) harness.fault(1_000, `f${n}`, 'loss', { from: all, to: all, share: 1 }, null)
+    harness.fault(1_000, 'f1', 'loss', { from: all, to: all, share: 1 }, null)
+    expect(harness.factsOfKind('fault-refused').map(fact => fact.fault)).toEqual(['f32', 'f1'])
   })
 
   test('heal ends one fault and halt ends all, and a stale end time does not affect a reused id', () => {
-    const one = bench()
-    one.fault(1_000, 'f', 'partition', { side: ['A'] }, 5_000)
-    one.fault(1_000, 'g', 'pause', { nodes: ['B'] }, 5_000)
-    one.sim.submit({ kind: 'heal', atMs: 2_000, id: 'f' })
-    one.sim.submit({ kind: 'heal', atMs: 2_000, id: 'nothing' })
-    one.fault(3_000, 'f', 'partition', { side: ['C'] }, 60_000)
-    one.sim.runUntil(10_000)
-    expect(one.sim.world.faults.map(fault => fault.id)).toEqual(['f'])
-    one.fault(11_000, 'h', 'crash', { nodes: ['B'] }, 5_000)
-    one.sim.submit({ kind: 'halt', atMs: 12_000 })
-    expect(one.sim.world.faults).toEqual([])
-    expect(one.of('fault-ended').map(fact => [fact.fault, fact.atMs, fact.healed])).toEqual([
+    const harness = createHarness()
+    harness.fault(1_000, 'f', 'partition', { side: ['A'] }, 5_000)
+    harness.fault(1_000, 'g', 'pause', { nodes: ['B'] }, 5_000)
+    harness.sim.submit({ kind: 'heal', atMs: 2_000, id: 'f' })
+    harness.sim.submit({ kind: 'heal', atMs: 2_000, id: 'nothing' })
+    harness.fault(3_000, 'f', 'partition', { side: ['C'] }, 60_000)
+    harness.sim.runUntil(10_000)
+    expect(harness.sim.world.faults.map(fault => fault.id)).toEqual(['f'])
+    harness.fault(11_000, 'h', 'crash', { nodes: ['B'] }, 5_000)
+    harness.sim.submit({ kind: 'halt', atMs: 12_000 })
+    expect(harness.sim.world.faults).toEqual([])
+    expect(harness.factsOfKind('fault-ended').map(fact => [fact.fault, fact.atMs, fact.healed])).toEqual([
       ['f', 2_000, true],
       ['g', 6_000, false],
       ['f', 12_000, true],
       ['h', 12_000, true],
     ])
-    expect(one.sim.world.nodes.every(node => node.isUp && node.pausedAtMs === null)).toBe(true)
+    expect(harness.sim.world.nodes.every(node => node.isUp && node.pausedAtMs === null)).toBe(true)
   })
 })

@@ -4,12 +4,12 @@ import { election } from '#shared/missions/election/index.ts'
 import type { Rule, Mission } from '#shared/sim/model/scenario.ts'
 import type { Election } from '#shared/missions/election/types.ts'
 import { hunt, huntAll } from './hunt.ts'
-import { draws, seedsTo } from '../../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../../draws.ts'
 import { searchedMissions } from '../../../../missions.ts'
 
-const ROUNDS = draws({ test: 10, soak: 10_000 })
+const ROUNDS = sampleSize({ test: 10, soak: 10_000 })
 /** The first ones break rules that are slightly wrong, which few rounds do. */
-const SEEDS = seedsTo(ROUNDS, [62, 74, 27, 34])
+const SEEDS = seedsUpTo(ROUNDS, [62, 74, 27, 34])
 
 test.each(Object.keys(searchedMissions))(
   `%s: bots that play well breach nothing in ${ROUNDS} rounds against an adversary who sees everything`,

@@ -7,8 +7,8 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import { chanceOf } from '../../../sim/wild.ts'
-import type { Chance } from '../../../sim/wild.ts'
+import { createRandomInt } from '../../../sim/wild.ts'
+import type { RandomInt } from '../../../sim/wild.ts'
 import { inWords, nodesFor, missionOf } from '../rounds.ts'
 
 /**
@@ -23,7 +23,7 @@ const LOOK_MS = 500
 type Aim = { type: string; params: Extract<Input, { kind: 'fault' }>['params']; durationMs: number }
 
 /** Something that hurts a leader, whatever goes on. */
-function anyBlow(leader: NodeId, ids: readonly NodeId[], chance: Chance): Aim {
+function anyBlow(leader: NodeId, ids: readonly NodeId[], chance: RandomInt): Aim {
   const others = ids.filter(id => id !== leader)
   const some = (): NodeId[] => {
     const chosen = others.filter(() => chance(0, 1) === 1)
@@ -81,7 +81,7 @@ const rankOf = ({ behind }: Mission, sim: Simulation, id: NodeId): number => {
   return node === undefined ? 0 : (behind?.of(node.self.disk) ?? 0)
 }
 
-function beginCoup(leader: NodeId, ids: readonly NodeId[], chance: Chance): Aim[] {
+function beginCoup(leader: NodeId, ids: readonly NodeId[], chance: RandomInt): Aim[] {
   const others = ids.filter(id => id !== leader)
   const riser = others[chance(0, others.length - 1)] ?? leader
   return [
@@ -91,7 +91,7 @@ function beginCoup(leader: NodeId, ids: readonly NodeId[], chance: Chance): Aim[
 }
 
 /** Nobody reaches the old leader any more, who may not know that it is. */
-function silence(leader: NodeId, chance: Chance): Aim {
+function silence(leader: NodeId, chance: RandomInt): Aim {
   const durationMs = chance(8_000, 40_000)
   return chance(0, 3) === 0
     ? { type: 'pause', params: { nodes: [leader] }, durationMs }
@@ -111,7 +111,7 @@ export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
           ...mission,
           workload: { ...mission.workload, clientCount: nodes => 2 * nodes, thinkTimeMs: () => [500, 2_000] },
         }
-  const chance = chanceOf(seed, 'hunt')
+  const chance = createRandomInt(seed, 'hunt')
   const violations: FactOf<'breached'>[] = []
   const leaders = watchLeaders(mission)
   const sim = startSimulation(

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
 import { failuresOf } from '../../../shrink/failing.ts'
-import { crewOfFile, searchMisconceptions } from './searched.ts'
+import { workerPoolOfFile, searchMisconceptions } from './searched.ts'
 import { engineMissions } from '../../../../missions.ts'
 
-const crew = crewOfFile(1)
+const workerPool = workerPoolOfFile(1)
 
 for (const [id, mission] of Object.entries(scenarios)) {
   test.each(Object.keys(mission.misconceptions))(
@@ -16,5 +16,5 @@ for (const [id, mission] of Object.entries(scenarios)) {
 for (const id of Object.keys(engineMissions)) {
   // `npm run soak` searches for all of them, and plays 10,000 rounds of good rules beside.
   test(`${id}: a monkey finds the first misconception, which shrinks to a third of its inputs, or to a few`, async () =>
-    expect((await searchMisconceptions(crew, id, 1)).length).toBeGreaterThan(0))
+    expect((await searchMisconceptions(workerPool, id, 1)).length).toBeGreaterThan(0))
 }

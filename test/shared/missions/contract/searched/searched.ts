@@ -34,16 +34,16 @@ const planOf = (id: string, rules: string): HeadlessOptions =>
  * One crew for the tests of the file that calls this: a new thread loads all missions, and is slow for its first
  * seconds.
  */
-export function crewOfFile(threads: number): WorkerPool {
-  const crew = new WorkerPool(threads)
-  afterAll(() => crew.close())
-  return crew
+export function workerPoolOfFile(threads: number): WorkerPool {
+  const workerPool = new WorkerPool(threads)
+  afterAll(() => workerPool.close())
+  return workerPool
 }
 
 /** Plays rounds of good rules from seed 1 on. None may break a claim, and the simulation may not stumble over any. */
-export async function searchGood(crew: WorkerPool, id: string, seeds: number): Promise<void> {
+export async function searchGood(workerPool: WorkerPool, id: string, seeds: number): Promise<void> {
   const plan = planOf(id, 'good')
-  const totals = await playSeeds(crew, missionOf(id), plan, seeds)
+  const totals = await playSeeds(workerPool, missionOf(id), plan, seeds)
   const first = [...totals.invariants.values()]
     .flatMap(invariant => invariant.first ?? [])
     .toSorted((a, b) => a.seed - b.seed)[0]
@@ -75,13 +75,13 @@ const INPUTS_FEW = 7
  * a few. `ideasMax`: only for the first few, since some show in one round of a hundred, and to shrink one takes as long
  * as hundreds.
  */
-export async function searchMisconceptions(crew: WorkerPool, id: string, ideasMax = Infinity): Promise<Hunted[]> {
+export async function searchMisconceptions(workerPool: WorkerPool, id: string, ideasMax = Infinity): Promise<Hunted[]> {
   const mission = missionOf(id)
   const hunted: Hunted[] = []
   for (const rules of Object.keys(mission.misconceptions).slice(0, ideasMax)) {
     const failures = failuresOf(mission, rules)
     let found = false
-    const totals = await playSeeds(crew, mission, planOf(id, rules), SEEDS_MAX, {
+    const totals = await playSeeds(workerPool, mission, planOf(id, rules), SEEDS_MAX, {
       stopped: () => found,
       progress: now => {
         found = failures.every(failure => firstSeed(now, failure) !== null)
@@ -91,7 +91,7 @@ export async function searchMisconceptions(crew: WorkerPool, id: string, ideasMa
       const seed = firstSeed(totals, failure)
       if (seed === null) return expect.fail(`no seed up to ${SEEDS_MAX} shows ${failure.id} with ${rules}`)
       const plan = { ...planOf(id, rules), seed }
-      const shrunk = await crew.run({ kind: 'shrink', scenario: id, plan, failure, runsMax: SHRINK_RUNS_MAX })
+      const shrunk = await workerPool.run({ kind: 'shrink', scenario: id, plan, failure, runsMax: SHRINK_RUNS_MAX })
       if (shrunk === null) return expect.fail(`${failure.id} does not show when it is shrunk: ${repeat(id, plan)}`)
       hunted.push({ rules, failure, seed, shrunk })
     }
