@@ -1,36 +1,107 @@
 import type { Json } from '#shared/sim/model/types.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { CONTENT_BYTES_MAX, itemKey } from '#shared/wire/work.ts'
+import { CONTENT_BYTES_MAX, itemKey, parseOccasion } from '#shared/wire/work.ts'
 import type {
-  SubmittedPiece,
-  WorkItem,
-  GradeResult,
-  WorkImport,
   GradeRequest,
+  GradeResult,
+  ItemKind,
   PieceWrite,
   PieceWriteResult,
+  SubmittedPiece,
+  WorkImport,
+  WorkItem,
 } from '#shared/wire/work.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
 import type { ClassRegistry } from '../ownership/classes.ts'
 import type { Store } from '../store/types.ts'
-import { submissionChecks } from './checks.ts'
+import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { checkRound } from './homework.ts'
 import {
-  withDraft,
+  classifyWrite,
   forInstructor,
-  withSubmission,
-  withGrade,
   nextRow,
   ownHead,
   ownPiece,
   pieceOf,
-  classifyWrite,
+  withDraft,
+  withGrade,
+  withSubmission,
 } from './piece.ts'
 import type { Piece } from './piece.ts'
 import { WorkQuota } from './quota.ts'
 import { notInClass, tooManyRequests, UNPROCESSABLE, WorkRefused } from './refusal.ts'
-import { ReplayQueue } from './replays.ts'
-import { findStudentByName, Roster } from './roll.ts'
+import { SerialQueue } from '../infra/serial-queue.ts'
+import { runInSlices } from '../infra/time-slices.ts'
 import type { WorkContext } from './roll.ts'
+import { findStudentByName, Roster } from './roll.ts'
+
+/** A submission to validate. Its size and depth have been checked, but not its content. */
+interface Submission {
+  readonly record: ClassRecord
+  readonly item: WorkItem
+  readonly content: Json
+  /** Runs a long computation in time slices, so that it does not block the event loop. */
+  readonly replay: <R>(steps: Iterator<unknown, R>) => Promise<R>
+}
+
+/**
+ * The result of a check. `summary` is included in every listing of the submission, so it should be at most a few
+ * hundred bytes. `reason` is shown to the submitter.
+ */
+type CheckResult = { ok: true; summary: Json } | { ok: false; reason: string }
+
+/** Validates a submission before it is stored. */
+export type SubmissionCheck = (submission: Submission) => CheckResult | Promise<CheckResult>
+
+/**
+ * Returns whether a worksheet's occasion, a round or homework, exists in the class. Every submitted item becomes a
+ * column of the gradebook, so arbitrary occasions are refused.
+ */
+function isAssigned({ round, exercises = [] }: ClassRecord, { name, occasion }: WorkItem): boolean {
+  const when = parseOccasion(occasion)
+  if (when === null) return false
+  return 'round' in when
+    ? when.round <= round
+    : exercises.some(({ id, sheets }) => id === when.homework && sheets.includes(name))
+}
+
+/**
+ * Checks that the content is a valid worksheet that matches its item. Counts on the worksheet are not verified here,
+ * because readers recompute them.
+ */
+function checkSheet({ record, item, content }: Submission): CheckResult {
+  const parsed = parseSheetWork(content)
+  if (!parsed.ok) return { ok: false, reason: parsed.error }
+  return parsed.work.sheet === item.name && isAssigned(record, item)
+    ? { ok: true, summary: null }
+    : { ok: false, reason: 'This is another worksheet than the one that was set.' }
+}
+
+/** The check for each kind of item. */
+export const submissionChecks: { readonly [K in ItemKind]: SubmissionCheck } = { round: checkRound, sheet: checkSheet }
+
+/** Maximum number of queued replays per class. A page that is refused retries automatically. */
+const QUEUED_REPLAYS_MAX = 8
+
+/**
+ * Replays submitted rounds one at a time. Each replay holds a whole simulation in memory, and competes for time slices
+ * with classes that are finishing or restoring a round. Networks take turns, as do the classes within a network, so a
+ * heavy sender mostly delays its own requests.
+ */
+export class ReplayQueue {
+  readonly #classQueues = new KeyedQueues()
+  readonly #networkQueues = new KeyedQueues()
+  readonly #globalQueue = new SerialQueue()
+
+  /** Queues `steps` and runs them in time slices. Rejects with `WorkRefused` if the class's queue is full. */
+  async run<R>({ code, network }: Pick<WorkContext, 'code' | 'network'>, steps: Iterator<unknown, R>): Promise<R> {
+    if (this.#classQueues.sizeOf(code) >= QUEUED_REPLAYS_MAX) throw tooManyRequests()
+    return this.#classQueues.run(code, () =>
+      this.#networkQueues.run(network, () => this.#globalQueue.run(() => runInSlices(steps))),
+    )
+  }
+}
 
 /** Maximum number of queued writes per student. A page has at most one in flight per open worksheet. */
 const QUEUED_WRITES_MAX = 8

@@ -2,7 +2,7 @@
 // node's view was most wrong, not at the end of the round: fault plans end with a quiet period, so the final view is
 // almost always correct and would teach nothing.
 
-import { recordingEndMs, inputsOf } from '../recording/format.ts'
+import { inputsOf, recordingEndMs } from '../recording/format.ts'
 import type { Earned } from '../analysis/earned.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { FaultParams } from '../sim/model/fault.ts'
@@ -11,14 +11,64 @@ import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { PlannedFault } from '../sim/model/plan.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Mission } from '../sim/model/scenario.ts'
-import type { SettledBet } from './settled-bets.ts'
+import type { Input } from '../sim/model/inputs.ts'
+import type { ReplayObserver } from './play-again.ts'
+import { findBet } from '../seat/bet.ts'
+import { groundTruthOf } from './truth.ts'
 import type { BeliefSnapshot } from './sight.ts'
 import { fail } from '../sim/model/assert.ts'
 import { replayWithObservers } from './play-again.ts'
 import { watchScoreTimeline } from '../analysis/earned.ts'
 import { watchMoments } from './moments.ts'
-import { watchBets } from './settled-bets.ts'
 import { watchBeliefs } from './sight.ts'
+
+export interface SettledBet {
+  promptedAtMs: SimMs
+  question: string
+  answer: string
+  /** Null if the round ended before the time that the bet was about. */
+  outcome: { isWon: boolean; correctAnswer: string; explanation: string } | null
+}
+
+/** Settles a seat's bets during a replay. Skips bets that the mission does not define. */
+export function watchBets(
+  mission: Mission,
+  inputs: readonly Input[],
+  seat: number,
+): ReplayObserver & { result(): SettledBet[] } {
+  // Ignore bets placed by the seat's previous student.
+  const from = inputs.findLastIndex(
+    input => input.kind === 'seat' && input.seat === seat && input.reason === 'latecomer',
+  )
+  const placed = inputs.slice(from + 1).flatMap(input => {
+    if (input.kind !== 'bet' || input.seat !== seat) return []
+    const bet = findBet(mission, input)
+    const promptedAtMs = Math.max(0, input.atMs - input.agoMs)
+    if (bet === null) return []
+    const settled: SettledBet = {
+      promptedAtMs,
+      question: bet.question(input.values),
+      answer: bet.answers[input.answer] ?? '',
+      outcome: null,
+    }
+    return [{ input, bet, settled, dueMs: Math.max(0, promptedAtMs + (bet.offsetMs?.(input.values) ?? 0)) }]
+  })
+  return {
+    extraSampleTimesMs: placed.map(({ dueMs }) => dueMs),
+    onSample(sim) {
+      for (const { input, bet, settled, dueMs } of placed) {
+        if (dueMs !== sim.world.nowMs) continue
+        const { answerIndex, actual } = bet.settle(groundTruthOf(sim), sim.self(seat), input.values)
+        settled.outcome = {
+          isWon: answerIndex === input.answer,
+          correctAnswer: bet.answers[answerIndex] ?? '',
+          explanation: actual,
+        }
+      }
+    },
+    result: () => placed.map(({ settled }) => settled),
+  }
+}
 
 /** One student's debrief. Its text is in the language of the mission that produced it. */
 export interface Debrief {

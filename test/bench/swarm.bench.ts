@@ -1,4 +1,4 @@
-import { playSeeds } from '#server/cli/swarm/play-seeds.ts'
+import { playSeeds } from '#server/cli/swarm/swarm.ts'
 import { WorkerPool } from '#server/cli/swarm/worker-pool.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { parseMissionArgs } from './sim/missions-asked.ts'

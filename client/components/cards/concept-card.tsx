@@ -1,11 +1,58 @@
 import { pictureOf } from '#shared/lesson/cards/deck/pictures.ts'
 import type { CardId } from '#shared/lesson/cards/ids.ts'
 import { CANVAS } from '#shared/lesson/cards/picture.ts'
-import { TABLE } from '#shared/lesson/cards/table.ts'
-import { getCard, deck } from '../../localized/cards.ts'
-import { ComparisonTable } from './card-table.tsx'
+import { normalizeCell, TABLE } from '#shared/lesson/cards/table.ts'
+import { deck, getCard } from '../../localized/cards.ts'
+import type { CardTable } from '#shared/lesson/cards/table.ts'
 import { PictureShape } from './picture-mark.tsx'
 import './concept-card.css'
+
+/** Converts a length on the picture's canvas to `cqw`, a percentage of the card's width. */
+const toContainerWidth = (px: number): string => `${(100 * px) / CANVAS.width}cqw`
+
+/** The table of a comparison card. The picture above it provides the visible column headings. */
+export function ComparisonTable({ columns, groups }: CardTable) {
+  const widths = [TABLE.group, TABLE.row, ...columns.map(() => TABLE.column)]
+  return (
+    <table
+      class="concept-table"
+      style={{ marginInline: toContainerWidth(TABLE.edge), width: toContainerWidth(CANVAS.width - 2 * TABLE.edge) }}
+    >
+      <colgroup>
+        {widths.map(width => (
+          <col style={{ width: toContainerWidth(width) }} />
+        ))}
+      </colgroup>
+      <thead>
+        <tr>
+          <td colSpan={2} />
+          {columns.map(name => (
+            <th scope="col">
+              <span class="sr-only">{name}</span>
+            </th>
+          ))}
+        </tr>
+      </thead>
+      {groups.map(group => (
+        <tbody>
+          {group.rows.map(({ name, cells }, rowIndex) => (
+            <tr>
+              {rowIndex === 0 && (
+                <th scope="rowgroup" rowSpan={group.rows.length} colSpan={name === undefined ? 2 : 1}>
+                  {group.name}
+                </th>
+              )}
+              {name !== undefined && <th scope="row">{name}</th>}
+              {cells.map(normalizeCell).map(([span, text]) => (
+                <td colSpan={span}>{text}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      ))}
+    </table>
+  )
+}
 
 /**
  * A concept card: one idea, one picture and one question. It fills its container's width at 16:9 and inherits the

@@ -3,15 +3,43 @@ import type { Slide } from '#shared/classroom/session/shown.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
-import { stripProtocol, joinUrl, getPublicUrl } from '../../link/api/origins.ts'
+import { getPublicUrl, joinUrl, stripProtocol } from '../../link/api/origins.ts'
 import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/slides.ts'
 import { ConceptCard } from '../cards/concept-card.tsx'
 import { formatClassCode } from '../class/code-boxes.tsx'
 import { QrCode } from '../class/qr-code.tsx'
 import { useLoaded } from '../hooks/use-loaded.ts'
-import { KeyTerms } from './terms.tsx'
+import { buildGlossary } from '#shared/lesson/reading/glossary.ts'
+import { getMissionIfLoaded } from '../../localized/missions.ts'
+import { readingText } from '../../localized/reading.ts'
 import './slides.css'
+
+/** The missions whose glossaries define the key terms that the lesson's glossary lacks. */
+const GLOSSARY_MISSIONS = ['quorum-store', 'election']
+
+/** A slide with the glossary terms that classes ask about most. */
+export function KeyTerms() {
+  const missionGlossaries = Object.fromEntries(
+    GLOSSARY_MISSIONS.map(id => [id, getMissionIfLoaded(id)?.lesson.glossary ?? {}]),
+  )
+  const glossary = buildGlossary(readingText.terms, missionGlossaries, language)
+  const entries = texts.terms.key.flatMap(keyTerm => glossary.find(({ term }) => term === keyTerm) ?? [])
+  return (
+    <div class="slide">
+      <h2>{texts.terms.title}</h2>
+      <dl class="slide-terms">
+        {entries.map(({ term, meanings }) => (
+          <div key={term}>
+            <dt>{term}</dt>
+            <dd>{meanings[0]?.text}</dd>
+          </div>
+        ))}
+      </dl>
+      <p class="slide-foot">{texts.terms.more}</p>
+    </div>
+  )
+}
 
 export interface SlideViewProps {
   /** Excludes round results, which the projector view draws itself. */

@@ -1,13 +1,35 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { Button, FogPanel, Notice, TopBar } from '../../components/index.ts'
+import { Button, FilePicker, FogPanel, Notice, TopBar } from '../../components/index.ts'
 import { useFileDrop } from '../../components/hooks/use-file-drop.ts'
 import { texts } from '../../texts/replay.ts'
 import { HAND_OVER_QUERY, loadHandedOverRecording } from '../../link/storage/hand-over.ts'
-import { recordingIdOf, loadRecordingFile, loadRecordingById, loadRecordingText } from './load.ts'
+import { loadRecordingById, loadRecordingFile, loadRecordingText, recordingIdOf } from './load.ts'
 import type { LoadState } from './load.ts'
-import { OpenFilePage } from './open.tsx'
+import type { ComponentChildren } from 'preact'
 import { RoundPage } from './round/round.tsx'
 import { currentPath } from '../../link/page/paths.ts'
+
+/** Offers to open a local recording. */
+export function OpenFilePage({ onFile, failure }: { onFile: (file: File) => void; failure?: ComponentChildren }) {
+  return (
+    <div class="replay-plain">
+      <TopBar left={<b>{texts.title}</b>} />
+      <FogPanel>
+        <main class="replay-card">
+          {failure !== undefined && (
+            <div role="alert" class="replay-failure">
+              {failure}
+            </div>
+          )}
+          <h1>{texts.open.title}</h1>
+          <p class="quiet">{texts.open.description}</p>
+          <FilePicker label={texts.open.button} kind="button button-primary" onFile={onFile} />
+          <p class="quiet">{texts.open.drop}</p>
+        </main>
+      </FogPanel>
+    </div>
+  )
+}
 
 /** Progress text appears only after this delay, so that fast loads do not flash it. */
 const PROGRESS_DELAY_MS = 400

@@ -5,23 +5,49 @@ import type { Level } from '#shared/sim/model/types.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { MissionCards } from '../../components/cards/card-links.tsx'
 import { Button, Segmented } from '../../components/controls.tsx'
-import { SelectedMissionSummary, CourseMap } from '../../components/course/course-map.tsx'
+import { CourseMap, SelectedMissionSummary } from '../../components/course/course-map.tsx'
 import { selectCourse } from '../../components/course/followed.ts'
 import { findCourseEntry } from '../../localized/course.ts'
 import { getMissionIfLoaded, waitForMission } from '../../localized/missions.ts'
 import { COURSES } from '../../model/course/ready-courses.ts'
-import { parseSoloChoice, randomSeed, isSeed, ROUND_LENGTHS_MINUTES } from '../../solo/choice-address.ts'
+import { isSeed, parseSoloChoice, randomSeed, ROUND_LENGTHS_MINUTES } from '../../solo/choice-address.ts'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts as courseTexts } from '../../texts/course.ts'
 import { texts } from '../../texts/solo.ts'
 import { texts as playTexts } from '../../texts/play.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { RolePicker, selectedRole } from './role-choice.tsx'
 import { localProgress } from './opening.ts'
 import './choose.css'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 import { PositionField } from '../../components/position/position-field.tsx'
+
+type RoleSelection = Pick<SoloChoice, 'mission' | 'role'>
+
+/** Returns the selected role, or else the mission's first (most common) one. Undefined if the mission has no roles. */
+export function selectedRole({ mission, role }: RoleSelection): string | undefined {
+  const roles = Object.keys(mission.lesson.roles ?? {})
+  return roles.find(candidate => candidate === role) ?? roles[0]
+}
+
+/** Selects the role to practise and describes it. */
+export function RolePicker({ choice, onChange }: { choice: RoleSelection; onChange: (role: string) => void }) {
+  const { roles = {} } = choice.mission.lesson
+  const role = selectedRole(choice)
+  if (role === undefined) return null
+  return (
+    <div class="solo-short">
+      <span>{texts.role}</span>
+      <Segmented
+        label={texts.role}
+        value={role}
+        onChange={onChange}
+        options={Object.entries(roles).map(([value, { name }]) => ({ value, label: name }))}
+      />
+      <small>{roles[role]?.description}</small>
+    </div>
+  )
+}
 
 /** The setup form for a solo round: mission, help level, faults and whether a peer has a hidden misconception. */
 export function SoloSetup({

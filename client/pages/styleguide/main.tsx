@@ -1,13 +1,245 @@
 import '../../style/index.css'
 import '../../style/styleguide.css'
 import { signal } from '@preact/signals'
-import { FogPanel, ConnectionBadge, Meter, StatePanel, Timeline, TopBar } from '../../components/index.ts'
+import {
+  Button,
+  ClockDigits,
+  CodeBoxes,
+  ConnectionBadge,
+  FogPanel,
+  InvariantStatus,
+  Meter,
+  MiniTopology,
+  NodeGlyph,
+  PacketGlyph,
+  QrCode,
+  Segmented,
+  ShortcutButton,
+  Slider,
+  Stage,
+  StatePanel,
+  Timeline,
+  TopBar,
+} from '../../components/index.ts'
 import { mount } from '../../components/mount.ts'
 import { CardSamples } from './cards.tsx'
-import { ControlSamples } from './controls.tsx'
-import { PanelSamples } from './panels.tsx'
-import { StageSamples } from './stages.tsx'
-import { SymbolSamples } from './symbols.tsx'
+import type { Panel } from '#shared/sim/model/shown/screen.ts'
+import { ViewPanels } from '../../components/view-panels.tsx'
+import { globalScene, studentScene } from '../../stage/sample.ts'
+import type { NodeGlyphProps } from '../../components/index.ts'
+
+const code = signal('K7M')
+const speed = signal(1)
+const loss = signal(10)
+const noop = () => undefined
+
+/** Samples of buttons and inputs. */
+export function ControlSamples() {
+  return (
+    <section data-part="keys">
+      <h3>Keys</h3>
+      <div class="guide-row">
+        <ShortcutButton shortcut={1} label="Grant" state="hot" onPress={noop} />
+        <ShortcutButton shortcut={2} label="Deny" state="hot" onPress={noop} />
+        <ShortcutButton shortcut={5} label="Start an election" consequence="for term 3" onPress={noop} />
+        <ShortcutButton shortcut={6} label="Held down" state="pressed" onPress={noop} />
+        <ShortcutButton
+          shortcut={1}
+          label="Grant again?"
+          state="warned"
+          reason="You voted for A in term 2. Press again to vote twice."
+          onPress={noop}
+        />
+        <ShortcutButton shortcut={3} label="Renew" state="refused" reason="you hold no lease" onPress={noop} />
+      </div>
+      <h3>Buttons</h3>
+      <div class="guide-row">
+        <Button icon="halt" kind="halt">
+          Halt chaos
+        </Button>
+        <Button kind="primary" iconAfter="right">
+          Join the class
+        </Button>
+        <Button icon="pause">Pause all</Button>
+        <Button kind="light">Next fact</Button>
+        <Button disabledReason="No cluster is chosen.">Crash one</Button>
+      </div>
+      <h3>Inputs</h3>
+      <Segmented
+        label="Speed"
+        value={speed.value}
+        onChange={value => {
+          speed.value = value
+        }}
+        options={[0.5, 1, 2, 4].map(value => ({ value, label: `${value}x` }))}
+      />
+      <Slider
+        label="Loss"
+        min={0}
+        max={50}
+        value={loss.value}
+        text={`${loss.value}%`}
+        onInput={value => {
+          loss.value = value
+        }}
+      />
+      <CodeBoxes
+        label="Code on the wall"
+        value={code.value}
+        onChange={value => {
+          code.value = value
+        }}
+      />
+      <div class="guide-row">
+        <QrCode text="http://netsplit.local/K7M4QX" />
+        <ClockDigits valueMs={141_000} note="your clock" />
+      </div>
+    </section>
+  )
+}
+
+/** One sample of each kind of panel that a mission can show beside the stage. */
+const PANELS: readonly Panel[] = [
+  {
+    kind: 'table',
+    title: 'Your copies',
+    head: ['Key', 'Value', 'Version'],
+    rows: [
+      { key: 'x', cells: ['x', '103', '4'] },
+      { key: 'y', cells: ['y', '201', '2'], highlighted: true },
+    ],
+    empty: 'None yet.',
+  },
+  {
+    kind: 'vector',
+    title: 'Your vector',
+    of: [
+      { node: 'A', value: 3, own: false },
+      { node: 'B', value: 7, own: true },
+      { node: 'C', value: 0, own: false },
+    ],
+  },
+  {
+    kind: 'intervals',
+    title: 'What the clocks may show',
+    fromMs: 0,
+    toMs: 20_000,
+    of: [
+      { key: 'A', label: 'A', fromMs: 4_000, toMs: 9_000, own: true },
+      { key: 'B', label: 'B', fromMs: 7_500, toMs: 16_000, own: false },
+    ],
+  },
+]
+
+export function PanelSamples() {
+  return (
+    <section data-part="panels">
+      <h3>Panels</h3>
+      <ViewPanels panels={PANELS} />
+    </section>
+  )
+}
+
+const isDrawingPartition = signal(false)
+const lastPartition = signal('none drawn')
+
+/** Shows the same moment from a student's view and from the instructor's, where a partition can be drawn. */
+export function StageSamples({ theme }: { theme: 'dark' | 'light' }) {
+  return (
+    <>
+      <div class="guide-stages">
+        <Stage scene={studentScene} theme={theme} label="What C knows" />
+        <Stage
+          scene={globalScene}
+          theme={theme}
+          isDrawingPartition={isDrawingPartition.value}
+          onDrawPartition={sides => {
+            lastPartition.value = sides.map(side => side.join(' ')).join(' from ')
+          }}
+          label="Heron, as it is"
+        />
+      </div>
+      <Button
+        icon="cut"
+        pressed={isDrawingPartition.value}
+        onClick={() => {
+          isDrawingPartition.value = !isDrawingPartition.value
+        }}
+      >
+        Draw a cut
+      </Button>{' '}
+      <span class="quiet">Cut: {lastPartition.value}</span>
+    </>
+  )
+}
+
+const NODE_SAMPLES: readonly (NodeGlyphProps & { name: string })[] = [
+  { name: 'follower', letter: 'C', badge: 'T2' },
+  { name: 'candidate', letter: 'C', fill: 'third', badge: 'T3' },
+  { name: 'leader', letter: 'C', fill: 'full', isLeader: true, badge: 'T3' },
+  { name: 'you', letter: 'C', isOwn: true, ring: { fraction: 0.66 } },
+  { name: 'bot', letter: 'C', shape: 'square', badge: 'T2' },
+  { name: 'paused', letter: 'C', state: 'paused', badge: 'T3' },
+  { name: 'crashed', letter: 'C', state: 'crashed', badge: 'T3' },
+  { name: 'selected', letter: 'C', selected: true },
+  { name: 'heard', letter: 'C', ring: { fraction: 0.7 } },
+  { name: 'suspected', letter: 'C', state: 'suspected' },
+  { name: 'never heard', letter: 'C', state: 'silent' },
+  { name: 'you lead', letter: 'C', isOwn: true, fill: 'full', isLeader: true, badge: 'T3' },
+]
+
+const PACKET_SAMPLES = [
+  { name: 'beat', family: 'beat', letter: 'H' },
+  { name: 'ask', family: 'ask', letter: 'R' },
+  { name: 'answer, yes', family: 'answer', letter: 'Y' },
+  { name: 'answer, no', family: 'answer', letter: 'N', hollow: true },
+  { name: 'order', family: 'order', letter: 'S' },
+  { name: 'customer', family: 'customer', letter: 'P' },
+  { name: 'old', family: 'beat', letter: 'H', dim: true },
+] as const
+
+/** Samples of node, packet and invariant status symbols. */
+export function SymbolSamples() {
+  return (
+    <section>
+      <h3>Node</h3>
+      <div class="guide-grid" data-part="nodes">
+        {NODE_SAMPLES.map(({ name, ...node }) => (
+          <figure>
+            <NodeGlyph {...node} sizePx={72} label={name} />
+            <figcaption>{name}</figcaption>
+          </figure>
+        ))}
+      </div>
+      <h3>Packet</h3>
+      <div class="guide-grid" data-part="packets">
+        {PACKET_SAMPLES.map(({ name, ...packet }) => (
+          <figure>
+            <PacketGlyph {...packet} label={name} />
+            <figcaption>{name}</figcaption>
+          </figure>
+        ))}
+      </div>
+      <div data-part="judge">
+        <MiniTopology
+          partitionIndex={2}
+          nodes={[
+            { id: 'A', shape: 'circle', fill: 'full', isLeader: true, state: 'ok' },
+            { id: 'B', shape: 'square', fill: 'empty', isLeader: false, state: 'ok' },
+            { id: 'C', shape: 'circle', fill: 'empty', isLeader: false, state: 'paused' },
+            { id: 'D', shape: 'circle', fill: 'third', isLeader: false, state: 'ok' },
+            { id: 'E', shape: 'circle', fill: 'empty', isLeader: false, state: 'crashed' },
+          ]}
+        />
+        <h3>Lamps</h3>
+        <InvariantStatus state="kept" invariant="one-vote" note="kept 5 times" />
+        <InvariantStatus state="untried" invariant="steps-down" note="not tried" />
+        <InvariantStatus state="broken" invariant="no-stale-serve" note="broken once" />
+        <InvariantStatus state="due" invariant="leader-returns" note="due in 0:30" />
+      </div>
+    </section>
+  )
+}
 
 const cursorMs = signal(142_000)
 

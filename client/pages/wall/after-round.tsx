@@ -4,7 +4,7 @@ import { texts } from '../../texts/reveal.ts'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { allMissions } from '../../localized/all-missions.ts'
 import { Logo } from '../../components/stage/brand.tsx'
-import { HighlightPicture, describeHighlight } from './highlight.tsx'
+import { describeHighlight, HighlightPicture } from './highlight.tsx'
 import { Icon } from '../../components/icon.tsx'
 import type { Par } from '#shared/report/par.ts'
 import { ParAxis } from './par-axis.tsx'
@@ -17,7 +17,37 @@ import { usePars } from '../../components/hooks/use-pars.ts'
 import { useRecordings } from '../../components/hooks/use-recordings.ts'
 import { useSteps } from '../../components/hooks/use-steps.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
-import { PositionClosing } from './position-end.tsx'
+import type { Recording } from '#shared/recording/format.ts'
+import type { ClosingQuestion } from '#shared/sim/model/shown/position.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
+import { PositionPicture, useEndings, Verdicts } from '../../components/position/closing.tsx'
+
+/** Shows the closing of a start position: first the picture alone, then with the answer and the class's outcomes. */
+export function PositionClosing({
+  mission,
+  closing,
+  recordings,
+  isAnswered,
+}: {
+  mission: Mission
+  closing: ClosingQuestion
+  recordings: readonly Recording[] | null
+  isAnswered: boolean
+}) {
+  const endings = useEndings(mission, closing, recordings)
+  const soleEnding = isAnswered && endings?.length === 1 ? endings[0] : undefined
+  return (
+    <section class="closing wall-closing">
+      <PositionPicture picture={closing.picture} lostFrom={soleEnding?.lostFrom} />
+      {isAnswered && (
+        <div class="closing-words" role="status">
+          <p>{closing.answer}</p>
+          {endings !== null && <Verdicts endings={endings} />}
+        </div>
+      )}
+    </section>
+  )
+}
 
 /** Label of the "next" button at each step: the question, its answer, then the results of each cluster. */
 const NEXT_LABEL_KEYS = ['toAnswer', 'toClusters', 'toMoment'] as const

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import { Logo, Wordmark, formatClassCode } from '../../components/index.ts'
+import { formatClassCode, Logo, Wordmark } from '../../components/index.ts'
 import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { ConceptCard } from '../../components/cards/concept-card.tsx'
 import { PositionPicture } from '../../components/position/closing.tsx'

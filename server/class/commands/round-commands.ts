@@ -3,7 +3,7 @@ import { faultRegistry } from '#shared/faults/index.ts'
 import { validateFaultStart } from '#shared/sim/fault-check.ts'
 import { canDuplicate, findInFlight } from '#shared/sim/network/caught-messages.ts'
 import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
-import { BOOKMARKS_MAX, allowedSpeeds } from '#shared/wire/messages.ts'
+import { allowedSpeeds, BOOKMARKS_MAX } from '#shared/wire/messages.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { SessionCommand } from '#shared/wire/session/messages.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
@@ -11,9 +11,33 @@ import type { Round } from '../../round/round.ts'
 import type { ClassContext } from '../context.ts'
 import type { Questions } from '../questions.ts'
 import { commandName } from './command-numbers.ts'
-import { extendRound } from './extend-round.ts'
+import { maxRoundMinutes, simulatedMs } from '#shared/classroom/round-length.ts'
+import { hasRoomFor } from '../../round/cluster/replay-share.ts'
+import type { IdempotencyKey } from '../../round/round-log.ts'
 import { runPlan } from './plan-commands.ts'
 import type { Rejection } from '#shared/wire/refused.ts'
+
+// A recording's header, which holds the round's duration, is written only once, so an extension is recorded as an
+// input. The fault plan was fitted to the original duration and adds no faults for the extra time.
+
+/**
+ * Extends a round by one minute of wall-clock time. Resolves to null once every cluster's recording has the input, or
+ * to the reason for refusal. The input holds the new end time, so two simultaneous requests add only one minute.
+ */
+export async function extendRound(round: Round, commandId: IdempotencyKey): Promise<string | null> {
+  const { clusters } = round
+  const [first] = clusters
+  // All clusters share one end time, so none may continue once another has reached it.
+  if (first === undefined || clusters.some(({ isEnding }) => isEnding)) return 'The round is over.'
+  const { level } = first.header.settings
+  const toMs = round.durationMs + Math.round(60_000 * round.speed)
+  if (toMs > simulatedMs(first.mission, level, maxRoundMinutes(first.mission, level)))
+    return `At ${level} a round of this mission cannot last longer.`
+  if (!clusters.every(({ facts, nowMs }) => hasRoomFor({ facts: facts.length, leftMs: toMs - nowMs })))
+    return 'The replay of this round has no room for one more minute.'
+  await round.submit(clusters, atMs => ({ kind: 'extend', atMs, toMs }), commandId)
+  return null
+}
 
 type RoundCommandContext = Pick<ClassContext, 'record' | 'round' | 'changed'> & { readonly questions: Questions }
 

@@ -1,7 +1,7 @@
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { startBriefing, setFaultPlan, closeClass, configureRound, startRound } from '#shared/classroom/class-phases.ts'
-import { allowSharedLaptops, setStandInDelay, renameStudent } from '#shared/classroom/students.ts'
-import type { CommandOrigin, RoundRecord } from '#shared/classroom/class-record.ts'
+import { closeClass, configureRound, setFaultPlan, startBriefing, startRound } from '#shared/classroom/class-phases.ts'
+import { allowSharedLaptops, renameStudent, setStandInDelay } from '#shared/classroom/students.ts'
+import type { ClassChange, ClassRecord, CommandOrigin, RoundRecord } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { Rejection } from '#shared/wire/refused.ts'
@@ -17,10 +17,55 @@ import type { Questions } from '../questions.ts'
 import type { Scores } from '../scores.ts'
 import type { Survey } from '../survey.ts'
 import { validateCustomPlan } from './plan-commands.ts'
-import { setStandIn, sendInstructorMessage, moveToSeat, removeFromRoster } from './roster.ts'
+import { moveToSeat, removeFromRoster, sendInstructorMessage, setStandIn } from './roster.ts'
 import type { RosterContext } from './roster.ts'
 import { runRoundCommand } from './round-commands.ts'
-import { runSessionCommand } from './session-commands.ts'
+import { beginSession, blankProjector, goToCue, shortenStep, showSlide } from '#shared/lesson/sessions/moves.ts'
+import type { SessionContext } from '#shared/lesson/sessions/moves.ts'
+import type { SessionCommand } from '#shared/wire/session/messages.ts'
+import type { ClassContext } from '../context.ts'
+
+type SessionCommandContext = Pick<
+  ClassContext,
+  'record' | 'recordStore' | 'connectedIds' | 'changed' | 'connections'
+> & {
+  readonly questions: Questions
+}
+
+/**
+ * Runs a command that changes the session plan's position or contents, or the slide shown. Resolves to null once
+ * persisted, or to the reason for refusal.
+ */
+export async function runSessionCommand(
+  context: SessionCommandContext,
+  commandId: CommandOrigin,
+  command: SessionCommand,
+): Promise<string | null> {
+  const { question: previousQuestion, plan } = context.record
+  const refusal = await applyChange(context, commandId, record => {
+    const connected = record.students.map(({ id }) => id).filter(id => context.connectedIds.has(id))
+    return applySessionCommand(record, command, { connected, nowMs: context.recordStore.wallMs() })
+  })
+  // A step that starts a briefing dismisses the question.
+  if (context.record.question !== previousQuestion) context.questions.sendToAll()
+  if (context.record.plan !== plan) context.connections.sendToInstructors('plan', { plan: context.record.plan ?? null })
+  return refusal
+}
+
+function applySessionCommand(record: ClassRecord, command: SessionCommand, moment: SessionContext): ClassChange {
+  switch (command.kind) {
+    case 'show':
+      return showSlide(record, command.slide, moment.nowMs)
+    case 'blank':
+      return blankProjector(record, command.on, moment.nowMs)
+    case 'session':
+      return beginSession(record, command.plan, moment)
+    case 'session-go':
+      return goToCue(record, { step: command.step, cue: command.cue }, moment)
+    case 'session-shorten':
+      return shortenStep(record, command.step, command.on, moment)
+  }
+}
 
 /** The parts of a class that instructor commands use. */
 export interface CommandContext extends RosterContext, OwnedClass {

@@ -1,14 +1,123 @@
 import { SHRINK_RUNS_MAX } from '#shared/shrink/shrink.ts'
-import { WorkerPool } from './worker-pool.ts'
+import { JobFailed, WorkerPool } from './worker-pool.ts'
 import { shrinkAndSaveFirstFailure } from './first-failure.ts'
-import { Interrupt, INTERRUPTED_STATUS } from './interrupt.ts'
-import { playSeeds } from './play-seeds.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
+import { Totals } from './tally.ts'
+import type { RunSummary } from './tally.ts'
 import { Progress, TERMINAL_EVERY_MS } from './progress.ts'
 import type { ProgressTarget } from './progress.ts'
 import type { SimRequest } from '../sim-request.ts'
-import { formatAllRulesReport, swarmJson, formatSwarmReport } from './swarm-report.ts'
+import { formatAllRulesReport, formatSwarmReport, swarmJson } from './swarm-report.ts'
 import type { SwarmResult } from './swarm-report.ts'
 import { planForRules } from '../sim-request.ts'
+
+/** Exit status after Ctrl-C: 128 plus the signal number, by shell convention. */
+export const INTERRUPTED_STATUS = 130
+
+/**
+ * Signals within this interval count as one key press. The terminal sends SIGINT both to this process and to its
+ * parent, which forwards it.
+ */
+const SAME_PRESS_MS = 500
+
+/** Handles Ctrl-C. The first press requests a graceful stop, and the second exits immediately. */
+export class Interrupt {
+  #firstMs: number | null = null
+  readonly #onSignal: () => void
+
+  constructor(onFirst: () => void) {
+    this.#onSignal = () => {
+      const nowMs = performance.now()
+      if (this.#firstMs === null) {
+        this.#firstMs = nowMs
+        onFirst()
+      } else if (nowMs - this.#firstMs > SAME_PRESS_MS) process.exit(INTERRUPTED_STATUS)
+    }
+    process.on('SIGINT', this.#onSignal)
+  }
+
+  get happened(): boolean {
+    return this.#firstMs !== null
+  }
+
+  close(): void {
+    process.off('SIGINT', this.#onSignal)
+  }
+}
+
+/**
+ * Maximum number of seeds in one job. A batch takes a few tenths of a second, so that all workers finish at about the
+ * same time and a stop takes effect quickly.
+ */
+const BATCH_SEEDS = 8
+
+/**
+ * Once `stopped` returns true, no more batches start, but those in progress finish. `progress` is called after each
+ * batch, in seed order.
+ */
+export interface PlayOptions {
+  stopped?: () => boolean
+  progress?: (totals: Totals) => void
+}
+
+/**
+ * Runs `seeds` consecutive seeds, starting at the plan's, on all workers of the pool. The totals do not depend on the
+ * number of workers. After a stop, they cover a contiguous prefix of the seeds.
+ */
+export async function playSeeds(
+  pool: WorkerPool,
+  mission: Mission,
+  plan: HeadlessOptions,
+  seeds: number,
+  { stopped = () => false, progress = () => {} }: PlayOptions = {},
+): Promise<Totals> {
+  const totals = new Totals(mission, plan.rules)
+  const batch = Math.max(1, Math.min(BATCH_SEEDS, Math.ceil(seeds / pool.size)))
+  const done = new Map<number, readonly RunSummary[]>()
+  let dispatched = 0
+
+  /** Adds finished batches to the totals in seed order, up to the first gap. */
+  const mergeFinished = (): void => {
+    for (let tallies = done.get(totals.seeds); tallies !== undefined; tallies = done.get(totals.seeds)) {
+      done.delete(totals.seeds)
+      for (const tally of tallies) totals.add(plan.seed + totals.seeds, tally)
+      progress(totals)
+    }
+  }
+  const runBatches = async (): Promise<void> => {
+    while (dispatched < seeds && !stopped()) {
+      const from = dispatched
+      const count = Math.min(batch, seeds - from)
+      dispatched += count
+      done.set(from, await playBatch(pool, mission.id, { ...plan, seed: plan.seed + from }, count))
+      mergeFinished()
+    }
+  }
+  await Promise.all(Array.from({ length: pool.size }, runBatches))
+  return totals
+}
+
+/** Runs one batch. If the job fails, every seed in it is reported as an error. */
+async function playBatch(
+  pool: WorkerPool,
+  missionId: string,
+  plan: HeadlessOptions,
+  seeds: number,
+): Promise<readonly RunSummary[]> {
+  try {
+    return await pool.run({ kind: 'play', scenario: missionId, plan, seeds })
+  } catch (error) {
+    if (!(error instanceof JobFailed)) throw error
+    return Array.from({ length: seeds }, () => ({
+      facts: 0,
+      violated: [],
+      values: [],
+      exposed: false,
+      error: error.message,
+    }))
+  }
+}
 
 /** Maximum number of runs for shrinking after Ctrl-C. They take a second or two. */
 const SHRINK_RUNS_AFTER_STOP = 60

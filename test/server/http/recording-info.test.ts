@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { metadataFor } from '#server/http/recording-info.ts'
+import { metadataFor } from '#server/http/recordings.ts'
 import { hashSecret } from '#server/infra/secrets.ts'
 import type { Header } from '#shared/recording/format.ts'
 import { newClass } from '#shared/classroom/class-record.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { extendRound } from '#server/class/commands/extend-round.ts'
+import { extendRound } from '#server/class/commands/round-commands.ts'
 import type { ClassSession } from '#server/class/class-session.ts'
 import { lobbyFields } from '#server/class/lobby.ts'
 import { entriesOf } from '#server/class/resources/stored-round.ts'

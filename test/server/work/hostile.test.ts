@@ -8,7 +8,7 @@ import { updateExercise, fetchExercise, createExercise } from '#client/link/api/
 import { fetchClassRetention, setClassRetention, eraseClass, eraseNames } from '#client/link/api/retention.ts'
 import * as api from '#client/link/api/work.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
-import { ReplayQueue } from '#server/work/replays.ts'
+import { ReplayQueue } from '#server/work/desk.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'

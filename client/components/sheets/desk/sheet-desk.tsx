@@ -1,6 +1,6 @@
 import './sheet-desk.css'
 import type { ComponentChildren } from 'preact'
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { isBlank } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
@@ -12,13 +12,66 @@ import { texts } from '../../../texts/sheet.ts'
 import { Button } from '../../controls.tsx'
 import { Dialog } from '../../sheet.tsx'
 import { ExampleBadge } from '../parts/origin.tsx'
-import { RubricCounts, Rubric } from '../rubric.tsx'
+import { Rubric, RubricCounts } from '../rubric.tsx'
 import { SheetForm } from '../sheet-form.tsx'
-import { Corrections } from './corrections.tsx'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
+import { isGradeCurrent } from '../../../model/sheets/own-work.ts'
+import { FilledSheet } from '../filled-sheet.tsx'
 import { Example } from './example.tsx'
 import { describeSubmission, SubmitButton } from './hand-in.tsx'
-import { OwnGrade, ConflictNotice } from './notes.tsx'
-import { useSheetSync } from './use-kept.ts'
+import { ConflictNotice, OwnGrade } from './notes.tsx'
+
+/** A button that shows a graded worksheet with its corrections. Renders nothing before grading or after an edit. */
+export function Corrections({ store: { work, summary, isDirty } }: { store: SheetSync }) {
+  const [isOpen, setOpen] = useState(false)
+  if (sheetOf(work.value.sheet).check === undefined) return null
+  if (isDirty.value || summary.value === null || !isGradeCurrent(summary.value)) return null
+  return (
+    <div>
+      <Button icon="check" onClick={() => setOpen(true)}>
+        {texts.grade.corrections}
+      </Button>
+      {isOpen && (
+        <Dialog title={texts.grade.corrections} closeLabel={texts.close} onClose={() => setOpen(false)}>
+          <FilledSheet work={work.value} isGrading />
+        </Dialog>
+      )}
+    </div>
+  )
+}
+
+/** How often a submitted worksheet in a visible tab polls for its grade. */
+const GRADE_POLL_INTERVAL_MS = 30_000
+
+/** Saves the worksheet when the page is hidden, and refreshes it when the page becomes visible. */
+export function useSheetSync(store: SheetSync): void {
+  useEffect(() => {
+    const controller = new AbortController()
+    const { signal } = controller
+    const stopWatching = store.watchTabs()
+    const timer = setInterval(() => {
+      if (!document.hidden && store.summary.value?.handed) void store.refresh()
+    }, GRADE_POLL_INTERVAL_MS)
+    document.addEventListener('visibilitychange', () => void (document.hidden ? store.save() : store.refresh()), {
+      signal,
+    })
+    addEventListener('online', () => void store.save(), { signal })
+    addEventListener(
+      'beforeunload',
+      event => {
+        const isSafe = !store.isDirty.value || store.isInBrowser.value
+        if (!isSafe || store.submitState.value === 'on-its-way') event.preventDefault()
+      },
+      { signal },
+    )
+    return () => {
+      controller.abort()
+      stopWatching()
+      clearInterval(timer)
+      void store.save()
+    }
+  }, [store])
+}
 
 /** Shows where the answers are saved and whether they were submitted. Only submission and errors are announced. */
 function SaveStatus({ store }: { store: SheetSync }) {

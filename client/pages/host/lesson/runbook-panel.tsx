@@ -5,22 +5,49 @@ import { elapsedMsAt } from '../../../link/room/connection.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ObservedCluster } from '../../../model/cluster/cockpit.ts'
 import {
+  dropUncausedEntries,
+  firstSentence,
   runbookEntryStatus,
   scheduleRunbook,
-  firstSentence,
-  dropUncausedEntries,
 } from '../../../model/faults/runbook.ts'
-import type { RunbookEntryStatus, ScheduledEntry, RunbookEntry } from '../../../model/faults/runbook.ts'
+import type { RunbookEntry, RunbookEntryStatus, ScheduledEntry } from '../../../model/faults/runbook.ts'
 import { texts } from '../../../texts/direct.ts'
-import { RunbookTable } from './runbook-table.tsx'
+import type { SmallTable } from '#shared/sim/model/shown/screen.ts'
 import { upcomingSteps } from '../faults/plan-draft.ts'
 import { describeCondition } from '../faults/timeline.tsx'
 import { autoRunPlan } from '../faults/plans.ts'
 import { RoundGuide } from '../session/dock.tsx'
-import { subscribeToTicks, selectedCluster } from '../state/session.ts'
+import { selectedCluster, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
+
+/** Renders the table that accompanies a runbook entry. */
+export function RunbookTable({ table: { head, rows } }: { table: SmallTable }) {
+  return (
+    <table class="runbook-table">
+      <thead>
+        <tr>
+          {head.map((title, index) => (
+            <th key={index} scope="col">
+              {title}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(([rowTitle, ...cells]) => (
+          <tr key={rowTitle}>
+            <th scope="row">{rowTitle}</th>
+            {cells.map((cell, index) => (
+              <td key={index}>{cell}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
 
 /** If a session plan replaces the mission's faults, drops the runbook entries about faults that will not occur. */
 function filterForSessionFaults(

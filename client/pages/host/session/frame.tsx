@@ -2,9 +2,51 @@ import type { ComponentChildren } from 'preact'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { SessionProps } from '../state/session.ts'
 import { SessionDock } from './dock.tsx'
-import { useSessionShortcuts } from './keys.ts'
-import { isOneScreen } from './lead.ts'
+import { useLayoutEffect, useRef } from 'preact/hooks'
+import { stepToShorten } from '#shared/lesson/sessions/clock.ts'
+import { latinKey } from '../../../model/student/digit-key.ts'
+import { isHandledElsewhere } from '../cockpit/keys.ts'
+import { backAction, isOneScreen, nextAction, toggleBlank, toggleOneScreen } from './lead.ts'
 import './session.css'
+
+/**
+ * Returns the action currently bound to a key, if any. Presentation remotes send Page Up, Page Down and a full stop.
+ */
+function shortcutAction(key: string, props: SessionProps): (() => void) | undefined {
+  const { session, lobby } = props
+  const running = session.runningPlan.peek()
+  const step = running === null ? null : stepToShorten(running)
+  if (key === 'w' || (key === 'escape' && isOneScreen.peek())) return toggleOneScreen
+  if (lobby.phase === 'round') return undefined
+  if (key === 'l' && step !== null) return () => void session.command({ kind: 'session-shorten', step, on: true })
+  if ([' ', 'arrowright', 'pagedown'].includes(key)) return nextAction(props)?.run
+  if (['arrowleft', 'pageup'].includes(key)) return backAction(props)?.run
+  return key === 'b' || key === '.' ? () => toggleBlank(props) : undefined
+}
+
+/**
+ * Installs the shortcuts that apply while a session plan runs or a slide is shown. Space and arrows: next and previous.
+ * L: shorten. B: blank the projector. W: show the projector view on this screen. Listens in the capture phase because
+ * the projector view has its own shortcuts.
+ */
+export function useSessionShortcuts(props: SessionProps): void {
+  const latest = useRef(props)
+  latest.current = props
+  useLayoutEffect(() => {
+    const onKeyDown = (event: KeyboardEvent): void => {
+      const { session, lobby } = latest.current
+      const isPresenting = session.runningPlan.peek() !== null || lobby.shown !== undefined || isOneScreen.peek()
+      const key = (event.key.length === 1 && event.key !== ' ' ? latinKey(event) : event.key).toLowerCase()
+      const action = isPresenting && !isHandledElsewhere(event) ? shortcutAction(key, latest.current) : undefined
+      if (action === undefined) return
+      event.preventDefault()
+      event.stopPropagation()
+      if (!event.repeat) action()
+    }
+    addEventListener('keydown', onKeyDown, true)
+    return () => removeEventListener('keydown', onKeyDown, true)
+  }, [])
+}
 
 /**
  * Wraps the page of the current phase with the session dock, or replaces it with the presenter view or the projector

@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
 import { qualityPercent } from '#shared/analysis/decisions/decision-quality.ts'
 import type { AcceptedCode, CodeCheckResult } from '#shared/lesson/homework/check.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
@@ -8,7 +8,7 @@ import type { HomeworkResult } from '#shared/lesson/homework/result.ts'
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { belongsToExercise } from '#shared/wire/homework.ts'
-import type { Submission } from '#shared/wire/work.ts'
+import type { Submission, SubmittedPiece } from '#shared/wire/work.ts'
 import { formatDateTime } from '../../../components/homework/exercise-words.ts'
 import { Icon } from '../../../components/icon.tsx'
 import { Notice } from '../../../components/slips.tsx'
@@ -17,7 +17,50 @@ import { texts as tabTexts } from '../../../texts/homework-tab.ts'
 import { language } from '../../../texts/language.ts'
 import type { TabProps } from '../tab.ts'
 import { formatCodeRefusal } from './refusal-text.ts'
-import { useReplayed } from './use-replayed.ts'
+import { checkCodeSteps } from '#shared/lesson/homework/check.ts'
+import { fetchSubmission } from '../../../link/api/work.ts'
+import type { ClassAccess } from '../../../link/api/access.ts'
+import { runInSlices } from '../../../model/what-if/in-slices.ts'
+
+const RETRY_DELAY_MS = 3_000
+
+const submissionKey = ({ student, submission }: SubmittedPiece): string => `${student} ${submission.n}`
+
+/**
+ * Fetches and replays the submitted rounds one at a time. The returned lookup gives undefined for a round that is not
+ * finished yet.
+ */
+export function useReplayed(
+  access: ClassAccess,
+  task: HomeworkTask,
+  pieces: readonly SubmittedPiece[],
+): (piece: SubmittedPiece) => CodeCheckResult | undefined {
+  const [results, setResults] = useState<ReadonlyMap<string, CodeCheckResult>>(new Map())
+  const next = pieces.find(piece => !results.has(submissionKey(piece)))
+  useEffect(() => {
+    if (next === undefined) return
+    const controller = new AbortController()
+    const play = async (): Promise<void> => {
+      const response = await fetchSubmission(access, next)
+      if (controller.signal.aborted) return
+      if (!response.ok) return void setTimeout(begin, RETRY_DELAY_MS)
+      const { content } = response.value
+      const checked = await runInSlices(
+        checkCodeSteps(typeof content === 'string' ? content : '', [task]),
+        controller.signal,
+        () => undefined,
+      )
+      setResults(previous => new Map([...previous, [submissionKey(next), checked]]))
+    }
+    const begin = (): void => {
+      if (!controller.signal.aborted)
+        play().catch((error: unknown) => controller.signal.aborted || console.error(error))
+    }
+    begin()
+    return () => controller.abort()
+  }, [next && submissionKey(next)])
+  return piece => results.get(submissionKey(piece))
+}
 
 const texts = tabTexts.results
 const HOUR_MS = 3_600_000

@@ -16,7 +16,7 @@ import { texts as tabTexts } from '../../../texts/homework-tab.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as playTexts } from '../../../texts/play.ts'
 import { texts as soloTexts } from '../../../texts/solo.ts'
-import { RolePicker, selectedRole } from '../../solo/role-choice.tsx'
+import { RolePicker, selectedRole } from '../../solo/choose.tsx'
 import type { TabProps } from '../tab.ts'
 import { formatLocalDate, endOfDay, DueDateField } from './last-day.tsx'
 

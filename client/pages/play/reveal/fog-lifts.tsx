@@ -4,30 +4,79 @@ import { replaySteps } from '#shared/recording/replay.ts'
 import { texts } from '../../../texts/reveal.ts'
 import { Counterfactual } from '../../../components/class/counterfactual.tsx'
 import { ScoreTimeline } from './course.tsx'
-import { DebriefDetails } from './details.tsx'
+import { Icon } from '../../../components/icon.tsx'
+import { MomentList, replayStartMs } from './moment-list.tsx'
+import type { Debrief } from '#shared/reveal/reveal.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { isUnsound } from '#shared/reveal/moments.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import { ShortcutButton } from '../../../components/controls.tsx'
 import { BeliefMap } from './lifted-map.tsx'
-import { replayStartMs, MomentList } from './moment-list.tsx'
 import type { Par } from '#shared/report/par.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { ScoreSummary } from './result.tsx'
-import type { Debrief } from '#shared/reveal/reveal.ts'
 import { SHORTCUT_GUARD_MS } from '../../../model/student/selection.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { selectKeyMoments } from '#shared/reveal/chief-moments.ts'
-import { formatClock } from '#shared/i18n/format.ts'
 import { digitOf } from '../../../model/student/digit-key.ts'
 import { createFutureRunner } from '#shared/fork/futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { useSteps } from '../../../components/hooks/use-steps.ts'
-import { isUnsound } from '#shared/reveal/moments.ts'
 import { findSlumps } from '#shared/reveal/slump.ts'
 import { FUTURE_COUNT } from '../../../model/what-if/what-if.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 import { OwnClosing } from '../../../components/position/closing.tsx'
+
+const DOUBTFUL_DECISIONS_MAX = 12
+
+/** Lists the outcome of each bet and the doubtful decisions with their reasons. */
+export function DebriefDetails({
+  debrief: { bets, moments },
+  mission,
+  onReplay,
+}: {
+  debrief: Debrief
+  mission: Mission
+  onReplay: (hash: string) => void
+}) {
+  const doubtful = moments.filter(isUnsound)
+  const t = texts.bets
+  return (
+    <>
+      {bets.length > 0 && (
+        <section class="settled-bets">
+          <h2>{t.title}</h2>
+          <ul>
+            {bets.map(({ promptedAtMs, question, answer, outcome }, index) => (
+              <li key={index}>
+                <Icon name={outcome === null ? 'help' : outcome.isWon ? 'check' : 'cross'} />
+                <span>
+                  <time class="mono">{formatClock(promptedAtMs, 'm:ss')}</time> {question}{' '}
+                  <b>
+                    {outcome === null
+                      ? t.open
+                      : `${outcome.isWon ? t.right(answer) : t.wrong(answer, outcome.correctAnswer)} ${outcome.explanation}`}
+                  </b>
+                </span>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {doubtful.length > 0 && (
+        <section>
+          <h2>{texts.moment.doubtful}</h2>
+          <MomentList moments={doubtful.slice(0, DOUBTFUL_DECISIONS_MAX)} mission={mission} onReplay={onReplay} />
+          {doubtful.length > DOUBTFUL_DECISIONS_MAX && (
+            <p>{texts.moment.more(doubtful.length - DOUBTFUL_DECISIONS_MAX)}</p>
+          )}
+        </section>
+      )}
+    </>
+  )
+}
 
 /**
  * Duration of the fog-lifting animation. A key press during it only skips the animation, since it may have been meant

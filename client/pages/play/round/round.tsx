@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { remainingMsAt } from '../../../link/room/connection.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { Icon } from '../../../components/icon.tsx'
@@ -19,21 +19,88 @@ import { Dock } from './dock.tsx'
 import type { StudentSession } from '../../../model/student/game.ts'
 import { GlossaryRegion, GlossaryText, GlossaryTooltip } from './glossed.tsx'
 import { Inbox } from './inbox.tsx'
-import { QuestionSheet, pressAnswer } from './question.tsx'
-import { MetricsAside, hasMetricsAside, PastSettingsAside } from './policy.tsx'
+import { pressAnswer, QuestionSheet } from './question.tsx'
+import { hasMetricsAside, MetricsAside, PastSettingsAside } from './policy.tsx'
 import { RequestsPanel } from './requests.tsx'
 import { RuleSheet } from './rule-card.tsx'
 import { Scores } from './scores.tsx'
-import { useSounds } from './sounds.ts'
+import { playSound } from '../../../sound/index.ts'
+import type { ClockMs, Level } from '#shared/sim/model/types.ts'
 import { useTick } from '../../../components/hooks/use-tick.ts'
-import { StandInNotice } from './stand-in.tsx'
+import { Button } from '../../../components/controls.tsx'
 import { DisconnectedBanner, PlayTopBar } from './top.tsx'
 import { missionHasClients, nodeHasClients } from '../../../model/cluster/has-clients.ts'
 import { inRole } from '#shared/missions/said-at.ts'
 import { formatDuration, formatSecondsWithUnit } from '#shared/i18n/format.ts'
-import { PausedOverlay, PAUSE_OVERLAY_DELAY_MS, pressGuessShortcut } from '../asleep.tsx'
+import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay, pressGuessShortcut } from '../asleep.tsx'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { BetCard } from '../bet.tsx'
+
+/** A request plays one warning sound when it has less time left than this. */
+const DEADLINE_WARNING_MS = 5_000
+
+/**
+ * Plays sounds for a new message, an answered request, an approaching deadline and a new question. At L3 only questions
+ * play a sound, since nothing else needs the student.
+ */
+export function useSounds(
+  game: StudentSession,
+  controls: ActionPanel,
+  clockMs: ClockMs,
+  level: Level,
+  isEnabled: boolean,
+): void {
+  const { student } = game
+  const last = useRef({ letter: 0, lastOutcomeKey: 0, warnedRequests: new Set<number>(), questionId: 0 })
+  const lastMessageId = Math.max(0, ...controls.cards.map(card => card.letter.n))
+  const lastOutcomeKey = student.outcomes.value[0]?.key ?? 0
+  const questionId = student.question.value?.n ?? 0
+  const urgentRequests = controls.tickets
+    .filter(({ request }) => request.deadlineAtMs - clockMs < DEADLINE_WARNING_MS)
+    .map(({ request }) => request.n)
+  useEffect(() => {
+    if (!isEnabled) return
+    const previous = last.current
+    const newlyUrgent = urgentRequests.filter(n => !previous.warnedRequests.has(n))
+    if (!student.isPaused.value && level !== 'L3') {
+      if (lastMessageId > previous.letter && previous.letter > 0) playSound('tick')
+      if (
+        lastOutcomeKey !== previous.lastOutcomeKey &&
+        student.outcomes.value[0]?.kind !== 'expired' &&
+        lastOutcomeKey !== 0
+      )
+        playSound('tock')
+      if (newlyUrgent.length > 0) playSound('knock')
+    }
+    if (questionId !== 0 && questionId !== previous.questionId) playSound('freeze')
+    last.current = {
+      letter: Math.max(lastMessageId, previous.letter),
+      lastOutcomeKey,
+      warnedRequests: new Set(urgentRequests),
+      questionId,
+    }
+  })
+}
+
+/**
+ * Shows that a bot has taken over the student's node, with a button to take it back. Any action shortcut does so too.
+ */
+export function StandInNotice({ game }: { game: StudentSession }) {
+  return (
+    <div class="stand-in" role="status">
+      {game.isBotPlaying.value && (
+        <p>
+          <Icon name="bot" />
+          <span>
+            <b>{texts.standIn.title}</b>
+            {texts.standIn.how}
+          </span>
+          <Button onClick={game.resumeControl}>{texts.standIn.button}</Button>
+        </p>
+      )}
+    </div>
+  )
+}
 
 const PANELS_REFRESH_MS = 250
 const CLOCK_REFRESH_MS = 100

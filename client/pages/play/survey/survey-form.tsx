@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { SurveyTime } from '#shared/classroom/asking/sittings.ts'
-import { shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
+import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
 import { Button } from '../../../components/controls.tsx'
 import { describeRefusal } from '../../../localized/refusals.ts'
 import { surveyText } from '../../../localized/survey.ts'
@@ -8,7 +8,25 @@ import { digitOf } from '../../../model/student/digit-key.ts'
 import type { StudentSession } from '../../../model/student/game.ts'
 import { texts as all } from '../../../texts/survey.ts'
 import { OptionButtons } from '../round/question.tsx'
-import { saveDraft, loadDraft } from './draft.ts'
+import { getTabItem, setTabItem } from '../../../link/storage/tab.ts'
+
+/** Unsent answers are stored only in this tab, not on the server. They survive a round and a reload. */
+
+/** Fallback for when browser storage is unavailable. */
+let draftInMemory: string | null = null
+
+/** Stores the chosen options, one digit each, replacing any other draft. An empty list clears the draft. */
+export function saveDraft(occasion: string, choices: readonly number[]): void {
+  draftInMemory = choices.length === 0 ? null : `${occasion} ${choices.join('')}`
+  setTabItem('survey-draft', draftInMemory)
+}
+
+/** Returns an empty list if the draft is malformed or belongs to another occasion. */
+export function loadDraft(occasion: string): number[] {
+  const stored = draftInMemory ?? getTabItem('survey-draft') ?? ''
+  const choices = stored.startsWith(`${occasion} `) ? Array.from(stored.slice(occasion.length + 1), Number) : []
+  return choices.length <= SURVEY_QUESTIONS.length && choices.every(option => option <= DO_NOT_KNOW) ? choices : []
+}
 
 const texts = all.student
 const QUESTION_COUNT = SURVEY_QUESTIONS.length

@@ -1,20 +1,26 @@
 import { describe, expect, test } from 'vitest'
-import { LINES_MAX, NO_FILTER, createChart, matchesFilter } from '#client/model/diagram/chart.ts'
+import {
+  createChart,
+  findDowntimes,
+  LINES_MAX,
+  matchesFilter,
+  NO_FILTER,
+  placePartitions,
+} from '#client/model/diagram/chart.ts'
 import type { Chart, MessageFilter } from '#client/model/diagram/chart.ts'
 import { lamportClocks } from '#client/model/diagram/axis.ts'
 import { createIntervalTree } from '#client/model/diagram/intervals.ts'
 import { buildMessageLines, healthyLatencyMsMax } from '#client/model/diagram/lines.ts'
-import { isLineInCones, isInCones, computeCausalCones } from '#client/model/diagram/lit.ts'
-import { adjacentMatch, searchFacts, buildSearchIndex } from '#client/model/diagram/search.ts'
-import { findDowntimes, placePartitions } from '#client/model/diagram/spans.ts'
+import { computeCausalCones, isInCones, isLineInCones } from '#client/model/diagram/lit.ts'
+import { adjacentMatch, buildSearchIndex, searchFacts } from '#client/model/diagram/search.ts'
 import {
-  RANGE_MS_MAX,
+  axisTicks,
+  clampRange,
   defaultRange,
+  fullRange,
   pageToPosition,
   panRange,
-  axisTicks,
-  fullRange,
-  clampRange,
+  RANGE_MS_MAX,
   zoomRange,
 } from '#client/model/diagram/view.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { History } from '#shared/consistency/history.ts'
-import { weakerChecks } from '#shared/consistency/orders.ts'
+import { weakerChecks } from '#shared/consistency/index.ts'
 import { DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
 import type { Check } from '#shared/consistency/verdict.ts'
 import { replicaHistory } from '../oracles/replicas.ts'

@@ -5,7 +5,65 @@ import { subscribeToTicks } from '../../state/session.ts'
 import type { InstructorSession } from '../../state/session.ts'
 import { ErrorsChart, LatencyChart, LegendLine, PERCENTILES } from './clients.tsx'
 import { LagChart, MissedHeartbeatsChart, QueueChart } from './nodes.tsx'
-import { ClockSkewChart } from './skew.tsx'
+import { formatSeconds } from '#shared/i18n/format.ts'
+
+const skewText = all.metrics
+/** Extent of the axis on each side of zero. */
+const SKEW_RANGE_S = 5
+/** Clocks closer than this fraction of the axis share one label. */
+const SKEW_GROUP_DISTANCE = 0.09
+
+interface SkewGroup {
+  label: string
+  positions: number[]
+}
+
+/** Plots all clock offsets on one axis, with true time in the middle. */
+export function ClockSkewChart({ nodes, offsetsMs }: { nodes: readonly string[]; offsetsMs: readonly number[] }) {
+  const spreadMs = Math.max(...offsetsMs) - Math.min(...offsetsMs)
+  const markers = nodes
+    .map((node, index) => ({
+      node,
+      position: 0.5 + Math.max(-1, Math.min(1, (offsetsMs[index] ?? 0) / 1_000 / SKEW_RANGE_S)) * 0.46,
+    }))
+    .toSorted((a, b) => a.position - b.position)
+  const groups: SkewGroup[] = []
+  for (const { node, position } of markers) {
+    const last = groups.at(-1)
+    if (last !== undefined && position - (last.positions.at(-1) ?? 0) < SKEW_GROUP_DISTANCE) {
+      last.label += node
+      last.positions.push(position)
+    } else groups.push({ label: node, positions: [position] })
+  }
+  return (
+    <div class="chart-cell">
+      <h3>
+        <span>{skewText.skew}</span>
+        <b>{formatSeconds(spreadMs, 'tenths')}</b>
+      </h3>
+      <div
+        class="chart-skew"
+        role="img"
+        aria-label={skewText.perNode(
+          skewText.skew,
+          nodes.map((node, index) => `${node} ${formatSeconds(offsetsMs[index] ?? 0, 'tenths')}`).join(', '),
+        )}
+      >
+        {groups.map(({ label, positions }) => (
+          <b key={label} style={{ left: `${(((positions[0] ?? 0) + (positions.at(-1) ?? 0)) / 2) * 100}%` }}>
+            {label}
+          </b>
+        ))}
+        {markers.map(({ node, position }) => (
+          <span key={node} style={{ left: `${position * 100}%` }} />
+        ))}
+        <i>−{SKEW_RANGE_S}</i>
+        <i>0</i>
+        <i>+{SKEW_RANGE_S}</i>
+      </div>
+    </div>
+  )
+}
 
 const texts = all.metrics
 

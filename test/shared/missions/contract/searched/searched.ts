@@ -1,6 +1,6 @@
 import { afterAll, expect } from 'vitest'
 import { WorkerPool } from '#server/cli/swarm/worker-pool.ts'
-import { playSeeds } from '#server/cli/swarm/play-seeds.ts'
+import { playSeeds } from '#server/cli/swarm/swarm.ts'
 import { formatTable } from '#server/cli/print.ts'
 import type { Totals } from '#server/cli/swarm/tally.ts'
 import type { Failure } from '#shared/shrink/failure.ts'
