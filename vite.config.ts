@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib'
 import { build, defineConfig } from 'vite'
 import type { CSSOptions, Plugin, Rolldown } from 'vite'
 import { replaceHasSelectors } from './client/boot/has-selector.ts'
-import { BROWSER_VERSIONS_MIN } from './client/boot/oldest.ts'
+import { BROWSER_VERSIONS_MIN } from './client/boot/browser-versions.ts'
 
 const client = fileURLToPath(new URL('./client', import.meta.url))
 const server = `http://127.0.0.1:${process.env['PORT'] ?? '2567'}`

@@ -1,8 +1,8 @@
 // The server process: reads its settings from the environment, starts the server, prints its URLs, and shuts down
 // gracefully on SIGINT or SIGTERM.
 
-import { reachableAddresses } from './infra/reachable-hosts.ts'
-import { logger } from './infra/journal.ts'
+import { reachableAddresses } from './infra/reachable-addresses.ts'
+import { logger } from './infra/logger.ts'
 import { parseTrustedProxies } from './infra/proxies.ts'
 import { RETENTION_DAYS_MAX, DEFAULT_RETENTION_DAYS } from './ownership/retention.ts'
 import { startServer } from './start.ts'

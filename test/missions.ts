@@ -1,6 +1,6 @@
 // Which missions a test covers in each tier, and the exceptions that single missions need.
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { missionsOfSlice } from './tools/soak-slice.ts'
 
 type Missions = { readonly [id: string]: Mission }

@@ -6,8 +6,8 @@
 import './polyfills.ts'
 import { texts } from '../texts/boot.ts'
 import { emulateHas } from './has-selector.ts'
-import { findMissingFeatures } from './lacking.ts'
-import { BROWSER_VERSIONS_MIN } from './oldest.ts'
+import { findMissingFeatures } from './missing-features.ts'
+import { BROWSER_VERSIONS_MIN } from './browser-versions.ts'
 
 const DETAIL_LENGTH_MAX = 200
 /** Errors already reported. An error can recur on every frame, and must not reappear once dismissed. */

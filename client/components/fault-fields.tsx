@@ -1,10 +1,10 @@
-import { isNodeSelector } from '#shared/chaos/targets.ts'
+import { isNodeSelector } from '#shared/chaos/selectors.ts'
 import type { FaultField } from '#shared/sim/model/fault.ts'
 import { Slider } from './controls.tsx'
 import { formatNumber, formatFieldValue, targetSelectorsFor } from '../model/faults/form.ts'
 import type { FormValue } from '../model/faults/form.ts'
 import { targetName } from '../model/faults/groups.ts'
-import { texts } from '../texts/cockpit.ts'
+import { texts } from '../texts/instructor-view.ts'
 
 /** Target selectors that resolve to exactly one node. */
 const SINGLE_NODE_SELECTORS: readonly string[] = ['leader', 'any', 'any-other']

@@ -1,6 +1,6 @@
 import { render } from 'preact'
 import type { ComponentChildren } from 'preact'
-import { guardTranslation } from './translation.ts'
+import { guardTranslation } from './browser-translation.ts'
 import { reloadForMissingFile } from '../link/page/updates.ts'
 
 let root: HTMLElement | null = null

@@ -4,7 +4,7 @@ import type { IconName } from './icon.tsx'
 import { Wordmark } from './stage/brand.tsx'
 import { texts } from '../texts/common.ts'
 import { crackPath } from '../stage/packet-paths.ts'
-import type { InvariantOutcome } from '#shared/analysis/trials.ts'
+import type { InvariantOutcome } from '#shared/analysis/invariant-coverage.ts'
 import { formatClock, formatDuration } from '#shared/i18n/format.ts'
 
 export interface TopBarProps {

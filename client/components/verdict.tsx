@@ -1,5 +1,5 @@
-import { meetsObjective } from '#shared/analysis/figures.ts'
-import type { Metric } from '#shared/sim/model/figure.ts'
+import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
+import type { Metric } from '#shared/sim/model/metric.ts'
 import { texts } from '../texts/common.ts'
 import { Icon } from './icon.tsx'
 

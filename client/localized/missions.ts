@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
 import { missionRegistry } from '#shared/missions/registry.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { language } from '../texts/language.ts'
 
 /** Loads missions on demand, in the page's language. */

@@ -1,6 +1,6 @@
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { createLocalConnection } from '../link/room/local-link.ts'
-import type { LocalConnection, LocalRound } from '../link/room/local-link.ts'
+import { createLocalConnection } from '../link/room/local-connection.ts'
+import type { LocalConnection, LocalRound } from '../link/room/local-connection.ts'
 import { createStudentSession, applyTheme } from '../model/student/game.ts'
 import type { StudentSession } from '../model/student/game.ts'
 

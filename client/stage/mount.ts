@@ -1,4 +1,4 @@
-import { startRenderer } from './game.ts'
+import { startRenderer } from './renderer.ts'
 import type { StageHandle, StageOptions } from './scene.ts'
 
 /** Tests whether WebGL is hardware-accelerated. Software WebGL is ten times slower than Canvas. */

@@ -1,6 +1,6 @@
 import type { Cue, SessionFaults, StepKind, WhenLate } from '#shared/classroom/session/plan.ts'
-import type { ResultPart } from '#shared/classroom/session/shown.ts'
-import type { ScriptId } from '#shared/lesson/sessions/ready.ts'
+import type { ResultPart } from '#shared/classroom/session/slides.ts'
+import type { ScriptId } from '#shared/lesson/sessions/presets.ts'
 import { language } from './language.ts'
 import type { Translation } from './language.ts'
 

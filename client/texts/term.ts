@@ -1,4 +1,4 @@
-import { termText } from '#shared/lesson/term/words.ts'
+import { termText } from '#shared/lesson/term/text.ts'
 import { language } from './language.ts'
 import type { Translation } from './language.ts'
 

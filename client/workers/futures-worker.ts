@@ -4,7 +4,7 @@ import { forkOriginOf } from '#shared/fork/run.ts'
 import type { PlayedRound } from '#shared/fork/run.ts'
 import type { ForkPlan } from '#shared/fork/change.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 
 /** A worker that simulates the futures of forks. It receives a round once, then requests for batches of futures. */
 

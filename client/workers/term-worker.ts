@@ -1,6 +1,6 @@
 import '../boot/polyfills.ts'
 import { config } from 'zod'
-import type { RoundMetrics } from '#shared/lesson/term/figures.ts'
+import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import type { ScoreRange } from '#shared/report/par.ts'
 
 /** A worker that analyses recordings, given as text, for the term's results table. */
@@ -23,7 +23,7 @@ export interface TermResponse {
 async function handleRequest({ want, text, storedFacts }: TermRequest): Promise<TermResponse> {
   // Import lazily: the missions load with top-level await, and messages that arrive before the listener exists are
   // lost.
-  const { clusterPar, computeRoundMetrics } = await import('#shared/lesson/term/figures.ts')
+  const { clusterPar, computeRoundMetrics } = await import('#shared/lesson/term/round-metrics.ts')
   return want === 'par'
     ? { metrics: null, par: clusterPar(text) }
     : { metrics: computeRoundMetrics(text, storedFacts), par: null }

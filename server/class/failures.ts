@@ -1,4 +1,4 @@
-import { logger } from '../infra/journal.ts'
+import { logger } from '../infra/logger.ts'
 import type { ClassContext } from './context.ts'
 
 type Dependencies = Pick<ClassContext, 'id' | 'round' | 'connections' | 'changed'>

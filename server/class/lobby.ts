@@ -10,7 +10,7 @@ import { nextSoloRoleSeat } from '#shared/classroom/seatings.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { ClassContext } from './context.ts'
-import type { RoundLoader } from './resources/residency.ts'
+import type { RoundLoader } from './resources/round-loader.ts'
 
 type Dependencies = Pick<ClassContext, 'id' | 'record' | 'round' | 'connectedIds'> & {
   readonly roundLoader: Pick<RoundLoader, 'readback'>

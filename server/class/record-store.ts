@@ -1,5 +1,5 @@
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
-import { syncSession } from '#shared/lesson/sessions/moves.ts'
+import { syncSession } from '#shared/lesson/sessions/transitions.ts'
 import { SerialQueue } from '../infra/serial-queue.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassRow, Store } from '../store/types.ts'

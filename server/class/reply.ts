@@ -1,5 +1,5 @@
 import { DEFAULT_AUTHOR } from '#shared/classroom/class-record.ts'
-import type { Rejection } from '#shared/wire/refused.ts'
+import type { Rejection } from '#shared/wire/rejection.ts'
 import { NotStored } from '../round/class-log.ts'
 import { inputsCounter } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'

@@ -1,4 +1,4 @@
-import type { SurveyTime } from '#shared/classroom/asking/sittings.ts'
+import type { SurveyTime } from '#shared/classroom/asking/surveys.ts'
 import type { CommandOrigin } from '#shared/classroom/class-record.ts'
 import {
   answerSurvey,
@@ -6,7 +6,7 @@ import {
   openSurvey,
   summarizeSurveys,
   studentSurveyView,
-} from '#shared/lesson/survey/sittings.ts'
+} from '#shared/lesson/survey/lifecycle.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { hashSecret } from '../infra/secrets.ts'
 import type { Page } from '../round/page.ts'

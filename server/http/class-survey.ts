@@ -1,6 +1,6 @@
 import type { Express } from 'express'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
-import { summarizeSurveys } from '#shared/lesson/survey/sittings.ts'
+import { summarizeSurveys } from '#shared/lesson/survey/lifecycle.ts'
 import { recordOf } from '../class/record-store.ts'
 import type { Requester } from './bearer-keys.ts'
 import { authenticate, sendUnauthorized } from './recording-access.ts'

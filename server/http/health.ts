@@ -3,11 +3,11 @@
 
 import type { Express } from 'express'
 import { collectDefaultMetrics, Gauge, Registry } from 'prom-client'
-import type { ClassRegistry } from '../ownership/classes.ts'
+import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { matchesHash, hashSecret } from '../infra/secrets.ts'
 import { networkOf } from '../infra/networks.ts'
 import { WindowCounter } from '../infra/rate-limits.ts'
-import { logger } from '../infra/journal.ts'
+import { logger } from '../infra/logger.ts'
 import { metricsRegistry } from '../infra/metrics.ts'
 import { readSingleKey } from './bearer-keys.ts'
 import { sendError } from './errors.ts'

@@ -4,9 +4,9 @@
 import type { Entry } from '#shared/recording/format.ts'
 import { closeClass } from '#shared/classroom/class-phases.ts'
 import { createAnonymiser } from '#shared/recording/anonymise.ts'
-import type { ClassRegistry } from './classes.ts'
+import type { ClassRegistry } from './class-registry.ts'
 import { deleteClassNow } from './retention.ts'
-import { readInBatches } from '../store/read-in-parts.ts'
+import { readInBatches } from '../store/read-in-batches.ts'
 import type { RecordRewrite, Store } from '../store/types.ts'
 
 interface Dependencies {

@@ -1,5 +1,5 @@
-import type { ClassRegistry } from './classes.ts'
-import { logger } from '../infra/journal.ts'
+import type { ClassRegistry } from './class-registry.ts'
+import { logger } from '../infra/logger.ts'
 import type { Lease } from './lease.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'

@@ -5,7 +5,7 @@
 // lease expired before the database does. A suspended machine or a jump of the database's clock can break that order.
 // Each class's fencing epoch covers those cases: the database rejects writes from a former owner.
 
-import { logger } from '../infra/journal.ts'
+import { logger } from '../infra/logger.ts'
 import type { Store } from '../store/types.ts'
 
 const LEASE_MS = 5_000

@@ -3,10 +3,10 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import { ClassSession } from '../class/class-session.ts'
 import type { ClassSessionOptions } from '../class/class-session.ts'
 import type { Lease } from './lease.ts'
-import { logger } from '../infra/journal.ts'
+import { logger } from '../infra/logger.ts'
 import { restoresCounter } from '../infra/metrics.ts'
 import { recordOf } from '../class/record-store.ts'
-import { storeErrors } from '../store/refusals.ts'
+import { storeErrors } from '../store/errors.ts'
 import type { Store } from '../store/types.ts'
 
 /**

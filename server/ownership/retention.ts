@@ -2,7 +2,7 @@
 // its instructor can restore it for a week. After that it is deleted permanently, in small batches.
 
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
-import { logger } from '../infra/journal.ts'
+import { logger } from '../infra/logger.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import { DAY_MS } from './wall-clock.ts'

@@ -14,7 +14,7 @@
 // If several servers share a database, each check by a server with a correct clock resets the count, so a server with a
 // wrong clock never becomes trusted.
 
-import { logger } from '../infra/journal.ts'
+import { logger } from '../infra/logger.ts'
 import type { ClockHistory, Store } from '../store/types.ts'
 
 export const DAY_MS = 86_400_000

@@ -8,7 +8,7 @@ import { Cluster } from './cluster/cluster.ts'
 import type { Replayer } from './cluster/cluster.ts'
 import type { InitialPlan } from './cluster/cluster-plans.ts'
 import { ClusterPump } from './cluster-pump.ts'
-import { InstructorFeed } from './cockpit-view.ts'
+import { InstructorFeed } from './instructor-feed.ts'
 import type { Page } from './page.ts'
 import { RoundInputs } from './round-inputs.ts'
 import type { InputFactory } from './round-inputs.ts'
@@ -19,7 +19,7 @@ import type { RoundState } from './round-state.ts'
 import { SeatPages } from './seat-pages.ts'
 import { onTick } from './shared-tick.ts'
 import { Watermarks } from './watermarks.ts'
-import type { Rejection } from '#shared/wire/refused.ts'
+import type { Rejection } from '#shared/wire/rejection.ts'
 
 /** Interval between time updates to the instructor view. */
 const TIME_UPDATE_INTERVAL_MS = 500

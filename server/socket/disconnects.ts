@@ -1,6 +1,6 @@
 import { TokenBucket } from '../infra/rate-limits.ts'
-import { logger } from '../infra/journal.ts'
-import type { LogFields } from '../infra/journal.ts'
+import { logger } from '../infra/logger.ts'
+import type { LogFields } from '../infra/logger.ts'
 import { disconnectsCounter } from '../infra/metrics.ts'
 
 /** The reasons for which the server closes a connection. Each key is a metric label, and its value is the log text. */

@@ -8,14 +8,14 @@
 // would not learn until then whether their epoch is stale.
 
 import { Client, DatabaseError } from 'pg'
-import { createStore } from './as-text.ts'
+import { createStore } from './create-store.ts'
 import { toFailedOutcome } from './calls.ts'
 import type { Call, Outcome } from './calls.ts'
-import { groupCommit } from './groups.ts'
-import type { CommitCounts, Engine } from './groups.ts'
+import { groupCommit } from './group-commit.ts'
+import type { CommitCounts, Engine } from './group-commit.ts'
 import { QUERY_TIMEOUT_MS, CONNECT_TIMEOUT_MS, IDLE_TRANSACTION_TIMEOUT_MS, STATEMENT_TIMEOUT_MS } from './limits.ts'
 import { forPostgres, migrationsFrom, SCHEMA_VERSION } from './migrations.ts'
-import { storeErrors } from './refusals.ts'
+import { storeErrors } from './errors.ts'
 import { stepsOf } from './sql/all-calls.ts'
 import type { Steps, Value } from './sql/steps.ts'
 import { StoreError } from './types.ts'

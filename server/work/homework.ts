@@ -11,7 +11,7 @@ import { checkCodeSteps, verifiedResultOf } from '#shared/lesson/homework/check.
 import type { VerifiedResult } from '#shared/lesson/homework/result.ts'
 import { canPrefillFrom, isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import type { ExerciseChange, HomeworkPass } from '#shared/wire/homework.ts'

@@ -1,11 +1,11 @@
 import { WRONG_COSTS } from '../sim/model/limits.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import type { FactNo, NodeId, RoundStart, Settings, SimMs } from '../sim/model/types.ts'
-import { createMetricFold } from './figures.ts'
+import { createMetricFold } from './mission-metrics.ts'
 import { isServed } from './score.ts'
 import { clusterInfoOf } from '../sim/create.ts'
-import type { EarnedSum } from './public-figures.ts'
+import type { EarnedSum } from './public-results.ts'
 
 /**
  * Computes a cluster's score, which rewards neither refusing to answer nor guessing. Each client served correctly and

@@ -2,9 +2,9 @@ import { addTime, newSteps, percentileMs } from '../missions/percentiles.ts'
 import type { Steps } from '../missions/percentiles.ts'
 import { blocksLink, linkEffectOf } from '../faults/effects.ts'
 import type { Fact, FactOf, Severity } from '../sim/model/facts.ts'
-import type { Dependency, Mission } from '../sim/model/scenario.ts'
+import type { Dependency, Mission } from '../sim/model/mission.ts'
 import type { NodeId, RequestId, SimMs } from '../sim/model/types.ts'
-import type { EarnedSum, Score as PublicScore } from './public-figures.ts'
+import type { EarnedSum, Score as PublicScore } from './public-results.ts'
 
 /**
  * Folds a cluster's facts into its score: safety, availability and latency. The state is plain JSON and the cost per

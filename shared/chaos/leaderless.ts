@@ -1,6 +1,6 @@
 import { watchLeaders } from './leaders.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /** An interval without a leader. */

@@ -1,5 +1,5 @@
 import type { Fact } from '../sim/model/facts.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import type { NodeId } from '../sim/model/types.ts'
 
 /** The node that last acquired the lock. `isInCriticalSection` is true between its read and its write. */

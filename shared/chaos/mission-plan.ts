@@ -2,7 +2,7 @@
 
 import { drawBetween } from '../sim/engine/random.ts'
 import type { MissionStep, PlanStep } from '../sim/model/plan.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
 import { repeatPerLap } from './repeat-plan.ts'
 import { findPosition } from '../sim/model/shown/position.ts'

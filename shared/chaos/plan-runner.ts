@@ -7,7 +7,7 @@ import type { PlanCondition, PlannedFault, PlanStep } from '../sim/model/plan.ts
 import type { World } from '../sim/model/world.ts'
 import { faultRegistry } from '../faults/index.ts'
 import type { LockHolder } from './leaders.ts'
-import { resolveSelectors } from './targets.ts'
+import { resolveSelectors } from './selectors.ts'
 
 /** Polling interval for the conditions of steps, in simulated ms. */
 export const POLL_INTERVAL_MS = 500

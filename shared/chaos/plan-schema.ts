@@ -6,7 +6,7 @@ import { NODES_MAX, TIME_MS_MAX } from '../sim/model/limits.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import { PLAN_FORMAT } from './plan.ts'
 import type { PlanExpectedValue } from './plan-errors.ts'
-import { boundedList, boundedKeyCount, FIELDS_MAX } from './bounded-shapes.ts'
+import { boundedList, boundedKeyCount, FIELDS_MAX } from './bounded-schemas.ts'
 
 // The pages' Content-Security-Policy forbids `eval`. Stop Zod from trying it, which would be reported as a policy
 // violation.

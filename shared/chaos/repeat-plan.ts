@@ -1,5 +1,5 @@
 import { isDeepEqual } from '../sim/engine/disk.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import type { MissionStep, PlanStep } from '../sim/model/plan.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
 import { randomStepsForRound } from './random-plan.ts'

@@ -5,10 +5,10 @@ import { FIRST_MISSION, scenarios } from '../missions/index.ts'
 import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
 import { CLUSTER_SIZE_MIN } from './limits.ts'
 import type { RunningSession } from './session/plan.ts'
-import type { ActiveSlide } from './session/shown.ts'
+import type { ActiveSlide } from './session/slides.ts'
 import type { Phase } from './phase.ts'
 import type { Question } from './asking/question.ts'
-import type { SurveyStates } from './asking/sittings.ts'
+import type { SurveyStates } from './asking/surveys.ts'
 
 /**
  * The persistent state of a class: its roster, phase, settings and past rounds. All personal data is here and none is

@@ -1,5 +1,5 @@
 import unhomoglyph from 'unhomoglyph'
-import { splitCharacters } from './legible.ts'
+import { splitCharacters } from './sanitize-text.ts'
 import { NAME_LENGTH_MAX } from './names.ts'
 
 /**

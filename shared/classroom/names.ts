@@ -1,4 +1,4 @@
-import { splitCharacters, sanitizeText } from './legible.ts'
+import { splitCharacters, sanitizeText } from './sanitize-text.ts'
 
 /**
  * Names of students and clusters. A student's name is shown to the whole class, so it is sanitised, limited in length,

@@ -1,4 +1,4 @@
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import type { Level, SimMs } from '../sim/model/types.ts'
 import { ROUND_MINUTES_MAX } from './limits.ts'
 

@@ -1,7 +1,7 @@
 import { decideCausal, toWitnessEdges, involvedOperations } from './causal/decide.ts'
 import type { CausalViolation } from './causal/decide.ts'
 import type { CausalLevel } from './causal/patterns.ts'
-import { describeCausalViolation } from './causal/words.ts'
+import { describeCausalViolation } from './causal/describe.ts'
 import type { History, Operation } from './history.ts'
 import { programOrder } from './linearizable/order.ts'
 import { minimiseRegisterWitness } from './register-witness.ts'

@@ -2,7 +2,7 @@ import type { History, Operation } from './history.ts'
 import type { Precedes } from './linearizable/order.ts'
 import { relax } from './linearizable/relax.ts'
 import type { Violates } from './linearizable/relax.ts'
-import { relaxationRulesFor } from './linearizable/useless.ts'
+import { relaxationRulesFor } from './linearizable/relaxation-rules.ts'
 import { models } from './models/index.ts'
 import { register } from './models/register.ts'
 

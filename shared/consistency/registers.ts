@@ -1,8 +1,8 @@
 import type { Json } from '../sim/model/json.ts'
-import { groupBy } from './grouped.ts'
+import { groupBy } from './group-by.ts'
 import type { History, Operation } from './history.ts'
 import { Numbering } from './linearizable/numbering.ts'
-import { returnsPrevious } from './models/replaced.ts'
+import { returnsPrevious } from './models/previous-value.ts'
 
 /** The reads-from source of a read that returned the initial value. */
 export const INITIAL = -1

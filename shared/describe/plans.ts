@@ -1,6 +1,6 @@
 import { faultRegistry } from '../faults/index.ts'
-import { isNodeSelector } from '../chaos/targets.ts'
-import type { NodeSelector } from '../chaos/targets.ts'
+import { isNodeSelector } from '../chaos/selectors.ts'
+import type { NodeSelector } from '../chaos/selectors.ts'
 import type { PlanCondition, PlanStep } from '../sim/model/plan.ts'
 import type { Json } from '../sim/model/types.ts'
 import { capitalize, formatSeconds } from '../i18n/format.ts'

@@ -1,7 +1,7 @@
 import type { LegacyRefusalText } from '../sim/model/facts.ts'
 import type { FaultRegistry } from '../sim/model/fault.ts'
 import type { ActionRefusal, ExpectedValue, FaultRefusal, Refusal, RefusalFormatters } from '../sim/model/refusals.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 
 /**
  * Formats the reasons why an action or a fault was rejected. The student page loads this module, so it contains only

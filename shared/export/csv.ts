@@ -1,6 +1,6 @@
 import { describeFact } from '../describe/facts.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import { formatClock } from '../i18n/format.ts'
 import { csvChunks, csvDialectFor } from './csv-dialect.ts'
 import type { Cell, CsvDialect } from './csv-dialect.ts'

@@ -1,5 +1,5 @@
 import { sameJson } from '../consistency/json.ts'
-import type { HistorySpec } from '../sim/model/scenario.ts'
+import type { HistorySpec } from '../sim/model/mission.ts'
 import type { Json, MissionTypes } from '../sim/model/types.ts'
 import { invocationsIn } from './calls.ts'
 import { toEdn } from './edn.ts'

@@ -1,6 +1,6 @@
 import type { Header } from '../recording/format.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /** A replayed round, ready for export. */

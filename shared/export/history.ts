@@ -2,7 +2,7 @@ import type { History, Operation } from '../consistency/history.ts'
 import { completionOf } from '../invariants/replication/calls.ts'
 import type { PendingCalls } from '../invariants/replication/calls.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { HistorySpec } from '../sim/model/scenario.ts'
+import type { HistorySpec } from '../sim/model/mission.ts'
 import type { RequestId, MissionTypes } from '../sim/model/types.ts'
 import { callEventOf } from './calls.ts'
 

@@ -1,6 +1,6 @@
 import { sameJson } from '../consistency/json.ts'
 import { models } from '../consistency/models/index.ts'
-import type { HistorySpec } from '../sim/model/scenario.ts'
+import type { HistorySpec } from '../sim/model/mission.ts'
 import type { Json, MissionTypes } from '../sim/model/types.ts'
 import { invocationsIn } from './calls.ts'
 import { toEdn, ednFields, keyword } from './edn.ts'

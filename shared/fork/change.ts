@@ -3,10 +3,10 @@ import { describeFaultRefusal } from '../describe/refusals.ts'
 import { inputsOf } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
 import { validateMisconception } from '../sim/create.ts'
-import { validateFaultStart } from '../sim/fault-check.ts'
+import { validateFaultStart } from '../sim/validate-fault.ts'
 import type { FaultRegistry } from '../sim/model/fault.ts'
 import type { Input, RecordedAction } from '../sim/model/inputs.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /** A 0-based index into the inputs of a recording. */

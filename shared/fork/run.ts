@@ -7,20 +7,20 @@
 import { faults } from '../faults/index.ts'
 import { TEXT_LENGTH_MAX, inputsOf } from '../recording/format.ts'
 import type { Entry, Header, Recording } from '../recording/format.ts'
-import { runToCompletion } from '../recording/run-steps.ts'
+import { runToCompletion } from '../recording/run-to-completion.ts'
 import type { Checkpoint, ReplayResult } from '../recording/replay.ts'
 import { assert } from '../sim/model/assert.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Refusal } from '../sim/model/refusals.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import { cloneJson } from '../sim/model/json.ts'
 import { resumeSimulation } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { World } from '../sim/model/world.ts'
 import type { ForkChange, ForkPlan, InputIndex } from './change.ts'
-import { DivergenceDetector } from './watch.ts'
+import { DivergenceDetector } from './divergence.ts'
 
 /**
  * The original run from which forks are made.

@@ -1,4 +1,4 @@
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import { missionRegistry, courseStops } from './registry.ts'
 
 /** All missions, loaded, in the order of the registry. */

@@ -1,5 +1,5 @@
 import { formatSeconds } from '../i18n/format.ts'
-import type { InvariantText } from '../sim/model/claim.ts'
+import type { InvariantText } from '../sim/model/invariant.ts'
 import type { Json } from '../sim/model/types.ts'
 
 interface Did {

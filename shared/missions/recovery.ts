@@ -1,4 +1,4 @@
-import type { Metric } from '../sim/model/figure.ts'
+import type { Metric } from '../sim/model/metric.ts'
 import type { NodeId, MissionTypes, SimMs } from '../sim/model/types.ts'
 
 interface State {

@@ -1,4 +1,4 @@
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import { place as cap } from './cap/place.ts'
 import { place as election } from './election/place.ts'
 import { place as exactlyOnce } from './exactly-once/place.ts'

@@ -1,4 +1,4 @@
-import type { Metric, MetricTotals } from '../sim/model/figure.ts'
+import type { Metric, MetricTotals } from '../sim/model/metric.ts'
 
 /** A figure that is reckoned from sums alone, in the same way for a whole round and for a stretch of it. */
 export function summed<State extends object, S extends MetricTotals>(

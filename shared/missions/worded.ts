@@ -1,6 +1,6 @@
-import type { InvariantText } from '../sim/model/claim.ts'
+import type { InvariantText } from '../sim/model/invariant.ts'
 import type { TimedText } from '../sim/model/shown/screen.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import type { MissionTypes } from '../sim/model/types.ts'
 
 /** Words that every mission's catalogue has for its rules, claims and figures. */

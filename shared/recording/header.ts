@@ -1,6 +1,6 @@
 import { drawBetween } from '../sim/engine/random.ts'
 import { clockErrorMs, nodeIds, initialTimings } from '../sim/create.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import type { Level, PlayedBy, Seed, Settings } from '../sim/model/types.ts'
 import { SIM_VERSION } from '../sim/simulation.ts'
 import { RECORDING_FORMAT } from './format.ts'

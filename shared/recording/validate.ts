@@ -13,7 +13,7 @@ import { INTERCEPT_MODES } from '../sim/model/inputs.ts'
 import { NODES_MAX, TIME_MS_MAX, LATENCY_MS_MAX } from '../sim/model/limits.ts'
 import type { Settings } from '../sim/model/types.ts'
 import { SEAT_REASONS } from '../sim/model/types.ts'
-import { betFields } from '../seat/bet-shape.ts'
+import { betFields } from '../seat/bet-schema.ts'
 
 // The pages' Content-Security-Policy forbids `eval`. Stop Zod from trying it and causing a violation report.
 z.config({ jitless: true })

@@ -1,13 +1,13 @@
 import { csvChunks } from '../export/csv-dialect.ts'
 import type { Cell, CsvDialect } from '../export/csv-dialect.ts'
-import { escapeSpreadsheetText } from '../export/typed-text.ts'
+import { escapeSpreadsheetText } from '../export/spreadsheet-text.ts'
 import { formatClock } from '../i18n/format.ts'
-import { metricGroups, seatMetricRows } from './lines.ts'
-import type { MetricRow } from './lines.ts'
+import { metricGroups, seatMetricRows } from './metric-rows.ts'
+import type { MetricRow } from './metric-rows.ts'
 import { isStudentViewer, visibleSeats } from './names.ts'
 import type { NamedReport } from './names.ts'
 import type { MissionMetric } from './report.ts'
-import type { ReportText } from './words.ts'
+import type { ReportText } from './text.ts'
 
 /**
  * Exports reports as CSV, one table per file, with a row for each cluster, node or violation. Values are plain numbers,

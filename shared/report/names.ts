@@ -1,7 +1,7 @@
 import type { NodeId } from '../sim/model/types.ts'
-import type { RecordingInfo } from '../wire/about.ts'
+import type { RecordingInfo } from '../wire/recording-info.ts'
 import { safeJson } from '../export/format.ts'
-import { aggregateMetrics } from './class.ts'
+import { aggregateMetrics } from './class-metrics.ts'
 import type { Report, SeatReport } from './report.ts'
 
 /** A report, with what its viewer may know about the players. `recordingInfo` is null if that is unavailable. */

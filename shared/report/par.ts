@@ -1,16 +1,16 @@
 import { missionOf, parseReplayable, replaySteps } from '../recording/replay.ts'
-import { runToCompletion } from '../recording/run-steps.ts'
+import { runToCompletion } from '../recording/run-to-completion.ts'
 import { watchScoreTimeline } from '../analysis/earned.ts'
 import type { Earned } from '../analysis/earned.ts'
 import { futureSeed } from '../fork/futures.ts'
 import { prepareOrigin, forkOriginOf, runFork } from '../fork/run.ts'
 import type { ForkOrigin } from '../fork/run.ts'
 import { nearestRank } from './watch.ts'
-import { leadersAtFaults, swapNodes } from '../fork/same-aim.ts'
+import { leadersAtFaults, swapNodes } from '../fork/retarget.ts'
 import { leaderOrLockHolder, watchLeaders } from '../chaos/leaders.ts'
 import { clusterInfoOf, createWorld } from '../sim/create.ts'
 import type { Recording } from '../recording/format.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 
 /**
  * Computes the reference score: what correct bots score from the start of the round under the same faults at the same

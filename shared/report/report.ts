@@ -2,11 +2,11 @@ import type { Earned } from '../analysis/earned.ts'
 import type { ErrorCause, PERCENTILES } from '../analysis/load.ts'
 import type { Versions } from '../recording/replay.ts'
 import type { Score } from '../analysis/score.ts'
-import type { InvariantOutcome } from '../analysis/trials.ts'
+import type { InvariantOutcome } from '../analysis/invariant-coverage.ts'
 import type { Severity } from '../sim/model/facts.ts'
-import type { Metric } from '../sim/model/figure.ts'
+import type { Metric } from '../sim/model/metric.ts'
 import type { FactNo, Level, NodeId, PlayedBy, SimMs } from '../sim/model/types.ts'
-import type { QualitySummary } from '../analysis/public-figures.ts'
+import type { QualitySummary } from '../analysis/public-results.ts'
 
 /**
  * The report of a round, as plain JSON with exact values over the whole round. Durations are simulated ms, shares are

@@ -1,5 +1,5 @@
 import { isServed } from '../analysis/score.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import type { NodeId, RequestId } from '../sim/model/types.ts'
 import type { RequestMetrics, SeatReport } from './report.ts'
 import { latenciesOf } from './watch.ts'

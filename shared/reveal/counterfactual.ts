@@ -1,11 +1,11 @@
 import { watchEarned } from '../analysis/earned.ts'
 import { recordingEndMs, inputsOf } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import type { ReplyCounts } from '../sim/model/shown/counterfactual.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Settings } from '../sim/model/types.ts'
-import { replayWithObservers } from './play-again.ts'
+import { replayWithObservers } from './observed-replay.ts'
 
 /**
  * Forks a round at its start into an alternative design of its mission (`Mission.counterfactual`). The seed and faults

@@ -1,7 +1,7 @@
 import type { Recording } from '../recording/format.ts'
 import type { ClosingQuestion, PositionOutcome } from '../sim/model/shown/position.ts'
-import type { Mission } from '../sim/model/scenario.ts'
-import { replayWithObservers } from './play-again.ts'
+import type { Mission } from '../sim/model/mission.ts'
+import { replayWithObservers } from './observed-replay.ts'
 
 /**
  * Replays rounds that began at a start position and returns their endings, in the order of `recordings`. Yields often.

@@ -1,6 +1,6 @@
 import { TIMELINE_STEPS } from '../analysis/earned.ts'
 import type { Moment } from './moments.ts'
-import type { Debrief } from './reveal.ts'
+import type { Debrief } from './debrief.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /** The search window is a fifth of the round. A loss below `POINTS_MIN` is attributed to random client arrivals. */

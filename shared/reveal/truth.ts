@@ -1,6 +1,6 @@
 import type { Badge, GlobalNodeState, GlobalState } from '../sim/model/shown/screen.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { blocksLink, linkEffectOf } from '../faults/effects.ts'
 

@@ -3,7 +3,7 @@ import { parseFields } from '../sim/model/fields.ts'
 import type { RecordedAction } from '../sim/model/inputs.ts'
 import type { ActionRefusal } from '../sim/model/refusals.ts'
 import { toGlobalMessageId } from '../sim/engine/inbox.ts'
-import type { ActionSpec } from '../sim/model/scenario.ts'
+import type { ActionSpec } from '../sim/model/mission.ts'
 import type { Json, MissionTypes } from '../sim/model/types.ts'
 import type { LiveCluster } from './seat-view.ts'
 

@@ -1,6 +1,6 @@
 import type { Bet } from '../sim/model/shown/screen.ts'
 import type { PlacedBet } from '../sim/model/inputs.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 
 /** Returns the mission's bet that was answered, or null if the bet or the answer does not exist. */
 export function findBet({ bets = {} }: Pick<Mission, 'bets'>, { bet, answer }: PlacedBet): Bet | null {

@@ -1,11 +1,11 @@
 import { faults } from '../faults/index.ts'
-import { createMetricFold, meetsObjective } from '../analysis/figures.ts'
-import type { MetricFold } from '../analysis/figures.ts'
+import { createMetricFold, meetsObjective } from '../analysis/mission-metrics.ts'
+import type { MetricFold } from '../analysis/mission-metrics.ts'
 import { assert } from '../sim/model/assert.ts'
 import type { Seed, Settings, SimMs } from '../sim/model/types.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import { startSimulation } from '../sim/simulation.ts'
 
 /** Everything needed to reproduce a run, apart from its mission. */

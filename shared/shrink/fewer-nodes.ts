@@ -4,8 +4,8 @@ import { nodeIds, specialSeatOf } from '../sim/create.ts'
 import type { FaultParams } from '../sim/model/fault.ts'
 import type { Fields } from '../sim/model/fields.ts'
 import type { Input, RecordedAction } from '../sim/model/inputs.ts'
-import { validateFaultParams } from '../sim/fault-check.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import { validateFaultParams } from '../sim/validate-fault.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import type { Json, NodeId } from '../sim/model/types.ts'
 
 /** The new id of each remaining node. */

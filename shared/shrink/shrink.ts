@@ -9,7 +9,7 @@ import { assert } from '../sim/model/assert.ts'
 import { nodeIds } from '../sim/create.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import { DURATION_MS_MIN } from '../sim/model/limits.ts'
-import type { Mission } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import { shorterVariants, simplerVariants, faultComplexity } from './simpler-faults.ts'
 
 /** The size of a run. `ms` is the simulated time at which it ends. */

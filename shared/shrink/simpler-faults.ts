@@ -2,7 +2,7 @@ import { faultRegistry } from '../faults/index.ts'
 import type { FaultParams } from '../sim/model/fault.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import { TIME_MS_MAX } from '../sim/model/limits.ts'
-import { validateFaultParams } from '../sim/fault-check.ts'
+import { validateFaultParams } from '../sim/validate-fault.ts'
 import type { Json, NodeId, SimMs } from '../sim/model/types.ts'
 
 type FaultInput = Extract<Input, { kind: 'fault' }>

@@ -3,7 +3,7 @@
 
 import { assert } from './model/assert.ts'
 import { applyClockFaults, revertClockFaults } from './node/clock-faults.ts'
-import { phaseMsOf, computeFaultScope, validateFaultInput } from './fault-check.ts'
+import { phaseMsOf, computeFaultScope, validateFaultInput } from './validate-fault.ts'
 import type { Fault, FaultParams, NodeEffect } from './model/fault.ts'
 import { NAME_LENGTH_MAX } from './model/fields.ts'
 import type { FaultRefusal } from './model/refusals.ts'

@@ -2,7 +2,7 @@ import { assert } from './model/assert.ts'
 import { createAttemptCounters } from './network/attempts.ts'
 import { clockAt, createClock } from './engine/clock.ts'
 import { drawBetween } from './engine/random.ts'
-import { createRng } from './engine/dice.ts'
+import { createRng } from './engine/rng.ts'
 import type { Level, NodeId, RoundStart, Seed, Settings, Timings } from './model/types.ts'
 import { cloneJson } from './model/json.ts'
 import {
@@ -14,10 +14,10 @@ import {
   WRONG_COSTS_MAX,
 } from './model/limits.ts'
 import { push } from './engine/event-queue.ts'
-import type { Mission } from './model/scenario.ts'
+import type { Mission } from './model/mission.ts'
 import { LEVELS, NODE_IDS } from './model/types.ts'
 import type { NodeWorld, World } from './model/world.ts'
-import type { ClusterInfo } from './model/claim.ts'
+import type { ClusterInfo } from './model/invariant.ts'
 import { findPosition, validatePosition } from './model/shown/position.ts'
 
 export function nodeIds(nodes: number): NodeId[] {

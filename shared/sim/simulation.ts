@@ -2,7 +2,7 @@
 // inputs are applied at their timestamps. All state is in a plain JSON world and all randomness comes from its seed, so
 // the same seed, settings and inputs always produce the same facts.
 
-import { interceptMessage } from './network/caught-messages.ts'
+import { interceptMessage } from './network/intercept.ts'
 import { assert, fail, unreachable } from './model/assert.ts'
 import { checkStudentAction } from './node/student-action.ts'
 import { clockAt } from './engine/clock.ts'

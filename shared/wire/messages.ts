@@ -1,4 +1,4 @@
-import type { QualitySummary, Score } from '../analysis/public-figures.ts'
+import type { QualitySummary, Score } from '../analysis/public-results.ts'
 import type { Phase, RoundLoadState } from '../classroom/phase.ts'
 import type { PackedFact } from '../recording/compact-facts.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
@@ -8,12 +8,12 @@ import type { Seed, Json, Level, MessageId, NodeId, SimMs } from '../sim/model/t
 import type { Badge } from '../sim/model/shown/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Disclosure, CorrectAnswer } from '../classroom/asking/question.ts'
-import type { SurveyTime } from '../classroom/asking/sittings.ts'
+import type { SurveyTime } from '../classroom/asking/surveys.ts'
 import type { QuestionView } from './question.ts'
 import type { SurveySummaries, StudentSurveyView } from './survey.ts'
-import type { ActiveSlide } from '../classroom/session/shown.ts'
+import type { ActiveSlide } from '../classroom/session/slides.ts'
 import type { SessionCommand, SessionUpdate } from './session/messages.ts'
-import type { Rejection } from './refused.ts'
+import type { Rejection } from './rejection.ts'
 
 /**
  * The messages between a page and its room, and some HTTP responses. The public lobby state is synchronised separately,

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { isMissing } from '../needs.ts'
-import { AttackHarness } from './arena.ts'
+import { AttackHarness } from './harness.ts'
 import { assertBlocked } from './attack.ts'
 import type { Attack } from './attack.ts'
 import { attacks } from './index.ts'

@@ -1,4 +1,4 @@
-import type { TargetServer } from './victim.ts'
+import type { TargetServer } from './target-server.ts'
 
 /** The resources that an attack can use. */
 interface AttackContext {

@@ -1,7 +1,7 @@
 import { formatTable } from '#server/cli/print.ts'
 import { ensureBuilt } from '#server/tools/build.mjs'
 import { browsers, ensureBrowser } from '../tools/browsers.ts'
-import { AttackHarness } from './arena.ts'
+import { AttackHarness } from './harness.ts'
 import { attacks } from './index.ts'
 
 /**

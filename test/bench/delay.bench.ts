@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
-import { isUnreliable } from './delay/awake.ts'
+import { isUnreliable } from './delay/stall-detector.ts'
 import { matchDeliveries } from './delay/match.ts'
 import type { Delivery } from './delay/match.ts'
 import { REFERENCE, runReferenceProcess, startReference } from './delay/reference.ts'
-import { LoadClass } from './delay/school.ts'
-import type { LoadPlan, PlannedFault } from './delay/school.ts'
+import { LoadClass } from './delay/load-class.ts'
+import type { LoadPlan, PlannedFault } from './delay/load-class.ts'
 import {
   forkBenchProcess,
   sleep,
@@ -14,8 +14,8 @@ import {
   nextMessage,
   requestUsage,
   monitorEventLoop,
-} from './served.ts'
-import { parseJsonFlag, printReport } from './table.ts'
+} from './server-process.ts'
+import { parseJsonFlag, printReport } from './measure.ts'
 
 /**
  * Measures how accurately the server delays messages, with 500 students connected and playing.

@@ -1,6 +1,6 @@
 import { runExperiment } from '#client/pages/lab/experiment.ts'
 import { LESSON_SETTINGS } from '#shared/lab/heartbeat.ts'
-import { hashLoop, runInterleaved, parseJsonFlag, median, printReport } from './table.ts'
+import { hashLoop, runInterleaved, parseJsonFlag, median, printReport } from './measure.ts'
 
 /**
  * Measures how long the lab takes to compute all charts after one slider change, relative to a plain hash loop. The

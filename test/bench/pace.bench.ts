@@ -1,7 +1,7 @@
-import { parseMissionArgs } from './sim/missions-asked.ts'
+import { parseMissionArgs } from './sim/mission-args.ts'
 import { clusterInfoOf } from '#shared/sim/create.ts'
 import type { ScreenEvent } from '../shared/reveal/students.ts'
-import { median, printReport } from './table.ts'
+import { median, printReport } from './measure.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { idleGapsOf, playWithStudents } from '../shared/reveal/students.ts'
 

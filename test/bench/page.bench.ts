@@ -4,8 +4,8 @@ import { measureLoadTimes } from './page/loading.ts'
 import { measureHeapGrowth, measureRoundFrameRates } from './page/playing.ts'
 import type { HeapSamples } from './page/playing.ts'
 import { measureStages } from './page/stage.ts'
-import { forkBenchProcess, serve, SERVE, nextMessage } from './served.ts'
-import { printReport } from './table.ts'
+import { forkBenchProcess, serve, SERVE, nextMessage } from './server-process.ts'
+import { printReport } from './measure.ts'
 
 /**
  * Measures page performance: time until the join page accepts input on a slow laptop, frame rates, and memory over a

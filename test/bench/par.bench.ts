@@ -1,7 +1,7 @@
-import { parseMissionArgs } from './sim/missions-asked.ts'
-import { meanScoreOf, rolesOf } from '../shared/analysis/nights.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
-import { printReport } from './table.ts'
+import { parseMissionArgs } from './sim/mission-args.ts'
+import { meanScoreOf, rolesOf } from '../shared/analysis/strategies.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { printReport } from './measure.ts'
 
 /**
  * Compares the scores of strategies under each mission's cost for a wrong answer. Idling, refusing and every

@@ -5,8 +5,8 @@ import { launchBrowser } from './page/browser.ts'
 import { measureDiagram } from './page/diagram.ts'
 import type { GestureCost } from './page/diagram.ts'
 import { measureFutures, measureLongRound } from './page/replaying.ts'
-import { forkBenchProcess, serve, SERVE, nextMessage } from './served.ts'
-import { hashLoop, parseJsonFlag, printReport, timed } from './table.ts'
+import { forkBenchProcess, serve, SERVE, nextMessage } from './server-process.ts'
+import { hashLoop, parseJsonFlag, printReport, timed } from './measure.ts'
 
 /**
  * Benchmarks the replay page with software rendering: an hour of each mission, 100 futures of five minutes, and the

@@ -1,9 +1,9 @@
 import { matchDeliveries } from './delay/match.ts'
-import { INSTRUCTOR_PAGE, LoadClass } from './delay/school.ts'
-import { frameTypeOf } from './delay/bare-page.ts'
-import { BARE, measureBareCpuMs, runBareServer } from './room/bare.ts'
-import type { Frames } from './room/bare.ts'
-import { runSustainedLoad } from './room/hold.ts'
+import { INSTRUCTOR_PAGE, LoadClass } from './delay/load-class.ts'
+import { frameTypeOf } from './delay/load-client.ts'
+import { BARE, measureBareCpuMs, runBareServer } from './room/bare-server.ts'
+import type { Frames } from './room/bare-server.ts'
+import { runSustainedLoad } from './room/sustained-load.ts'
 import {
   forkBenchProcess,
   sleep,
@@ -13,8 +13,8 @@ import {
   nextMessage,
   requestUsage,
   monitorEventLoop,
-} from './served.ts'
-import { printReport } from './table.ts'
+} from './server-process.ts'
+import { printReport } from './measure.ts'
 
 /**
  * Load test of a whole school on one core: classes of 40 in clusters of five, with students who click at human speed

@@ -3,7 +3,7 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { assessMemory, memoryLines, playHour, RSS_MB_MAX } from './sim/memory.ts'
-import { hashLoop, runInterleaved, parseJsonFlag, printReport, rateOf, formatCompact } from './table.ts'
+import { hashLoop, runInterleaved, parseJsonFlag, printReport, rateOf, formatCompact } from './measure.ts'
 
 /**
  * Measures how fast a five-node cluster is simulated on one core, with invariant checks, causality and digests enabled,

@@ -1,8 +1,8 @@
 import { playSeeds } from '#server/cli/swarm/swarm.ts'
 import { WorkerPool } from '#server/cli/swarm/worker-pool.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { parseMissionArgs } from './sim/missions-asked.ts'
-import { hashLoop, runInterleaved, printReport, rateOf, formatCompact } from './table.ts'
+import { parseMissionArgs } from './sim/mission-args.ts'
+import { hashLoop, runInterleaved, printReport, rateOf, formatCompact } from './measure.ts'
 
 /**
  * Measures how long `netsplit sim` takes for 10,000 rounds with random faults on two threads. A plain hash loop before

@@ -3,8 +3,8 @@ import { ensureBuilt } from '#server/tools/build.mjs'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import { expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
 import { launchBrowser, openPage } from './page/browser.ts'
-import { forkBenchProcess, serve, SERVE, nextMessage } from './served.ts'
-import { printReport } from './table.ts'
+import { forkBenchProcess, serve, SERVE, nextMessage } from './server-process.ts'
+import { printReport } from './measure.ts'
 
 /**
  * Measures the KB transferred, including headers, until a student sees a round: the join page, the code that missions

@@ -7,7 +7,7 @@ import {
   sidesOfLine,
   computeTears,
 } from '#client/stage/layout.ts'
-import { paintFaultPreview } from '#client/stage/paint-aim.ts'
+import { paintFaultPreview } from '#client/stage/paint-fault-preview.ts'
 import type { Palette } from '#client/stage/palette.ts'
 import { partitionTarget } from '#client/model/faults/preview.ts'
 import { quantizeFreshness, fogDensityAt } from '#client/stage/fog.ts'

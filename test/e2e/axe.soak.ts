@@ -1,6 +1,6 @@
 import { describe } from 'vitest'
 import { isMissing } from '../needs.ts'
-import { testAccessibility } from './barriers.ts'
+import { testAccessibility } from './accessibility.ts'
 import { setUpApp } from './browser.ts'
 
 describe.skipIf(isMissing('chromium'))('accessibility (axe-core), full tour', () => {

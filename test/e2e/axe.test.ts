@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { isMissing } from '../needs.ts'
 import { findAxeViolations } from '../shots/axe.ts'
-import { testAccessibility } from './barriers.ts'
+import { testAccessibility } from './accessibility.ts'
 import { setUpApp } from './browser.ts'
 
 describe.skipIf(isMissing('chromium'))('accessibility (axe-core)', () => {

@@ -9,8 +9,8 @@ import type { StartOptions } from '#server/start.ts'
 import { startTestServer } from '../server/harness/classroom.ts'
 import type { TestServer } from '../server/harness/classroom.ts'
 import { browserPath } from '../needs.ts'
-import { drawing, releasePage, newStrictPage, acquirePage } from './laptops.ts'
-import { findLayoutProblems } from '../shots/fits.ts'
+import { drawing, releasePage, newStrictPage, acquirePage } from './page-pool.ts'
+import { findLayoutProblems } from '../shots/layout-problems.ts'
 import { browsers, findBrowser } from '../tools/browsers.ts'
 
 /**
@@ -18,7 +18,7 @@ import { browsers, findBrowser } from '../tools/browsers.ts'
  * errors fail the test.
  */
 
-export { LAPTOP_VIEWPORT, SHORT_VIEWPORT, WAIT_MS } from './laptops.ts'
+export { LAPTOP_VIEWPORT, SHORT_VIEWPORT, WAIT_MS } from './page-pool.ts'
 
 const FLAGS = [
   '--no-sandbox',

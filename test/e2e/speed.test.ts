@@ -8,11 +8,11 @@ import { scenarios } from '#shared/missions/index.ts'
 import { isMissing } from '../needs.ts'
 import { createTestClass, expectOk, startRound, until } from '../server/harness/classroom.ts'
 import { setUpApp } from './browser.ts'
-import { setUpFlakyStudent, waitUntilSeated, waitForRound, describeFirstSeat } from './student/ann.ts'
+import { setUpFlakyStudent, waitUntilSeated, waitForRound, describeFirstSeat } from './student/flaky-student.ts'
 
 /**
  * Latency tests in a real browser. They run alone on the machine, and no other page test asserts on wall-clock time.
- * `test/server/socket/back.integration.test.ts` covers forty students reconnecting.
+ * `test/server/socket/reconnect.integration.test.ts` covers forty students reconnecting.
  */
 
 const SEAT_MS = 5_000

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { EngineResult } from './answer.ts'
+import type { EngineResult } from './protocol.ts'
 import { listDifferences } from './compare.ts'
 import type { ExpectedResult } from './compare.ts'
 

@@ -1,4 +1,4 @@
-import type { EngineResult, History, ReplayResult } from './answer.ts'
+import type { EngineResult, History, ReplayResult } from './protocol.ts'
 
 /** The result that every engine must produce. */
 export interface ExpectedResult {

@@ -2,7 +2,7 @@ import { afterAll, expect, test } from 'vitest'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { EngineResult } from './answer.ts'
+import type { EngineResult } from './protocol.ts'
 import { runInBrowser } from './loopback.ts'
 import type { OpenBrowser } from './loopback.ts'
 

@@ -5,8 +5,8 @@ import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { setTimeout as delay } from 'node:timers/promises'
-import { engineResultSchema } from './answer.ts'
-import type { EngineResult, ReplayJob } from './answer.ts'
+import { engineResultSchema } from './protocol.ts'
+import type { EngineResult, ReplayJob } from './protocol.ts'
 import type { Bundle } from './bundle.ts'
 
 /**

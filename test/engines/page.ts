@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { jobSchema } from './answer.ts'
+import { jobSchema } from './protocol.ts'
 import { runJobs } from './program.ts'
 
 /** Browser entry point: fetches the jobs and posts the result. */

@@ -2,7 +2,7 @@ import { faults } from '#shared/faults/index.ts'
 import { FACTS_PER_DIGEST } from '#shared/recording/format.ts'
 import { missionOf, parseRecording } from '#shared/recording/replay.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import type { EngineResult, ReplayJob, History, ReplayResult } from './answer.ts'
+import type { EngineResult, ReplayJob, History, ReplayResult } from './protocol.ts'
 import { tables } from './tables.ts'
 
 /**

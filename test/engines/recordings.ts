@@ -4,10 +4,10 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { tables } from './tables.ts'
-import type { ReplayJob, History } from './answer.ts'
+import type { ReplayJob, History } from './protocol.ts'
 import type { ExpectedResult } from './compare.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { z } from 'zod'
-import { jobSchema } from './answer.ts'
+import { jobSchema } from './protocol.ts'
 import { runJobs } from './program.ts'
 
 /** Command-line entry point: `shell WORK ANSWER`. */

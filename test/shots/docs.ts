@@ -16,10 +16,10 @@ import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { election } from '#shared/missions/election/index.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { launch } from '../e2e/browser.ts'
-import { drawing, newStrictPage } from '../e2e/laptops.ts'
+import { drawing, newStrictPage } from '../e2e/page-pool.ts'
 import { expectOk, factsOf, joinAt, openClassAt, startTestServer, until } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
-import { httpRequest } from '../server/harness/shared-class.ts'
+import { httpRequest } from '../server/harness/played-class.ts'
 
 const FOLDER = join(import.meta.dirname, '..', '..', 'docs', 'images')
 const PICTURE_BYTES_MAX = 300_000

@@ -5,11 +5,11 @@ import { ensureBuilt } from '#server/tools/build.mjs'
 import { launch } from '../e2e/browser.ts'
 import { startTestServer } from '../server/harness/classroom.ts'
 import { findAxeViolations } from './axe.ts'
-import { findLayoutProblems } from './fits.ts'
+import { findLayoutProblems } from './layout-problems.ts'
 import { ALL_TOUR_PARTS, runTour } from './tour.ts'
 import type { TourStop } from './tour.ts'
-import { recordFirstUse } from './walk.ts'
-import { drawing } from '../e2e/laptops.ts'
+import { recordFirstUse } from './first-use.ts'
+import { drawing } from '../e2e/page-pool.ts'
 
 /**
  * `npm run shots -- [walk] [TEXT] [--to FOLDER] [--mock FOLDER]` takes screenshots, at four sizes, of every page and

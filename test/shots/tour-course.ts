@@ -1,6 +1,6 @@
 import { courseStops } from '#shared/missions/registry.ts'
 import { expectOk, joinAt, openClassAt, startRound, until } from '../server/harness/classroom.ts'
-import type { TourContext } from './tour-class.ts'
+import type { TourContext } from './tour-context.ts'
 
 /** Tours the course map: for a new class, after two missions in Spanish with the light theme, and in solo practice. */
 export async function tourCourse({ url, capture, visit }: TourContext): Promise<void> {

@@ -1,11 +1,11 @@
 import { scenarios } from '#shared/missions/index.ts'
 import { clusterInfoOf } from '#shared/sim/create.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level, SimMs } from '#shared/sim/model/types.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { resumeSoloRound } from '../e2e/student/played-so-far.ts'
+import { resumeSoloRound } from '../e2e/student/resume-solo.ts'
 import { playWithStudents } from '../shared/reveal/students.ts'
-import type { TourContext } from './tour-class.ts'
+import type { TourContext } from './tour-context.ts'
 
 /** Number of seeds to try, enough for the student to get every role. */
 const SEEDS = 40

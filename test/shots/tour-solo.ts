@@ -1,4 +1,4 @@
-import type { TourContext } from './tour-class.ts'
+import type { TourContext } from './tour-context.ts'
 
 /** Rounds to capture while they run. `election` has its own tour. */
 const ROUNDS = [

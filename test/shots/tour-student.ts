@@ -1,5 +1,5 @@
 import { expectOk, until } from '../server/harness/classroom.ts'
-import type { ClassTourContext } from './tour-class.ts'
+import type { ClassTourContext } from './tour-context.ts'
 import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 
 /**

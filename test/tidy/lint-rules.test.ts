@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import { normalizePath } from 'vite'
 import { beforeAll, describe, expect, test } from 'vitest'
 import config from '../../oxlint.config.ts'
-import { REPO_ROOT } from '../tools/top.ts'
+import { REPO_ROOT } from '../tools/repo-root.ts'
 
 type Case = [directory: string, code: string, rule: string | null]
 

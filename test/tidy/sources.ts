@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { normalizePath } from 'vite'
-import { REPO_ROOT } from '../tools/top.ts'
+import { REPO_ROOT } from '../tools/repo-root.ts'
 
 /** A source file: its path from the repository root, with forward slashes, and its contents. */
 export interface SourceFile {

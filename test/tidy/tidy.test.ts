@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { readFiles } from './sources.ts'
 import type { SourceFile } from './sources.ts'
-import { findUntranslatedText } from './words.ts'
+import { findUntranslatedText } from './untranslated-text.ts'
 
 const COLUMNS_MAX = 120
 const files = readFiles('{server,client,shared,test}/**/*.{ts,tsx,mjs,html,css}')

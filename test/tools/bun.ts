@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { REPO_ROOT } from './top.ts'
+import { REPO_ROOT } from './repo-root.ts'
 
 /**
  * Returns the path of Bun, which the tests use to run JavaScriptCore, or null if this platform has none. The binary

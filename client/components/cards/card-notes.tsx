@@ -3,7 +3,7 @@ import { isSourceId } from '#shared/lesson/reading/sources.ts'
 import { getCard } from '../../localized/cards.ts'
 import { texts } from '../../texts/cards.ts'
 import { Icon } from '../icon.tsx'
-import { Citation } from './cited.tsx'
+import { Citation } from './citation.tsx'
 import './card-notes.css'
 
 /** The instructor's notes for a card: talking point, question, answer, replies to common remarks, and sources. */

@@ -4,7 +4,7 @@ import { CANVAS } from '#shared/lesson/cards/picture.ts'
 import { normalizeCell, TABLE } from '#shared/lesson/cards/table.ts'
 import { deck, getCard } from '../../localized/cards.ts'
 import type { CardTable } from '#shared/lesson/cards/table.ts'
-import { PictureShape } from './picture-mark.tsx'
+import { PictureShape } from './picture-shape.tsx'
 import './concept-card.css'
 
 /** Converts a length on the picture's canvas to `cqw`, a percentage of the card's width. */

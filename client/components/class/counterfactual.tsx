@@ -1,6 +1,6 @@
 import type { Recording } from '#shared/recording/format.ts'
 import { counterfactualSteps } from '#shared/reveal/counterfactual.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { useRecordings } from '../hooks/use-recordings.ts'
 import { useSteps } from '../hooks/use-steps.ts'

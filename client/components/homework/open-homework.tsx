@@ -9,7 +9,7 @@ import type { GradedSheet } from '../../model/sheets/own-work.ts'
 import { texts } from '../../texts/homework.ts'
 import { language } from '../../texts/language.ts'
 import { texts as sheetTexts } from '../../texts/sheet.ts'
-import { exerciseTitle, formatDateTime } from './exercise-words.ts'
+import { exerciseTitle, formatDateTime } from './exercise-text.ts'
 import './open-homework.css'
 
 /** Most grades listed here. The list of all worksheets shows the rest. */

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import type { Slide } from '#shared/classroom/session/shown.ts'
+import type { Slide } from '#shared/classroom/session/slides.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'

@@ -1,6 +1,6 @@
 import { isDotted } from '../../stage/paint-node.ts'
 import { packetPaths } from '../../stage/packet-paths.ts'
-import { PartitionGlyph } from './rift.tsx'
+import { PartitionGlyph } from './partition-glyph.tsx'
 import type { StageNode, StagePacket } from '../../stage/scene.ts'
 import { texts } from '../../texts/common.ts'
 

@@ -1,11 +1,11 @@
 import { useRef } from 'preact/hooks'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import type { Mark, Point } from '#shared/sim/model/shown/drawing.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json, InboxMessage, PendingRequest, Self } from '#shared/sim/model/types.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { PacketGlyph } from './glyphs.tsx'
-import { stateClasses, BasicShape } from './marked.tsx'
+import { stateClasses, BasicShape } from './basic-shape.tsx'
 import { computeFrame, layoutNodes } from '../../stage/layout.ts'
 import type { NodePosition } from '../../stage/scene.ts'
 

@@ -1,4 +1,4 @@
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts } from '../../texts/common.ts'
 import { PacketGlyph } from './glyphs.tsx'
 import { Icon } from '../icon.tsx'

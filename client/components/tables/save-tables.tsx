@@ -1,12 +1,12 @@
 import { useState } from 'preact/hooks'
 import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import type { CsvDialect } from '#shared/export/csv-dialect.ts'
-import { tryOr } from '../../link/storage/attempt.ts'
+import { tryOr } from '../../link/storage/safe-storage.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { spreadsheetLocale } from '../../localized/spreadsheet-locale.ts'
 import { texts } from '../../texts/tables.ts'
 import { Button, Segmented } from '../controls.tsx'
-import { Dialog } from '../sheet.tsx'
+import { Dialog } from '../dialog.tsx'
 import './save-tables.css'
 
 /** A table that can be saved as CSV. `file` is its name without the extension. */

@@ -1,8 +1,8 @@
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/common.ts'
-import { translateServerText } from '../../texts/said.ts'
+import { translateServerText } from '../../texts/server-messages.ts'
 import { pathTo } from '../page/paths.ts'
-import { detectProxyError } from './proxy-fault.ts'
+import { detectProxyError } from './proxy-error.ts'
 
 /**
  * A response's value, or an error sentence. `isNotFound`: the resource does not exist, or no longer does.

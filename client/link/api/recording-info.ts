@@ -1,7 +1,7 @@
-import type { RecordingInfo } from '#shared/wire/about.ts'
-import { getKeyHeaders } from '../storage/keys-held.ts'
+import type { RecordingInfo } from '#shared/wire/recording-info.ts'
+import { getKeyHeaders } from '../storage/key-headers.ts'
 import { pathTo } from '../page/paths.ts'
-import { findSavedClass, saveClass } from '../storage/held-classes.ts'
+import { findSavedClass, saveClass } from '../storage/saved-classes.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
 /** URL fragment that opens a report at the reader's own seat. */

@@ -1,4 +1,4 @@
-import type { ClassRetention, RetentionOption, RetentionPolicy } from '#shared/wire/keeping.ts'
+import type { ClassRetention, RetentionOption, RetentionPolicy } from '#shared/wire/retention.ts'
 import { fetchClassJson } from './access.ts'
 import { fetchJson } from './http.ts'
 import type { ApiResult } from './http.ts'

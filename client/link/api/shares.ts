@@ -1,7 +1,7 @@
 import type { RecordingShare, ShareRequest } from '#shared/wire/share.ts'
 import { fetchJson } from './http.ts'
 import type { ApiResult, RequestOptions } from './http.ts'
-import { getKeyHeaders } from '../storage/keys-held.ts'
+import { getKeyHeaders } from '../storage/key-headers.ts'
 
 /** Requests with which an instructor lists, creates and revokes a recording's share links. */
 

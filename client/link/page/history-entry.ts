@@ -1,4 +1,4 @@
-import { tryOr } from '../storage/attempt.ts'
+import { tryOr } from '../storage/safe-storage.ts'
 
 /**
  * The state in this page's history entry. It survives a reload even if storage is blocked, and is not part of a copied

@@ -1,5 +1,5 @@
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
-import { detectProxyError } from '../api/proxy-fault.ts'
+import { detectProxyError } from '../api/proxy-error.ts'
 import { getHistoryState, updateHistoryState } from './history-entry.ts'
 import { pathTo } from './paths.ts'
 

@@ -3,7 +3,7 @@ import type { Lobby } from '#shared/wire/lobby.ts'
 import type { JoinOptions, ToClient, ToServer } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/common.ts'
 import { basePath } from '../page/paths.ts'
-import { detectProxyError } from '../api/proxy-fault.ts'
+import { detectProxyError } from '../api/proxy-error.ts'
 import { reloadIfOutdated } from '../page/updates.ts'
 
 /** One open connection to a room. */

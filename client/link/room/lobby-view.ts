@@ -1,7 +1,7 @@
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import type { Lobby } from '#shared/wire/lobby.ts'
-import type { ActiveSlide } from '#shared/classroom/session/shown.ts'
+import type { ActiveSlide } from '#shared/classroom/session/slides.ts'
 import { PHASES, ROUND_LOAD_STATES } from '#shared/classroom/phase.ts'
 import type { Phase, RoundLoadState } from '#shared/classroom/phase.ts'
 

@@ -1,5 +1,5 @@
 import type { ToServer } from '#shared/wire/messages.ts'
-import type { Rejection } from '#shared/wire/refused.ts'
+import type { Rejection } from '#shared/wire/rejection.ts'
 import { texts } from '../../texts/common.ts'
 
 export type RequestType = 'act' | 'play' | 'answer' | 'survey' | 'bet' | 'command'

@@ -1,4 +1,4 @@
-import { tryOr } from './attempt.ts'
+import { tryOr } from './safe-storage.ts'
 
 /** Stores the selected course and the missions that were practised in this browser. */
 

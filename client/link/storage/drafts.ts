@@ -1,4 +1,4 @@
-import { tryOr } from './attempt.ts'
+import { tryOr } from './safe-storage.ts'
 
 /** Stores worksheets in the browser: those without a class, and changes that the server does not have yet. */
 

@@ -1,4 +1,4 @@
-import { setTabItem, getTabItem } from './tab.ts'
+import { setTabItem, getTabItem } from './tab-storage.ts'
 
 /** Passes a recording from one page to the replay page through session storage. */
 

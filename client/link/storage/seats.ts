@@ -1,4 +1,4 @@
-import { tryOr } from './attempt.ts'
+import { tryOr } from './safe-storage.ts'
 import { cleanCode, looksLikeCode } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../page/paths.ts'
 

@@ -1,7 +1,7 @@
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
-import { parseSession, SESSION_TEXT_MAX } from '#shared/lesson/sessions/read-plan.ts'
-import type { SessionParseResult } from '#shared/lesson/sessions/read-plan.ts'
-import { tryOr } from './attempt.ts'
+import { parseSession, SESSION_TEXT_MAX } from '#shared/lesson/sessions/plan-file.ts'
+import type { SessionParseResult } from '#shared/lesson/sessions/plan-file.ts'
+import { tryOr } from './safe-storage.ts'
 import { encodeFragment, decodeFragment } from './packed-fragment.ts'
 
 /** Stores an instructor's session plans in the browser, one per line, and encodes them in URLs: `/host#session=...`. */

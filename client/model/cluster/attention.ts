@@ -1,8 +1,8 @@
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { StartPosition } from '#shared/sim/model/shown/position.ts'
 import type { Level, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
-import type { ObservedCluster } from './cockpit.ts'
+import type { ObservedCluster } from './instructor-model.ts'
 import type { ObservedViolation } from './observer.ts'
 
 /** How long a condition must last before it is reported, in simulated ms. */

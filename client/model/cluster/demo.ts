@@ -1,7 +1,7 @@
 import { faults } from '#shared/faults/index.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { StageScene } from '../../stage/scene.ts'
 import { createClusterObserver } from './observer.ts'

@@ -2,8 +2,8 @@ import type { ActiveFault } from '#shared/sim/model/world.ts'
 import { clockEffectOf, linkEffectOf, nodeEffectOf } from '#shared/faults/effects.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { texts } from '../../texts/cockpit.ts'
-import { formatOffset } from './figure-words.ts'
+import { texts } from '../../texts/instructor-view.ts'
+import { formatOffset } from './format-metric.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** A fault with the nodes and links that it affects, and its end time once it has ended. */

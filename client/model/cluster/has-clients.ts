@@ -1,4 +1,4 @@
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { NodeId, Roles } from '#shared/sim/model/types.ts'
 

@@ -1,6 +1,6 @@
 import { COPIES_MAX } from '#shared/sim/model/limits.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, LatencyDistribution, SimMs } from '#shared/sim/model/types.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 

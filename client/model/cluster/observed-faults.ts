@@ -3,7 +3,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { formatClock, formatDuration } from '#shared/i18n/format.ts'
 import type { StagePartition } from '../../stage/scene.ts'
-import { texts } from '../../texts/cockpit.ts'
+import { texts } from '../../texts/instructor-view.ts'
 import { createFaultStatsTracker } from './fault-effects.ts'
 import type { FaultStats, ObservedFault } from './fault-effects.ts'
 

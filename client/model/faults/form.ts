@@ -1,9 +1,9 @@
-import { isNodeSelector, resolveSelectors, selectorsForRoles } from '#shared/chaos/targets.ts'
-import type { SelectorContext, NodeSelector } from '#shared/chaos/targets.ts'
+import { isNodeSelector, resolveSelectors, selectorsForRoles } from '#shared/chaos/selectors.ts'
+import type { SelectorContext, NodeSelector } from '#shared/chaos/selectors.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Seed, Json, NodeId } from '#shared/sim/model/types.ts'
 import type { Fault, FaultField, FaultParams, FaultPreset } from '#shared/sim/model/fault.ts'
-import { texts } from '../../texts/cockpit.ts'
+import { texts } from '../../texts/instructor-view.ts'
 import { language } from '../../texts/language.ts'
 import { formatDuration, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 

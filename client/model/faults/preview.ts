@@ -2,11 +2,11 @@ import { faults } from '../../localized/faults.ts'
 import { describeFaultRefusal } from '../../localized/refusals.ts'
 import { partition } from '#shared/faults/network/partition.ts'
 import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
-import { checkFaultAllowed, computeFaultScope, validateFaultParams } from '#shared/sim/fault-check.ts'
-import type { FaultPermissions } from '#shared/sim/fault-check.ts'
+import { checkFaultAllowed, computeFaultScope, validateFaultParams } from '#shared/sim/validate-fault.ts'
+import type { FaultPermissions } from '#shared/sim/validate-fault.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import type { FaultPreview } from '../../stage/scene.ts'
-import { texts } from '../../texts/cockpit.ts'
+import { texts } from '../../texts/instructor-view.ts'
 
 /** What a fault would do if started, or why it cannot be started. */
 export type FaultEffectPreview =

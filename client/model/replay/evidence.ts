@@ -1,5 +1,5 @@
-import { texts } from '../../texts/cockpit.ts'
-import type { ObservedCluster, MetricReading } from '../cluster/cockpit.ts'
+import { texts } from '../../texts/instructor-view.ts'
+import type { ObservedCluster, MetricReading } from '../cluster/instructor-model.ts'
 
 /** Most clusters listed under one question, highest values first. */
 export const LISTED_CLUSTERS_MAX = 3

@@ -1,11 +1,11 @@
 import { reportSteps } from '#shared/report/index.ts'
-import { totalQuality, formatMetricValue } from '#shared/report/lines.ts'
-import type { MetricRow } from '#shared/report/lines.ts'
+import { totalQuality, formatMetricValue } from '#shared/report/metric-rows.ts'
+import type { MetricRow } from '#shared/report/metric-rows.ts'
 import type { Report } from '#shared/report/report.ts'
 import { P99_SAMPLES_MIN, toOnTimePercent } from '#shared/analysis/score.ts'
-import { describeViolation } from '../../localized/fact-words.ts'
+import { describeViolation } from '../../localized/fact-text.ts'
 import { texts as all } from '../../texts/replay.ts'
-import { formatMetric } from '../cluster/figure-words.ts'
+import { formatMetric } from '../cluster/format-metric.ts'
 import type { ViolationWalkthrough, ReplayRound } from './replay.ts'
 
 const texts = all.compare

@@ -6,15 +6,15 @@ import type {
   ActionPanel,
   MessageCard,
   RequestTicket,
-} from './desk.ts'
+} from './action-panel.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
-import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
+import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import type { StudentView, MessageCardText } from '#shared/sim/model/shown/screen.ts'
 import type { InboxMessage, Level, NodeId, PendingRequest, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { buildSliders } from './sliders.ts'
-import { dueTimers } from '#shared/analysis/decisions/waiting.ts'
+import { dueTimers } from '#shared/analysis/decisions/backlog.ts'
 import { pendingRules } from '#shared/analysis/decisions/pending-rules.ts'
 
 /** Most buttons on screen at once. */

@@ -3,8 +3,8 @@
 
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
 import { QUIET_MS } from '#shared/seat/bet.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
-import { pendingTasks } from '#shared/analysis/decisions/open-questions.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 
 /** A student with this many prompts in the last minute, or with an action pending, gets the longer quiet period. */
 const BUSY_PROMPT_COUNT = 6

@@ -1,9 +1,9 @@
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level, NodeEvent, Self } from '#shared/sim/model/types.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
 import { pendingRules } from '#shared/analysis/decisions/pending-rules.ts'
-import { dueTimers } from '#shared/analysis/decisions/waiting.ts'
-import type { ActionPanel } from './desk.ts'
+import { dueTimers } from '#shared/analysis/decisions/backlog.ts'
+import type { ActionPanel } from './action-panel.ts'
 
 /** Most hints shown at once. */
 const HINTS_MAX = 2

@@ -8,7 +8,7 @@ import type { RequestResult } from '../../link/room/requests.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { buttonForShortcut } from './actions.ts'
-import type { Action, ActionButton, PanelSelection, InputController } from './desk.ts'
+import type { Action, ActionButton, PanelSelection, InputController } from './action-panel.ts'
 
 /** Time window for the second press that confirms a warning. The minimum stops a double click from confirming. */
 export const CONFIRM_MS_MIN = 250

@@ -1,7 +1,7 @@
-import type { QualitySummary, Score } from '#shared/analysis/public-figures.ts'
+import type { QualitySummary, Score } from '#shared/analysis/public-results.ts'
 import { signal } from '@preact/signals'
 import { applyPatch } from 'fast-json-patch'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClockMs, Self } from '#shared/sim/model/types.ts'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
@@ -12,10 +12,17 @@ import type { QuestionView } from '#shared/wire/question.ts'
 import type { StudentSurveyView } from '#shared/wire/survey.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import { texts } from '../../texts/play.ts'
-import { createPacketAnimations } from './flights.ts'
-import type { CrashState, ActionOutcome, RequestOutcome, StudentNotice, SeatState, StudentModel } from './known.ts'
+import { createPacketAnimations } from './packet-animations.ts'
+import type {
+  CrashState,
+  ActionOutcome,
+  RequestOutcome,
+  StudentNotice,
+  SeatState,
+  StudentModel,
+} from './student-types.ts'
 import { createNodeClock } from './node-clock.ts'
-import { translateServerText } from '../../texts/said.ts'
+import { translateServerText } from '../../texts/server-messages.ts'
 
 export const OUTCOMES_MAX = 6
 const OPERATIONS_MAX = 64

@@ -1,4 +1,4 @@
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClockMs, Self } from '#shared/sim/model/types.ts'
 
 /** A running timer, with its remaining time in ms and as a fraction. */

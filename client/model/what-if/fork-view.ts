@@ -1,7 +1,7 @@
 import { forkSteps, forkOriginOf, forkToRecording } from '#shared/fork/run.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import type { ForkResult } from '#shared/fork/run.ts'
-import { comparisonKey } from '#shared/fork/watch.ts'
+import { comparisonKey } from '#shared/fork/divergence.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { createCursor } from '#shared/recording/cursor.ts'
 import { replaySteps } from '#shared/recording/replay.ts'

@@ -13,7 +13,7 @@ import { ConceptCard } from '../../components/cards/concept-card.tsx'
 import { partName, ReadingList, Readings } from './reading.tsx'
 import { printCards, theme, toggleTheme, urlFragment } from './state.ts'
 import { Glossary } from './glossary.tsx'
-import { SingleCard } from './one-card.tsx'
+import { SingleCard } from './single-card.tsx'
 
 /** Maximum number of characters of an unknown card id to quote in the error. */
 const QUOTED_LENGTH_MAX = 40

@@ -6,12 +6,12 @@ import { extractMoves } from '#shared/lesson/homework/play.ts'
 import { fetchOwnPass } from '../../link/api/homework.ts'
 import type { ApiResult } from '../../link/api/http.ts'
 import { enrol } from '../../link/api/work.ts'
-import { isStorageUnavailable } from '../../link/storage/attempt.ts'
+import { isStorageUnavailable } from '../../link/storage/safe-storage.ts'
 import { saveSeat } from '../../link/storage/seats.ts'
 import type { SoloGame } from '../../solo/solo-game.ts'
-import { writeStoredHomework, readStoredHomework, homeworkStorageKey } from './kept.ts'
-import type { StoredHomework } from './kept.ts'
-import type { LoadedExercise, OwnSeat } from './opening.ts'
+import { writeStoredHomework, readStoredHomework, homeworkStorageKey } from './storage.ts'
+import type { StoredHomework } from './storage.ts'
+import type { LoadedExercise, OwnSeat } from './load-exercise.ts'
 
 /** Maximum number of stored attempts. Beyond it, the lowest-scoring attempt that is not selected is dropped. */
 const ATTEMPTS_MAX = 6

@@ -7,7 +7,7 @@ import { loadTheme } from '../../link/storage/seats.ts'
 import { texts } from '../../texts/homework.ts'
 import { HomeworkPage, ExerciseLoadError } from './homework-page.tsx'
 import { createHomework } from './homework.ts'
-import { loadExercise } from './opening.ts'
+import { loadExercise } from './load-exercise.ts'
 
 document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.pageTitle

@@ -3,7 +3,7 @@ import './class/index.css'
 import '../../style/fault-fields.css'
 import './cockpit/index.css'
 import { App } from './app.tsx'
-import { texts } from '../../texts/host.ts'
+import { texts } from '../../texts/instructor.ts'
 import { mount } from '../../components/mount.ts'
 import { startPollingOrigins } from '../../link/api/origins.ts'
 

@@ -12,13 +12,13 @@ import { LANGUAGES, chooseLanguage, language } from '../../texts/language.ts'
 import type { Language } from '../../texts/language.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/join.ts'
-import { Illustration } from './art.tsx'
-import { OpenClassForm } from './teach-form.tsx'
-import { translateServerText } from '../../texts/said.ts'
+import { Illustration } from './illustration.tsx'
+import { OpenClassForm } from './open-class-form.tsx'
+import { translateServerText } from '../../texts/server-messages.ts'
 import type { DroppedChars } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
-import { setTabItem } from '../../link/storage/tab.ts'
+import { setTabItem } from '../../link/storage/tab-storage.ts'
 
 /** State of the lookup of the typed class code. */
 type ClassLookup =

@@ -1,8 +1,8 @@
 import '../../style/index.css'
-import './marks.css'
+import './grades.css'
 import { mount } from '../../components/mount.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
-import { texts } from '../../texts/marks.ts'
+import { texts } from '../../texts/grades.ts'
 import { App } from './app.tsx'
 
 document.documentElement.dataset['theme'] = loadTheme()

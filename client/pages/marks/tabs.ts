@@ -1,4 +1,4 @@
-import { texts } from '../../texts/marks.ts'
+import { texts } from '../../texts/grades.ts'
 import type { Tab } from './tab.ts'
 
 /** The tabs in display order. The keys appear in the URL: `/marks?class=CODE&tab=KEY`. */

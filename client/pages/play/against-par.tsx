@@ -1,7 +1,7 @@
 import type { ScoreRange } from '#shared/report/par.ts'
 import { texts } from '../../texts/play.ts'
-import type { Score } from '#shared/analysis/public-figures.ts'
-import { sumText } from '../../model/cluster/figure-words.ts'
+import type { Score } from '#shared/analysis/public-results.ts'
+import { sumText } from '../../model/cluster/format-metric.ts'
 
 /** Once par is computed, shows how the score adds up and whether it differs from par by more than chance. */
 export function AgainstPar({ score: { earned, sum }, par }: { score: Score; par: ScoreRange | null }) {

@@ -1,7 +1,7 @@
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
-import type { QualitySummary } from '#shared/analysis/public-figures.ts'
+import type { QualitySummary } from '#shared/analysis/public-results.ts'
 import { texts } from '../../texts/play.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 

@@ -7,10 +7,10 @@ import { mount } from '../../components/mount.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import type { SavedSeat } from '../../link/storage/seats.ts'
-import { SlideLoader } from './shown/when-shown.tsx'
-import { ConfirmSeat } from './whose-seat.tsx'
+import { SlideLoader } from './shown/slide-loader.tsx'
+import { ConfirmSeat } from './confirm-seat.tsx'
 import { getHistoryState } from '../../link/page/history-entry.ts'
-import { getTabItem } from '../../link/storage/tab.ts'
+import { getTabItem } from '../../link/storage/tab-storage.ts'
 
 const code = parseCodeFromUrl({ search: location.search, hash: '', pathname: '' })
 const urlSeat = parseSeatHash(location.hash)

@@ -5,7 +5,7 @@ import { texts } from '../../texts/play.ts'
 import type { StudentSession } from '../../model/student/game.ts'
 import { TutorialButton, recordTutorialCompleted, usePreloadStage } from './lobby.tsx'
 import type { TutorialComponent } from './lobby.tsx'
-import { DisconnectedBanner, PlayTopBar } from './round/top.tsx'
+import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 
 const noClearings = [] as const

@@ -1,7 +1,7 @@
 import { texts } from '../../texts/preflight.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 import { texts as boot } from '../../texts/boot.ts'
-import { BROWSER_VERSIONS_MIN } from '../../boot/oldest.ts'
+import { BROWSER_VERSIONS_MIN } from '../../boot/browser-versions.ts'
 
 /**
  * Turns the measurements of the preflight test into verdicts and advice. The functions are pure, so that every case can

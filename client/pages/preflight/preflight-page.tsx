@@ -4,15 +4,15 @@ import { Button } from '../../components/controls.tsx'
 import { CopyText } from '../../components/class/copy-link.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { InvariantStatusIcon } from '../../components/panels.tsx'
-import { probeConnection } from './probe.ts'
+import { probeConnection } from './connection-probe.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
 import { assessAll, remainingWatchMs, INITIAL_MEASUREMENTS, overallVerdict, formatPreflightReport } from './findings.ts'
 import type { Finding, Measurements } from './findings.ts'
 import { texts } from '../../texts/preflight.ts'
-import { probeClock, probeRendering } from './watch.ts'
+import { probeClock, probeRendering } from './device-probes.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { probeJoin } from './join.ts'
+import { probeJoin } from './join-probe.ts'
 
 const POLL_INTERVAL_MS = 250
 /** Time needed by the rendering and clock checks. The test ends after it if no connection opens. */

@@ -3,15 +3,15 @@ import { useEffect, useState } from 'preact/hooks'
 // Imported through the index: a module shared only by this page and the start page would become an extra chunk for the
 // start page to load.
 import { formatClassCode, Wordmark } from '../../components/index.ts'
-import { ClassRetention } from '../../components/class/class-keeping.tsx'
+import { ClassRetention } from '../../components/class/class-retention.tsx'
 import { fetchRetentionPolicy } from '../../link/api/retention.ts'
-import { removeSavedClass, loadSavedClasses } from '../../link/storage/held-classes.ts'
+import { removeSavedClass, loadSavedClasses } from '../../link/storage/saved-classes.ts'
 import { chooseLanguage, language, LANGUAGES } from '../../texts/language.ts'
 import type { Language } from '../../texts/language.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/privacy.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'
-import type { RetentionPolicy } from '#shared/wire/keeping.ts'
+import type { RetentionPolicy } from '#shared/wire/retention.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 const { server, until, who, browser } = texts

@@ -6,7 +6,7 @@ import { isVerified, parseRecording, replaySteps, compareVersion } from '#shared
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import { isGzip, gunzip } from '../../link/storage/gzip.ts'
 import { getKeyHeadersFor } from '../../link/api/recording-info.ts'
-import { runInSlices } from '../../model/what-if/in-slices.ts'
+import { runInSlices } from '../../model/what-if/run-in-slices.ts'
 import { buildReplayRound } from '../../model/replay/replay.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 import { texts } from '../../texts/replay.ts'

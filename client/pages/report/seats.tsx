@@ -1,9 +1,9 @@
-import { formatMetricValue } from '#shared/report/lines.ts'
+import { formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { NamedSeat } from '#shared/report/names.ts'
 import type { Report } from '#shared/report/report.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { NodeGlyph } from '../../components/index.ts'
-import { reportText } from '../../localized/report-words.ts'
+import { reportText } from '../../localized/report-text.ts'
 import { texts } from '../../texts/report.ts'
 
 const columns = texts.seatColumns

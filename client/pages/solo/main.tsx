@@ -4,7 +4,7 @@ import './solo.css'
 import { loadTheme } from '../../link/storage/seats.ts'
 import { mount } from '../../components/mount.ts'
 import { texts } from '../../texts/solo.ts'
-import { loadInitialMission, loadRoundModule } from './opening.ts'
+import { loadInitialMission, loadRoundModule } from './load.ts'
 import { SoloPage } from './solo-page.tsx'
 
 document.documentElement.dataset['theme'] = loadTheme()

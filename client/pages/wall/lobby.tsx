@@ -1,10 +1,10 @@
 import { NodeGlyph, QrCode, Wordmark, formatClassCode } from '../../components/index.ts'
 import { stripProtocol, joinUrl, getPublicUrl } from '../../link/api/origins.ts'
 import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
-import { texts } from '../../texts/wall.ts'
-import { layOutRing } from './places.ts'
-import type { Cell } from './places.ts'
-import { ClusterGrid } from './sea.tsx'
+import { texts } from '../../texts/projector.ts'
+import { layOutRing } from './layout.ts'
+import type { Cell } from './layout.ts'
+import { ClusterGrid } from './cluster-grid.tsx'
 
 /**
  * The projector view before the first round: the class code, as large as possible, and the occupied seats without

@@ -1,9 +1,9 @@
 import '../../style/index.css'
-import './wall.css'
+import './projector.css'
 import './after-round.css'
-import { takeProjectorKey, connectProjector } from '../../link/room/wall-link.ts'
-import { texts } from '../../texts/wall.ts'
-import { ProjectorPage, ProjectorNotice } from './wall.tsx'
+import { takeProjectorKey, connectProjector } from '../../link/room/projector-connection.ts'
+import { texts } from '../../texts/projector.ts'
+import { ProjectorPage, ProjectorNotice } from './projector.tsx'
 import { mount } from '../../components/mount.ts'
 import { startPollingOrigins } from '../../link/api/origins.ts'
 

@@ -1,4 +1,4 @@
-import { texts } from '../../texts/reveal.ts'
+import { texts } from '../../texts/debrief.ts'
 import type { Par } from '#shared/report/par.ts'
 
 /** Clusters closer than this percentage of the axis are stacked. */

@@ -4,7 +4,7 @@ import { useTick } from '../../components/hooks/use-tick.ts'
 import { SlideBox, SlideView } from '../../components/slides/slide.tsx'
 import type { SlideViewProps } from '../../components/slides/slide.tsx'
 import { stripProtocol, getPublicUrl } from '../../link/api/origins.ts'
-import type { ProjectorConnection } from '../../link/room/wall-link.ts'
+import type { ProjectorConnection } from '../../link/room/projector-connection.ts'
 import { texts } from '../../texts/slides.ts'
 
 interface ProjectorSlideProps extends Pick<SlideViewProps, 'slide'> {

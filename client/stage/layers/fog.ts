@@ -2,7 +2,7 @@ import { quantizeFreshness, paintFog } from '../fog.ts'
 import type { Clearing } from '../fog.ts'
 import { computeFrame } from '../layout.ts'
 import type { StageNode, StageScene } from '../scene.ts'
-import type { SceneLayout } from './placed.ts'
+import type { SceneLayout } from './scene-layout.ts'
 import { hideOverlay, showOverlay } from './surface.ts'
 import type { Surface } from './surface.ts'
 

@@ -2,7 +2,7 @@ import type Phaser from 'phaser'
 import { colourNumber } from '../palette.ts'
 import type { Palette } from '../palette.ts'
 import type { StageScene } from '../scene.ts'
-import type { SceneLayout } from './placed.ts'
+import type { SceneLayout } from './scene-layout.ts'
 
 /** The spacing of a link's dots, and their distance from the nodes. */
 const pitchPx = 9

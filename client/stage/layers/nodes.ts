@@ -1,7 +1,7 @@
 import type Phaser from 'phaser'
 import { NODE_EXTENT_RADII, paintNode } from '../paint-node.ts'
 import type { StageScene } from '../scene.ts'
-import type { SceneLayout } from './placed.ts'
+import type { SceneLayout } from './scene-layout.ts'
 import { showSprite, unknownAlpha } from './surface.ts'
 import type { Surface } from './surface.ts'
 

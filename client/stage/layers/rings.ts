@@ -2,7 +2,7 @@ import type Phaser from 'phaser'
 import { colourNumber } from '../palette.ts'
 import type { Palette } from '../palette.ts'
 import type { StageScene } from '../scene.ts'
-import type { SceneLayout } from './placed.ts'
+import type { SceneLayout } from './scene-layout.ts'
 
 /** Draws each node's timers: the main one as a ring around the node, the others as thin rings inside it. */
 export function drawRings(

@@ -1,4 +1,4 @@
-import { termText } from '#shared/lesson/term/words-es.ts'
+import { termText } from '#shared/lesson/term/text-es.ts'
 import type { english } from '../term.ts'
 import type { Translation } from '../language.ts'
 

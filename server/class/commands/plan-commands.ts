@@ -8,9 +8,9 @@ import type { InitialPlan } from '../../round/cluster/cluster-plans.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { Round } from '../../round/round.ts'
 import type { IdempotencyKey } from '../../round/round-log.ts'
-import type { Rejection } from '#shared/wire/refused.ts'
+import type { Rejection } from '#shared/wire/rejection.ts'
 import { fitStepsToRound } from '#shared/chaos/mission-plan.ts'
-import { commandName } from './command-numbers.ts'
+import { commandName } from './command-deduplicator.ts'
 
 /**
  * Prefix of the ids of faults from a class's custom plan. Faults from the mission's plan have no prefix, and manually

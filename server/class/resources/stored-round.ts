@@ -11,7 +11,7 @@ import { NotStored } from '../../round/class-log.ts'
 import { createRecordings, headersOf } from '../../round/recordings.ts'
 import type { OwnedClass } from '../../round/recordings.ts'
 import { RoundLog } from '../../round/round-log.ts'
-import { readInBatches } from '../../store/read-in-parts.ts'
+import { readInBatches } from '../../store/read-in-batches.ts'
 import type { StoredRecord } from '../../store/types.ts'
 import type { ClassContext } from '../context.ts'
 

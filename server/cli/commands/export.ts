@@ -4,7 +4,7 @@ import type { ExportFormat } from '#shared/export/format.ts'
 import { SHIVIZ_PARSER } from '#shared/export/shiviz.ts'
 import { missionOf, parseRecording, replay } from '#shared/recording/replay.ts'
 import { resolveUserPath, readText, writeParts } from '../files.ts'
-import { replayWarnings } from '../judged.ts'
+import { replayWarnings } from '../replay-output.ts'
 import { formatCount, indented, formatTable } from '../print.ts'
 import { parseLocale, parseChoice, parseOptions, UsageError } from '../usage.ts'
 

@@ -1,11 +1,16 @@
-import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/analysis/figures.ts'
+import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import { foldScore, newScore, scoreOf } from '#shared/analysis/score.ts'
-import { watchCoverage } from '#shared/analysis/trials.ts'
+import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { writeText } from '../files.ts'
-import { formatViolations, describeMissedObjective, formatObjective, describeReportedViolation } from '../judged.ts'
+import {
+  formatViolations,
+  describeMissedObjective,
+  formatObjective,
+  describeReportedViolation,
+} from '../replay-output.ts'
 import { formatCount, formatMetric, formatTable } from '../print.ts'
 import { recordingText, parseSimRequest, simHelp, titleOf } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'

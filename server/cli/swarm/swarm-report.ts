@@ -1,6 +1,6 @@
 import type { FailureReport } from './first-failure.ts'
 import { formatShrinkResult } from './first-failure.ts'
-import { formatObjective } from '../judged.ts'
+import { formatObjective } from '../replay-output.ts'
 import { formatCount, formatMetric, formatInteger, percent, formatTable } from '../print.ts'
 import { commandFor, titleOf } from '../sim-request.ts'
 import { recordingLine } from '../shell.ts'

@@ -1,12 +1,12 @@
 import { findFailure } from '#shared/shrink/failure.ts'
 import type { Failure, RunSpec } from '#shared/shrink/failure.ts'
-import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/analysis/figures.ts'
+import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed, SimMs } from '#shared/sim/model/types.ts'
 import type { FactOf, Severity } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { Metric } from '#shared/sim/model/figure.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Metric } from '#shared/sim/model/metric.ts'
 
 /** The summary of one run. It is plain JSON, and small if nothing was violated. */
 export interface RunSummary {

@@ -1,12 +1,12 @@
 import type { Writable } from 'node:stream'
 import type { Header } from '#shared/recording/format.ts'
 import { SerialQueue } from '../../infra/serial-queue.ts'
-import { readInBatches } from '../../store/read-in-parts.ts'
+import { readInBatches } from '../../store/read-in-batches.ts'
 import { StoreError } from '../../store/types.ts'
 import type { NewRecording, RawRecord, Store } from '../../store/types.ts'
 import { on } from 'node:events'
 import { MessageChannel, Worker } from 'node:worker_threads'
-import { logger } from '../../infra/journal.ts'
+import { logger } from '../../infra/logger.ts'
 import type { EncodedRecording, EncodingJob } from './encoder-worker.ts'
 
 /** The worker thread. It is started on first use, and on the next use after it exits. */

@@ -9,9 +9,9 @@ import { homeworkEndMs, extendRetention } from '../../ownership/retention.ts'
 import { newExerciseId, UNKNOWN_HOMEWORK, derivePass, withExerciseChange, withExercise } from '../../work/homework.ts'
 import { listedForInstructor } from '../../work/piece.ts'
 import { notInClass, UNPROCESSABLE, WorkRefused } from '../../work/refusal.ts'
-import type { Roster, WorkContext } from '../../work/roll.ts'
+import type { Roster, WorkContext } from '../../work/roster.ts'
 import type { RouteDependencies } from '../recording-access.ts'
-import type { RoleGuard } from './door.ts'
+import type { RoleGuard } from './auth.ts'
 
 const HOMEWORK_PATH = '/api/classes/:code/work/homework'
 

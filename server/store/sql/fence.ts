@@ -1,4 +1,4 @@
-import { storeErrors } from '../refusals.ts'
+import { storeErrors } from '../errors.ts'
 import { queryOne } from './steps.ts'
 import type { Steps } from './steps.ts'
 

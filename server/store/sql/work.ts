@@ -1,4 +1,4 @@
-import { storeErrors } from '../refusals.ts'
+import { storeErrors } from '../errors.ts'
 import type { WorkHead, WorkRow, WorkSize, WorkStore } from '../work/types.ts'
 import { requireOwner } from './fence.ts'
 import { queryAll, changesRows, queryOne } from './steps.ts'

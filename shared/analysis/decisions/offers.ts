@@ -1,6 +1,6 @@
-import { MIN_RNG } from '../../sim/engine/dice.ts'
+import { MIN_RNG } from '../../sim/engine/rng.ts'
 import type { Fact } from '../../sim/model/facts.ts'
-import type { ActionSpec, Mission } from '../../sim/model/scenario.ts'
+import type { ActionSpec, Mission } from '../../sim/model/mission.ts'
 import { triggerOf } from '../../sim/model/types.ts'
 import type {
   FactNo,

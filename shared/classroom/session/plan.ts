@@ -2,7 +2,7 @@
 // through. The built-in plans are in `shared/lesson/sessions`.
 
 import type { Level } from '../../sim/model/types.ts'
-import type { Slide } from './shown.ts'
+import type { Slide } from './slides.ts'
 
 export const SESSION_FORMAT = 'netsplit-session/1'
 

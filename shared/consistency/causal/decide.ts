@@ -8,8 +8,8 @@ import { buildAccessIndex } from './graph.ts'
 import { findBadPattern } from './patterns.ts'
 import type { CausalLevel } from './patterns.ts'
 import type { BadPattern } from './bad-pattern.ts'
-import { accessesOf, patternPath } from './way.ts'
-import type { PathEdge } from './way.ts'
+import { accessesOf, patternPath } from './path.ts'
+import type { PathEdge } from './path.ts'
 
 /**
  * A violation: a read of a value that was never written, a bad pattern, or `no-assignment` if values repeat and every

@@ -1,6 +1,6 @@
 import type { WitnessEdge, Witness } from '../verdict.ts'
 import type { Bar, DiagramLayout } from './layout.ts'
-import { COLOURS as colour } from './paper.ts'
+import { COLOURS as colour } from './theme.ts'
 import { Router } from './routes.ts'
 import type { Point } from './routes.ts'
 

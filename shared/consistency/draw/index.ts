@@ -8,7 +8,7 @@ import type { Witness } from '../verdict.ts'
 import { drawArrows, drawGlyph } from './arrows.ts'
 import { LABEL_PADDING, computeLayout, NUMBER_WIDTH } from './layout.ts'
 import type { Bar, DiagramLayout } from './layout.ts'
-import { COLOURS as colour, FONT, MONO } from './paper.ts'
+import { COLOURS as colour, FONT, MONO } from './theme.ts'
 import { truncate, escapeXml, estimateWidth, wrapText } from './text.ts'
 
 /** The captions of a diagram. */

@@ -1,4 +1,4 @@
-import { groupBy } from '../grouped.ts'
+import { groupBy } from '../group-by.ts'
 import type { History, Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 import { models } from '../models/index.ts'

@@ -1,7 +1,7 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
-import { PairTable, UNSET } from './pairs.ts'
+import { PairTable, UNSET } from './pair-table.ts'
 
 /** The result of `after` for an operation that is not possible in the state. */
 export const IMPOSSIBLE = -1

@@ -2,7 +2,7 @@ import type { Json } from '../../sim/model/json.ts'
 import { hashOf, sameJson, formatJson } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
 import type { Operation } from '../history.ts'
-import { unknownOperationError, validateNoArg } from './refusals.ts'
+import { unknownOperationError, validateNoArg } from './validation.ts'
 import { describeAccess } from './register.ts'
 
 /** Returns the `[from, to]` argument of a compare-and-set. */

@@ -2,7 +2,7 @@ import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import { hashOf } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
-import { unknownOperationError, validateNoResult, validateNoArg } from './refusals.ts'
+import { unknownOperationError, validateNoResult, validateNoArg } from './validation.ts'
 
 const amountOf = (arg: Json): number => (arg === null ? 1 : Number(arg))
 

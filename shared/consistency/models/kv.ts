@@ -1,8 +1,8 @@
 import { hashOf } from '../json.ts'
 import type { Operation } from '../history.ts'
 import type { Model, ModelKind } from '../model.ts'
-import { unknownOperationError, validateNoArg } from './refusals.ts'
-import { formatPreviousValue } from './replaced.ts'
+import { unknownOperationError, validateNoArg } from './validation.ts'
+import { formatPreviousValue } from './previous-value.ts'
 
 const textOf = (value: unknown): string => value as string
 

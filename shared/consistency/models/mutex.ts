@@ -1,6 +1,6 @@
 import { hashOf } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
-import { unknownOperationError, validateNoResult, validateNoArg } from './refusals.ts'
+import { unknownOperationError, validateNoResult, validateNoArg } from './validation.ts'
 
 /** The state is true while the lock is held. */
 const create: ModelKind['create'] = (init): Model<boolean> => ({

@@ -1,7 +1,7 @@
 import type { Json } from '../../sim/model/json.ts'
 import { hashOf, formatJson } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
-import { unknownOperationError, validateNoResult } from './refusals.ts'
+import { unknownOperationError, validateNoResult } from './validation.ts'
 
 const isOwner = (value: Json): boolean => typeof value === 'number' || typeof value === 'string'
 

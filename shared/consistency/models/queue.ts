@@ -2,7 +2,7 @@ import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import { hashOf, jsonKey, sameJson, formatJson } from '../json.ts'
 import type { Model, ModelKind, Span } from '../model.ts'
-import { unknownOperationError, validateNoResult, validateNoArg } from './refusals.ts'
+import { unknownOperationError, validateNoResult, validateNoArg } from './validation.ts'
 
 /** Returns a label for an enqueue or a dequeue. */
 export function describeQueueOperation({ f, arg, result }: Operation): string {

@@ -1,8 +1,8 @@
 import type { Operation } from '../history.ts'
 import { hashOf, sameJson, formatJson } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
-import { unknownOperationError, validateNoArg } from './refusals.ts'
-import { formatPreviousValue } from './replaced.ts'
+import { unknownOperationError, validateNoArg } from './validation.ts'
+import { formatPreviousValue } from './previous-value.ts'
 
 /** Returns a label for a read or a write. */
 export function describeAccess(operation: Operation): string {

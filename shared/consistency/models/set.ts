@@ -1,7 +1,7 @@
 import type { Json } from '../../sim/model/json.ts'
 import { compareJson, hashOf, jsonKey, sameJson, formatJson } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
-import { unknownOperationError, validateNoResult, validateNoArg } from './refusals.ts'
+import { unknownOperationError, validateNoResult, validateNoArg } from './validation.ts'
 
 /** Returns the elements of a state or a result. Null and undefined count as empty. */
 export const elementsOf = (list: Json | undefined): readonly Json[] => (Array.isArray(list) ? list : [])

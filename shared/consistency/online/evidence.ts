@@ -4,7 +4,7 @@ import { toIndeterminate } from '../linearizable/relax.ts'
 import { isLinearizable } from '../linearizable/search.ts'
 import type { Model } from '../model.ts'
 import { StepMeter } from '../verdict.ts'
-import { isKnownReadOnly, retainedHistory } from './kept.ts'
+import { isKnownReadOnly, retainedHistory } from './retention.ts'
 import type { ObjectState } from './state.ts'
 
 /**

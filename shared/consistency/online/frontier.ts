@@ -8,7 +8,7 @@ import { assert } from '../../sim/model/assert.ts'
 import type { Operation } from '../history.ts'
 import { sameJson } from '../json.ts'
 import type { Model } from '../model.ts'
-import { retain } from './kept.ts'
+import { retain } from './retention.ts'
 import type { EquivalenceClass, Configuration, ObjectState, OnlineLimits, WaitingOperation } from './state.ts'
 
 /**

@@ -3,7 +3,7 @@
 
 import type { Edn } from './edn-json.ts'
 import { formatEdn } from './edn-json.ts'
-import { NESTING_MAX, quoteInput, Scanner, HistoryParseError } from './text.ts'
+import { NESTING_MAX, quoteInput, Scanner, HistoryParseError } from './scanner.ts'
 
 const ESCAPES: { readonly [character: string]: string } = {
   '"': '"',

@@ -9,15 +9,15 @@
 // never. A process cannot be reused after an `:info`.
 
 import type { History } from '../history.ts'
-import { duplicateNotes } from './fit.ts'
-import type { ParsedHistory, ReadOptions } from './fit.ts'
+import { duplicateNotes } from './validate.ts'
+import type { ParsedHistory, ReadOptions } from './validate.ts'
 import { parseJsonHistory } from './history-json.ts'
-import { parseEdnEvents, parseJsonEvents, parseLogEvents, isJepsenJson } from './jepsen/forms.ts'
+import { parseEdnEvents, parseJsonEvents, parseLogEvents, isJepsenJson } from './jepsen/formats.ts'
 import { parseJepsenHistory } from './jepsen/index.ts'
 import { parseJsonStrict } from './json-text.ts'
-import { tryParse, CONTROL_CHARS, LineIndex, Scanner, HistoryParseError } from './text.ts'
+import { tryParse, CONTROL_CHARS, LineIndex, Scanner, HistoryParseError } from './scanner.ts'
 
-export type { ReadOptions } from './fit.ts'
+export type { ReadOptions } from './validate.ts'
 
 /** The number of leading characters that are examined to detect a binary file. */
 const SNIFF_CHARS = 1_000

@@ -1,6 +1,6 @@
 import type { Operation } from '../history.ts'
-import type { LocatedOperation } from './fit.ts'
-import { HistoryParseError } from './text.ts'
+import type { LocatedOperation } from './validate.ts'
+import { HistoryParseError } from './scanner.ts'
 
 /**
  * An operation with the file's timestamps, in any unit. They are bigints because nanoseconds since 1970 exceed the

@@ -1,6 +1,6 @@
 import type { Json } from '../../sim/model/json.ts'
 import { ednLiteral, ednLiteralText } from '../json.ts'
-import { CONTROL_CHARS, NESTING_MAX, quoteInput, Scanner, HistoryParseError } from './text.ts'
+import { CONTROL_CHARS, NESTING_MAX, quoteInput, Scanner, HistoryParseError } from './scanner.ts'
 
 const ESCAPES: { readonly [character: string]: string } = {
   '"': '"',

@@ -1,6 +1,6 @@
 import type { Json } from '../../sim/model/json.ts'
 import { ednLiteralText } from '../json.ts'
-import { HistoryParseError } from './text.ts'
+import { HistoryParseError } from './scanner.ts'
 
 /** The operation names that Jepsen's workloads use for transactions. */
 const TRANSACTION_NAMES: readonly unknown[] = ['txn', 'transfer']

@@ -1,5 +1,5 @@
 import type { Json } from '../../sim/model/json.ts'
-import { groupBy } from '../grouped.ts'
+import { groupBy } from '../group-by.ts'
 import type { Operation } from '../history.ts'
 import { assignReads, certainReads, likelyReads } from '../reads-from.ts'
 import type { ReadsFrom } from '../reads-from.ts'

@@ -2,7 +2,7 @@
 // that created it, or `INITIAL`. Two operations in the same session add an edge between their versions if a chosen
 // guarantee applies to them. The guarantees hold if the graph is acyclic and no edge leads to the initial version.
 
-import { groupBy } from '../grouped.ts'
+import { groupBy } from '../group-by.ts'
 import { INITIAL, UNASSIGNED, isRead } from '../registers.ts'
 import type { RegisterHistory } from '../registers.ts'
 import type { ReadsFrom } from '../reads-from.ts'

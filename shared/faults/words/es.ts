@@ -1,7 +1,7 @@
 import type { FaultParams } from '../../sim/model/fault.ts'
 import type { FaultId, faults } from '../index.ts'
 import { intParam } from '../common.ts'
-import type { FaultTextOf } from './fault-words.ts'
+import type { FaultTextOf } from './fault-text.ts'
 import { formatList, formatSeconds } from '../../i18n/format.ts'
 
 const formatNodes = (value: unknown): string => formatList(Array.isArray(value) ? value.map(String) : [], 'y')

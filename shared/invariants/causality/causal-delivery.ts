@@ -1,11 +1,11 @@
-import type { Invariant, FactHandlers, Coverage } from '../../sim/model/claim.ts'
+import type { Invariant, FactHandlers, Coverage } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
-import { foldEvents, combineFolds } from '../common/observed.ts'
-import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { foldEvents, combineFolds } from '../common/extractors.ts'
+import type { TextOverrides, Extractor } from '../common/extractors.ts'
 import { getOrCreate, getEntry, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { defineCoverage } from '../common/trials.ts'
-import { formatSeconds } from '../common/words.ts'
+import { defineCoverage } from '../common/coverage.ts'
+import { formatSeconds } from '../common/format.ts'
 
 /**
  * The creation of an operation at its origin node, or its application at a node. Repeated applications are ignored.

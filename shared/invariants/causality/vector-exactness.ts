@@ -1,11 +1,11 @@
-import type { Invariant } from '../../sim/model/claim.ts'
+import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
-import { foldEvents } from '../common/observed.ts'
-import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { foldEvents } from '../common/extractors.ts'
+import type { TextOverrides, Extractor } from '../common/extractors.ts'
 import { getOrCreate, getEntry, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { defineCoverage } from '../common/trials.ts'
-import { formatSeconds } from '../common/words.ts'
+import { defineCoverage } from '../common/coverage.ts'
+import { formatSeconds } from '../common/format.ts'
 
 /** Like `LamportEvent`, but with a vector timestamp: one entry per node, in cluster order. Missing entries are 0. */
 export interface VectorEvent {

@@ -1,8 +1,8 @@
-import type { Coverage } from '../../sim/model/claim.ts'
+import type { Coverage } from '../../sim/model/invariant.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import { foldEvents, combineFolds } from '../common/observed.ts'
-import type { Extractor } from '../common/observed.ts'
-import { defineCoverage } from '../common/trials.ts'
+import { foldEvents, combineFolds } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
+import { defineCoverage } from '../common/coverage.ts'
 import type { LeaderEvent, VoteCast } from './terms.ts'
 
 /**

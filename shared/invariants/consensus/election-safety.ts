@@ -1,7 +1,7 @@
-import type { Invariant } from '../../sim/model/claim.ts'
+import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
-import { foldEvents } from '../common/observed.ts'
-import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { foldEvents } from '../common/extractors.ts'
+import type { TextOverrides, Extractor } from '../common/extractors.ts'
 import { candidateCoverage } from './candidates.ts'
 import type { LeaderEvent, VoteCast } from './terms.ts'
 

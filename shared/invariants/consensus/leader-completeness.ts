@@ -1,12 +1,12 @@
-import type { Invariant, Checker, Coverage } from '../../sim/model/claim.ts'
+import type { Invariant, Checker, Coverage } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { termAt } from './log-tree.ts'
 import { recordDisk, createDiskLogs } from './logs.ts'
 import type { CommitEvent, DiskLog, DiskLogs } from './logs.ts'
-import { foldEvents, combineFolds } from '../common/observed.ts'
-import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { foldEvents, combineFolds } from '../common/extractors.ts'
+import type { TextOverrides, Extractor } from '../common/extractors.ts'
 import type { LeaderEvent } from './terms.ts'
-import { defineCoverage } from '../common/trials.ts'
+import { defineCoverage } from '../common/coverage.ts'
 import { sortWitness } from '../common/witness.ts'
 
 /** A leader, with its persisted log at the start of its leadership. `logFact` is the fact that reported that log. */

@@ -1,12 +1,12 @@
 import { sameJson } from '../../consistency/json.ts'
-import type { Invariant } from '../../sim/model/claim.ts'
+import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { unchangedPrefixLength } from './disks.ts'
 import type { DiskLog, LogEntry } from './logs.ts'
-import { foldEvents } from '../common/observed.ts'
-import type { TextOverrides, Extractor } from '../common/observed.ts'
-import { defineCoverage } from '../common/trials.ts'
-import { formatWithNoun } from '../common/words.ts'
+import { foldEvents } from '../common/extractors.ts'
+import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { defineCoverage } from '../common/coverage.ts'
+import { formatWithNoun } from '../common/format.ts'
 
 /** An entry as first observed. `previousTerm` is the term of the previous entry, or 0 if there is none. */
 interface FirstEntry {

@@ -1,12 +1,12 @@
 import { formatList } from '../../i18n/format.ts'
-import type { Invariant, ClusterInfo, Checker } from '../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo, Checker } from '../../sim/model/invariant.ts'
 import type { FactNo } from '../../sim/model/types.ts'
 import { termAt } from './log-tree.ts'
 import { recordDisk, createDiskLogs } from './logs.ts'
 import type { CommitEvent, DiskLog, DiskLogs } from './logs.ts'
-import { foldEvents, combineFolds } from '../common/observed.ts'
-import type { TextOverrides, Extractor } from '../common/observed.ts'
-import { exercisedByEach } from '../common/trials.ts'
+import { foldEvents, combineFolds } from '../common/extractors.ts'
+import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { exercisedByEach } from '../common/coverage.ts'
 import { sortWitness } from '../common/witness.ts'
 
 interface Commit extends CommitEvent {

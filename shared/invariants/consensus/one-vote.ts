@@ -1,10 +1,10 @@
-import type { Invariant, Coverage } from '../../sim/model/claim.ts'
+import type { Invariant, Coverage } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
-import { foldEvents, combineFolds } from '../common/observed.ts'
-import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { foldEvents, combineFolds } from '../common/extractors.ts'
+import type { TextOverrides, Extractor } from '../common/extractors.ts'
 import { getOrCreate } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { defineCoverage } from '../common/trials.ts'
+import { defineCoverage } from '../common/coverage.ts'
 import type { VoteRequestDelivered, VoteCast } from './terms.ts'
 
 interface State {

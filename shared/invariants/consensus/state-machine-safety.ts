@@ -1,12 +1,12 @@
 import { sameJson } from '../../consistency/json.ts'
-import type { Invariant, FactHandlers, Checker } from '../../sim/model/claim.ts'
+import type { Invariant, FactHandlers, Checker } from '../../sim/model/invariant.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import type { ApplyEvent } from './logs.ts'
-import { foldEvents } from '../common/observed.ts'
-import type { TextOverrides, Extractor } from '../common/observed.ts'
-import { defineCoverage } from '../common/trials.ts'
-import { formatWithNoun } from '../common/words.ts'
+import { foldEvents } from '../common/extractors.ts'
+import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { defineCoverage } from '../common/coverage.ts'
+import { formatWithNoun } from '../common/format.ts'
 
 interface State {
   first: { [index: string]: { command: Json; node: NodeId; fact: FactNo } }

@@ -1,11 +1,11 @@
-import type { Invariant } from '../../sim/model/claim.ts'
+import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, SimMs } from '../../sim/model/types.ts'
-import { foldEvents } from '../common/observed.ts'
-import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { foldEvents } from '../common/extractors.ts'
+import type { TextOverrides, Extractor } from '../common/extractors.ts'
 import { getOrCreate, getEntry, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { defineCoverage } from '../common/trials.ts'
-import { formatSeconds } from '../common/words.ts'
+import { defineCoverage } from '../common/coverage.ts'
+import { formatSeconds } from '../common/format.ts'
 
 /**
  * The acquisition or release of a lock. A holder that acquires the lock again holds it until the new expiry time.

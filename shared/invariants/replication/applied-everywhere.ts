@@ -1,12 +1,12 @@
-import type { Invariant, ClusterInfo, FactHandlers, Checker, Coverage } from '../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo, FactHandlers, Checker, Coverage } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import type { Delivery } from '../causality/causal-delivery.ts'
-import { foldEvents, combineFolds } from '../common/observed.ts'
-import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { foldEvents, combineFolds } from '../common/extractors.ts'
+import type { TextOverrides, Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { defineCoverage } from '../common/trials.ts'
-import { formatSeconds } from '../common/words.ts'
+import { defineCoverage } from '../common/coverage.ts'
+import { formatSeconds } from '../common/format.ts'
 
 interface PendingUpdate {
   operation: string

@@ -1,6 +1,6 @@
 import type { Status } from '../../consistency/history.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
-import type { HistorySpec } from '../../sim/model/scenario.ts'
+import type { HistorySpec } from '../../sim/model/mission.ts'
 import type { Json, RequestId, MissionTypes } from '../../sim/model/types.ts'
 
 /** The fact that starts a client's operation: `requested` if the node accepts it immediately, otherwise `invocation`. */

@@ -1,14 +1,14 @@
 import { hashOf } from '../../consistency/json.ts'
-import type { Invariant } from '../../sim/model/claim.ts'
+import type { Invariant } from '../../sim/model/invariant.ts'
 import { mixValue } from '../../sim/engine/digest.ts'
 import { finalizeHash, hashText } from '../../sim/engine/hash.ts'
 import type { FactNo, Json, NodeId, SimMs } from '../../sim/model/types.ts'
-import { foldEvents } from '../common/observed.ts'
-import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { foldEvents } from '../common/extractors.ts'
+import type { TextOverrides, Extractor } from '../common/extractors.ts'
 import { getOrCreate } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { defineCoverage } from '../common/trials.ts'
-import { shortJson, formatNames, formatSeconds } from '../common/words.ts'
+import { defineCoverage } from '../common/coverage.ts'
+import { shortJson, formatNames, formatSeconds } from '../common/format.ts'
 
 /**
  * A replica's state and the names of all updates that it reflects, in any order. `state` must contain only the part on

@@ -1,13 +1,13 @@
 import { sameJson } from '../../consistency/json.ts'
-import type { Invariant } from '../../sim/model/claim.ts'
+import type { Invariant } from '../../sim/model/invariant.ts'
 import { drawBetween } from '../../sim/engine/random.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
-import { foldEvents } from '../common/observed.ts'
-import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { foldEvents } from '../common/extractors.ts'
+import type { TextOverrides, Extractor } from '../common/extractors.ts'
 import { getOrCreate } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { exercisedByEach } from '../common/trials.ts'
-import { shortJson } from '../common/words.ts'
+import { exercisedByEach } from '../common/coverage.ts'
+import { shortJson } from '../common/format.ts'
 
 /**
  * A node's merge of a received state (`right`) into its own (`left`). `by` names the merge function that its team

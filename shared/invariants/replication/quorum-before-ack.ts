@@ -1,13 +1,13 @@
 import { formatList } from '../../i18n/format.ts'
-import type { Invariant, CoverageState } from '../../sim/model/claim.ts'
+import type { Invariant, CoverageState } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { unchangedPrefixLength } from '../consensus/disks.ts'
 import type { Disk, PersistedEntry } from '../consensus/disks.ts'
-import { foldEvents, combineFolds } from '../common/observed.ts'
-import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { foldEvents, combineFolds } from '../common/extractors.ts'
+import type { TextOverrides, Extractor } from '../common/extractors.ts'
 import { getOrCreate, getEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { defineCoverage } from '../common/trials.ts'
+import { defineCoverage } from '../common/coverage.ts'
 import { sortWitness } from '../common/witness.ts'
 
 /** A node's reply to a client. `dependsOn` is the entry that the reply depends on, as named by `nameOf`, or null. */

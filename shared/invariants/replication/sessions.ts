@@ -2,14 +2,14 @@
 // to missions whose replies carry the version that was read or written, with a total order of versions per object.
 // Anomalies that the versions do not reveal, such as a lost write, are left to the checkers of complete histories.
 
-import type { Invariant, Checker } from '../../sim/model/claim.ts'
+import type { Invariant, Checker } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, SimMs } from '../../sim/model/types.ts'
-import { foldEvents } from '../common/observed.ts'
-import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { foldEvents } from '../common/extractors.ts'
+import type { TextOverrides, Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { defineCoverage } from '../common/trials.ts'
-import { formatSeconds } from '../common/words.ts'
+import { defineCoverage } from '../common/coverage.ts'
+import { formatSeconds } from '../common/format.ts'
 import { capitalize } from '../../i18n/format.ts'
 import { compareVersions } from './session-step.ts'
 import type { SessionStep, Version } from './session-step.ts'

@@ -1,5 +1,5 @@
 import type { CorrectAnswer } from '../../classroom/asking/question.ts'
-import type { Mission } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 
 /**
  * Correct answers by mission id, in the order of `missionQuestions`. An entry is null if the answer depends on the

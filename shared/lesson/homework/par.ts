@@ -1,8 +1,8 @@
-import type { SoloRoundOptions } from '../../recording/round-alone.ts'
+import type { SoloRoundOptions } from '../../recording/solo-round.ts'
 import { parStepsOf } from '../../report/par.ts'
 import type { ScoreRange } from '../../report/par.ts'
 import { assert } from '../../sim/model/assert.ts'
-import type { Mission } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import { playSteps } from './play.ts'
 
 /**

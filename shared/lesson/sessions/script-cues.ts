@@ -1,6 +1,6 @@
 import type { Cue, SessionStep } from '../../classroom/session/plan.ts'
 import type { CardId } from '../cards/ids.ts'
-import type { ScriptId } from './ready.ts'
+import type { ScriptId } from './presets.ts'
 
 /** Decides at which of a step's cues its script text is shown. */
 

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { canPrefillFrom, SHEET_IDS } from './ids.ts'
 import type { SheetId } from './ids.ts'
 import { sheetOf } from './registry.ts'
-import { nodeId, boundedText, boundedInt } from './shapes.ts'
+import { nodeId, boundedText, boundedInt } from './field-schemas.ts'
 import { RUBRIC_LEVELS } from './worksheet.ts'
 import type { Criterion, OwnRound, RubricLevel } from './worksheet.ts'
 

@@ -5,7 +5,7 @@
 import type { z } from 'zod'
 import type { Header } from '../../recording/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
-import type { Mission } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { SheetId } from './ids.ts'
 

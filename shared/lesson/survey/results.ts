@@ -1,7 +1,7 @@
 import type { SurveySummaries, SurveySummary } from '../../wire/survey.ts'
 import type { CardId } from '../cards/ids.ts'
-import { CORRECT_OPTIONS, surveyAnswerKey } from './key.ts'
-import type { SurveyMisconception } from './key.ts'
+import { CORRECT_OPTIONS, surveyAnswerKey } from './answer-key.ts'
+import type { SurveyMisconception } from './answer-key.ts'
 import { DO_NOT_KNOW, SURVEY_QUESTIONS } from './questions.ts'
 import type { SurveyQuestion } from './questions.ts'
 

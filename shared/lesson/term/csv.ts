@@ -1,6 +1,6 @@
 import { csvChunks } from '../../export/csv-dialect.ts'
 import type { Cell, CsvDialect } from '../../export/csv-dialect.ts'
-import { escapeSpreadsheetText } from '../../export/typed-text.ts'
+import { escapeSpreadsheetText } from '../../export/spreadsheet-text.ts'
 import { gradingStatusOf } from '../../wire/work.ts'
 import type { SubmittedPiece } from '../../wire/work.ts'
 import { fullTitle, homeworkResult, itemTitle, latenessOf, missionTitle, occasionTitle } from './items.ts'

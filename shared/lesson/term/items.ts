@@ -5,7 +5,7 @@ import type { SubmittedPiece, WorkItem } from '../../wire/work.ts'
 import { homeworkResultOf } from '../homework/result.ts'
 import type { HomeworkResult, Lateness } from '../homework/result.ts'
 import { isSheetId, sheetTitle } from '../sheets/ids.ts'
-import type { TermText } from './words.ts'
+import type { TermText } from './text.ts'
 
 /** Titles of items and details of submissions, for the term table. */
 

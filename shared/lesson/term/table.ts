@@ -3,7 +3,7 @@ import type { Level, NodeId } from '../../sim/model/types.ts'
 import type { SeatedRound } from '../../wire/rounds.ts'
 import { itemKey, parseOccasion } from '../../wire/work.ts'
 import type { ClassWork, SubmittedPiece, WorkItem } from '../../wire/work.ts'
-import type { DecisionCounts, RoundMetrics } from './figures.ts'
+import type { DecisionCounts, RoundMetrics } from './round-metrics.ts'
 import { pointsFor } from './points.ts'
 import type { PointScale } from './points.ts'
 

@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
 import { integerField, messageField, peerField, requestField } from '../../sim/model/fields.ts'
-import type { ActionSpec, Effects, Mission } from '../../sim/model/scenario.ts'
+import type { ActionSpec, Effects, Mission } from '../../sim/model/mission.ts'
 import type { InboxMessage } from '../../sim/model/types.ts'
 import { balanceOf, countsOf, lentBy, newEntry, ownPart, partOf } from './account.ts'
 import { heldCount, openThread } from './chat.ts'

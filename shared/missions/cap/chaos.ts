@@ -1,4 +1,4 @@
-import type { RandomFaultLimits } from '../../sim/model/scenario.ts'
+import type { RandomFaultLimits } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { usualLimits } from '../usual/limits.ts'
 

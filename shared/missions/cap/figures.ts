@@ -1,4 +1,4 @@
-import type { Metric } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/metric.ts'
 import { recovery } from '../recovery.ts'
 import { summed } from '../summed.ts'
 import { isSure } from './claims/fresh-or-marked.ts'

@@ -1,5 +1,5 @@
 import { WRONG_COSTS, WRONG_COSTS_MAX } from '../../sim/model/limits.ts'
-import type { ClusterParameter, Mission } from '../../sim/model/scenario.ts'
+import type { ClusterParameter, Mission } from '../../sim/model/mission.ts'
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
 import { usualPace } from '../usual/pace.ts'

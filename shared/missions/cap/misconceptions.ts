@@ -1,4 +1,4 @@
-import type { Misconception } from '../../sim/model/scenario.ts'
+import type { Misconception } from '../../sim/model/mission.ts'
 import { rules, withMessage } from './rules.ts'
 import type { CapRule } from './rules.ts'
 import { concernedBy } from './steps.ts'

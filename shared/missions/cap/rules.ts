@@ -1,4 +1,4 @@
-import type { Rule } from '../../sim/model/scenario.ts'
+import type { Rule } from '../../sim/model/mission.ts'
 import type { NodeEvent, Trigger } from '../../sim/model/types.ts'
 import { timeOf } from './state.ts'
 import { concernedBy, lendersFor, stepOf } from './steps.ts'

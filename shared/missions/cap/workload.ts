@@ -1,4 +1,4 @@
-import type { Rng, Workload } from '../../sim/model/scenario.ts'
+import type { Rng, Workload } from '../../sim/model/mission.ts'
 import { DEPTHS, TOPICS } from './chat.ts'
 import type { Cap, Operation, Post } from './types.ts'
 

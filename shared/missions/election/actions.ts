@@ -1,5 +1,5 @@
 import { durableField, integerField, messageField, peerField, requestField } from '../../sim/model/fields.ts'
-import type { Effects, Mission } from '../../sim/model/scenario.ts'
+import type { Effects, Mission } from '../../sim/model/mission.ts'
 import { majority } from '../voting/ballots.ts'
 import { becomeFollower, holdsLease, mustWait, takeTerm, timeoutOf } from './state.ts'
 import { BEATS_KEPT } from './types.ts'

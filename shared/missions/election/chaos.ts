@@ -1,5 +1,5 @@
 import type { MissionStep } from '../../sim/model/plan.ts'
-import type { RandomFaultLimits } from '../../sim/model/scenario.ts'
+import type { RandomFaultLimits } from '../../sim/model/mission.ts'
 import { max, usualLimits } from '../usual/limits.ts'
 import { onLeader } from '../voting/on-leader.ts'
 

@@ -1,4 +1,4 @@
-import type { Misconception, Rule } from '../../sim/model/scenario.ts'
+import type { Misconception, Rule } from '../../sim/model/mission.ts'
 import { messageOf, rules } from './rules.ts'
 import { timing } from './state.ts'
 import type { Election } from './types.ts'

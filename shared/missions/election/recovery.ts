@@ -1,5 +1,5 @@
-import type { ClusterInfo } from '../../sim/model/claim.ts'
-import type { Metric } from '../../sim/model/figure.ts'
+import type { ClusterInfo } from '../../sim/model/invariant.ts'
+import type { Metric } from '../../sim/model/metric.ts'
 import { LEADER_RETURNS_MS } from './claims/leader-returns.ts'
 import { foldRecovery, recoveredInMs, watchRecovery } from './claims/recovery-watch.ts'
 import type { RecoveryWatch } from './claims/recovery-watch.ts'

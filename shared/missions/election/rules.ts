@@ -1,4 +1,4 @@
-import type { Rule } from '../../sim/model/scenario.ts'
+import type { Rule } from '../../sim/model/mission.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { majority } from '../voting/ballots.ts'
 import { holdsLease, mustWait, timeoutOf, timing } from './state.ts'

@@ -1,7 +1,7 @@
 import { medianWait } from '../usual/median-wait.ts'
 import { recovery } from '../recovery.ts'
 import { summed } from '../summed.ts'
-import type { Metric } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/metric.ts'
 import { behindDesk, lineFolds, newLine } from './claims/short-line.ts'
 import type { Line } from './claims/short-line.ts'
 import { PLACES } from './state.ts'

@@ -1,6 +1,6 @@
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
-import type { Mission } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import { usualPace } from '../usual/pace.ts'
 import { allows } from './allows.ts'
 import { bankActionsIn } from './bank-actions.ts'

@@ -1,4 +1,4 @@
-import type { Misconception } from '../../sim/model/scenario.ts'
+import type { Misconception } from '../../sim/model/mission.ts'
 import { PLACES_MAX } from './bank-actions.ts'
 import { charging, lookingUp, whenOverdue } from './rules.ts'
 import type { OnceRule } from './rules.ts'

@@ -1,4 +1,4 @@
-import type { Rule } from '../../sim/model/scenario.ts'
+import type { Rule } from '../../sim/model/mission.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { dueMs, hasKey, isAtDoor, payments, readAtDesk, twinOf, unanswered, waiting } from './state.ts'
 import type { Payment } from './state.ts'

@@ -1,5 +1,5 @@
 import { isByHand } from '../by-hand.ts'
-import type { Rng, Workload } from '../../sim/model/scenario.ts'
+import type { Rng, Workload } from '../../sim/model/mission.ts'
 import { DEADLINE_MS, bankIn, nodesIn } from './state.ts'
 import { PRICES } from './types.ts'
 import type { ExactlyOnce, Item } from './types.ts'

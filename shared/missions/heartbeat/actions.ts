@@ -1,7 +1,7 @@
 import { fail } from '../../sim/model/assert.ts'
 import { integerField, messageField, peerField } from '../../sim/model/fields.ts'
 import { findInboxIndex } from '../../sim/engine/inbox.ts'
-import type { Mission } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import { clears, doubtAtMs, isSetByHand, knownOf, silentMs, timing, tunedMs, waitMs } from './state.ts'
 import { INTERVAL_MS, TIMEOUT_MS } from './types.ts'
 import type { Action, Heartbeat, Known, Self } from './types.ts'

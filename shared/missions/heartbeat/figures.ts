@@ -1,6 +1,6 @@
-import type { ClusterInfo } from '../../sim/model/claim.ts'
+import type { ClusterInfo } from '../../sim/model/invariant.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { Metric } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/metric.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import { summed } from '../summed.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './claims/watch.ts'

@@ -1,4 +1,4 @@
-import type { Misconception, Rule } from '../../sim/model/scenario.ts'
+import type { Misconception, Rule } from '../../sim/model/mission.ts'
 import { TIMEOUT_MS } from './types.ts'
 import type { Heartbeat } from './types.ts'
 import { timing } from './state.ts'

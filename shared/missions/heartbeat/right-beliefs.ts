@@ -1,5 +1,5 @@
 import type { Fact } from '../../sim/model/facts.ts'
-import type { Metric } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/metric.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import { summed } from '../summed.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './claims/watch.ts'

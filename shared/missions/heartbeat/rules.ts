@@ -1,4 +1,4 @@
-import type { Rule } from '../../sim/model/scenario.ts'
+import type { Rule } from '../../sim/model/mission.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
 import type { NodeEvent, NodeId, Trigger } from '../../sim/model/types.ts'
 import { clears, doubtAtMs, doubted, doubtName, isSetByHand, knownOf, tunedMs } from './state.ts'

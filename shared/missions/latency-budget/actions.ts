@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
 import { integerField, messageField, requestField } from '../../sim/model/fields.ts'
-import type { Effects, Mission } from '../../sim/model/scenario.ts'
+import type { Effects, Mission } from '../../sim/model/mission.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { isFull, isReady, placesOf, readyAtMs } from './desk.ts'
 import { canFailOver, hedgesOf, holdersOf, isWhole, missingOf, nextHedgesOf, pageOf, requestOf } from './pages.ts'

@@ -1,7 +1,7 @@
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
 import { isByHand } from '../by-hand.ts'
-import type { Mission } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import { usualPace } from '../usual/pace.ts'
 import { actionsIn } from './actions.ts'
 import { betsIn } from './bets.ts'

@@ -1,4 +1,4 @@
-import type { Misconception } from '../../sim/model/scenario.ts'
+import type { Misconception } from '../../sim/model/mission.ts'
 import { lateOf, missingOf } from './pages.ts'
 import { forMessage, forRequests, isUnasked, rules } from './rules.ts'
 import type { LatencyBudget } from './types.ts'

@@ -1,4 +1,4 @@
-import type { Rule } from '../../sim/model/scenario.ts'
+import type { Rule } from '../../sim/model/mission.ts'
 import type { ClockMs, InboxMessage, NodeEvent } from '../../sim/model/types.ts'
 import { isFull, isReady, placesOf } from './desk.ts'
 import { canFailOver, giveUpAtMs, hedgesOf, isWhole, lateOf, pageOf, requestOf, waitedMs } from './pages.ts'

@@ -1,7 +1,7 @@
 import { medianWait } from '../usual/median-wait.ts'
 import { recovery, whileAsked } from '../recovery.ts'
 import { summed } from '../summed.ts'
-import type { Metric } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/metric.ts'
 import type { Message } from './types.ts'
 import { english } from './words/en.ts'
 

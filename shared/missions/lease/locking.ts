@@ -1,4 +1,4 @@
-import type { LockTracker } from '../../sim/model/scenario.ts'
+import type { LockTracker } from '../../sim/model/mission.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 
 interface State {

@@ -1,4 +1,4 @@
-import type { Misconception } from '../../sim/model/scenario.ts'
+import type { Misconception } from '../../sim/model/mission.ts'
 import { answering, fencing, granting, leaving, pressing, taking } from './rules.ts'
 import { running, stageOf } from './state.ts'
 import type { Lease } from './types.ts'

@@ -1,4 +1,4 @@
-import type { Rule } from '../../sim/model/scenario.ts'
+import type { Rule } from '../../sim/model/mission.ts'
 import type { Trigger } from '../../sim/model/types.ts'
 import { levelsBySort } from '../usual/levels.ts'
 import { fileActionsIn } from './actions/file.ts'

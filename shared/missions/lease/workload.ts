@@ -1,4 +1,4 @@
-import type { Workload } from '../../sim/model/scenario.ts'
+import type { Workload } from '../../sim/model/mission.ts'
 import { nodeIn, nodesIn } from './state.ts'
 import type { Lease } from './types.ts'
 

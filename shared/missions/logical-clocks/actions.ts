@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
 import { choiceField, integerField, messageField, requestField, timestampField } from '../../sim/model/fields.ts'
-import type { Effects, Mission } from '../../sim/model/scenario.ts'
+import type { Effects, Mission } from '../../sim/model/mission.ts'
 import { applied, broughtBy, entryOf, insert, isKnown, isReady, nextStamp, pairOf, relationOf } from './state.ts'
 import { RELATIONS, REPEAT_MS } from './types.ts'
 import type { Entry, LogicalClocks, Operation, Relation, Self, Stamp } from './types.ts'

@@ -1,6 +1,6 @@
-import type { ClusterInfo } from '../../sim/model/claim.ts'
+import type { ClusterInfo } from '../../sim/model/invariant.ts'
 import type { Fact } from '../../sim/model/facts.ts'
-import type { Metric } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/metric.ts'
 import type { SimMs } from '../../sim/model/types.ts'
 import { summed } from '../summed.ts'
 import { deliveries } from './claims/shown.ts'

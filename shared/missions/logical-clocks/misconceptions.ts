@@ -1,4 +1,4 @@
-import type { Misconception } from '../../sim/model/scenario.ts'
+import type { Misconception } from '../../sim/model/mission.ts'
 import { answerRule, applyRule, stampRule } from './rules.ts'
 import { nextStamp, pairOf, seatOf } from './state.ts'
 import type { LogicalClocks, Self, Stamp } from './types.ts'

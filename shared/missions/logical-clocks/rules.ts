@@ -1,4 +1,4 @@
-import type { Rule } from '../../sim/model/scenario.ts'
+import type { Rule } from '../../sim/model/mission.ts'
 import type { ClockMs, NodeEvent } from '../../sim/model/types.ts'
 import { opIn, rightAnswer } from './actions.ts'
 import { broughtBy, entryOf, isKnown, isReady, nextStamp, pairOf } from './state.ts'

@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
 import { durableField, messageField } from '../../sim/model/fields.ts'
-import type { Mission } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { isAsk, messageAt, notesToWrite, openAsk, slotOf, slotToWrite } from './state.ts'
 import type { AcceptorAction, Ask, Paxos, Refusal, Self } from './types.ts'

@@ -1,5 +1,5 @@
 import type { MissionStep } from '../../sim/model/plan.ts'
-import type { RandomFaultLimits } from '../../sim/model/scenario.ts'
+import type { RandomFaultLimits } from '../../sim/model/mission.ts'
 import { limitsWithBentClocks } from '../usual/limits.ts'
 
 /** What random plans may do here: everything but lies. Nothing that is safe rests on clocks, so they may be bent. */

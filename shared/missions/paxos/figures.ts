@@ -1,5 +1,5 @@
 import { summed } from '../summed.ts'
-import type { Metric } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/metric.ts'
 import type { SimMs } from '../../sim/model/types.ts'
 import { english } from './words/en.ts'
 

@@ -1,5 +1,5 @@
 import { wordedIn } from '../worded.ts'
-import type { MessageSpec, Mission } from '../../sim/model/scenario.ts'
+import type { MessageSpec, Mission } from '../../sim/model/mission.ts'
 import { usualPace } from '../usual/pace.ts'
 import { acceptorActionsIn } from './acceptor.ts'
 import { allows } from './allows.ts'

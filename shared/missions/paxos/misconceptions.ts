@@ -1,4 +1,4 @@
-import type { Misconception } from '../../sim/model/scenario.ts'
+import type { Misconception } from '../../sim/model/mission.ts'
 import { proposing, rules, saying } from './rules.ts'
 import type { PaxosRule } from './rules.ts'
 import { notesOf, openAsk } from './state.ts'

@@ -5,7 +5,7 @@
 import { drawBetween } from '../../sim/engine/random.ts'
 import { fail } from '../../sim/model/assert.ts'
 import { integerField, messageField, requestField } from '../../sim/model/fields.ts'
-import type { Effects, Mission } from '../../sim/model/scenario.ts'
+import type { Effects, Mission } from '../../sim/model/mission.ts'
 import {
   JITTER_MS,
   REST_MS,

@@ -1,4 +1,4 @@
-import type { Rule } from '../../sim/model/scenario.ts'
+import type { Rule } from '../../sim/model/mission.ts'
 import type { NodeEvent, PendingRequest } from '../../sim/model/types.ts'
 import { highestOf, roundOf } from './proposals.ts'
 import { isBelowPromise, isNewsForRivals, notesOf, openAsk, openBallots, phaseOf, slotOf } from './state.ts'

@@ -1,5 +1,5 @@
 import { isByHand } from '../by-hand.ts'
-import type { Workload } from '../../sim/model/scenario.ts'
+import type { Workload } from '../../sim/model/mission.ts'
 import { GATES } from './types.ts'
 import type { Gate, Paxos } from './types.ts'
 

@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
 import { durableField, integerField, messageField, requestField } from '../../sim/model/fields.ts'
-import type { Effects, Mission } from '../../sim/model/scenario.ts'
+import type { Effects, Mission } from '../../sim/model/mission.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
 import type { InboxMessage } from '../../sim/model/types.ts'
 import { answered, copyOf, holders, newest, quorumOf, take, under, underOf } from './state.ts'

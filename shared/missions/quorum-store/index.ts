@@ -1,6 +1,6 @@
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
-import type { Mission } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { actionsIn } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'

@@ -1,4 +1,4 @@
-import type { Misconception } from '../../sim/model/scenario.ts'
+import type { Misconception } from '../../sim/model/mission.ts'
 import { majorityOf, quorums, rules, whenReady } from './rules.ts'
 import { answered, next } from './state.ts'
 import type { QuorumStore } from './types.ts'

@@ -1,4 +1,4 @@
-import type { Rule } from '../../sim/model/scenario.ts'
+import type { Rule } from '../../sim/model/mission.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { firstReady, majorityOf, next, timingOf, under, underOf } from './state.ts'
 import type { Next } from './state.ts'

@@ -1,4 +1,4 @@
-import type { Extractor } from '../../invariants/common/observed.ts'
+import type { Extractor } from '../../invariants/common/extractors.ts'
 import type { ApplyEvent, CommitEvent, DiskLog } from '../../invariants/consensus/logs.ts'
 import type { LeaderEvent } from '../../invariants/consensus/terms.ts'
 import {
@@ -10,8 +10,8 @@ import {
   oneVote,
   stateMachineSafety,
 } from '../../invariants/index.ts'
-import type { Invariant } from '../../sim/model/claim.ts'
-import type { HistorySpec } from '../../sim/model/scenario.ts'
+import type { Invariant } from '../../sim/model/invariant.ts'
+import type { HistorySpec } from '../../sim/model/mission.ts'
 import { votes, votesAsked } from '../voting/shown.ts'
 import type { Acted, Disk, Message, ReplicatedLog } from './types.ts'
 

@@ -1,5 +1,5 @@
-import type { Metric } from '../../sim/model/figure.ts'
-import type { LeaderTracker } from '../../sim/model/scenario.ts'
+import type { Metric } from '../../sim/model/metric.ts'
+import type { LeaderTracker } from '../../sim/model/mission.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { recovery, whileAsked } from '../recovery.ts'
 import { summed } from '../summed.ts'

@@ -1,4 +1,4 @@
-import type { Misconception } from '../../sim/model/scenario.ts'
+import type { Misconception } from '../../sim/model/mission.ts'
 import { onAppend, onAsk, rules, unlogged } from './rules.ts'
 import { answerTo, copiedUpTo, isLeader, isVoteFree } from './state.ts'
 import type { Action, Append, ReplicatedLog, Self } from './types.ts'

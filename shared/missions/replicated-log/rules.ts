@@ -1,4 +1,4 @@
-import type { Rule } from '../../sim/model/scenario.ts'
+import type { Rule } from '../../sim/model/mission.ts'
 import type { InboxMessage, NodeEvent, PendingRequest } from '../../sim/model/types.ts'
 import { isMessage } from '../usual/in-hand.ts'
 import { levelsBySort } from '../usual/levels.ts'

@@ -1,4 +1,4 @@
-import type { Workload } from '../../sim/model/scenario.ts'
+import type { Workload } from '../../sim/model/mission.ts'
 import { isByHand } from '../by-hand.ts'
 import type { ReplicatedLog } from './types.ts'
 

@@ -1,5 +1,5 @@
 import type { MissionStep } from '../../sim/model/plan.ts'
-import type { RandomFaultLimits } from '../../sim/model/scenario.ts'
+import type { RandomFaultLimits } from '../../sim/model/mission.ts'
 import { max, usualLimits } from '../usual/limits.ts'
 
 /** What random plans may do here: everything but lies and bent clocks, which would make a desk work faster. */

@@ -1,5 +1,5 @@
 import { fail } from '../../sim/model/assert.ts'
-import type { ActionSpec, Rule, Mission } from '../../sim/model/scenario.ts'
+import type { ActionSpec, Rule, Mission } from '../../sim/model/mission.ts'
 import type { NodeEvent, NodeId, PendingRequest, Self as AnySelf } from '../../sim/model/types.ts'
 import { answer } from './actions/desk.ts'
 import { requestOf } from '../usual/in-hand.ts'

@@ -1,4 +1,4 @@
-import type { Mission } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
 import { usualPace } from '../usual/pace.ts'

@@ -1,4 +1,4 @@
-import type { Misconception } from '../../sim/model/scenario.ts'
+import type { Misconception } from '../../sim/model/mission.ts'
 import { copyRules, rules } from './rules.ts'
 import { heldOf, isNew } from './state.ts'
 import type { Sharding } from './types.ts'

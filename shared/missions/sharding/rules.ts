@@ -1,4 +1,4 @@
-import type { Rule } from '../../sim/model/scenario.ts'
+import type { Rule } from '../../sim/model/mission.ts'
 import type { ClockMs, InboxMessage, NodeEvent } from '../../sim/model/types.ts'
 import { rangeInHand } from './actions/giving.ts'
 import { isMessage } from '../usual/in-hand.ts'

@@ -1,4 +1,4 @@
-import type { Workload } from '../../sim/model/scenario.ts'
+import type { Workload } from '../../sim/model/mission.ts'
 import { RANGES } from './state.ts'
 import type { Sharding } from './types.ts'
 

@@ -1,4 +1,4 @@
-import type { Rule } from '../../sim/model/scenario.ts'
+import type { Rule } from '../../sim/model/mission.ts'
 import type { Level, MissionTypes } from '../../sim/model/types.ts'
 
 type Sort = Rule<MissionTypes>['sort']

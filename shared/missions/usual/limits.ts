@@ -1,4 +1,4 @@
-import type { RandomFaultLimits } from '../../sim/model/scenario.ts'
+import type { RandomFaultLimits } from '../../sim/model/mission.ts'
 
 /** A fault of a random plan lasts from two seconds up to so many ms. */
 export const max = (ms: number): { durationMs: readonly [number, number] } => ({ durationMs: [2_000, ms] })

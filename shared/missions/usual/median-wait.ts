@@ -1,4 +1,4 @@
-import type { Metric } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/metric.ts'
 import { addTime, newSteps, percentileMs } from '../percentiles.ts'
 import type { Steps } from '../percentiles.ts'
 import { summed } from '../summed.ts'

@@ -1,4 +1,4 @@
-import type { Mission } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 
 /**
  * How fast most missions run. A letter takes some seconds, so that a person can follow it. By hand (L0) time runs at

@@ -1,4 +1,4 @@
-import type { MessageSpec } from '../../sim/model/scenario.ts'
+import type { MessageSpec } from '../../sim/model/mission.ts'
 import type { InboxMessage, NodeId, Self } from '../../sim/model/types.ts'
 
 /** Terms and votes as Raft has them (Ongaro and Ousterhout, 2014, section 5.2), for missions that elect a leader. */

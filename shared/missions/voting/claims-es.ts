@@ -1,4 +1,4 @@
-import type { InvariantText } from '../../sim/model/claim.ts'
+import type { InvariantText } from '../../sim/model/invariant.ts'
 
 /** The claims of every election, in Spanish. */
 export const votingInvariants: { readonly [C in 'one-vote' | 'election-safety']: InvariantText } = {

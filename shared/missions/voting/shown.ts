@@ -1,4 +1,4 @@
-import type { Extractor } from '../../invariants/common/observed.ts'
+import type { Extractor } from '../../invariants/common/extractors.ts'
 import type { VoteRequestDelivered, VoteCast } from '../../invariants/consensus/terms.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { AskVote, Vote } from './ballots.ts'

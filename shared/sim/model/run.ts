@@ -1,7 +1,7 @@
 import type { World } from './world.ts'
-import type { Rule, Mission, Effects, Rng } from './scenario.ts'
+import type { Rule, Mission, Effects, Rng } from './mission.ts'
 import type { Fact } from './facts.ts'
-import type { Invariant, Checker, ClusterInfo } from './claim.ts'
+import type { Invariant, Checker, ClusterInfo } from './invariant.ts'
 import type { BurstLoss, RateLimit, FaultRegistry } from './fault.ts'
 import type { Seed, SimMs, FactNo, LatencyDistribution, NodeId, MissionTypes } from './types.ts'
 

@@ -1,6 +1,6 @@
 import { REDIRECTS_MAX } from '../model/limits.ts'
 import { schedule, nodeAt, predecessorsOf, emitAt, emit } from '../engine/context.ts'
-import type { Rng } from '../model/scenario.ts'
+import type { Rng } from '../model/mission.ts'
 import type { SimulatedClient, Outgoing } from '../model/world.ts'
 import type { Run } from '../model/run.ts'
 import type { RequestId, NodeId } from '../model/types.ts'

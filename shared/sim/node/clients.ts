@@ -5,10 +5,10 @@
 
 import { finishRequest, clientRng, requestIdOf, findPendingRequest } from './client-replies.ts'
 import { clockAt } from '../engine/clock.ts'
-import { createRng } from '../engine/dice.ts'
+import { createRng } from '../engine/rng.ts'
 import { BACKLOG_MAX, PENDING_REQUESTS_MAX } from '../model/limits.ts'
 import { emit, emitAt, nodeAt, schedule, predecessorsOf } from '../engine/context.ts'
-import { rescheduleTimers } from './alarms.ts'
+import { rescheduleTimers } from './timers.ts'
 import type { Run } from '../model/run.ts'
 import { handleEvent } from './node.ts'
 import { isPausedOrSlow, addToBacklog } from './backlog.ts'

@@ -7,7 +7,7 @@ import { BACKLOG_MAX } from '../model/limits.ts'
 import { performStudentAction } from './student-action.ts'
 import { deliver, completeSync, handleEvent } from './node.ts'
 import { nodeAt } from '../engine/context.ts'
-import { rescheduleTimers } from './alarms.ts'
+import { rescheduleTimers } from './timers.ts'
 import type { Run } from '../model/run.ts'
 import type { BacklogItem } from '../model/world.ts'
 

@@ -1,5 +1,5 @@
 import type { CuePosition, RunningSession, SessionPlan } from '../../classroom/session/plan.ts'
-import type { Slide } from '../../classroom/session/shown.ts'
+import type { Slide } from '../../classroom/session/slides.ts'
 
 /** Instructor commands that control the session plan and the slides. */
 export type SessionCommand =

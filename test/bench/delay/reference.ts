@@ -1,8 +1,8 @@
 import type { ChildProcess } from 'node:child_process'
 import { createServer, connect } from 'node:net'
 import type { AddressInfo } from 'node:net'
-import { forkBenchProcess, nextMessage } from '../served.ts'
-import { timestampUncertaintyMs } from './awake.ts'
+import { forkBenchProcess, nextMessage } from '../server-process.ts'
+import { timestampUncertaintyMs } from './stall-detector.ts'
 import type { Delivery } from './match.ts'
 
 /**

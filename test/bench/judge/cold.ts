@@ -1,6 +1,6 @@
-import { checkAll } from './whole.ts'
-import { loadFixtures } from './alone.ts'
-import { timed } from '../table.ts'
+import { checkAll } from './histories.ts'
+import { loadFixtures } from './single-history.ts'
+import { timed } from '../measure.ts'
 
 /** Checks the history named on the command line before the JIT has warmed up, and prints the time in ms. */
 

@@ -1,5 +1,5 @@
 import type { Browser } from 'playwright-core'
-import { median } from '../table.ts'
+import { median } from '../measure.ts'
 import { openPage } from './browser.ts'
 import type { Throttling } from './browser.ts'
 

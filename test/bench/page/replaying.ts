@@ -2,7 +2,7 @@ import type { Browser, Page } from 'playwright-core'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { median } from '../table.ts'
+import { median } from '../measure.ts'
 import { measureFrameRate, heapMb, openPage } from './browser.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { LINE_HEIGHT, layOutStateMachine } from '#client/components/sheets/views/detector/layout.ts'
-import { ARROWS_MAX, WHEN_CHARS_MAX } from '#shared/lesson/sheets/detector/shape.ts'
+import { ARROWS_MAX, WHEN_CHARS_MAX } from '#shared/lesson/sheets/detector/schema.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 
 const SAMPLE_TEXT = 'no new heartbeat for 18 s, twice Donaudampfschifffahrtsgesellschaftskapitän and it says so'

@@ -15,7 +15,7 @@ import {
   playUrl,
 } from '#client/link/storage/seats.ts'
 import { ensureBuilt } from '#server/tools/build.mjs'
-import { REPO_ROOT } from '../../tools/top.ts'
+import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'
 
 describe('class code in the URL', () => {

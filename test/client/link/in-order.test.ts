@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { orderHandlers } from '#client/link/room/in-order.ts'
+import { orderHandlers } from '#client/link/room/ordered-handlers.ts'
 
 const flushMicrotasks = async (): Promise<void> => {
   for (let n = 0; n < 20; n++) await Promise.resolve()

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createLocalConnection } from '#client/link/room/local-link.ts'
+import { createLocalConnection } from '#client/link/room/local-connection.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'

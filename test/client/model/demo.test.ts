@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { createDemoPlayer } from '#client/model/cluster/demo.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 
 const election = scenarios['election'] as Mission
 

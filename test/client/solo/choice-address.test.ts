@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseSoloChoice, formatSoloChoice } from '#client/solo/choice-address.ts'
+import { parseSoloChoice, formatSoloChoice } from '#client/solo/choice-url.ts'
 import type { SoloChoice } from '#client/solo/solo-game.ts'
 import { scenarios } from '#shared/missions/index.ts'
 

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { launch, setUpApp } from '../browser.ts'
-import { newStrictPage } from '../laptops.ts'
-import { marionetteDriver, playwrightDriver } from './driven.ts'
-import type { BrowserDriver } from './driven.ts'
+import { newStrictPage } from '../page-pool.ts'
+import { marionetteDriver, playwrightDriver } from './browser-driver.ts'
+import type { BrowserDriver } from './browser-driver.ts'
 import { playFullRound } from './whole-round.ts'
 
 /** See docs/contributors/testing.md for where to get old browsers. */

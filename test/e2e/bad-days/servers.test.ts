@@ -11,8 +11,8 @@ import {
   until,
 } from '../../server/harness/classroom.ts'
 import { setUpApp } from '../browser.ts'
-import { newIsolatedPage } from './own-laptop.ts'
-import { REPO_ROOT } from '../../tools/top.ts'
+import { newIsolatedPage } from './isolated-page.ts'
+import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { BlockingProxy } from '../student/blocking-proxy.ts'
 
 /** Copies the build to `dist` with every script renamed, as after an update. */

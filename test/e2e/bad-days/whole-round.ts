@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
 import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
-import { WAIT_MS } from '../laptops.ts'
-import type { BrowserDriver } from './driven.ts'
+import { WAIT_MS } from '../page-pool.ts'
+import type { BrowserDriver } from './browser-driver.ts'
 
 /**
  * Smoke test of a full round: a student joins, becomes a candidate, sees the debrief and opens the replay with its

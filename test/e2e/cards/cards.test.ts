@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import { setUpApp } from '../browser.ts'
-import { findVisualDefects } from './blemishes.ts'
+import { findVisualDefects } from './visual-defects.ts'
 
 describe('the concept cards', () => {
   const app = setUpApp('cards')

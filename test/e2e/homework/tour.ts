@@ -1,6 +1,6 @@
 import { encodeSolution } from '#shared/lesson/homework/code/solution.ts'
 import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
-import type { TourContext } from '../../shots/tour-class.ts'
+import type { TourContext } from '../../shots/tour-context.ts'
 import { beginAndSuspect, createClassWithHomework, endAndWrite, pasteCodes, press, withTypo } from './steps.ts'
 
 /**

@@ -3,7 +3,7 @@ import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { isMissing } from '../../needs.ts'
 import { createTestClass, expectOk, startRound } from '../../server/harness/classroom.ts'
-import { startLargeClass } from '../../server/harness/forty.ts'
+import { startLargeClass } from '../../server/harness/large-class.ts'
 import { setUpApp } from '../browser.ts'
 
 describe.skipIf(isMissing('chromium'))("the instructor view's attention bar", () => {

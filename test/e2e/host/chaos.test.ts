@@ -9,7 +9,7 @@ import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { isMissing } from '../../needs.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import { drawPartition, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
-import { sampleCases } from '../../draws.ts'
+import { sampleCases } from '../../sample-sizes.ts'
 
 /** Injects, undoes, saves and loads faults from the instructor view in a real browser. Bots play the round. */
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
 import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
-import { newIsolatedPage } from '../bad-days/own-laptop.ts'
+import { newIsolatedPage } from '../bad-days/isolated-page.ts'
 import { expectLayoutFits, setUpApp } from '../browser.ts'
 
 const small = { width: 1024, height: 600 }

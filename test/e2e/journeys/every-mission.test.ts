@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
 import { playWithStudents } from '../../shared/reveal/students.ts'
 import { expectLayoutFits, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
-import { resumeSoloRound } from '../student/played-so-far.ts'
+import { resumeSoloRound } from '../student/resume-solo.ts'
 
 // Each round is simulated beforehand and loaded paused, so the page never waits for the clock. Rounds played in real
 // time are in test/e2e/missions/stories.

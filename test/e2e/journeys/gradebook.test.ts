@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest'
 import { gradeSubmission, createPieceWriter } from '#client/link/api/work.ts'
 import { studentIdOf } from '#server/infra/secrets.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
-import { playedClass } from '../../server/harness/shared-class.ts'
+import { playedClass } from '../../server/harness/played-class.ts'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
-import { ITEM, routeFetchTo, unwrap } from '../../server/work/class-at-work.ts'
+import { ITEM, routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
 import { setUpApp } from '../browser.ts'
 
 describe('the term table', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { fetchClassWork, createPieceWriter } from '#client/link/api/work.ts'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
-import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from '../../server/work/class-at-work.ts'
+import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
 import { setUpApp } from '../browser.ts'
 
 describe('the grading page', () => {

@@ -9,7 +9,7 @@ import {
   namesIn,
   playedClass,
   createShareLink,
-} from '../../server/harness/shared-class.ts'
+} from '../../server/harness/played-class.ts'
 import { memoryStore } from '../../server/store/memory.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { expectOk, joinAt, startTestServer } from '../../server/harness/classroom.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
-import { statePanelValue } from '../student/sliders.ts'
+import { statePanelValue } from '../student/locators.ts'
 import { joinByLink, joinFromStartPage, openClass, startIdleRound } from './steps.ts'
 
 /** How long a disconnected student keeps the seat before a bot takes it: longer than any test. */

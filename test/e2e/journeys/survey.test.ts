@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { CORRECT_OPTIONS } from '#shared/lesson/survey/key.ts'
+import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import { SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
 import { surveyText } from '#shared/lesson/survey/words/en.ts'
 import { createTestClass, expectOk } from '../../server/harness/classroom.ts'

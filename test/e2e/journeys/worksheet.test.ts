@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { ClassWork, SubmittedPieceWithContent } from '#shared/wire/work.ts'
-import { httpRequest } from '../../server/harness/shared-class.ts'
+import { httpRequest } from '../../server/harness/played-class.ts'
 import { setUpApp } from '../browser.ts'
-import { playPartitionedRound, storeSeat } from '../lesson/cut-class.ts'
+import { playPartitionedRound, storeSeat } from '../lesson/partitioned-class.ts'
 
 describe('a worksheet in a class', () => {
   const app = setUpApp('sheet')

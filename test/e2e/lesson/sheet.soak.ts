@@ -5,8 +5,8 @@ import { isMissing } from '../../needs.ts'
 import { expectOk, joinAt } from '../../server/harness/classroom.ts'
 import { playWithStudents } from '../../shared/reveal/students.ts'
 import { setUpApp } from '../browser.ts'
-import { resumeSoloRound } from '../student/played-so-far.ts'
-import { playPartitionedRound, storeSeat } from './cut-class.ts'
+import { resumeSoloRound } from '../student/resume-solo.ts'
+import { playPartitionedRound, storeSeat } from './partitioned-class.ts'
 
 describe.skipIf(isMissing('chromium'))('worksheets offline and without a class', () => {
   const app = setUpApp('sheet-days')

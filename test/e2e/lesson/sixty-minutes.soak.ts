@@ -7,7 +7,7 @@ import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import type { ClassWork } from '#shared/wire/work.ts'
 import { isMissing } from '../../needs.ts'
 import { openClassAt } from '../../server/harness/classroom.ts'
-import { httpRequest } from '../../server/harness/shared-class.ts'
+import { httpRequest } from '../../server/harness/played-class.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
 

@@ -1,5 +1,5 @@
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
-import type { TourContext } from '../../shots/tour-class.ts'
+import type { TourContext } from '../../shots/tour-context.ts'
 
 /**
  * The session part of the screenshot tour: choosing and editing a plan, the presenter view, the session bar and

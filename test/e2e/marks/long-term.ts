@@ -4,7 +4,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import type { ClassWork, WorkItem } from '#shared/wire/work.ts'
-import { play } from '../../shared/analysis/decisions.ts'
+import { play } from '../../shared/analysis/scripted-students.ts'
 import { exercise, homework, piece, sheet } from '../../shared/lesson/term/small-term.ts'
 
 /** Mock API data for a term with 40 students in eight clusters. */

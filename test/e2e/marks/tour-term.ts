@@ -1,4 +1,4 @@
-import type { TourContext } from '../../shots/tour-class.ts'
+import type { TourContext } from '../../shots/tour-context.ts'
 import { mockTermApi, MOODLE_LIST, TERM_PATH } from './long-term.ts'
 
 /** The gradebook part of the screenshot tour, including its exports. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
 import { playWithStudents } from '../../shared/reveal/students.ts'
 import { setUpApp } from '../browser.ts'
-import { resumeSoloRound } from '../student/played-so-far.ts'
+import { resumeSoloRound } from '../student/resume-solo.ts'
 
 const app = setUpApp('silent-till')
 

@@ -5,7 +5,7 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { isMissing } from '../../needs.ts'
 import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
-import { play } from '../../shared/analysis/decisions.ts'
+import { play } from '../../shared/analysis/scripted-students.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 

@@ -11,10 +11,10 @@ import { recordRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { runToCompletion } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { isMissing } from '../../needs.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
-import { findLayoutProblems } from '../../shots/fits.ts'
+import { findLayoutProblems } from '../../shots/layout-problems.ts'
 import { setUpApp } from '../browser.ts'
 
 const round = runToCompletion(

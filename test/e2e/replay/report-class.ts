@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { RecordingViewer, RecordingInfo } from '#shared/wire/about.ts'
-import { play } from '../../shared/analysis/decisions.ts'
+import type { RecordingViewer, RecordingInfo } from '#shared/wire/recording-info.ts'
+import { play } from '../../shared/analysis/scripted-students.ts'
 
 /** Mock API data for one round with three clusters. In each, a student plays A and bots play the rest. */
 const CLUSTERS = [

@@ -8,7 +8,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { isMissing } from '../../needs.ts'
-import { play } from '../../shared/analysis/decisions.ts'
+import { play } from '../../shared/analysis/scripted-students.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 

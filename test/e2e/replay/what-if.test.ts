@@ -10,10 +10,10 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { isMissing } from '../../needs.ts'
-import { play } from '../../shared/analysis/decisions.ts'
+import { play } from '../../shared/analysis/scripted-students.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
-import { sampleCases } from '../../draws.ts'
+import { sampleCases } from '../../sample-sizes.ts'
 
 const election = scenarios['election']!
 /**

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
 import { expectOk, until } from '../../server/harness/classroom.ts'
 import { setUpApp, WAIT_MS } from '../browser.ts'
-import { setUpFlakyStudent, waitUntilSeated, ANN_SEATED, describeFirstSeat } from './ann.ts'
-import { sampleCases } from '../../draws.ts'
+import { setUpFlakyStudent, waitUntilSeated, ANN_SEATED, describeFirstSeat } from './flaky-student.ts'
+import { sampleCases } from '../../sample-sizes.ts'
 
 /** Tests the page and its seat while the connection is silent. `speed.test.ts` covers how quickly it recovers. */
 

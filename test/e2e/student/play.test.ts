@@ -4,8 +4,8 @@ import { isMissing } from '../../needs.ts'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
 import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
-import { FlakyProxy } from '../../server/harness/air.ts'
-import { statePanelValue } from './sliders.ts'
+import { FlakyProxy } from '../../server/harness/flaky-proxy.ts'
+import { statePanelValue } from './locators.ts'
 import { joinByLink, joinFromStartPage, openClass } from '../journeys/steps.ts'
 
 /** Tests the student pages in a real browser against a real server. The instructor connects through the SDK. */

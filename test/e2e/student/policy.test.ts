@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
 import { setUpApp } from '../browser.ts'
 import { startRoundWithStudents } from './seated.ts'
-import { metricRow, expectSlidersFit, metricValue, statePanelValue } from './sliders.ts'
+import { metricRow, expectSlidersFit, metricValue, statePanelValue } from './locators.ts'
 
 /** Tests a round at L3, with its sliders and the cluster's metrics. */
 describe.skipIf(isMissing('chromium'))('tuning parameters at L3', () => {

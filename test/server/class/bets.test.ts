@@ -6,7 +6,7 @@ import type { PlacedBet } from '#shared/sim/model/inputs.ts'
 import { createTestClass, expectOk, startTestServer, startRound, until } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
 import { stopRecordingFrames, framesOf, startRecordingFrames } from '../harness/frames.ts'
-import { httpRequest } from '../harness/shared-class.ts'
+import { httpRequest } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 let server: TestServer

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import { startedFaults, partitionStep, endedFaultIds, waitForSimTime, makePlan, refusedWith } from '../harness/chaos.ts'
 import { expectOk, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
-import { ServerProcesses } from '../harness/program.ts'
+import { ServerProcesses } from '../harness/server-process.ts'
 
 let folder: string
 let programs: ServerProcesses

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { createMetricFolds } from '#shared/analysis/figures.ts'
+import { createMetricFolds } from '#shared/analysis/mission-metrics.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import {
   createTestClass,
   expectOk,

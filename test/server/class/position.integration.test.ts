@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { startedFaults, endedFaultIds, waitForSimTime, refusedWith } from '../harness/chaos.ts'
 import { createTestClass, expectOk, joinAt, until } from '../harness/classroom.ts'
-import { ServerProcesses } from '../harness/program.ts'
+import { ServerProcesses } from '../harness/server-process.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-'))
 const programs = new ServerProcesses(folder)

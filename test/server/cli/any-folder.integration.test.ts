@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { REPO_ROOT } from '../../tools/top.ts'
+import { REPO_ROOT } from '../../tools/repo-root.ts'
 
 test('builds the same pages in a directory with special characters, and `dev` names the character', () => {
   const outer = mkdtempSync(join(tmpdir(), 'netsplit-folder-'))

@@ -8,7 +8,7 @@ import { formats } from '#shared/export/index.ts'
 import { encodeLine } from '#shared/recording/format.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
-import { historyErrors } from '../../shared/export/accepts.ts'
+import { historyErrors } from '../../shared/export/jepsen-validators.ts'
 import { logErrors, readLog } from '../../shared/export/shiviz-reader.ts'
 import { netsplit, runCliProcess } from './run.ts'
 

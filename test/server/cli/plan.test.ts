@@ -6,7 +6,7 @@ import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { netsplit } from './run.ts'
-import { formatFaultCatalogue } from '#server/cli/catalogue.ts'
+import { formatFaultCatalogue } from '#server/cli/fault-catalogue.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
 
 let folder = ''

@@ -3,7 +3,7 @@ import { stripTypeScriptTypes } from 'node:module'
 import { join, relative, resolve } from 'node:path'
 import { parseSync } from 'vite'
 import { describe, expect, test } from 'vitest'
-import { REPO_ROOT } from '../../tools/top.ts'
+import { REPO_ROOT } from '../../tools/repo-root.ts'
 
 /** Returns the entry file and all files that it imports statically, directly or indirectly. */
 function staticImportsOf(entry: string): string[] {

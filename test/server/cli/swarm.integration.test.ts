@@ -13,7 +13,7 @@ import { runAndSummarize, Totals } from '#server/cli/swarm/tally.ts'
 import { UsageError } from '#server/cli/usage.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { startCli, netsplit } from './run.ts'
 import type { RunningCli } from './run.ts'
 

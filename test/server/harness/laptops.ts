@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { connect } from '#client/link/room/connection.ts'
 import type { RoomConnection } from '#client/link/room/connection.ts'
 import { createDialer } from '#client/link/room/join-room.ts'
-import { FlakyProxy } from './air.ts'
+import { FlakyProxy } from './flaky-proxy.ts'
 
 /**
  * Simulated students who use the browser's connection code. They run in a child process, so that SIGSTOP can suspend

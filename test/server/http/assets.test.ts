@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createApp } from '#server/http/app.ts'
-import { ClassRegistry } from '#server/ownership/classes.ts'
+import { ClassRegistry } from '#server/ownership/class-registry.ts'
 import { memoryStore } from '../store/memory.ts'
 
 const script = 'export const words = "lorem ipsum"\n'.repeat(100)

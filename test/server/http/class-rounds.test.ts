@@ -4,8 +4,8 @@ import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { PlayedRounds, SeatedRounds } from '#shared/wire/rounds.ts'
 import { expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
-import { fetchAllRecordingRoutes, httpRequest, playedClass } from '../harness/shared-class.ts'
-import type { HttpResult, PlayedClass } from '../harness/shared-class.ts'
+import { fetchAllRecordingRoutes, httpRequest, playedClass } from '../harness/played-class.ts'
+import type { HttpResult, PlayedClass } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /** Tests the routes that list a class's earlier rounds, during and after the class. */

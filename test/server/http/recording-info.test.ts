@@ -12,8 +12,8 @@ import {
   httpRequest,
   namesIn,
   playedClass,
-} from '../harness/shared-class.ts'
-import type { PlayedClass } from '../harness/shared-class.ts'
+} from '../harness/played-class.ts'
+import type { PlayedClass } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 const store = memoryStore()

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { openSqliteStore } from '#server/store/sqlite.ts'
-import { ServerProcesses } from '../harness/program.ts'
-import { fetchRecordingInfo, httpRequest, namesIn, playedClass, createShareLink } from '../harness/shared-class.ts'
+import { ServerProcesses } from '../harness/server-process.ts'
+import { fetchRecordingInfo, httpRequest, namesIn, playedClass, createShareLink } from '../harness/played-class.ts'
 
 let folder: string
 let programs: ServerProcesses

@@ -12,8 +12,8 @@ import {
   namesIn,
   playedClass,
   createShareLink,
-} from '../harness/shared-class.ts'
-import type { PlayedClass } from '../harness/shared-class.ts'
+} from '../harness/played-class.ts'
+import type { PlayedClass } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 const DAY_MS = 86_400_000

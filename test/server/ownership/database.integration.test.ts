@@ -13,7 +13,7 @@ import {
   startRound,
   until,
 } from '../harness/classroom.ts'
-import { ServerProcesses } from '../harness/program.ts'
+import { ServerProcesses } from '../harness/server-process.ts'
 
 describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
   let database: DatabaseServer

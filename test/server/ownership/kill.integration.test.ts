@@ -10,7 +10,7 @@ import { SIM_VERSION } from '#shared/sim/simulation.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
-import { ServerProcesses } from '../harness/program.ts'
+import { ServerProcesses } from '../harness/server-process.ts'
 
 let folder: string
 let programs: ServerProcesses

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { runKillTest } from './kills.ts'
-import { ServerProcesses } from '../harness/program.ts'
+import { ServerProcesses } from '../harness/server-process.ts'
 
 const KILLS = 100
 const SERVING_MS_MAX = 3_000

@@ -4,7 +4,7 @@ import { inputsOf } from '#shared/recording/format.ts'
 import type { InstructorCommand, CreatedClass } from '#shared/wire/messages.ts'
 import { expectOk, joinAt, openClassAt, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
-import type { ServerProcesses } from '../harness/program.ts'
+import type { ServerProcesses } from '../harness/server-process.ts'
 
 /**
  * Runs a class while its server is killed repeatedly. Students click continuously, rounds end and start, faults are

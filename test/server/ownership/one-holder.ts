@@ -1,8 +1,8 @@
 import { oneHolder } from '#shared/invariants/index.ts'
 import type { LockEvent } from '#shared/invariants/locks/mutual-exclusion.ts'
-import type { Invariant } from '#shared/sim/model/claim.ts'
-import { noteExtractor, runScript } from '../../shared/invariants/stage.ts'
-import type { Step } from '../../shared/invariants/stage.ts'
+import type { Invariant } from '#shared/sim/model/invariant.ts'
+import { noteExtractor, runScript } from '../../shared/invariants/scripted-run.ts'
+import type { Step } from '../../shared/invariants/scripted-run.ts'
 
 /**
  * A debug log line in which a server reports that it owns a class until `untilMs` or, without `class`, that it releases

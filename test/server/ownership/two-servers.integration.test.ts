@@ -9,7 +9,7 @@ import { isMissing } from '../../needs.ts'
 import { DatabaseServer } from '../store/database.ts'
 import { checkOwnership } from './one-holder.ts'
 import { joinAt, openClassAt } from '../harness/classroom.ts'
-import { ServerProcesses } from '../harness/program.ts'
+import { ServerProcesses } from '../harness/server-process.ts'
 import { runFailoverTest } from './two-servers.ts'
 
 const BACK_MS_MAX = 10_000

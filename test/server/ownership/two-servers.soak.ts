@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { DatabaseServer } from '../store/database.ts'
-import { ServerProcesses } from '../harness/program.ts'
+import { ServerProcesses } from '../harness/server-process.ts'
 import { runFailoverTest } from './two-servers.ts'
 
 const KILLS = 20

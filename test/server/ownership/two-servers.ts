@@ -2,13 +2,13 @@ import { performance } from 'node:perf_hooks'
 import { inputsOf } from '#shared/recording/format.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
-import { LoadBalancer } from '../harness/address.ts'
+import { LoadBalancer } from '../harness/load-balancer.ts'
 import { expectOk, retryUntilAdmitted, joinAt, openClassAt } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import { Clicker } from './kills.ts'
 import { checkOwnership } from './one-holder.ts'
 import type { Ownership } from './one-holder.ts'
-import type { ServerProcess, ServerProcesses } from '../harness/program.ts'
+import type { ServerProcess, ServerProcesses } from '../harness/server-process.ts'
 
 /**
  * Runs classes on two servers that share a database and a load balancer. The servers take turns being killed, or

@@ -7,11 +7,11 @@ import { deleteClassNow, deleteExpiredClasses } from '#server/ownership/retentio
 import { DAY_MS, WallClock } from '#server/ownership/wall-clock.ts'
 import type { Store } from '#server/store/types.ts'
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
-import type { ClassRetention } from '#shared/wire/keeping.ts'
+import type { ClassRetention } from '#shared/wire/retention.ts'
 import { expectOk, joinAt, openClassAt, startTestServer, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
-import { ServerProcesses } from '../harness/program.ts'
-import { fetchRecordingInfo, httpRequest, playedClass } from '../harness/shared-class.ts'
+import { ServerProcesses } from '../harness/server-process.ts'
+import { fetchRecordingInfo, httpRequest, playedClass } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /** Tests that one wrong clock reading deletes nothing, and that an expired class can be restored for a week. */

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { expect, test } from 'vitest'
 import { createDiskLimits, DiskQuota } from '#server/class/resources/disk-quota.ts'
 import { Downloads } from '#server/http/reading/downloads.ts'
-import { chooseClassToEvict } from '#server/ownership/giving-way.ts'
+import { chooseClassToEvict } from '#server/ownership/eviction.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test("limits fault plans per class and per network, exempting each class's first MB and other inputs", () => {

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { parseReplayable, replay } from '#shared/recording/replay.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
 import { createTestClass, expectOk, startTestServer, startRound } from '../harness/classroom.ts'
-import { httpRequest } from '../harness/shared-class.ts'
+import { httpRequest } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test('an unfinished round can be replayed once its class is closed for its age', async () => {

@@ -10,7 +10,7 @@ import { election } from '#shared/missions/election/index.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
 import { memoryStore } from '../store/memory.ts'
 

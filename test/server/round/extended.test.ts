@@ -15,7 +15,7 @@ import { parseRecording, replay, REPLAY_FACTS_MAX } from '#shared/recording/repl
 import { parRounds } from '#shared/report/par.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { until } from '../harness/classroom.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
 

@@ -8,7 +8,7 @@ import type { Store } from '#server/store/types.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /**

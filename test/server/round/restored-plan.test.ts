@@ -6,7 +6,7 @@ import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 
 /** Watermarks are written up to one second ahead, which is four simulated seconds at speed 4. */
 const WATERMARK: Entry = { t: 'watermark', toMs: 10_000 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { runChurnTest, STALL_MS_MAX } from './churn.ts'
-import { ServerProcesses } from '../harness/program.ts'
+import { ServerProcesses } from '../harness/server-process.ts'
 
 /** One student leaves every 1.5 s, so these 30 s have as many departures as 2.5 minutes of the soak test. */
 const PLAN = { forMs: 30_000, everyMs: 1_500, clickMs: 500 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { runChurnTest, STALL_MS_MAX } from './churn.ts'
-import { ServerProcesses } from '../harness/program.ts'
+import { ServerProcesses } from '../harness/server-process.ts'
 
 /** The duration. `NETSPLIT_CHURN_MINUTES` overrides it, up to 25, so that the test ends before the round does. */
 const MINUTES = Number(process.env['NETSPLIT_CHURN_MINUTES'] ?? 10)

@@ -4,7 +4,7 @@ import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { expectOk, joinAt, openClassAt } from '../harness/classroom.ts'
 import { Laptops, LEAVE_MODES } from '../harness/laptops.ts'
 import type { StudentReport } from '../harness/laptops.ts'
-import type { ServerProcesses } from '../harness/program.ts'
+import type { ServerProcesses } from '../harness/server-process.ts'
 
 /** Runs a class in which students continually disconnect and return while the others play. */
 

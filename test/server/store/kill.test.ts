@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import type { Store } from '#server/store/types.ts'
 import { aClass, anInput, expectRefusal } from './samples.ts'
-import { sampleSize } from '../../draws.ts'
+import { sampleSize } from '../../sample-sizes.ts'
 import { temporaryFolder } from './folder.ts'
 
 const KILLS = sampleSize({ test: 6, soak: 60 })

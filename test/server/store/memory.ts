@@ -1,5 +1,5 @@
-import { createStore } from '#server/store/as-text.ts'
-import { groupCommit } from '#server/store/groups.ts'
+import { createStore } from '#server/store/create-store.ts'
+import { groupCommit } from '#server/store/group-commit.ts'
 import { sqliteConnection } from '#server/store/sqlite-connection.ts'
 import type { Store } from '#server/store/types.ts'
 

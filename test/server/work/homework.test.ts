@@ -12,7 +12,7 @@ import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 import { expectOk, joinAt, startTestServer } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
-import { createClassWithStudents, routeFetchTo, unwrap } from './class-at-work.ts'
+import { createClassWithStudents, routeFetchTo, unwrap } from './work-fixtures.ts'
 
 let server: TestServer
 beforeAll(async () => {

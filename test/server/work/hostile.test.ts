@@ -8,14 +8,14 @@ import { updateExercise, fetchExercise, createExercise } from '#client/link/api/
 import { fetchClassRetention, setClassRetention, eraseClass, eraseNames } from '#client/link/api/retention.ts'
 import * as api from '#client/link/api/work.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
-import { ReplayQueue } from '#server/work/desk.ts'
+import { ReplayQueue } from '#server/work/work-service.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import { expectOk, joinAt, startTestServer } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
-import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './class-at-work.ts'
+import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
 
 const DAY_MS = 86_400_000
 let server: TestServer

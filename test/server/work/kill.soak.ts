@@ -6,10 +6,10 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { fetchSubmission, createPieceWriter } from '#client/link/api/work.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { isMissing } from '../../needs.ts'
-import { ServerProcesses } from '../harness/program.ts'
+import { ServerProcesses } from '../harness/server-process.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
 import { DatabaseServer } from '../store/database.ts'
-import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './class-at-work.ts'
+import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
 
 const STUDENTS = 40
 /** Students submit eight at a time, so that the kill interrupts writes in flight. */

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { fetchClassRetention, eraseClass, eraseNames } from '#client/link/api/retention.ts'
 import * as api from '#client/link/api/work.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
-import { storeErrors } from '#server/store/refusals.ts'
+import { storeErrors } from '#server/store/errors.ts'
 import type { Store } from '#server/store/types.ts'
 import { WorkQuota } from '#server/work/quota.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
@@ -14,7 +14,7 @@ import { makeWorksheet } from '../harness/sheet.ts'
 import { memoryStore } from '../store/memory.ts'
 import { aClass } from '../store/samples.ts'
 import { aPiece } from '../store/work-contract.ts'
-import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './class-at-work.ts'
+import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
 
 const memory = memoryStore()
 /** The number of upcoming writes that are stored but reported as failed. */

@@ -6,8 +6,8 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
-import { sampleSize } from '../../draws.ts'
-import { causalPast } from '../sim/past.ts'
+import { sampleSize } from '../../sample-sizes.ts'
+import { causalPast } from '../sim/causal-past.ts'
 import { engineMissions } from '../../missions.ts'
 
 const NODES = 5

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { foldScore, newScore, publicScoreOf, SAFETY_COST, scoreOf } from '#shared/analysis/score.ts'
 import type { FactDraft, Fact, Severity } from '#shared/sim/model/facts.ts'
-import type { Dependency, Mission } from '#shared/sim/model/scenario.ts'
+import type { Dependency, Mission } from '#shared/sim/model/mission.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { STEP_MS } from '#shared/missions/percentiles.ts'
 

@@ -4,7 +4,7 @@ import { expandChosenPlan, LAP_MS, repeatPerLap, randomStepsForLap } from '#shar
 import { stepId } from '#shared/chaos/plan-runner.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import { engineMissions } from '../../missions.ts'
 

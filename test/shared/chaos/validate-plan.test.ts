@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { faultRegistry } from '#shared/faults/index.ts'
-import { NODE_SELECTORS } from '#shared/chaos/targets.ts'
+import { NODE_SELECTORS } from '#shared/chaos/selectors.ts'
 import { randomStepsForRound } from '#shared/chaos/random-plan.ts'
 import { parsePlan, validatePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
@@ -12,11 +12,11 @@ import { formatPlanError as inSpanish } from '#shared/describe/plan-errors-es.ts
 import { PLAN_CHARS_MAX, PLAN_STEPS_MAX } from '#shared/chaos/plan-schema.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { FaultField } from '#shared/sim/model/fault.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
-import { propertyRuns } from '../../draws.ts'
+import { propertyRuns } from '../../sample-sizes.ts'
 
 const election = scenarios['election'] as Mission
 const lenient: Mission = { ...election, bentClocks: true, garble: message => message }

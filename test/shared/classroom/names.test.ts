@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { cleanName, CLUSTER_NAMES, NAME_LENGTH_MAX, suggestName } from '#shared/classroom/names.ts'
-import { propertyRuns } from '../../draws.ts'
+import { propertyRuns } from '../../sample-sizes.ts'
 import { distinctName } from '#shared/classroom/distinct-name.ts'
-import { splitCharacters } from '#shared/classroom/legible.ts'
+import { splitCharacters } from '#shared/classroom/sanitize-text.ts'
 
 const cleaned = (raw: string): string | null => {
   const result = cleanName(raw)

@@ -8,9 +8,9 @@ import { scenarios } from '#shared/missions/index.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
 import { FACT_KINDS } from '#shared/sim/model/facts.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
-import { actionRefusalSamples, faultRefusalSamples } from './refusals.ts'
+import { actionRefusalSamples, faultRefusalSamples } from './refusal-samples.ts'
 import { INTERCEPT_MODES } from '#shared/sim/model/inputs.ts'
 
 /** Returns the mission without its own descriptions, so that only the generic text is used. */

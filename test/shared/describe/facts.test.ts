@@ -3,9 +3,9 @@ import { formatBody, describeFact } from '#shared/describe/facts.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { possible } from '../missions/kinds.ts'
-import { sampleSize } from '../../draws.ts'
+import { sampleSize } from '../../sample-sizes.ts'
 
 /** Returns facts from runs with random faults, grouped by kind. */
 function factsByKind(id: string): Map<string, Fact[]> {

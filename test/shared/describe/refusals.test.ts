@@ -6,10 +6,10 @@ import { faultRegistry } from '#shared/faults/index.ts'
 import { spanishFaults as faultsInSpanish } from '#shared/faults/spanish.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
-import { actionRefusalSamples, faultRefusalSamples } from './refusals.ts'
+import { actionRefusalSamples, faultRefusalSamples } from './refusal-samples.ts'
 
 /** Every mission-specific refusal, with all the values that any of their texts needs. */
 const missionRefusals = Object.entries(scenarios).flatMap(([id, mission]) =>

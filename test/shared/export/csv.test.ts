@@ -5,11 +5,11 @@ import { csvDialectFor, formatRow } from '#shared/export/csv-dialect.ts'
 import { toChunks, safeJson } from '#shared/export/format.ts'
 import { toEdn } from '#shared/export/edn.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { readCsv } from './csv-reader.ts'
 import { readEdn } from './edn-reader.ts'
 import { shop, exportText, randomRound } from './shop.ts'
-import { propertyRuns } from '../../draws.ts'
+import { propertyRuns } from '../../sample-sizes.ts'
 
 const election = scenarios['election'] as Mission
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { formats } from '#shared/export/index.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
-import { historyErrors, transactionErrors } from './accepts.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { historyErrors, transactionErrors } from './jepsen-validators.ts'
 import { shop, shopWith, exportText, randomRound } from './shop.ts'
 
 const election = scenarios['election'] as Mission

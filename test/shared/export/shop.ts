@@ -3,9 +3,9 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import { requestField, peerField } from '#shared/sim/model/fields.ts'
 import { createHeader } from '#shared/recording/header.ts'
 import type { ExportRound } from '#shared/export/format.ts'
-import type { Rule, Mission, Workload } from '#shared/sim/model/scenario.ts'
+import type { Rule, Mission, Workload } from '#shared/sim/model/mission.ts'
 import { probe } from '../sim/probe.ts'
-import { playFuzzed } from '../sim/wild.ts'
+import { playFuzzed } from '../sim/fuzz.ts'
 
 type Key = 'x' | 'y'
 /** An operation of a client of the shop. */

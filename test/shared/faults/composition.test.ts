@@ -6,8 +6,8 @@ import { createHarness } from '../sim/probe.ts'
 import { IDS } from './contract.ts'
 import { definitions } from './defined/index.ts'
 import { outcomesByLink, NODES } from './traffic.ts'
-import { randomIntegers, createTestNetwork } from './wire.ts'
-import { sampleSize } from '../../draws.ts'
+import { randomIntegers, createTestNetwork } from './test-network.ts'
+import { sampleSize } from '../../sample-sizes.ts'
 
 /**
  * Overlapping faults must give the same outcomes regardless of their start order, and apply their effects in the order

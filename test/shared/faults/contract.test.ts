@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faults, faultRegistry } from '#shared/faults/index.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
-import { checkFaultAllowed } from '#shared/sim/fault-check.ts'
+import { checkFaultAllowed } from '#shared/sim/validate-fault.ts'
 import * as contract from './contract.ts'
 import { withMutant } from './defined/definition.ts'
 import { definitions } from './defined/index.ts'

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import type { RandomFaultLimits, Mission } from '#shared/sim/model/scenario.ts'
+import type { RandomFaultLimits, Mission } from '#shared/sim/model/mission.ts'
 import { probe } from '../sim/probe.ts'
 import { ensureRecovered, runAndHalt } from './halt.ts'
 import type { HaltedRun, HaltSetup } from './halt.ts'
 import { Deviation } from './statistics.ts'
-import { sampleSize } from '../../draws.ts'
+import { sampleSize } from '../../sample-sizes.ts'
 import { engineMissions } from '../../missions.ts'
 
 /** Halts random plans of each mission. Within a second, no effect may remain except clock offsets. */

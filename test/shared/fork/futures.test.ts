@@ -13,8 +13,8 @@ import { replay } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { play } from '../analysis/decisions.ts'
-import { sampleSize, sampleCases } from '../../draws.ts'
+import { play } from '../analysis/scripted-students.ts'
+import { sampleSize, sampleCases } from '../../sample-sizes.ts'
 import { engineMissions } from '../../missions.ts'
 
 const round = (id: string, rules: string, seed: number): ReplayResult =>

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { exercisedByEach } from '#shared/invariants/common/trials.ts'
+import { exercisedByEach } from '#shared/invariants/common/coverage.ts'
 import * as shared from '#shared/invariants/index.ts'
 import { decodeRecording, encodeRecording } from '#shared/recording/format.ts'
 import { createEntryValidator } from '#shared/recording/validate.ts'
-import type { Invariant } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/invariant.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { contractErrors, countDifferingSteps } from './contract.ts'
 import type { Example } from './example.ts'
-import type { RunFacts, RecordedRun, Step } from './stage.ts'
+import type { RunFacts, RecordedRun, Step } from './scripted-run.ts'
 import { examples } from './examples/index.ts'
-import { runScript } from './stage.ts'
+import { runScript } from './scripted-run.ts'
 
 const countViolations = (id: string, { facts }: RunFacts): number =>
   facts.filter(fact => fact.kind === 'breached' && fact.claim === id).length

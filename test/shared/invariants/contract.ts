@@ -1,9 +1,9 @@
 import { sameJson } from '#shared/consistency/json.ts'
-import type { Invariant, ClusterInfo, Checker } from '#shared/sim/model/claim.ts'
+import type { Invariant, ClusterInfo, Checker } from '#shared/sim/model/invariant.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { FactNo, Json, SimMs } from '#shared/sim/model/types.ts'
-import type { RunFacts } from './stage.ts'
+import type { RunFacts } from './scripted-run.ts'
 
 /** A violation that an invariant reported. */
 export interface ReportedViolation {

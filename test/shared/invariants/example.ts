@@ -1,6 +1,6 @@
-import type { Invariant } from '#shared/sim/model/claim.ts'
-import { runScript } from './stage.ts'
-import type { ScriptOptions, Step, RecordedRun } from './stage.ts'
+import type { Invariant } from '#shared/sim/model/invariant.ts'
+import { runScript } from './scripted-run.ts'
+import type { ScriptOptions, Step, RecordedRun } from './scripted-run.ts'
 
 /**
  * An invariant with a violating run and a near miss that differ in one step. Both are recorded from the real

@@ -2,8 +2,8 @@ import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { clusterInfoOf } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { RunFacts } from './stage.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { RunFacts } from './scripted-run.ts'
 
 /** Plays a round of a mission, and returns its facts and cluster. */
 export function runMission(mission: Mission, plan: HeadlessOptions): RunFacts {

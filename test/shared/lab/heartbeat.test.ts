@@ -10,7 +10,7 @@ import {
   validateLabSettings,
 } from '#shared/lab/heartbeat.ts'
 import type { LabSettings } from '#shared/lab/heartbeat.ts'
-import { propertyRuns } from '../../draws.ts'
+import { propertyRuns } from '../../sample-sizes.ts'
 
 const suspicionRateAt = (timeoutS: number, seconds: number): number =>
   measureTimeouts({ ...LESSON_SETTINGS, timeoutS }, [timeoutS], 1, seconds)[0]?.suspectedShare ?? NaN

@@ -18,7 +18,7 @@ import { readings } from '#shared/lesson/reading/list.ts'
 import { sources } from '#shared/lesson/reading/sources.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import { OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
-import { REPO_ROOT } from '../../tools/top.ts'
+import { REPO_ROOT } from '../../tools/repo-root.ts'
 
 async function glossaryIn(language: 'en' | 'es') {
   const missionGlossaries = await Promise.all(

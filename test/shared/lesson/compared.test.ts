@@ -7,9 +7,9 @@ import { cardRegistry } from '#shared/lesson/cards/registry.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { usualLimits } from '#shared/missions/usual/limits.ts'
-import { sampleSize, seedsUpTo } from '../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../sample-sizes.ts'
 import { goodPlan, missionOf } from '../missions/contract/rounds.ts'
 
 /** Checks the statements of the card `compared` by running the missions. */

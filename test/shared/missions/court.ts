@@ -1,7 +1,7 @@
-import type { Invariant, ClusterInfo } from '#shared/sim/model/claim.ts'
+import type { Invariant, ClusterInfo } from '#shared/sim/model/invariant.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FactDraft, Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, Json, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
 import { violationErrors } from '../invariants/contract.ts'
 

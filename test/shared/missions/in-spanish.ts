@@ -1,5 +1,5 @@
 import { missionRegistry } from '#shared/missions/registry.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 
 /** All missions in Spanish. */
 export const inSpanish: { readonly [id: string]: Mission } = Object.fromEntries(

@@ -1,7 +1,7 @@
 import { createWorld } from '#shared/sim/create.ts'
 import { botSettings } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 
 type Kind = Fact['kind']
 const OF_CLIENTS: readonly Kind[] = ['asked', 'requested', 'unreached', 'replied', 'redirected', 'expired']

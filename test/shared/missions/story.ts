@@ -1,7 +1,7 @@
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { faults } from '#shared/faults/index.ts'
 import { describeFaultRefusal, describeRefusal } from '#shared/describe/refusals.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 
 /**

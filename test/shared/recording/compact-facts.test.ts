@@ -4,8 +4,8 @@ import { FactPacker, packFacts, unpackFacts } from '#shared/recording/compact-fa
 import type { PackedFact } from '#shared/recording/compact-facts.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
-import { sampleSize } from '../../draws.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { sampleSize } from '../../sample-sizes.ts'
 import { engineMissions } from '../../missions.ts'
 
 function factsOfRound(mission: Mission, minutes: number, chaos: 'none' | 'monkey'): Fact[] {

@@ -7,7 +7,7 @@ import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { LatencyDistribution } from '#shared/sim/model/types.ts'
-import { propertyRuns } from '../../draws.ts'
+import { propertyRuns } from '../../sample-sizes.ts'
 
 const election = scenarios['election']
 if (election === undefined) throw new Error('the mission election is gone')

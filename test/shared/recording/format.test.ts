@@ -4,7 +4,7 @@ import { recordRound } from '#shared/recording/play-headless.ts'
 import { decodeRecording, encodeLine, encodeRecording, recordingEndMs } from '#shared/recording/format.ts'
 import type { DecodeResult } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 
 const recording = recordRound(scenarios['election'] as Mission, {
   seed: 11,

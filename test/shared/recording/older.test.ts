@@ -12,7 +12,7 @@ import { isVerified, missionOf, parseRecording, replay } from '#shared/recording
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
 import { eager, cachedFactsInSpanish, refusedInSpanish } from './simulation-5/index.ts'
 

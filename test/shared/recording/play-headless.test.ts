@@ -9,7 +9,7 @@ import { validateSettings } from '#shared/sim/create.ts'
 import { FactsDigest } from '#shared/sim/engine/digest.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { CLOCK_OFFSET_MS_MAX } from '#shared/sim/model/limits.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 
 const election = scenarios['election'] as Mission

@@ -7,13 +7,13 @@ import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { classReportJson, visibleSeats, visibleNameOf, reportJson } from '#shared/report/names.ts'
 import type { NamedReport } from '#shared/report/names.ts'
-import { reportText as spanish } from '#shared/report/words-es.ts'
-import { reportText as english } from '#shared/report/words.ts'
+import { reportText as spanish } from '#shared/report/text-es.ts'
+import { reportText as english } from '#shared/report/text.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Decision } from '#shared/analysis/decisions/judge-decision.ts'
-import type { RecordingViewer, RecordingInfo } from '#shared/wire/about.ts'
+import type { Decision } from '#shared/analysis/decisions/evaluate-decision.ts'
+import type { RecordingViewer, RecordingInfo } from '#shared/wire/recording-info.ts'
 import { readCsv } from '../export/csv-reader.ts'
-import { propertyRuns } from '../../draws.ts'
+import { propertyRuns } from '../../sample-sizes.ts'
 
 const mission = scenarios['election']!
 const report = buildReport(

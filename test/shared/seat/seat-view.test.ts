@@ -10,7 +10,7 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
-import { createRandomInt, playFuzzed } from '../sim/wild.ts'
+import { createRandomInt, playFuzzed } from '../sim/fuzz.ts'
 import { engineMissions } from '../../missions.ts'
 
 /**

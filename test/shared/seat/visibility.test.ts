@@ -5,14 +5,14 @@ import { scenarios } from '#shared/missions/index.ts'
 import { clockAt, createClock } from '#shared/sim/engine/clock.ts'
 import type { Fact, FactKind } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { NodeId, Settings } from '#shared/sim/model/types.ts'
 import { visibleTo } from '#shared/seat/visibility.ts'
 import type { VisibleFact } from '#shared/seat/visibility.ts'
-import { playFuzzed } from '../sim/wild.ts'
+import { playFuzzed } from '../sim/fuzz.ts'
 import { possible } from '../missions/kinds.ts'
-import { sampleSize } from '../../draws.ts'
+import { sampleSize } from '../../sample-sizes.ts'
 
 /**
  * The only fields that a student may receive, by kind of fact. Null means that the fact is hidden. This duplicates

@@ -4,7 +4,7 @@ import type { RunSpec } from '#shared/shrink/failure.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 
 const election = scenarios['election'] as Mission
 const fault = (type: string, params: Extract<Input, { kind: 'fault' }>['params']): Input => ({

@@ -6,13 +6,13 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { validateSettings } from '#shared/sim/create.ts'
 import { DURATION_MS_MIN } from '#shared/sim/model/limits.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { shrink, SHRINK_RUNS_MAX, verifyReproduction } from '#shared/shrink/shrink.ts'
 import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 import { shorterVariants, faultComplexity } from '#shared/shrink/simpler-faults.ts'
-import { playFuzzed } from '../sim/wild.ts'
-import { failuresOf, firstFailing, randomFaultRun, shrinkErrors } from './failing.ts'
-import { sampleSize, sampleCases, seedsUpTo } from '../../draws.ts'
+import { playFuzzed } from '../sim/fuzz.ts'
+import { failuresOf, firstFailing, randomFaultRun, shrinkErrors } from './failing-runs.ts'
+import { sampleSize, sampleCases, seedsUpTo } from '../../sample-sizes.ts'
 
 const election = scenarios['election'] as Mission
 const fullBudget = { runsMax: SHRINK_RUNS_MAX }

@@ -4,10 +4,10 @@ import { faultRegistry } from '#shared/faults/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FaultField } from '#shared/sim/model/fault.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import { validateFaultParams } from '#shared/sim/fault-check.ts'
+import { validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { simplerVariants, faultComplexity } from '#shared/shrink/simpler-faults.ts'
-import { propertyRuns } from '../../draws.ts'
+import { propertyRuns } from '../../sample-sizes.ts'
 
 type FaultInput = Extract<Input, { kind: 'fault' }>
 const ids = nodeIds(5)

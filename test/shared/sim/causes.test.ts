@@ -3,9 +3,9 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { createHarness } from './probe.ts'
-import { playFuzzed } from './wild.ts'
-import { sampleSize } from '../../draws.ts'
-import { causalPast } from './past.ts'
+import { playFuzzed } from './fuzz.ts'
+import { sampleSize } from '../../sample-sizes.ts'
+import { causalPast } from './causal-past.ts'
 
 /** Returns each fact's vector clock (Fidge, Mattern): for every node, the number of its facts in the causal past. */
 function clocksOf(facts: readonly Fact[]): Map<NodeId, number>[] {

@@ -11,7 +11,7 @@ import type { Seed, Level, PlayedBy, Settings } from '#shared/sim/model/types.ts
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
-import type { Rule, Mission } from '#shared/sim/model/scenario.ts'
+import type { Rule, Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 

@@ -1,4 +1,4 @@
-import type { TourContext } from '../tour-class.ts'
+import type { TourContext } from '../tour-context.ts'
 
 /**
  * Tours the concept cards: the overview, a single card, the longest notes in Spanish, the reading list and the

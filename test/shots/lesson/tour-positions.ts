@@ -1,9 +1,9 @@
 import { cardsOfMission } from '#shared/lesson/cards/registry.ts'
-import { resumeSoloRound } from '../../e2e/student/played-so-far.ts'
+import { resumeSoloRound } from '../../e2e/student/resume-solo.ts'
 import { expectOk, joinAt, openClassAt, until } from '../../server/harness/classroom.ts'
 import { playWithStudents } from '../../shared/reveal/students.ts'
 import { countedInFigure8, mission } from '../../shared/missions/replicated-log/counting.ts'
-import type { TourContext } from '../tour-class.ts'
+import type { TourContext } from '../tour-context.ts'
 
 /** Tours the start positions of `replicated-log`, in solo play and in a class. */
 export async function tourPositions(walk: TourContext): Promise<void> {

@@ -1,5 +1,5 @@
-import { playPartitionedRound, storeSeat } from '../../e2e/lesson/cut-class.ts'
-import type { TourContext } from '../tour-class.ts'
+import { playPartitionedRound, storeSeat } from '../../e2e/lesson/partitioned-class.ts'
+import type { TourContext } from '../tour-context.ts'
 
 /** Tours the worksheets: a half-finished sheet about a round, a version conflict, the list and the text sheets. */
 export async function tourSheets(walk: TourContext): Promise<void> {

@@ -5,7 +5,7 @@ import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { getSheetText } from '../../../localized/sheets.ts'
 import { texts } from '../../../texts/sheet.ts'
 import { Button } from '../../controls.tsx'
-import { Dialog } from '../../sheet.tsx'
+import { Dialog } from '../../dialog.tsx'
 import { FilledSheet } from '../filled-sheet.tsx'
 
 const exampleOf = (sheet: SheetId): SheetWork => ({

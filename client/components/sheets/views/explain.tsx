@@ -1,6 +1,6 @@
 import type { ExplainText } from '#shared/lesson/sheets/explain/en.ts'
-import { PRODUCT_CHARS_MAX, TEXT_CHARS_MAX } from '#shared/lesson/sheets/explain/shape.ts'
-import type { Prefill } from '#shared/lesson/sheets/explain/shape.ts'
+import { PRODUCT_CHARS_MAX, TEXT_CHARS_MAX } from '#shared/lesson/sheets/explain/schema.ts'
+import type { Prefill } from '#shared/lesson/sheets/explain/schema.ts'
 import { explain } from '#shared/lesson/sheets/explain/sheet.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import { NodeGlyph } from '../../stage/glyphs.tsx'

@@ -1,8 +1,8 @@
 import { formatClock } from '#shared/i18n/format.ts'
 import type { PartitionText } from '#shared/lesson/sheets/partition-table/en.ts'
-import type { Prefill, ReplicaState } from '#shared/lesson/sheets/partition-table/shape.ts'
+import type { Prefill, ReplicaState } from '#shared/lesson/sheets/partition-table/schema.ts'
 import { NodeGlyph } from '../../stage/glyphs.tsx'
-import { PartitionGlyph } from '../../stage/rift.tsx'
+import { PartitionGlyph } from '../../stage/partition-glyph.tsx'
 import { ExampleBadge, ReplayLink, useOwnNode } from '../parts/origin.tsx'
 
 /** One state of the partition table: its time, the replicas on each side of the partition, and what had happened. */

@@ -8,11 +8,11 @@ import {
   ROWS_ADDED_MAX,
   PREFILLED_ROWS,
   STATE_CHARS_MAX,
-} from '#shared/lesson/sheets/partition-table/shape.ts'
-import type { Answers, Prefill, Row } from '#shared/lesson/sheets/partition-table/shape.ts'
+} from '#shared/lesson/sheets/partition-table/schema.ts'
+import type { Answers, Prefill, Row } from '#shared/lesson/sheets/partition-table/schema.ts'
 import { partitionTable } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { hasContent } from '#shared/lesson/sheets/prose.ts'
-import { setTabItem, getTabItem } from '../../../link/storage/tab.ts'
+import { setTabItem, getTabItem } from '../../../link/storage/tab-storage.ts'
 import { useShortcutKeys } from '../../hooks/use-keys.ts'
 import { Icon } from '../../icon.tsx'
 import { RuledLines, TextField, PaperCheckbox } from '../parts/fields.tsx'

@@ -2,23 +2,23 @@ import { findFirstCause, pickReplay } from '#shared/analysis/worst-first.ts'
 import type { Par } from '#shared/report/par.ts'
 import { ViolationItem, Button, Icon, Verdict } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import type { ObservedCluster } from '../../../model/cluster/cockpit.ts'
+import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { describeEvidence } from '../../../model/replay/evidence.ts'
-import { formatMetric, formatObjective, sumText } from '../../../model/cluster/figure-words.ts'
-import { isAnyExercised, formatSafety } from '../../../model/cluster/standing-words.ts'
-import { texts } from '../../../texts/cockpit.ts'
+import { formatMetric, formatObjective, sumText } from '../../../model/cluster/format-metric.ts'
+import { isAnyExercised, formatSafety } from '../../../model/cluster/format-status.ts'
+import { texts } from '../../../texts/instructor-view.ts'
 import { texts as common } from '../../../texts/common.ts'
-import { texts as directTexts } from '../../../texts/direct.ts'
-import { initialQuestion } from '../lesson/ask/picked.ts'
-import { ProjectorCards } from '../lesson/wall-cards.tsx'
+import { texts as directTexts } from '../../../texts/lesson-controls.ts'
+import { initialQuestion } from '../lesson/ask/initial-question.ts'
+import { ProjectorCards } from '../lesson/projector-cards.tsx'
 import { InstructorBar } from './lobby.tsx'
 import { subscribeToFacts } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { SetupForm } from '../setup/setup.tsx'
-import { texts as instructorTexts } from '../../../texts/host.ts'
+import { texts as instructorTexts } from '../../../texts/instructor.ts'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { usePars } from '../../../components/hooks/use-pars.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
@@ -142,7 +142,10 @@ function LazyProjectorCaption({
   ids: readonly string[]
 }) {
   const part = projected?.slide.kind === 'result' && projected.slide.part !== 'clusters' ? projected.slide.part : null
-  const module = useLoaded(() => (part === null ? undefined : import('../session/wall-words.tsx')), [part === null])
+  const module = useLoaded(
+    () => (part === null ? undefined : import('../session/projector-caption.tsx')),
+    [part === null],
+  )
   return module && part && <module.ProjectorCaption {...props} part={part} />
 }
 

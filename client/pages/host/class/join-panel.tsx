@@ -1,10 +1,10 @@
 import { Icon, QrCode, formatClassCode } from '../../../components/index.ts'
 import { stripProtocol, isLoopbackHost, joinUrl, origins, getPublicUrl } from '../../../link/api/origins.ts'
-import { texts as directTexts } from '../../../texts/direct.ts'
-import { texts } from '../../../texts/host.ts'
+import { texts as directTexts } from '../../../texts/lesson-controls.ts'
+import { texts } from '../../../texts/instructor.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { StorageWarning } from '../../../components/class/held-list.tsx'
+import { StorageWarning } from '../../../components/class/saved-class-list.tsx'
 
 /** Maximum number of alternative addresses listed, in case the first is unreachable. */
 const OTHER_ORIGINS_MAX = 2

@@ -4,7 +4,7 @@ import { STAND_IN_OPTIONS_S } from '#shared/classroom/limits.ts'
 import { NAME_UNITS_MAX } from '#shared/classroom/names.ts'
 import { Button, NodeGlyph, Segmented, Dialog } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { texts } from '../../../texts/direct.ts'
+import { texts } from '../../../texts/lesson-controls.ts'
 import { RemoveSameAddressButton } from './roster.tsx'
 import type { InstructorSession } from '../state/session.ts'
 

@@ -3,9 +3,9 @@ import { useState } from 'preact/hooks'
 import { Button, NodeGlyph } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { NAME_UNITS_MAX } from '#shared/classroom/names.ts'
-import { texts } from '../../../texts/host.ts'
+import { texts } from '../../../texts/instructor.ts'
 import type { InstructorSession } from '../state/session.ts'
-import { texts as directTexts } from '../../../texts/direct.ts'
+import { texts as directTexts } from '../../../texts/lesson-controls.ts'
 
 const t = directTexts.people
 /** Cluster count above which the roster uses the compact layout. */

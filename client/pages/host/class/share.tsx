@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks'
 import { Button, CopyLink, QrCode, Segmented, Dialog } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { joinUrl, getPublicUrl } from '../../../link/api/origins.ts'
-import { texts } from '../../../texts/direct.ts'
+import { texts } from '../../../texts/lesson-controls.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import type { ObservedCluster } from '../../../model/cluster/cockpit.ts'
+import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import {
   pendingSteps,
   withStepMoved,
@@ -13,7 +13,7 @@ import {
 import type { PendingStep } from '../../../model/faults/plan-edit.ts'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
-import { texts } from '../../../texts/host.ts'
+import { texts } from '../../../texts/instructor.ts'
 import { targetsAllClusters } from './fault-commands.ts'
 import type { InstructorSession } from '../state/session.ts'
 

@@ -3,7 +3,7 @@ import { MissionCards } from '../../../components/cards/card-links.tsx'
 import { Button } from '../../../components/index.ts'
 import { elapsedMsAt } from '../../../link/room/connection.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import type { ObservedCluster } from '../../../model/cluster/cockpit.ts'
+import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import {
   dropUncausedEntries,
   firstSentence,
@@ -11,7 +11,7 @@ import {
   scheduleRunbook,
 } from '../../../model/faults/runbook.ts'
 import type { RunbookEntry, RunbookEntryStatus, ScheduledEntry } from '../../../model/faults/runbook.ts'
-import { texts } from '../../../texts/direct.ts'
+import { texts } from '../../../texts/lesson-controls.ts'
 import type { SmallTable } from '#shared/sim/model/shown/screen.ts'
 import { upcomingSteps } from '../faults/plan-draft.ts'
 import { describeCondition } from '../faults/timeline.tsx'

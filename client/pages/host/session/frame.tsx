@@ -5,8 +5,8 @@ import { SessionDock } from './dock.tsx'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { stepToShorten } from '#shared/lesson/sessions/clock.ts'
 import { latinKey } from '../../../model/student/digit-key.ts'
-import { isHandledElsewhere } from '../cockpit/keys.ts'
-import { backAction, isOneScreen, nextAction, toggleBlank, toggleOneScreen } from './lead.ts'
+import { isHandledElsewhere } from '../cockpit/shortcuts.ts'
+import { backAction, isOneScreen, nextAction, toggleBlank, toggleOneScreen } from './navigation.ts'
 import './session.css'
 
 /**

@@ -1,13 +1,13 @@
 import { useEffect, useMemo } from 'preact/hooks'
 import { Button } from '../../../components/index.ts'
-import { connectProjector } from '../../../link/room/wall-link.ts'
+import { connectProjector } from '../../../link/room/projector-connection.ts'
 import { texts } from '../../../texts/session.ts'
-import { ProjectorPage } from '../../wall/wall.tsx'
+import { ProjectorPage } from '../../wall/projector.tsx'
 import type { SessionProps } from '../state/session.ts'
 import { useCardQuestion } from './card-question.ts'
-import { nextAction, toggleOneScreen } from './lead.ts'
+import { nextAction, toggleOneScreen } from './navigation.ts'
 import { formatStepTimeLeft } from './strip.tsx'
-import '../../wall/wall.css'
+import '../../wall/projector.css'
 import '../../wall/after-round.css'
 
 /**

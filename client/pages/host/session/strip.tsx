@@ -13,7 +13,7 @@ import { Button } from '../../../components/index.ts'
 import { texts } from '../../../texts/session.ts'
 import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
-import { goToCue } from './lead.ts'
+import { goToCue } from './navigation.ts'
 import { describeLateChanges, stepName } from './names.ts'
 
 export interface RunningSessionProps extends SessionProps {

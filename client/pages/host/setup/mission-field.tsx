@@ -2,7 +2,7 @@ import { useId, useState } from 'preact/hooks'
 import { courseStops, getCourseEntryText } from '../../../localized/course.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { texts as courseTexts } from '../../../texts/course.ts'
-import { texts } from '../../../texts/host.ts'
+import { texts } from '../../../texts/instructor.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { CourseSheet } from './course-sheet.tsx'
 

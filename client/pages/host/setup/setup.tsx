@@ -8,8 +8,8 @@ import type { Level } from '#shared/sim/model/types.ts'
 import { Button, FilePicker, Segmented } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts as common } from '../../../texts/common.ts'
-import { texts as directTexts } from '../../../texts/direct.ts'
-import { texts } from '../../../texts/host.ts'
+import { texts as directTexts } from '../../../texts/lesson-controls.ts'
+import { texts } from '../../../texts/instructor.ts'
 import { texts as sessionTexts } from '../../../texts/session.ts'
 import {
   downloadPlan,
@@ -20,7 +20,7 @@ import {
   readPlanFile,
   setAutoRunPlan,
 } from '../faults/plans.ts'
-import { ClusterParameters } from './choices.tsx'
+import { ClusterParameters } from './cluster-parameters.tsx'
 import { MissionField } from './mission-field.tsx'
 import type { InstructorSession } from '../state/session.ts'
 import { fitStepsToRound } from '#shared/chaos/mission-plan.ts'

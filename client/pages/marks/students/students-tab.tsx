@@ -6,7 +6,7 @@ import { removeStudents, renewSeatToken } from '../../../link/api/work.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { seatUrl } from '../../../link/storage/seats.ts'
 import { language } from '../../../texts/language.ts'
-import { texts as all } from '../../../texts/marks.ts'
+import { texts as all } from '../../../texts/grades.ts'
 import type { TabProps } from '../tab.ts'
 import './students.css'
 

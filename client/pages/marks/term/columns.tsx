@@ -9,7 +9,7 @@ import type { SubmittedPiece } from '#shared/wire/work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/term.ts'
-import { pieceUrl } from '../piece-address.ts'
+import { pieceUrl } from '../piece-url.ts'
 
 const { text: t } = texts
 

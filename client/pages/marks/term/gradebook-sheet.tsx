@@ -12,8 +12,8 @@ import { Button, Dialog, FilePicker, Notice } from '../../../components/index.ts
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/term.ts'
-import { loadStoredTerm, storeTerm } from './kept.ts'
-import type { RosterImport } from './listed.ts'
+import { loadStoredTerm, storeTerm } from './term-storage.ts'
+import type { RosterImport } from './roster-import.ts'
 
 const t = all.gradebook
 /** Matches that need the instructor's attention come first. */

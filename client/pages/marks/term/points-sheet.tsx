@@ -6,7 +6,7 @@ import type { GradeLevel } from '#shared/wire/work.ts'
 import { Button, Dialog } from '../../../components/index.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/term.ts'
-import type { GradingScale } from './kept.ts'
+import type { GradingScale } from './term-storage.ts'
 
 const texts = all.points
 

@@ -4,9 +4,9 @@ import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { fetchSeatings } from '../../../link/api/rounds.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
-import { storeTerm, loadStoredTerm } from './kept.ts'
-import { computeTermResults } from './reckon.ts'
-import type { MutableTermResults } from './reckon.ts'
+import { storeTerm, loadStoredTerm } from './term-storage.ts'
+import { computeTermResults } from './compute-results.ts'
+import type { MutableTermResults } from './compute-results.ts'
 
 const POLL_INTERVAL_MS = 10_000
 /** Minimum interval between re-rendering and storing the results while they are being computed. */

@@ -1,9 +1,9 @@
 // A stylesheet that fails to load is never requested again, so it is bundled with the page.
-import '../../../components/stage/true-map.css'
+import '../../../components/stage/cluster-map.css'
 import { useEffect } from 'preact/hooks'
 import { signal } from '@preact/signals'
 import type * as InClass from './in-class.tsx'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { preload } from '../../../link/page/updates.ts'
 
 /** The debrief needs the whole simulation, which is not in the class page's initial bundle. */

@@ -1,9 +1,9 @@
-import { texts } from '../../../texts/reveal.ts'
+import { texts } from '../../../texts/debrief.ts'
 import type { Moment } from '#shared/reveal/moments.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { describeMoment } from '../../../localized/reveal-words.ts'
+import { describeMoment } from '../../../localized/debrief-text.ts'
 
 /** How long before a moment the replay starts. */
 const LEAD_IN_MS = 3_000

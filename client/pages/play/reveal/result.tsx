@@ -1,11 +1,11 @@
-import { formatMetric, formatObjective } from '../../../model/cluster/figure-words.ts'
+import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
 import { texts as common } from '../../../texts/common.ts'
-import { texts } from '../../../texts/reveal.ts'
+import { texts } from '../../../texts/debrief.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import type { Par } from '#shared/report/par.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
-import { meetsObjective } from '#shared/analysis/figures.ts'
-import type { Debrief } from '#shared/reveal/reveal.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
+import type { Debrief } from '#shared/reveal/debrief.ts'
 
 /**
  * Shows the score beside par, its breakdown and the previous attempt's score. `metrics` is null if the mission's

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { crashQuestionOf } from '#shared/seat/prediction.ts'
 import { Segmented } from '../../../components/controls.tsx'
-import type { CrashState, SeatState } from '../../../model/student/known.ts'
+import type { CrashState, SeatState } from '../../../model/student/student-types.ts'
 import { texts } from '../../../texts/play.ts'
 import type { StudentSession } from '../../../model/student/game.ts'
 import { ConfidencePicker } from './question.tsx'

@@ -1,11 +1,11 @@
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { useCardLinks } from '../../../components/cards/use-card-links.ts'
 import { Icon } from '../../../components/icon.tsx'
-import { Dialog } from '../../../components/sheet.tsx'
+import { Dialog } from '../../../components/dialog.tsx'
 import { rulesAt, saidAt } from '#shared/missions/said-at.ts'
 import { texts } from '../../../texts/play.ts'
-import { GlossaryText } from './glossed.tsx'
+import { GlossaryText } from './glossary-text.tsx'
 
 /** Lists a mission's rules in order, as they apply at a help level. */
 export function Rules({ mission, level }: { mission: Mission; level: Level }) {

@@ -1,6 +1,6 @@
-import type { Score } from '#shared/analysis/public-figures.ts'
+import type { Score } from '#shared/analysis/public-results.ts'
 import { Meter } from '../../../components/panels.tsx'
-import { formatSafety } from '../../../model/cluster/standing-words.ts'
+import { formatSafety } from '../../../model/cluster/format-status.ts'
 import { texts } from '../../../texts/play.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import type { ScoreRange } from '#shared/report/par.ts'

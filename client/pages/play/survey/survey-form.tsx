@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { SurveyTime } from '#shared/classroom/asking/sittings.ts'
+import type { SurveyTime } from '#shared/classroom/asking/surveys.ts'
 import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
 import { Button } from '../../../components/controls.tsx'
 import { describeRefusal } from '../../../localized/refusals.ts'
@@ -8,7 +8,7 @@ import { digitOf } from '../../../model/student/digit-key.ts'
 import type { StudentSession } from '../../../model/student/game.ts'
 import { texts as all } from '../../../texts/survey.ts'
 import { OptionButtons } from '../round/question.tsx'
-import { getTabItem, setTabItem } from '../../../link/storage/tab.ts'
+import { getTabItem, setTabItem } from '../../../link/storage/tab-storage.ts'
 
 /** Unsent answers are stored only in this tab, not on the server. They survive a round and a reload. */
 

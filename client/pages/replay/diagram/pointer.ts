@@ -4,7 +4,7 @@ import type { AxisRange } from '../../../model/diagram/view.ts'
 import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
 import type { DiagramGeometry } from './geometry.ts'
 import { lineSegment } from './paint/paint-messages.ts'
-import type { DiagramScene } from './picture.ts'
+import type { DiagramScene } from './diagram-scene.ts'
 
 /** Hit radius for events and for message lines. */
 const EVENT_HIT_PX = 10

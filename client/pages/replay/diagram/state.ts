@@ -8,7 +8,7 @@ import type { AxisRange } from '../../../model/diagram/view.ts'
 import type { ViolationWalkthrough, ReplayRound } from '../../../model/replay/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
-import type { KnowledgeHorizon } from './picture.ts'
+import type { KnowledgeHorizon } from './diagram-scene.ts'
 
 /** Returns the cursor's axis position: its time or, on the logical axis, that of the latest node event. */
 export function cursorPosition(axis: Axis, facts: readonly Fact[], index: FactNo, nowMs: SimMs): number {

@@ -1,6 +1,6 @@
 import type { PlacedLine } from '../../../model/diagram/chart.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import type { DiagramScene } from './picture.ts'
+import type { DiagramScene } from './diagram-scene.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.spaceTime

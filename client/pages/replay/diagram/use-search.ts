@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import { searchFacts, buildSearchIndex } from '../../../model/diagram/search.ts'
-import { runInSlices } from '../../../model/what-if/in-slices.ts'
+import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 

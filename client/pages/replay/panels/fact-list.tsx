@@ -1,6 +1,6 @@
-import { describeFact } from '../../../localized/fact-words.ts'
+import { describeFact } from '../../../localized/fact-text.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import { Icon, InvariantStatusIcon } from '../../../components/index.ts'
 import { factsAround } from '../../../model/replay/replay.ts'

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { RecordingInfo } from '#shared/wire/about.ts'
+import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
 import { Button, CopyLink, Segmented, Dialog } from '../../../components/index.ts'
 import { gzip } from '../../../link/storage/gzip.ts'

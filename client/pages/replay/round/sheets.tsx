@@ -1,11 +1,11 @@
 import { useMemo } from 'preact/hooks'
-import type { RecordingInfo } from '#shared/wire/about.ts'
+import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { crashPredictions } from '../../../model/replay/predictions.ts'
 import { decisionsFrom } from '../../../model/what-if/alternatives.ts'
 import { MomentsSheet } from '../panels/bookmark-list.tsx'
 import { ExportSheet } from '../panels/export.tsx'
 import { ShareSheet } from '../panels/share.tsx'
-import { CompareSheet } from '../what-if/compare.tsx'
+import { CompareSheet } from '../what-if/compare-sheet.tsx'
 import { ComposeSheet } from '../what-if/compose.tsx'
 import type { ReplayPageState } from './use-page.ts'
 

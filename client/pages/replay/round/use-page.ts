@@ -7,9 +7,9 @@ import { useBranches } from '../what-if/use-branches.ts'
 import { useReplayKeys } from './keys.ts'
 import { useCursor } from './use-cursor.ts'
 import { useMoments } from './use-moments.ts'
-import { VIEWS } from './views.tsx'
-import type { MainViewKind } from './views.tsx'
-import { useProjectorMode } from './wall.tsx'
+import { VIEWS } from './view-switch.tsx'
+import type { MainViewKind } from './view-switch.tsx'
+import { useProjectorMode } from './projector.tsx'
 
 /** The state of a round's page, and the commands available by pointer or keyboard. */
 export type ReplayPageState = ReturnType<typeof usePage>

@@ -14,7 +14,7 @@ import {
   validateAlternative,
   withPart,
   withoutFaults,
-} from '../../../model/what-if/composed.ts'
+} from '../../../model/what-if/compose.ts'
 import {
   createTargetContext,
   clampDuration,
@@ -28,7 +28,7 @@ import { shortFaultName, groupByFaultGroup } from '../../../model/faults/groups.
 import { disallowedReason, previewFault } from '../../../model/faults/preview.ts'
 import { leaderAt } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
-import { texts as instructorView } from '../../../texts/cockpit.ts'
+import { texts as instructorView } from '../../../texts/instructor-view.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { DecisionPart } from './compose-decision.tsx'
 import { formatClock } from '#shared/i18n/format.ts'

@@ -5,7 +5,7 @@ import { AS_PLAYED, alternativesAt, forkPlanAt } from '../../../model/what-if/al
 import type { Alternative, SelfAt } from '../../../model/what-if/alternatives.ts'
 import { buildForkComparison } from '../../../model/what-if/fork-view.ts'
 import type { Comparison } from '../../../model/what-if/fork-view.ts'
-import { runInSlices } from '../../../model/what-if/in-slices.ts'
+import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import type { PageCursor } from '../round/use-cursor.ts'
 

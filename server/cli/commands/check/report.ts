@@ -1,7 +1,7 @@
 import { isInitialState } from '#shared/consistency/draw/index.ts'
 import { withFailedOperations } from '#shared/consistency/failed.ts'
 import type { History, Operation, Status } from '#shared/consistency/history.ts'
-import { formatValue } from '#shared/consistency/linearizable/explain/words.ts'
+import { formatValue } from '#shared/consistency/linearizable/explain/format.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { selectForDisplay } from '#shared/consistency/verdict.ts'
 import type { Check, Witness } from '#shared/consistency/verdict.ts'

@@ -6,7 +6,7 @@ import { parseInit } from '#shared/consistency/read/init.ts'
 import { historyOf } from '#shared/export/history.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import { assert } from '#shared/sim/model/assert.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { readInput } from '../../files.ts'
 import { formatInteger } from '../../print.ts'
 

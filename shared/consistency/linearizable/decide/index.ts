@@ -1,7 +1,7 @@
 import type { Json } from '../../../sim/model/json.ts'
 import type { Operation } from '../../history.ts'
 import type { Model } from '../../model.ts'
-import { returnsPrevious } from '../../models/replaced.ts'
+import { returnsPrevious } from '../../models/previous-value.ts'
 import type { StepMeter } from '../../verdict.ts'
 import { findSetConflict } from './set.ts'
 import { findQueueConflict } from './unordered-queue.ts'

@@ -1,8 +1,8 @@
 import { formatList, capitalize } from '../../../i18n/format.ts'
-import { groupBy } from '../../grouped.ts'
+import { groupBy } from '../../group-by.ts'
 import type { Operation } from '../../history.ts'
-import { completedOperations, firstNonNull } from './scene.ts'
-import type { Subhistory, AnomalyDetector, Explanation } from './scene.ts'
+import { completedOperations, firstNonNull } from './detector.ts'
+import type { Subhistory, AnomalyDetector, Explanation } from './detector.ts'
 import {
   countJump,
   countTooHigh,
@@ -16,8 +16,8 @@ import {
   lostItem,
   outOfOrder,
   createExcessDetector,
-} from './objects.ts'
-import { noLongerHeld, notHeld, stillHeld } from './owners.ts'
+} from './mutex-counter-queue.ts'
+import { noLongerHeld, notHeld, stillHeld } from './owned-mutex.ts'
 import {
   valueReappeared,
   casRejected,
@@ -47,8 +47,8 @@ import {
   textsDisagree,
   withoutAppends,
 } from './text.ts'
-import { describeOperation, formatReturnTime, defaultNaming, formatValue } from './words.ts'
-import type { ClientNaming } from './words.ts'
+import { describeOperation, formatReturnTime, defaultNaming, formatValue } from './format.ts'
+import type { ClientNaming } from './format.ts'
 
 const registerDetectors = {
   'thin-air': thinAir,

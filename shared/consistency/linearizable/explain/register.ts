@@ -6,9 +6,9 @@ import type { Json } from '../../../sim/model/json.ts'
 import type { Operation } from '../../history.ts'
 import { sameJson } from '../../json.ts'
 import { Numbering } from '../numbering.ts'
-import { completedOperations, firstNonNull } from './scene.ts'
-import type { Subhistory, AnomalyDetector } from './scene.ts'
-import { observedValue, writtenValue } from '../useless.ts'
+import { completedOperations, firstNonNull } from './detector.ts'
+import type { Subhistory, AnomalyDetector } from './detector.ts'
+import { observedValue, writtenValue } from '../relaxation-rules.ts'
 import {
   formatCallTime,
   formatClients,
@@ -17,8 +17,8 @@ import {
   formatReturnTime,
   formatTimes,
   formatValue,
-} from './words.ts'
-import type { ClientNaming } from './words.ts'
+} from './format.ts'
+import type { ClientNaming } from './format.ts'
 
 /** Returns the completed operations that observed a value, each with that value. */
 const observations = (history: Subhistory): { op: Operation; value: Json }[] =>

@@ -2,14 +2,14 @@
 
 import { capitalize } from '../../../i18n/format.ts'
 import type { Json } from '../../../sim/model/json.ts'
-import { groupBy } from '../../grouped.ts'
+import { groupBy } from '../../group-by.ts'
 import type { Operation } from '../../history.ts'
 import { jsonKey } from '../../json.ts'
 import { elementsOf, hasElement } from '../../models/set.ts'
-import { completedOperations, firstNonNull } from './scene.ts'
-import type { Subhistory, AnomalyDetector, Explanation } from './scene.ts'
-import { formatCallTime, describeAsNoun, formatReturnTime, formatKey, formatValue } from './words.ts'
-import type { ClientNaming } from './words.ts'
+import { completedOperations, firstNonNull } from './detector.ts'
+import type { Subhistory, AnomalyDetector, Explanation } from './detector.ts'
+import { formatCallTime, describeAsNoun, formatReturnTime, formatKey, formatValue } from './format.ts'
+import type { ClientNaming } from './format.ts'
 
 const reads = (history: Subhistory): readonly Operation[] =>
   completedOperations(history).filter(({ f, result }) => f === 'read' && result !== undefined)

@@ -3,9 +3,9 @@
 
 import { capitalize } from '../../../i18n/format.ts'
 import type { Operation } from '../../history.ts'
-import { completedOperations, firstNonNull } from './scene.ts'
-import type { Subhistory, AnomalyDetector } from './scene.ts'
-import { canBuildString } from './texts.ts'
+import { completedOperations, firstNonNull } from './detector.ts'
+import type { Subhistory, AnomalyDetector } from './detector.ts'
+import { canBuildString } from './string-prefixes.ts'
 import {
   formatCallTime,
   describeOperation,
@@ -13,7 +13,7 @@ import {
   formatReturnTime,
   describeRequest,
   formatValue,
-} from './words.ts'
+} from './format.ts'
 
 const gets = (history: Subhistory): { get: Operation; text: string }[] =>
   completedOperations(history).flatMap(get => (typeof get.result === 'string' ? [{ get, text: get.result }] : []))

@@ -2,8 +2,8 @@
 // candidates are inferred from the `:f` values that occur in it.
 
 import type { Json } from '../../../sim/model/json.ts'
-import { requireModel } from '../fit.ts'
-import { quoteInput, HistoryParseError } from '../text.ts'
+import { requireModel } from '../validate.ts'
+import { quoteInput, HistoryParseError } from '../scanner.ts'
 
 /**
  * How a Jepsen `:f` and `:value` map to a model's operation. `f` is the model's name for it, if different. `nil` is the

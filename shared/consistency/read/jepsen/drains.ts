@@ -1,6 +1,6 @@
 import { formatEdn } from '../edn-json.ts'
 import type { Edn } from '../edn-json.ts'
-import { quoteInput, HistoryParseError } from '../text.ts'
+import { quoteInput, HistoryParseError } from '../scanner.ts'
 import type { Dialect } from './dialects.ts'
 import { responseValue } from './pair.ts'
 import type { EventPair, RewriteResult } from './pair.ts'

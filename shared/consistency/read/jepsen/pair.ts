@@ -1,6 +1,6 @@
 import { stripTags } from '../edn-json.ts'
 import type { Edn } from '../edn-json.ts'
-import type { ParseNote } from '../fit.ts'
+import type { ParseNote } from '../validate.ts'
 
 /** One event of a Jepsen history. `key` and `value` are undefined if absent. `offset` is its character offset. */
 export interface JepsenEvent {

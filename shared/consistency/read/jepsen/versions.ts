@@ -1,4 +1,4 @@
-import { groupBy } from '../../grouped.ts'
+import { groupBy } from '../../group-by.ts'
 import { jsonKey } from '../../json.ts'
 import { ednToJson, sameEdn } from '../edn-json.ts'
 import type { Edn } from '../edn-json.ts'

@@ -1,7 +1,7 @@
 import type { SentAction } from '../../../seat/action.ts'
 import { assert, unreachable } from '../../../sim/model/assert.ts'
 import type { Field } from '../../../sim/model/fields.ts'
-import type { Mission } from '../../../sim/model/scenario.ts'
+import type { Mission } from '../../../sim/model/mission.ts'
 import type { Json, NodeId } from '../../../sim/model/types.ts'
 import { MOVES_MAX } from '../play.ts'
 import type { HomeworkMove } from '../play.ts'

@@ -1,14 +1,14 @@
 import { NAME_UNITS_MAX } from '../../../classroom/names.ts'
 import { nodeIds } from '../../../sim/create.ts'
 import { hashOnce } from '../../../sim/engine/hash.ts'
-import type { Mission } from '../../../sim/model/scenario.ts'
+import type { Mission } from '../../../sim/model/mission.ts'
 import { SIM_VERSION } from '../../../sim/simulation.ts'
 import type { Exercise } from '../../../classroom/exercises.ts'
 import type { HomeworkPass } from '../../../wire/homework.ts'
 import type { HomeworkMove, AttemptOutcome } from '../play.ts'
 import { BitReader, BitWriter, DecodeError } from './bits.ts'
-import { CODE_CHARS_MAX, unwrapCode, wrapCode } from './letters.ts'
-import type { CodeDamage } from './letters.ts'
+import { CODE_CHARS_MAX, unwrapCode, wrapCode } from './base32.ts'
+import type { CodeDamage } from './base32.ts'
 import { readMoves, writeMoves } from './moves.ts'
 
 /**

@@ -4,8 +4,8 @@ import type { LinkEffect } from '../../../sim/model/fault.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import { watchLinks } from '../link-watch.ts'
 import type { OwnRound } from '../worksheet.ts'
-import { HEARTBEATS_MAX, CHANGES_MAX } from './shape.ts'
-import type { Prefill, StateTimeline, LinkState, PeerState } from './shape.ts'
+import { HEARTBEATS_MAX, CHANGES_MAX } from './schema.ts'
+import type { Prefill, StateTimeline, LinkState, PeerState } from './schema.ts'
 
 /** Length of the excerpt. In a longer one, heartbeats would be drawn too close together. */
 const WINDOW_MS = 150_000

@@ -1,5 +1,5 @@
 import type { SheetText } from '../worksheet.ts'
-import type { Answers, Belief, CriterionCode, LinkState, PeerState } from './shape.ts'
+import type { Answers, Belief, CriterionCode, LinkState, PeerState } from './schema.ts'
 
 const common: SheetText<Answers, CriterionCode> = {
   task: 'What can your node believe about one peer? Name these states. Then say for each arrow what changes its mind.',

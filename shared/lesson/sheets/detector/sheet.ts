@@ -10,9 +10,9 @@ import {
   mentionsDuration,
   findTrustAndSuspicion,
   completeArrows,
-} from './machine.ts'
-import { EMPTY_ARROW, STATE_COUNT, answersSchema, prefillSchema } from './shape.ts'
-import type { Answers, Prefill } from './shape.ts'
+} from './state-machine.ts'
+import { EMPTY_ARROW, STATE_COUNT, answersSchema, prefillSchema } from './schema.ts'
+import type { Answers, Prefill } from './schema.ts'
 
 /** Returns 0 if there is no path from trust to suspicion, 1 if there is one, and 2 if there is also a path back. */
 function countSuspicionPaths(machine: Answers): number {

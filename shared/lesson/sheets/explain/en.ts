@@ -1,6 +1,6 @@
 import { formatList, formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { SheetText } from '../worksheet.ts'
-import type { Answers, CriterionCode } from './shape.ts'
+import type { Answers, CriterionCode } from './schema.ts'
 
 const common: SheetText<Answers, CriterionCode> = {
   task: 'Explain the difference with a product that you know. Use at most 200 words.',

@@ -6,9 +6,9 @@ import { addTime, newSteps, percentileMs } from '../../../missions/percentiles.t
 import { RANGES } from '../../../missions/sharding/state.ts'
 import type { Operation } from '../../../missions/sharding/types.ts'
 import type { RequestId } from '../../../sim/model/types.ts'
-import { partitionsOf } from '../cuts.ts'
-import type { Answers, Prefill } from './shape.ts'
-import { answersSchema, prefillSchema, WORD_COUNT_MAX } from './shape.ts'
+import { partitionsOf } from '../partitions.ts'
+import type { Answers, Prefill } from './schema.ts'
+import { answersSchema, prefillSchema, WORD_COUNT_MAX } from './schema.ts'
 
 /** Returns the median latency of replies of this kind, or null if there are none. */
 function medianLatencyMs({ facts }: OwnRound, kind: 'value' | 'stored'): number | null {

@@ -1,6 +1,6 @@
 import type { InvariantId } from '../../../missions/election/claims/index.ts'
 import type { SheetText } from '../worksheet.ts'
-import type { Answers, CriterionCode, Leadership } from './shape.ts'
+import type { Answers, CriterionCode, Leadership } from './schema.ts'
 
 const common: SheetText<Answers, CriterionCode> = {
   task: 'Name five ways in which a cluster with a leader can go wrong. For each, name one sign by which a machine could notice.',

@@ -7,8 +7,8 @@ import { foldRole } from '../../../missions/election/claims/roles.ts'
 import type { Roles } from '../../../missions/election/claims/roles.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { watchLinks } from '../link-watch.ts'
-import { answersSchema, prefillSchema, ROWS } from './shape.ts'
-import type { Answers, LeaderMoment, Leadership, Prefill, Row } from './shape.ts'
+import { answersSchema, prefillSchema, ROWS } from './schema.ts'
+import type { Answers, LeaderMoment, Leadership, Prefill, Row } from './schema.ts'
 
 /**
  * Finds the first moment of each kind in a round of `election`, and fills any remaining rows with other violated

@@ -1,7 +1,7 @@
 import { formatList, capitalize, formatProgress } from '../../../i18n/format.ts'
 import type { SheetText } from '../worksheet.ts'
-import { holdersOf } from './shape.ts'
-import type { Answers, CriterionCode, StateKind, ReplicaState } from './shape.ts'
+import { holdersOf } from './schema.ts'
+import type { Answers, CriterionCode, StateKind, ReplicaState } from './schema.ts'
 
 const common: SheetText<Answers, CriterionCode> = {
   task: 'Four moments of a cut. Mark each row, and say how you would repair it, or why nobody has to.',

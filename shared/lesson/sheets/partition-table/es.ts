@@ -1,7 +1,7 @@
 import { formatList, capitalize, formatProgress } from '../../../i18n/format.ts'
 import type { PartitionText } from './en.ts'
-import { holdersOf } from './shape.ts'
-import type { StateKind, ReplicaState } from './shape.ts'
+import { holdersOf } from './schema.ts'
+import type { StateKind, ReplicaState } from './schema.ts'
 
 function describeState(state: ReplicaState, own: string | null): string {
   const name = (node = ''): string => (node === own ? 'tu nodo' : node)

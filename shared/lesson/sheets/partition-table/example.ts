@@ -1,4 +1,4 @@
-import type { ReplicaState } from './shape.ts'
+import type { ReplicaState } from './schema.ts'
 
 /**
  * Builds a state with A, B and D on the far side of the partition and C and E on the near side. `values` are in that

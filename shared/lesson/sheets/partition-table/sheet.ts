@@ -4,8 +4,8 @@ import { atLeast } from '../worksheet.ts'
 import type { OwnRound, Worksheet } from '../worksheet.ts'
 import type { PartitionText } from './en.ts'
 import { EXAMPLE_STATES, PRACTICE_STATES } from './example.ts'
-import { answersSchema, EMPTY_ROW, prefillSchema, STATE_KINDS, PREFILLED_ROWS } from './shape.ts'
-import type { Answers, Prefill, ReplicaState } from './shape.ts'
+import { answersSchema, EMPTY_ROW, prefillSchema, STATE_KINDS, PREFILLED_ROWS } from './schema.ts'
+import type { Answers, Prefill, ReplicaState } from './schema.ts'
 import { collectStates } from './states.ts'
 
 /**

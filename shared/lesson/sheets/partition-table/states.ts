@@ -3,10 +3,10 @@ import { NOTHING } from '../../../missions/quorum-store/types.ts'
 import type { Copy, Operation, QuorumStore, Reply, Version } from '../../../missions/quorum-store/types.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId, RequestId, SimMs } from '../../../sim/model/types.ts'
-import { partitionsOf } from '../cuts.ts'
-import type { PartitionPeriod } from '../cuts.ts'
+import { partitionsOf } from '../partitions.ts'
+import type { PartitionPeriod } from '../partitions.ts'
 import type { OwnRound } from '../worksheet.ts'
-import type { StateKind, ReplicaState } from './shape.ts'
+import type { StateKind, ReplicaState } from './schema.ts'
 
 /** A client's write. Values are unique within a round. */
 interface TrackedWrite extends Extract<Operation, { kind: 'write' }> {

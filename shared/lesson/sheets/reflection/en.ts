@@ -1,6 +1,6 @@
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { SheetText } from '../worksheet.ts'
-import type { Answers, CriterionCode, ReflectionQuestion } from './shape.ts'
+import type { Answers, CriterionCode, ReflectionQuestion } from './schema.ts'
 
 const common: SheetText<Answers, CriterionCode> = {
   task: 'Choose one question. Answer it with one example from your round or your own work, in 50 to 150 words.',

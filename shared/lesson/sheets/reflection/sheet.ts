@@ -4,8 +4,8 @@ import type { OwnRound, Worksheet } from '../worksheet.ts'
 import type { ReflectionText } from './en.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
-import type { Answers, Prefill } from './shape.ts'
-import { answersSchema, prefillSchema, REFLECTION_QUESTIONS, WORD_COUNT_MAX, WORD_COUNT_MIN } from './shape.ts'
+import type { Answers, Prefill } from './schema.ts'
+import { answersSchema, prefillSchema, REFLECTION_QUESTIONS, WORD_COUNT_MAX, WORD_COUNT_MIN } from './schema.ts'
 
 /**
  * Ranks how bad a fact is, with 0 for harmless. A severe violation outranks a client timeout, which outranks other

@@ -1,6 +1,6 @@
 import type { SheetText } from '../worksheet.ts'
-import { EXAMPLE_SOLUTION } from './shape.ts'
-import type { Answers, CriterionCode } from './shape.ts'
+import { EXAMPLE_SOLUTION } from './schema.ts'
+import type { Answers, CriterionCode } from './schema.ts'
 
 const common: SheetText<Answers, CriterionCode> = {
   task: 'Give each of the four requests its Lamport clock and its vector. Then mark the pairs that are concurrent.',

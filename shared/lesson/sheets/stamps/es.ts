@@ -1,5 +1,5 @@
 import type { TimestampsText } from './en.ts'
-import { EXAMPLE_SOLUTION } from './shape.ts'
+import { EXAMPLE_SOLUTION } from './schema.ts'
 
 export const text: TimestampsText = {
   task: 'Da a cada una de las cuatro peticiones su reloj de Lamport y su vector. Luego marca los pares que son concurrentes.',

@@ -6,7 +6,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { OwnRound } from '../worksheet.ts'
 import { LANE_COUNT, PAIRS, REQUEST_COUNT, concurrentPairs, computeTimestamps } from './history.ts'
 import type { History } from './history.ts'
-import type { Prefill } from './shape.ts'
+import type { Prefill } from './schema.ts'
 
 /** The four requests are chosen from this many consecutive requests about one order. */
 const WINDOW_SIZE = 8

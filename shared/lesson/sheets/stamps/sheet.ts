@@ -4,9 +4,9 @@ import type { Worksheet } from '../worksheet.ts'
 import type { TimestampsText } from './en.ts'
 import { selectFourRequests } from './four-requests.ts'
 import { PAIRS, REQUEST_COUNT, hasVector } from './history.ts'
-import { checkTimestamps, pointsOf } from './judge.ts'
-import { answersSchema, prefillSchema } from './shape.ts'
-import type { Answers, Prefill } from './shape.ts'
+import { checkTimestamps, pointsOf } from './check-answers.ts'
+import { answersSchema, prefillSchema } from './schema.ts'
+import type { Answers, Prefill } from './schema.ts'
 
 const events = (...all: (readonly [lane: number, request: number])[]): Prefill['events'] =>
   all.map(([lane, request]) => ({ lane, request }))

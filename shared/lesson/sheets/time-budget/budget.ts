@@ -1,5 +1,5 @@
 import { hasContent } from '../prose.ts'
-import type { BudgetStep } from './shape.ts'
+import type { BudgetStep } from './schema.ts'
 
 /** The objective is a p99: one request in this many may be late. */
 export const LATE_ONE_IN = 100

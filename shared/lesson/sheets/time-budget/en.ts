@@ -1,6 +1,6 @@
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { SheetText } from '../worksheet.ts'
-import type { Answers, CriterionCode, RequestPhase } from './shape.ts'
+import type { Answers, CriterionCode, RequestPhase } from './schema.ts'
 
 const common: SheetText<Answers, CriterionCode> = {
   task: 'Plan the time of a real request: its steps, a limit for each, and how often each is late. Then improve the worst step.',

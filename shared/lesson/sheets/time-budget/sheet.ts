@@ -3,9 +3,9 @@ import { atLeast } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
 import { LATE_ONE_IN, toPerMille, isRareEnough, budgetTotalsOf } from './budget.ts'
 import type { TimeBudgetText } from './en.ts'
-import { EMPTY_STEP, STEP_COUNT, answersSchema, prefillSchema } from './shape.ts'
-import type { Answers, Prefill } from './shape.ts'
-import { slowestRequest } from './slowest.ts'
+import { EMPTY_STEP, STEP_COUNT, answersSchema, prefillSchema } from './schema.ts'
+import type { Answers, Prefill } from './schema.ts'
+import { slowestRequest } from './critical-path.ts'
 
 /** Worksheet: set a latency budget for the steps of one request, and improve the worst step. */
 export const timeBudget: Worksheet<Prefill, Answers, TimeBudgetText> = {

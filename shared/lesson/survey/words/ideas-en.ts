@@ -1,4 +1,4 @@
-import type { SurveyMisconception } from '../key.ts'
+import type { SurveyMisconception } from '../answer-key.ts'
 
 /** Each misconception in one sentence, for instructors. */
 export const misconceptionText: { readonly [Id in SurveyMisconception]: string } = {

@@ -1,4 +1,4 @@
-import type { SurveyMisconception } from '../key.ts'
+import type { SurveyMisconception } from '../answer-key.ts'
 
 export const misconceptionText: { readonly [Id in SurveyMisconception]: string } = {
   'silence-is-death': 'Silencio significa muerte.',

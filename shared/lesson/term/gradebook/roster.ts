@@ -3,7 +3,7 @@ import { brightspace } from './brightspace.ts'
 import { canvas } from './canvas.ts'
 import { moodle } from './moodle.ts'
 import type { Platform } from './platform.ts'
-import { parseCsv } from './read-table.ts'
+import { parseCsv } from './parse-csv.ts'
 
 /** Platforms in detection order. Moodle is last because it accepts almost any table. */
 export const platforms = { canvas, brightspace, moodle } as const satisfies Record<string, Platform>

@@ -1,6 +1,6 @@
-import { exercisedByEach } from '../../../invariants/common/trials.ts'
-import { formatSeconds } from '../../../invariants/common/words.ts'
-import type { Invariant } from '../../../sim/model/claim.ts'
+import { exercisedByEach } from '../../../invariants/common/coverage.ts'
+import { formatSeconds } from '../../../invariants/common/format.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
 import type { FactNo, NodeId, RequestId, SimMs } from '../../../sim/model/types.ts'
 import type { Reply } from '../types.ts'
 

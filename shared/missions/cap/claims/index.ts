@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
 import { chatOpen, replyAfterParent } from './chat.ts'
 import { freshOrMarked } from './fresh-or-marked.ts'
 import { noOverdraft } from './no-overdraft.ts'

@@ -1,5 +1,5 @@
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
-import type { InvariantText } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/invariant.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import { POST_WITHIN_MS } from '../claims/chat.ts'
 import type { InvariantId } from '../claims/index.ts'

@@ -1,5 +1,5 @@
 import { electionSafety, oneVote, quorumToLead } from '../../../invariants/index.ts'
-import type { Invariant } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
 import { leaderReturns } from './leader-returns.ts'
 import { votes, votesAsked } from '../../voting/shown.ts'
 import { leads, votesHeard } from './shown.ts'

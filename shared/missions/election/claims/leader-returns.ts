@@ -1,11 +1,11 @@
-import type { Invariant, Checker } from '../../../sim/model/claim.ts'
+import type { Invariant, Checker } from '../../../sim/model/invariant.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { SimMs } from '../../../sim/model/types.ts'
 import { leasedUntilMs } from './lease-watch.ts'
 import { recoveryFolds, watchRecovery } from './recovery-watch.ts'
 import type { RecoveryWatch } from './recovery-watch.ts'
-import { combineFolds } from '../../../invariants/common/observed.ts'
-import { defineCoverage } from '../../../invariants/common/trials.ts'
+import { combineFolds } from '../../../invariants/common/extractors.ts'
+import { defineCoverage } from '../../../invariants/common/coverage.ts'
 import { formatSeconds } from '../../../i18n/format.ts'
 
 /** Longest time in ms without a leader under lease once nothing is broken any more. */

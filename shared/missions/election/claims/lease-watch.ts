@@ -1,4 +1,4 @@
-import type { ClusterInfo } from '../../../sim/model/claim.ts'
+import type { ClusterInfo } from '../../../sim/model/invariant.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import { latestOfMajority } from '../../voting/ballots.ts'

@@ -1,4 +1,4 @@
-import type { ClusterInfo } from '../../../sim/model/claim.ts'
+import type { ClusterInfo } from '../../../sim/model/invariant.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { FactNo, SimMs } from '../../../sim/model/types.ts'
 import { leaseFolds, leasedUntilMs, watchLeases } from './lease-watch.ts'

@@ -1,5 +1,5 @@
 import type { LeaderEvent, VoteDelivered } from '../../../invariants/consensus/terms.ts'
-import type { Extractor } from '../../../invariants/common/observed.ts'
+import type { Extractor } from '../../../invariants/common/extractors.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { Election, Message } from '../types.ts'
 

@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
 import { noDoubleCharge } from './no-double-charge.ts'
 import { shortLine } from './short-line.ts'
 import { noHiddenCharge, noLostPayment } from './true-answers.ts'

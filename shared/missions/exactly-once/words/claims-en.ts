@@ -1,5 +1,5 @@
-import { formatSeconds } from '../../../invariants/common/words.ts'
-import type { InvariantText } from '../../../sim/model/claim.ts'
+import { formatSeconds } from '../../../invariants/common/format.ts'
+import type { InvariantText } from '../../../sim/model/invariant.ts'
 
 export type InvariantsWords = {
   readonly [C in 'no-double-charge' | 'no-lost-payment' | 'no-hidden-charge' | 'short-line']: InvariantText

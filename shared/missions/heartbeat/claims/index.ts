@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
 import { accuracyReturns } from './accuracy.ts'
 import { strongCompleteness } from './completeness.ts'
 import { suspicionEarned } from './earned.ts'

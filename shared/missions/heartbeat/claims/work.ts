@@ -1,4 +1,4 @@
-import type { FactHandlers, Checker, ClusterInfo } from '../../../sim/model/claim.ts'
+import type { FactHandlers, Checker, ClusterInfo } from '../../../sim/model/invariant.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 

@@ -1,5 +1,5 @@
-import { exercisedByEach } from '../../../invariants/common/trials.ts'
-import type { Invariant } from '../../../sim/model/claim.ts'
+import { exercisedByEach } from '../../../invariants/common/coverage.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import type { Operation } from '../types.ts'
 

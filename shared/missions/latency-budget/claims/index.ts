@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
 import { boundedWait } from './bounded-wait.ts'
 import { shortLine } from './short-line.ts'
 import { wholeMeansWhole } from './whole-means-whole.ts'

@@ -1,6 +1,6 @@
-import { defineCoverage } from '../../../invariants/common/trials.ts'
+import { defineCoverage } from '../../../invariants/common/coverage.ts'
 import { sortWitness } from '../../../invariants/common/witness.ts'
-import type { Invariant, ClusterInfo, FactHandlers, Checker, CoverageState } from '../../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo, FactHandlers, Checker, CoverageState } from '../../../sim/model/invariant.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { timingOf } from '../timings.ts'

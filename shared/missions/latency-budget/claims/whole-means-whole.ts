@@ -1,6 +1,6 @@
-import { exercisedByEach } from '../../../invariants/common/trials.ts'
+import { exercisedByEach } from '../../../invariants/common/coverage.ts'
 import { sortWitness } from '../../../invariants/common/witness.ts'
-import type { Invariant } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { PARTS } from '../types.ts'
 import type { Message, Part, Reply } from '../types.ts'

@@ -1,7 +1,7 @@
 import { recovery } from '../../recovery.ts'
 import { summed } from '../../summed.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { Metric } from '../../../sim/model/figure.ts'
+import type { Metric } from '../../../sim/model/metric.ts'
 import { BUDGET_MS, hasSliders } from '../timings.ts'
 import { english } from '../words/en.ts'
 import { P99_PAGES_MIN, foldTail, newTail, tailOf } from './tail.ts'

@@ -1,6 +1,6 @@
 import { withLatest } from '../../usual/latest.ts'
 import { integerField } from '../../../sim/model/fields.ts'
-import type { Effects, Mission } from '../../../sim/model/scenario.ts'
+import type { Effects, Mission } from '../../../sim/model/mission.ts'
 import { answerBefore, countIn, hasStored } from '../state.ts'
 import type { Call } from '../state.ts'
 import type { FileAction, Lease, Self } from '../types.ts'

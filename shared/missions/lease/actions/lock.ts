@@ -1,7 +1,7 @@
 import { withLatest } from '../../usual/latest.ts'
 import { fail } from '../../../sim/model/assert.ts'
 import { integerField, peerField } from '../../../sim/model/fields.ts'
-import type { Effects, Mission } from '../../../sim/model/scenario.ts'
+import type { Effects, Mission } from '../../../sim/model/mission.ts'
 import { endOf, lineOf, running, standingOf } from '../state.ts'
 import type { LetterOf } from '../state.ts'
 import type { Asker, Lease, LockAction, Self } from '../types.ts'

@@ -1,5 +1,5 @@
 import { choiceField, messageField } from '../../../sim/model/fields.ts'
-import type { Effects, Mission } from '../../../sim/model/scenario.ts'
+import type { Effects, Mission } from '../../../sim/model/mission.ts'
 import { nodeIn } from '../state.ts'
 import type { LetterOf } from '../state.ts'
 import { STARTS } from '../types.ts'

@@ -1,6 +1,6 @@
 import { fail } from '../../../sim/model/assert.ts'
 import { messageField } from '../../../sim/model/fields.ts'
-import type { Effects } from '../../../sim/model/scenario.ts'
+import type { Effects } from '../../../sim/model/mission.ts'
 import { isOpen, messageOf } from '../state.ts'
 import type { LetterOf, On } from '../state.ts'
 import type { Lease, Message, Refusal, Role, Self } from '../types.ts'

@@ -1,7 +1,7 @@
 import { formatSecondsWithUnit, nonBreaking } from '../../../i18n/format.ts'
 import { fail } from '../../../sim/model/assert.ts'
 import { integerField } from '../../../sim/model/fields.ts'
-import type { Effects, Mission } from '../../../sim/model/scenario.ts'
+import type { Effects, Mission } from '../../../sim/model/mission.ts'
 import { againAtMs, leftMs, nodeIn, stageOf, timeOf } from '../state.ts'
 import type { Stage } from '../state.ts'
 import type { Held, Job, Lease, Refusal, Self, WorkerAction } from '../types.ts'

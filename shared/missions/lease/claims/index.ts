@@ -1,6 +1,6 @@
 import { oneHolder, writesApart } from '../../../invariants/locks/mutual-exclusion.ts'
 import { fencingMonotonic } from '../../../invariants/locks/fencing-monotonic.ts'
-import type { Invariant } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
 import type { Message } from '../types.ts'
 import { leaseKept } from './lease-kept.ts'
 import { noLostUpdate } from './no-lost-update.ts'

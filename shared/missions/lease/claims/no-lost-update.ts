@@ -1,6 +1,6 @@
 import type { Table } from '../../../invariants/common/table.ts'
-import { exercisedByEach } from '../../../invariants/common/trials.ts'
-import type { Invariant } from '../../../sim/model/claim.ts'
+import { exercisedByEach } from '../../../invariants/common/coverage.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../../sim/model/types.ts'
 import { nodeIn } from '../state.ts'
 import type { Lease } from '../types.ts'

@@ -5,7 +5,7 @@ import {
   strongConvergence,
   vectorExactness,
 } from '../../../invariants/index.ts'
-import type { Invariant } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
 import { rightAnswer } from './right-answer.ts'
 import { books, clocks, deliveries, vectors } from './shown.ts'
 

@@ -1,7 +1,7 @@
 import type { Delivery } from '../../../invariants/causality/causal-delivery.ts'
 import type { LamportEvent } from '../../../invariants/causality/clock-condition.ts'
 import type { Replica } from '../../../invariants/replication/convergence.ts'
-import type { Extractor } from '../../../invariants/common/observed.ts'
+import type { Extractor } from '../../../invariants/common/extractors.ts'
 import type { VectorEvent } from '../../../invariants/causality/vector-exactness.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import { statusOf } from '../state.ts'

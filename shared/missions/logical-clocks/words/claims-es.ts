@@ -1,4 +1,4 @@
-import type { InvariantText } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/invariant.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import type { InvariantId } from '../claims/index.ts'
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'

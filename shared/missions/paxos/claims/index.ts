@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
 import { adoptHighest } from './adopt-highest.ts'
 import { agreement, chosenBeforeSaid, validity } from './chosen.ts'
 import { promiseKept } from './promise-kept.ts'

@@ -1,6 +1,6 @@
 import type { Table } from '../../../invariants/common/table.ts'
-import { defineCoverage } from '../../../invariants/common/trials.ts'
-import type { Invariant, FactHandlers, Checker } from '../../../sim/model/claim.ts'
+import { defineCoverage } from '../../../invariants/common/coverage.ts'
+import type { Invariant, FactHandlers, Checker } from '../../../sim/model/invariant.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { FactNo } from '../../../sim/model/types.ts'
 import { ownerOf, rankOf } from '../proposals.ts'

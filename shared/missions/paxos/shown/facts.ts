@@ -1,5 +1,5 @@
 import { factsIn } from '../../tell-facts.ts'
-import type { Mission } from '../../../sim/model/scenario.ts'
+import type { Mission } from '../../../sim/model/mission.ts'
 import { slotOf } from '../state.ts'
 import type { Disk } from '../types.ts'
 import type { FactWords } from '../words/facts-en.ts'

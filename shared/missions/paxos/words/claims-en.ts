@@ -1,6 +1,6 @@
 import { formatList } from '../../../i18n/format.ts'
-import { formatSeconds } from '../../../invariants/common/words.ts'
-import type { InvariantText } from '../../../sim/model/claim.ts'
+import { formatSeconds } from '../../../invariants/common/format.ts'
+import type { InvariantText } from '../../../sim/model/invariant.ts'
 
 export type InvariantsWords = {
   readonly [C in 'agreement' | 'chosen-before-said' | 'promise-kept' | 'adopt-highest' | 'validity']: InvariantText

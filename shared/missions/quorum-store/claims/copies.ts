@@ -1,4 +1,4 @@
-import type { FactHandlers, Checker } from '../../../sim/model/claim.ts'
+import type { FactHandlers, Checker } from '../../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../../sim/model/types.ts'
 import { isNewer } from '../state.ts'
 import type { Message, QuorumStore, Reply, Version } from '../types.ts'

@@ -1,5 +1,5 @@
 import { durableField, messageField } from '../../../sim/model/fields.ts'
-import type { Effects } from '../../../sim/model/scenario.ts'
+import type { Effects } from '../../../sim/model/mission.ts'
 import { isMessage, messageOf } from '../../usual/in-hand.ts'
 import type { On } from '../../usual/in-hand.ts'
 import { backFrom, conflictIn, endOf, fits, keptBy } from '../log.ts'

@@ -1,7 +1,7 @@
 import { findInboxIndex } from '../../../sim/engine/inbox.ts'
 import { fail } from '../../../sim/model/assert.ts'
 import { integerField, messageField, requestField } from '../../../sim/model/fields.ts'
-import type { Effects } from '../../../sim/model/scenario.ts'
+import type { Effects } from '../../../sim/model/mission.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { isMessage, isRequest, requestOf } from '../../usual/in-hand.ts'
 import type { On } from '../../usual/in-hand.ts'

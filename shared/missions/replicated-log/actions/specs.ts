@@ -1,4 +1,4 @@
-import type { Mission } from '../../../sim/model/scenario.ts'
+import type { Mission } from '../../../sim/model/mission.ts'
 import type { Action, Command, Disk, ReplicatedLog } from '../types.ts'
 
 export type Specs<K extends Action['kind']> = Pick<Mission<ReplicatedLog>['actions'], K>

@@ -1,4 +1,4 @@
-import type { InvariantText } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/invariant.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import { invariants } from '../claims.ts'
 import type { InvariantId } from '../claims.ts'

@@ -1,4 +1,4 @@
-import type { InvariantText } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/invariant.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import { linearizableInSpanish } from '../../linearizable-es.ts'
 import { votingInvariants } from '../../voting/claims-es.ts'

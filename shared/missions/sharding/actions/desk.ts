@@ -1,5 +1,5 @@
 import { integerField, requestField } from '../../../sim/model/fields.ts'
-import type { Effects } from '../../../sim/model/scenario.ts'
+import type { Effects } from '../../../sim/model/mission.ts'
 import type { PendingRequest } from '../../../sim/model/types.ts'
 import { fail } from '../../../sim/model/assert.ts'
 import { lineOf, noteClient } from '../load.ts'

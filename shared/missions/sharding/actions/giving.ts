@@ -1,6 +1,6 @@
 import { fail } from '../../../sim/model/assert.ts'
 import { choiceField, peerField } from '../../../sim/model/fields.ts'
-import type { Effects } from '../../../sim/model/scenario.ts'
+import type { Effects } from '../../../sim/model/mission.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { hasOffered, hasOneRange, isSilent, needy, sentOnTo, takers, waitingFor } from '../load.ts'
 import { RANGES, heldOf, noteOwner, ownedBy } from '../state.ts'

@@ -1,4 +1,4 @@
-import type { Mission } from '../../../sim/model/scenario.ts'
+import type { Mission } from '../../../sim/model/mission.ts'
 import { heldOf, isNew, ownerOf } from '../state.ts'
 import type { Node, Range, Self, Sharding } from '../types.ts'
 import { isMessage } from '../../usual/in-hand.ts'

@@ -1,5 +1,5 @@
 import { messageField } from '../../../sim/model/fields.ts'
-import type { Effects } from '../../../sim/model/scenario.ts'
+import type { Effects } from '../../../sim/model/mission.ts'
 import type { InboxMessage } from '../../../sim/model/types.ts'
 import { isNew, newsIn, noteOwner, takenOf } from '../state.ts'
 import type { Node, Shard, Sharding } from '../types.ts'

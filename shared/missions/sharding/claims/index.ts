@@ -1,6 +1,6 @@
 import { linearizable } from '../../../invariants/index.ts'
-import type { Invariant } from '../../../sim/model/claim.ts'
-import type { HistorySpec } from '../../../sim/model/scenario.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
+import type { HistorySpec } from '../../../sim/model/mission.ts'
 import type { Sharding } from '../types.ts'
 import { answersAfterMoves } from './moves.ts'
 import { noLostRange } from './no-lost-range.ts'

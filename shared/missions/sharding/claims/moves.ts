@@ -1,4 +1,4 @@
-import { exercisedByEach, defineCoverage } from '../../../invariants/common/trials.ts'
+import { exercisedByEach, defineCoverage } from '../../../invariants/common/coverage.ts'
 import type { Message, Range, Reply } from '../types.ts'
 import { rangeOf } from '../state.ts'
 

@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import { RANGES, heldOf, takenOf } from '../state.ts'

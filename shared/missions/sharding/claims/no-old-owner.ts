@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { rangeOf } from '../state.ts'
 import type { Range, Reply } from '../types.ts'

@@ -1,4 +1,4 @@
-import type { Invariant } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import type { Disk } from '../types.ts'
 import { eachMove } from './moves.ts'

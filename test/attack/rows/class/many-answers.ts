@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { createTestClass, expectOk, startRound, until } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { RawSocket, studentJoinOptions } from '../../raw-line.ts'
+import { RawSocket, studentJoinOptions } from '../../raw-socket.ts'
 
 /** After this many answers the student reconnects with the same token. */
 const ANSWERS_PER_CONNECTION = 60

@@ -1,9 +1,9 @@
 import { createTestClass, expectOk, openClassAt, joinAt, startRound, until } from '../../../server/harness/classroom.ts'
-import { httpRequest, namesIn } from '../../../server/harness/shared-class.ts'
-import type { RecordingInfo } from '#shared/wire/about.ts'
+import { httpRequest, namesIn } from '../../../server/harness/played-class.ts'
+import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { RawSocket } from '../../raw-line.ts'
+import { RawSocket } from '../../raw-socket.ts'
 
 export const otherRoom: Attack = {
   description: "another room's facts are asked for, while it plays and after",

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expectOk, joinAt, openClassAt, startRound, until } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { RawSocket } from '../../raw-line.ts'
+import { RawSocket } from '../../raw-socket.ts'
 
 /** Returns a secret in plain text, Base64 and hex. */
 const encodingsOf = (secret: string): string[] => [

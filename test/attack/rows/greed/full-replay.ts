@@ -1,6 +1,6 @@
 import { isVerified, parseReplayable, replay } from '#shared/recording/replay.ts'
 import { createTestClass, expectOk, joinAt, startRound } from '../../../server/harness/classroom.ts'
-import { httpRequest } from '../../../server/harness/shared-class.ts'
+import { httpRequest } from '../../../server/harness/played-class.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 

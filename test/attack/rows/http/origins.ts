@@ -1,7 +1,7 @@
 import { openClassAt, until } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { reserveSeat, RawSocket } from '../../raw-line.ts'
+import { reserveSeat, RawSocket } from '../../raw-socket.ts'
 
 export const origins: Attack = {
   description: 'pages of other sites ask, by HTTP and by WebSocket',

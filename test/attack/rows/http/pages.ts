@@ -3,7 +3,7 @@ import { launch } from '../../../e2e/browser.ts'
 import { expectOk, joinAt, openClassAt, startRound } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { newContext } from '../../../e2e/laptops.ts'
+import { newContext } from '../../../e2e/page-pool.ts'
 
 /** Short enough for a name. Titles and questions take the longer `TEXT`. */
 const NAME = '<img src=//e.x/a>'

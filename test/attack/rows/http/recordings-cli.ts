@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { hostileRecordings } from '../../hostile-recordings.ts'
-import { REPO_ROOT } from '../../../tools/top.ts'
+import { REPO_ROOT } from '../../../tools/repo-root.ts'
 
 const CLI = join(REPO_ROOT, 'server/cli.ts')
 /** Limits on heap and CPU time for one recording. Wall-clock time is unreliable on a busy machine. */

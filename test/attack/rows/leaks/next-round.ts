@@ -1,6 +1,6 @@
 import { scenarios } from '#shared/missions/index.ts'
 import { createTestClass, expectOk, startRound } from '../../../server/harness/classroom.ts'
-import { httpRequest } from '../../../server/harness/shared-class.ts'
+import { httpRequest } from '../../../server/harness/played-class.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 

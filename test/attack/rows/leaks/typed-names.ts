@@ -5,7 +5,7 @@ import {
   httpRequest,
   playedClass,
   createShareLink,
-} from '../../../server/harness/shared-class.ts'
+} from '../../../server/harness/played-class.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 

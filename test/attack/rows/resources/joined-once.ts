@@ -1,7 +1,7 @@
 import { createTestClass, joinAt } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { openClassFrom } from '../../open-from.ts'
+import { openClassFrom } from '../../open-class-from.ts'
 
 /** More classes than a server holds. The first address is also the instructor's. */
 const NETWORKS = 4

@@ -2,8 +2,8 @@ import { Protocol } from '@colyseus/core'
 import { until } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { openClassFrom } from '../../open-from.ts'
-import { reserveSeat, RawSocket } from '../../raw-line.ts'
+import { openClassFrom } from '../../open-class-from.ts'
+import { reserveSeat, RawSocket } from '../../raw-socket.ts'
 
 /** A few more classes than a server holds. */
 const NETWORKS = 4

@@ -2,7 +2,7 @@ import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { createTestClass, until } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { SECOND_LOCAL_ADDRESS, reserveSeat, RawSocket, studentJoinOptions } from '../../raw-line.ts'
+import { SECOND_LOCAL_ADDRESS, reserveSeat, RawSocket, studentJoinOptions } from '../../raw-socket.ts'
 
 const STUDENTS = 60
 

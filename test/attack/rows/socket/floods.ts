@@ -3,7 +3,7 @@ import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import { createTestClass, startRound, until } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { encodeFrame, encodeMessage, OPCODE, RawSocket, studentJoinOptions } from '../../raw-line.ts'
+import { encodeFrame, encodeMessage, OPCODE, RawSocket, studentJoinOptions } from '../../raw-socket.ts'
 
 const FRAMES_PER_WAVE = 5_000
 const WAVES = 40

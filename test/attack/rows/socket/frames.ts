@@ -4,9 +4,9 @@ import { expectOk, joinAt, openClassAt, until } from '../../../server/harness/cl
 import type { TestPage } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { encodeFrame, OPCODE, RawSocket, studentJoinOptions } from '../../raw-line.ts'
-import { fuzzMessage, fuzzBytes } from '../../made-up.ts'
-import type { TargetServer } from '../../victim.ts'
+import { encodeFrame, OPCODE, RawSocket, studentJoinOptions } from '../../raw-socket.ts'
+import { fuzzMessage, fuzzBytes } from '../../fuzz.ts'
+import type { TargetServer } from '../../target-server.ts'
 
 const FRAMES_PER_CONNECTION = 60
 /** One is an instructor's, and the others have a seat each. */

@@ -3,7 +3,7 @@ import { MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import { createTestClass, expectOk, startRound, until } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { encodeFrame, encodeMessage, OPCODE, RawSocket, studentJoinOptions } from '../../raw-line.ts'
+import { encodeFrame, encodeMessage, OPCODE, RawSocket, studentJoinOptions } from '../../raw-socket.ts'
 
 const message = encodeMessage('ping', { n: 1 })
 /** Invalid frames, each with the close code that it must cause. Null accepts any code. */

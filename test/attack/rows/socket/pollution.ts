@@ -1,7 +1,7 @@
 import { createTestClass, expectOk, startRound } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { RawSocket } from '../../raw-line.ts'
+import { RawSocket } from '../../raw-socket.ts'
 
 /** Builds an object with an own `__proto__` key. That needs `JSON.parse`: an object literal would set the prototype. */
 const evil = (more: string): unknown =>

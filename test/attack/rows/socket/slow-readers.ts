@@ -1,7 +1,7 @@
 import { createTestClass, startRound, until } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { encodeFrame, OPCODE, reserveSeat, RawSocket } from '../../raw-line.ts'
+import { encodeFrame, OPCODE, reserveSeat, RawSocket } from '../../raw-socket.ts'
 
 /** Pongs stay within the rate limit, so that the server must disconnect these pages for not reading. */
 const READERS = 12

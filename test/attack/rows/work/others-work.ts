@@ -2,7 +2,7 @@ import { deriveKeys } from '#server/infra/secrets.ts'
 import { makeWorksheet } from '../../../server/harness/sheet.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { createClassWithAdaAndEve, SHEET, firstWrite } from './hand-in.ts'
+import { createClassWithAdaAndEve, SHEET, firstWrite } from './fixtures.ts'
 
 export const othersWork: Attack = {
   description: "another student's work is read, and a draft by the instructor",

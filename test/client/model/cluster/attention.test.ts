@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { findAttentionItems } from '#client/model/cluster/attention.ts'
-import type { ObservedCluster } from '#client/model/cluster/cockpit.ts'
+import type { ObservedCluster } from '#client/model/cluster/instructor-model.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 

@@ -5,7 +5,7 @@ import { describeFaultStats } from '#client/model/cluster/fault-effects.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { scenarios } from '#shared/missions/index.ts'
 
 const election = scenarios['election'] as Mission

@@ -9,9 +9,9 @@ import {
 } from '#client/model/diagram/chart.ts'
 import type { Chart, MessageFilter } from '#client/model/diagram/chart.ts'
 import { lamportClocks } from '#client/model/diagram/axis.ts'
-import { createIntervalTree } from '#client/model/diagram/intervals.ts'
+import { createIntervalTree } from '#client/model/diagram/interval-tree.ts'
 import { buildMessageLines, healthyLatencyMsMax } from '#client/model/diagram/lines.ts'
-import { computeCausalCones, isInCones, isLineInCones } from '#client/model/diagram/lit.ts'
+import { computeCausalCones, isInCones, isLineInCones } from '#client/model/diagram/causal-cones.ts'
 import { adjacentMatch, buildSearchIndex, searchFacts } from '#client/model/diagram/search.ts'
 import {
   axisTicks,
@@ -25,14 +25,14 @@ import {
 } from '#client/model/diagram/view.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
-import { describeFact } from '#client/localized/fact-words.ts'
+import { describeFact } from '#client/localized/fact-text.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
-import { runToCompletion } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 
 function createRound(id: string, plan: Partial<HeadlessOptions> = {}): ReplayRound {
   const mission = scenarios[id]

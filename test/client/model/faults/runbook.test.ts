@@ -10,7 +10,7 @@ import type { ScheduledEntry, RunbookEntry } from '#client/model/faults/runbook.
 import { familiesOf } from '#client/components/stage/packet-legend.tsx'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 
 const heartbeat = scenarios['heartbeat'] as Mission

@@ -19,7 +19,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import { play } from '../../../shared/analysis/decisions.ts'
+import { play } from '../../../shared/analysis/scripted-students.ts'
 
 const prediction = (atMs: number, seat: number, n: number, answer: string, confidence: number): Input => ({
   kind: 'prediction',

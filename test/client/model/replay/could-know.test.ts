@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { traceAwareness } from '#client/model/replay/could-know.ts'
 import { createChart } from '#client/model/diagram/chart.ts'
-import { pathToHops } from '#client/model/diagram/way.ts'
+import { pathToHops } from '#client/model/diagram/causal-path.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
-import { runToCompletion } from '#shared/recording/run-steps.ts'
-import { causalPast } from '../../../shared/sim/past.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { causalPast } from '../../../shared/sim/causal-past.ts'
 
 describe.each([
   ['election', 'eager', 7],

@@ -1,12 +1,12 @@
 import { afterEach, expect, test } from 'vitest'
-import { createInstructorModel } from '#client/model/cluster/cockpit.ts'
-import type { InstructorModel } from '#client/model/cluster/cockpit.ts'
+import { createInstructorModel } from '#client/model/cluster/instructor-model.ts'
+import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
 import { describeEvidence, LISTED_CLUSTERS_MAX } from '#client/model/replay/evidence.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
-import { withStrategy } from '../../../shared/analysis/nights.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { withStrategy } from '../../../shared/analysis/strategies.ts'
 
 const election = scenarios['election'] as Mission
 const openModels: InstructorModel[] = []

@@ -9,9 +9,9 @@ import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
-import { runToCompletion } from '#shared/recording/run-steps.ts'
-import { sampleSize } from '../../../draws.ts'
-import { causalPast } from '../../../shared/sim/past.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
+import { causalPast } from '../../../shared/sim/causal-past.ts'
 import { engineMissions } from '../../../missions.ts'
 
 const createRound = (id: string, seed: number): ReplayRound =>

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createLocalConnection } from '#client/link/room/local-link.ts'
+import { createLocalConnection } from '#client/link/room/local-connection.ts'
 import { crashPredictions } from '#client/model/replay/predictions.ts'
 import { recordedQuestions } from '#client/model/replay/bookmarks.ts'
 import { createSettings } from '#shared/recording/header.ts'
@@ -8,9 +8,9 @@ import { replay } from '#shared/recording/replay.ts'
 import { createCursor } from '#shared/recording/cursor.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { inSpanish } from '../../../shared/missions/in-spanish.ts'
-import { play } from '../../../shared/analysis/decisions.ts'
+import { play } from '../../../shared/analysis/scripted-students.ts'
 
 const election = scenarios['election']!
 const crash: Input = {

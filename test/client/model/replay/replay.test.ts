@@ -12,14 +12,14 @@ import {
 } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { assignBandRows } from '#client/model/timeline.ts'
-import { describeDigest, replayWarnings } from '#client/model/replay/replay-words.ts'
+import { describeDigest, replayWarnings } from '#client/model/replay/replay-text.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { replay, REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { runToCompletion } from '#shared/recording/run-steps.ts'
-import { sampleSize } from '../../../draws.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
 
 const { election } = scenarios
 if (election === undefined) throw new Error('the mission election is gone')

@@ -8,11 +8,11 @@ import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { buildReport } from '#shared/report/index.ts'
-import { formatMetricValue } from '#shared/report/lines.ts'
+import { formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { Report } from '#shared/report/report.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { runToCompletion } from '#shared/recording/run-steps.ts'
-import { play } from '../../../shared/analysis/decisions.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { play } from '../../../shared/analysis/scripted-students.ts'
 
 const election = scenarios['election']!
 const createRound = (recording: Recording, cluster: string): ReplayRound =>

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { describeRefusal } from '#shared/describe/refusals.ts'
 import { buildActionPanel, buttonForShortcut, BUTTONS_MAX, defaultTargetPeer } from '#client/model/student/actions.ts'
-import type { ActionButton, ActionPanel, PanelSelection } from '#client/model/student/desk.ts'
+import type { ActionButton, ActionPanel, PanelSelection } from '#client/model/student/action-panel.ts'
 import {
   SHORTCUT_GUARD_MS,
   CONFIRM_MS_MIN,
@@ -9,9 +9,9 @@ import {
   createInputController,
 } from '#client/model/student/selection.ts'
 import { createNodeClock } from '#client/model/student/node-clock.ts'
-import { buildStatusLine } from '#client/model/student/now-line.ts'
+import { buildStatusLine } from '#client/model/student/status-line.ts'
 import { crashQuestionOf } from '#shared/seat/prediction.ts'
-import { splitByTerms } from '#client/pages/play/round/glossed.tsx'
+import { splitByTerms } from '#client/pages/play/round/glossary-text.tsx'
 import { buildStudentScene } from '#client/model/student/scene.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
@@ -19,7 +19,7 @@ import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { parseFields } from '#shared/sim/model/fields.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'

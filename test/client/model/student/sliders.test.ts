@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { RequestResult } from '#client/link/room/requests.ts'
 import { buildActionPanel, buttonForShortcut } from '#client/model/student/actions.ts'
-import type { ActionPanel, PanelSelection } from '#client/model/student/desk.ts'
+import type { ActionPanel, PanelSelection } from '#client/model/student/action-panel.ts'
 import {
   DEBOUNCE_MS,
   createSliderController,
@@ -9,11 +9,11 @@ import {
   formatValueWithUnit,
 } from '#client/model/student/sliders.ts'
 import { createInputController } from '#client/model/student/selection.ts'
-import type { ActionOutcome } from '#client/model/student/known.ts'
+import type { ActionOutcome } from '#client/model/student/student-types.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Level, Self } from '#shared/sim/model/types.ts'
 import { engineMissions } from '../../../missions.ts'

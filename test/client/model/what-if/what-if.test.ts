@@ -3,7 +3,7 @@ import { alternativesAt, forkPlanAt } from '#client/model/what-if/alternatives.t
 import { WorkerPool } from '#client/model/what-if/worker-pool.ts'
 import type { WorkerHandle } from '#client/model/what-if/worker-pool.ts'
 import { buildForkComparison, firstDifference } from '#client/model/what-if/fork-view.ts'
-import { invariantDifferences, findDivergenceMs } from '#client/model/what-if/what-differs.ts'
+import { invariantDifferences, findDivergenceMs } from '#client/model/what-if/differences.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
 import {
@@ -23,8 +23,8 @@ import { createCursor } from '#shared/recording/cursor.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { runToCompletion } from '#shared/recording/run-steps.ts'
-import { play } from '../../../shared/analysis/decisions.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { play } from '../../../shared/analysis/scripted-students.ts'
 
 const election = scenarios['election']!
 /** The student at A votes twice, which violates `one-vote`. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../../needs.ts'
 import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../../browser.ts'
-import { metricRow, expectSlidersFit, metricValue, statePanelValue } from '../../student/sliders.ts'
+import { metricRow, expectSlidersFit, metricValue, statePanelValue } from '../../student/locators.ts'
 import { beginMission } from './mission-class.ts'
 
 describe.skipIf(isMissing('chromium'))('quorum sizes at L3', () => {

@@ -13,8 +13,8 @@ import {
 } from '../../harness/classroom.ts'
 import type { TestServer, TestPage } from '../../harness/classroom.ts'
 import { stopRecordingFrames, framesOf, startRecordingFrames } from '../../harness/frames.ts'
-import { ServerProcesses } from '../../harness/program.ts'
-import { httpRequest } from '../../harness/shared-class.ts'
+import { ServerProcesses } from '../../harness/server-process.ts'
+import { httpRequest } from '../../harness/played-class.ts'
 
 beforeAll(startRecordingFrames)
 afterAll(stopRecordingFrames)

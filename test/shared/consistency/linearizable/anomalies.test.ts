@@ -4,13 +4,13 @@ import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
 import { explainViolation, showsAnomaly, anomalyDetectors } from '#shared/consistency/linearizable/explain/anomalies.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { Json } from '#shared/sim/model/json.ts'
-import { hasOrder } from '../orders/orders.ts'
-import { orders } from './parts.ts'
-import { anomalyMutations } from './planted-anomalies.ts'
-import { withMutations } from './planted.ts'
+import { hasOrder } from '../orders/has-order.ts'
+import { orders } from './partitions.ts'
+import { anomalyMutations } from './anomaly-mutations.ts'
+import { withMutations } from './mutation.ts'
 import { compareDetectors } from './witnesses.ts'
 import type { AnomaliesModule } from './witnesses.ts'
-import { sampleSize } from '../../../draws.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
 
 const types = Object.keys(models)
 const COUNT = sampleSize({ test: 1_500, soak: 100_000 })

@@ -5,7 +5,7 @@ import { models } from '#shared/consistency/models/index.ts'
 import type { checkHistory } from '#shared/consistency/index.ts'
 import type { isLinearizable } from '#shared/consistency/linearizable/search.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
-import { bruteLinearizable } from './brute.ts'
+import { bruteLinearizable } from './brute-force.ts'
 import type { Sizes } from '../random.ts'
 import { randomHistory, SMALL_SIZES, referenceObjects } from '../random.ts'
 

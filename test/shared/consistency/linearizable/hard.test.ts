@@ -6,12 +6,12 @@ import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import type { Json } from '#shared/sim/model/json.ts'
-import type { Mutation } from './planted.ts'
-import { withMutations } from './planted.ts'
+import type { Mutation } from './mutation.ts'
+import { withMutations } from './mutation.ts'
 import { largeHistory } from '../large.ts'
 import type { LargeHistorySpec } from '../large.ts'
 import { randomHistory, MEDIUM_SIZES } from '../random.ts'
-import { sampleSize } from '../../../draws.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
 
 /** Builds operations from rows of [f, arg, result, call, ret]. A row without a return is indeterminate. */
 const operationsOf = (

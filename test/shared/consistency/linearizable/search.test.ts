@@ -4,9 +4,9 @@ import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { compareCheck, compareSearch } from './differential.ts'
 import { MEDIUM_SIZES } from '../random.ts'
-import type { Mutation } from './planted.ts'
-import { withMutations } from './planted.ts'
-import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import type { Mutation } from './mutation.ts'
+import { withMutations } from './mutation.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 
 interface Search {
   isLinearizable: typeof isLinearizable

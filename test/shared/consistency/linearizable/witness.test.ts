@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest'
 import type { Operation } from '#shared/consistency/history.ts'
 import { checkHistory } from '#shared/consistency/index.ts'
-import { findViolatingSuffix } from '#shared/consistency/linearizable/cut.ts'
+import { findViolatingSuffix } from '#shared/consistency/linearizable/suffix.ts'
 import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
 import type { Precedes } from '#shared/consistency/linearizable/order.ts'
 import { firstViolatingPrefix, toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
 import { showsAnomaly } from '#shared/consistency/linearizable/explain/anomalies.ts'
-import { relaxationRulesFor } from '#shared/consistency/linearizable/useless.ts'
+import { relaxationRulesFor } from '#shared/consistency/linearizable/relaxation-rules.ts'
 import { buildExplainedWitness } from '#shared/consistency/linearizable/explain/witness.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { largeHistory } from '../large.ts'
-import { hasOrder } from '../orders/orders.ts'
-import { orders, randomPartition } from './parts.ts'
-import type { Mutation } from './planted.ts'
-import { withMutations } from './planted.ts'
-import { isSentenceTrue } from '../truth.ts'
+import { hasOrder } from '../orders/has-order.ts'
+import { orders, randomPartition } from './partitions.ts'
+import type { Mutation } from './mutation.ts'
+import { withMutations } from './mutation.ts'
+import { isSentenceTrue } from '../sentence-oracle.ts'
 import {
   corruptedHistory,
   compareSuffixes,
@@ -23,7 +23,7 @@ import {
   bruteForceWitness,
 } from './witnesses.ts'
 import type { SuffixModule, RulesModule } from './witnesses.ts'
-import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 
 const types = Object.keys(models)
 const COUNT = sampleSize({ test: 500, soak: 100_000 })

@@ -4,12 +4,12 @@ import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
 import { decideByZones } from '#shared/consistency/linearizable/zones.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { Json } from '#shared/sim/model/json.ts'
-import { hasOrder } from '../orders/orders.ts'
-import type { Mutation } from './planted.ts'
-import { withMutations } from './planted.ts'
+import { hasOrder } from '../orders/has-order.ts'
+import type { Mutation } from './mutation.ts'
+import { withMutations } from './mutation.ts'
 import type { Random } from '../random.ts'
 import { createRandom } from '../random.ts'
-import { sampleSize } from '../../../draws.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
 
 interface Zones {
   decideByZones: typeof decideByZones

@@ -8,13 +8,13 @@ import type { OnlineLimits } from '#shared/consistency/online/state.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { Json } from '#shared/sim/model/json.ts'
-import { bruteLinearizable } from '../linearizable/brute.ts'
+import { bruteLinearizable } from '../linearizable/brute-force.ts'
 import { eventsOf, operationsOf, feedEvent, feedEvents, generateTraffic } from './events.ts'
 import type { HistoryEvent, TrafficSpec } from './events.ts'
 import { classRound, generateRound } from './rounds.ts'
 import type { RoundSpec } from './rounds.ts'
 import { randomHistory, createRandom, SMALL_SIZES } from '../random.ts'
-import { sampleSize } from '../../../draws.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
 
 const types = Object.keys(models)
 const register = models['register']!.create(null)

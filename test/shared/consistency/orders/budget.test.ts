@@ -4,7 +4,7 @@ import { weakerChecks } from '#shared/consistency/index.ts'
 import { DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
 import type { Check } from '#shared/consistency/verdict.ts'
 import { replicaHistory } from '../oracles/replicas.ts'
-import { historyFromLines } from '../oracles/write.ts'
+import { historyFromLines } from '../oracles/notation.ts'
 
 const checks: readonly [string, Check][] = Object.entries(weakerChecks)
 const defaultBudget = { steps: DEFAULT_STEPS }

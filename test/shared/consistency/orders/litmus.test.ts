@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type { History } from '#shared/consistency/history.ts'
 import { checks } from '#shared/consistency/index.ts'
-import { historyFromLines } from '../oracles/write.ts'
+import { historyFromLines } from '../oracles/notation.ts'
 
 /** The checks, strongest first. The session guarantees apply to each object separately. */
 const ids = [

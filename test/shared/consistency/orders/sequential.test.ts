@@ -8,14 +8,14 @@ import { isSequentiallyConsistent } from '#shared/consistency/sequential/search.
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import type { Check, Verdict } from '#shared/consistency/verdict.ts'
 import { sequentialByEnumeration } from '../oracles/sequential.ts'
-import { modelHistory } from '../oracles/made.ts'
+import { modelHistory } from '../oracles/generators.ts'
 import { replicaHistory } from '../oracles/replicas.ts'
 import { smallHistory } from '../oracles/small.ts'
 import { compareWithOracle } from '../oracles/witness.ts'
-import { historyFromLines } from '../oracles/write.ts'
-import { withMutations } from '../linearizable/planted.ts'
-import type { Mutation } from '../linearizable/planted.ts'
-import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { historyFromLines } from '../oracles/notation.ts'
+import { withMutations } from '../linearizable/mutation.ts'
+import type { Mutation } from '../linearizable/mutation.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 
 const budget = { steps: 1_000_000 }
 const oracle = ({ model: { type, init }, operations }: History): boolean =>

@@ -6,10 +6,10 @@ import type { Guarantee } from '../oracles/sessions.ts'
 import { replicaHistory } from '../oracles/replicas.ts'
 import { smallHistory } from '../oracles/small.ts'
 import { compareWithOracle } from '../oracles/witness.ts'
-import { historyFromLines } from '../oracles/write.ts'
-import { withMutations } from '../linearizable/planted.ts'
-import type { Mutation } from '../linearizable/planted.ts'
-import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { historyFromLines } from '../oracles/notation.ts'
+import { withMutations } from '../linearizable/mutation.ts'
+import type { Mutation } from '../linearizable/mutation.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 
 const all: readonly Guarantee[] = ['read-your-writes', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads']
 type Id = keyof typeof sessionChecks

@@ -4,8 +4,8 @@ import { ednLiteral } from '#shared/consistency/json.ts'
 import { ednToJson, formatEdn } from '#shared/consistency/read/edn-json.ts'
 import { parseEdn } from '#shared/consistency/read/edn.ts'
 import type { Edn } from '#shared/consistency/read/edn-json.ts'
-import { HistoryParseError } from '#shared/consistency/read/text.ts'
-import { propertyRuns } from '../../../draws.ts'
+import { HistoryParseError } from '#shared/consistency/read/scanner.ts'
+import { propertyRuns } from '../../../sample-sizes.ts'
 
 /** Parses EDN text and converts each value to JSON. */
 const jsonOf = (text: string): unknown[] => parseEdn(text).map(({ value }) => ednToJson(value))

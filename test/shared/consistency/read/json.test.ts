@@ -3,8 +3,8 @@ import fc from 'fast-check'
 import { readHistory } from '#shared/consistency/read/index.ts'
 import type { ReadHistoryResult, ReadOptions } from '#shared/consistency/read/index.ts'
 import { parseJsonStrict } from '#shared/consistency/read/json-text.ts'
-import { HistoryParseError } from '#shared/consistency/read/text.ts'
-import { propertyRuns } from '../../../draws.ts'
+import { HistoryParseError } from '#shared/consistency/read/scanner.ts'
+import { propertyRuns } from '../../../sample-sizes.ts'
 
 const defaultOptions: ReadOptions = { model: null, init: undefined, keyed: false, nil: 'unknown' }
 const read = (text: string, options: Partial<ReadOptions> = {}): ReadHistoryResult =>

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import type { Json } from '#shared/sim/model/json.ts'
-import { REPO_ROOT } from '../../../tools/top.ts'
+import { REPO_ROOT } from '../../../tools/repo-root.ts'
 
 /**
  * Returns the directory of external histories with known verdicts: `NETSPLIT_HISTORIES`, or a directory next to the

@@ -5,7 +5,7 @@ import { createHarness } from '../../sim/probe.ts'
 import { nodeScope, withParams } from './definition.ts'
 import type { FaultDefinition } from './definition.ts'
 import { DRAWS, ensure, ensureEqual } from '../statistics.ts'
-import { randomIntegers } from '../wire.ts'
+import { randomIntegers } from '../test-network.ts'
 
 /** Checks the readings of faulty clocks against floating-point arithmetic. */
 

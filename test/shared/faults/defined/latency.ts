@@ -2,7 +2,7 @@ import type { FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
 import { withLinkEffect, linkScope, withParams } from './definition.ts'
 import type { FaultDefinition } from './definition.ts'
 import { DRAWS, ensure, ensureDistribution, ensureMean, ensureProportion, normalCdf } from '../statistics.ts'
-import { createTestNetwork } from '../wire.ts'
+import { createTestNetwork } from '../test-network.ts'
 
 /**
  * Checks latency distributions against their distribution functions, computed in floating point from median and spread.

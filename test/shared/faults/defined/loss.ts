@@ -2,7 +2,7 @@ import type { FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
 import { withLinkEffect, linkScope, withParams } from './definition.ts'
 import type { FaultDefinition } from './definition.ts'
 import { DRAWS, ensure, ensureMean, ensureProportion } from '../statistics.ts'
-import { createTestNetwork } from '../wire.ts'
+import { createTestNetwork } from '../test-network.ts'
 
 /** Checks independent loss and burst loss against their rates. */
 

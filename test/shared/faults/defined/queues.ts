@@ -5,7 +5,7 @@ import type { Harness } from '../../sim/probe.ts'
 import { withLinkEffect, linkScope, withParams } from './definition.ts'
 import type { FaultDefinition } from './definition.ts'
 import { DRAWS, ensure, ensureEqual, ensureProportion } from '../statistics.ts'
-import { randomIntegers } from '../wire.ts'
+import { randomIntegers } from '../test-network.ts'
 
 /** Checks the faults that hold messages on a link against naive reference queues. */
 

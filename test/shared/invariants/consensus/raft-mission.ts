@@ -4,11 +4,11 @@ import { invariants, disks, leads } from '#shared/missions/replicated-log/claims
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { Operation, Reply } from '#shared/missions/replicated-log/types.ts'
 import { votes } from '#shared/missions/voting/shown.ts'
-import type { Invariant } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/invariant.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { violationErrors } from '../contract.ts'
-import type { RunFacts } from '../stage.ts'
+import type { RunFacts } from '../scripted-run.ts'
 
 const { linearizable: _linearizable, ...raftInvariants } = invariants
 

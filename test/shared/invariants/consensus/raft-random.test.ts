@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import type { Acted } from '#shared/missions/replicated-log/types.ts'
-import type { Invariant } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/invariant.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { createRandomInt } from '../../sim/wild.ts'
+import { createRandomInt } from '../../sim/fuzz.ts'
 import { runInvariant } from '../contract.ts'
-import { checkRaftInvariants } from './dumb.ts'
+import { checkRaftInvariants } from './raft-oracle.ts'
 import { mission } from './raft-mission.ts'
 
 /** An entry of a tree in which every log is a path. Log Matching therefore holds, but no other invariant has to. */

@@ -1,7 +1,7 @@
 import { causalDelivery } from '#shared/invariants/index.ts'
 import { example, replaceStep } from '../example.ts'
-import { noteExtractor } from '../stage.ts'
-import type { Step } from '../stage.ts'
+import { noteExtractor } from '../scripted-run.ts'
+import type { Step } from '../scripted-run.ts'
 
 const created = (node: string, operation: string, after: string[] = [], held = false) => ({
   shows: 'delivery',

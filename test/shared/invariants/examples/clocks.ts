@@ -1,7 +1,7 @@
 import { clockCondition, vectorExactness } from '#shared/invariants/index.ts'
 import { example, replaceStep } from '../example.ts'
-import { noteExtractor } from '../stage.ts'
-import type { Step } from '../stage.ts'
+import { noteExtractor } from '../scripted-run.ts'
+import type { Step } from '../scripted-run.ts'
 
 const lamportEvent = (node: string, name: string, after: string[], clock: number) => ({
   shows: 'stamped',

@@ -1,8 +1,8 @@
 import { appliedEverywhere, mergeLaws, strongConvergence } from '#shared/invariants/index.ts'
 import type { Merge } from '#shared/invariants/replication/merge-laws.ts'
 import { example, replaceStep } from '../example.ts'
-import { noteExtractor } from '../stage.ts'
-import type { Step } from '../stage.ts'
+import { noteExtractor } from '../scripted-run.ts'
+import type { Step } from '../scripted-run.ts'
 
 const replica = (
   node: string,

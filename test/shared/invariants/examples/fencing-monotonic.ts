@@ -1,7 +1,7 @@
 import { fencingMonotonic } from '#shared/invariants/index.ts'
 import { example, replaceStep } from '../example.ts'
-import { noteExtractor } from '../stage.ts'
-import type { Step } from '../stage.ts'
+import { noteExtractor } from '../scripted-run.ts'
+import type { Step } from '../scripted-run.ts'
 
 const fencedWrite = (token: number, accepted: boolean) => ({ shows: 'fenced', store: 'C', token, accepted })
 /** The store remembers the highest token until it crashes. */

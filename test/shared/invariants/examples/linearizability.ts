@@ -1,8 +1,8 @@
 import { linearizable } from '#shared/invariants/replication/linearizable.ts'
-import type { HistorySpec } from '#shared/sim/model/scenario.ts'
+import type { HistorySpec } from '#shared/sim/model/mission.ts'
 import type { Json, MissionTypes } from '#shared/sim/model/types.ts'
 import { example, replaceStep } from '../example.ts'
-import type { Step } from '../stage.ts'
+import type { Step } from '../scripted-run.ts'
 
 type Call = { f: string; key: string | null; arg: Json }
 /** Treats a scripted request as the call itself, and the reply to a read as its result. */

@@ -1,7 +1,7 @@
 import { oneHolder, writesApart } from '#shared/invariants/index.ts'
 import { example, replaceStep } from '../example.ts'
-import { messageExtractor, noteExtractor } from '../stage.ts'
-import type { Step } from '../stage.ts'
+import { messageExtractor, noteExtractor } from '../scripted-run.ts'
+import type { Step } from '../scripted-run.ts'
 
 const acquired = (holder: string, untilMs: number | null) => ({
   shows: 'lock',

@@ -11,7 +11,7 @@ import {
 } from '../consensus/raft-script.ts'
 import type { RaftScript } from '../consensus/raft-script.ts'
 import type { Example } from '../example.ts'
-import type { RecordedRun } from '../stage.ts'
+import type { RecordedRun } from '../scripted-run.ts'
 
 /** The leader answers a client. Before that, B has stored the request or has not. */
 function answerClient({ replicated }: { replicated: boolean }): RaftScript {

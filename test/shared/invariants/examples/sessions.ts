@@ -1,8 +1,8 @@
 import { monotonicReads, monotonicWrites, readYourWrites, writesFollowReads } from '#shared/invariants/index.ts'
 import type { SessionStep } from '#shared/invariants/replication/session-step.ts'
 import { example } from '../example.ts'
-import { noteExtractor } from '../stage.ts'
-import type { Step } from '../stage.ts'
+import { noteExtractor } from '../scripted-run.ts'
+import type { Step } from '../scripted-run.ts'
 
 const steps = noteExtractor<SessionStep>('session')
 /**

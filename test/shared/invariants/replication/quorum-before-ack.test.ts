@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { quorumBeforeAck } from '#shared/invariants/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { court } from '../../missions/court.ts'
 import { mission, sentences, violations, witnessErrors } from '../consensus/raft-mission.ts'
 import { pendingRequest } from '../consensus/raft-script.ts'

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import { monotonicReads, monotonicWrites, readYourWrites, writesFollowReads } from '#shared/invariants/index.ts'
 import { compareVersions } from '#shared/invariants/replication/session-step.ts'
 import type { SessionStep, Version } from '#shared/invariants/replication/session-step.ts'
-import type { Invariant } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/invariant.ts'
 import { createRng } from '../../consistency/oracles/small.ts'
 import { contractErrors, runInvariant } from '../contract.ts'
-import { syntheticRun, syntheticExtractor } from '../laid.ts'
+import { syntheticRun, syntheticExtractor } from '../synthetic-run.ts'
 
 const invariants = {
   'read-your-writes': readYourWrites,

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { SurveyTime } from '#shared/classroom/asking/sittings.ts'
+import type { SurveyTime } from '#shared/classroom/asking/surveys.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
-import { CORRECT_OPTIONS } from '#shared/lesson/survey/key.ts'
+import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
 import { trendOf, normalizedGain, computeSurveyResults } from '#shared/lesson/survey/results.ts'
 import {
@@ -12,7 +12,7 @@ import {
   RECEIPTS_MAX,
   summarizeSurveys,
   studentSurveyView,
-} from '#shared/lesson/survey/sittings.ts'
+} from '#shared/lesson/survey/lifecycle.ts'
 import { surveyText } from '#shared/lesson/survey/words/en.ts'
 
 function unwrap(change: ClassChange): ClassRecord {

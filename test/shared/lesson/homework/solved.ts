@@ -8,7 +8,7 @@ import { extractMoves, studentSeatOf } from '#shared/lesson/homework/play.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { missionOf, replay } from '#shared/recording/replay.ts'
-import { runToCompletion } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { playWithStudents } from '../../reveal/students.ts'
 import type { StudentSetup } from '../../reveal/students.ts'
 

@@ -15,7 +15,7 @@ import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { atLeast } from '#shared/lesson/sheets/worksheet.ts'
 import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { sampleSize } from '../../../draws.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
 import { botsRound } from './bots-round.ts'
 
 /**

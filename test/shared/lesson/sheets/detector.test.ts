@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { mentionsDuration } from '#shared/lesson/sheets/detector/machine.ts'
-import type { StateTimeline } from '#shared/lesson/sheets/detector/shape.ts'
+import { mentionsDuration } from '#shared/lesson/sheets/detector/state-machine.ts'
+import type { StateTimeline } from '#shared/lesson/sheets/detector/schema.ts'
 import { detector } from '#shared/lesson/sheets/detector/sheet.ts'
-import { replayWithObservers } from '#shared/reveal/play-again.ts'
+import { replayWithObservers } from '#shared/reveal/observed-replay.ts'
 import { groundTruthOf } from '#shared/reveal/truth.ts'
 import { suspects } from '#shared/missions/heartbeat/state.ts'
 import type { Self } from '#shared/missions/heartbeat/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playedRound } from './played-round.ts'
 
 describe('belief and truth timelines', () => {

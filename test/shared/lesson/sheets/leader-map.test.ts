@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Row } from '#shared/lesson/sheets/leader-map/shape.ts'
+import type { Row } from '#shared/lesson/sheets/leader-map/schema.ts'
 import { leaderMap } from '#shared/lesson/sheets/leader-map/sheet.ts'
-import { replayWithObservers } from '#shared/reveal/play-again.ts'
+import { replayWithObservers } from '#shared/reveal/observed-replay.ts'
 import { groundTruthOf } from '#shared/reveal/truth.ts'
 import type { Self } from '#shared/missions/election/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playedRound } from './played-round.ts'
 
 describe('leader moments', () => {

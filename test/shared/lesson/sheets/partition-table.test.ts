@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { text } from '#shared/lesson/sheets/partition-table/en.ts'
 import { PRACTICE_STATES } from '#shared/lesson/sheets/partition-table/example.ts'
-import { EMPTY_ROW, STATE_KINDS } from '#shared/lesson/sheets/partition-table/shape.ts'
-import type { Row, ReplicaState } from '#shared/lesson/sheets/partition-table/shape.ts'
+import { EMPTY_ROW, STATE_KINDS } from '#shared/lesson/sheets/partition-table/schema.ts'
+import type { Row, ReplicaState } from '#shared/lesson/sheets/partition-table/schema.ts'
 import { partitionTable } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { collectStates } from '#shared/lesson/sheets/partition-table/states.ts'
 import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
 import type { Message, Operation, QuorumStore, Reply } from '#shared/missions/quorum-store/types.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
-import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { botsRound } from './bots-round.ts'
 
 const factsOfKind = <K extends FactKind>(facts: readonly Fact[], kind: K): FactOf<K>[] =>

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { requiredLateOneIn } from '#shared/lesson/sheets/time-budget/budget.ts'
 import { text } from '#shared/lesson/sheets/time-budget/en.ts'
-import { EMPTY_STEP } from '#shared/lesson/sheets/time-budget/shape.ts'
-import type { Answers, BudgetStep } from '#shared/lesson/sheets/time-budget/shape.ts'
+import { EMPTY_STEP } from '#shared/lesson/sheets/time-budget/schema.ts'
+import type { Answers, BudgetStep } from '#shared/lesson/sheets/time-budget/schema.ts'
 import { timeBudget } from '#shared/lesson/sheets/time-budget/sheet.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playedRound } from './played-round.ts'
 
 const evaluate = (part: Partial<Answers>): { [code: string]: [have: number, isMet: boolean] } =>

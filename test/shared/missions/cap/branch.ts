@@ -1,7 +1,7 @@
 import { cap } from '#shared/missions/cap/index.ts'
 import type { Action, Cap, Message, Operation, Reply, Request, Self } from '#shared/missions/cap/types.ts'
 import { initialTimings } from '#shared/sim/create.ts'
-import type { ActionSpec } from '#shared/sim/model/scenario.ts'
+import type { ActionSpec } from '#shared/sim/model/mission.ts'
 import type { NodeId, Settings } from '#shared/sim/model/types.ts'
 
 /** One node of three, without a world: a test carries its letters by hand. */

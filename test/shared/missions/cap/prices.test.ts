@@ -4,8 +4,8 @@ import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { cap } from '#shared/missions/cap/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
-import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 
 const NIGHTS = sampleSize({ test: 2, soak: 200 })
 const NIGHT_MS = 300_000

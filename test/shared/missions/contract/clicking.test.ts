@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
-import { sampleSize } from '../../../draws.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
 import { clickAtRandom } from './clicking.ts'
 import { searchedMissions } from '../../../missions.ts'
 

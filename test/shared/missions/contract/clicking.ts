@@ -1,11 +1,11 @@
-import { watchCoverage } from '#shared/analysis/trials.ts'
+import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
-import { createHistoryChecker } from '../../sim/physics.ts'
-import { playFuzzed } from '../../sim/wild.ts'
+import { createHistoryChecker } from '../../sim/history-checker.ts'
+import { playFuzzed } from '../../sim/fuzz.ts'
 import { nodesFor } from './rounds.ts'
 
 /** Entries of settled lists are shared with every copy of the disk: from here on whoever changes one throws. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
-import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playGood } from './good.ts'
 import { goodPlan, playWatched } from './rounds.ts'
 import { searchedMissions } from '../../../missions.ts'

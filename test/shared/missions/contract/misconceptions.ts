@@ -1,9 +1,9 @@
-import { createMetricFold, meetsObjective } from '#shared/analysis/figures.ts'
+import { createMetricFold, meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { playRound, roundStartOf, withStartPosition } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { nodesFor } from './rounds.ts'
 
 /** Seeds within which a misconception must show. */

@@ -5,9 +5,9 @@ import { scenarios } from '#shared/missions/index.ts'
 import { createWorld, nodeIds } from '#shared/sim/create.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { Metric } from '#shared/sim/model/figure.ts'
-import { createHistoryChecker } from '../../sim/physics.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Metric } from '#shared/sim/model/metric.ts'
+import { createHistoryChecker } from '../../sim/history-checker.ts'
 
 /** The mission of the registry with this id. */
 export function missionOf(id: string): Mission {

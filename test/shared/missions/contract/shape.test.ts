@@ -6,14 +6,14 @@ import { scenarios } from '#shared/missions/index.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
-import { checkFaultAllowed, validateFaultDuration, validateFaultParams } from '#shared/sim/fault-check.ts'
+import { checkFaultAllowed, validateFaultDuration, validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
-import type { ActionSpec, Rule, Mission } from '#shared/sim/model/scenario.ts'
+import type { ActionSpec, Rule, Mission } from '#shared/sim/model/mission.ts'
 import type { NodeEvent, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { OPTIONS_MAX, OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
-import { playFuzzed } from '../../sim/wild.ts'
-import { sampleSize } from '../../../draws.ts'
+import { playFuzzed } from '../../sim/fuzz.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
 
 const words = (text: string): number => text.split(/\s+/).filter(word => word !== '').length
 const isSentence = /^["A-Z].*[.!?]"?$/

@@ -5,7 +5,7 @@ import { election } from '#shared/missions/election/index.ts'
 import { timeoutOf } from '#shared/missions/election/state.ts'
 import type { Self } from '#shared/missions/election/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { court as courtOf } from '../court.ts'
 import type { Court } from '../court.ts'
 import { ack, ask, beat, stamped } from './said.ts'

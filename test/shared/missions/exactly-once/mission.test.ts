@@ -14,11 +14,11 @@ import { scenarios } from '#shared/missions/index.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import { specialSeatOf } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { sampleSize, seedsUpTo } from '../../../draws.ts'
-import { withStrategy } from '../../analysis/nights.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { withStrategy } from '../../analysis/strategies.ts'
 
 const mission = scenarios['exactly-once']!
 const ROUND_MS = 300_000

@@ -7,9 +7,9 @@ import { exactlyOnce } from '#shared/missions/exactly-once/index.ts'
 import type { Self } from '#shared/missions/exactly-once/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { parseAction } from '#shared/seat/action.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { seedsUpTo } from '../../../draws.ts'
+import { seedsUpTo } from '../../../sample-sizes.ts'
 
 const mission = scenarios['exactly-once']!
 const CANVAS = { width: 700, height: 260, isCompact: false }

@@ -5,7 +5,7 @@ import { createSettings } from '#shared/recording/header.ts'
 import { tunedMs } from '#shared/missions/heartbeat/state.ts'
 import type { Self } from '#shared/missions/heartbeat/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { buildActionPanel } from '#client/model/student/actions.ts'
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { buildActionPanel } from '#client/model/student/actions.ts'
-import { buildStatusLine } from '#client/model/student/now-line.ts'
+import { buildStatusLine } from '#client/model/student/status-line.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { runToCompletion } from '#shared/recording/run-steps.ts'
-import { debriefSteps } from '#shared/reveal/reveal.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { debriefSteps } from '#shared/reveal/debrief.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { closedForMs } from '#shared/missions/latency-budget/desk.ts'
 import { latencyBudget } from '#shared/missions/latency-budget/index.ts'
@@ -12,10 +12,10 @@ import { CLOSED_MS, PERIOD_MS } from '#shared/missions/latency-budget/timings.ts
 import { PARTS } from '#shared/missions/latency-budget/types.ts'
 import type { Action, Message, Reply, Self } from '#shared/missions/latency-budget/types.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import type { ActionSpec, Effects } from '#shared/sim/model/scenario.ts'
+import type { ActionSpec, Effects } from '#shared/sim/model/mission.ts'
 import type { NodeId, MissionTypes } from '#shared/sim/model/types.ts'
-import { seedsUpTo } from '../../../draws.ts'
-import { play } from '../../analysis/decisions.ts'
+import { seedsUpTo } from '../../../sample-sizes.ts'
+import { play } from '../../analysis/scripted-students.ts'
 
 const mission = scenarios['latency-budget']!
 

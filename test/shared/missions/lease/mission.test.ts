@@ -11,11 +11,11 @@ import type { Message, Self } from '#shared/missions/lease/types.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import { nodeIds, specialSeatOf } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../reveal/students.ts'
 
 const mission = scenarios['lease']!

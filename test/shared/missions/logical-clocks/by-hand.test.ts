@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { clockCondition } from '#shared/invariants/causality/clock-condition.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { playAllByHand, playByHand } from './by-hand.ts'
-import { sampleSize } from '../../../draws.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
 
 const mission = scenarios['logical-clocks'] as Mission
 const ROUNDS = sampleSize({ test: 40, soak: 10_000 })

@@ -9,8 +9,8 @@ import type {
   Self,
   Stamp,
 } from '#shared/missions/logical-clocks/types.ts'
-import { MIN_RNG } from '#shared/sim/engine/dice.ts'
-import type { ActionSpec, Effects } from '#shared/sim/model/scenario.ts'
+import { MIN_RNG } from '#shared/sim/engine/rng.ts'
+import type { ActionSpec, Effects } from '#shared/sim/model/mission.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { InboxMessage, NodeEvent, PendingRequest } from '#shared/sim/model/types.ts'
 

@@ -7,8 +7,8 @@ import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { checkFaultAllowed, validateFaultStart } from '#shared/sim/fault-check.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import { checkFaultAllowed, validateFaultStart } from '#shared/sim/validate-fault.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 
 /** A disk that forgets a stamp makes a clock go back, and whoever plays well would be accused. */

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { buildActionPanel } from '#client/model/student/actions.ts'
-import type { ActionButton } from '#client/model/student/desk.ts'
+import type { ActionButton } from '#client/model/student/action-panel.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import type { Self } from '#shared/missions/logical-clocks/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { compare, entry, got, node, op, place } from './laid.ts'
 

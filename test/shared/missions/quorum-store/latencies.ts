@@ -1,7 +1,7 @@
 import { playRound } from '#shared/recording/play-headless.ts'
 import { quorumStore } from '#shared/missions/quorum-store/index.ts'
 import type { Operation } from '#shared/missions/quorum-store/types.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 
 const SEEDS = 40
 export interface Latency {

@@ -8,7 +8,7 @@ import type { Coordination, Copy, QuorumStore, Self } from '#shared/missions/quo
 import { english } from '#shared/missions/quorum-store/words/en.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
-import type { Effects, Mission } from '#shared/sim/model/scenario.ts'
+import type { Effects, Mission } from '#shared/sim/model/mission.ts'
 import { initialTimings } from '#shared/sim/create.ts'
 
 const store = scenarios['quorum-store'] as Mission

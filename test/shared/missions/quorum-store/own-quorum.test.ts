@@ -5,11 +5,11 @@ import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { QuorumStore } from '#shared/missions/quorum-store/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import { sampleSize, seedsUpTo } from '../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 
 /**
  * R and W belong to the whole cluster. `quorum-before-ack` holds a node to the W with which its customer asked, not to

@@ -3,8 +3,8 @@ import { scenarios } from '#shared/missions/index.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { Action, Append, Entry, Message, ReplicatedLog, Self } from '#shared/missions/replicated-log/types.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import { MIN_RNG } from '#shared/sim/engine/dice.ts'
-import type { ActionSpec, Effects } from '#shared/sim/model/scenario.ts'
+import { MIN_RNG } from '#shared/sim/engine/rng.ts'
+import type { ActionSpec, Effects } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 
 export const mission = scenarios['replicated-log']!

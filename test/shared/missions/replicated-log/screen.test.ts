@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { backlogOf } from '#shared/analysis/decisions/waiting.ts'
+import { backlogOf } from '#shared/analysis/decisions/backlog.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { ReplicatedLog, Self } from '#shared/missions/replicated-log/types.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'

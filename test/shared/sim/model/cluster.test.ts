@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { createWorld, validateSettings } from '#shared/sim/create.ts'
-import type { Invariant, ClusterInfo } from '#shared/sim/model/claim.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Invariant, ClusterInfo } from '#shared/sim/model/invariant.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { createHarness, probe } from '../probe.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { createMetricFolds } from '#shared/analysis/figures.ts'
+import { createMetricFolds } from '#shared/analysis/mission-metrics.ts'
 import { recordRound, faultStepsOf } from '#shared/recording/play-headless.ts'
-import { seedsUpTo } from '../../../draws.ts'
-import { fakePosition } from './made-up-position.ts'
+import { seedsUpTo } from '../../../sample-sizes.ts'
+import { fakePosition } from './fake-position.ts'
 
 /** Tests what a mission can define for the whole cluster: roles, contacted nodes, start positions and parameters. */
 

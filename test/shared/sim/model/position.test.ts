@@ -8,9 +8,9 @@ import { countVerdicts } from '#shared/reveal/ending.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { validatePosition } from '#shared/sim/model/shown/position.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { missionOf } from '../../missions/contract/rounds.ts'
-import { fakePosition } from './made-up-position.ts'
+import { fakePosition } from './fake-position.ts'
 
 const election = missionOf('election')
 const termOf = (disk: object): number => (disk as { term: number }).term

@@ -6,10 +6,10 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { sampleSize } from '../../../draws.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
 import { engineMissions, thresholds } from '../../../missions.ts'
 
 /** The outcome drawn for a message on sending, and the faults that were active on its link. */

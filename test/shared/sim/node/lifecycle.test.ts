@@ -4,7 +4,7 @@ import { BACKLOG_MAX } from '#shared/sim/model/limits.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { resumeSimulation, startSimulation } from '#shared/sim/simulation.ts'
 import { createHarness, probe } from '../probe.ts'
 

@@ -1,6 +1,6 @@
-import { namedStates, completeArrows } from '#shared/lesson/sheets/detector/machine.ts'
-import type { CompleteArrow } from '#shared/lesson/sheets/detector/machine.ts'
-import type { Answers } from '#shared/lesson/sheets/detector/shape.ts'
+import { namedStates, completeArrows } from '#shared/lesson/sheets/detector/state-machine.ts'
+import type { CompleteArrow } from '#shared/lesson/sheets/detector/state-machine.ts'
+import type { Answers } from '#shared/lesson/sheets/detector/schema.ts'
 
 /**
  * Lays out a student's state machine, in px, with x = 0 at the centre. States form one column in the order they were

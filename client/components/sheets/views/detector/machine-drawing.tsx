@@ -1,5 +1,5 @@
 import type { DetectorText } from '#shared/lesson/sheets/detector/en.ts'
-import type { Answers } from '#shared/lesson/sheets/detector/shape.ts'
+import type { Answers } from '#shared/lesson/sheets/detector/schema.ts'
 import { HALF_WIDTH, LINE_HEIGHT, STATE_HEIGHT, STATE_WIDTH, LABEL_X, layOutStateMachine } from './layout.ts'
 import type { PlacedArrow } from './layout.ts'
 

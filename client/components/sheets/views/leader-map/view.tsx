@@ -1,8 +1,13 @@
 import './leader-map.css'
 import type { ComponentChildren } from 'preact'
 import type { LeaderMapText } from '#shared/lesson/sheets/leader-map/en.ts'
-import { FAILURE_MODES, OBSERVERS, OTHER_CHARS_MAX, SYMPTOM_CHARS_MAX } from '#shared/lesson/sheets/leader-map/shape.ts'
-import type { Answers, LeaderMoment, Leadership, Prefill, Row } from '#shared/lesson/sheets/leader-map/shape.ts'
+import {
+  FAILURE_MODES,
+  OBSERVERS,
+  OTHER_CHARS_MAX,
+  SYMPTOM_CHARS_MAX,
+} from '#shared/lesson/sheets/leader-map/schema.ts'
+import type { Answers, LeaderMoment, Leadership, Prefill, Row } from '#shared/lesson/sheets/leader-map/schema.ts'
 import { leaderMap } from '#shared/lesson/sheets/leader-map/sheet.ts'
 import { PaperCheckbox, RuledLines, TextField } from '../../parts/fields.tsx'
 import { ChoiceField } from '../../parts/short-fields.tsx'
@@ -12,7 +17,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { unreachable } from '#shared/sim/model/assert.ts'
 import { InvariantStatusIcon } from '../../../panels.tsx'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
-import { PartitionGlyph } from '../../../stage/rift.tsx'
+import { PartitionGlyph } from '../../../stage/partition-glyph.tsx'
 import { ReplayLink, useOwnNode } from '../../parts/origin.tsx'
 
 function Leader({ reign: { node, term }, state = 'ok' }: { reign: Leadership; state?: 'ok' | 'paused' | 'crashed' }) {

@@ -1,7 +1,7 @@
 import { useId } from 'preact/hooks'
 import type { TimestampsText } from '#shared/lesson/sheets/stamps/en.ts'
 import { creationIndexOf } from '#shared/lesson/sheets/stamps/history.ts'
-import type { Prefill } from '#shared/lesson/sheets/stamps/shape.ts'
+import type { Prefill } from '#shared/lesson/sheets/stamps/schema.ts'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { ReplayLink, useOwnNode } from '../../parts/origin.tsx'
 

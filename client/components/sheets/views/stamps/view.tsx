@@ -1,4 +1,4 @@
-import './stamps.css'
+import './timestamps.css'
 import type { ComponentChildren } from 'preact'
 import type { TimestampsText } from '#shared/lesson/sheets/stamps/en.ts'
 import {
@@ -9,9 +9,9 @@ import {
   withZeros,
 } from '#shared/lesson/sheets/stamps/history.ts'
 import type { EnteredTimestamp } from '#shared/lesson/sheets/stamps/history.ts'
-import { checkTimestamps, pointsOf } from '#shared/lesson/sheets/stamps/judge.ts'
-import { COUNTER_MAX, NOTE_CHARS_MAX } from '#shared/lesson/sheets/stamps/shape.ts'
-import type { Answers, Prefill } from '#shared/lesson/sheets/stamps/shape.ts'
+import { checkTimestamps, pointsOf } from '#shared/lesson/sheets/stamps/check-answers.ts'
+import { COUNTER_MAX, NOTE_CHARS_MAX } from '#shared/lesson/sheets/stamps/schema.ts'
+import type { Answers, Prefill } from '#shared/lesson/sheets/stamps/schema.ts'
 import { timestamps } from '#shared/lesson/sheets/stamps/sheet.ts'
 import { Icon } from '../../../icon.tsx'
 import { TwoColumns, RuledLines, TextField, PaperCheckbox } from '../../parts/fields.tsx'

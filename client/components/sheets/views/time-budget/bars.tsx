@@ -1,6 +1,6 @@
 import { isStepUsed } from '#shared/lesson/sheets/time-budget/budget.ts'
 import type { TimeBudgetText } from '#shared/lesson/sheets/time-budget/en.ts'
-import type { Answers, Prefill } from '#shared/lesson/sheets/time-budget/shape.ts'
+import type { Answers, Prefill } from '#shared/lesson/sheets/time-budget/schema.ts'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { ReplayLink, useOwnNode } from '../../parts/origin.tsx'
 

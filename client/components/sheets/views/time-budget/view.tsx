@@ -10,8 +10,8 @@ import {
   NAME_CHARS_MAX,
   NUMBER_MAX,
   STEP_COUNT,
-} from '#shared/lesson/sheets/time-budget/shape.ts'
-import type { Answers, BudgetStep, Prefill } from '#shared/lesson/sheets/time-budget/shape.ts'
+} from '#shared/lesson/sheets/time-budget/schema.ts'
+import type { Answers, BudgetStep, Prefill } from '#shared/lesson/sheets/time-budget/schema.ts'
 import { timeBudget } from '#shared/lesson/sheets/time-budget/sheet.ts'
 import { Button } from '../../../controls.tsx'
 import { TwoColumns, RuledLines, TextField, PaperCheckbox } from '../../parts/fields.tsx'

@@ -1,6 +1,6 @@
 import { ERROR_CAUSES } from '#shared/analysis/load.ts'
-import type { ObservedCluster } from '../../../../model/cluster/cockpit.ts'
-import { texts as all } from '../../../../texts/cockpit.ts'
+import type { ObservedCluster } from '../../../../model/cluster/instructor-model.ts'
+import { texts as all } from '../../../../texts/instructor-view.ts'
 import { subscribeToTicks } from '../../state/session.ts'
 import type { InstructorSession } from '../../state/session.ts'
 import { ErrorsChart, LatencyChart, LegendLine, PERCENTILES } from './clients.tsx'

@@ -3,7 +3,7 @@ import type { ErrorCause } from '#shared/analysis/load.ts'
 import type { Metrics } from '#shared/analysis/metrics.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 import { Chart } from '../../../../components/timeline/chart.tsx'
-import { texts as all } from '../../../../texts/cockpit.ts'
+import { texts as all } from '../../../../texts/instructor-view.ts'
 import { theme } from '../../state/theme.ts'
 
 const texts = all.metrics

@@ -1,6 +1,6 @@
 import type { Metrics } from '#shared/analysis/metrics.ts'
 import { Chart } from '../../../../components/timeline/chart.tsx'
-import { texts as all } from '../../../../texts/cockpit.ts'
+import { texts as all } from '../../../../texts/instructor-view.ts'
 import { theme } from '../../state/theme.ts'
 
 const texts = all.metrics

@@ -1,11 +1,11 @@
 import { formatList } from '#shared/i18n/format.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
-import type { Mission } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import { findAttentionItems } from '../../../../model/cluster/attention.ts'
 import type { AttentionItem } from '../../../../model/cluster/attention.ts'
-import { texts as all } from '../../../../texts/cockpit.ts'
+import { texts as all } from '../../../../texts/instructor-view.ts'
 import { subscribeToTicks } from '../../state/session.ts'
 import type { SessionProps } from '../../state/session.ts'
 

@@ -2,9 +2,9 @@ import { adviseAfterVote } from '#shared/lesson/asking/advice.ts'
 import type { VoteAdvice } from '#shared/lesson/asking/advice.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { VoteResult } from '../../../../components/class/vote-result.tsx'
-import { texts as direct } from '../../../../texts/direct.ts'
+import { texts as direct } from '../../../../texts/lesson-controls.ts'
 import { texts } from '../../../../texts/vote.ts'
-import './ask.css'
+import './poll.css'
 
 /** Advice waits until voting closes or more than half have answered. Before that it would change with every vote. */
 const isAdviceDue = ({ open, disclosure, answerCount, participantCount }: QuestionView): boolean =>

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
-import type { Slide } from '#shared/classroom/session/shown.ts'
+import type { Slide } from '#shared/classroom/session/slides.ts'
 import { CARD_IDS } from '#shared/lesson/cards/ids.ts'
-import type { SessionParseResult } from '#shared/lesson/sessions/read-plan.ts'
-import { coursePlans, presetPlans } from '#shared/lesson/sessions/ready.ts'
+import type { SessionParseResult } from '#shared/lesson/sessions/plan-file.ts'
+import { coursePlans, presetPlans } from '#shared/lesson/sessions/presets.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { Button, FilePicker, Notice, Dialog } from '../../../../components/index.ts'
 import {
@@ -12,13 +12,13 @@ import {
   readSessionFile,
   decodeSessionFragment,
 } from '../../../../link/storage/session-plans.ts'
-import { texts as directTexts } from '../../../../texts/direct.ts'
+import { texts as directTexts } from '../../../../texts/lesson-controls.ts'
 import { texts } from '../../../../texts/session.ts'
 import type { SessionProps } from '../../state/session.ts'
-import { forgetSessionLink, linkedSession } from '../from-link.ts'
+import { forgetSessionLink, linkedSession } from '../session-link.ts'
 import { cardName, cueName, planName, planNameAndLength, sheetName } from '../names.ts'
 import { PlanEditor } from './editor.tsx'
-import { formatSessionError } from './error-words.ts'
+import { formatSessionError } from './format-error.ts'
 import { SHEET_MINUTES_DEFAULT } from './edits.ts'
 import './plans.css'
 

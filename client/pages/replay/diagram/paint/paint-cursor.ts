@@ -1,12 +1,12 @@
 import type { Chart } from '../../../../model/diagram/chart.ts'
-import type { Hop } from '../../../../model/diagram/way.ts'
+import type { Hop } from '../../../../model/diagram/causal-path.ts'
 import type { ViolationWalkthrough } from '../../../../model/replay/replay.ts'
 import { paintText } from '../../../../stage/paint-node.ts'
 import type { Palette } from '../../../../stage/palette.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import type { DiagramGeometry } from '../geometry.ts'
 import { lineSegment } from './paint-messages.ts'
-import type { DiagramScene } from '../picture.ts'
+import type { DiagramScene } from '../diagram-scene.ts'
 
 const PATH_WIDTH_PX = 11
 const PATH_OUTLINE_PX = 2

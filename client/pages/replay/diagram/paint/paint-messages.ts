@@ -3,8 +3,8 @@ import { FADE_FRACTION } from '../../../../stage/flight.ts'
 import { paintPacket } from '../../../../stage/paint-packet.ts'
 import type { Palette } from '../../../../stage/palette.ts'
 import type { DiagramGeometry } from '../geometry.ts'
-import { isEventHighlighted, isLineHighlighted } from '../picture.ts'
-import type { DiagramScene } from '../picture.ts'
+import { isEventHighlighted, isLineHighlighted } from '../diagram-scene.ts'
+import type { DiagramScene } from '../diagram-scene.ts'
 
 /** With more lines than this, glyphs are omitted. Above `ARROWHEADS_MAX`, lines are thin and have no arrowheads. */
 const GLYPHS_MAX = 110

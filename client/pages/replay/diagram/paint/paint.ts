@@ -1,11 +1,18 @@
 import { crackPath } from '../../../../stage/packet-paths.ts'
-import { isInCones } from '../../../../model/diagram/lit.ts'
+import { isInCones } from '../../../../model/diagram/causal-cones.ts'
 import type { Palette } from '../../../../stage/palette.ts'
 import type { DiagramGeometry } from '../geometry.ts'
-import { paintFaults, paintFogBeyond, paintHorizon, paintLanes, paintNodeLabels, paintTicks } from './paint-ground.ts'
+import {
+  paintFaults,
+  paintFogBeyond,
+  paintHorizon,
+  paintLanes,
+  paintNodeLabels,
+  paintTicks,
+} from './paint-background.ts'
 import { paintEvents, paintMessages } from './paint-messages.ts'
-import { horizonPosition } from '../picture.ts'
-import type { DiagramScene } from '../picture.ts'
+import { horizonPosition } from '../diagram-scene.ts'
+import type { DiagramScene } from '../diagram-scene.ts'
 
 const BIN_PX = 5
 const FLAGS_MAX = 60

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { messageOf, rules } from '#shared/missions/election/rules.ts'
 import { election } from '#shared/missions/election/index.ts'
-import type { Rule, Mission } from '#shared/sim/model/scenario.ts'
+import type { Rule, Mission } from '#shared/sim/model/mission.ts'
 import type { Election } from '#shared/missions/election/types.ts'
 import { hunt, huntAll } from './hunt.ts'
-import { sampleSize, seedsUpTo } from '../../../../draws.ts'
+import { sampleSize, seedsUpTo } from '../../../../sample-sizes.ts'
 import { searchedMissions } from '../../../../missions.ts'
 
 const ROUNDS = sampleSize({ test: 10, soak: 10_000 })

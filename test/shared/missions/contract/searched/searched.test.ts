@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
-import { failuresOf } from '../../../shrink/failing.ts'
+import { failuresOf } from '../../../shrink/failing-runs.ts'
 import { workerPoolOfFile, searchMisconceptions } from './searched.ts'
 import { engineMissions } from '../../../../missions.ts'
 

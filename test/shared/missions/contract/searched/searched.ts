@@ -9,7 +9,7 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import { SHRINK_RUNS_MAX } from '#shared/shrink/shrink.ts'
 import type { ShrinkResult } from '#shared/shrink/shrink.ts'
-import { failuresOf } from '../../../shrink/failing.ts'
+import { failuresOf } from '../../../shrink/failing-runs.ts'
 import { inWords, repeat, missionOf } from '../rounds.ts'
 
 /**

@@ -1,0 +1,197 @@
+import { unreachable } from '#shared/sim/model/assert.ts'
+import type { CardShape } from '#shared/lesson/cards/picture.ts'
+import { packetPaths } from '../../stage/packet-paths.ts'
+import { Icon } from '../icon.tsx'
+import { NodeGlyph, PacketGlyph, packetTextColour } from '../stage/glyphs.tsx'
+import { BasicShape } from '../stage/basic-shape.tsx'
+import { useId } from 'preact/hooks'
+import { tornLine, tornRing } from '../stage/tear-paths.ts'
+
+const DOT_STEP = 9
+/** Dot widths, by increasing distance from the fog's edge. */
+const DOT_WIDTHS = [1.6, 2.8, 4] as const
+const HATCH_STEP = 9
+/** Scale of a tear's teeth relative to those on a round's map. */
+const TEAR_SCALE = 1.5
+
+/** Draws the unknown as a halftone that thins out towards its edges and clearings. Vector dots stay sharp in a PDF. */
+export function Fog({ at: [left, top], width, height, clearings }: Extract<CardShape, { kind: 'fog' }>) {
+  const paths = DOT_WIDTHS.map(() => '')
+  for (let row = 0, y = top + 2; y < top + height; row++, y += DOT_STEP * 0.75)
+    for (let x = left + 2 + ((row % 2) * DOT_STEP) / 2; x < left + width; x += DOT_STEP) {
+      const depth = Math.min(
+        x - left,
+        left + width - x,
+        y - top,
+        top + height - y,
+        ...clearings.map(({ at, radius }) => Math.hypot(x - at[0], y - at[1]) - radius),
+      )
+      if (depth > 0) paths[Math.min(DOT_WIDTHS.length - 1, Math.floor(depth / DOT_STEP))] += `M${x} ${y}h.01`
+    }
+  return (
+    <g stroke="var(--fog-dot)" stroke-linecap="round">
+      {paths.map((path, index) => (
+        <path d={path} stroke-width={DOT_WIDTHS[index]} />
+      ))}
+    </g>
+  )
+}
+
+/** Draws a hatched rectangle, which marks the duration of a fault. */
+export function Hatch({ at: [x, y], width, height }: Extract<CardShape, { kind: 'hatch' }>) {
+  const strokes = Array.from(
+    { length: Math.ceil((width + height) / HATCH_STEP) },
+    (_, n) => `M${n * HATCH_STEP} 0l${-height} ${height}`,
+  )
+  return (
+    <g stroke="var(--fault)" stroke-width="2">
+      <rect x={x} y={y} width={width} height={height} fill="var(--stage)" />
+      <svg x={x} y={y} width={width} height={height}>
+        <path d={strokes.join('')} stroke-width="1.5" />
+      </svg>
+    </g>
+  )
+}
+
+/** Draws a partition as two matching torn edges with a hatched gap. */
+export function Tear({ mark }: { mark: Extract<CardShape, { kind: 'tear' | 'tear-ring' }> }) {
+  const patternId = useId()
+  const toPoint = (x: number, y: number) => ({ x: x / TEAR_SCALE, y: y / TEAR_SCALE })
+  const path =
+    mark.kind === 'tear'
+      ? tornLine([toPoint(mark.x, mark.top), toPoint(mark.x, mark.bottom)])
+      : tornRing(toPoint(...mark.at), mark.radius / TEAR_SCALE)
+  return (
+    <g fill="none" transform={`scale(${TEAR_SCALE})`}>
+      <pattern id={patternId} width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <rect width=".6" height="4" fill="var(--fault)" />
+      </pattern>
+      <path d={path} stroke="var(--fault)" stroke-width="11" />
+      <path d={path} stroke="var(--void)" stroke-width="8.4" />
+      <path d={path} stroke={`url(#${patternId})`} stroke-width="8.4" />
+    </g>
+  )
+}
+
+type ShapeOfKind<Kind> = Extract<CardShape, { kind: Kind }>
+
+/** Renders one shape of a card's picture, with the same components that the game uses. */
+export function PictureShape({ mark }: { mark: CardShape }) {
+  switch (mark.kind) {
+    case 'box':
+    case 'text':
+    case 'line':
+      return <BasicShape mark={mark} />
+    case 'node':
+      return <NodeShape {...mark} />
+    case 'packet':
+      return (
+        <g transform={`translate(${mark.at[0] - mark.size * 0.75} ${mark.at[1] - mark.size * 0.75})`}>
+          <PacketGlyph family={mark.family} letter={mark.letter} sizePx={mark.size} />
+        </g>
+      )
+    case 'slip':
+      return <LabeledPacket {...mark} />
+    case 'event':
+      return <circle cx={mark.at[0]} cy={mark.at[1]} r="7" fill="var(--ink)" />
+    case 'icon':
+      return (
+        <g transform={`translate(${mark.at[0] - mark.size / 2} ${mark.at[1] - mark.size / 2})`}>
+          <Icon name={mark.name} sizePx={mark.size} />
+        </g>
+      )
+    case 'fog':
+      return <Fog {...mark} />
+    case 'hatch':
+      return <Hatch {...mark} />
+    case 'tear':
+    case 'tear-ring':
+      return <Tear mark={mark} />
+    case 'fan':
+      return (
+        <path
+          d={mark.to.map(to => `M${mark.from.join(' ')}L${to.join(' ')}`).join('')}
+          stroke="var(--edge)"
+          stroke-width=".5"
+        />
+      )
+    default:
+      return unreachable(mark)
+  }
+}
+
+/** The geometry of a `NodeGlyph` at `size`: node radius, outer ring radius and centre. */
+const GLYPH = { size: 102, radius: 28, ringRadius: 36, center: [51, 54] } as const
+const SMALL_GLYPH_SIZE = 22
+
+function NodeShape({ at, letter: message, radius = GLYPH.radius, state, isLeader, ring }: ShapeOfKind<'node'>) {
+  if (message === '') {
+    // The small form of the instructor view's rows, where the ring fills the glyph.
+    const size = radius * 2.2
+    return (
+      <g transform={`translate(${at[0] - size / 2} ${at[1] - size / 2}) scale(${size / SMALL_GLYPH_SIZE})`}>
+        <NodeGlyph letter="" state={state ?? 'ok'} sizePx={SMALL_GLYPH_SIZE} />
+      </g>
+    )
+  }
+  return (
+    <g transform={`translate(${at.join(' ')}) scale(${radius / GLYPH.radius})`}>
+      {ring !== undefined && <circle r={GLYPH.ringRadius} fill="none" stroke="var(--line)" stroke-width="4" />}
+      <g transform={`translate(${-GLYPH.center[0]} ${-GLYPH.center[1]})`}>
+        <NodeGlyph
+          letter={message}
+          state={state ?? 'ok'}
+          fill={isLeader ? 'full' : 'empty'}
+          isLeader={isLeader === true}
+          ring={ring === undefined ? null : { fraction: ring }}
+          sizePx={GLYPH.size}
+        />
+      </g>
+    </g>
+  )
+}
+
+/**
+ * Scales a packet's SVG path by `size` and moves its left and right halves outwards by `offset` each, to make room for
+ * a label. Supports the absolute commands M, L, H, V and A.
+ */
+function stretchOutline(outline: string, size: number, offset: number): string {
+  return outline.replaceAll(/([MLHVA])([^A-Za-z]+)/g, (_all, command: string, args: string) => {
+    const numbers = (args.match(/-?(?:\d*\.\d+|\d+)/g) ?? []).map(Number)
+    const xIndex = command === 'V' ? null : command === 'H' ? 0 : numbers.length - 2
+    const isFlag = (index: number): boolean => command === 'A' && index >= 2 && index <= 4
+    return (
+      command +
+      numbers
+        .map((value, index) =>
+          isFlag(index) ? value : value * size + (index === xIndex ? Math.sign(value) * offset : 0),
+        )
+        .join(' ')
+    )
+  })
+}
+
+function LabeledPacket({ at, family, caption, width, height, hollow, pointsLeft }: ShapeOfKind<'slip'>) {
+  // At equal size a hexagon is taller than a tag or a ticket. A tag's flat end is nearer its centre than its point is.
+  const size = height / (family === 'order' ? 1.2 : 0.92)
+  const shift = family === 'answer' ? size * 0.07 : 0
+  return (
+    <g class="card-slip" transform={`translate(${at.join(' ')})`}>
+      <path
+        transform={`scale(${pointsLeft ? -1 : 1} 1) translate(${-shift})`}
+        d={stretchOutline(packetPaths[family], size, width / 2 - size * 0.72 + shift)}
+        fill={`var(--${hollow ? 'stage' : family})`}
+        stroke={`var(--${hollow ? family : 'packet-edge'})`}
+        stroke-width={hollow ? 3.5 : 1.5}
+      />
+      <text
+        class="slip-words"
+        x={pointsLeft ? shift : -shift}
+        font-size={height > 44 ? 22 : 18}
+        fill={packetTextColour(family, hollow === true)}
+      >
+        {caption}
+      </text>
+    </g>
+  )
+}

@@ -1,0 +1,196 @@
+import type { ComponentChildren } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import { RETENTION_OPTIONS } from '#shared/wire/retention.ts'
+import type { ClassRetention as Keeping } from '#shared/wire/retention.ts'
+import type { ApiResult } from '../../link/api/http.ts'
+import {
+  fetchClassRetention,
+  restoreClass,
+  setClassRetention,
+  eraseClass,
+  eraseNames,
+} from '../../link/api/retention.ts'
+import { deleteTermData } from '../../link/storage/saved-classes.ts'
+import { language } from '../../texts/language.ts'
+import { texts as all } from '../../texts/privacy.ts'
+import { Button, Segmented } from '../controls.tsx'
+import './class-retention.css'
+
+const texts = all.retention
+const dateFormat = new Intl.DateTimeFormat(language, { dateStyle: 'long' })
+
+export interface ClassRetentionProps {
+  code: string
+  /** The primary instructor's key. The server refuses any other. */
+  secret: string
+  /**
+   * Called after the class is deleted, even if this component has unmounted: deleting an open class closes its pages.
+   */
+  onDeleted: () => void
+  /** Called after a class that had expired is restored. */
+  onRestored?: () => void
+  /** Rendered instead if the class has been deleted elsewhere. */
+  children?: ComponentChildren
+}
+
+/** Shows and sets how long a class is retained, and deletes the class or its student names after a confirmation. */
+export function ClassRetention({ code, secret, onDeleted, onRestored, children }: ClassRetentionProps) {
+  const [retention, setRetention] = useState<Keeping | null>(null)
+  const [errorText, setErrorText] = useState('')
+  const [pendingDeletion, setPendingDeletion] = useState<'sureNames' | 'sureAll' | null>(null)
+  const [busy, setBusy] = useState(false)
+  const [gone, setGone] = useState(false)
+  const statusRef = useRef<HTMLParagraphElement>(null)
+  const showError = ({ reason, isNotFound: isGone }: { reason: string; isNotFound: boolean }): void => {
+    setErrorText(reason)
+    setGone(isGone)
+  }
+  const applyResult = (result: ApiResult<Keeping>): void => {
+    if (!result.ok) return showError(result)
+    setRetention(result.value)
+    setErrorText('')
+  }
+  useEffect(() => {
+    void fetchClassRetention(code, secret).then(applyResult)
+  }, [code, secret])
+
+  const erase = async (deletion: 'sureNames' | 'sureAll'): Promise<void> => {
+    if (busy) return
+    setBusy(true)
+    const result = await (deletion === 'sureAll' ? eraseClass : eraseNames)(code, secret)
+    setBusy(false)
+    if (!result.ok) return showError(result)
+    if (deletion === 'sureAll') return onDeleted()
+    deleteTermData(code)
+    applyResult(await fetchClassRetention(code, secret))
+    closeConfirmation()
+  }
+  const restore = async (): Promise<void> => {
+    if (busy) return
+    setBusy(true)
+    const result = await restoreClass(code, secret)
+    setBusy(false)
+    applyResult(result)
+    if (!result.ok) return
+    closeConfirmation()
+    onRestored?.()
+  }
+  // The focused button disappears, so move the focus to the status text.
+  const closeConfirmation = (): void => {
+    setPendingDeletion(null)
+    statusRef.current?.focus()
+  }
+
+  if (gone) return <>{children}</>
+  return (
+    <section class="class-keeping">
+      <h3>{typeof retention?.restorableUntilMs === 'number' ? texts.wasDeletedTitle : texts.title}</h3>
+      <p ref={statusRef} tabIndex={-1} role="status">
+        {retention !== null && describeRetention(retention)}
+      </p>
+      {retention !== null && retention.restorableUntilMs !== null && pendingDeletion === null && (
+        <div class="class-keeping-row">
+          <Button
+            kind="primary"
+            onClick={() => {
+              void restore()
+            }}
+          >
+            {texts.bringBack}
+          </Button>
+          <Button onClick={() => setPendingDeletion('sureAll')}>{texts.all}</Button>
+        </div>
+      )}
+      {retention !== null && retention.restorableUntilMs === null && pendingDeletion === null && (
+        <>
+          <div class="class-keeping-row">
+            <span>{texts.retainFor}</span>
+            <Segmented
+              label={texts.retainFor}
+              value={retention.retention}
+              onChange={policy => {
+                void setClassRetention(code, secret, policy).then(applyResult)
+              }}
+              options={RETENTION_OPTIONS.map(value => ({
+                value,
+                label: value === 'usual' ? all.days(retention.retentionDays) : texts[value],
+              }))}
+            />
+          </div>
+          <div class="class-keeping-row">
+            {retention.hasRecord && <Button onClick={() => setPendingDeletion('sureNames')}>{texts.names}</Button>}
+            <Button onClick={() => setPendingDeletion('sureAll')}>{texts.all}</Button>
+          </div>
+        </>
+      )}
+      {retention !== null && pendingDeletion !== null && (
+        <ConfirmDeletion
+          deletion={pendingDeletion}
+          open={retention.open}
+          onYes={() => {
+            void erase(pendingDeletion)
+          }}
+          onNo={() => {
+            setErrorText('')
+            closeConfirmation()
+          }}
+        />
+      )}
+      {errorText !== '' && (
+        <p class="class-keeping-refused" role="alert">
+          {errorText}
+        </p>
+      )}
+    </section>
+  )
+}
+
+function describeRetention({ deletedAtMs, restorableUntilMs, clockAnomaly, open, hasRecord }: Keeping): string {
+  if (restorableUntilMs !== null) return texts.wasDeleted(dateFormat.format(restorableUntilMs))
+  const until =
+    deletedAtMs === null
+      ? texts.never
+      : clockAnomaly === null
+        ? (open ? texts.unused : texts.on)(dateFormat.format(deletedAtMs))
+        : texts.doubt(dateFormat.format(clockAnomaly.clockMs), dateFormat.format(clockAnomaly.lastRunMs))
+  return hasRecord ? until : `${until} ${texts.nameless}`
+}
+
+/** Asks for confirmation. The cancel button has the initial focus. */
+function ConfirmDeletion({
+  deletion,
+  open,
+  onYes,
+  onNo,
+}: {
+  deletion: 'sureNames' | 'sureAll'
+  open: boolean
+  onYes: () => void
+  onNo: () => void
+}) {
+  const t = texts[deletion]
+  const box = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    box.current?.querySelector('button')?.focus()
+  }, [])
+  return (
+    <div
+      class="class-keeping-sure"
+      ref={box}
+      role="group"
+      aria-labelledby="class-keeping-sure"
+      aria-describedby="class-keeping-gone"
+    >
+      <h4 id="class-keeping-sure">{t.title}</h4>
+      <p id="class-keeping-gone">
+        {t.description} {open && <b>{texts.ends}</b>}
+      </p>
+      <div class="class-keeping-row">
+        <Button onClick={onNo}>{t.no}</Button>
+        <Button kind="halt" onClick={onYes}>
+          {t.yes}
+        </Button>
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,41 @@
+import type { ComponentType } from 'preact'
+import { useState } from 'preact/hooks'
+import { loadSavedClasses } from '../../link/storage/saved-classes.ts'
+import type { SavedClass } from '../../link/storage/saved-classes.ts'
+import { texts } from '../../texts/common.ts'
+import { Notice } from '../inbox-cards.tsx'
+import { isStorageUnavailable } from '../../link/storage/safe-storage.ts'
+
+/**
+ * Lists the classes whose instructor keys this browser has saved, and warns if storage is unavailable. `page` is the
+ * URL of the instructor view, or '' on that page itself. `ExtraLink` is rendered beside each class.
+ */
+export function SavedClassList({ page = '', ExtraLink }: { page?: string; ExtraLink?: ComponentType<SavedClass> }) {
+  const classes = loadSavedClasses()
+  return (
+    <>
+      <StorageWarning />
+      {classes.length > 0 && (
+        <section class="held">
+          <h3>
+            {texts.savedClasses} ({classes.length})
+          </h3>
+          <ul>
+            {classes.map(({ code, secret, title }) => (
+              <li key={code}>
+                <a href={`${page}#${code}`}>{title}</a> {title !== code && <span class="mono quiet">{code}</span>}{' '}
+                {ExtraLink && <ExtraLink code={code} secret={secret} title={title} />}
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+    </>
+  )
+}
+
+/** Warns the instructor if the browser cannot store the class's key. */
+export function StorageWarning() {
+  const [isUnavailable] = useState(isStorageUnavailable)
+  return isUnavailable ? <Notice kind="error">{texts.storageUnavailable}</Notice> : null
+}

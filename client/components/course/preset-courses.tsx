@@ -1,0 +1,42 @@
+import { courseStops } from '../../localized/course.ts'
+import { COURSES, stopsInCourse } from '../../model/course/built-in-courses.ts'
+import type { Course, CourseProgress } from '../../model/course/built-in-courses.ts'
+import { texts } from '../../texts/course.ts'
+import { getMissionStatus, MissionIcon } from './mission-icon.tsx'
+
+/** Lists the preset courses with their missions, and the map's legend. */
+export function PresetCourses({
+  progress,
+  onSelect,
+}: {
+  progress: CourseProgress
+  onSelect: (course: Course) => void
+}) {
+  return (
+    <div class="course-ready">
+      <fieldset>
+        <legend>{texts.ready}</legend>
+        {COURSES.map(course => (
+          <label key={course} class={course === progress.course ? 'is-chosen' : undefined}>
+            <input type="radio" name="course" checked={course === progress.course} onChange={() => onSelect(course)} />
+            <b>{texts.courses[course].name}</b>{' '}
+            <small>{texts.missions(stopsInCourse(courseStops, course).length)}</small>{' '}
+            <span class="course-about">{texts.courses[course].about}</span>
+            <span class="course-strip">
+              {stopsInCourse(courseStops, course).map(stop => (
+                <MissionIcon key={stop.id} stop={stop} status={getMissionStatus(stop, progress)} />
+              ))}
+            </span>
+          </label>
+        ))}
+      </fieldset>
+      <ul class="course-legend" aria-hidden="true">
+        {(['played', 'next', 'ahead'] as const).map(status => (
+          <li key={status}>
+            <MissionIcon status={status} /> {texts.legend[status]}
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
+}

@@ -1,0 +1,157 @@
+import './sheet-editor.css'
+import type { ComponentChildren } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { isBlank } from '#shared/lesson/sheets/sheet-work.ts'
+import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { pathTo } from '../../../link/page/paths.ts'
+import { getSheetText } from '../../../localized/sheets.ts'
+import type { SheetSync } from '../../../model/sheets/sheet-sync.ts'
+import { language } from '../../../texts/language.ts'
+import { texts } from '../../../texts/sheet.ts'
+import { Button } from '../../controls.tsx'
+import { Dialog } from '../../dialog.tsx'
+import { ExampleBadge } from '../parts/origin.tsx'
+import { Rubric, RubricCounts } from '../rubric.tsx'
+import { SheetForm } from '../sheet-form.tsx'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
+import { isGradeCurrent } from '../../../model/sheets/own-work.ts'
+import { FilledSheet } from '../filled-sheet.tsx'
+import { Example } from './example.tsx'
+import { describeSubmission, SubmitButton } from './submit-button.tsx'
+import { ConflictNotice, OwnGrade } from './notes.tsx'
+
+/** A button that shows a graded worksheet with its corrections. Renders nothing before grading or after an edit. */
+export function Corrections({ store: { work, summary, isDirty } }: { store: SheetSync }) {
+  const [isOpen, setOpen] = useState(false)
+  if (sheetOf(work.value.sheet).check === undefined) return null
+  if (isDirty.value || summary.value === null || !isGradeCurrent(summary.value)) return null
+  return (
+    <div>
+      <Button icon="check" onClick={() => setOpen(true)}>
+        {texts.grade.corrections}
+      </Button>
+      {isOpen && (
+        <Dialog title={texts.grade.corrections} closeLabel={texts.close} onClose={() => setOpen(false)}>
+          <FilledSheet work={work.value} isGrading />
+        </Dialog>
+      )}
+    </div>
+  )
+}
+
+/** How often a submitted worksheet in a visible tab polls for its grade. */
+const GRADE_POLL_INTERVAL_MS = 30_000
+
+/** Saves the worksheet when the page is hidden, and refreshes it when the page becomes visible. */
+export function useSheetSync(store: SheetSync): void {
+  useEffect(() => {
+    const controller = new AbortController()
+    const { signal } = controller
+    const stopWatching = store.watchTabs()
+    const timer = setInterval(() => {
+      if (!document.hidden && store.summary.value?.handed) void store.refresh()
+    }, GRADE_POLL_INTERVAL_MS)
+    document.addEventListener('visibilitychange', () => void (document.hidden ? store.save() : store.refresh()), {
+      signal,
+    })
+    addEventListener('online', () => void store.save(), { signal })
+    addEventListener(
+      'beforeunload',
+      event => {
+        const isSafe = !store.isDirty.value || store.isInBrowser.value
+        if (!isSafe || store.submitState.value === 'on-its-way') event.preventDefault()
+      },
+      { signal },
+    )
+    return () => {
+      controller.abort()
+      stopWatching()
+      clearInterval(timer)
+      void store.save()
+    }
+  }, [store])
+}
+
+/** Shows where the answers are saved and whether they were submitted. Only submission and errors are announced. */
+function SaveStatus({ store }: { store: SheetSync }) {
+  const { saveState, summary, errorText, submitState, isDirty } = store
+  const submissionText = summary.value === null ? '' : describeSubmission(summary.value, isDirty.value)
+  return (
+    <p class="ws-standing">
+      <b role="status">{submitState.value === 'failed' ? texts.handIn.failed : submissionText}</b>{' '}
+      <span class={saveState.value === 'nowhere' ? 'is-unsafe' : undefined}>{texts.kept[saveState.value]}</span>{' '}
+      <span role="status">{errorText.value}</span>
+    </p>
+  )
+}
+
+export interface SheetEditorProps {
+  store: SheetSync
+  /** The worksheet that a reset produces. */
+  initialWork: SheetWork
+  /** Notices, shown below the task. */
+  children?: ComponentChildren
+}
+
+/** The worksheet editor: task, form, rubric, counts, example, saving, submission and grade. */
+export function SheetEditor({ store, initialWork, children }: SheetEditorProps) {
+  useSheetSync(store)
+  const [isConfirming, setConfirming] = useState(false)
+  /** The form's key, so that a reset discards the form's own state. */
+  const [resetCount, setResetCount] = useState(0)
+  const [work, head, conflictingWork] = [store.work.value, store.summary.value, store.conflict.value]
+  const close = (): void => setConfirming(false)
+  const reset = (): void => {
+    store.change(initialWork)
+    setResetCount(resetCount + 1)
+    close()
+  }
+  return (
+    <div class="ws-desk">
+      <div class="ws-page">
+        <div class="ws-head">
+          <h1>{sheetTitle(work.sheet, language)}</h1>
+          <p class="quiet">{getSheetText(work.sheet).task}</p>
+          {work.from === null && (
+            <small>
+              <ExampleBadge /> {getSheetText(work.sheet).prefillDescription} {texts.noneFound}
+            </small>
+          )}
+        </div>
+        {children}
+        <div role="status">{head !== null && <OwnGrade head={head} />}</div>
+        <Corrections store={store} />
+        {conflictingWork !== null && (
+          <ConflictNotice work={conflictingWork} onChoose={which => store.resolveConflict(which)} />
+        )}
+        <SheetForm key={resetCount} work={work} onChange={next => store.change(next)} />
+        <section class="ws-asked" aria-label={texts.rubric}>
+          <Rubric sheet={work.sheet} />
+        </section>
+      </div>
+      <div class="ws-foot">
+        <div>
+          <RubricCounts work={work} />
+          <SaveStatus store={store} />
+        </div>
+        {(!isBlank(work) || JSON.stringify(work.given) !== JSON.stringify(initialWork.given)) && (
+          <button type="button" class="link" onClick={() => setConfirming(true)}>
+            {texts.anew.button}
+          </button>
+        )}
+        <a href={pathTo('/cards#terms')} target="_blank" rel="noopener">
+          {texts.glossary}
+        </a>
+        <Example sheet={work.sheet} />
+        {head !== null && <SubmitButton store={store} head={head} />}
+      </div>
+      {isConfirming && (
+        <Dialog title={texts.anew.button} closeLabel={texts.close} onClose={close}>
+          <p>{texts.anew.what}</p>
+          <Button onClick={reset}>{texts.anew.do}</Button>
+        </Dialog>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,59 @@
+import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
+import { heldColumns } from '../../model/cluster/held-columns.ts'
+import { texts } from '../../texts/instructor-view.ts'
+import './replica-table.css'
+
+/** Most numeric columns that fit the narrow layout. */
+const NARROW_COLUMNS_MAX = 6
+
+interface Props {
+  missionId: string
+  nodes: readonly NodeId[]
+  /** Indexed by seat. */
+  badges: readonly Badge[]
+}
+
+/** Shows the data that each node really stores, one row per node. Renders nothing if the badges do not include it. */
+export function ReplicaTable({ missionId, nodes, badges }: Props) {
+  if (badges.every(({ recentItems }) => recentItems === undefined)) return null
+  const columns = heldColumns(badges)
+  const hasText = badges.some(({ recentItems = [] }) => recentItems.some(([, value]) => typeof value === 'string'))
+  return (
+    <figure
+      class={hasText ? 'held is-wordy' : columns.length > NARROW_COLUMNS_MAX ? 'held is-wide' : 'held'}
+      aria-label={texts.held.label}
+    >
+      <table>
+        <thead>
+          <tr>
+            <td />
+            {columns.map(column => (
+              <th scope="col" key={column}>
+                {column}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {nodes.map((node, seat) => (
+            <tr key={node}>
+              <th scope="row">{node}</th>
+              {columns.map(column => {
+                const [, value, isFinal] =
+                  badges[seat]?.recentItems?.find(([entryColumn]) => entryColumn === column) ?? []
+                return (
+                  <td key={column} class={value === undefined ? '' : isFinal ? 'is-held is-final' : 'is-held'}>
+                    {value}
+                    {isFinal && <span class="sr-only">, {texts.held.final}</span>}
+                  </td>
+                )
+              })}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <figcaption>{texts.held.legends[missionId]}</figcaption>
+    </figure>
+  )
+}

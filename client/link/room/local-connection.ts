@@ -1,0 +1,307 @@
+import { signal } from '@preact/signals'
+import type { ReadonlySignal } from '@preact/signals'
+import { faults } from '#shared/faults/index.ts'
+import { RunningPlan } from '#shared/chaos/plan-runner.ts'
+import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
+import { watchLeaders } from '#shared/chaos/leaders.ts'
+import { runPlanUntil } from '#shared/chaos/run-plan.ts'
+import { SimClock } from '#shared/classroom/sim-clock.ts'
+import { toCrashPredictionInput } from '#shared/seat/prediction.ts'
+import { SeatView } from '#shared/seat/seat-view.ts'
+import { parseAction } from '#shared/seat/action.ts'
+import type { SentAction } from '#shared/seat/action.ts'
+import type { Seed, Settings } from '#shared/sim/model/types.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { PlanStep } from '#shared/sim/model/plan.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
+import type { Simulation } from '#shared/sim/simulation.ts'
+import { nodeIds } from '#shared/sim/create.ts'
+import type { ToClient } from '#shared/wire/messages.ts'
+import type { RoomConnection, LobbyView } from './connection.ts'
+import type { RequestResult, RequestType, RequestBodies } from './requests.ts'
+import { SLEEP_GAP_MS } from './wake-events.ts'
+
+/** A round that runs in the page, without a server. */
+export interface LocalRound {
+  mission: Mission
+  seed: Seed
+  settings: Settings
+  steps: readonly PlanStep[]
+  /** The local player's seat. */
+  seat: number
+  name: string
+  /** The cluster's name. */
+  cluster: string
+  /** The progress before a reload. The round resumes there, paused. */
+  played?: RoundProgress
+}
+
+/** The inputs of a round up to a simulated time. */
+export interface RoundProgress {
+  inputs: readonly Input[]
+  untilMs: number
+}
+
+/** An input without `atMs`. It takes effect at the current time. */
+type UntimedInput = Input extends infer Variant ? (Variant extends Input ? Omit<Variant, 'atMs'> : never) : never
+
+export interface LocalConnection extends RoomConnection {
+  readonly sim: Simulation
+  /** All inputs so far, from which a recording can be built. */
+  readonly inputs: readonly Input[]
+  readonly lobby: ReadonlySignal<LobbyView>
+  submit(input: UntimedInput): void
+  pause(on: boolean): void
+  end(): void
+  /** Simulates the rest of the round at once, with no further actions by the student. */
+  runToEnd(): void
+}
+
+const TIMER_MS_MAX = 1_000
+/** Shortest wall-clock interval between metrics messages. */
+const METRICS_INTERVAL_MS = 500
+
+/**
+ * Starts a round in the page and sends one seat exactly the messages that a room would send. `onFact` receives every
+ * fact, as the instructor would.
+ */
+export function createLocalConnection(
+  round: LocalRound,
+  on: { [K in keyof ToClient]?: (message: ToClient[K]) => void },
+  onFact: (fact: Fact) => void,
+): LocalConnection {
+  const { mission, settings, seed, seat } = round
+  const { durationMs } = settings
+  const now = (): number => performance.now()
+  const ids = nodeIds(settings.nodes)
+  const inputs: Input[] = []
+  const leaders = watchLeaders(mission)
+  const sim: Simulation = startSimulation(
+    {
+      mission,
+      faults,
+      sink: fact => {
+        leaders.onFact(fact)
+        view.observe(fact)
+        metrics.onFact(fact)
+        onFact(fact)
+      },
+    },
+    seed,
+    settings,
+  )
+  const metrics = watchMetrics(mission, sim.world)
+  let metricsSentAtMs = -Infinity
+  const view = new SeatView({ header: { round: 1, scenario: mission.id }, mission, sim }, seat)
+  const page = {
+    send: <K extends keyof ToClient>(type: K, message: ToClient[K]): void => {
+      on[type]?.(message)
+    },
+  }
+  const clock = new SimClock(0, mission.speed(settings.level))
+  const plan = new RunningPlan(round.steps, { seed: null })
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let lastRunMs = now()
+  let closed = false
+
+  const lobby = signal<LobbyView>({
+    title: '',
+    code: '',
+    phase: 'round',
+    round: 1,
+    missionId: mission.id,
+    level: settings.level,
+    clusterSize: settings.nodes,
+    minutes: durationMs / 60_000,
+    sameSeed: false,
+    chosen: {},
+    paused: false,
+    pauseReason: '',
+    readback: '',
+    speed: clock.speed,
+    elapsedMs: 0,
+    durationMs,
+    here: 1,
+    sharedLaptops: false,
+    scoresLive: false,
+    standInAfterS: 0,
+    readAtMs: now(),
+    clusters: [
+      {
+        name: round.cluster,
+        seats: ids.map((node, index) => ({
+          node,
+          student: index === seat ? '1' : '',
+          name: index === seat ? round.name : '',
+          here: index === seat,
+          playedBy: settings.playedBy[index] ?? 'bot',
+        })),
+      },
+    ],
+  })
+  const publishLobby = (): void => {
+    lobby.value = {
+      ...lobby.value,
+      paused: !clock.running,
+      speed: clock.speed,
+      elapsedMs: sim.world.nowMs,
+      readAtMs: now(),
+      phase: sim.world.ended ? 'debrief' : 'round',
+    }
+  }
+
+  const applyInput = (input: Input): void => {
+    inputs.push(input)
+    sim.submit(input)
+    plan.markApplied(input)
+  }
+
+  /** Skips the time that the laptop slept. The clock kept running, but nobody could play. */
+  function skipSleep(): void {
+    const hasSlept = clock.running && now() - lastRunMs > SLEEP_GAP_MS
+    lastRunMs = now()
+    if (!hasSlept) return
+    clock.set(sim.world.nowMs, lastRunMs)
+    // Resynchronise the page, whose clocks have run ahead.
+    view.sendSnapshot(page)
+    publishLobby()
+  }
+
+  /** Advances the simulation to the current time, applying the fault plan on the way. */
+  function run(): void {
+    skipSleep()
+    const target = Math.min(durationMs, Math.floor(clock.simTimeAt(now())))
+    runPlanUntil(sim, leaders, plan, Math.min(durationMs, target + 1), applyInput)
+    if (!sim.world.ended) sim.runUntil(Math.max(sim.world.nowMs, target))
+    if (target >= durationMs && !sim.world.ended) applyInput({ kind: 'end', atMs: durationMs })
+  }
+
+  function pump(): void {
+    if (closed) return
+    run()
+    view.flush(page)
+    // As in a class, metrics are live at L3 and are sent at the end at every level.
+    if (
+      sim.world.ended ||
+      (settings.level === 'L3' && (now() - metricsSentAtMs >= METRICS_INTERVAL_MS || !clock.running))
+    ) {
+      metricsSentAtMs = now()
+      page.send('figures', metrics.valuesAt(sim.world.nowMs))
+    }
+    clearTimeout(timer)
+    if (sim.world.ended) {
+      if (lobby.value.phase === 'round') {
+        clock.pause(now())
+        publishLobby()
+      }
+      return
+    }
+    const nextMs = Math.min(sim.nextAtMs() ?? durationMs, plan.nextAtMs() ?? durationMs, durationMs)
+    const waitMs = clock.wallTimeAt(nextMs) - now()
+    if (waitMs < Infinity) timer = setTimeout(pump, Math.min(TIMER_MS_MAX, Math.max(0, Math.ceil(waitMs))))
+  }
+
+  const applyInputNow = (input: UntimedInput): void => {
+    if (!sim.world.ended) applyInput({ ...input, atMs: sim.world.nowMs } as Input)
+    pump()
+  }
+
+  const submit = (input: UntimedInput): void => {
+    run()
+    applyInputNow(input)
+  }
+
+  const act = (action: SentAction): RequestResult => {
+    run()
+    const parsed = parseAction({ mission, sim }, seat, action)
+    if (!parsed.ok) return { ok: false, reason: parsed.refusal }
+    // Submit at the instant at which the action was parsed, because homework verification parses it again at that
+    // instant.
+    applyInputNow({ kind: 'act', seat, action: parsed.action })
+    return { ok: true }
+  }
+
+  /** Answers the only question of a local round: the prediction about the node's own crash. */
+  const answer = (choice: { option: number; confidence: number }): RequestResult => {
+    run()
+    const input =
+      view.sentState === null ? null : toCrashPredictionInput({ mission, sim }, seat, view.sentState, choice)
+    if (input === null) return { ok: false, reason: '' }
+    submit(input)
+    return { ok: true }
+  }
+
+  function receive(body: RequestBodies[RequestType]): RequestResult {
+    if ('action' in body) return act(body.action as SentAction)
+    if ('option' in body) return answer(body)
+    if (!('bet' in body)) return { ok: false, reason: '' }
+    submit({ kind: 'bet', seat, ...body })
+    return { ok: true }
+  }
+
+  /**
+   * Replays recorded inputs. The plan re-creates its own inputs, so that it knows how long it has waited for a leader.
+   */
+  function replayProgress({ inputs: recordedInputs, untilMs }: RoundProgress): void {
+    for (const input of recordedInputs) {
+      if (input.kind === 'fault' || input.kind === 'halt') continue
+      clock.set(input.atMs, now())
+      run()
+      if (!sim.world.ended) applyInput(input)
+    }
+    clock.set(untilMs, now())
+    run()
+    publishLobby()
+  }
+
+  if (round.played === undefined) clock.run(now())
+  // Defer the first message until the caller has the connection.
+  queueMicrotask(() => {
+    if (round.played !== undefined) replayProgress(round.played)
+    page.send('welcome', { token: '', student: '1', nextSeq: 1 })
+    view.sendSnapshot(page)
+    pump()
+  })
+  return {
+    sim,
+    inputs,
+    lobby,
+    state: signal('live' as const),
+    refusal: signal(null),
+    refusedBy: signal(null),
+    blocked: signal(false),
+    busy: signal(false),
+    proxyError: signal(null),
+    rttMs: signal(null),
+    request: (_type, body) => Promise.resolve(receive(body)),
+    resync: () => view.sendSnapshot(page),
+    inspectNode: () => undefined,
+    requestSimilarNames: () => undefined,
+    submit,
+    pause(shouldPause) {
+      if (shouldPause) {
+        run()
+        clock.pause(now())
+      } else {
+        lastRunMs = now()
+        clock.run(lastRunMs)
+      }
+      pump()
+      publishLobby()
+    },
+    end() {
+      submit({ kind: 'end' })
+    },
+    runToEnd() {
+      run()
+      clock.set(durationMs, now())
+      pump()
+    },
+    close() {
+      closed = true
+      clearTimeout(timer)
+    },
+  }
+}

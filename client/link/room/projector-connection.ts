@@ -1,0 +1,108 @@
+import { signal } from '@preact/signals'
+import type { ReadonlySignal } from '@preact/signals'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
+import type { ProjectorView } from '#shared/wire/messages.ts'
+import { isClassDeleted } from '../api/rounds.ts'
+import { isClassCode } from '#shared/classroom/class-code.ts'
+import { setTabItem, getTabItem } from '../storage/tab-storage.ts'
+import { pathTo } from '../page/paths.ts'
+import { detectProxyError } from '../api/proxy-error.ts'
+import { reloadIfOutdated } from '../page/updates.ts'
+import { replaceUrl } from '../page/history-entry.ts'
+import { KEYS_HEADER } from '#shared/wire/headers.ts'
+
+const POLL_INTERVAL_MS = 500
+const HIDDEN_POLL_INTERVAL_MS = 5_000
+const RETRY_DELAY_MS = 3_000
+const TIMEOUT_MS = 8_000
+
+export interface ProjectorKey {
+  code: string
+  key: string
+}
+/**
+ * `wrong` and `deleted` are final. `tooMany` and `lost` are retried. `gone` means that the class is closed and may yet
+ * be deleted.
+ */
+type ProjectorState = 'connecting' | 'live' | 'lost' | 'tooMany' | 'wrong' | 'gone' | 'deleted'
+
+/** Parses `#CODE.KEY`. Returns null for anything else. */
+function readProjectorHash(hash: string): ProjectorKey | null {
+  const [code = '', key = ''] = hash.replace(/^#/, '').split('.')
+  return isClassCode(code.toUpperCase()) && key !== '' ? { code: code.toUpperCase(), key } : null
+}
+
+/**
+ * Reads the key from the URL and moves it to session storage, because the projector shows the URL to everybody. After a
+ * reload, reads it from there.
+ */
+export function takeProjectorKey(): ProjectorKey | null {
+  const fromUrl = readProjectorHash(location.hash)
+  if (fromUrl !== null && setTabItem('wall', `${fromUrl.code}.${fromUrl.key}`))
+    replaceUrl(location.pathname + location.search)
+  return fromUrl ?? readProjectorHash(getTabItem('wall') ?? '')
+}
+
+export interface ProjectorConnection {
+  readonly view: ReadonlySignal<ProjectorView | null>
+  /** When the view arrived, by `performance.now()`. */
+  readonly readAtMs: ReadonlySignal<number>
+  readonly state: ReadonlySignal<ProjectorState>
+  close(): void
+}
+
+const stateForStatus = (status: number): ProjectorState =>
+  status === 403 ? 'wrong' : status === 429 ? 'tooMany' : 'lost'
+
+/**
+ * Polls the projector view twice a second, and less often in a hidden tab. Keeps the last view while the server is
+ * unreachable.
+ */
+export function connectProjector({ code, key }: ProjectorKey): ProjectorConnection {
+  const view = signal<ProjectorView | null>(null)
+  const state = signal<ProjectorState>('connecting')
+  const readAtMs = signal(0)
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let closed = false
+  // The endpoint gives the same response for a closed class and a deleted one.
+  const checkDeleted = async (): Promise<ProjectorState> => ((await isClassDeleted(code)) ? 'deleted' : 'gone')
+  const fetchView = async (): Promise<ProjectorState> => {
+    try {
+      const response = await fetch(pathTo(`/api/wall/${code}`), {
+        headers: { [KEYS_HEADER]: `Bearer ${key}` },
+        signal: AbortSignal.timeout(TIMEOUT_MS),
+      })
+      if (reloadIfOutdated(response) || (await detectProxyError(response)) !== null) return 'lost'
+      if (response.status === JOIN_ERROR_CODES.noClass) return await checkDeleted()
+      if (!response.ok) return stateForStatus(response.status)
+      // The response comes from our own server, so its type is trusted.
+      const next = (await response.json()) as ProjectorView
+      readAtMs.value = performance.now()
+      view.value = next
+      return 'live'
+    } catch {
+      return 'lost'
+    }
+  }
+  const pollOnce = (): void => {
+    void (state.value === 'gone' ? checkDeleted() : fetchView()).then(nextState => {
+      if (closed) return
+      state.value = nextState
+      if (nextState === 'wrong' || nextState === 'deleted') return
+      timer = setTimeout(
+        pollOnce,
+        nextState === 'live' ? (document.hidden ? HIDDEN_POLL_INTERVAL_MS : POLL_INTERVAL_MS) : RETRY_DELAY_MS,
+      )
+    })
+  }
+  pollOnce()
+  return {
+    view,
+    readAtMs,
+    state,
+    close() {
+      closed = true
+      clearTimeout(timer)
+    },
+  }
+}

@@ -1,0 +1,51 @@
+import { tryOr } from './safe-storage.ts'
+
+/** Stores the instructor keys of the classes that this browser can run. */
+
+const storageKey = 'netsplit-host-classes'
+
+export interface SavedClass {
+  code: string
+  secret: string
+  title: string
+}
+
+const isSavedClass = (value: unknown): value is SavedClass =>
+  typeof value === 'object' &&
+  value !== null &&
+  ['code', 'secret', 'title'].every(name => typeof (value as Record<string, unknown>)[name] === 'string')
+
+/** Returns the saved classes, newest first. Returns an empty list if storage is unavailable. */
+export function loadSavedClasses(): SavedClass[] {
+  const parsed: unknown = tryOr(() => JSON.parse(localStorage.getItem(storageKey) ?? '[]'), null)
+  return Array.isArray(parsed) ? parsed.filter(isSavedClass) : []
+}
+
+export const findSavedClass = (code: string): SavedClass | undefined =>
+  loadSavedClasses().find(saved => saved.code === code)
+
+const writeClasses = (classes: readonly SavedClass[]): boolean =>
+  tryOr(() => {
+    localStorage.setItem(storageKey, JSON.stringify(classes))
+    return true
+  }, false)
+
+const classesExcept = (code: string): SavedClass[] => loadSavedClasses().filter(saved => saved.code !== code)
+
+/**
+ * Saves a class as the newest, and returns whether that succeeded. Never evicts another class, because a key cannot be
+ * recovered.
+ */
+export const saveClass = (saved: SavedClass): boolean => writeClasses([saved, ...classesExcept(saved.code)])
+
+/** Returns the storage key of a class's term table data, which is deleted with the saved class. */
+export const termStorageKey = (code: string): string => `netsplit-term-${code}`
+
+export function deleteTermData(code: string): void {
+  tryOr(() => localStorage.removeItem(termStorageKey(code)), undefined)
+}
+
+export function removeSavedClass(code: string): boolean {
+  deleteTermData(code)
+  return writeClasses(classesExcept(code))
+}

@@ -1,0 +1,38 @@
+import type { Metric } from '#shared/sim/model/metric.ts'
+import { texts } from '../../texts/common.ts'
+import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
+import type { EarnedSum } from '#shared/analysis/public-results.ts'
+
+/** Formats a metric, e.g. `12 s`, `3` or `40%`. Returns `fallback` if it has no value. */
+export function formatMetric(
+  { unit, value }: { unit: Metric['unit']; value: number | null },
+  fallback: string,
+): string {
+  if (value === null) return fallback
+  return unit === 'ms'
+    ? formatSecondsWithUnit(value, 'running')
+    : unit === 'percent'
+      ? `${Math.round(value)}%`
+      : String(Math.round(value * 10) / 10)
+}
+
+/** Formats a metric's objective, e.g. `at most 24 s`. Returns null if it has none. */
+export function formatObjective({ unit, objective }: Pick<Metric, 'unit' | 'objective'>): string | null {
+  if (objective?.atMost !== undefined) return texts.atMost(formatMetric({ unit, value: objective.atMost }, ''))
+  return objective?.atLeast !== undefined ? texts.atLeast(formatMetric({ unit, value: objective.atLeast }, '')) : null
+}
+
+/** Formats an offset with its sign, e.g. `+1.0 s`. A value that rounds to zero gets a plus. */
+export function formatOffset(ms: number): string {
+  const tenthsMs = Math.round(ms / 100) * 100
+  return `${tenthsMs < 0 ? '−' : '+'}${formatSecondsWithUnit(Math.abs(tenthsMs), 'tenths')}`
+}
+
+/** Formats a result as a sum, e.g. `11 right − 20 for a mistake − 3 by bots`. */
+export const sumText = ({ right, wrong, wrongCosts, degraded = 0, forfeited }: EarnedSum): string =>
+  [
+    texts.sum.right(right),
+    ...(wrong === 0 ? [] : [texts.sum.wrong(wrong * wrongCosts, wrong)]),
+    ...(degraded === 0 ? [] : [texts.sum.degraded(degraded)]),
+    ...(forfeited === 0 ? [] : [texts.sum.idle(forfeited)]),
+  ].join(' − ')

@@ -1,0 +1,293 @@
+import { signal } from '@preact/signals'
+import type { ReadonlySignal } from '@preact/signals'
+import { awaitedMilestone } from '#shared/chaos/awaited-milestone.ts'
+import { watchLeaderless } from '#shared/chaos/leaderless.ts'
+import type { LeaderlessInterval } from '#shared/chaos/leaderless.ts'
+import { watchLeaders } from '#shared/chaos/leaders.ts'
+import { createMetricFolds, foldMissionMetrics } from '#shared/analysis/mission-metrics.ts'
+import { foldMetrics, metricsOf, newMetrics } from '#shared/analysis/metrics.ts'
+import type { Metrics } from '#shared/analysis/metrics.ts'
+import { FactPacker } from '#shared/recording/compact-facts.ts'
+import type { PackedFact } from '#shared/recording/compact-facts.ts'
+import { watchEarned } from '#shared/analysis/earned.ts'
+import { foldScore, newScore, scoreOf } from '#shared/analysis/score.ts'
+import type { Score, ScoreState } from '#shared/analysis/score.ts'
+import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
+import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
+import type { InvariantOutcome } from '#shared/analysis/invariant-coverage.ts'
+import type { StartPosition } from '#shared/sim/model/shown/position.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Metric } from '#shared/sim/model/metric.ts'
+import type { Level, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
+import type { InstructorCluster, ActivePlan, ToClient } from '#shared/wire/messages.ts'
+import { createClusterObserver } from './observer.ts'
+import type { ClusterObserver, ObservedViolation } from './observer.ts'
+import { createClusterClock } from './cluster-clock.ts'
+import type { ClusterClock } from './cluster-clock.ts'
+import { missionHasClients } from './has-clients.ts'
+import type { Earned } from '#shared/analysis/earned.ts'
+
+/** How long packets are retained. The instructor view shows only the present. */
+const PACKET_RETENTION_MS = 60_000
+/** Facts retained per cluster for stepping through witnesses: about 15 minutes of a busy cluster. */
+const RECENT_FACTS_MAX = 4_096
+/** Minimum interval between panel updates while facts stream in. A violation must appear within a second. */
+export const PANEL_REFRESH_MS = 100
+
+export interface InvariantStatusView {
+  invariant: string
+  description: string
+  status: InvariantOutcome
+}
+export interface MetricReading {
+  id: string
+  title: string
+  unit: Metric['unit']
+  value: number | null
+  objective: Metric['objective']
+}
+/** A violation and its cluster, for the class-wide feed. */
+export interface ViolationFeedItem extends ObservedViolation {
+  cluster: number
+  clusterName: string
+  sentence: string
+  prevention: string
+}
+
+/** The instructor's view of one cluster, computed incrementally from its facts. */
+export interface ObservedCluster {
+  readonly cluster: number
+  readonly name: string
+  readonly nodes: readonly NodeId[]
+  readonly clockOffsetsMs: readonly number[]
+  readonly observer: ClusterObserver
+  /** Indexed by seat. The array is replaced whenever a badge changes. */
+  readonly badges: readonly Badge[]
+  readonly clock: ClusterClock
+  readonly ended: boolean
+  /** Whether the mission has clients. */
+  readonly hasClients: boolean
+  readonly hasLeaderRole: boolean
+  /** Returns the current leaders. The fault target `leader` resolves to the first. */
+  leaders(): readonly NodeId[]
+  /** Returns the longest period without a leader up to `nowMs`, or null if there was none. */
+  leaderless(nowMs: SimMs): LeaderlessInterval | null
+  /** When the number of leaders last changed between none, one and several. */
+  readonly leadersSinceMs: SimMs
+  /** Returns when a student last acted at the node, or null if never. */
+  lastActionMs(node: NodeId): SimMs | null
+  /** The fault plans that were started and not cancelled. */
+  readonly plans: readonly ActivePlan[]
+  /** Returns the start position's milestone that the plans are waiting for, or null. */
+  awaitedMilestone(position: StartPosition, nowMs: SimMs): string | null
+  /** Times that instructors bookmarked. */
+  readonly bookmarks: readonly SimMs[]
+  score(): Score
+  earned(nowMs: SimMs): Earned
+  invariantStatuses(nowMs: SimMs): InvariantStatusView[]
+  missionMetrics(nowMs: SimMs): MetricReading[]
+  /** Returns latency, errors, queue lengths and similar over the last few minutes. */
+  metrics(): Metrics
+  /** Returns a recent fact by number, or null if it is no longer retained. */
+  fact(n: number): Fact | null
+}
+
+/**
+ * The instructor page's state of a round, built from server messages. `version` increments when panels should
+ * re-render. The caller passes in the wall-clock time.
+ */
+export interface InstructorModel {
+  readonly version: ReadonlySignal<number>
+  readonly round: number
+  readonly clusters: readonly ObservedCluster[]
+  /** Replaces all state. */
+  applySnapshot(message: Pick<ToClient['cockpit'], 'round' | 'clusters'>, wallMs: number): void
+  /** Returns `gap` if facts are missing, in which case the page must request a new snapshot. */
+  applyFacts(message: ToClient['facts'], wallMs: number): 'taken' | 'gap'
+  plans(message: ToClient['plans']): void
+  bookmarks(message: ToClient['marks']): void
+  applyTimes(message: ToClient['times'], wallMs: number): void
+  setSpeed(speed: number, wallMs: number): void
+  /** Returns up to `limit` violations from all clusters, most severe first. */
+  feed(limit: number): ViolationFeedItem[]
+  /** Cancels the pending refresh. */
+  close(): void
+}
+
+interface MutableCluster extends ObservedCluster {
+  leadersSinceMs: SimMs
+  badges: readonly Badge[]
+  ended: boolean
+  plans: readonly ActivePlan[]
+  bookmarks: readonly SimMs[]
+  applyFacts(facts: readonly PackedFact[]): boolean
+}
+
+export function createInstructorModel(mission: Mission, level: Level): InstructorModel {
+  const version = signal(0)
+  let round = 0
+  let speed = 0
+  let clusters: MutableCluster[] = []
+  let timer: ReturnType<typeof setTimeout> | null = null
+  const scheduleRefresh = (): void => {
+    timer ??= setTimeout(() => {
+      timer = null
+      version.value++
+    }, PANEL_REFRESH_MS)
+  }
+  return {
+    version,
+    get round() {
+      return round
+    },
+    get clusters() {
+      return clusters
+    },
+    applySnapshot(message, wallMs) {
+      round = message.round
+      clusters = message.clusters.map(item => {
+        const cluster = observeCluster(item, mission, level, wallMs)
+        cluster.clock.setSpeed(speed, wallMs)
+        return cluster
+      })
+      scheduleRefresh()
+    },
+    applyFacts(message, wallMs) {
+      const cluster = clusters.find(item => item.cluster === message.cluster)
+      if (cluster === undefined || !cluster.applyFacts(message.facts)) return 'gap'
+      if (Object.keys(message.badges).length > 0)
+        cluster.badges = cluster.badges.map((badge, seat) => message.badges[cluster.nodes[seat] ?? ''] ?? badge)
+      cluster.clock.sync(message.nowMs, wallMs)
+      scheduleRefresh()
+      return 'taken'
+    },
+    plans(message) {
+      const cluster = clusters.find(item => item.cluster === message.cluster)
+      if (cluster !== undefined) cluster.plans = message.plans
+      scheduleRefresh()
+    },
+    bookmarks(message) {
+      const cluster = clusters.find(item => item.cluster === message.cluster)
+      if (cluster !== undefined) cluster.bookmarks = message.marks
+      scheduleRefresh()
+    },
+    applyTimes(message, wallMs) {
+      message.nowMs.forEach((nowMs, index) => clusters[index]?.clock.sync(nowMs, wallMs))
+    },
+    setSpeed(next, wallMs) {
+      speed = next
+      for (const item of clusters) item.clock.setSpeed(next, wallMs)
+      scheduleRefresh()
+    },
+    feed(limit) {
+      const all = clusters.flatMap(({ cluster, name, observer: { violations } }) =>
+        violations.map(violation => ({ ...violation, cluster, clusterName: name })),
+      )
+      return sortWorstFirst(all)
+        .slice(0, limit)
+        .map((violation): ViolationFeedItem => {
+          const invariant = mission.invariants[violation.invariant]
+          return {
+            ...violation,
+            sentence: invariant?.sentence(violation.values) ?? violation.invariant,
+            prevention: invariant?.prevention ?? '',
+          }
+        })
+    },
+    close() {
+      if (timer !== null) clearTimeout(timer)
+    },
+  }
+}
+
+function observeCluster(start: InstructorCluster, mission: Mission, level: Level, wallMs: number): MutableCluster {
+  const { nodes, seed, clusterParams } = start
+  const round = { seed, settings: { nodes: nodes.length, level, chosen: clusterParams } }
+  const score: ScoreState = newScore(nodes)
+  const earned = watchEarned(mission, round)
+  const coverage = watchCoverage(mission, round)
+  const missionMetrics = createMetricFolds(mission, round)
+  const metrics = newMetrics(nodes)
+  const leaders = watchLeaders(mission)
+  const leaderless = watchLeaderless(mission)
+  const lastActionByNode = new Map<NodeId, SimMs>()
+  /** Indexed by seat. In a round with a start position, each disk is reported at time 0. */
+  const disks: MissionTypes['disk'][] = []
+  let previousLeaderCount = 0
+  /** Ring buffer, indexed by fact number. */
+  const recentFacts: Fact[] = []
+  const packer = new FactPacker()
+  let nextFactNo = start.facts[0]?.n ?? 0
+  const observed: MutableCluster = {
+    cluster: start.cluster,
+    name: start.name,
+    nodes,
+    clockOffsetsMs: start.clockOffsetsMs,
+    badges: start.badges,
+    plans: start.plans,
+    awaitedMilestone: ({ milestones }, nowMs) =>
+      awaitedMilestone(observed.plans, nowMs, name => milestones?.[name]?.isReached(disks) ?? true),
+    bookmarks: start.bookmarks,
+    ended: false,
+    hasClients: missionHasClients(mission, nodes.length),
+    hasLeaderRole: mission.leading !== undefined,
+    leaders: () => leaders.current(),
+    leaderless: nowMs => leaderless.longest(nowMs),
+    leadersSinceMs: 0,
+    lastActionMs: node => lastActionByNode.get(node) ?? null,
+    observer: createClusterObserver(nodes, mission, PACKET_RETENTION_MS, start.clockOffsetsMs),
+    clock: createClusterClock(start.nowMs, wallMs),
+    applyFacts(facts) {
+      // After a gap the server resends everything, so facts may arrive twice.
+      const packed = facts.filter(fact => fact.n >= nextFactNo)
+      const first = packed[0]
+      if (first === undefined) return true
+      if (first.n !== nextFactNo || packed.some((fact, index) => fact.n !== first.n + index)) return false
+      const unpacked = packed.map(fact => packer.unpack(fact))
+      nextFactNo += unpacked.length
+      observed.observer.add(unpacked)
+      for (const fact of unpacked) {
+        leaders.onFact(fact)
+        leaderless.observe(fact)
+        const leaderCount = Math.min(2, leaders.current().length)
+        if (leaderCount !== previousLeaderCount) observed.leadersSinceMs = fact.atMs
+        previousLeaderCount = leaderCount
+        if (fact.kind === 'acted' && fact.rule === null) lastActionByNode.set(fact.node, fact.atMs)
+        if (fact.kind === 'stored') disks[nodes.indexOf(fact.node)] = fact.disk
+        foldScore(score, fact, mission)
+        earned.onFact(fact)
+        coverage.onFact(fact)
+        foldMetrics(metrics, fact, mission)
+        recentFacts[fact.n % RECENT_FACTS_MAX] = fact
+        foldMissionMetrics(missionMetrics, fact)
+        if (fact.kind === 'ended') observed.ended = true
+      }
+      return true
+    },
+    score: () => scoreOf(score, coverage.isSafetyExercised()),
+    earned: nowMs => earned.result(nowMs),
+    metrics: () => metricsOf(metrics, mission),
+    fact: n => {
+      const fact = recentFacts[n % RECENT_FACTS_MAX]
+      return fact?.n === n ? fact : null
+    },
+    invariantStatuses: nowMs =>
+      Object.entries(mission.invariants).map(([invariant, { statement }]) => ({
+        invariant,
+        description: statement,
+        status: coverage.outcomeOf(invariant, nowMs),
+      })),
+    missionMetrics: nowMs =>
+      missionMetrics.map(({ id, metric, state }) => ({
+        id,
+        title: metric.title,
+        unit: metric.unit,
+        value: metric.value(state, nowMs),
+        objective: metric.objective,
+      })),
+  }
+  observed.applyFacts(start.facts)
+  return observed
+}

@@ -1,0 +1,9 @@
+import { WRONG_COSTS } from '#shared/sim/model/limits.ts'
+import type { ClusterParameter, Mission } from '#shared/sim/model/mission.ts'
+
+/**
+ * Returns the numeric settings that are specific to this mission. The cost of a wrong answer is excluded: it applies to
+ * every mission, even if one lists it among its choices.
+ */
+export const missionChoices = ({ choices = {} }: Pick<Mission, 'choices'>): [name: string, ClusterParameter][] =>
+  Object.entries(choices).filter(([name]) => name !== WRONG_COSTS)

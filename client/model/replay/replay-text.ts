@@ -1,0 +1,55 @@
+import { faultTitle } from '../../localized/fact-text.ts'
+import { isVerified, REPLAY_FACTS_MAX, versionsOf } from '#shared/recording/replay.ts'
+import type { ReplayResult, Versions } from '#shared/recording/replay.ts'
+import { texts } from '../../texts/replay.ts'
+
+/** Returns the label for a fault's band on the scrubber. */
+export function faultBandLabel(type: string): string {
+  const labels: { readonly [type: string]: string } = texts.bands
+  return labels[type] ?? faultTitle(type).toLowerCase()
+}
+
+/** Describes, for the top bar, whether the replay matches the recorded digest. */
+export function describeDigest(
+  replayed: Pick<ReplayResult, 'digest' | 'digestOk' | 'digestsCompared' | 'facts' | 'fromCache'>,
+): string {
+  const factCount = replayed.facts.length
+  if (!replayed.digestOk) return texts.notRecorded(replayed.digest)
+  if (replayed.digestsCompared === 0) return texts.unchecked(replayed.digest, factCount)
+  return replayed.fromCache ? texts.kept(replayed.digest, factCount) : texts.same(replayed.digest, factCount)
+}
+
+/** Describes the versions that made a recording, and those of this page. */
+export function describeVersions({ recorded, current }: Versions): [recorded: string, here: string] {
+  return [texts.versions(recorded.simulation, recorded.mission), texts.versions(current.simulation, current.mission)]
+}
+
+/** Returns the reasons not to trust a replay; empty for an intact recording. */
+export function replayWarnings(
+  replayed: Pick<
+    ReplayResult,
+    | 'divergedAtFact'
+    | 'digestOk'
+    | 'digestsCompared'
+    | 'damage'
+    | 'version'
+    | 'closed'
+    | 'fromCache'
+    | 'recording'
+    | 'facts'
+  >,
+): string[] {
+  // A replay that hits the fact limit stops before its last digests, although the recording is intact.
+  if (replayed.facts.length >= REPLAY_FACTS_MAX && replayed.version === 'same') return [texts.full]
+  const versions = describeVersions(versionsOf(replayed.recording.header))
+  return [
+    replayed.divergedAtFact === null ? '' : texts.differs(replayed.divergedAtFact),
+    replayed.damage === null ? '' : texts.damaged(replayed.damage),
+    replayed.fromCache
+      ? texts.fromCache(...versions)
+      : replayed.version === 'same' || isVerified(replayed)
+        ? ''
+        : texts.otherVersion(...versions),
+    replayed.closed || replayed.damage !== null ? '' : texts.unfinished,
+  ].filter(warning => warning !== '')
+}

@@ -1,0 +1,45 @@
+import type { VisibleFact } from '#shared/seat/visibility.ts'
+import { DEPART_ANIMATION_MS } from '../../stage/flight.ts'
+import type { StagePacket } from '../../stage/scene.ts'
+import type { SeatState } from './student-types.ts'
+
+export const ANIMATED_PACKETS_MAX = 48
+
+/** The packets on a student's stage, which are shown only as they leave or approach the student's node. */
+export interface PacketAnimations {
+  add(seat: SeatState, item: Extract<VisibleFact, { kind: 'sent' | 'delivered' }>, atMs: number): void
+  at(nowMs: number): StagePacket[]
+  clear(): void
+}
+
+export function createPacketAnimations(): PacketAnimations {
+  let packets: StagePacket[] = []
+  let count = 0
+  return {
+    add({ mission, self }, item, atMs) {
+      const spec = mission.messages[item.body.kind]
+      if (spec === undefined) return
+      const isOutgoing = item.kind === 'sent'
+      const packet: StagePacket = {
+        key: String(++count),
+        from: isOutgoing ? self.id : item.from,
+        to: isOutgoing ? item.to : self.id,
+        family: spec.family,
+        letter: spec.letter,
+        hollow: spec.isHollow?.(item.body) ?? false,
+        departMs: atMs,
+        arriveMs: isOutgoing ? atMs + DEPART_ANIMATION_MS : atMs,
+        fate: isOutgoing ? 'fades' : 'arrives',
+      }
+      packets = [...packets, packet].slice(-ANIMATED_PACKETS_MAX)
+    },
+    at(nowMs) {
+      if (packets.some(item => nowMs - item.arriveMs > DEPART_ANIMATION_MS))
+        packets = packets.filter(item => nowMs - item.arriveMs <= DEPART_ANIMATION_MS)
+      return packets
+    },
+    clear() {
+      packets = []
+    },
+  }
+}

@@ -1,0 +1,105 @@
+import type { ReadonlySignal, Signal } from '@preact/signals'
+import type { QualitySummary, Score } from '#shared/analysis/public-results.ts'
+import type { PageState } from '#shared/recording/seat-replay.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { ClockMs, Level, Self, MissionTypes } from '#shared/sim/model/types.ts'
+import type { MetricsUpdate, ToClient } from '#shared/wire/messages.ts'
+import type { QuestionView } from '#shared/wire/question.ts'
+import type { StagePacket } from '../../stage/scene.ts'
+
+/** The node's state as of its last step. */
+export interface SeatState {
+  round: number
+  mission: Mission
+  level: Level
+  self: Self
+}
+/** How a client request ended. `key` is unique. */
+export interface RequestOutcome {
+  key: number
+  kind: 'replied' | 'redirected' | 'expired'
+  command: string
+  text: string
+  clockMs: ClockMs
+}
+export interface StudentNotice {
+  key: number
+  text: string
+  kind: 'info' | 'warning'
+}
+/** A crashed node. `backInMs` is the time until its restart as of page time `receivedAtMs`, or null if unknown. */
+export interface CrashState {
+  backInMs: number | null
+  receivedAtMs: number
+}
+
+/**
+ * The result of the student's queued actions: the node performed this one, refused the oldest, has none left, or is
+ * paused with these waiting.
+ */
+export type ActionOutcome =
+  | MissionTypes['action']
+  | 'refused'
+  | 'nothing left'
+  | { waiting: readonly MissionTypes['action'][] }
+
+/** Everything that a student's page has received. */
+export interface StudentModel {
+  readonly seat: ReadonlySignal<SeatState | null>
+  readonly outcomes: ReadonlySignal<readonly RequestOutcome[]>
+  /** The label of the button that the student pressed for each message, by message number. */
+  readonly answerLabels: ReadonlyMap<number, string>
+  readonly isPaused: ReadonlySignal<boolean>
+  /** When the node last resumed, in page time, and how long it was paused, in simulated ms. */
+  readonly lastResume: ReadonlySignal<{ atMs: number; pausedMs: number } | null>
+  readonly crash: ReadonlySignal<CrashState | null>
+  readonly recording: ReadonlySignal<{ round: number; mission: string; name: string; id: string } | null>
+  /** The latest transient notice. */
+  readonly notice: ReadonlySignal<StudentNotice | null>
+  /** The instructor's announcement, until it is dismissed. */
+  readonly announcement: Signal<{ key: number; text: string } | null>
+  readonly question: ReadonlySignal<QuestionView | null>
+  /** The pre- or post-course survey, if there is one to answer or view. */
+  readonly survey: ReadonlySignal<ToClient['survey']['survey']>
+  /** The cluster's score, if the student may see it. */
+  readonly score: ReadonlySignal<Score | null>
+  /** The cluster's mission metrics over the whole round, shown when it ends. */
+  readonly metrics: ReadonlySignal<MetricsUpdate['values'] | null>
+  /** The same metrics over the last few minutes, shown at L3. */
+  readonly recentMetrics: ReadonlySignal<MetricsUpdate['recent'] | null>
+  /** Data for the mission's chart at L3. */
+  readonly chart: ReadonlySignal<MetricsUpdate['chart']>
+  /** The student's decision quality, after a round. */
+  readonly quality: ReadonlySignal<QualitySummary | null>
+  readonly studentId: ReadonlySignal<string | null>
+  /** Handlers for server messages. */
+  readonly handlers: {
+    [
+      K in
+        | 'welcome'
+        | 'self'
+        | 'step'
+        | 'frozen'
+        | 'crashed'
+        | 'recordings'
+        | 'notice'
+        | 'question'
+        | 'survey'
+        | 'score'
+        | 'figures'
+        | 'quality'
+    ]: (message: ToClient[K]) => void
+  }
+  /** Shows another moment of a finished round. */
+  showMoment(moment: PageState): void
+  /** Sets the simulation speed; 0 while the round is paused. */
+  setSpeed(speed: number): void
+  notify(text: string, kind: StudentNotice['kind']): void
+  /** Returns the page time, frozen while the node is paused. */
+  displayTimeMs(): number
+  clockMs(): ClockMs
+  /** Returns how long the node has been paused, in simulated ms, or null if it is running. */
+  pausedForMs(): number | null
+  /** Returns the packets for the stage, timed by `displayTimeMs`. */
+  packets(): StagePacket[]
+}

@@ -1,0 +1,145 @@
+import { useState } from 'preact/hooks'
+import { cleanName } from '#shared/classroom/names.ts'
+import { encodeSolution } from '#shared/lesson/homework/code/solution.ts'
+import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
+import { serializeAnswers } from '#shared/lesson/homework/sheets.ts'
+import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { roundItemOf } from '#shared/wire/homework.ts'
+import { CopyText } from '../../components/class/copy-link.tsx'
+import { Button } from '../../components/controls.tsx'
+import { formatDateTime } from '../../components/homework/exercise-text.ts'
+import { Dialog } from '../../components/dialog.tsx'
+import { Notice } from '../../components/inbox-cards.tsx'
+import { saveFile } from '../../link/storage/save-file.ts'
+import { texts } from '../../texts/homework.ts'
+import type { Homework } from './homework.ts'
+import { submitHomework } from './submissions.ts'
+import type { OwnSubmissions } from './submissions.ts'
+
+/** Maximum message length of many chat apps, in characters. */
+const CHAT_LENGTH_MAX = 2_000
+
+/**
+ * A code for submitting offline. `submitError` is why the online submission failed, or null if the student requested
+ * the code.
+ */
+interface SubmissionCode {
+  code: string
+  name: string
+  hasSheets: boolean
+  submitError: string | null
+}
+
+/**
+ * Shows the submission status and the submit button, and falls back to a submission code on failure. `sheets` comes
+ * from `useSheets`.
+ */
+export function SubmitBar({
+  homework,
+  sheets,
+  submissions,
+}: {
+  homework: Homework
+  sheets: SheetWork[] | null
+  submissions: OwnSubmissions
+}) {
+  const { task } = homework
+  const selectedAttempt = homework.selectedAttempt.value
+  const answers = sheets?.map(serializeAnswers) ?? []
+  const content = JSON.stringify([selectedAttempt?.code, answers])
+  const submitted = submissions.find(roundItemOf(task.exercise))?.handed ?? null
+  const [isSending, setSending] = useState(false)
+  const [sentContent, setSentContent] = useState<string | null>(null)
+  const [submissionCode, setSubmissionCode] = useState<SubmissionCode | null>(null)
+  if (selectedAttempt === null && submitted === null) return null
+  const cleanedName = cleanName(homework.stored.value.name)
+  const name = homework.seat.value?.name ?? (cleanedName.ok ? cleanedName.name : null)
+  const disabledReason =
+    selectedAttempt === null || sheets === null ? texts.playFirst : name === null ? texts.nameFirst : null
+  const makeCode = (submitError: string | null): void => {
+    if (selectedAttempt === null || name === null) return
+    const pass = homework.seat.peek()?.pass ?? null
+    const code = encodeSolution(task, {
+      ...selectedAttempt.solution,
+      name,
+      pass,
+      createdAtMs: Date.now(),
+      sheets: answers,
+    })
+    setSubmissionCode({ code, name, submitError, hasSheets: answers.some(text => text !== '') })
+  }
+  const submit = async (): Promise<void> => {
+    if (selectedAttempt === null || sheets === null || isSending) return
+    setSending(true)
+    const errorText = await submitHomework(homework, selectedAttempt, sheets)
+    if (errorText === null) {
+      await submissions.refresh()
+      setSentContent(content)
+    } else makeCode(errorText)
+    setSending(false)
+  }
+  const result = submitted && homeworkResultOf(task.exercise, submitted)
+  const blankCount = answers.filter(text => text === '').length
+  const statusSentences = [
+    submitted === null || result === null
+      ? sentContent === null
+        ? texts.notSubmitted
+        : texts.arrived
+      : texts.submitted(formatDateTime(submitted.atMs), result.earned),
+    result?.lateness.is === 'late' && texts.wasLate,
+    sentContent !== null && sentContent !== content && texts.changedSince,
+    result?.lateness.is === 'in-time' && Date.now() > task.exercise.dueAtMs && texts.wouldBeLate,
+    blankCount > 0 && texts.blankSheets(blankCount),
+  ]
+  return (
+    <footer class="homework-foot">
+      <p role="status">{isSending ? texts.sending : statusSentences.filter(text => text !== false).join(' ')}</p>
+      <Button disabledReason={disabledReason} onClick={() => makeCode(null)}>
+        {texts.getCode}
+      </Button>
+      <Button
+        kind={sentContent === content ? 'plain' : 'primary'}
+        icon="check"
+        disabledReason={disabledReason}
+        onClick={() => void submit()}
+      >
+        {submitted === null ? texts.handIn : texts.handInAgain}
+      </Button>
+      {submissionCode !== null && (
+        <CodeDialog submissionCode={submissionCode} mission={task.mission.id} onClose={() => setSubmissionCode(null)} />
+      )}
+    </footer>
+  )
+}
+
+function CodeDialog({
+  submissionCode,
+  mission,
+  onClose,
+}: {
+  submissionCode: SubmissionCode
+  mission: string
+  onClose: () => void
+}) {
+  const { code, name, hasSheets, submitError } = submissionCode
+  const t = texts.code
+  const save = (): void => saveFile(`netsplit-homework-${mission}-${name}.txt`, [`${code}\n`], 'text/plain')
+  return (
+    <Dialog title={t.title} closeLabel={t.close} onClose={onClose}>
+      {submitError !== null && (
+        <Notice kind="error">
+          {t.notSent} {submitError}
+        </Notice>
+      )}
+      <p>{t.send}</p>
+      <CopyText label={t.label(code.length)} text={code} buttonLabel={t.copy} rows={5}>
+        <Button icon="save" onClick={save}>
+          {t.save}
+        </Button>
+      </CopyText>
+      <p class="quiet">
+        {hasSheets && t.longer} {code.length > CHAT_LENGTH_MAX && t.tooLongForChats} {t.private}
+      </p>
+    </Dialog>
+  )
+}

@@ -1,0 +1,99 @@
+import { useState } from 'preact/hooks'
+import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { sheetItemOf } from '#shared/wire/homework.ts'
+import type { OwnPieceSummary } from '#shared/wire/work.ts'
+import { Segmented } from '../../components/controls.tsx'
+import { sheetTitles } from '../../components/homework/exercise-text.ts'
+import { TopBar } from '../../components/panels.tsx'
+import { Example } from '../../components/sheets/desk/example.tsx'
+import { OwnGrade } from '../../components/sheets/desk/notes.tsx'
+import '../../components/sheets/desk/sheet-editor.css'
+import { ExampleBadge } from '../../components/sheets/parts/origin.tsx'
+import { RubricCounts, Rubric } from '../../components/sheets/rubric.tsx'
+import { SheetForm } from '../../components/sheets/sheet-form.tsx'
+import { Notice } from '../../components/inbox-cards.tsx'
+import { getSheetText } from '../../localized/sheets.ts'
+import { texts } from '../../texts/homework.ts'
+import { ExerciseBrief } from './brief.tsx'
+import { SubmitBar } from './submit-bar.tsx'
+import type { Homework } from './homework.ts'
+import { useOwnSubmissions } from './submissions.ts'
+import { useSheets } from './use-sheets.ts'
+
+interface Props {
+  homework: Homework
+  /** Whether to open the first worksheet, if there is one. */
+  startsAtSheets: boolean
+  onPlay: () => void
+}
+
+/** The homework screen outside a round: the exercise, its worksheets and the submit bar. */
+export function Workspace({ homework, startsAtSheets, onPlay }: Props) {
+  const { exercise } = homework.task
+  const titles = sheetTitles(exercise)
+  const selectedAttempt = homework.selectedAttempt.value
+  const [step, setStep] = useState(startsAtSheets && titles.length > 0 ? 1 : 0)
+  const { sheets, write } = useSheets(homework)
+  const submissions = useOwnSubmissions(homework)
+  const work = sheets?.[step - 1]
+  const steps = [texts.round, ...titles.map((_, index) => texts.sheet(index + 1))]
+  return (
+    <div class="homework">
+      <TopBar
+        left={
+          <b>
+            {texts.title} <span class="quiet">{homework.title}</span>
+          </b>
+        }
+        right={
+          selectedAttempt !== null &&
+          titles.length > 0 && (
+            <Segmented
+              label={texts.steps}
+              value={step}
+              onChange={setStep}
+              options={steps.map((label, value) => ({ value, label }))}
+            />
+          )
+        }
+      />
+      <main key={step} aria-busy={step > 0 && work === undefined}>
+        {!homework.isPersisted.value && <Notice kind="info">{texts.storageUnavailable}</Notice>}
+        {step === 0 && <ExerciseBrief homework={homework} onPlay={onPlay} />}
+        {work !== undefined && (
+          <Worksheet
+            title={titles[step - 1] ?? ''}
+            work={work}
+            submission={submissions.find(sheetItemOf(exercise, work.sheet))}
+            onChange={write}
+          />
+        )}
+      </main>
+      <SubmitBar homework={homework} sheets={sheets} submissions={submissions} />
+    </div>
+  )
+}
+
+interface WorksheetProps {
+  title: string
+  work: SheetWork
+  submission: OwnPieceSummary | undefined
+  onChange: (work: SheetWork) => void
+}
+
+function Worksheet({ title, work, submission, onChange }: WorksheetProps) {
+  return (
+    <div class="homework-sheet">
+      <header>
+        <h1>{title}</h1>
+        <Example sheet={work.sheet} />
+      </header>
+      <p>{getSheetText(work.sheet).task}</p>
+      {work.from === null && <ExampleBadge />}
+      {submission !== undefined && <OwnGrade head={submission} />}
+      <SheetForm work={work} onChange={onChange} />
+      <RubricCounts work={work} />
+      <Rubric sheet={work.sheet} />
+    </div>
+  )
+}

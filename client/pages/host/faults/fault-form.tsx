@@ -1,0 +1,293 @@
+import { useEffect, useState } from 'preact/hooks'
+import type { Fault } from '#shared/sim/model/fault.ts'
+import { Button, Icon } from '../../../components/index.ts'
+import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
+import {
+  dependsOnLeader,
+  clampDuration,
+  allowedDurations,
+  presetsFor,
+  formatFaultDuration,
+} from '../../../model/faults/form.ts'
+import type { FormValues } from '../../../model/faults/form.ts'
+import { previewFault, faultRefusalText, affectedNodes } from '../../../model/faults/preview.ts'
+import type { FaultEffectPreview } from '../../../model/faults/preview.ts'
+import { faultIcon } from '../../../components/fault-icons.ts'
+import { texts } from '../../../texts/instructor-view.ts'
+import {
+  stageHighlight,
+  selectedDurationMs,
+  targetsAllClusters,
+  setFormValue,
+  formValuesOf,
+  resolveParams,
+  setDuration,
+  startFaultWithSelectors,
+} from './fault-commands.ts'
+import { FormField } from '../../../components/fault-fields.tsx'
+import { subscribeToTicks } from '../state/session.ts'
+import type { InstructorSession } from '../state/session.ts'
+import { signal } from '@preact/signals'
+import type { PlannedFault } from '#shared/sim/model/plan.ts'
+import { scheduleFault } from './plan-draft.ts'
+import { formatDuration } from '#shared/i18n/format.ts'
+
+/** Selectable start delays. A delayed fault is added to the plan and appears on the timeline. */
+const START_DELAYS_MS: readonly number[] = [0, 15_000, 30_000, 60_000, 120_000, 300_000]
+const startDelayMs = signal(0)
+
+interface FaultFormProps {
+  session: InstructorSession
+  type: string
+  fault: Fault
+  cluster: ObservedCluster | null
+  onDone: (byKeyboard: boolean) => void
+}
+
+/** Form for one fault: one-click presets, parameter fields, and a preview of the effect. */
+export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormProps) {
+  // Re-render over time: the leader changes, and with it the nodes that selectors resolve to.
+  subscribeToTicks(session)
+  const [hoveredPreset, setHoveredPreset] = useState<number | null>(null)
+  const values = formValuesOf(type, fault)
+  const durationMs = selectedDurationMs(type, fault)
+  const mission = session.mission()
+  const isLeaderless = mission !== null && mission.leading === undefined
+  const presets = presetsFor(fault, isLeaderless)
+  const preset = hoveredPreset === null ? undefined : presets[hoveredPreset]
+  const preview =
+    cluster === null || mission === null
+      ? null
+      : previewFault(fault, resolveParams(cluster, fault, preset?.params ?? values), cluster.nodes, mission)
+  const refusal =
+    cluster === null || mission === null
+      ? texts.faults.noCluster
+      : faultRefusalText(fault, resolveParams(cluster, fault, values), cluster.nodes, mission)
+  const allClusters = session.classView.value?.clusters ?? []
+  const clusterCount = targetsAllClusters.value ? allClusters.length : 1
+  const key = JSON.stringify(preview?.refusal === null ? preview.aim : null)
+  useEffect(() => {
+    stageHighlight.value = preview?.refusal === null ? preview.aim : null
+    return () => {
+      stageHighlight.value = null
+    }
+  }, [key])
+  const start = async (
+    params: Fault['presets'][number]['params'] | FormValues,
+    ms: number | null,
+    byKeyboard: boolean,
+  ): Promise<void> => {
+    const lobby = session.link.lobby.value
+    const delayMs = startDelayMs.value
+    if (delayMs > 0 && lobby !== null && cluster !== null) {
+      scheduleFault(
+        session,
+        lobby,
+        cluster,
+        { do: 'fault', atMs: 0, type, params: { ...params } as PlannedFault['params'], durationMs: ms },
+        delayMs,
+      )
+      startDelayMs.value = 0
+      onDone(byKeyboard)
+      return
+    }
+    if (await startFaultWithSelectors(session, type, params, ms)) onDone(byKeyboard)
+  }
+  return (
+    <form
+      class="palette-form"
+      aria-label={fault.title}
+      onSubmit={event => {
+        event.preventDefault()
+        if (refusal === null)
+          void start(
+            values,
+            durationMs,
+            event.submitter instanceof HTMLElement && event.submitter.matches(':focus-visible'),
+          )
+      }}
+    >
+      <div class="palette-title">
+        <Icon name={faultIcon(type)} />
+        <b>{fault.title}</b>
+        <button
+          type="button"
+          class="chip-stop"
+          aria-label={texts.faults.back}
+          onClick={event => onDone(event.detail === 0)}
+        >
+          <Icon name="cross" sizePx={14} />
+        </button>
+      </div>
+      <div class="palette-scroll">
+        <div class="presets" role="group" aria-label={texts.faults.ready}>
+          {presets.map((item, index) => {
+            const presetRefusal =
+              cluster === null || mission === null
+                ? texts.faults.noCluster
+                : faultRefusalText(fault, resolveParams(cluster, fault, item.params), cluster.nodes, mission)
+            const ms = item.durationMs === undefined ? durationMs : item.durationMs
+            return (
+              <button
+                type="button"
+                key={item.title}
+                class="preset"
+                aria-disabled={presetRefusal === null ? undefined : true}
+                title={presetRefusal ?? undefined}
+                onClick={event => {
+                  if (presetRefusal === null) void start(item.params, ms, event.detail === 0)
+                }}
+                onFocus={() => setHoveredPreset(index)}
+                onBlur={() => setHoveredPreset(null)}
+                onPointerEnter={() => setHoveredPreset(index)}
+                onPointerLeave={() => setHoveredPreset(null)}
+              >
+                <b>{item.title}</b>
+                {item.durationMs !== undefined && item.durationMs !== null && (
+                  <small>{formatDuration(item.durationMs)}</small>
+                )}
+              </button>
+            )
+          })}
+        </div>
+        {Object.keys(fault.fields).length > 0 && <h3>{texts.faults.dials}</h3>}
+        {Object.entries(fault.fields).map(([name, field]) => (
+          <FormField
+            key={name}
+            field={field}
+            value={values[name] ?? ''}
+            nodes={cluster?.nodes ?? []}
+            isLeaderless={isLeaderless}
+            resolved={
+              cluster === null
+                ? []
+                : [resolveParams(cluster, fault, values)[name] ?? []].flat().filter(item => typeof item === 'string')
+            }
+            onChange={value => setFormValue(type, fault, name, value)}
+          />
+        ))}
+      </div>
+      <div class="palette-start">
+        <label class="palette-field">
+          <span>{texts.faults.lasts}</span>
+          <select
+            value={String(durationMs)}
+            onChange={event =>
+              setDuration(type, event.currentTarget.value === 'null' ? null : Number(event.currentTarget.value))
+            }
+          >
+            {[...new Set([...allowedDurations(fault), clampDuration(fault, durationMs)])].map(ms => (
+              <option key={ms} value={String(ms)}>
+                {formatFaultDuration(ms)}
+              </option>
+            ))}
+          </select>
+        </label>
+        <select
+          class="palette-when"
+          aria-label={texts.faults.when}
+          value={String(startDelayMs.value)}
+          onChange={event => {
+            startDelayMs.value = Number(event.currentTarget.value)
+          }}
+        >
+          {START_DELAYS_MS.map(ms => (
+            <option key={ms} value={String(ms)}>
+              {ms === 0 ? texts.faults.now : texts.faults.inTime(formatDuration(ms))}
+            </option>
+          ))}
+        </select>
+        <Button type="submit" disabledReason={refusal}>
+          {texts.faults.start}
+        </Button>
+      </div>
+      {preview !== null && (
+        <FaultPreview
+          preview={preview}
+          presetTitle={preset?.title ?? null}
+          students={describeAffectedStudents(
+            session,
+            fault,
+            preset?.params ?? values,
+            targetsAllClusters.value ? allClusters : allClusters.filter(item => item === cluster),
+          )}
+          otherClustersText={
+            clusterCount > 1 && cluster !== null ? texts.faults.everywhere(clusterCount, cluster.name) : null
+          }
+          fallbackLeader={
+            cluster?.hasLeaderRole === true &&
+            cluster.leaders().length === 0 &&
+            dependsOnLeader(fault, preset?.params ?? values, cluster.nodes)
+              ? (cluster.nodes[0] ?? null)
+              : null
+          }
+        />
+      )}
+    </form>
+  )
+}
+
+/**
+ * Describes what a fault would do: which nodes it affects, how it is announced, and how it combines with other faults.
+ */
+function FaultPreview({
+  preview,
+  presetTitle,
+  students: studentsText,
+  otherClustersText,
+  fallbackLeader,
+}: {
+  preview: FaultEffectPreview
+  presetTitle: string | null
+  students: string
+  otherClustersText: string | null
+  fallbackLeader: string | null
+}) {
+  return (
+    <div class="preview" role="status">
+      {preview.refusal !== null ? (
+        <b class="preview-refusal">{preview.refusal}</b>
+      ) : (
+        <>
+          <b>
+            {presetTitle === null ? '' : `${presetTitle}: `}
+            {presetTitle === null ? preview.touches : preview.touches.replace(/^T/, 't')} {studentsText}
+          </b>
+          <span>
+            {[
+              preview.sentence,
+              fallbackLeader === null ? '' : texts.faults.leaderless(fallbackLeader),
+              otherClustersText ?? '',
+            ]
+              .filter(part => part !== '')
+              .join(' ')}
+          </span>
+          <small>{preview.composes}</small>
+        </>
+      )}
+    </div>
+  )
+}
+
+/**
+ * Returns a sentence with the number of students that a fault would affect in the given clusters, or '' if only bots
+ * play.
+ */
+function describeAffectedStudents(
+  session: InstructorSession,
+  fault: Fault,
+  params: Fault['presets'][number]['params'] | FormValues,
+  clusters: readonly ObservedCluster[],
+): string {
+  let affected = 0
+  let students = 0
+  for (const cluster of clusters) {
+    const ids = affectedNodes(fault, resolveParams(cluster, fault, params), cluster.nodes)
+    for (const seat of session.link.lobby.value?.clusters[cluster.cluster]?.seats ?? []) {
+      if (seat.playedBy !== 'student') continue
+      students++
+      if (ids.has(seat.node)) affected++
+    }
+  }
+  return students === 0 ? '' : texts.faults.students(affected, students)
+}

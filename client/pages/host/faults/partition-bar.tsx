@@ -1,0 +1,69 @@
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { Button } from '../../../components/index.ts'
+import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
+import { partitionTarget } from '../../../model/faults/preview.ts'
+import { texts as all } from '../../../texts/instructor-view.ts'
+import { stageHighlight, targetsAllClusters } from './fault-commands.ts'
+
+const texts = all.cut
+
+export interface PartitionBarProps {
+  cluster: ObservedCluster
+  clusterCount: number
+  /** Whether a keyboard shortcut opened the bar, in which case it takes the focus. */
+  byKeyboard: boolean
+  /** One side of the partition that is being drawn with the mouse. */
+  draggedSide: readonly string[] | null
+  onPartition: (side: readonly string[]) => void
+}
+
+/**
+ * Lets the instructor create a partition by dragging a line across the stage or by selecting the nodes of one side. The
+ * stage previews the result.
+ */
+export function PartitionBar({ cluster, clusterCount, byKeyboard, draggedSide, onPartition }: PartitionBarProps) {
+  const [side, setSide] = useState<readonly string[]>([])
+  const barRef = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    if (byKeyboard) barRef.current?.querySelector('button')?.focus()
+  }, [])
+  const isValid = side.length > 0 && side.length < cluster.nodes.length
+  const previewSide = draggedSide ?? (isValid ? side : null)
+  useEffect(() => {
+    stageHighlight.value = previewSide === null ? null : partitionTarget(previewSide, cluster.nodes)
+    return () => {
+      stageHighlight.value = null
+    }
+  }, [previewSide?.join()])
+  return (
+    <div class="cut-bar" ref={barRef}>
+      <p role="status">
+        {draggedSide !== null
+          ? texts.parts(draggedSide.join(' '), cluster.nodes.filter(node => !draggedSide.includes(node)).join(' '))
+          : targetsAllClusters.value && clusterCount > 1
+            ? texts.descriptionAll
+            : texts.description}
+      </p>
+      <div class="cut-side">
+        <span id="cut-side">{texts.byKey}</span>
+        <div class="node-chips" role="group" aria-labelledby="cut-side">
+          {cluster.nodes.map(node => (
+            <button
+              type="button"
+              key={node}
+              aria-pressed={side.includes(node)}
+              onClick={() =>
+                setSide(cluster.nodes.filter(id => (id === node ? !side.includes(id) : side.includes(id))))
+              }
+            >
+              {node}
+            </button>
+          ))}
+        </div>
+        <Button icon="cut" disabledReason={isValid ? null : texts.needs} onClick={() => onPartition(side)}>
+          {texts.do(side.join(' '))}
+        </Button>
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,37 @@
+import { SESSION_BYTES_MAX, SESSION_FORMAT } from '#shared/classroom/session/plan.ts'
+import type { FieldConstraint, SessionError } from '#shared/lesson/sessions/plan-file.ts'
+import { texts } from '../../../../texts/session.ts'
+
+const t = texts.wrong
+
+function formatExpectation(expected: FieldConstraint): string {
+  switch (expected.is) {
+    case 'type':
+      return Object.entries(t.type).find(([type]) => type === expected.type)?.[1] ?? t.type.number
+    case 'most':
+    case 'least':
+      return t[expected.is][expected.of](expected.bound)
+    case 'one-of':
+      return t.oneOf(expected.values.join(', '))
+    case 'absent':
+      return t.absent(expected.name)
+  }
+}
+
+/** Describes a session plan's validation error: where it is and what was expected. */
+export function formatSessionError(error: SessionError): string {
+  switch (error.code) {
+    case 'not-json':
+      return t['not-json']
+    case 'not-a-plan':
+      return t['not-a-plan'](SESSION_FORMAT)
+    case 'too-large':
+      return t['too-large'](SESSION_BYTES_MAX)
+    case 'unknown':
+      return t.unknown(t.what[error.what], error.unknownName, error.known.join(', '))
+    case 'field': {
+      const where = error.step === null ? t.inPlan : t.inStep(error.step)
+      return `${where}${error.field === '' ? '' : `: "${error.field}"`} ${formatExpectation(error.expected)}.`
+    }
+  }
+}

@@ -1,0 +1,65 @@
+import { useState } from 'preact/hooks'
+import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
+import { Button } from '../../components/controls.tsx'
+import { SavedClassList } from '../../components/class/saved-class-list.tsx'
+import { createClass } from '../../link/api/classes.ts'
+import { saveClass } from '../../link/storage/saved-classes.ts'
+import { texts } from '../../texts/join.ts'
+import { pathTo } from '../../link/page/paths.ts'
+
+/**
+ * Opens a new class and navigates to its instructor view. Also lists the classes opened earlier in this browser. The
+ * secret goes in the URL fragment, so it does not appear in the page request or in access logs.
+ */
+export function OpenClassForm() {
+  const [title, setTitle] = useState('')
+  const [error, setError] = useState<string | null>(null)
+  const [busy, setBusy] = useState(false)
+  const submit = (event: Event): void => {
+    event.preventDefault()
+    if (busy) return
+    if (title.trim() === '') return setError(texts.teachNeedsTitle)
+    setBusy(true)
+    setError(null)
+    createClass(title.trim()).then(
+      ({ code, secret }) => {
+        // The instructor view stores the secret itself, but does not know the title yet.
+        saveClass({ code, secret, title: title.trim() })
+        location.assign(pathTo(`/host#${code}.${secret}`))
+      },
+      (reason: unknown) => {
+        setBusy(false)
+        setError(reason instanceof Error ? reason.message : String(reason))
+      },
+    )
+  }
+  return (
+    <>
+      <SavedClassList page={pathTo('/host')} />
+      <form class="join-form" onSubmit={submit} noValidate>
+        <label class="join-label" for="teach-title">
+          {texts.teachTitle}
+        </label>
+        <input
+          class="join-title"
+          id="teach-title"
+          value={title}
+          maxLength={TITLE_LENGTH_MAX}
+          placeholder={texts.teachHint}
+          autoFocus
+          autocomplete="off"
+          onInput={event => {
+            setTitle(event.currentTarget.value)
+            setError(null)
+          }}
+        />
+        <p class="join-error" role="alert">
+          {error}
+        </p>
+        <Button kind="primary" type="submit" iconAfter="right">
+          {busy ? texts.teachOpening : texts.teachOpen}
+        </Button>
+      </form>
+    </>
+  )
+}

@@ -1,0 +1,156 @@
+import { useState } from 'preact/hooks'
+import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
+import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
+import { sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { fail } from '#shared/sim/model/assert.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { LEVELS } from '#shared/sim/model/types.ts'
+import { Button, Segmented } from '../../../components/controls.tsx'
+import { Notice } from '../../../components/inbox-cards.tsx'
+import { createExercise } from '../../../link/api/homework.ts'
+import { allMissions } from '../../../localized/all-missions.ts'
+import { courseStops, getCourseEntryText } from '../../../localized/course.ts'
+import { randomSeed, isSeed } from '../../../solo/choice-url.ts'
+import { texts as common } from '../../../texts/common.ts'
+import { texts as tabTexts } from '../../../texts/homework-tab.ts'
+import { language } from '../../../texts/language.ts'
+import { texts as playTexts } from '../../../texts/play.ts'
+import { texts as soloTexts } from '../../../texts/solo.ts'
+import { RolePicker, selectedRole } from '../../solo/setup.tsx'
+import type { TabProps } from '../tab.ts'
+import { formatLocalDate, endOfDay, DueDateField } from './due-date.tsx'
+
+const texts = tabTexts.form
+const WEEK_MS = 7 * 86_400_000
+
+type Choice = Pick<ExerciseSpec, 'level' | 'sheets' | 'role'> & { mission: Mission }
+
+/** Returns a mission's default settings, with the first worksheet that the class has not submitted before. */
+function defaultChoice(id: string, submittedSheets: ReadonlySet<string>): Choice {
+  const mission = allMissions[id] ?? fail(`there is no mission ${id}`)
+  return {
+    mission,
+    level: mission.defaultLevel ?? 'L2',
+    sheets: sheetsForMission(id)
+      .filter(sheet => !submittedSheets.has(sheet))
+      .slice(0, 1),
+  }
+}
+
+/** Form that assigns an exercise. Calls `onAssigned` with its id after the class's work has been refreshed. */
+export function AssignForm({ access, work, refresh, onAssigned }: TabProps & { onAssigned: (id: string) => void }) {
+  const submittedSheets = new Set(work.pieces.flatMap(({ item }) => (item.kind === 'sheet' ? [item.name] : [])))
+  const [choice, setChoice] = useState(() => defaultChoice(courseStops[0]?.id ?? '', submittedSheets))
+  const [minutes, setMinutes] = useState(3)
+  const [seedText, setSeedText] = useState(() => String(randomSeed()))
+  const [day, setDay] = useState(() => formatLocalDate(Date.now() + WEEK_MS))
+  const [isBusy, setBusy] = useState(false)
+  const [errorText, setErrorText] = useState<string | null>(null)
+  const { mission, level, sheets } = choice
+  const seed = Number(seedText)
+  const offered = sheetsForMission(mission.id)
+  const toggle = (id: string): void =>
+    setChoice({ ...choice, sheets: offered.filter(sheetId => sheets.includes(sheetId) !== (sheetId === id)) })
+  const submit = async (): Promise<void> => {
+    if (isBusy || !isSeed(seed)) return
+    setBusy(true)
+    const response = await createExercise(access, {
+      mission: mission.id,
+      level,
+      nodes: mission.nodes.defaultCount,
+      minutes,
+      seed,
+      role: selectedRole(choice),
+      sheets,
+      dueAtMs: endOfDay(day),
+    })
+    if (response.ok) await refresh()
+    setBusy(false)
+    if (response.ok) onAssigned(response.value.id)
+    else setErrorText(response.reason)
+  }
+  return (
+    <form
+      class="homework-form"
+      onSubmit={event => {
+        event.preventDefault()
+        void submit()
+      }}
+    >
+      <h2>{texts.title}</h2>
+      <p class="quiet">{texts.lead}</p>
+      <div class="homework-row">
+        <label class="homework-field">
+          <span>{soloTexts.mission}</span>
+          <select
+            class="field"
+            value={mission.id}
+            onChange={event => setChoice(defaultChoice(event.currentTarget.value, submittedSheets))}
+          >
+            {courseStops.map(stop => (
+              <option value={stop.id}>
+                {getCourseEntryText(stop).name}: {getCourseEntryText(stop).question}
+              </option>
+            ))}
+          </select>
+        </label>
+        <div class="homework-field">
+          <span>{soloTexts.minutes}</span>
+          <Segmented
+            label={soloTexts.minutes}
+            value={minutes}
+            onChange={setMinutes}
+            options={EXERCISE_MINUTES.map(value => ({ value, label: soloTexts.minutesOf(value) }))}
+          />
+        </div>
+        <DueDateField day={day} min={formatLocalDate(Date.now())} onInput={setDay} />
+      </div>
+      <div class="homework-row">
+        <div class="homework-field">
+          <span>{texts.level}</span>
+          <Segmented
+            label={texts.level}
+            value={level}
+            onChange={next => setChoice({ ...choice, level: next })}
+            options={LEVELS.map(value => ({ value, label: common.levels[value] }))}
+          />
+          <small>{playTexts.levels[level]}</small>
+        </div>
+        <RolePicker choice={choice} onChange={role => setChoice({ ...choice, role })} />
+      </div>
+      <fieldset>
+        <legend>{texts.sheets(EXERCISE_SHEETS_MAX)}</legend>
+        {offered.map(id => (
+          <label key={id}>
+            <input
+              type="checkbox"
+              checked={sheets.includes(id)}
+              disabled={!sheets.includes(id) && sheets.length >= EXERCISE_SHEETS_MAX}
+              onChange={() => toggle(id)}
+            />
+            {sheetTitle(id, language)}
+            {submittedSheets.has(id) && <small>{texts.done}</small>}
+          </label>
+        ))}
+      </fieldset>
+      <label class="homework-field">
+        <span>{soloTexts.seed}</span>
+        <input
+          class="field mono"
+          inputMode="numeric"
+          size={8}
+          value={seedText}
+          aria-invalid={!isSeed(seed)}
+          onInput={event => setSeedText(event.currentTarget.value.replaceAll(/\D/g, '').slice(0, 6))}
+        />
+        <small role={isSeed(seed) ? undefined : 'alert'}>{isSeed(seed) ? texts.seedNote : soloTexts.seedWrong}</small>
+      </label>
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+      <div>
+        <Button kind="primary" type="submit">
+          {texts.set}
+        </Button>
+      </div>
+    </form>
+  )
+}

@@ -1,0 +1,159 @@
+import { useState } from 'preact/hooks'
+import { unreachable } from '#shared/sim/model/assert.ts'
+import { Button } from '../../../components/controls.tsx'
+import { FilePicker } from '../../../components/file-picker.tsx'
+import { exerciseTitle } from '../../../components/homework/exercise-text.ts'
+import { Icon } from '../../../components/icon.tsx'
+import type { IconName } from '../../../components/icon.tsx'
+import { Notice } from '../../../components/inbox-cards.tsx'
+import { texts as tabTexts } from '../../../texts/homework-tab.ts'
+import { importVerifiedCode, savePieces } from './import-code.ts'
+import type { ImportResult, VerifiedCode } from './import-code.ts'
+import { formatCodeRefusal } from './refusal-text.ts'
+import type { ImportEntry, ImportQueue } from './use-import-queue.ts'
+
+const texts = tabTexts.codes
+
+const icons: Record<ImportResult['is'], IconName> = {
+  filed: 'check',
+  known: 'check',
+  asks: 'help',
+  refused: 'cross',
+  failed: 'plug',
+}
+
+/** Form for pasting or dropping homework codes, with the result of importing each. */
+export function CodeImport({ queue }: { queue: ImportQueue }) {
+  const [text, setText] = useState('')
+  const count = (...kinds: (ImportResult['is'] | undefined)[]): number =>
+    queue.entries.filter(({ result }) => kinds.includes(result?.is)).length
+  return (
+    <section class="homework-codes">
+      <h2>{texts.title}</h2>
+      <p class="quiet">{texts.lead}</p>
+      <label class="homework-field">
+        <span>{texts.label}</span>
+        <textarea
+          class="field mono"
+          rows={4}
+          spellcheck={false}
+          value={text}
+          onInput={event => setText(event.currentTarget.value)}
+        />
+        <small>{texts.note}</small>
+      </label>
+      <div class="homework-row">
+        <Button kind="primary" onClick={() => queue.addText(text) && setText('')}>
+          {texts.check}
+        </Button>
+        <FilePicker
+          label={texts.files}
+          kind="button button-plain"
+          icon="open"
+          multiple
+          onFile={(...files) => void queue.addFiles(files)}
+        />
+      </div>
+      {queue.errors.map(errorText => (
+        <Notice kind="error">{errorText}</Notice>
+      ))}
+      <p role="status">
+        {queue.entries.length > 0 && (
+          <b>{texts.sum(count('filed', 'known'), count('refused'), count('asks', 'failed'), count(undefined))}</b>
+        )}
+      </p>
+      <ol>
+        {queue.entries.map(entry => (
+          <li key={entry.n} class={entry.result?.is === 'refused' ? 'is-refused' : undefined}>
+            <Icon name={entry.result === null ? 'dots' : icons[entry.result.is]} />
+            <small class="mono">{entry.fileName || texts.nth(entry.n)}</small>
+            {entry.result === null ? (
+              <p>{texts.waits}</p>
+            ) : (
+              <ImportOutcome entry={entry} result={entry.result} queue={queue} />
+            )}
+          </li>
+        ))}
+      </ol>
+    </section>
+  )
+}
+
+const SubmissionSummary = ({
+  name,
+  submission,
+  statusText,
+}: {
+  name: string
+  submission: VerifiedCode
+  statusText: string
+}) => (
+  <p>
+    <b>
+      <bdi>{name}</bdi>
+    </b>{' '}
+    {texts.holds(exerciseTitle(submission.task.exercise), submission.earned, submission.pieces.length - 1)} {statusText}
+  </p>
+)
+
+function ImportOutcome({ entry, result, queue }: { entry: ImportEntry; result: ImportResult; queue: ImportQueue }) {
+  const renderChoice = (label: string, action: Parameters<ImportQueue['settle']>[1]) => (
+    <Button onClick={() => void queue.settle(entry, action)}>{label}</Button>
+  )
+  switch (result.is) {
+    case 'refused':
+      return (
+        <p>
+          <b>{result.name === null ? texts.refused : texts.refusedOf(result.name)}</b>{' '}
+          {formatCodeRefusal(result.refusal)}
+        </p>
+      )
+    case 'filed':
+      return (
+        <SubmissionSummary
+          name={result.name}
+          submission={result.verified}
+          statusText={result.isNew ? texts.filedNew : texts.filed}
+        />
+      )
+    case 'known':
+      return <SubmissionSummary name={result.name} submission={result.verified} statusText={texts.known} />
+    case 'failed':
+      return (
+        <>
+          <SubmissionSummary
+            name={result.verified.name}
+            submission={result.verified}
+            statusText={`${texts.failed} ${result.reason}`}
+          />
+          {renderChoice(texts.again, access => importVerifiedCode(access, result.verified))}
+        </>
+      )
+    case 'asks': {
+      const { verified, owner, pieces, replaces } = result
+      const { student } = owner
+      const reasons = [
+        owner.is === 'namesake' && texts.namesake(student.name),
+        replaces && texts.hasOther(student.name),
+      ]
+      return (
+        <>
+          <SubmissionSummary
+            name={verified.name}
+            submission={verified}
+            statusText={reasons.filter(reason => reason !== false).join(' ')}
+          />
+          {renderChoice((replaces ? texts.replace : texts.fileFor)(student.name), access =>
+            savePieces(access, verified, student, pieces),
+          )}
+          {owner.is === 'namesake' &&
+            renderChoice(texts.somebodyElse, access =>
+              importVerifiedCode(access, { ...verified, name: owner.freeName }),
+            )}
+        </>
+      )
+    }
+    default:
+      return unreachable(result)
+  }
+}

@@ -1,0 +1,91 @@
+import { useEffect, useState } from 'preact/hooks'
+import { findCodes } from '#shared/lesson/homework/code/base32.ts'
+import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
+import type { ClassAccess } from '../../../link/api/access.ts'
+import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
+import { texts } from '../../../texts/homework-tab.ts'
+import type { TabProps } from '../tab.ts'
+import { importVerifiedCode, verifyCodeSteps } from './import-code.ts'
+import type { ImportResult } from './import-code.ts'
+
+/** Limits for one text or file: enough for a few codes from each student of the largest class. */
+const CODES_MAX = 300
+const TEXT_LENGTH_MAX = 4_000_000
+
+/** `fileName` is '' for pasted text. `result` is null while the code is queued or being replayed. */
+export interface ImportEntry {
+  n: number
+  code: string
+  fileName: string
+  result: ImportResult | null
+}
+
+/** The codes added since the tab was opened. They are imported one at a time, in order. */
+export interface ImportQueue {
+  entries: readonly ImportEntry[]
+  /** Errors about the latest text or files as a whole. */
+  errors: readonly string[]
+  /** Returns whether the text was accepted. */
+  addText(text: string): boolean
+  addFiles(files: readonly File[]): Promise<void>
+  /** Runs an import action for an entry, such as the instructor's decision, and records the result. */
+  settle(entry: ImportEntry, action: (access: ClassAccess) => Promise<ImportResult>): Promise<void>
+}
+
+export function useImportQueue({ access, refresh }: TabProps, tasks: readonly HomeworkTask[]): ImportQueue {
+  const [entries, setEntries] = useState<readonly ImportEntry[]>([])
+  const [errors, setErrors] = useState<readonly string[]>([])
+  const next = entries.find(({ result }) => result === null)
+  const settle: ImportQueue['settle'] = async ({ n }, action) => {
+    const result = await action(access)
+    setEntries(previous => previous.map(item => (item.n === n ? { ...item, result } : item)))
+    await refresh()
+  }
+  useEffect(() => {
+    if (next === undefined) return
+    const controller = new AbortController()
+    settle(next, async () => {
+      const verified = await runInSlices(verifyCodeSteps(next.code, tasks), controller.signal, () => undefined).catch(
+        (error: unknown): ImportResult => {
+          // A code that makes the mission throw must not block the rest of the queue.
+          if (controller.signal.aborted) throw error
+          console.error(error)
+          return { is: 'refused', refusal: { code: 'runaway' }, name: null }
+        },
+      )
+      return 'is' in verified ? verified : importVerifiedCode(access, verified)
+    }).catch(() => undefined)
+    return () => controller.abort()
+  }, [next?.n])
+
+  /** Queues the codes in a text. Returns an error message, or null on success. */
+  function enqueue(text: string | null, fileName: string): string | null {
+    const codes = text === null || text.length > TEXT_LENGTH_MAX ? null : findCodes(text)
+    if (codes === null || codes.length > CODES_MAX) return texts.codes.tooMuch(CODES_MAX)
+    if (codes.length === 0) return texts.codes.none
+    setEntries(previous => [
+      ...previous,
+      ...codes.map((code, index) => ({ n: previous.length + index + 1, code, fileName, result: null })),
+    ])
+    return null
+  }
+
+  return {
+    entries,
+    errors,
+    settle,
+    addText(text) {
+      const errorText = enqueue(text, '')
+      setErrors(errorText === null ? [] : [errorText])
+      return errorText === null
+    },
+    async addFiles(files) {
+      const fileErrors: string[] = []
+      for (const item of files) {
+        const errorText = enqueue(item.size > TEXT_LENGTH_MAX ? null : await item.text().catch(() => ''), item.name)
+        if (errorText !== null) fileErrors.push(`${item.name}: ${errorText}`)
+      }
+      setErrors(fileErrors)
+    },
+  }
+}

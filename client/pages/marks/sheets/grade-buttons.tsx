@@ -1,0 +1,80 @@
+import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import { FEEDBACK_LENGTH_MAX, GRADE_LEVELS } from '#shared/wire/work.ts'
+import type { GradeLevel } from '#shared/wire/work.ts'
+import { ShortcutButton } from '../../../components/index.ts'
+import { getSheetText } from '../../../localized/sheets.ts'
+import { texts as all } from '../../../texts/grades.ts'
+
+const texts = all.sheets
+export const FEEDBACK_INPUT_ID = 'marking-line'
+
+interface GradeButtonsProps {
+  sheet: SheetId
+  /** The grade of this version of the worksheet, if any. */
+  currentLevel: GradeLevel | null
+  /** False until the latest version of the worksheet is displayed. */
+  canGrade: boolean
+  feedback: string
+  onFeedbackInput: (text: string) => void
+  onFeedbackBlur: () => void
+  onGrade: (level: GradeLevel) => void
+  onClearGrade: () => void
+}
+
+/** Shows the rubric as four buttons, and a field for one line of feedback. */
+export function GradeButtons({
+  sheet,
+  currentLevel,
+  canGrade,
+  feedback,
+  onFeedbackInput,
+  onFeedbackBlur,
+  onGrade,
+  onClearGrade,
+}: GradeButtonsProps) {
+  const rubric = { 'not-yet': texts.belowMinimum, ...getSheetText(sheet).rubric }
+  return (
+    <div class="marking-keys">
+      {GRADE_LEVELS.map((level, index) => (
+        <ShortcutButton
+          key={level}
+          shortcut={index + 1}
+          label={level === currentLevel ? texts.currentGrade(texts.levels[level]) : texts.levels[level]}
+          consequence={rubric[level]}
+          state={!canGrade ? 'refused' : level === currentLevel ? 'hot' : 'rest'}
+          onPress={isDoubleClick => {
+            // The second click would grade the next worksheet unread.
+            if (!isDoubleClick) onGrade(level)
+          }}
+        />
+      ))}
+      <label class="marking-line">
+        <span class="key-cap" aria-hidden="true">
+          L
+        </span>
+        <input
+          id={FEEDBACK_INPUT_ID}
+          class="field"
+          aria-label={texts.comment}
+          aria-keyshortcuts="L"
+          placeholder={texts.comment}
+          autocomplete="off"
+          maxLength={FEEDBACK_LENGTH_MAX}
+          value={feedback}
+          onInput={event => onFeedbackInput(event.currentTarget.value)}
+          onBlur={onFeedbackBlur}
+          onKeyDown={event => {
+            if (!event.isComposing && (event.key === 'Enter' || event.key === 'Escape')) event.currentTarget.blur()
+          }}
+        />
+      </label>
+      {currentLevel === null ? (
+        feedback !== '' && <small>{texts.commentHint}</small>
+      ) : (
+        <button type="button" class="link" onClick={onClearGrade}>
+          {texts.takeBack}
+        </button>
+      )}
+    </div>
+  )
+}

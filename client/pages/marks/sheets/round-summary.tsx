@@ -1,0 +1,70 @@
+import type { SheetOrigin } from '#shared/lesson/sheets/sheet-work.ts'
+import type { Report } from '#shared/report/report.ts'
+import { useLoaded } from '../../../components/hooks/use-loaded.ts'
+import { pathTo } from '../../../link/page/paths.ts'
+import { findCourseEntry, getCourseEntryText } from '../../../localized/course.ts'
+import { texts as all } from '../../../texts/grades.ts'
+
+const texts = all.sheets.round
+
+/** Reports by recording id, which the students of a cluster share. Failures are not cached. */
+const reports = new Map<string, Promise<Report | null>>()
+
+async function computeReport(recording: string): Promise<Report | null> {
+  const { loadReport } = await import('../../report/load-report.ts')
+  let report: Report | null = null
+  await loadReport(
+    recording,
+    progress => {
+      if (progress.state === 'ready') report = progress.loaded.report
+      else if (progress.state === 'failed') reports.delete(recording)
+    },
+    new AbortController().signal,
+  )
+  return report
+}
+
+function cachedReport(recording: string): Promise<Report | null> {
+  const report = reports.get(recording) ?? computeReport(recording)
+  reports.set(recording, report)
+  return report
+}
+
+/** Summarises the round that a worksheet refers to, with a link to its replay. */
+export function RoundSummary({ from }: { from: SheetOrigin | null }) {
+  const recording = from?.recording ?? null
+  const report = useLoaded(() => (recording === null ? undefined : cachedReport(recording)), [recording])
+  if (from === null) return <p class="marking-round quiet">{texts.none}</p>
+  const stop = findCourseEntry(from.mission)
+  return (
+    <section class="marking-round">
+      <h3>{stop === undefined ? from.mission : getCourseEntryText(stop).question}</h3>
+      <p>{recording === null ? texts.alone(from.node) : texts.where(from.round, from.cluster, from.node)}</p>
+      {report !== null && <Summary report={report} node={from.node} />}
+      {recording !== null && (
+        <p>
+          <a href={pathTo(`/replay/${recording}`)} target="_blank" rel="noreferrer">
+            {texts.replay}
+          </a>
+        </p>
+      )}
+    </section>
+  )
+}
+
+function Summary({ report: { seats, metrics, violations }, node }: { report: Report; node: string }) {
+  const seat = seats.find(candidate => candidate.node === node)
+  const quality = seat?.quality ?? null
+  const [worst] = violations
+  return (
+    <>
+      <p>
+        {texts.earned(metrics.earned.total, node, metrics.earned.seats[seat?.seat ?? -1] ?? 0)}{' '}
+        {quality !== null && quality.decisionCount > 0 && texts.decided(quality.soundCount, quality.decisionCount)}
+      </p>
+      <p class="quiet">
+        {worst === undefined ? texts.noViolation : `${texts.violations(violations.length)} ${worst.sentence}`}
+      </p>
+    </>
+  )
+}

@@ -1,0 +1,66 @@
+import { config, z } from 'zod'
+import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
+import type { ManualMatches } from '#shared/lesson/term/gradebook/match.ts'
+import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
+import type { GradeThresholds } from '#shared/lesson/term/homework-levels.ts'
+import { POINTS_MAX, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
+import type { PointScale } from '#shared/lesson/term/points.ts'
+import type { ScoreRange } from '#shared/report/par.ts'
+import { LEVELS } from '#shared/sim/model/types.ts'
+import { GRADE_LEVELS } from '#shared/wire/work.ts'
+import { tryOr } from '../../../link/storage/safe-storage.ts'
+import { termStorageKey } from '../../../link/storage/saved-classes.ts'
+
+/** Maps grades to points. If `thresholds` is null, homework rounds are not graded automatically. */
+export interface GradingScale {
+  points: PointScale
+  thresholds: GradeThresholds | null
+}
+
+/**
+ * What this browser stores about a class's term. It contains no names or addresses. A finished round never changes, so
+ * its metrics are computed once and remain valid when an update changes the mission.
+ */
+export interface StoredTerm extends GradingScale {
+  figures: { readonly [recording: string]: RoundMetrics }
+  pars: { readonly [recording: string]: ScoreRange }
+  choices: ManualMatches
+}
+
+// The Content-Security-Policy forbids zod from compiling validators at run time.
+config({ jitless: true })
+
+const seatSchema = z.object({
+  node: z.string(),
+  played: z.int(),
+  decisions: z.object({ offered: z.int(), agreed: z.int() }).nullable(),
+})
+/**
+ * Each field falls back independently, so that outdated metrics are recomputed while the instructor's choices survive.
+ */
+const storedTermSchema = z.object({
+  figures: z
+    .record(z.string(), z.object({ level: z.enum(LEVELS), earned: z.number(), seats: z.array(seatSchema) }))
+    .catch({}),
+  pars: z.record(z.string(), z.object({ total: z.number(), low: z.number(), high: z.number() })).catch({}),
+  points: z.record(z.enum(GRADE_LEVELS), z.number().min(0).max(POINTS_MAX)).catch(DEFAULT_POINTS),
+  thresholds: z
+    .object({ minimum: z.number(), target: z.number(), excellent: z.number() })
+    .nullable()
+    .catch(DEFAULT_THRESHOLDS),
+  choices: z.record(z.string(), z.string()).catch({}),
+})
+
+export const loadStoredTerm = (code: string): StoredTerm =>
+  tryOr(
+    () => storedTermSchema.parse(JSON.parse(localStorage.getItem(termStorageKey(code)) ?? '{}')),
+    storedTermSchema.parse({}),
+  )
+
+/** Merges a change into storage. If storage is unavailable, everything is recomputed on the next visit. */
+export function storeTerm(code: string, change: Partial<StoredTerm>): void {
+  tryOr(
+    () => localStorage.setItem(termStorageKey(code), JSON.stringify({ ...loadStoredTerm(code), ...change })),
+    undefined,
+  )
+}

@@ -1,0 +1,98 @@
+// A paused node cannot know that it is paused, but this overlay tells the student anyway. Without it, students took the
+// frozen screen for a broken page, pressed keys repeatedly and reloaded.
+
+import { useEffect, useState } from 'preact/hooks'
+import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
+import { PAUSE_MS_MAX } from '#shared/sim/model/limits.ts'
+import { ShortcutButton } from '../../components/controls.tsx'
+import { setTabItem, getTabItem } from '../../link/storage/tab-storage.ts'
+import type { StudentSession } from '../../model/student/game.ts'
+import type { SeatState } from '../../model/student/student-types.ts'
+import { texts } from '../../texts/play.ts'
+
+/** Pauses shorter than this, in simulated ms, only freeze the screen and show no overlay. */
+export const PAUSE_OVERLAY_DELAY_MS = 2_000
+
+const GUESSES = ['nothing', 'clock', 'peers'] as const
+type Guess = (typeof GUESSES)[number]
+const storedGuess = (): Guess | undefined => GUESSES.find(option => option === getTabItem('guess'))
+export const GUESS_SHORTCUTS = 'XYZ'
+
+/** Answers the visible pause question or bet if `key` is one of its shortcuts. */
+export function pressGuessShortcut(key: string): void {
+  document
+    .querySelectorAll<HTMLElement>('.asleep .key, .bet .key')
+    [GUESS_SHORTCUTS.split('').indexOf(key.toUpperCase())]?.click()
+}
+
+/**
+ * Overlay for a paused node. It reveals neither the cause of the pause nor when it will end. The answers use letter
+ * shortcuts because the digits belong to the node's actions.
+ */
+export function PausedOverlay({
+  game,
+  seat,
+  pausedForMs,
+}: {
+  game: StudentSession
+  seat: SeatState
+  pausedForMs: number
+}) {
+  const [guess, setGuess] = useState(storedGuess)
+  const { student, controller } = game
+  const { id } = seat.self
+  const t = texts.asleep
+  useEffect(() => {
+    const previousResume = student.lastResume.peek()
+    return () => {
+      const resume = student.lastResume.peek()
+      const guessed = storedGuess()
+      setTabItem('guess', null)
+      // A pause can also end with a crash or with the end of the round.
+      if (resume === null || resume === previousResume || guessed === undefined) return
+      const notice = student.notice.peek()
+      student.notify(
+        `${t.woke(id, resume.pausedMs)} ${t.verdicts[guessed]} ${notice?.kind === 'warning' ? notice.text : ''}`.trim(),
+        'info',
+      )
+    }
+  }, [student, id])
+  const pendingLabels = new Set(
+    controller.queuedActions().flatMap(({ kind }) => seat.mission.actions[kind]?.label(seat.self) ?? []),
+  )
+  return (
+    <section class="asleep" aria-labelledby="asleep-title">
+      <div class="asleep-time">
+        <div class="pips" aria-hidden="true">
+          {Array.from({ length: PAUSE_MS_MAX / 1_000 }, (_, second) => (
+            <i class={second * 1_000 < PAUSE_MS_MAX - pausedForMs ? 'is-lit' : undefined} />
+          ))}
+        </div>
+        <p>
+          <b>{formatSecondsWithUnit(pausedForMs, 'whole')}</b> {t.soFar}
+          {t.atMost(formatSecondsWithUnit(PAUSE_MS_MAX, 'whole'))}
+        </p>
+      </div>
+      <div role="alert">
+        <h2 id="asleep-title">{t.title(id)}</h2>
+        <p>{pendingLabels.size === 0 ? t.fine(id) : t.pressed(id, [...pendingLabels].join(', '))}</p>
+      </div>
+      <fieldset class="asleep-question">
+        <legend>{t.question(id)}</legend>
+        {GUESSES.map((option, index) => (
+          <ShortcutButton
+            key={option}
+            shortcut={GUESS_SHORTCUTS.charAt(index)}
+            label={t.answers[option]}
+            consequence={option === guess ? texts.yourAnswer : null}
+            state={guess === undefined ? 'hot' : option === guess ? 'pressed' : 'rest'}
+            onPress={() => {
+              setTabItem('guess', option)
+              setGuess(option)
+            }}
+          />
+        ))}
+      </fieldset>
+    </section>
+  )
+}

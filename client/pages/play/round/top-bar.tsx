@@ -1,0 +1,93 @@
+import type { ComponentChildren } from 'preact'
+import { Icon } from '../../../components/icon.tsx'
+import { ConnectionBadge, TopBar } from '../../../components/panels.tsx'
+import { Notice } from '../../../components/inbox-cards.tsx'
+import { soundOn, toggleSound } from '../../../sound/index.ts'
+import { texts as common } from '../../../texts/common.ts'
+import { texts } from '../../../texts/play.ts'
+import type { StudentSession } from '../../../model/student/game.ts'
+
+const SLOW_RTT_MS = 400
+
+/**
+ * Top bar with the real connection's status and the sound and theme toggles. It appears in every phase and stays live
+ * while the node is paused.
+ */
+export function PlayTopBar({
+  game,
+  buttons,
+  children,
+}: {
+  game: StudentSession
+  buttons?: ComponentChildren
+  children?: ComponentChildren
+}) {
+  const { link, theme } = game
+  const rttMs = link.rttMs.value
+  const state = link.blocked.value
+    ? 'blocked'
+    : link.state.value === 'lost'
+      ? 'gone'
+      : rttMs !== null && rttMs > SLOW_RTT_MS
+        ? 'slow'
+        : 'fine'
+  const otherTheme = theme.value === 'dark' ? 'light' : 'dark'
+  return (
+    <TopBar
+      left={children}
+      right={
+        <>
+          {buttons}
+          {!game.isSolo && (
+            <span title={texts.networkNote}>
+              <ConnectionBadge state={state} latencyMs={rttMs} />
+            </span>
+          )}
+          <button
+            type="button"
+            class="theme-key"
+            aria-pressed={soundOn.value}
+            aria-label={soundOn.value ? texts.soundOff : texts.soundOn}
+            title={soundOn.value ? texts.soundOff : texts.soundOn}
+            onClick={toggleSound}
+          >
+            <Icon name={soundOn.value ? 'sound' : 'mute'} />
+          </button>
+          <button
+            type="button"
+            class="theme-key"
+            aria-label={texts[otherTheme]}
+            title={texts[otherTheme]}
+            onClick={() => {
+              theme.value = otherTheme
+            }}
+          >
+            <svg width="18" height="18" viewBox="0 0 20 20" aria-hidden="true">
+              <circle cx="10" cy="10" r="7.5" fill="none" stroke="currentColor" stroke-width="2" />
+              <path d="M10 2.5a7.5 7.5 0 0 1 0 15z" fill="currentColor" />
+            </svg>
+          </button>
+        </>
+      }
+    />
+  )
+}
+
+/** Shows that the real connection to the server is lost, on any screen. */
+export function DisconnectedBanner({ game }: { game: StudentSession }) {
+  if (game.link.state.value !== 'lost') return null
+  const { blocked, busy, lobby, proxyError } = game.link
+  // Bots take over only during a round.
+  const node = lobby.value?.phase === 'round' ? (game.seating.value?.node ?? null) : null
+  return (
+    <div class="play-banner">
+      <Notice kind="error">
+        {blocked.value
+          ? common.blocked.short(location.host)
+          : busy.value
+            ? texts.busy
+            : (proxyError.value ?? texts.gone(node))}
+      </Notice>
+    </div>
+  )
+}

@@ -1,0 +1,125 @@
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { ActiveSlide, Slide } from '#shared/classroom/session/slides.ts'
+import { isCardId } from '#shared/lesson/cards/ids.ts'
+import { isSheetId } from '#shared/lesson/sheets/ids.ts'
+import { ConceptCard } from '../../../components/cards/concept-card.tsx'
+import { Button } from '../../../components/controls.tsx'
+import { Sentences, SlideBox, titleOfSheet } from '../../../components/slides/slide.tsx'
+import { pathTo } from '../../../link/page/paths.ts'
+import { sheetPath } from '../../../link/page/sheet-address.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import type { StudentSession } from '../../../model/student/game.ts'
+import { texts } from '../../../texts/slides.ts'
+import { isSurveyOnScreen } from '../survey/on-screen.ts'
+import './slide-overlay.css'
+
+/**
+ * Shows the instructor's current slide over the student's page between rounds. A question or survey takes precedence.
+ */
+export function SlideOverlay({
+  game,
+  lobby,
+  activeSlide: { slide, sinceMs },
+}: {
+  game: StudentSession
+  lobby: LobbyView
+  activeSlide: ActiveSlide
+}) {
+  const [dismissedSlideMs, setDismissedSlideMs] = useState<number | null>(null)
+  const content = renderSlide(slide, sinceMs, lobby)
+  const hasQuestion = game.student.question.value !== null || isSurveyOnScreen.value
+  if (content === null || hasQuestion) return null
+  return dismissedSlideMs === sinceMs ? (
+    <aside class="shown-again" aria-label={texts.student.label}>
+      <Button kind="primary" icon="book" onClick={() => setDismissedSlideMs(null)}>
+        {texts.student.show}
+      </Button>
+    </aside>
+  ) : (
+    <FullScreenDialog onClose={() => setDismissedSlideMs(sinceMs)}>{content}</FullScreenDialog>
+  )
+}
+
+/** A modal dialog. The page below keeps its state but gets no keyboard input. */
+function FullScreenDialog({ onClose, children }: { onClose(): void; children: preact.ComponentChildren }) {
+  const dialog = useRef<HTMLDialogElement>(null)
+  useEffect(() => {
+    dialog.current?.showModal()
+    // Focus the dialog rather than its first button, which a key meant for the round would otherwise press.
+    dialog.current?.focus()
+  }, [])
+  return (
+    <dialog class="shown" ref={dialog} tabIndex={-1} aria-label={texts.student.label} onClose={onClose}>
+      {children}
+      <Button kind="quiet" icon="left" onClick={onClose}>
+        {texts.student.hide}
+      </Button>
+    </dialog>
+  )
+}
+
+/** Returns null for slides that appear only in the projector view. */
+function renderSlide(slide: Slide, sinceMs: number, { code, round }: LobbyView): preact.JSX.Element | null {
+  // Keep the fragment: without browser storage, it holds the seat token.
+  const sheetUrl = (sheet: string, question?: number, untilMs?: number): string =>
+    sheetPath({ code, sheet: isSheetId(sheet) ? sheet : undefined, occasion: { round }, question, untilMs }) +
+    location.hash
+  switch (slide.kind) {
+    case 'card':
+      return <SlideBox>{isCardId(slide.card) && <ConceptCard id={slide.card} />}</SlideBox>
+    case 'sentences':
+      return (
+        <SlideBox>
+          <Sentences count={slide.count} />
+        </SlideBox>
+      )
+    case 'terms':
+      return (
+        <section class="shown-words">
+          <h2>{texts.terms.title}</h2>
+          <NewTabLink href={pathTo('/cards#terms')} label={texts.terms.open} />
+        </section>
+      )
+    case 'sheet':
+      return (
+        <section class="shown-words">
+          <p class="quiet">{texts.sheet.kicker}</p>
+          <h2>{titleOfSheet(slide.sheet)}</h2>
+          {slide.question !== undefined && <p>{texts.sheet.question(slide.question)}</p>}
+          <NewTabLink
+            href={sheetUrl(
+              slide.sheet,
+              slide.question,
+              slide.minutes > 0 ? sinceMs + slide.minutes * 60_000 : undefined,
+            )}
+            label={texts.sheet.open}
+          />
+          <p class="quiet">{texts.sheet.saved}</p>
+        </section>
+      )
+    case 'home':
+      return (
+        <section class="shown-words">
+          <h2>{texts.home.title}</h2>
+          {slide.sheets.map(sheet => (
+            <NewTabLink key={sheet} href={sheetUrl(sheet)} label={titleOfSheet(sheet)} />
+          ))}
+          <p>{slide.sheets.length === 0 ? texts.home.nothing : texts.home.bookmarkHint}</p>
+        </section>
+      )
+    case 'code':
+    case 'blank':
+    case 'demo':
+    case 'result':
+      return null
+  }
+}
+
+/** Opens a new tab, so that this one keeps the student's seat. */
+function NewTabLink({ href, label }: { href: string; label: string }) {
+  return (
+    <a class="button button-primary" href={href} target="_blank" rel="noopener">
+      {label}
+    </a>
+  )
+}

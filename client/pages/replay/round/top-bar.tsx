@@ -1,0 +1,79 @@
+import { formatClock } from '#shared/i18n/format.ts'
+import { FilePicker, Icon, Segmented, TopBar } from '../../../components/index.ts'
+import { describeDigest } from '../../../model/replay/replay-text.ts'
+import { texts } from '../../../texts/replay.ts'
+import { GlossaryText } from '../../play/round/glossary-text.tsx'
+import type { SheetName } from './sheets.tsx'
+import type { ReplayPageState } from './use-page.ts'
+import { pathTo } from '../../../link/page/paths.ts'
+
+const glossary = { [texts.digest.word]: texts.digest.means }
+
+export interface RoundTopBarProps {
+  page: ReplayPageState
+  /** The recording's id on the server; null for a local file. */
+  id: string | null
+  onSheet: (sheet: SheetName) => void
+  onFile: (file: File) => void
+}
+
+/** Shows the round's name and digest status, the node selector and the tool buttons. */
+export function RoundTopBar({ page, id, onSheet, onFile }: RoundTopBarProps) {
+  const { replayed, mission } = page.round
+  const { header } = replayed.recording
+  return (
+    <TopBar
+      left={
+        <>
+          <h1 class="replay-title">{texts.title}</h1>
+          <span class="replay-name" title={texts.seed(header.seed)}>
+            {texts.which(header.cluster, header.round, mission.title)}
+            {header.whatIf !== undefined && (
+              <b> {texts.whatIfOf(formatClock(header.whatIf.fromMs), header.whatIf.words)}</b>
+            )}
+          </span>
+          <span
+            class="replay-digest"
+            data-digest={replayed.digest}
+            data-digest-ok={replayed.digestOk}
+            data-facts={replayed.facts.length}
+          >
+            {replayed.digestOk && replayed.digestsCompared > 0 && <Icon name="check" sizePx={16} />}
+            <span>
+              <GlossaryText text={describeDigest(replayed)} glossary={glossary} />
+            </span>
+          </span>
+        </>
+      }
+      right={
+        <>
+          <span class="quiet replay-look">{texts.viewpoint}</span>
+          <Segmented
+            label={texts.viewpoint}
+            value={page.selectedNode ?? ''}
+            onChange={value => page.setSelectedNode(value === '' ? null : value)}
+            options={[{ value: '', label: texts.all }, ...header.nodes.map(node => ({ value: node, label: node }))]}
+          />
+          {id !== null && (
+            <a class="button replay-tool" href={pathTo(`/report/${id}`)} target="_blank" rel="noopener">
+              {texts.tools.report}
+            </a>
+          )}
+          <ToolButton label={texts.tools.compare} onClick={() => onSheet('compare')} />
+          <ToolButton label={texts.links.button} onClick={() => onSheet('share')} />
+          <ToolButton label={texts.save.button} onClick={() => onSheet('save')} />
+          <ToolButton label={texts.projector.button} onClick={page.toggleProjector} />
+          <FilePicker label={texts.open.other} kind="button replay-tool" onFile={onFile} />
+        </>
+      }
+    />
+  )
+}
+
+function ToolButton({ label, onClick }: { label: string; onClick: () => void }) {
+  return (
+    <button type="button" class="button replay-tool" onClick={onClick}>
+      {label}
+    </button>
+  )
+}

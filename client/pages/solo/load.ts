@@ -1,0 +1,36 @@
+import { signal } from '@preact/signals'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { selectedCourse } from '../../components/course/selected-course.ts'
+import { loadPractisedMissions } from '../../link/storage/course.ts'
+import { getTabItem } from '../../link/storage/tab-storage.ts'
+import { findCourseEntry, courseStops } from '../../localized/course.ts'
+import { loadMission } from '../../localized/missions.ts'
+import { nextStop } from '../../model/course/built-in-courses.ts'
+import type { CourseProgress } from '../../model/course/built-in-courses.ts'
+import { assert } from '#shared/sim/model/assert.ts'
+import type * as Rounds from './round-module.ts'
+
+/** Staged loading for the solo page: one mission before the first render, and everything else during setup. */
+
+/** Null until loaded. Components that read it re-render when it arrives. */
+export const roundModule = signal<typeof Rounds | null>(null)
+
+export async function loadRoundModule(): Promise<void> {
+  roundModule.value = await import('./round-module.ts')
+}
+
+/** Returns the course progress stored in this browser. */
+export const localProgress = (): CourseProgress => ({ course: selectedCourse.value, played: loadPractisedMissions() })
+
+/** Loads the mission named in the URL, or else the next one in the course. Rejects on a network failure. */
+export async function loadInitialMission(): Promise<Mission> {
+  const requested = findCourseEntry(new URLSearchParams(location.search).get('mission') ?? '')
+  const stop = requested ?? nextStop(courseStops, localProgress()) ?? courseStops[0]
+  // A round saved in this tab resumes immediately, so it needs the round module now.
+  const [mission] = await Promise.all([
+    loadMission(stop?.id ?? ''),
+    getTabItem('practice') !== null && loadRoundModule(),
+  ])
+  assert(mission !== null, 'the course has a mission')
+  return mission
+}

@@ -1,0 +1,105 @@
+import { useState } from 'preact/hooks'
+import { texts } from '../../texts/solo.ts'
+import { Button, Segmented } from '../../components/controls.tsx'
+import { CLUES_MIN, listHideableMisconceptions } from '../../solo/hidden-misconception.ts'
+import type { BotLogEntry } from '#shared/reveal/bot-logs.ts'
+import type { HiddenMisconception } from '../../solo/hidden-misconception.ts'
+import type { SoloGame } from '../../solo/solo-game.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+
+const LATEST_ENTRIES_MAX = 3
+
+function BotLogList({ entries }: { entries: readonly BotLogEntry[] }) {
+  return (
+    <ul class="diaries">
+      {entries.map(({ atMs, node, text }, index) => (
+        <li key={index}>
+          <time class="mono">{formatClock(atMs, 'm:ss')}</time> <b>{node}:</b> {text}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+/** Shows the peers' latest bot log entries during the round, newest first. */
+export function LatestBotLogs({ entries }: { entries: readonly BotLogEntry[] }) {
+  return (
+    <section class="bet">
+      <h3>{texts.botLogs.title}</h3>
+      {entries.length === 0 && <p>{texts.botLogs.empty}</p>}
+      <BotLogList entries={entries.slice(-LATEST_ENTRIES_MAX).toReversed()} />
+    </section>
+  )
+}
+
+/** Before the debrief, asks which peer had which misconception, beside the full bot logs. */
+export function MisconceptionHunt(props: MisconceptionHuntProps) {
+  return (
+    <div class="solo-after">
+      <GuessForm {...props} />
+      <section>
+        <h2>{texts.botLogs.title}</h2>
+        <BotLogList entries={props.solo.botLogs} />
+      </section>
+    </div>
+  )
+}
+
+interface MisconceptionHuntProps {
+  solo: SoloGame
+  hidden: HiddenMisconception
+  onDone: () => void
+}
+
+/** Takes a single guess at the peer and its misconception, then shows the answer. */
+function GuessForm({ solo, hidden, onDone }: MisconceptionHuntProps) {
+  const { mission } = solo.choice
+  const peers = solo.link.lobby.value.clusters[0]?.seats.filter(({ here }) => !here).map(({ node }) => node) ?? []
+  const [node, setNode] = useState('')
+  const [belief, setBelief] = useState('')
+  const [done, setDone] = useState(false)
+  const idea = (id: string): string => mission.misconceptions[id]?.statement ?? id
+  if (done) {
+    const clues = solo.botLogs.filter(({ isClue }) => isClue).slice(0, CLUES_MIN)
+    const verdict = node !== hidden.node ? texts.wrong : belief === hidden.misconception ? texts.right : texts.rightPeer
+    return (
+      <section class="solo-hunt" role="status">
+        <h2>{verdict(hidden.node)}</h2>
+        <blockquote>{idea(hidden.misconception)}</blockquote>
+        {clues.length > 0 && <h3>{texts.botLogs.clues}</h3>}
+        <BotLogList entries={clues} />
+        {clues.length < CLUES_MIN && <p>{texts.botLogs.tooFew}</p>}
+        <Button kind="primary" onClick={onDone}>
+          {texts.botLogs.lift}
+        </Button>
+      </section>
+    )
+  }
+  return (
+    <section class="solo-hunt">
+      <h2>{texts.whoTitle}</h2>
+      <Segmented
+        label={texts.whoTitle}
+        value={node}
+        onChange={setNode}
+        options={peers.map(value => ({ value, label: value }))}
+      />
+      <fieldset>
+        <legend>{texts.whatTitle}</legend>
+        {listHideableMisconceptions(mission).map(id => (
+          <label key={id}>
+            <input type="radio" name="idea" value={id} checked={belief === id} onChange={() => setBelief(id)} />
+            <span>{idea(id)}</span>
+          </label>
+        ))}
+      </fieldset>
+      <Button
+        kind="primary"
+        disabledReason={node === '' || belief === '' ? texts.choose : null}
+        onClick={() => setDone(true)}
+      >
+        {texts.name}
+      </Button>
+    </section>
+  )
+}

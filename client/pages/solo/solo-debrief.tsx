@@ -1,0 +1,146 @@
+import type { ComponentChildren } from 'preact'
+import { useMemo, useState } from 'preact/hooks'
+import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import { Wordmark } from '../../components/stage/brand.tsx'
+import { MissionCards } from '../../components/cards/card-links.tsx'
+import { Button } from '../../components/controls.tsx'
+import { describeViolation } from '../../localized/fact-text.ts'
+import { handOverRecording } from '../../link/storage/hand-over.ts'
+import { openReplay } from '../../link/page/open-replay.ts'
+import { saveFile } from '../../link/storage/save-file.ts'
+import { missionHasClients } from '../../model/cluster/has-clients.ts'
+import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
+import { texts } from '../../texts/solo.ts'
+import { Decisions } from '../play/decisions.tsx'
+import { Scores } from '../play/round/scores.tsx'
+import { AgainstPar } from '../play/against-par.tsx'
+import { parStepsOf } from '#shared/report/par.ts'
+import { RoundSummary, SummaryPlaceholder, useDebrief } from '../play/reveal/round-summary.tsx'
+import { MisconceptionHunt } from './misconception-hunt.tsx'
+import { MissionMetrics } from '../play/round/policy.tsx'
+import { Notice } from '../../components/inbox-cards.tsx'
+import { useSteps } from '../../components/hooks/use-steps.ts'
+import { SheetLinks } from '../../components/sheets/sheet-links.tsx'
+import { sheetPath } from '../../link/page/sheet-address.ts'
+import { pathTo } from '../../link/page/paths.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
+
+export interface SoloDebriefProps {
+  solo: SoloGame
+  onAgain: (choice: SoloChoice) => void
+  /** Buttons that lead away from this round. */
+  navButtons: ComponentChildren
+  /** False where the round has worksheets of its own. */
+  offersSheets?: boolean
+}
+
+/** The screen after a solo round: beliefs against the true state, the violations and where to look next. */
+export function SoloDebrief({ solo, onAgain, navButtons, offersSheets = true }: SoloDebriefProps) {
+  const { mission, nodes } = solo.choice
+  const { hidden } = solo
+  const recording = useMemo(() => solo.partialRecording(), [solo])
+  const recordingText = (): string => encodeRecording(solo.recording())
+  const quality = useMemo(() => solo.quality(), [solo])
+  const seat = solo.game.student.seat.value
+  const [hasFailed, setFailed] = useState(false)
+  const debrief = useDebrief(mission, recording, solo.seat, () => setFailed(true))
+  const metrics = solo.game.student.metrics.value
+  // Computed on the main thread, because a worker's script would need the network.
+  const par = useSteps(() => (debrief === null ? null : parStepsOf(mission, recording)), [debrief])
+  const [isGuessed, setGuessed] = useState(solo.choice.previousScore !== undefined)
+  const [errorText, setErrorText] = useState<string | null>(null)
+  const watchReplay = async (hash: string): Promise<void> => {
+    const errorCode = await openReplay(recordingText(), hash)
+    if (errorCode !== null) setErrorText(texts[errorCode])
+  }
+  const save = (): void =>
+    saveFile(`netsplit-${mission.id}-${solo.choice.seed}.jsonl`, [recordingText()], 'application/jsonl')
+  const violations = sortWorstFirst(solo.violations)
+  const violatedInvariants = [...new Set(violations.map(({ claim: invariant }) => invariant))]
+  return (
+    <div class="play solo-over">
+      <header class="topbar">
+        <a class="solo-home" href={pathTo('/')}>
+          <Wordmark sizePx={28} />
+        </a>
+        <div class="topbar-left">
+          <h1>{texts.over}</h1>
+          <b>{(findPosition(mission, solo.choice.position) ?? mission).title}</b>
+        </div>
+        <div class="topbar-right">{navButtons}</div>
+      </header>
+      <main class="after-round">
+        {hidden !== null && !isGuessed ? (
+          <MisconceptionHunt solo={solo} hidden={hidden} onDone={() => setGuessed(true)} />
+        ) : debrief === null && !hasFailed ? (
+          <SummaryPlaceholder />
+        ) : (
+          <>
+            {debrief !== null && (
+              <RoundSummary
+                mission={mission}
+                recording={recording}
+                debrief={debrief}
+                par={par}
+                metrics={metrics}
+                previousScore={solo.choice.previousScore}
+                onAgain={() => onAgain({ ...solo.choice, previousScore: debrief.earned.total })}
+                onReplay={hash => {
+                  void watchReplay(hash)
+                }}
+              />
+            )}
+            <div class="solo-after">
+              <section>
+                <h2>{texts.broke}</h2>
+                {violatedInvariants.length === 0 && (
+                  <p>{solo.score().safety === null ? texts.untried : texts.nothingBroke}</p>
+                )}
+                <ul class="solo-broke">
+                  {violatedInvariants.map(invariant => {
+                    const occurrences = violations.filter(violation => violation.claim === invariant)
+                    const violation = occurrences[0]
+                    return violation === undefined ? null : (
+                      <li key={invariant}>
+                        <b>{mission.invariants[invariant]?.statement}</b>{' '}
+                        <span class="quiet">{texts.times(occurrences.length)}</span>
+                        <p>{describeViolation(violation, mission)}</p>
+                        <p class="quiet">{mission.invariants[invariant]?.prevention}</p>
+                      </li>
+                    )
+                  })}
+                </ul>
+                <AgainstPar score={solo.score()} par={par} />
+                <MissionCards mission={mission.id} />
+              </section>
+              <section class="solo-next">
+                <Scores score={solo.score()} hasClients={missionHasClients(mission, nodes)} par={par} isFinal />
+                {quality !== null && seat !== null && (
+                  <Decisions
+                    quality={{ ...quality, mistakes: [] }}
+                    mission={mission}
+                    level={solo.choice.level}
+                    selfAt={() => seat.self}
+                  />
+                )}
+                {metrics !== null && <MissionMetrics mission={mission} values={metrics} isFinal />}
+                {offersSheets && (
+                  <SheetLinks
+                    mission={mission.id}
+                    pathOf={sheet => sheetPath({ sheet, isHandedOver: true })}
+                    onFollow={() => handOverRecording(recordingText())}
+                  />
+                )}
+                <Button icon="save" onClick={save}>
+                  {texts.save}
+                </Button>
+              </section>
+            </div>
+          </>
+        )}
+      </main>
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+    </div>
+  )
+}

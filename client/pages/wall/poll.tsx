@@ -1,0 +1,43 @@
+import type { ComponentChildren } from 'preact'
+import type { QuestionView } from '#shared/wire/question.ts'
+import { VoteResult } from '../../components/class/vote-result.tsx'
+import { texts } from '../../texts/projector.ts'
+import './poll.css'
+
+interface ProjectorPollProps {
+  question: QuestionView
+  header: ComponentChildren
+  /** The concept card being shown, which stays beside the poll. */
+  card?: ComponentChildren
+}
+
+/** Shows a poll's question, options and number of answers, and then as much of the result as the instructor reveals. */
+export function ProjectorPoll({ question, header, card = null }: ProjectorPollProps) {
+  const { open, firstVote, tally } = question
+  return (
+    <main class={card === null ? 'wall wall-asking' : 'wall wall-asking has-card'}>
+      {header}
+      <div class="wall-asking-parts">
+        {card !== null && <div class="wall-asking-card">{card}</div>}
+        <section class={tally === null ? undefined : 'has-result'}>
+          <h1>{question.text}</h1>
+          {tally === null ? (
+            <ol class="wall-options">
+              {question.options.map((option, index) => (
+                <li key={option}>
+                  <b class="mono">{index + 1}</b> <span>{option}</span>
+                </li>
+              ))}
+            </ol>
+          ) : (
+            <VoteResult question={question} withConfidence={card === null} />
+          )}
+        </section>
+      </div>
+      <p class="wall-count" role="status">
+        <span>{texts.answeredOf(question.answerCount, question.participantCount)}</span>
+        {tally === null && <b>{open ? firstVote !== null && texts.talk : texts.voteOver}</b>}
+      </p>
+    </main>
+  )
+}

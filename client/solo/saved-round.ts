@@ -1,0 +1,59 @@
+import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { setTabItem, getTabItem } from '../link/storage/tab-storage.ts'
+import { parseSoloChoice, formatSoloChoice } from './choice-url.ts'
+import { startSolo } from './solo-game.ts'
+import type { SoloGame, SoloChoice } from './solo-game.ts'
+import { parseReplayable } from '#shared/recording/replay.ts'
+
+/**
+ * Lets a practice round survive a reload. Session storage holds a line with the query string, then the serialised
+ * round.
+ */
+
+/**
+ * Serialises a round in progress: a line with the simulated time and the previous attempt's score, then the recording.
+ */
+export const serializeRound = ({ choice, partialRecording, link: { sim } }: SoloGame): string =>
+  `${`${sim.world.nowMs} ${choice.previousScore ?? ''}`.trim()}\n${encodeRecording(partialRecording())}`
+
+/**
+ * Resumes a serialised round. Returns null if it is corrupt, or from another version, in which the same inputs would
+ * give a different round.
+ */
+export function deserializeRound(text: string, choice: Omit<SoloChoice, 'seed' | 'level' | 'nodes'>): SoloGame | null {
+  const [time = '', ...lines] = text.split('\n')
+  const [untilMs = NaN, before] = time.split(' ').map(Number)
+  const recording = untilMs >= 0 ? parseReplayable(lines.join('\n')) : null
+  if (recording === null) return null
+  const { seed, settings } = recording.header
+  return startSolo(
+    {
+      ...choice,
+      seed,
+      level: settings.level,
+      nodes: settings.nodes,
+      position: settings.position,
+      previousScore: Number.isInteger(before) ? before : undefined,
+    },
+    { inputs: inputsOf(recording), untilMs },
+  )
+}
+
+export function saveRound(solo: SoloGame): void {
+  setTabItem('practice', `${formatSoloChoice(solo.choice)}\n${serializeRound(solo)}`)
+}
+
+export function deleteSavedRound(): void {
+  setTabItem('practice', null)
+}
+
+/**
+ * Resumes the round that this tab saved for this query string. Returns null if there is none or it cannot be restored.
+ */
+export function resumeRound(search: string, missions: { readonly [id: string]: Mission }): SoloGame | null {
+  const [savedSearch, ...lines] = (getTabItem('practice') ?? '').split('\n')
+  const { mission, minutes, chaos = false, hidden = false, role } = parseSoloChoice(search, missions)
+  if (savedSearch !== search || mission === undefined || minutes === undefined) return null
+  return deserializeRound(lines.join('\n'), { mission, minutes, chaos, hidden, role })
+}

@@ -1,0 +1,125 @@
+import type Phaser from 'phaser'
+import { paintFaultPreview } from '../paint-fault-preview.ts'
+import type { Palette } from '../palette.ts'
+import type { StageScene } from '../scene.ts'
+import { drawPartitions, tearStep } from './partitions.ts'
+import type { PartitionTear } from './partitions.ts'
+import { drawFog } from './fog.ts'
+import { drawLinks } from './links.ts'
+import { drawNodes } from './nodes.ts'
+import type { NodeImages } from './nodes.ts'
+import { drawPackets } from './packets.ts'
+import type { PacketSprites } from './packets.ts'
+import type { SceneLayout } from './scene-layout.ts'
+import { drawRings } from './rings.ts'
+import { hideOverlay, showOverlay } from './surface.ts'
+import type { Surface } from './surface.ts'
+
+/**
+ * The Phaser objects of a stage. Depths from the bottom: fog 0, links 1, partitions 3, fault preview 4.5, nodes 5,
+ * rings 5.2, tails 5.5, packets 6, drag line 9.
+ */
+export interface StageLayers {
+  surface: Surface
+  links: Phaser.GameObjects.Graphics
+  nodes: NodeImages
+  rings: Phaser.GameObjects.Graphics
+  packets: PacketSprites
+  /** The line that the user drags across the stage. */
+  dragLine: Phaser.GameObjects.Graphics
+  /** The tears as last drawn. */
+  tears: readonly PartitionTear[]
+  /** Identifies the static content as last drawn. Empty forces a redraw. */
+  cacheKey: string
+  /** With reduced motion, packets do not move and tears open without animation. */
+  isReducedMotion(): boolean
+}
+
+export function createLayers(
+  phaserScene: Phaser.Scene,
+  size: Surface['size'],
+  pixelScale: number,
+  palette: Palette,
+): StageLayers {
+  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
+  const graphics = (depth: number) => phaserScene.add.graphics().setDepth(depth)
+  phaserScene.cameras.main.setOrigin(0).setZoom(pixelScale)
+  return {
+    surface: { phaserScene, size, pixelScale, palette, overlays: new Map() },
+    links: graphics(1),
+    nodes: new Map(),
+    rings: graphics(5.2),
+    packets: { images: [], tails: graphics(5.5), pose: { x: 0, y: 0, alpha: 1, angle: 0 } },
+    dragLine: graphics(9),
+    tears: [],
+    cacheKey: '',
+    isReducedMotion: () => reducedMotion.matches,
+  }
+}
+
+/** Serialises everything but the packets and the fog, rounded to the finest visible step. */
+function staticCacheKey(
+  { viewport, dark, hasDrawing, nodes, faultPreview, partitions }: StageScene,
+  size: Surface['size'],
+): string {
+  return JSON.stringify([
+    size,
+    viewport,
+    dark,
+    hasDrawing,
+    nodes.map(node => ({
+      ...node,
+      labelLines: 0,
+      freshness: 0,
+      timers: node.timers?.map(fraction => Math.round(fraction * 60)),
+      ring: node.ring && Math.round(node.ring.fraction * 120),
+    })),
+    faultPreview,
+    partitions.map(cut => [cut.key, cut.sides, tearStep(cut.progress), cut.unknown === true]),
+  ])
+}
+
+/** Redraws the static layers if they have changed, and returns whether they had. */
+export function drawStatic(layers: StageLayers, scene: StageScene, layout: SceneLayout): boolean {
+  const { surface, links, nodes, rings } = layers
+  const cacheKey = staticCacheKey(scene, surface.size)
+  const hasChanged = cacheKey !== layers.cacheKey
+  if (hasChanged) {
+    drawNodes(surface, nodes, scene, layout)
+    drawLinks(links, surface.palette, scene, layout)
+    drawRings(rings, surface.palette, scene, layout)
+    layers.tears = drawPartitions(surface, scene, layout, layers.isReducedMotion())
+    drawFaultPreview(surface, scene, layout)
+    layers.cacheKey = cacheKey
+  }
+  drawFog(surface, scene, layout)
+  return hasChanged
+}
+
+/** Draws the animated layers. Returns how many packets are visible. */
+export function drawMoving(
+  { surface, packets, tears, isReducedMotion }: StageLayers,
+  scene: StageScene,
+  layout: SceneLayout,
+): number {
+  return drawPackets(surface, packets, scene, layout, tears, isReducedMotion())
+}
+
+function drawFaultPreview(surface: Surface, { faultPreview }: StageScene, { positions }: SceneLayout): void {
+  if (!faultPreview) hideOverlay(surface, 'aim')
+  else
+    showOverlay(
+      surface,
+      { key: 'aim', cacheKey: JSON.stringify([surface.size, positions, faultPreview]), depth: 4.5 },
+      context => paintFaultPreview(context, faultPreview, positions, surface.palette),
+    )
+}
+
+/** Discards all textures that contain text, so that the next draw repaints them. */
+export function clearTextTextures({ surface: { phaserScene }, nodes, packets }: StageLayers): void {
+  for (const image of [...nodes.values(), ...packets.images]) image.destroy()
+  nodes.clear()
+  packets.images.length = 0
+  for (const key of phaserScene.textures.getTextureKeys())
+    if (/^(node|packet) /.test(key)) phaserScene.textures.remove(key)
+}

@@ -1,0 +1,91 @@
+import { language } from './language.ts'
+import type { Translation } from './language.ts'
+
+/** Text of the page on which an instructor grades submissions. */
+export const english = {
+  pageTitle: 'Marks, Netsplit',
+  title: 'Marks',
+  toClass: 'To the class',
+  noKey: {
+    title: 'Which class?',
+    description:
+      'This browser holds no key of the class in this address. Open the class with your own link, then choose Marks.',
+  },
+  tabs: {
+    label: 'What is shown',
+    sheets: 'Worksheets',
+    homework: 'Homework',
+    term: 'Table of the term',
+    students: 'Students',
+    survey: 'Before and after',
+  },
+  sheets: {
+    none: {
+      title: 'No worksheet is handed in yet',
+      description: 'What your students hand in appears here by itself. Nobody but its writer sees a draft.',
+    },
+    which: 'Worksheet',
+    afterRound: (round: number): string => (round === 0 ? 'before the first round' : `after round ${round}`),
+    homework: 'homework',
+    toGrade: (count: number): string => (count === 0 ? 'all marked' : `${count} to mark`),
+    allSaved: 'All marks are saved.',
+    saving: (count: number): string => `Marks on their way: ${count}`,
+    notSaved: (name: string): string => `The mark of ${name} is not saved.`,
+    submittedOf: (count: number, of: number): string => `Handed in: ${count} of ${of}`,
+    missing: (count: number): string => `Not handed in: ${count}`,
+    submittedAt: (time: string): string => `handed in ${time}`,
+    levels: { 'not-yet': 'Not yet', minimum: 'Minimum', target: 'Target', excellent: 'Excellent' },
+    ungraded: 'no mark',
+    changed: 'changed',
+    currentGrade: (level: string): string => `${level}: your mark`,
+    belowMinimum: 'Less than the minimum.',
+    again: 'This sheet was handed in again just now.',
+    readNew: 'Read the new one',
+    changedSince: (level: string): string => `Handed in again. You gave the one before it: ${level}.`,
+    tryAgain: 'Try again',
+    back: 'Back',
+    backKey: 'Left arrow',
+    first: 'This is the first one.',
+    next: 'Next',
+    nextKey: 'Right arrow',
+    last: 'This is the last one.',
+    model: 'A model sheet',
+    side: 'Mark this sheet',
+    comment: 'A line back, if you like',
+    commentHint: 'Press Enter, then a number: the line goes with the mark.',
+    justNow: (name: string, level: string): string => `Just now, for ${name}: ${level}.`,
+    takeBack: 'Take the mark back',
+    allGraded: 'All are marked.',
+    round: {
+      none: "This sheet is about the example, not about the student's own round.",
+      alone: (node: string): string => `Played alone, as node ${node}.`,
+      where: (round: number, cluster: string, node: string): string => `Round ${round}, ${cluster}, as node ${node}.`,
+      earned: (all: number, node: string, own: number): string => `The cluster earned ${all}; ${node} earned ${own}.`,
+      decided: (agreed: number, offered: number): string => `Decisions as a good node: ${agreed} of ${offered}.`,
+      noViolation: 'No guarantee was broken.',
+      violations: (count: number): string => (count === 1 ? 'One breach:' : `${count} breaches. The worst:`),
+      replay: 'Watch the replay',
+    },
+  },
+  students: {
+    title: (count: number): string => (count === 1 ? '1 student' : `${count} students`),
+    description:
+      'A browser remembers its student. Who has another laptop now, or whose browser has forgotten them, gets their seat back from you, with all their work.',
+    pieces: (count: number): string => (count === 0 ? 'Nothing handed in' : `${count} handed in`),
+    giveBack: 'Give the seat back',
+    seatOf: (name: string): string => `The seat of ${name}`,
+    sure: 'You get a new link to this seat. The browser that had the seat until now loses it. The work stays.',
+    make: 'Make the link',
+    handOn:
+      'Give this link to this student alone: whoever opens it has their seat and their work. It is shown only once.',
+    link: 'Link to the seat',
+    takeOff: (count: number): string => `Take ${count} off the list`,
+    tickLater: 'Tick all who came later',
+    goes: (pieces: number): string =>
+      `Their drafts, their marks and all that they handed in (${pieces}) are deleted. Nobody can bring that back.`,
+    yesTakeOff: 'Yes, take them off',
+    close: 'Close',
+  },
+}
+
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/grades.ts')).texts

@@ -1,0 +1,121 @@
+import { language } from './language.ts'
+import type { Translation } from './language.ts'
+
+/** Text of the instructor's lesson controls: runbook, questions, students and links. */
+export const english = {
+  close: 'Close',
+  runbook: 'Runbook',
+  minute: (minute: number): string => `Runbook, minute ${minute}`,
+  nextAt: (clock: string): string => `next at ${clock}`,
+  waiting: 'the next one waits',
+  nothingMore: 'nothing more',
+  next: (instruction: string): string => `Next: ${instruction}`,
+  /** The state of a runbook step that the fault plan performs. */
+  already: {
+    itself: 'The plan does this.',
+    comes: (clock: string): string => `The plan does this at ${clock}.`,
+    waits: (condition: string): string => `The plan does this ${condition}.`,
+    now: (_clock: string): string => 'The plan does this now.',
+    done: (clock: string): string => `Done at ${clock}.`,
+  },
+  poll: {
+    button: 'Freeze and ask',
+    title: 'Freeze and ask',
+    description:
+      'The world goes on until you ask. Then it stands still, with the question on all screens and on the wall.',
+    ready: 'Questions at hand',
+    own: 'A question of your own',
+    question: 'Question',
+    answers: 'Answers',
+    nodes: 'Nodes',
+    yesNo: 'Yes or no',
+    free: 'Your own',
+    yes: 'Yes',
+    no: 'No',
+    cannotKnow: 'Nobody can know',
+    option: (n: number): string => `Answer ${n}`,
+    more: 'One more answer',
+    send: 'Freeze and ask the class',
+    needs: 'Write a question and at least two answers that differ.',
+    open: 'The class is asked',
+    closed: 'What the class thinks',
+    answered: (answered: number, total: number): string => `${answered} of ${total} have answered`,
+    show: 'Show the class',
+    goOn: 'Go on with the round',
+    closeAndStayPaused: 'Take it off, stay still',
+    /** Variants for questions outside a round. */
+    this: 'Ask on all screens',
+    descriptionOutsideRound: 'The question goes to all screens and to the wall.',
+    sendAfter: 'Ask the class',
+    takeOff: 'Take it off',
+  },
+  people: {
+    title: 'Students',
+    button: (here: number): string => `${here} here`,
+    bots: (bots: number): string => (bots === 1 ? '1 seat played by a bot' : `${bots} seats played by bots`),
+    sharedLaptops: {
+      label: 'Shared laptops',
+      description: 'Several seats in one browser: for two students at one laptop, or to try the game alone.',
+      no: 'not allowed',
+      yes: 'allowed',
+    },
+    standIn: {
+      label: 'Who lets things wait',
+      description: 'After this long their node plays by its rules, until they press a key.',
+      after: (seconds: number): string => (seconds === 0 ? 'never' : `${seconds} s`),
+    },
+    filter: 'Find a name',
+    none: 'Nobody has this name.',
+    empty: 'Nobody is here yet.',
+    here: 'here',
+    away: 'away',
+    idle: 'idle',
+    bot: 'a bot plays',
+    all: 'Tell everybody',
+    messageTo: (name: string): string => `Tell ${name}`,
+    message: 'Message',
+    send: 'Send',
+    sent: 'Sent.',
+    rename: 'Rename',
+    name: (name: string): string => `New name for ${name}`,
+    needsName: 'A name needs at least one letter.',
+    move: 'Move to',
+    moveTo: (cluster: string, node: string, who: string | null): string =>
+      `${cluster} ${node}${who === null ? '' : `, in exchange with ${who}`}`,
+    letBot: 'Let a bot play',
+    giveBack: 'Give the node back',
+    remove: 'Remove',
+    reallyRemove: (name: string): string => `Yes, remove ${name}`,
+    workGoes: 'Their worksheets, homework and marks are deleted too.',
+    reallyRemoveAlike: (names: number, here: number): string =>
+      names === 1 ? 'No other is like it. Remove it?' : `Remove ${names} names, ${here} of them here?`,
+    removeAlike: 'And all like it',
+    removeAlikeNote:
+      'Removes this name, and all that came after it from the same network and have neither played nor written work. Students may join again.',
+    back: 'All students',
+  },
+  share: {
+    title: 'Share',
+    button: 'Share links',
+    join: 'Students join here',
+    projector: 'The wall, for a projector: no names, nothing to click',
+    openProjector: 'Open the wall',
+    co: 'A co-instructor: all but ending the class',
+    own: 'Yourself, on a second device',
+    ownNote: 'Whoever has this link is you. Show it to nobody.',
+    showOwn: 'Show it',
+    pages: (pages: number): string =>
+      pages === 1 ? 'You are the only instructor here.' : `${pages} pages of instructors are open.`,
+    onlyInstructor: 'Only the host of the class hands out its other links.',
+  },
+  scores: {
+    label: "Safety and p99 on students' screens and the wall",
+    after: 'After the round',
+    live: 'Live',
+    description: 'A live score tells a node what it cannot know.',
+  },
+  minutes: { label: 'Length', option: (minutes: number): string => `${minutes} min` },
+}
+
+export const texts: Translation<typeof english> =
+  language === 'en' ? english : (await import('./es/lesson-controls.ts')).texts

@@ -1,0 +1,49 @@
+import { language } from './language.ts'
+import type { Translation } from './language.ts'
+
+/** Text of the projector view. It must never include a student's name. */
+export const english = {
+  pageTitle: 'The wall, Netsplit',
+  open: (hostname: string): [string, string, string] => ['Open', hostname, 'and type'],
+  here: (here: number, seats: number): [string, string] => [String(here), here <= seats ? `of ${seats} here` : 'here'],
+  noAccount: 'No account, no email. You get a made-up name.',
+  join: 'join:',
+  round: (n: number): string => `round ${n}`,
+  nextRound: (n: number): string => `before round ${n}`,
+  briefing: 'Your mission',
+  earned: 'earned',
+  earnedBesidePar: (par: number): string => `earned, par ${par}`,
+  howEarned: 'Each right answer earns 1, mistakes cost. Par: what good bots earn.',
+  howEarnedAlone: 'Being right earns up to 100, mistakes cost. Par: what good bots earn.',
+  inTime: 'answered in time',
+  noneAnswered: 'No customer has been answered.',
+  slowest: (seconds: string): string => `The slowest answer took ${seconds} s`,
+  p99: (seconds: string): string => `99 of 100 answers came within ${seconds} s`,
+  fog: 'The fog lifts when the round ends.',
+  lifted: 'The fog has lifted. Watch your round from above.',
+  stopped: 'The world stands still.',
+  answered: 'answered',
+  ranOut: 'ran out',
+  wrong: 'wrong',
+  broke: 'a guarantee broke',
+  lastTen: 'The last 10 customers:',
+  lastClients: 'The last customers, oldest first',
+  nothingBroke: 'No guarantee broke.',
+  untried: 'Nothing tried a guarantee.',
+  more: (count: number): string => `and ${count} more`,
+  answeredOf: (answered: number, total: number): string => `${answered} of ${total} have answered`,
+  talk: 'Talk to your neighbour. Then vote again.',
+  voteOver: 'The vote has ended.',
+  over: 'The class is over.',
+  overNote: 'Thank you for playing. Replays stay where they are.',
+  connecting: 'Looking for the class.',
+  noKey: 'This page needs the key of its class.',
+  noKeyNote: 'Open the wall from the cockpit: Share, then Open the wall.',
+  wrongKey: 'This key does not open the wall of this class.',
+  noClass: 'There is no class with this code any more.',
+  tooMany: 'Too many wrong keys came from this network. This page tries again by itself.',
+  lost: 'The server does not answer. What you see may be old.',
+}
+
+export const texts: Translation<typeof english> =
+  language === 'en' ? english : (await import('./es/projector.ts')).texts

@@ -1,0 +1,124 @@
+import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
+import type { MetricsWatcher } from '#shared/analysis/recent-metrics.ts'
+import { seatOf } from '#shared/classroom/seats.ts'
+import type { MetricsUpdate } from '#shared/wire/messages.ts'
+import type { ClassContext } from './context.ts'
+import type { Cluster } from '../round/cluster/cluster.ts'
+
+/**
+ * Minimum interval between updates to students while the round runs, in wall-clock ms. It is just below the 500 ms of
+ * the regular tick, so only the additional calls between ticks are throttled.
+ */
+const UPDATE_INTERVAL_MS = 400
+
+/** The mission's metrics for one cluster, computed incrementally by folding new facts on each read. */
+export class ClusterMetrics {
+  readonly #cluster: Cluster
+  readonly #watch: MetricsWatcher
+  #nextFact = 0
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster
+    this.#watch = watchMetrics(cluster.mission, cluster.header)
+  }
+
+  /**
+   * Whether every node is at help level L3. Only then may students see live metrics, which reveal other nodes' state.
+   */
+  get areVisibleLive(): boolean {
+    return this.#cluster.sim.world.nodes.every(({ level }) => level === 'L3')
+  }
+
+  /** Folds the facts up to index `end`, exclusive. */
+  foldTo(end = Infinity): void {
+    const { facts } = this.#cluster
+    for (let fact = facts[this.#nextFact]; fact !== undefined && this.#nextFact < end; fact = facts[++this.#nextFact])
+      this.#watch.onFact(fact)
+  }
+
+  current(): MetricsUpdate {
+    this.foldTo()
+    return this.#watch.valuesAt(this.#cluster.nowMs)
+  }
+}
+
+type MetricsSource = Pick<ClusterMetrics, 'areVisibleLive' | 'current'>
+type Dependencies = Pick<ClassContext, 'record' | 'round' | 'connections'>
+
+/**
+ * Sends students the mission's metrics for their own cluster. At help level L3 they see them live while tuning
+ * parameters. At other levels they see them only after the round, because a metric reveals information that a node
+ * could not have.
+ */
+export class LiveMetrics {
+  readonly #context: Dependencies
+  #clusters: readonly MetricsSource[] = []
+  #lastSentMs = -Infinity
+  /** The last update sent to each student, as JSON. */
+  readonly #lastSent = new Map<string, string>()
+
+  constructor(context: Dependencies) {
+    this.#context = context
+  }
+
+  /** Retains the final metrics and releases the references to the clusters. */
+  retainResults(): void {
+    this.#clusters = this.#clusters.map(cluster => {
+      const last = cluster.current()
+      return { areVisibleLive: cluster.areVisibleLive, current: () => last }
+    })
+  }
+
+  /** Switches to the clusters of another round. */
+  follow(clusters: readonly MetricsSource[]): void {
+    this.#clusters = clusters
+    this.#lastSentMs = -Infinity
+    this.#lastSent.clear()
+  }
+
+  /** Like `sendToAll`, but throttled while the round is running. Once it stops, the latest values are sent at once. */
+  sendThrottled(wallMs: number): void {
+    const { round } = this.#context
+    if (round === null || (round.running && wallMs - this.#lastSentMs < UPDATE_INTERVAL_MS)) return
+    this.#lastSentMs = wallMs
+    this.sendToAll()
+  }
+
+  /** Sends each student the metrics of their own cluster, if these are visible to them and have changed. */
+  sendToAll(): void {
+    if (!this.#clusters.some(cluster => this.#isVisible(cluster))) return
+    const cache = new Map<number, MetricsUpdate>()
+    for (const id of this.#context.connections.students.keys()) this.#sendTo(id, cache)
+  }
+
+  /** Returns the current metrics of a cluster, or null if it has none. */
+  valuesOf(cluster: number): MetricsUpdate['values'] | null {
+    return this.#clusters[cluster]?.current().values ?? null
+  }
+
+  /** Resends the visible metrics to a student who has connected from a new page. */
+  resendTo(id: string): void {
+    this.#lastSent.delete(id)
+    this.#sendTo(id, new Map())
+  }
+
+  /** Returns whether a cluster's students may see its metrics now. */
+  #isVisible({ areVisibleLive }: MetricsSource): boolean {
+    const { phase } = this.#context.record
+    return phase === 'debrief' || (phase === 'round' && areVisibleLive)
+  }
+
+  /** Sends one student their metrics. `cache` holds the computed metrics by cluster. */
+  #sendTo(id: string, cache: Map<number, MetricsUpdate>): void {
+    const { record, connections } = this.#context
+    const place = seatOf(record, id)
+    const cluster = place === null ? undefined : this.#clusters[place.cluster]
+    if (place === null || cluster === undefined || !this.#isVisible(cluster)) return
+    const metrics = cache.get(place.cluster) ?? cluster.current()
+    const text = JSON.stringify(metrics)
+    cache.set(place.cluster, metrics)
+    if (this.#lastSent.get(id) === text) return
+    this.#lastSent.set(id, text)
+    connections.students.get(id)?.send('figures', metrics)
+  }
+}

@@ -1,0 +1,267 @@
+import type { RoundRecord } from '#shared/classroom/class-record.ts'
+import type { RoundLoadState } from '#shared/classroom/phase.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import type { Entry } from '#shared/recording/format.ts'
+import { logger } from '../../infra/logger.ts'
+import { runInSlices } from '../../infra/time-slices.ts'
+import { NotStored } from '../../round/class-log.ts'
+import type { OwnedClass } from '../../round/recordings.ts'
+import type { Round } from '../../round/round.ts'
+import { StoreError } from '../../store/types.ts'
+import type { ClassContext } from '../context.ts'
+import type { FailureHandler } from '../failures.ts'
+import type { RoundLifecycle } from '../round-lifecycle.ts'
+import type { Scores } from '../scores.ts'
+import { estimateRecordBytes } from './disk-quota.ts'
+import type { MemoryBudget, Tenant } from './memory-budget.ts'
+import { endStoredRound, entriesOf, isCurrentVersion, readStoredHeaders, readRoundBatches } from './stored-round.ts'
+
+/** Time without viewers before a round is paused and unloaded, in wall-clock ms. Outlasts a one-minute Wi-Fi outage. */
+export const UNWATCHED_MS = 90_000
+/** Time a finished round stays in memory so that instructor views can receive the rest of it, in wall-clock ms. */
+export const LINGER_MS = 10_000
+/** Delay before retrying a load that failed with a store error, in wall-clock ms. */
+const RETRY_MS = 1_000
+/** An evicted round is reloaded once this multiple of its former size is free, because it will keep growing. */
+const HEADROOM = 1.5
+/** Approximate ratio of a parsed entry's heap size to its stored size. */
+const PARSED_PER_STORED = 2
+
+const WHY_PAUSED = {
+  restart:
+    'The server restarted. Nothing that was confirmed is lost; the round is paused where it was. Press Go on when your students are back.',
+  deserted: 'Nobody was here, so the round was paused. Press Go on when your students are back.',
+  evicted: 'The server was short of memory, so the round was paused. There is room again: press Go on.',
+} as const
+
+interface Loading {
+  readonly is: 'reading'
+  readonly abort: AbortController
+  entriesBytes: number
+  /** Null while the log entries are still being read. */
+  round: Round | null
+}
+type LoadState =
+  | { readonly is: 'held' }
+  /** The round is only on disk and has not been requested, or there is no round. */
+  | { readonly is: 'stored' }
+  | Loading
+  | { readonly is: 'retrying'; readonly atMs: number }
+  | { readonly is: 'no-room'; readonly neededBytes: number }
+  /** The round did not fit in memory and is being ended directly in the store. */
+  | { readonly is: 'ending' }
+  | { readonly is: 'unreadable' }
+
+const READBACK: { readonly [Is in LoadState['is']]: RoundLoadState } = {
+  held: '',
+  stored: '',
+  reading: 'reading',
+  retrying: 'reading',
+  'no-room': 'no-room',
+  ending: 'no-room',
+  unreadable: 'unreadable',
+}
+
+interface Dependencies extends ClassContext, OwnedClass {
+  readonly network: string
+  readonly failures: FailureHandler
+  readonly scores: Scores
+  /** Resolves once the existing log has been read, after which appending is safe. */
+  loadLog(): Promise<void>
+}
+
+/**
+ * Loads and unloads the latest round of a class. The round in memory is only a cache of its recordings. It is unloaded
+ * when it has finished, has no viewers or is evicted, and it is replayed from the log on demand, just as after a
+ * restart.
+ */
+export class RoundLoader implements Tenant {
+  readonly #class: Dependencies
+  readonly #rounds: RoundLifecycle
+  readonly #budget: MemoryBudget
+  readonly #now: () => number
+  #state: LoadState = { is: 'stored' }
+  #whyPaused: keyof typeof WHY_PAUSED = 'restart'
+  #loading: Promise<void> = Promise.resolve()
+  /** The last time at which the round was in use or requested, in wall-clock ms. */
+  #lastUsedMs = 0
+
+  constructor(context: Dependencies, rounds: RoundLifecycle, budget: MemoryBudget, now: () => number) {
+    this.#class = context
+    this.#rounds = rounds
+    this.#budget = budget
+    this.#now = now
+  }
+
+  get readback(): RoundLoadState {
+    return this.#displayedRound === null ? '' : READBACK[this.#state.is]
+  }
+  /** A promise that resolves when the current load ends, successfully or not. Null if no load is in progress. */
+  get loading(): Promise<void> | null {
+    return this.#state.is === 'reading' ? this.#loading : null
+  }
+  get network(): string {
+    return this.#class.network
+  }
+  get heapBytes(): number {
+    const state = this.#state
+    if (state.is === 'reading') return state.entriesBytes + (state.round?.heapBytes ?? 0)
+    return this.#rounds.isClosing ? 0 : (this.#rounds.current?.heapBytes ?? 0)
+  }
+  get isInUse(): boolean {
+    return !this.#class.connections.isEmpty && !this.#isFinished
+  }
+  /** Whether the round is in memory and has finished. */
+  get #isFinished(): boolean {
+    return this.#state.is === 'held' && this.#class.record.phase !== 'round'
+  }
+  /** The round that pages display in the current phase, if any. */
+  get #displayedRound(): RoundRecord | null {
+    const { phase, playing } = this.#class.record
+    return phase === 'round' || phase === 'debrief' ? playing : null
+  }
+
+  /** Marks the round as in memory. Also called just before a new round is created. */
+  markLoaded(): void {
+    this.#lastUsedMs = this.#now()
+    this.#setState({ is: 'held' })
+  }
+
+  /**
+   * Notes that a viewer needs the round, and starts loading it if necessary. After a round, retained scores are enough
+   * for every viewer except the instructor.
+   */
+  request(viewer: 'host' | 'student' | 'wall'): void {
+    const { record, scores } = this.#class
+    if (record.phase !== 'round' && viewer !== 'host' && scores.areAvailable) return
+    this.#lastUsedMs = this.#now()
+    if (this.#state.is === 'stored') this.#load()
+  }
+
+  check(): void {
+    const state = this.#state
+    const nowMs = this.#now()
+    if (this.isInUse || this.#rounds.isClosing) this.#lastUsedMs = nowMs
+    const unusedMs = nowMs - this.#lastUsedMs
+    if (state.is !== 'held' && this.#displayedRound === null) this.#setState({ is: 'stored' })
+    else if (unusedMs >= (this.#isFinished ? LINGER_MS : UNWATCHED_MS)) this.#unload({ is: 'stored' }, 'deserted')
+    else if (state.is === 'retrying' && nowMs >= state.atMs) this.#load()
+    else if (state.is === 'no-room' && unusedMs < LINGER_MS && state.neededBytes <= this.#budget.freeBytes) this.#load()
+  }
+
+  evict(): void {
+    logger.warn({ class: this.#class.id }, 'Memory is short: a round waits on disk.')
+    this.#unload(
+      this.#isFinished ? { is: 'stored' } : { is: 'no-room', neededBytes: this.heapBytes * HEADROOM },
+      'evicted',
+    )
+  }
+
+  /** The reason why the round in progress cannot accept inputs, or null if it is in memory or there is none. */
+  get refusal(): string | null {
+    if (this.#class.record.phase !== 'round' || this.readback === '') return null
+    return this.readback === 'no-room'
+      ? 'The server has no memory for this round now. Wait, or end the round.'
+      : 'The round is being read. Try again in a moment.'
+  }
+
+  /**
+   * Ends a round in progress that does not fit in memory. Resolves to null, or to the reason for refusal. Rejects with
+   * `NotStored`.
+   */
+  async end(): Promise<string | null> {
+    const before = this.#state
+    const playing = this.#displayedRound
+    if (before.is !== 'no-room' || playing === null) return this.refusal
+    this.#setState({ is: 'ending' })
+    try {
+      await endStoredRound(this.#class, playing)
+    } catch (error) {
+      if (!(error instanceof StoreError)) throw error
+      return 'The server could not write this down, so it was not done. Try again.'
+    } finally {
+      this.#setState(before)
+    }
+    this.#rounds.notifyEnded()
+    return null
+  }
+
+  /** Aborts any load and leaves the memory budget. Called when the class is no longer served here. */
+  dispose(): void {
+    this.#setState({ is: 'stored' })
+  }
+
+  #setState(next: LoadState): void {
+    const before = this.#state
+    const { isServed } = this.#class
+    if (before.is === 'reading') before.abort.abort()
+    this.#state = next
+    if (!isServed || next.is === 'stored' || next.is === 'ending' || next.is === 'unreadable') this.#budget.delete(this)
+    else this.#budget.add(this)
+    if (isServed && READBACK[next.is] !== READBACK[before.is]) this.#class.changed()
+  }
+
+  #unload(next: LoadState, why: keyof typeof WHY_PAUSED): void {
+    if (this.#state.is === 'held') this.#whyPaused = why
+    this.#rounds.unload()
+    this.#setState(next)
+  }
+
+  #load(): void {
+    const playing = this.#displayedRound
+    if (playing === null || !this.#class.isServed) return
+    const loading: Loading = { is: 'reading', abort: new AbortController(), entriesBytes: 0, round: null }
+    this.#setState(loading)
+    this.#loading = this.#replay(playing, loading)
+      .catch((error: unknown) => {
+        if (this.#state !== loading || error instanceof StoreError || error instanceof NotStored) throw error
+        // This is a bug that would recur on every retry, so the class continues without the round.
+        logger.error({ class: this.#class.id, err: error }, 'The round of a class cannot be taken up.')
+        this.#rounds.unload()
+        return this.#markUnreadable(playing, loading, 'cannot be taken up because of a mistake in Netsplit')
+      })
+      .catch((error: unknown) => {
+        if (this.#state !== loading) return
+        logger.warn({ class: this.#class.id, err: error }, 'A round was not read. It is tried again.')
+        this.#setState({ is: 'retrying', atMs: this.#now() + RETRY_MS })
+      })
+  }
+
+  async #replay(playing: RoundRecord, loading: Loading): Promise<void> {
+    const context = this.#class
+    const { signal } = loading.abort
+    await context.loadLog()
+    await context.log.settled()
+    const headers = await readStoredHeaders(context, playing)
+    signal.throwIfAborted()
+    if (!headers.every(isCurrentVersion))
+      return this.#markUnreadable(playing, loading, 'was made by another version of Netsplit')
+    const logged = headers.map(header => ({ header, entries: [] as Entry[] }))
+    for await (const batch of readRoundBatches(context, playing)) {
+      signal.throwIfAborted()
+      for (const record of batch) loading.entriesBytes += estimateRecordBytes(record) * PARSED_PER_STORED
+      for (const [cluster, { entries }] of logged.entries()) entries.push(...entriesOf(batch, playing.round, cluster))
+    }
+    const replays: Iterator<void>[] = []
+    const round = (loading.round = this.#rounds.create(playing, logged, steps => replays.push(steps)))
+    for (const steps of replays) await runInSlices(steps, signal)
+    await runInSlices(context.scores.foldAhead(round), signal)
+    signal.throwIfAborted()
+    this.#rounds.reactivate(round, logged)
+    if (context.record.phase === 'round') context.failures.explainPause(WHY_PAUSED[this.#whyPaused])
+    this.markLoaded()
+  }
+
+  /** Marks a round as unreadable. If it was in progress, ends it where its log ends and notifies the instructor. */
+  async #markUnreadable(playing: RoundRecord, loading: Loading, why: string): Promise<void> {
+    if (this.#class.record.phase === 'round') {
+      const endMs = await endStoredRound(this.#class, playing)
+      this.#class.connections.notifyInstructors({
+        text: `Round ${playing.round} ${why}. It was closed at ${formatClock(endMs, 'mm:ss')}; its recording is kept.`,
+        kind: 'warning',
+      })
+      this.#rounds.notifyEnded()
+    }
+    if (this.#state === loading) this.#setState({ is: 'unreadable' })
+  }
+}

@@ -1,0 +1,106 @@
+import type { Call, ClassRowText, PassThroughName, RecordingText, RecordText, ShareRow, StoredText } from './calls.ts'
+import type { CommitCounts, GroupCommitter } from './group-commit.ts'
+import { sqlCalls } from './sql/all-calls.ts'
+import type { ClassRow, JsonValue, NewRecord, NewRecording, Share, Store, StoredRecord } from './types.ts'
+
+const parse = (text: string): JsonValue => JSON.parse(text) as JsonValue
+const toRow = (row: ClassRowText): ClassRow => ({ ...row, body: parse(row.body), open: row.closedAtMs === null })
+const toRecord = (record: StoredText): StoredRecord => ({ ...record, body: parse(record.body) })
+const toRecording = (recording: RecordingText): NewRecording => ({ ...recording, header: parse(recording.header) })
+const toShare = (row: ShareRow): Share => ({ ...row, names: row.names === 1 })
+const toText = ({ round, cluster, author, clientSeq, body }: NewRecord): RecordText => ({
+  round,
+  cluster,
+  author,
+  clientSeq,
+  body: JSON.stringify(body),
+})
+
+/**
+ * Builds a method for each call that forwards its arguments unchanged. The casts are safe because the type of
+ * `sqlCalls` requires an entry for every call. The return type omits the converted calls, so `createStore` does not
+ * compile unless it overrides them.
+ */
+function passThrough(groups: GroupCommitter): Pick<Store, PassThroughName> {
+  const methods = Object.keys(sqlCalls).map(name => [
+    name,
+    async (...args: unknown[]) => groups.submit({ name, args } as Call),
+  ])
+  return Object.fromEntries(methods) as Pick<Store, PassThroughName>
+}
+
+/**
+ * Builds the public `Store` on top of group commit, converting JSON values to and from text. `release` is called after
+ * the store has closed, to free resources such as the directory lock.
+ */
+export function createStore(
+  groups: GroupCommitter,
+  release: () => void = () => {},
+): Store & { counts(): CommitCounts } {
+  let closing: Promise<void> | null = null
+  return {
+    ...passThrough(groups),
+    // These two convert nothing, but their size counts towards the limit on pending bytes.
+    saveFacts: async (recordingId, facts) =>
+      groups.submit({ name: 'saveFacts', args: [recordingId, facts] }, facts.byteLength),
+    putWork: async (...args) => groups.submit({ name: 'putWork', args }, args[2].bytes),
+
+    createClass: async ({ classId, createdAtMs, instructorSecretHash, body }, serverId) =>
+      groups.submit({
+        name: 'createClass',
+        args: [{ classId, createdAtMs, instructorSecretHash, body: JSON.stringify(body) }, serverId ?? null],
+      }),
+    claim: async (classId, serverId) => groups.submit({ name: 'claim', args: [classId, serverId ?? null] }),
+    openClasses: async () => (await groups.submit({ name: 'openClasses', args: [] })).map(toRow),
+    async readClass(classId) {
+      const row = await groups.submit({ name: 'readClass', args: [classId] })
+      return row === null ? null : toRow(row)
+    },
+    async updateBody(classId, ownerEpoch, body, usedAtMs) {
+      const text = JSON.stringify(body)
+      await groups.submit({ name: 'updateBody', args: [classId, ownerEpoch, text, usedAtMs ?? null] }, text.length)
+    },
+    async rewrite(classId, ownerEpoch, body, records) {
+      const text = JSON.stringify(body)
+      const texts = records.map(record => ({ seq: record.seq, body: JSON.stringify(record.body) }))
+      await groups.submit(
+        { name: 'rewrite', args: [classId, ownerEpoch, text, texts] },
+        texts.reduce((sum, record) => sum + record.body.length, text.length),
+      )
+    },
+    async readBinned(classId) {
+      const row = await groups.submit({ name: 'readBinned', args: [classId] })
+      return row === null ? null : toRow(row)
+    },
+    async append(classId, ownerEpoch, firstSeq, records) {
+      const texts = records.map(toText)
+      const bytes = texts.reduce((sum, { body }) => sum + body.length, 0)
+      return groups.submit({ name: 'append', args: [classId, ownerEpoch, firstSeq, texts] }, bytes)
+    },
+    read: async (classId, filter = {}) =>
+      (await groups.submit({ name: 'read', args: [classId, filter] })).map(toRecord),
+    lastSeq: async (classId, ownerEpoch) => groups.submit({ name: 'lastSeq', args: [classId, ownerEpoch ?? null] }),
+    async createRecording({ recordingId, classId, round, cluster, header }, ownerEpoch) {
+      const text = JSON.stringify(header)
+      await groups.submit(
+        { name: 'createRecording', args: [{ recordingId, classId, round, cluster, header: text }, ownerEpoch] },
+        text.length,
+      )
+    },
+    async readRecording(recordingId) {
+      const row = await groups.submit({ name: 'readRecording', args: [recordingId] })
+      return row === null ? null : toRecording(row)
+    },
+    listRecordings: async classId =>
+      (await groups.submit({ name: 'listRecordings', args: [classId] })).map(toRecording),
+    createShare: async share =>
+      groups.submit({ name: 'createShare', args: [{ ...share, names: share.names ? 1 : 0 }] }),
+    async readShare(shareId) {
+      const row = await groups.submit({ name: 'readShare', args: [shareId] })
+      return row === null ? null : toShare(row)
+    },
+    listShares: async recordingId => (await groups.submit({ name: 'listShares', args: [recordingId] })).map(toShare),
+    counts: () => groups.counts(),
+    close: () => (closing ??= groups.close().then(release)),
+  }
+}

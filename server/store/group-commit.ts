@@ -1,0 +1,112 @@
+import { groupCommitSeconds } from '../infra/metrics.ts'
+import type { Call, CallName, Calls, Outcome } from './calls.ts'
+import { PENDING_BYTES_MAX, PENDING_CALLS_MAX } from './limits.ts'
+import { storeErrors } from './errors.ts'
+import { StoreError } from './types.ts'
+
+/** A backend that executes store calls: the SQLite worker thread or a PostgreSQL connection. */
+export interface Engine {
+  /**
+   * Runs a group of calls in order, in one transaction. Resolves with one outcome per call once the successful calls
+   * are durable. Rejects if the outcome of the group is unknown.
+   */
+  run(calls: readonly Call[]): Promise<readonly Outcome[]>
+  /** Called once, when no group is running. */
+  close(): Promise<void>
+}
+
+/** The numbers of groups and calls sent to the engine since the store was opened. */
+export interface CommitCounts {
+  readonly groups: number
+  readonly calls: number
+}
+
+export interface GroupCommitter {
+  /** Queues a call and resolves with its result. `bytes` counts towards the limit on pending bytes. */
+  submit<K extends CallName>(call: Call & { name: K }, bytes?: number): Promise<ReturnType<Calls[K]>>
+  counts(): CommitCounts
+  /** Finishes the pending calls, then closes the engine. */
+  close(): Promise<void>
+}
+
+interface Pending {
+  readonly call: Call
+  readonly bytes: number
+  readonly resolve: (value: unknown) => void
+  readonly reject: (error: StoreError) => void
+}
+
+/**
+ * Implements group commit. One group is in flight at a time, and the calls that arrive meanwhile form the next group,
+ * so that they share one fsync. If the engine rejects, all in-flight and queued calls reject with 'storage-failed', and
+ * callers cannot tell whether they were stored.
+ */
+export function groupCommit(engine: Engine): GroupCommitter {
+  let inFlight: readonly Pending[] = []
+  let queued: Pending[] = []
+  let bytesHeld = 0
+  let closed = false
+  let whenIdle: (() => void) | null = null
+  const totals = { groups: 0, calls: 0 }
+
+  function settle(outcomes: readonly Outcome[]): void {
+    const settled = inFlight
+    inFlight = []
+    for (const [index, { bytes, resolve, reject }] of settled.entries()) {
+      bytesHeld -= bytes
+      const outcome = outcomes[index]
+      if (outcome?.ok === true) resolve(outcome.value)
+      else if (outcome === undefined) reject(storeErrors.storageFailed('an answer is missing'))
+      else reject(new StoreError(outcome.code, outcome.message, outcome.expectedSeq))
+    }
+    sendNext()
+  }
+
+  function failAll(why: unknown): void {
+    const lost = [...inFlight, ...queued]
+    inFlight = []
+    queued = []
+    bytesHeld = 0
+    for (const { reject } of lost) reject(storeErrors.storageFailed(why instanceof Error ? why.message : String(why)))
+    whenIdle?.()
+  }
+
+  function sendNext(): void {
+    if (inFlight.length > 0) return
+    if (queued.length === 0) {
+      whenIdle?.()
+      return
+    }
+    inFlight = queued
+    queued = []
+    totals.groups += 1
+    totals.calls += inFlight.length
+    const stopTimer = groupCommitSeconds.startTimer()
+    engine
+      .run(inFlight.map(({ call }) => call))
+      .finally(stopTimer)
+      .then(settle, failAll)
+  }
+
+  return {
+    submit: (call, bytes = 0) =>
+      new Promise((resolve, reject) => {
+        if (closed) return reject(storeErrors.storeClosed())
+        const isFull = inFlight.length + queued.length >= PENDING_CALLS_MAX || bytesHeld + bytes > PENDING_BYTES_MAX
+        if (isFull) return reject(storeErrors.overloaded())
+        bytesHeld += bytes
+        // The cast is safe because the engine returns the result type that `Calls` declares for this call name.
+        queued.push({ call, bytes, resolve: resolve as (value: unknown) => void, reject })
+        sendNext()
+      }),
+    counts: () => ({ ...totals }),
+    async close() {
+      closed = true
+      if (inFlight.length > 0)
+        await new Promise<void>(done => {
+          whenIdle = done
+        })
+      await engine.close()
+    },
+  }
+}

@@ -1,0 +1,97 @@
+import type { ClassRowText } from '../calls.ts'
+import { storeErrors } from '../errors.ts'
+import type { RetentionState, RetentionStore, ClockHistory } from '../types.ts'
+import { queryAll, changesRows, queryOne } from './steps.ts'
+import type { SqlCallsOf } from './steps.ts'
+
+/** Selects the columns of a `ClassRowText`. */
+export const SELECT_CLASS = `SELECT class_id AS "classId", created_at_ms AS "createdAtMs", host_secret_hash AS "instructorSecretHash", body,
+  closed_at_ms AS "closedAtMs" FROM classes`
+
+const HAS_WORK = 'EXISTS (SELECT 1 FROM work WHERE work.class_id = classes.class_id AND handed_in > 0)'
+const UNUSED = `binned_at_ms IS NULL AND used_at_ms > 0 AND (keep_until_ms IS NULL OR keep_until_ms < ?)
+  AND used_at_ms + CASE WHEN ${HAS_WORK} THEN CAST(? AS BIGINT) ELSE 0 END
+    < CASE WHEN closed_at_ms IS NOT NULL THEN CAST(? AS BIGINT) ELSE CAST(? AS BIGINT) END`
+/** SQL condition: the class is due for permanent deletion, or its deletion has already begun (`used_at_ms` is 0). */
+const BINNED = `used_at_ms = 0 OR binned_at_ms <= ?`
+
+/** The calls for retention, the bin (soft deletion) and the clock history. */
+export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
+  readKeeping: classId =>
+    queryOne<RetentionState>(
+      `SELECT used_at_ms AS "usedAtMs", keep_until_ms AS "keepUntilMs", binned_at_ms AS "binnedAtMs"
+      FROM classes WHERE class_id = ?`,
+      classId,
+    ),
+  *keepClass(classId, untilMs) {
+    const updated = yield* changesRows(
+      'UPDATE classes SET keep_until_ms = ? WHERE class_id = ? RETURNING 1',
+      untilMs,
+      classId,
+    )
+    if (!updated) throw storeErrors.unknownClass(classId)
+  },
+  *binUnused({ nowMs, closedBeforeMs, openBeforeMs, withWorkLongerMs = 0 }) {
+    yield* queryAll('UPDATE classes SET used_at_ms = ? WHERE used_at_ms IS NULL', nowMs)
+    const unused = [nowMs, withWorkLongerMs, closedBeforeMs, openBeforeMs]
+    // The condition is repeated because another server may change the row while this statement waits for its lock.
+    const binned = yield* queryOne<{ classId: string }>(
+      `UPDATE classes SET binned_at_ms = ?, closed_at_ms = COALESCE(closed_at_ms, ?), owner_epoch = owner_epoch + 1
+      WHERE class_id = (SELECT class_id FROM classes WHERE ${UNUSED} ORDER BY used_at_ms, class_id LIMIT 1) AND ${UNUSED}
+      RETURNING class_id AS "classId"`,
+      nowMs,
+      nowMs,
+      ...unused,
+      ...unused,
+    )
+    return binned?.classId ?? null
+  },
+  readBinned: classId =>
+    queryOne<ClassRowText>(
+      `${SELECT_CLASS} WHERE class_id = ? AND binned_at_ms IS NOT NULL AND used_at_ms > 0`,
+      classId,
+    ),
+  *unbin(classId, nowMs) {
+    const isRestored = yield* changesRows(
+      `UPDATE classes SET binned_at_ms = NULL, used_at_ms = ?
+      WHERE class_id = ? AND binned_at_ms IS NOT NULL AND used_at_ms > 0 RETURNING 1`,
+      nowMs,
+      classId,
+    )
+    if (!isRestored) throw storeErrors.unknownClass(classId)
+  },
+  *takeBinned({ nowMs, binnedBeforeMs }) {
+    return yield* queryOne<{ classId: string; ownerEpoch: number }>(
+      `UPDATE classes SET body = 'null', host_secret_hash = '', owner_epoch = owner_epoch + 1,
+        closed_at_ms = COALESCE(closed_at_ms, ?), used_at_ms = 0
+      WHERE class_id = (SELECT class_id FROM classes WHERE ${BINNED} ORDER BY used_at_ms, class_id LIMIT 1) AND (${BINNED})
+      RETURNING class_id AS "classId", owner_epoch AS "ownerEpoch"`,
+      nowMs,
+      binnedBeforeMs,
+      binnedBeforeMs,
+    )
+  },
+  readDates: () =>
+    queryOne<ClockHistory>(
+      `SELECT ran_ms AS "ranMs", sure_ms AS "sureMs", day_ms AS "dayMs", doubted_days AS "doubtedDays" FROM seen_dates`,
+    ),
+  *noteDates({ ranMs, sureMs, dayMs, doubtedDays }) {
+    yield* queryAll(
+      `INSERT INTO seen_dates (one, ran_ms, sure_ms, day_ms, doubted_days) VALUES (1, ?, ?, ?, ?)
+      ON CONFLICT (one) DO UPDATE SET ran_ms = excluded.ran_ms, sure_ms = excluded.sure_ms, day_ms = excluded.day_ms,
+        doubted_days = excluded.doubted_days`,
+      ranMs,
+      sureMs,
+      dayMs,
+      doubtedDays,
+    )
+  },
+  *mendDates(nowMs) {
+    yield* queryAll('UPDATE classes SET used_at_ms = ? WHERE used_at_ms > ?', nowMs, nowMs)
+    const restored = yield* queryAll<{ classId: string }>(
+      'UPDATE classes SET binned_at_ms = NULL WHERE binned_at_ms > ? AND used_at_ms > 0 RETURNING class_id AS "classId"',
+      nowMs,
+    )
+    return restored.map(({ classId }) => classId).toSorted()
+  },
+}

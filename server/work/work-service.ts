@@ -1,0 +1,245 @@
+import type { Json } from '#shared/sim/model/types.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
+import { CONTENT_BYTES_MAX, itemKey, parseOccasion } from '#shared/wire/work.ts'
+import type {
+  GradeRequest,
+  GradeResult,
+  ItemKind,
+  PieceWrite,
+  PieceWriteResult,
+  SubmittedPiece,
+  WorkImport,
+  WorkItem,
+} from '#shared/wire/work.ts'
+import { KeyedQueues } from '../infra/keyed-queues.ts'
+import type { ClassRegistry } from '../ownership/class-registry.ts'
+import type { Store } from '../store/types.ts'
+import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { checkRound } from './homework.ts'
+import {
+  classifyWrite,
+  forInstructor,
+  nextRow,
+  ownHead,
+  ownPiece,
+  pieceOf,
+  withDraft,
+  withGrade,
+  withSubmission,
+} from './piece.ts'
+import type { Piece } from './piece.ts'
+import { WorkQuota } from './quota.ts'
+import { notInClass, tooManyRequests, UNPROCESSABLE, WorkRefused } from './refusal.ts'
+import { SerialQueue } from '../infra/serial-queue.ts'
+import { runInSlices } from '../infra/time-slices.ts'
+import type { WorkContext } from './roster.ts'
+import { findStudentByName, Roster } from './roster.ts'
+
+/** A submission to validate. Its size and depth have been checked, but not its content. */
+interface Submission {
+  readonly record: ClassRecord
+  readonly item: WorkItem
+  readonly content: Json
+  /** Runs a long computation in time slices, so that it does not block the event loop. */
+  readonly replay: <R>(steps: Iterator<unknown, R>) => Promise<R>
+}
+
+/**
+ * The result of a check. `summary` is included in every listing of the submission, so it should be at most a few
+ * hundred bytes. `reason` is shown to the submitter.
+ */
+type CheckResult = { ok: true; summary: Json } | { ok: false; reason: string }
+
+/** Validates a submission before it is stored. */
+export type SubmissionCheck = (submission: Submission) => CheckResult | Promise<CheckResult>
+
+/**
+ * Returns whether a worksheet's occasion, a round or homework, exists in the class. Every submitted item becomes a
+ * column of the gradebook, so arbitrary occasions are refused.
+ */
+function isAssigned({ round, exercises = [] }: ClassRecord, { name, occasion }: WorkItem): boolean {
+  const when = parseOccasion(occasion)
+  if (when === null) return false
+  return 'round' in when
+    ? when.round <= round
+    : exercises.some(({ id, sheets }) => id === when.homework && sheets.includes(name))
+}
+
+/**
+ * Checks that the content is a valid worksheet that matches its item. Counts on the worksheet are not verified here,
+ * because readers recompute them.
+ */
+function checkSheet({ record, item, content }: Submission): CheckResult {
+  const parsed = parseSheetWork(content)
+  if (!parsed.ok) return { ok: false, reason: parsed.error }
+  return parsed.work.sheet === item.name && isAssigned(record, item)
+    ? { ok: true, summary: null }
+    : { ok: false, reason: 'This is another worksheet than the one that was set.' }
+}
+
+/** The check for each kind of item. */
+export const submissionChecks: { readonly [K in ItemKind]: SubmissionCheck } = { round: checkRound, sheet: checkSheet }
+
+/** Maximum number of queued replays per class. A page that is refused retries automatically. */
+const QUEUED_REPLAYS_MAX = 8
+
+/**
+ * Replays submitted rounds one at a time. Each replay holds a whole simulation in memory, and competes for time slices
+ * with classes that are finishing or restoring a round. Networks take turns, as do the classes within a network, so a
+ * heavy sender mostly delays its own requests.
+ */
+export class ReplayQueue {
+  readonly #classQueues = new KeyedQueues()
+  readonly #networkQueues = new KeyedQueues()
+  readonly #globalQueue = new SerialQueue()
+
+  /** Queues `steps` and runs them in time slices. Rejects with `WorkRefused` if the class's queue is full. */
+  async run<R>({ code, network }: Pick<WorkContext, 'code' | 'network'>, steps: Iterator<unknown, R>): Promise<R> {
+    if (this.#classQueues.sizeOf(code) >= QUEUED_REPLAYS_MAX) throw tooManyRequests()
+    return this.#classQueues.run(code, () =>
+      this.#networkQueues.run(network, () => this.#globalQueue.run(() => runInSlices(steps))),
+    )
+  }
+}
+
+/** Maximum number of queued writes per student. A page has at most one in flight per open worksheet. */
+const QUEUED_WRITES_MAX = 8
+
+/** Serialises content for storage. Throws `WorkRefused` (413) if it exceeds the limit for its kind of item. */
+function serializeContent({ kind }: WorkItem, content: Json): string {
+  const text = JSON.stringify(content)
+  if (Buffer.byteLength(text) > CONTENT_BYTES_MAX[kind])
+    throw new WorkRefused(413, `This is too long to be kept: at most ${CONTENT_BYTES_MAX[kind] / 1_000} KB are.`)
+  return text
+}
+
+/**
+ * Returns the instructor's view of a piece of work. Throws `WorkRefused` if nothing was submitted, without revealing
+ * whether there is a draft.
+ */
+export function requireSubmission(piece: Piece): SubmittedPiece {
+  const submission = forInstructor(piece.student, piece)
+  if (submission === null) throw new WorkRefused(UNPROCESSABLE, 'Nothing was handed in for this.')
+  return submission
+}
+
+/**
+ * Stores students' drafts, submissions and grades. Each write is idempotent and resolves once it is persisted. It
+ * rejects with `WorkRefused`, or with `StoreError` if the outcome is unknown, in which case the caller should retry.
+ */
+export class WorkService {
+  readonly roster: Roster
+  readonly #classes: ClassRegistry
+  readonly #store: Store
+  readonly #quota: WorkQuota
+  /**
+   * One queue per class and student, so that writes of different students can share a commit and do not wait for each
+   * other's replays.
+   */
+  readonly #studentQueues = new KeyedQueues()
+  readonly #replays = new ReplayQueue()
+
+  constructor(classes: ClassRegistry, store: Store, quota = new WorkQuota(store)) {
+    this.roster = new Roster(classes, store)
+    this.#classes = classes
+    this.#store = store
+    this.#quota = quota
+  }
+
+  async read(code: string, student: string, item: WorkItem): Promise<Piece> {
+    return pieceOf(student, item, await this.#store.readWork(code, student, itemKey(item)))
+  }
+
+  /** Stores a student's draft or submission. On a conflict, returns the newer stored version instead. */
+  async write(context: WorkContext, student: string, item: WorkItem, write: PieceWrite): Promise<PieceWriteResult> {
+    const { code } = context
+    const { content } = write
+    const text = serializeContent(item, content)
+    if (this.#studentQueues.sizeOf(`${code} ${student}`) >= QUEUED_WRITES_MAX) throw tooManyRequests()
+    return this.#enqueue(code, student, async () => {
+      const before = await this.read(code, student, item)
+      const writeKind = classifyWrite(before, write, text)
+      if (writeKind === 'behind') return { outcome: 'newer', piece: ownPiece(before) }
+      if (writeKind === 'repeated') return { outcome: 'kept', piece: ownHead(before) }
+      let piece = withDraft(before, write, text)
+      if (write.submit && text !== before.content) {
+        const nowMs = this.#nowMs
+        const summary = await this.#check(context, item, content)
+        piece = withSubmission(piece, text, { atMs: nowMs, by: 'student', found: summary })
+      }
+      await this.#persist(context, piece, 'counted')
+      return { outcome: 'kept', piece: ownHead(piece) }
+    })
+  }
+
+  /**
+   * Submits work on a student's behalf, for an instructor. A new name is enrolled only if the work passes its check.
+   */
+  async submitOnBehalf(context: WorkContext, item: WorkItem, { who, content }: WorkImport): Promise<SubmittedPiece> {
+    const { code, record } = context
+    const text = serializeContent(item, content)
+    const known =
+      'name' in who ? findStudentByName(record, who.name) : record.students.find(({ id }) => id === who.student)
+    if (known === undefined && !('name' in who)) throw notInClass()
+    // Skip the check for a retry. Otherwise a page that timed out during the check would time out on every attempt.
+    const existing = known === undefined ? null : await this.read(code, known.id, item)
+    if (existing?.content === text) return requireSubmission(existing)
+    const nowMs = this.#nowMs
+    const summary = await this.#check(context, item, content)
+    const { id } = known ?? (await this.roster.enrol(context, 'name' in who ? who.name : '')).student
+    return this.#enqueue(code, id, async () => {
+      const before = await this.read(code, id, item)
+      if (text === before.content) return requireSubmission(before)
+      const piece = withSubmission(before, text, { atMs: nowMs, by: 'instructor', found: summary })
+      await this.#persist(context, piece, 'counted')
+      return requireSubmission(piece)
+    })
+  }
+
+  setGrade(
+    context: WorkContext,
+    student: string,
+    item: WorkItem,
+    { of, level, line: comment }: GradeRequest,
+  ): Promise<GradeResult> {
+    return this.#enqueue(context.code, student, async () => {
+      const before = await this.read(context.code, student, item)
+      const submission = requireSubmission(before)
+      if (submission.submission.n !== of) return { outcome: 'changed', piece: submission }
+      const piece = withGrade(before, level === null ? null : { level, line: comment, of, atMs: this.#nowMs })
+      // Grades are exempt from the quota, so that a student who has used it up can still be graded.
+      await this.#persist(context, piece, 'free')
+      return { outcome: 'kept', piece: requireSubmission(piece) }
+    })
+  }
+
+  get #nowMs(): number {
+    return this.#classes.clock.nowMs()
+  }
+
+  async #persist(context: WorkContext, piece: Piece, quotaMode: 'counted' | 'free'): Promise<void> {
+    const row = nextRow(piece)
+    const refusal = quotaMode === 'free' ? null : await this.#quota.admit(context.code, row, context.network)
+    if (refusal !== null) throw new WorkRefused(JOIN_ERROR_CODES.full, refusal)
+    await this.roster.writeIfOnRoster(context, piece.student, ownerEpoch =>
+      this.#store.putWork(context.code, ownerEpoch, row, this.#nowMs),
+    )
+  }
+
+  #enqueue<T>(code: string, student: string, work: () => Promise<T>): Promise<T> {
+    return this.#studentQueues.run(`${code} ${student}`, work)
+  }
+
+  /** Runs the check for the item's kind and returns its summary. Throws `WorkRefused` if the check fails. */
+  async #check({ code, record, network }: WorkContext, item: WorkItem, content: Json): Promise<Json> {
+    const result = await submissionChecks[item.kind]({
+      record,
+      item,
+      content,
+      replay: steps => this.#replays.run({ code, network }, steps),
+    })
+    if (!result.ok) throw new WorkRefused(UNPROCESSABLE, result.reason)
+    return result.summary
+  }
+}

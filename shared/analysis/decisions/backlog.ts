@@ -1,0 +1,41 @@
+import type { Mission } from '../../sim/model/mission.ts'
+import type { Level, NodeEvent, Self } from '../../sim/model/types.ts'
+import { pendingRules } from './pending-rules.ts'
+
+/** The work that awaits the student at a node. */
+export interface Backlog {
+  /** The numbers of messages and client requests on which a rule would act. */
+  letters: number
+  requests: number
+  /** The first rule that would act, whose description serves as a hint. Null if nothing is pending. */
+  rule: string | null
+}
+
+/** Returns the timers that are due on the node's own clock, as events. */
+export const dueTimers = (mission: Mission, self: Self): NodeEvent[] =>
+  Object.entries(mission.timers(self)).flatMap(([name, dueMs]) =>
+    dueMs !== null && dueMs <= self.clockMs ? [{ on: 'alarm', name, dueMs }] : [],
+  )
+
+/**
+ * Returns a node's backlog. It counts only routines and events that it would be wrong to ignore, so a student who is
+ * right to wait is not reported as idle.
+ */
+export function backlogOf(mission: Mission, level: Level, self: Self): Backlog {
+  const backlog: Backlog = { letters: 0, requests: 0, rule: null }
+  const events: NodeEvent[] = [
+    ...dueTimers(mission, self),
+    ...self.inbox.flatMap((message): NodeEvent[] => (message.handled ? [] : [{ on: 'message', letter: message }])),
+    ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
+  ]
+  for (const event of events) {
+    const match = pendingRules(mission, level, self, event).find(
+      ([, rule]) => rule.sort === 'chore' || !mission.allows(self, event, 'nothing'),
+    )
+    if (match === undefined) continue
+    backlog.rule ??= match[0]
+    if (event.on === 'message') backlog.letters++
+    if (event.on === 'request') backlog.requests++
+  }
+  return backlog
+}

@@ -1,0 +1,86 @@
+import type { FactOf } from '../../sim/model/facts.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import { triggerOf } from '../../sim/model/types.ts'
+import type { FactNo, InboxMessage, NodeEvent, Self, SimMs, Trigger } from '../../sim/model/types.ts'
+import type { NodeWorld } from '../../sim/model/world.ts'
+import { candidateEventsFor } from './offers.ts'
+import type { Offer } from './offers.ts'
+import { pendingActions, pendingRules } from './pending-rules.ts'
+
+/** A student's decision, evaluated with the mission's `allows` against what the node knew at the time. */
+export interface Decision {
+  /** When it was made, and the fact of the action or, for inaction, of the triggering event. */
+  atMs: SimMs
+  fact: FactNo
+  /** The trigger, e.g. `message ask-vote`, `request` or `alarm stand`. */
+  about: Trigger
+  /** The kind of the action, or `nothing`. */
+  choice: string
+  isSound: boolean
+  /** Ids of the rules that would have acted. */
+  applicableRules: readonly string[]
+}
+
+/**
+ * Evaluates letting an offer expire. `self` is the node's state at the deadline. Returns null if that was not a
+ * decision, because no response could be wrong or no rule would take the same action any more.
+ */
+export function evaluateInaction(
+  mission: Mission,
+  { level }: Pick<NodeWorld, 'level'>,
+  self: Self,
+  { event, fact, trigger, applicableRules, ruleActions, isDecision }: Offer,
+  atMs: SimMs,
+): Decision | null {
+  const isSound = mission.allows(self, event, 'nothing')
+  // The next step of the same request is a separate offer, and a postponed timer no longer needs a response.
+  const isPostponed = event.on === 'alarm' && (mission.timers(self)[event.name] ?? Infinity) > self.clockMs
+  const isStillPending = pendingActions(mission, level, self, event).some(
+    ({ kind, request }) =>
+      (request !== undefined || !isPostponed) &&
+      ruleActions.some(expected => expected.kind === kind && expected.request === request),
+  )
+  if ((!isDecision && isSound) || !isStillPending) return null
+  return { atMs, fact, about: trigger, choice: 'nothing', isSound, applicableRules }
+}
+
+/**
+ * Evaluates a student's action. `offer` is the offer that it answers. An unprompted action is evaluated against the
+ * event most favourable to it. Returns null if the action was not a decision.
+ */
+export function evaluateAction(
+  mission: Mission,
+  node: NodeWorld,
+  { atMs, n, action }: FactOf<'acted'>,
+  offer: Offer | undefined,
+): Decision | null {
+  // The action has already marked the message as handled. Evaluate it against the state before that.
+  const unanswered = (message: InboxMessage): InboxMessage =>
+    message.n === action.letter ? { ...message, handled: false } : message
+  const self = { ...node.self, inbox: node.self.inbox.map(unanswered) }
+  const isAllowed = (event: NodeEvent): boolean => mission.allows(self, event, action)
+  const toDecision = (about: Trigger, isSound: boolean, applicableRules: readonly string[]): Decision => ({
+    atMs,
+    fact: n,
+    about,
+    choice: action.kind,
+    isSound,
+    applicableRules,
+  })
+  if (offer !== undefined) {
+    const { event, trigger, applicableRules, isDecision } = offer
+    const isSound = isAllowed(event.on === 'message' ? { ...event, letter: unanswered(event.letter) } : event)
+    return isDecision || !isSound ? toDecision(trigger, isSound, applicableRules) : null
+  }
+  const events = candidateEventsFor(mission, self, action)
+  const allowed = events.find(isAllowed)
+  const event = allowed ?? events[0]
+  if (event !== undefined) {
+    const applicableRules = pendingRules(mission, node.level, self, event).map(([id]) => id)
+    return toDecision(triggerOf(event), allowed !== undefined, applicableRules)
+  }
+  // An action without a rule, such as setting a parameter, has no triggering event.
+  return mission.rules[action.kind] === undefined
+    ? toDecision('start', isAllowed({ on: 'start', restarted: false }), [])
+    : null
+}

@@ -1,0 +1,52 @@
+import { MIN_RNG } from '../../sim/engine/rng.ts'
+import type { Level, NodeEvent, PendingRequest, Self, MissionTypes } from '../../sim/model/types.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import { dueTimers } from './backlog.ts'
+import { messageOfferKey } from './offers.ts'
+import { pendingRules } from './pending-rules.ts'
+
+/** Something on a node's screen that awaits the student. */
+export interface PendingTask {
+  /** Stable while the task is pending, and the same for a duplicate of its message. */
+  key: string
+  /** What a correct rule would do. Null for a client request that it would leave waiting. */
+  action: MissionTypes['action'] | null
+  /** True if there is only one correct action, as for a routine or message handling. */
+  isMechanical: boolean
+}
+
+/** Returns true if a request offers an action that the help level does not automate. */
+const hasManualActionFor = ({ actions, levels }: Mission, level: Level, self: Self, request: PendingRequest): boolean =>
+  Object.entries(actions).some(
+    ([kind, spec]) => 'request' in spec.fields && !levels[level].includes(kind) && spec.isOffered(self, request),
+  )
+
+/**
+ * Returns each action that a manual rule would take now, and each request with a manual action. Uses only the node's
+ * own state.
+ */
+export function pendingTasks(mission: Mission, level: Level, self: Self): PendingTask[] {
+  const tasks = new Map<string, PendingTask>()
+  const events = [
+    ...dueTimers(mission, self),
+    ...self.inbox.map((message): NodeEvent => ({ on: 'message', letter: message })),
+    ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
+  ]
+  for (const { n } of self.requests.filter(request => hasManualActionFor(mission, level, self, request)))
+    tasks.set(`request ${n}`, { key: `request ${n}`, action: null, isMechanical: false })
+  for (const event of events)
+    for (const [, rule] of pendingRules(mission, level, self, event))
+      for (const action of rule.act(self, event, MIN_RNG)) {
+        const message = self.inbox.find(({ n }) => n === action.letter)
+        const request = self.requests.find(({ n }) => n === action.request)
+        if (mission.actions[action.kind]?.isOffered(self, message ?? request ?? null) !== true) continue
+        const key =
+          message !== undefined
+            ? `${action.kind} ${messageOfferKey(mission, message)}`
+            : request !== undefined
+              ? `${action.kind} ${request.n}`
+              : JSON.stringify(action)
+        tasks.set(key, { key, action, isMechanical: rule.sort !== 'judgement' })
+      }
+  return [...tasks.values()]
+}

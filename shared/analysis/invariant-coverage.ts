@@ -1,0 +1,90 @@
+import type { FactHandlers, Checker, Coverage, CoverageState } from '../sim/model/invariant.ts'
+import { clusterInfoOf } from '../sim/create.ts'
+import type { Fact } from '../sim/model/facts.ts'
+import type { Mission } from '../sim/model/mission.ts'
+import type { RoundStart, SimMs } from '../sim/model/types.ts'
+
+/**
+ * Tracks the outcome of each invariant in a round. A cluster that does nothing violates few invariants, so an invariant
+ * counts as upheld only once something has exercised it.
+ */
+
+/**
+ * `kept` and `violationCount`: upheld or violated `times` times. `due`: a situation that may still violate it is in progress,
+ * and ends at `atMs` if that is known. `untried`: not exercised yet.
+ */
+export type InvariantOutcome =
+  | { state: 'kept' | 'broken'; times: number }
+  | { state: 'due'; atMs: SimMs | null }
+  | { state: 'untried' }
+
+export interface CoverageWatcher {
+  /** Call with every fact, in order. */
+  onFact(fact: Fact): void
+  /** Returns an invariant's outcome at `nowMs`, which defaults to the time of the last fact. */
+  outcomeOf(invariant: string, nowMs?: SimMs): InvariantOutcome
+  /** Returns true if any invariant other than a liveness property was exercised. Otherwise no safety score is shown. */
+  isSafetyExercised(): boolean
+}
+
+interface TrackedInvariant {
+  coverage: Coverage
+  state: CoverageState
+  isSafety: boolean
+  violationCount: number
+}
+
+/** Tracks the coverage of all invariants from the start of a round. */
+export function watchCoverage(mission: Mission, round: RoundStart): CoverageWatcher {
+  const cluster = clusterInfoOf(mission, round)
+  const tracked = new Map<string, TrackedInvariant>()
+  const folds = new Map<string, ((fact: Fact) => void)[]>()
+  let factMs = 0
+  let ended = false
+  const checker: Checker = {
+    get nowMs() {
+      return factMs
+    },
+    reportViolation: () => undefined,
+    checkAt: () => undefined,
+  }
+  for (const [id, { coverage, severity }] of Object.entries(mission.invariants)) {
+    const state = coverage.init(cluster)
+    tracked.set(id, { coverage, state, isSafety: severity !== 'liveness', violationCount: 0 })
+    for (const [kind, fold] of Object.entries(coverage.folds) as [
+      string,
+      NonNullable<FactHandlers<CoverageState>[Fact['kind']]>,
+    ][]) {
+      const handlers = folds.get(kind) ?? []
+      handlers.push(fact => fold(state, fact as never, checker, cluster))
+      folds.set(kind, handlers)
+    }
+  }
+  const outcomeOf = ({ coverage, state, violationCount }: TrackedInvariant, nowMs: SimMs): InvariantOutcome => {
+    if (violationCount > 0) return { state: 'broken', times: violationCount }
+    const open = coverage.pendingUntilMs?.(state, cluster) ?? []
+    const running = open.filter(atMs => atMs > nowMs)
+    const times = state.exercisedCount + open.length - running.length
+    if (times > 0) return { state: 'kept', times }
+    if (running.length === 0) return { state: 'untried' }
+    const atMs = Math.min(...running)
+    return { state: 'due', atMs: ended || atMs === Infinity ? null : atMs }
+  }
+  return {
+    onFact(fact) {
+      factMs = fact.atMs
+      if (fact.kind === 'ended') ended = true
+      for (const fold of folds.get(fact.kind) ?? []) fold(fact)
+      const entry = fact.kind === 'breached' ? tracked.get(fact.claim) : undefined
+      if (entry !== undefined) entry.violationCount++
+    },
+    outcomeOf(invariant, nowMs = factMs) {
+      const entry = tracked.get(invariant)
+      return entry === undefined ? { state: 'untried' } : outcomeOf(entry, nowMs)
+    },
+    isSafetyExercised: () =>
+      [...tracked.values()].some(
+        entry => entry.isSafety && ['kept', 'broken'].includes(outcomeOf(entry, factMs).state),
+      ),
+  }
+}

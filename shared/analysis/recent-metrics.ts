@@ -1,0 +1,62 @@
+import type { Fact } from '../sim/model/facts.ts'
+import type { Mission } from '../sim/model/mission.ts'
+import type { MetricTotals } from '../sim/model/metric.ts'
+import type { Json, RoundStart, SimMs } from '../sim/model/types.ts'
+import { createMetricFolds, metricValues, foldMissionMetrics } from './mission-metrics.ts'
+
+/**
+ * The window of recent metrics in simulated ms: twelve wall-clock seconds at L3, and long enough for an election or a
+ * crash.
+ */
+export const RECENT_MS = 120_000
+/** The window's start advances in steps of this length. */
+const STEP_MS = 5_000
+
+type Values = ReturnType<typeof metricValues>
+
+export interface MetricsWatcher {
+  onFact(fact: Fact): void
+  /**
+   * Returns the values over the whole round and over the last `RECENT_MS`, and any chart data. All facts before `nowMs`
+   * must have been passed to `onFact`.
+   */
+  valuesAt(nowMs: SimMs): { values: Values; recent: Values; chart?: Json }
+}
+
+const subtractSums = (sums: MetricTotals, before: MetricTotals = {}): MetricTotals =>
+  Object.fromEntries(Object.entries(sums).map(([name, sum]) => [name, sum - (before[name] ?? 0)]))
+
+/**
+ * Tracks a mission's metrics for students. They need recent values, because late in a round a parameter change barely
+ * moves the overall mean.
+ */
+export function watchMetrics(mission: Mission, round: RoundStart): MetricsWatcher {
+  const folds = createMetricFolds(mission, round)
+  /** The sums of every metric at each step of the window, oldest first. */
+  const checkpoints: (MetricTotals | undefined)[][] = []
+  const { chart } = mission
+  const chartState = chart?.init() ?? {}
+  let nextMs = 0
+  const checkpointUntil = (nowMs: SimMs): void => {
+    for (; nextMs <= nowMs; nextMs += STEP_MS) {
+      checkpoints.push(folds.map(({ metric, state }) => metric.totals?.at(state, nextMs)))
+      if (checkpoints.length > RECENT_MS / STEP_MS + 1) checkpoints.shift()
+    }
+  }
+  return {
+    onFact(fact) {
+      checkpointUntil(fact.atMs)
+      foldMissionMetrics(folds, fact)
+      chart?.fold(chartState, fact)
+    },
+    valuesAt(nowMs) {
+      checkpointUntil(nowMs)
+      const values = metricValues(folds, nowMs)
+      const recent = { ...values }
+      for (const [index, { id, metric, state }] of folds.entries())
+        if (metric.totals !== undefined)
+          recent[id] = metric.totals.value(subtractSums(metric.totals.at(state, nowMs), checkpoints[0]?.[index]))
+      return chart === undefined ? { values, recent } : { values, recent, chart: chart.data(chartState) }
+    },
+  }
+}

@@ -1,0 +1,136 @@
+import type { Json } from '../../../sim/model/json.ts'
+import type { Operation } from '../../history.ts'
+import { formatList, formatClock } from '../../../i18n/format.ts'
+import { formatJson } from '../../json.ts'
+import { returnsPrevious } from '../../models/previous-value.ts'
+import { writtenValue, counterDelta } from '../relaxation-rules.ts'
+
+/** The naming of clients in explanations. The default is `client 3`. */
+export interface ClientNaming {
+  client(client: number): string
+}
+export const defaultNaming: ClientNaming = { client: client => `client ${client}` }
+
+const VALUE_CHARS_MAX = 40
+
+/**
+ * Formats a value for display. A long string keeps only its end, because the latest appends are the most informative.
+ */
+export function formatValue(value: Json | undefined): string {
+  if (typeof value === 'string' && value.length > VALUE_CHARS_MAX)
+    return `"…${JSON.stringify(value.slice(-VALUE_CHARS_MAX)).slice(1)}`
+  const text = formatJson(value)
+  return text.length > 2 * VALUE_CHARS_MAX ? `${text.slice(0, 2 * VALUE_CHARS_MAX)}…` : text
+}
+
+/** Formats the call time as ` (at 02:14)`, or returns an empty string if it is unknown. */
+export const formatCallTime = ({ atMs }: Operation): string =>
+  atMs === undefined ? '' : ` (at ${formatClock(atMs[0], 'mm:ss')})`
+
+/** Formats the return time as ` (at 02:14)`, or returns an empty string if it is unknown. */
+export const formatReturnTime = ({ atMs }: Operation): string =>
+  atMs === undefined || atMs[1] === null ? '' : ` (at ${formatClock(atMs[1], 'mm:ss')})`
+
+/** Formats a count as `once`, `twice` or `3 times`. */
+export const formatTimes = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
+
+/** Lists the distinct clients, such as `client 1, client 2 and client 3`. */
+export function formatClients(operations: readonly Operation[], naming: ClientNaming): string {
+  return formatList([...new Set(operations.map(({ client }) => naming.client(client)))])
+}
+
+/** Formats the key after a preposition, such as ` from x`. Returns an empty string in a single-object history. */
+export const formatKey = (preposition: string, { key }: Operation): string =>
+  key === null ? '' : ` ${preposition} ${key}`
+
+/** Names the lock, such as `the lock of x`. */
+export const formatLock = (op: Operation): string => `the lock${formatKey('of', op)}`
+
+/** Formats a lock's owner, such as ` for "a"`, unless the owner is the client itself. */
+const formatOwner = ({ arg, client }: Operation): string =>
+  arg === null || arg === client ? '' : ` for ${formatValue(arg)}`
+
+/** Verb phrases for each operation name: the past tense for a completed operation, and the infinitive for a request. */
+const verbPhrases: { readonly [f: string]: (operation: Operation) => readonly [did: string, toDo: string] } = {
+  read: op => [
+    op.result === undefined ? `read${formatKey('from', op)}` : `read ${formatValue(op.result)}${formatKey('from', op)}`,
+    `read${formatKey('from', op)}`,
+  ],
+  get: op => [
+    op.result === undefined
+      ? `got${formatKey('what is at', op)}`
+      : `got ${formatValue(op.result)}${formatKey('from', op)}`,
+    `get${formatKey('what is at', op)}`,
+  ],
+  write: op => [
+    `wrote ${formatValue(op.arg)}${formatKey('to', op)}`,
+    `write ${formatValue(op.arg)}${formatKey('to', op)}`,
+  ],
+  put: op => [`put ${formatValue(op.arg)}${formatKey('at', op)}`, `put ${formatValue(op.arg)}${formatKey('at', op)}`],
+  append: op => [
+    `appended ${formatValue(op.arg)}${formatKey('to', op)}`,
+    `append ${formatValue(op.arg)}${formatKey('to', op)}`,
+  ],
+  cas(op) {
+    const [from, to] = op.arg as readonly [Json, Json]
+    const change = `${formatKey('of', op)} from ${formatValue(from)} to ${formatValue(to)}`
+    return [
+      `${op.result === true ? 'did' : op.result === false ? 'was refused' : 'made'} a compare-and-set${change}`,
+      `compare-and-set${change}`,
+    ]
+  },
+  acquire: op => [`acquired ${formatLock(op)}${formatOwner(op)}`, `acquire ${formatLock(op)}${formatOwner(op)}`],
+  release: op => [`released ${formatLock(op)}${formatOwner(op)}`, `release ${formatLock(op)}${formatOwner(op)}`],
+  add: op => [`added ${formatValue(op.arg)}${formatKey('to', op)}`, `add ${formatValue(op.arg)}${formatKey('to', op)}`],
+  increment: op => [`added ${counterDelta(op)}${formatKey('to', op)}`, `add ${counterDelta(op)}${formatKey('to', op)}`],
+  decrement: op => [
+    `took ${-counterDelta(op)}${formatKey('from', op)}`,
+    `take ${-counterDelta(op)}${formatKey('from', op)}`,
+  ],
+  enqueue: op => [
+    `enqueued ${formatValue(op.arg)}${formatKey('in', op)}`,
+    `enqueue ${formatValue(op.arg)}${formatKey('in', op)}`,
+  ],
+  dequeue: op => [
+    op.result === null
+      ? `found the queue empty${formatKey('at', op)}`
+      : op.result === undefined
+        ? `dequeued${formatKey('from', op)}`
+        : `dequeued ${formatValue(op.result)}${formatKey('from', op)}`,
+    `dequeue${formatKey('from', op)}`,
+  ],
+}
+
+/** Describes an operation, such as `client 3 read 4`, or `client 3 asked to write 4` if it did not complete. */
+export function describeOperation(operation: Operation, naming: ClientNaming): string {
+  const phrases = verbPhrases[operation.f]?.(operation) ?? [
+    `did ${operation.f} ${formatValue(operation.arg)}`,
+    `do ${operation.f} ${formatValue(operation.arg)}`,
+  ]
+  const previousValueText = returnsPrevious(operation) ? ` where it found ${formatValue(operation.result)}` : ''
+  return `${naming.client(operation.client)} ${operation.status === 'ok' ? phrases[0] + previousValueText : `asked to ${phrases[1]}`}`
+}
+
+/** Describes the request as an infinitive, such as `write 4`. */
+export const describeRequest = (operation: Operation): string =>
+  verbPhrases[operation.f]?.(operation)[1] ?? `do ${operation.f} ${formatValue(operation.arg)}`
+
+const nouns: { readonly [f: string]: string } = {
+  read: 'read',
+  get: 'get',
+  write: 'write of',
+  put: 'put of',
+  append: 'append of',
+  cas: 'compare-and-set to',
+  add: 'add of',
+  enqueue: 'enqueue of',
+  dequeue: 'dequeue',
+}
+
+/** Describes an operation as a noun phrase, such as `client 3's write of 4`. */
+export function describeAsNoun(operation: Operation, naming: ClientNaming): string {
+  const noun = nouns[operation.f] ?? operation.f
+  const what =
+    operation.f === 'cas' ? (writtenValue(operation) ?? (operation.arg as readonly [Json, Json])[1]) : operation.arg
+  return `${naming.client(operation.client)}'s ${noun}${noun.endsWith(' of') || noun.endsWith(' to') ? ` ${formatValue(what)}` : ''}`
+}

@@ -1,0 +1,363 @@
+// Anomalies of mutexes, counters and queues.
+
+import { formatList, capitalize } from '../../../i18n/format.ts'
+import type { Json } from '../../../sim/model/json.ts'
+import { groupBy } from '../../group-by.ts'
+import type { Operation } from '../../history.ts'
+import { sameJson } from '../../json.ts'
+import { completedOperations, firstNonNull } from './detector.ts'
+import type { Subhistory, AnomalyDetector } from './detector.ts'
+import { counterBounds } from '../relaxation-rules.ts'
+import {
+  formatCallTime,
+  formatClients,
+  describeOperation,
+  formatLock,
+  describeAsNoun,
+  formatReturnTime,
+  formatTimes,
+  formatValue,
+} from './format.ts'
+import type { ClientNaming } from './format.ts'
+
+/** Creates a detector for two acquires, or two releases, between which the opposite operation cannot lie. */
+function createDoubleDetector(f: 'acquire' | 'release', verb: string, oppositeVerb: string): AnomalyDetector {
+  return {
+    find(history) {
+      const same = completedOperations(history).filter(op => op.f === f)
+      const others = history.operations.filter(op => op.f !== f)
+      return firstNonNull(same, op =>
+        firstNonNull(same, other => {
+          if (op.call >= other.call) return null
+          const isOutside = (between: Operation): boolean =>
+            (history.before(between, op) && history.before(between, other)) ||
+            (history.before(op, between) && history.before(other, between))
+          return !others.every(isOutside)
+            ? null
+            : {
+                mentioned: [op, other],
+                sentence: naming =>
+                  capitalize(
+                    history.before(op, other)
+                      ? `${describeOperation(op, naming)}${formatReturnTime(op)}, and after that ${naming.client(other.client)} ${verb} it${formatReturnTime(other)} ${op.client === other.client ? 'again' : 'too'}, but nobody can have ${oppositeVerb} it between.`
+                      : `${formatClients([op, other], naming)} ${op.client === other.client ? 'twice' : 'both'} ${verb} ${formatLock(op)}, but nobody can have ${oppositeVerb} it between.`,
+                  ),
+              }
+        }),
+      )
+    },
+  }
+}
+
+export const doubleAcquire = createDoubleDetector('acquire', 'acquired', 'released')
+export const doubleRelease = createDoubleDetector('release', 'released', 'acquired')
+
+/**
+ * An acquire of an initially held lock, or a release of an initially free one, that no opposite operation can precede.
+ */
+export const heldFromStart: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(completedOperations(history), op => {
+      const locked = op.f === 'acquire'
+      if (
+        !history.from.every(state => state === locked) ||
+        !history.operations.every(other => other.f === op.f || history.before(op, other))
+      )
+        return null
+      return {
+        mentioned: [op],
+        sentence: naming =>
+          capitalize(
+            `${describeOperation(op, naming)}${formatReturnTime(op)}, but it was ${locked ? 'locked' : 'free'} at the start and nobody had ${locked ? 'released' : 'acquired'} it yet.`,
+          ),
+      }
+    })
+  },
+}
+
+/**
+ * Too many acquires, or releases, in some interval (`excess`), and all opposite operations that can lie between them
+ * (`opposites`). If the violation depends on the initial state (`fromStart`), `opposites` has all that can precede the
+ * last one.
+ */
+interface ExcessGroup {
+  excess: readonly Operation[]
+  opposites: readonly Operation[]
+  fromStart: boolean
+}
+
+/** Returns the smallest group of `f` operations that cannot alternate with the opposite ones. Takes cubic time. */
+function findSmallestExcess(history: Subhistory, f: 'acquire' | 'release'): ExcessGroup | null {
+  const completed = completedOperations(history).filter(op => op.f === f)
+  const byReturn = completed.toSorted((a, b) => a.ret! - b.ret!)
+  const others = history.operations.filter(op => op.f !== f)
+  // The first operation needs an opposite one before it only if the initial state does not allow it.
+  const needsFirst = history.from.every(state => state === (f === 'acquire'))
+  let best: ExcessGroup | null = null
+  for (const fromStart of needsFirst ? [true, false] : [false]) {
+    for (const first of fromStart ? completed.slice(0, 1) : completed) {
+      const excess: Operation[] = []
+      for (const op of byReturn) {
+        if (op.call < first.call) continue
+        excess.push(op)
+        if (best !== null && excess.length >= best.excess.length) break
+        const opposites = others.filter(
+          other =>
+            !excess.every(each => history.before(each, other)) &&
+            (fromStart || !excess.every(each => history.before(other, each))),
+        )
+        if (excess.length > opposites.length + (fromStart ? 0 : 1)) best = { excess: [...excess], opposites, fromStart }
+      }
+    }
+  }
+  return best
+}
+
+/** Creates a detector for more acquires, or releases, in some interval than strict alternation allows. */
+export const createExcessDetector = (...operationNames: readonly ('acquire' | 'release')[]): AnomalyDetector => ({
+  find(history) {
+    return firstNonNull(operationNames, f => {
+      const group = findSmallestExcess(history, f)
+      if (group === null) return null
+      const { excess, opposites, fromStart } = group
+      const other = f === 'acquire' ? 'released' : 'acquired'
+      return {
+        mentioned: [...excess, ...opposites],
+        sentence: naming =>
+          capitalize(
+            `${formatLock(excess[0]!)} was ${fromStart ? `${f === 'acquire' ? 'locked' : 'free'} at the start and ` : ''}${f}d ${formatTimes(excess.length)}, by ${formatClients(excess, naming)}, but ${
+              opposites.length === 0
+                ? `nobody can have ${other} it`
+                : `can have been ${other} only ${formatTimes(opposites.length)}`
+            } ${fromStart ? 'by then' : 'between'}.`,
+          ),
+      }
+    })
+  },
+})
+
+const reads = (history: Subhistory): readonly Operation[] =>
+  completedOperations(history).filter(({ f, result }) => f === 'read' && typeof result === 'number')
+
+export const countTooLow: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(reads(history), read => {
+      const { min } = counterBounds(read, history.operations, history.before, history.from)
+      return Number(read.result) >= min
+        ? null
+        : {
+            mentioned: [read],
+            sentence: naming =>
+              capitalize(
+                `${describeOperation(read, naming)}${formatCallTime(read)}, but after all that was over before, it can have been no less than ${min}.`,
+              ),
+          }
+    })
+  },
+}
+
+export const countTooHigh: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(reads(history), read => {
+      const { max } = counterBounds(read, history.operations, history.before, history.from)
+      return Number(read.result) <= max
+        ? null
+        : {
+            mentioned: [read],
+            sentence: naming =>
+              capitalize(
+                `${describeOperation(read, naming)}${formatCallTime(read)}, but with all that had begun by then, it can have been no more than ${max}.`,
+              ),
+          }
+    })
+  },
+}
+
+/** Two reads differ by an amount that the updates between them cannot explain. */
+export const countJump: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(reads(history), earlier =>
+      firstNonNull(reads(history), later => {
+        if (!history.before(earlier, later)) return null
+        const between = history.operations.filter(op => !history.before(op, earlier) && !history.before(later, op))
+        const { min, max } = counterBounds(
+          later,
+          between.map(op => (history.before(earlier, op) ? op : { ...op, status: 'info' as const })),
+          history.before,
+          [Number(earlier.result)],
+        )
+        const count = Number(later.result)
+        return count >= min && count <= max
+          ? null
+          : {
+              mentioned: [earlier, later],
+              sentence: naming =>
+                capitalize(
+                  `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, but with what can have come between, it can have been no ${count < min ? `less than ${min}` : `more than ${max}`}.`,
+                ),
+            }
+      }),
+    )
+  },
+}
+
+const dequeues = (history: Subhistory): readonly Operation[] =>
+  completedOperations(history).filter(({ f, result }) => f === 'dequeue' && result !== undefined)
+const enqueues = ({ operations }: Subhistory, value: Json): readonly Operation[] =>
+  operations.filter(({ f, arg }) => f === 'enqueue' && sameJson(arg, value))
+/** Returns the largest count of `value` in any initial state. */
+const initialCount = ({ from }: Subhistory, value: Json): number =>
+  from.reduce<number>(
+    (max, state) => Math.max(max, (state as readonly Json[]).filter(op => sameJson(op, value)).length),
+    0,
+  )
+
+/**
+ * Enqueues (`remaining`) that outnumber the dequeues that may have removed their items (`removers`), so that at least
+ * one item was certainly still queued.
+ */
+interface Surplus {
+  remaining: readonly Operation[]
+  removers: readonly Operation[]
+}
+
+/**
+ * Returns evidence that an item enqueued by `enqueued` was still queued when `op` took effect, or null if all of them
+ * may have been dequeued by then.
+ */
+function findSurplus(history: Subhistory, op: Operation, enqueued: readonly Operation[]): Surplus | null {
+  const others = history.operations.filter(other => other !== op && other.f === 'dequeue' && !history.before(op, other))
+  // A dequeue without a result may have removed any item.
+  const removers = others.filter(({ result }) => result === undefined)
+  const remaining: Operation[] = []
+  for (const [, sameValue] of groupBy(enqueued, ({ arg }) => JSON.stringify(arg))) {
+    const dequeuesOfValue = others.filter(({ result }) => sameJson(result, sameValue[0]!.arg))
+    if (dequeuesOfValue.length >= sameValue.length) continue
+    remaining.push(...sameValue)
+    removers.push(...dequeuesOfValue)
+    if (remaining.length > removers.length) return { remaining: remaining.slice(0, removers.length + 1), removers }
+  }
+  return null
+}
+
+const describeRemovals = ({ removers }: Surplus, what: string): string =>
+  removers.length === 0
+    ? `nobody had taken ${what} out`
+    : `at most ${removers.length === 1 ? 'one' : removers.length} of them can have been taken out`
+
+/** The maximum number of enqueues that a sentence names. */
+const LISTED_MAX = 4
+
+/** Formats a subject and verb, such as `client 1's enqueue of 5 and client 2's enqueue of 6 were`. */
+const describeEnqueues = ({ remaining }: Surplus, naming: ClientNaming): string => {
+  const names = remaining.map(op => describeAsNoun(op, naming))
+  return names.length === 1
+    ? `${names[0]} was`
+    : names.length > LISTED_MAX
+      ? `${names.length} enqueues, of which ${names[0]} is one, were`
+      : `${formatList(names)} were`
+}
+
+export const itemFromThinAir: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(dequeues(history), op => {
+      const value = op.result!
+      return value === null || initialCount(history, value) > 0 || enqueues(history, value).length > 0
+        ? null
+        : {
+            mentioned: [op],
+            sentence: naming =>
+              capitalize(
+                `${describeOperation(op, naming)}${formatCallTime(op)}, but nobody had enqueued ${formatValue(value)}.`,
+              ),
+          }
+    })
+  },
+}
+
+export const itemBeforeEnqueue: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(dequeues(history), op => {
+      const value = op.result!
+      const all = value === null ? [] : enqueues(history, value)
+      const first = all[0]
+      return first === undefined || initialCount(history, value) > 0 || !all.every(other => history.before(op, other))
+        ? null
+        : {
+            mentioned: [op, first],
+            sentence: naming =>
+              capitalize(
+                `${describeOperation(op, naming)}${formatReturnTime(op)} before anybody began to enqueue it: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
+              ),
+          }
+    })
+  },
+}
+
+export const doubleDequeue: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(dequeues(history), ({ result }) => {
+      const value = result!
+      if (value === null) return null
+      const dequeuesOfValue = dequeues(history).filter(op => sameJson(op.result, value))
+      const enqueueCount = enqueues(history, value).length + initialCount(history, value)
+      return dequeuesOfValue.length <= enqueueCount
+        ? null
+        : {
+            mentioned: [...dequeuesOfValue, ...enqueues(history, value)],
+            sentence: naming =>
+              `${formatValue(value)} was dequeued ${formatTimes(dequeuesOfValue.length)}, by ${formatClients(dequeuesOfValue, naming)}, but was in the queue only ${formatTimes(enqueueCount)} by then.`,
+          }
+    })
+  },
+}
+
+/** An item was dequeued ahead of items that were enqueued before it. */
+export const outOfOrder: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(dequeues(history), dequeue => {
+      const value = dequeue.result!
+      if (value === null || initialCount(history, value) > 0) return null
+      const all = enqueues(history, value)
+      const surplus = findSurplus(
+        history,
+        dequeue,
+        completedOperations(history).filter(
+          op => op.f === 'enqueue' && !sameJson(op.arg, value) && all.every(later => history.before(op, later)),
+        ),
+      )
+      if (surplus === null) return null
+      return {
+        mentioned: [...surplus.remaining, ...surplus.removers, dequeue],
+        sentence: naming =>
+          capitalize(
+            `${describeOperation(dequeue, naming)}${formatCallTime(dequeue)}, but ${describeEnqueues(surplus, naming)} over before anybody began to enqueue ${formatValue(value)}, and ${describeRemovals(surplus, formatValue(surplus.remaining[0]!.arg))}.`,
+          ),
+      }
+    })
+  },
+}
+
+/** A dequeue found the queue empty although an item was certainly in it. */
+export const lostItem: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(
+      dequeues(history).filter(({ result }) => result === null),
+      empty => {
+        const surplus = findSurplus(
+          history,
+          empty,
+          completedOperations(history).filter(op => op.f === 'enqueue' && history.before(op, empty)),
+        )
+        if (surplus === null) return null
+        return {
+          mentioned: [...surplus.remaining, ...surplus.removers, empty],
+          sentence: naming =>
+            capitalize(
+              `${describeOperation(empty, naming)}${formatCallTime(empty)}, but ${describeEnqueues(surplus, naming)} over by then${surplus.remaining.length === 1 ? formatReturnTime(surplus.remaining[0]!) : ''}, and ${describeRemovals(surplus, 'it')}.`,
+            ),
+        }
+      },
+    )
+  },
+}

@@ -1,0 +1,284 @@
+// Model-specific rules for dropping the indeterminate operations that cannot help to explain any response.
+//
+// All rules rest on the same argument. Take any order of all completed operations and some indeterminate ones that
+// satisfies the model and `before`. Removing the useless operations, possibly with some other indeterminate ones,
+// leaves an order that still satisfies both. So a history can be explained with the useless operations exactly when it
+// can without them. Removal never violates `before`, so each proof only has to consider the model. An operation cannot
+// help one that must precede it.
+
+import type { Json } from '../../sim/model/json.ts'
+import type { Operation } from '../history.ts'
+import { sameJson } from '../json.ts'
+import type { Model } from '../model.ts'
+import { mayReturnPrevious } from '../models/previous-value.ts'
+import { hasElement } from '../models/set.ts'
+import { Numbering } from './numbering.ts'
+import type { Precedes } from './order.ts'
+import type { RelaxationRules } from './relax.ts'
+
+/** The rules for one model. */
+interface ModelRules {
+  /** Returns whether a completed operation that `model.isReadOnly` does not cover was read-only given its result. */
+  isReadOnly?(operation: Operation): boolean
+  /** Returns the indeterminate operations of one partition that may help to explain a response. */
+  findUseful(
+    indeterminate: readonly Operation[],
+    completed: readonly Operation[],
+    before: Precedes,
+  ): ReadonlySet<Operation>
+}
+
+/**
+ * Returns the value that an update leaves in the register, or undefined if the operation changes nothing. A
+ * compare-and-set from a value to itself changes nothing.
+ */
+export function writtenValue({ f, arg, result }: Operation): Json | undefined {
+  if (f === 'write' || f === 'put') return arg
+  if (f !== 'cas' || result === false) return undefined
+  const [from, to] = arg as readonly [Json, Json]
+  return sameJson(from, to) ? undefined : to
+}
+
+/** Returns the value that the operation observed in the register, or undefined if its result does not reveal one. */
+export function observedValue({ f, arg, result }: Operation): Json | undefined {
+  if (f === 'read' || f === 'get' || mayReturnPrevious({ f })) return result
+  return f === 'cas' && result === true ? (arg as readonly [Json, Json])[0] : undefined
+}
+
+/**
+ * A write helps the operations that may observe its value: a read of that value, a compare-and-set from it, a rejected
+ * compare-and-set from another value, and any completed compare-and-set with an unknown result. An indeterminate
+ * compare-and-set counts as an observer only if it is helpful itself.
+ *
+ * Proof: remove the other writes, and every indeterminate compare-and-set that failed its comparison. At each remaining
+ * operation, either the register holds the same value as in the original order, or the original value came from a
+ * removed operation. This follows by induction along the order: a remaining write makes both runs agree again, and they
+ * keep agreeing, because a compare-and-set that remains succeeded on a value that both runs held. If a remaining
+ * operation observed a value left by `p`, it does not precede `p`, so `p` helps it and was not removed.
+ */
+const register: ModelRules = {
+  isReadOnly: ({ f, result }) => f === 'cas' && result === false,
+  findUseful(indeterminate, completed, before) {
+    const values = new Numbering()
+    const observersByValue: Operation[][] = []
+    /** Operations that are consistent with many values. */
+    const wildcards: Operation[] = []
+    const addObserver = (operation: Operation): void => {
+      const value =
+        operation.status === 'info' && operation.f === 'cas'
+          ? (operation.arg as readonly [Json, Json])[0]
+          : observedValue(operation)
+      if (value === undefined) {
+        if (operation.f === 'cas') wildcards.push(operation)
+        return
+      }
+      if (values.add(value)) observersByValue.push([operation])
+      else observersByValue[values.numberOf(value)!]!.push(operation)
+    }
+    completed.forEach(addObserver)
+    const useful = new Set<Operation>()
+    for (let previousSize = -1; useful.size > previousSize;) {
+      previousSize = useful.size
+      for (const op of indeterminate) {
+        const written = writtenValue(op)
+        if (written === undefined || useful.has(op)) continue
+        const number = values.numberOf(written)
+        const observers = number === undefined ? [] : observersByValue[number]!
+        const helps =
+          observers.some(other => other !== op && !before(other, op)) ||
+          wildcards.some(
+            other =>
+              !before(other, op) &&
+              !(other.result === false && sameJson((other.arg as readonly [Json, Json])[0], written)),
+          )
+        if (!helps) continue
+        useful.add(op)
+        addObserver(op)
+      }
+    }
+    return useful
+  },
+}
+
+/**
+ * Until the next put, the string starts with the value of the last put and contains every later append. If no get can
+ * have observed an update's text, then no get lies between that update and the next put, so it can be removed. A put or
+ * append that returns the previous value also counts as a get.
+ */
+const keyValue: ModelRules = {
+  findUseful: (indeterminate, completed, before) =>
+    new Set(
+      indeterminate
+        .filter(op => op.arg !== '' || op.f === 'put')
+        .filter(op =>
+          completed.some(
+            get =>
+              typeof get.result === 'string' &&
+              !before(get, op) &&
+              (op.f === 'put' ? get.result.startsWith(op.arg as string) : get.result.includes(op.arg as string)),
+          ),
+        ),
+    ),
+}
+
+/**
+ * Acquires and releases alternate, so an acquire helps only the release that directly follows it, and vice versa. If
+ * both are indeterminate, both can be removed.
+ */
+const mutex: ModelRules = {
+  findUseful: (indeterminate, completed, before) =>
+    new Set(indeterminate.filter(op => completed.some(other => other.f !== op.f && !before(other, op)))),
+}
+
+/**
+ * An acquire helps only a completed release for the same owner. Otherwise it can be removed together with the release
+ * that follows it. A release helps only an acquire that remains: if none follows, no completed operation follows. A
+ * release also remains if an acquire for its owner does, or the explanation would claim that this owner still held the
+ * lock.
+ */
+const ownedMutex: ModelRules = {
+  findUseful(indeterminate, completed, before) {
+    const acquires = indeterminate.filter(
+      op =>
+        op.f === 'acquire' && completed.some(next => next.f === 'release' && next.arg === op.arg && !before(next, op)),
+    )
+    const remainingAcquires = [...acquires, ...completed.filter(({ f }) => f === 'acquire')]
+    return new Set([
+      ...acquires,
+      ...indeterminate.filter(
+        op => op.f === 'release' && remainingAcquires.some(acquire => acquire.arg === op.arg || !before(acquire, op)),
+      ),
+    ])
+  },
+}
+
+/** Returns the signed amount by which an operation changes a counter. */
+export const counterDelta = ({ f, arg }: Operation): number =>
+  f === 'read' ? 0 : (arg === null ? 1 : Number(arg)) * (f === 'decrement' ? -1 : 1)
+
+/**
+ * Returns lower and upper bounds on the counter's value at `read`. Operations that must precede the read count towards
+ * both bounds. Each operation that may precede it counts towards the bound that it widens.
+ */
+export function counterBounds(
+  read: Operation,
+  operations: readonly Operation[],
+  before: Precedes,
+  from: readonly Json[],
+): { min: number; max: number } {
+  let min = from.reduce<number>((low, state) => Math.min(low, Number(state)), Infinity)
+  let max = from.reduce<number>((high, state) => Math.max(high, Number(state)), -Infinity)
+  for (const op of operations) {
+    const delta = counterDelta(op)
+    const mustPrecede = op.status === 'ok' && before(op, read)
+    if (!mustPrecede && before(read, op)) continue
+    min += mustPrecede ? delta : Math.min(0, delta)
+    max += mustPrecede ? delta : Math.max(0, delta)
+  }
+  return { min, max }
+}
+
+/**
+ * A non-zero update helps every read that it can precede. Whether the amounts fit the values read is left to the
+ * explanation, which adds them up.
+ */
+const counter: ModelRules = {
+  findUseful: (indeterminate, completed, before) =>
+    new Set(
+      indeterminate.filter(
+        op =>
+          counterDelta(op) !== 0 &&
+          completed.some(read => read.f === 'read' && read.result !== undefined && !before(read, op)),
+      ),
+    ),
+}
+
+/**
+ * An item that no completed dequeue returned either stays in the queue or is removed by an indeterminate dequeue.
+ * Dropping its enqueue, along with that dequeue, changes no other result. Nor does dropping a dequeue that no completed
+ * dequeue follows.
+ */
+const queue: ModelRules = {
+  isReadOnly: ({ f, result }) => f === 'dequeue' && result === null,
+  findUseful: (indeterminate, completed, before) =>
+    new Set(
+      indeterminate.filter(op =>
+        completed.some(
+          other =>
+            other.f === 'dequeue' &&
+            !before(other, op) &&
+            (op.f === 'dequeue' || other.result === undefined || sameJson(other.result, op.arg)),
+        ),
+      ),
+    ),
+}
+
+/**
+ * As for a FIFO queue, except that items do not block each other, so a dequeue cannot help one that returns an item.
+ */
+const unorderedQueue: ModelRules = {
+  ...queue,
+  findUseful(indeterminate, completed, before) {
+    const emptyOrUnknown = completed.filter(({ f, result }) => f === 'dequeue' && (result ?? null) === null)
+    return queue.findUseful(
+      indeterminate.filter(op => op.f === 'enqueue' || emptyOrUnknown.some(next => !before(next, op))),
+      completed,
+      before,
+    )
+  },
+}
+
+/** Every read after an add contains its element. If no read that may follow the add contains it, no read follows. */
+const set: ModelRules = {
+  findUseful(indeterminate, completed, before) {
+    const reads = completed.filter(({ f }) => f === 'read')
+    return new Set(
+      indeterminate.filter(add => reads.some(read => !before(read, add) && hasElement(read.result, add.arg))),
+    )
+  },
+}
+
+const rulesByModel: { readonly [type: string]: ModelRules } = {
+  register,
+  'cas-register': register,
+  kv: keyValue,
+  mutex,
+  'owned-mutex': ownedMutex,
+  counter,
+  queue,
+  'unordered-queue': unorderedQueue,
+  set,
+}
+
+/**
+ * Returns the rules by which `relax` may drop operations. `type` is the model's registry name, and `before` is the
+ * order that the check enforces. For a model without specific rules, only read-only operations are dropped.
+ */
+export function relaxationRulesFor(type: string, model: Model, before: Precedes): RelaxationRules {
+  const modelRules = Object.hasOwn(rulesByModel, type) ? rulesByModel[type]! : null
+  const isReadOnly = (operation: Operation): boolean =>
+    model.isReadOnly(operation) || (operation.status === 'ok' && modelRules?.isReadOnly?.(operation) === true)
+  return {
+    isReadOnly,
+    dropUseless(operations) {
+      const indeterminate = operations.filter(op => op.status === 'info' && !isReadOnly(op))
+      const completed = operations.filter(({ status }) => status === 'ok')
+      if (indeterminate.length === 0) return completed
+      if (modelRules === null) return operations.filter(op => op.status === 'ok' || !isReadOnly(op))
+      const partitions = new Map<string, { indeterminate: Operation[]; completed: Operation[] }>()
+      for (const op of operations) {
+        const name = model.partition(op)
+        let partition = partitions.get(name)
+        if (partition === undefined) partitions.set(name, (partition = { indeterminate: [], completed: [] }))
+        if (op.status === 'ok') partition.completed.push(op)
+        else if (!isReadOnly(op)) partition.indeterminate.push(op)
+      }
+      const useful = new Set(
+        [...partitions.values()].flatMap(partition => [
+          ...modelRules.findUseful(partition.indeterminate, partition.completed, before),
+        ]),
+      )
+      return operations.filter(op => op.status === 'ok' || useful.has(op))
+    },
+  }
+}

@@ -1,0 +1,24 @@
+import type { ClusterInfo, FactHandlers, Coverage, CoverageState } from '../../sim/model/invariant.ts'
+import type { SimMs } from '../../sim/model/types.ts'
+import { foldEvents } from './extractors.ts'
+import type { Extractor } from './extractors.ts'
+
+/** Builds a counter of how often an invariant is exercised. Its handlers get a state `T` in addition to the count. */
+export const defineCoverage = <T extends object>(definition: {
+  init(cluster: ClusterInfo): T
+  folds: FactHandlers<T & CoverageState>
+  pendingUntilMs?(state: T, cluster: ClusterInfo): readonly SimMs[]
+}): Coverage =>
+  ({
+    ...definition,
+    init: (cluster: ClusterInfo) => ({ ...definition.init(cluster), exercisedCount: 0 }),
+  }) as unknown as Coverage
+
+/** Counts an invariant as exercised by every event of one type, such as a reply to a client. */
+export const exercisedByEach = <E>(extractor: Extractor<E>): Coverage =>
+  defineCoverage({
+    init: () => ({}),
+    folds: foldEvents<CoverageState, E>(extractor, state => {
+      state.exercisedCount++
+    }),
+  })

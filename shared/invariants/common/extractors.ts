@@ -1,0 +1,57 @@
+import type { ClusterInfo, FactHandlers, Checker } from '../../sim/model/invariant.ts'
+import type { Fact, FactKind, FactOf } from '../../sim/model/facts.ts'
+
+/**
+ * An extractor of one type of event, such as "a node acts as leader", from a mission's facts. It has one function per
+ * relevant kind of fact, which returns the event or null. Shared invariants are built from extractors, so they do not
+ * depend on any mission's message types.
+ */
+export type Extractor<E> = { readonly [K in FactKind]?: (fact: FactOf<K>) => E | null }
+
+/**
+ * Returns fact handlers that pass each extracted event to `handle`. Only the kinds of facts that `extractor` lists get
+ * a handler, so other facts cost nothing.
+ */
+export function foldEvents<T, E>(
+  extractor: Extractor<E>,
+  handle: (state: T, event: E, fact: Fact, checker: Checker, cluster: ClusterInfo) => void,
+): FactHandlers<T> {
+  return Object.fromEntries(
+    Object.entries(extractor).map(([kind, extract]) => {
+      const extractEvent = extract as (fact: Fact) => E | null
+      return [
+        kind,
+        (state: T, fact: Fact, checker: Checker, cluster: ClusterInfo) => {
+          const event = extractEvent(fact)
+          if (event !== null) handle(state, event, fact, checker, cluster)
+        },
+      ]
+    }),
+  ) as FactHandlers<T>
+}
+
+/** Combines sets of fact handlers that share one state. For each fact, the handlers run in argument order. */
+export function combineFolds<T>(...all: readonly FactHandlers<T>[]): FactHandlers<T> {
+  type Fold = (state: T, fact: Fact, checker: Checker, cluster: ClusterInfo) => void
+  const merged: { [kind: string]: Fold } = {}
+  for (const folds of all) {
+    for (const [kind, fold] of Object.entries(folds) as [string, Fold][]) {
+      const previous = merged[kind]
+      merged[kind] =
+        previous === undefined
+          ? fold
+          : (state, fact, checker, cluster) => {
+              previous(state, fact, checker, cluster)
+              fold(state, fact, checker, cluster)
+            }
+    }
+  }
+  return merged as FactHandlers<T>
+}
+
+/** A mission's overrides for the text of a shared invariant. */
+export interface TextOverrides {
+  statement?: string
+  concept?: string
+  prevention?: string
+}

@@ -1,0 +1,244 @@
+// The session plan, the position in it and the current slide are stored in the class record, so that all screens agree,
+// including after a restart. Each key press of the instructor is a single change of that record, even if it also sets
+// up a round.
+
+import { PLAN_FORMAT } from '../../chaos/plan.ts'
+import type { FaultPlan } from '../../chaos/plan.ts'
+import { startBriefing, setFaultPlan, configureRound } from '../../classroom/class-phases.ts'
+import { rejectChange, acceptChange } from '../../classroom/class-record.ts'
+import type { ClassChange, ClassRecord } from '../../classroom/class-record.ts'
+import type { Cue, CuePosition, RunningSession, SessionFaults, SessionPlan } from '../../classroom/session/plan.ts'
+import { SUMMARY_SENTENCE_COUNT } from '../../classroom/session/slides.ts'
+import type { Slide } from '../../classroom/session/slides.ts'
+import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
+import { scenarios } from '../../missions/index.ts'
+import { findPosition } from '../../sim/model/shown/position.ts'
+import type { PlannedFault } from '../../sim/model/plan.ts'
+import {
+  cueAt,
+  isSameCue,
+  isSkipped,
+  cuePositionsFrom,
+  nextUnplayedRound,
+  shortMinutes,
+  unfinishedSheets,
+  wasPlayed,
+} from './cues.ts'
+import { findUnknownIdInPlan, findUnknownId } from './unknown-ids.ts'
+
+/** `connected` holds the ids of the connected students. `nowMs` is Unix ms on the server's clock. */
+export interface SessionContext {
+  connected: readonly string[]
+  nowMs: number
+}
+
+const ROUND_IN_PROGRESS = 'A round is being played. End it first.'
+const NO_SESSION = 'This class follows no session plan.'
+const NO_CUE = 'The session plan has no such step.'
+const UNKNOWN_ID = 'This server has no such card, sheet or mission.'
+
+/** Number of summary sentences shown when time is short. */
+const SENTENCE_COUNT_SHORT = 2
+
+const afterOneMinute = { do: 'fault', atMs: 60_000 } as const
+const FAULTS: { readonly [F in Exclude<SessionFaults, 'mission'>]: readonly PlannedFault[] } = {
+  cut: [{ ...afterOneMinute, type: 'partition', params: { side: ['half'] }, durationMs: 90_000 }],
+  'leader-paused': [
+    {
+      ...afterOneMinute,
+      type: 'pause',
+      params: { nodes: ['leader'] },
+      durationMs: 45_000,
+      when: { kind: 'leader', forMs: 5_000 },
+    },
+  ],
+  none: [],
+}
+
+/** Returns the fault plan for a session's rounds, titled with its id. Null means the mission's default. */
+const faultPlanFor = (faults: SessionFaults): FaultPlan | null =>
+  faults === 'mission'
+    ? null
+    : { format: PLAN_FORMAT, title: faults, scenario: null, seed: null, steps: FAULTS[faults] }
+
+/** Shows a slide between rounds. Null clears it. */
+export function showSlide(record: ClassRecord, slide: Slide | null, nowMs: number): ClassChange {
+  const { shown: _before, ...rest } = record
+  if (slide === null) return acceptChange(rest)
+  if (record.phase === 'round') return rejectChange(ROUND_IN_PROGRESS)
+  return findUnknownId(slide) === null
+    ? acceptChange({ ...rest, shown: { slide, sinceMs: nowMs, isBlanked: false } })
+    : rejectChange(UNKNOWN_ID)
+}
+
+/** Blanks or restores the projector view. */
+export function blankProjector(record: ClassRecord, isOn: boolean, nowMs: number): ClassChange {
+  const { shown: activeSlide } = record
+  if (activeSlide === undefined || activeSlide.slide.kind === 'blank')
+    return showSlide(record, isOn ? { kind: 'blank' } : null, nowMs)
+  return acceptChange({ ...record, shown: { ...activeSlide, isBlanked: isOn } })
+}
+
+/** Starts a session at its first cue. A round in progress counts as its first round. A null plan ends the session. */
+export function beginSession(record: ClassRecord, plan: SessionPlan | null, context: SessionContext): ClassChange {
+  const { session: _before, ...rest } = record
+  const { nowMs } = context
+  if (plan === null) return showSlide(rest, null, nowMs)
+  const error = findUnknownIdInPlan(plan) === null ? validateRounds(record, plan) : UNKNOWN_ID
+  if (error !== null) return rejectChange(error)
+  const position = { step: 0, cue: 0 }
+  const lastSynced = { round: record.round, isPlaying: false }
+  const started = {
+    ...rest,
+    session: { plan, at: position, beganMs: nowMs, sinceMs: nowMs, shortened: [], played: [], seen: lastSynced },
+  }
+  return record.phase === 'round' ? acceptChange(syncSession(started, nowMs)) : goToCue(started, position, context)
+}
+
+/** Returns the cluster size for a round: that of its start position, or else the class's current size. */
+const clusterSizeFor = (record: ClassRecord, missionId: string, position: string | undefined): number =>
+  findPosition(scenarios[missionId], position)?.nodes ?? record.setUp.clusterSize
+
+/**
+ * Returns why a round of the plan cannot be played, or null, so that the error appears before the lesson and not during
+ * it.
+ */
+function validateRounds(record: ClassRecord, { mission: { faults, ...mission }, steps }: SessionPlan): string | null {
+  const rounds = steps.flatMap(({ cues }) => cues.filter(cue => cue.kind === 'round'))
+  for (const { minutes, position } of [{ minutes: 1, position: undefined }, ...rounds]) {
+    const clusterSize = clusterSizeFor(record, mission.scenario, position)
+    const configured = configureRound({ ...record, phase: 'lobby' }, { ...mission, clusterSize, minutes, position })
+    if (!configured.ok) return configured.reason
+  }
+  return faults === 'leader-paused' && scenarios[mission.scenario]?.leading === undefined
+    ? 'Nobody leads in this mission. Choose other faults for the session plan.'
+    : null
+}
+
+const movedTo = (running: RunningSession, position: CuePosition, nowMs: number): RunningSession => ({
+  ...running,
+  at: position,
+  sinceMs: position.step === running.at.step ? running.sinceMs : nowMs,
+})
+
+/** Moves to a cue between rounds and performs it: shows its slide, or sets up its round and starts the briefing. */
+export function goToCue(record: ClassRecord, position: CuePosition, { connected, nowMs }: SessionContext): ClassChange {
+  if (record.session === undefined) return rejectChange(NO_SESSION)
+  if (record.phase === 'round') return rejectChange(ROUND_IN_PROGRESS)
+  const session = movedTo(record.session, position, nowMs)
+  const cue = cueAt(session.plan, position)
+  const moved = { ...record, session }
+  if (cue === undefined) return rejectChange(NO_CUE)
+  const round = nextUnplayedRound(session, position)
+  // Paging back through a finished round leaves its results on all screens.
+  const isOver =
+    cue.kind === 'round'
+      ? wasPlayed(session, position)
+      : cuePositionsFrom(session, position, 1).some(later => wasPlayed(session, later))
+  return (cue.kind === 'rules' || cue.kind === 'round') && !isOver
+    ? briefRound(moved, session, round, connected)
+    : showSlide(moved, slideOf(session, cue), nowMs)
+}
+
+function slideOf(running: RunningSession, cue: Cue): Slide | null {
+  const { late, ...slide } = cue
+  const isShort = late === 'short' && running.shortened.includes(running.at.step)
+  switch (slide.kind) {
+    case 'rules':
+    case 'round':
+    case 'replay':
+    case 'lab':
+      return null
+    case 'card':
+      return { kind: 'card', card: slide.card }
+    case 'demo':
+      return { kind: 'demo', scenario: running.plan.mission.scenario }
+    case 'sentences':
+      return { kind: 'sentences', count: isShort ? SENTENCE_COUNT_SHORT : SUMMARY_SENTENCE_COUNT }
+    case 'sheet':
+      return isShort ? { ...slide, minutes: shortMinutes(slide) } : slide
+    case 'home':
+      return { kind: 'home', sheets: [...new Set([...slide.sheets, ...unfinishedSheets(running)])] }
+    default:
+      return slide
+  }
+}
+
+/**
+ * Sets up a round of the plan and starts its briefing. Retains the cluster parameters if the mission and cluster size
+ * are unchanged.
+ */
+function briefRound(
+  record: ClassRecord,
+  running: RunningSession,
+  cuePosition: CuePosition | undefined,
+  connected: readonly string[],
+): ClassChange {
+  const { faults, ...mission } = running.plan.mission
+  const cue = cuePosition && cueAt(running.plan, cuePosition)
+  const isShort = cuePosition !== undefined && cue?.late === 'short' && running.shortened.includes(cuePosition.step)
+  const minutes = cue?.kind !== 'round' ? ROUND_MINUTES_DEFAULT : isShort ? shortMinutes(cue) : cue.minutes
+  const startPosition = cue?.kind === 'round' ? cue.position : undefined
+  const clusterSize = clusterSizeFor(record, mission.scenario, startPosition)
+  const { chosen, scenario: missionId } = record.setUp
+  const isSameSetup = missionId === mission.scenario && clusterSize === record.setUp.clusterSize
+  const configured = configureRound(record, {
+    ...mission,
+    clusterSize,
+    minutes,
+    position: startPosition,
+    ...(isSameSetup ? { chosen } : {}),
+  })
+  if (!configured.ok) return configured
+  const planned = setFaultPlan(configured.record, faultPlanFor(faults))
+  if (!planned.ok) return planned
+  // A class that is already in a briefing retains its seating, which the instructor may have changed.
+  return record.phase === 'briefing' &&
+    planned.record.clusters[0]?.seats.length === clusterSize &&
+    startPosition === record.setUp.position
+    ? showSlide({ ...planned.record, phase: 'briefing' }, null, 0)
+    : startBriefing(planned.record, connected)
+}
+
+/** Shortens a step as its plan specifies, or undoes that. The current slide is updated immediately. */
+export function shortenStep(record: ClassRecord, step: number, isOn: boolean, context: SessionContext): ClassChange {
+  if (record.session === undefined) return rejectChange(NO_SESSION)
+  if (record.session.plan.steps[step] === undefined) return rejectChange(NO_CUE)
+  const others = record.session.shortened.filter(index => index !== step)
+  const session = { ...record.session, shortened: isOn ? [...others, step] : others }
+  const changed = { ...record, session }
+  const { at: position, plan } = session
+  if (record.phase === 'round' || position.step !== step || cueAt(plan, position)?.late === undefined)
+    return acceptChange(changed)
+  if (isSkipped(session, position))
+    return goToCue(changed, cuePositionsFrom(session, position, 1)[0] ?? position, context)
+  // A worksheet in progress retains its start time.
+  return goToCue(changed, position, { ...context, nowMs: record.shown?.sinceMs ?? context.nowMs })
+}
+
+/**
+ * Synchronises the session with the class. Any round that starts counts as the plan's next one, and when it ends, the
+ * following result slide is shown. Returns the same record if nothing changed.
+ */
+export function syncSession(record: ClassRecord, nowMs: number): ClassRecord {
+  const { session, round } = record
+  const isPlaying = record.phase === 'round'
+  if (session === undefined || (session.seen.round === round && session.seen.isPlaying === isPlaying)) return record
+  const running = { ...session, seen: { round, isPlaying } }
+  if (isPlaying) {
+    const position = nextUnplayedRound(running, running.at)
+    return {
+      ...record,
+      session:
+        position === undefined
+          ? running
+          : { ...movedTo(running, position, nowMs), played: [...running.played, position] },
+    }
+  }
+  const [next] = cuePositionsFrom(running, running.at, 1)
+  const last = running.played.at(-1)
+  const synced = { ...record, session: running }
+  if (last === undefined || !isSameCue(last, running.at) || next === undefined) return synced
+  const advanced = cueAt(running.plan, next)?.kind === 'result' ? goToCue(synced, next, { connected: [], nowMs }) : null
+  return advanced?.ok === true ? advanced.record : synced
+}

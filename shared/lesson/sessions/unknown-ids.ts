@@ -1,0 +1,37 @@
+import type { Cue, SessionPlan } from '../../classroom/session/plan.ts'
+import type { Slide } from '../../classroom/session/slides.ts'
+import { courseStops } from '../../missions/registry.ts'
+import { CARD_IDS } from '../cards/ids.ts'
+import { SHEET_IDS } from '../sheets/ids.ts'
+
+/** An id that this version does not have, and the ids of that kind that it does have. */
+export interface UnknownId {
+  what: 'card' | 'sheet' | 'mission'
+  unknownName: string
+  known: readonly string[]
+}
+
+const KNOWN_IDS: { readonly [What in UnknownId['what']]: readonly string[] } = {
+  card: CARD_IDS,
+  sheet: SHEET_IDS,
+  mission: courseStops.map(({ id }) => id),
+}
+
+function firstUnknown(what: UnknownId['what'], names: readonly string[]): UnknownId | null {
+  const unknownName = names.find(name => !KNOWN_IDS[what].includes(name))
+  return unknownName === undefined ? null : { what, unknownName, known: KNOWN_IDS[what] }
+}
+
+/** Returns the first unknown id in a slide or cue, or null. */
+export function findUnknownId(item: Slide | Cue): UnknownId | null {
+  if (item.kind === 'card') return firstUnknown('card', [item.card])
+  if (item.kind === 'sheet') return firstUnknown('sheet', [item.sheet])
+  if (item.kind === 'home') return firstUnknown('sheet', item.sheets)
+  return 'scenario' in item ? firstUnknown('mission', [item.scenario]) : null
+}
+
+/** Returns the first unknown id in a plan, or null. */
+export const findUnknownIdInPlan = ({ mission, steps }: SessionPlan): UnknownId | null =>
+  firstUnknown('mission', [mission.scenario]) ??
+  steps.flatMap(({ cues }) => cues.flatMap(cue => findUnknownId(cue) ?? []))[0] ??
+  null

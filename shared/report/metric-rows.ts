@@ -1,0 +1,193 @@
+import { ERROR_CAUSES } from '../analysis/load.ts'
+import { toOnTimePercent } from '../analysis/score.ts'
+import type { Severity } from '../sim/model/facts.ts'
+import { aggregateMetrics } from './class-metrics.ts'
+import type { Report, SeatReport } from './report.ts'
+import type { ReportText } from './text.ts'
+import { formatSecondsWithUnit } from '../i18n/format.ts'
+
+/**
+ * A labelled metric of a report. The report page, the command line and the CSV export are all built from these rows. An
+ * `ms` value is an integer, and a `percent` value is from 0 to 100.
+ */
+export interface MetricRow {
+  key: string
+  label: string
+  value: number | null
+  unit: 'ms' | 'percent' | 'count'
+  /** Why there is no value. */
+  missingReason: string | null
+}
+export interface MetricGroup {
+  key: string
+  title: string
+  lines: readonly MetricRow[]
+}
+
+const SEVERITIES: readonly Severity[] = ['severe', 'liveness', 'minor']
+const percentOf = (share: number | null): number | null => (share === null ? null : share * 100)
+
+/** Sums the decision counts of all students. Returns null if no decisions could be evaluated. */
+export function totalQuality(reports: readonly Report[]): { decisionCount: number; soundCount: number } | null {
+  const summaries = reports.flatMap(({ seats }) => seats.flatMap(({ quality }) => (quality === null ? [] : [quality])))
+  return summaries.length === 0
+    ? null
+    : {
+        decisionCount: summaries.reduce((sum, item) => sum + item.decisionCount, 0),
+        soundCount: summaries.reduce((sum, item) => sum + item.soundCount, 0),
+      }
+}
+
+/** Returns the grouped metrics of one cluster or of several combined. Needs at least one report. */
+export function metricGroups(reports: readonly Report[], t: ReportText): MetricGroup[] {
+  const {
+    clients,
+    earned,
+    errors,
+    upShare,
+    runningShare,
+    leaderless,
+    replicationLag,
+    queue,
+    missedHeartbeats,
+    skewMs,
+  } = aggregateMetrics(reports)
+  const quality = totalQuality(reports)
+  const { lines: names, why } = t
+  const noLatencyReason = clients === null ? why.noClients : why.nobodyAnswered
+  const metricRow = (
+    key: keyof ReportText['lines'],
+    value: number | null,
+    unit: MetricRow['unit'] = 'count',
+    reason: string = why.noClients,
+  ): MetricRow => ({ key, label: names[key], value, unit, missingReason: value === null ? reason : null })
+  const group = (key: keyof ReportText['groups'], lines: readonly MetricRow[]): MetricGroup => ({
+    key,
+    title: t.groups[key],
+    lines,
+  })
+  const withLagUnit = (item: MetricRow): MetricRow =>
+    replicationLag === null ? item : { ...item, label: t.counted(item.label, replicationLag.unit) }
+  const noQualityReason = reports.some(({ seats }) => seats.some(({ playedBy }) => playedBy !== 'bot'))
+    ? why.factsOnly
+    : why.noStudents
+  return [
+    group('customers', [
+      metricRow('earned', earned.total),
+      metricRow('asked', clients?.asked ?? null),
+      metricRow('answered', clients?.answered ?? null),
+      metricRow(
+        'inTime',
+        toOnTimePercent(clients?.onTimeShare ?? null),
+        'percent',
+        clients === null ? why.noClients : why.nobodyDone,
+      ),
+      metricRow('excused', clients?.excused ?? null),
+      metricRow('open', clients?.open ?? null),
+      metricRow('p50', clients?.latencyMs['50'] ?? null, 'ms', noLatencyReason),
+      metricRow('p95', clients?.latencyMs['95'] ?? null, 'ms', noLatencyReason),
+      metricRow('p99', clients?.latencyMs['99'] ?? null, 'ms', noLatencyReason),
+      metricRow('p999', clients?.latencyMs['99.9'] ?? null, 'ms', noLatencyReason),
+    ]),
+    group(
+      'errors',
+      ERROR_CAUSES.map(cause => metricRow(cause, clients === null ? null : errors[cause])),
+    ),
+    group('nodes', [
+      metricRow('up', percentOf(upShare), 'percent'),
+      metricRow('running', percentOf(runningShare), 'percent'),
+      metricRow('leaderless', leaderless?.ms ?? null, 'ms', why.noLeaders),
+      metricRow('leaderlessShare', percentOf(leaderless?.share ?? null), 'percent', why.noLeaders),
+    ]),
+    group('load', [
+      metricRow('queueMost', queue.max),
+      metricRow('queueMean', queue.mean),
+      withLagUnit(metricRow('behindMost', replicationLag?.max ?? null, 'count', why.notReplicated)),
+      withLagUnit(metricRow('behindMean', replicationLag?.mean ?? null, 'count', why.notReplicated)),
+      metricRow('missedBeats', missedHeartbeats, 'count', why.noHeartbeats),
+      metricRow('skew', skewMs, 'ms'),
+    ]),
+    group('decisions', [
+      metricRow(
+        'quality',
+        quality === null || quality.decisionCount === 0 ? null : (100 * quality.soundCount) / quality.decisionCount,
+        'percent',
+        quality === null ? noQualityReason : why.noDecisions,
+      ),
+      metricRow('decisions', quality?.decisionCount ?? null, 'count', noQualityReason),
+      ...SEVERITIES.map(severity =>
+        metricRow(
+          severity,
+          reports.reduce(
+            (sum, { violations }) => sum + violations.filter(item => item.severity === severity).length,
+            0,
+          ),
+        ),
+      ),
+    ]),
+  ]
+}
+
+/** Returns the numeric metrics of one seat of `report`. */
+export function seatMetricRows(seat: SeatReport, report: Report, t: ReportText): MetricRow[] {
+  const { seats: names, why } = t
+  const { quality, replicationLag } = seat
+  const hasClients = report.metrics.clients !== null
+  const metricRow = (
+    key: keyof ReportText['seats'],
+    value: number | null,
+    unit: MetricRow['unit'] = 'count',
+    reason: string = why.noClients,
+  ): MetricRow => ({ key, label: names[key], value, unit, missingReason: value === null ? reason : null })
+  const unit = report.metrics.replicationLag?.unit
+  const withLagUnit = (item: MetricRow): MetricRow =>
+    unit === undefined ? item : { ...item, label: t.counted(item.label, unit) }
+  const noQualityReason = seat.playedBy === 'bot' ? why.noStudents : why.factsOnly
+  const ifHasClients = (value: number): number | null => (hasClients ? value : null)
+  const noLatencyReason = hasClients ? why.answeredNobody : why.noClients
+  return [
+    metricRow('decided', seat.manualActions),
+    metricRow('byRule', seat.ruleActions),
+    metricRow('refused', seat.refused),
+    metricRow('judged', quality?.decisionCount ?? null, 'count', noQualityReason),
+    metricRow('agreed', quality?.soundCount ?? null, 'count', noQualityReason),
+    metricRow(
+      'quality',
+      quality === null || quality.decisionCount === 0 ? null : (100 * quality.soundCount) / quality.decisionCount,
+      'percent',
+      quality === null ? noQualityReason : why.noDecisions,
+    ),
+    metricRow('received', seat.messages.received),
+    metricRow('handled', seat.messages.handled),
+    metricRow('requests', ifHasClients(seat.requests.received)),
+    metricRow('answered', ifHasClients(seat.requests.answered)),
+    metricRow('turnedAway', ifHasClients(seat.requests.refused)),
+    metricRow('sentOn', ifHasClients(seat.requests.sentOn)),
+    metricRow('expired', ifHasClients(seat.requests.expired)),
+    metricRow('unreachable', ifHasClients(seat.requests.unreachable)),
+    metricRow('p50', seat.latencyMs['50'], 'ms', noLatencyReason),
+    metricRow('p95', seat.latencyMs['95'], 'ms', noLatencyReason),
+    metricRow('p99', seat.latencyMs['99'], 'ms', noLatencyReason),
+    metricRow('up', percentOf(seat.upShare), 'percent'),
+    metricRow('running', percentOf(seat.runningShare), 'percent'),
+    metricRow('queueMost', seat.queue.max),
+    metricRow('queueMean', seat.queue.mean),
+    withLagUnit(metricRow('behindMost', replicationLag?.max ?? null, 'count', why.notReplicated)),
+    withLagUnit(metricRow('behindMean', replicationLag?.mean ?? null, 'count', why.notReplicated)),
+    metricRow('missedBeats', seat.missedHeartbeats, 'count', why.noHeartbeats),
+    metricRow('offset', seat.offsetMs, 'ms'),
+    metricRow('breaches', seat.violations.length),
+  ]
+}
+
+/**
+ * Formats a value, e.g. `587 ms`, `15.4 s`, `95.1%`, `2` or `0.28`. Never rounds up to 100%. Returns null for a missing
+ * value.
+ */
+export function formatMetricValue({ value, unit }: Pick<MetricRow, 'value' | 'unit'>): string | null {
+  if (value === null) return null
+  if (unit === 'ms') return Math.abs(value) < 1_000 ? `${Math.round(value)} ms` : formatSecondsWithUnit(value, 'tenths')
+  if (unit === 'percent')
+    return `${Number.isInteger(value) ? value : Math.min(value < 100 ? 99.9 : value, value).toFixed(1)}%`
+  return Number.isInteger(value) ? String(value) : value.toFixed(2)
+}

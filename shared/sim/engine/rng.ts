@@ -1,0 +1,24 @@
+import { drawHashed, scaleToRange } from './random.ts'
+import type { Seed } from '../model/types.ts'
+import { hashOnce, hashText } from './hash.ts'
+import type { Rng } from '../model/mission.ts'
+
+/** A generator that always returns the minimum, for evaluating a rule or an initial state without real draws. */
+export const MIN_RNG: Rng = { between: (_purpose, _key, min) => min }
+
+/**
+ * Creates the random number generator of a node or a client. Draws are keyed by `name`, so generators are independent.
+ * Reuse the result, because it caches the hashes of purposes.
+ */
+export function createRng(seed: Seed, name: string): Rng {
+  const purposes = new Map<string, number>()
+  const hashOf = (purpose: string): number => {
+    const hash = hashText(`${name} ${purpose}`)
+    purposes.set(purpose, hash)
+    return hash
+  }
+  return {
+    between: (purpose, key, min, max) =>
+      scaleToRange(drawHashed(seed, purposes.get(purpose) ?? hashOf(purpose), hashOnce(key), 0), min, max),
+  }
+}

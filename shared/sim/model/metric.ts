@@ -1,0 +1,27 @@
+import type { ClusterInfo } from './invariant.ts'
+import type { Fact } from './facts.ts'
+import type { NodeId } from './types.ts'
+
+/** Counts and durations accumulated since the start of the round. */
+export type MetricTotals = { readonly [name: string]: number }
+
+/** A metric: a number computed from the facts of one cluster, with its objective. */
+export interface Metric {
+  title: string
+  unit: 'ms' | 'count' | 'percent'
+  /** Returns the initial state of the fold, as plain JSON. */
+  init(cluster: ClusterInfo): object
+  fold(state: object, fact: Fact): void
+  /** Returns the current value, or null while there is no data. */
+  value(state: object, nowMs: number): number | null
+  /**
+   * Support for time windows: `at` returns the running totals, and `value` computes the metric from their increase over
+   * a window. Absent for a metric about a single event, such as the last heal.
+   */
+  totals?: { at(state: object, nowMs: number): MetricTotals; value(increase: MetricTotals): number | null }
+  /** Returns the value for one node. Needed if the mission's score is based on this metric. */
+  valueForNode?(state: object, nowMs: number, node: NodeId): number | null
+  objective: { atMost?: number; atLeast?: number } | null
+  /** Percentile bounds for correct bots: the value is at most `atMost` in at least `percent` percent of runs. */
+  percentileBounds?: readonly { percent: number; atMost: number }[]
+}

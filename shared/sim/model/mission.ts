@@ -1,0 +1,443 @@
+// The interface between a mission and the simulation. A mission supplies node state, messages, actions, rules,
+// invariants, a client workload and the text and views for the screens; the engine knows no protocol. Actions say what
+// a node can do and rules say when to do it, so students and bots use the same actions. See
+// docs/contributors/writing-a-mission.md.
+
+import type {
+  Badge,
+  Bet,
+  BotLogLine,
+  DebriefSpec,
+  Lesson,
+  StudentView,
+  TimedText,
+  MessageCardText,
+  RequestCardText,
+} from './shown/screen.ts'
+import type { MissionStep } from './plan.ts'
+import type { StartPosition } from './shown/position.ts'
+import type { Canvas, Chart, Drawing } from './shown/drawing.ts'
+import type { Counterfactual } from './shown/counterfactual.ts'
+import type { Metric } from './metric.ts'
+import type { Fields } from './fields.ts'
+import type { Invariant, ClusterInfo } from './invariant.ts'
+import type {
+  ClockMs,
+  Json,
+  LatencyDistribution,
+  InboxMessage,
+  Level,
+  NodeEvent,
+  NodeId,
+  PendingRequest,
+  Self,
+  MissionTypes,
+  Timings,
+  Trigger,
+  Roles,
+} from './types.ts'
+import type { Fact, FactOf } from './facts.ts'
+import type { ActionRefusal, RefusalFormatters } from './refusals.ts'
+
+/**
+ * A counter-based random number generator of one node or client: the same purpose and key always give the same draw.
+ */
+export interface Rng {
+  /** Returns an integer from `min` to `max`, inclusive. `key` identifies the occasion, e.g. `term 3`. */
+  between(purpose: string, key: string, min: number, max: number): number
+}
+
+/** The only interface through which an action has effects outside its node. */
+export interface Effects<S extends MissionTypes> {
+  /** Sends a message. After `sync()`, the message is held until the write is durable. */
+  send(to: NodeId, message: S['message']): void
+  /** Replies to a client. After `sync()`, the reply is held until the write is durable. */
+  reply(request: PendingRequest<S['operation']>, reply: S['reply']): void
+  /** Redirects the client to another node. */
+  redirect(request: PendingRequest<S['operation']>, to: NodeId): void
+  /**
+   * Sets cluster-wide parameters on all nodes at once, without a message, because the students agree on them aloud. The
+   * values are stored in the timings, together with an `epoch` that counts the changes.
+   */
+  choose(values: { readonly [name: string]: number }): void
+  /**
+   * Starts an fsync of `self.disk`, so that the writes so far survive a power failure. Messages, replies and redirects
+   * issued after this call are held until it completes.
+   */
+  sync(): void
+}
+
+/** One kind of action: its parameters, its button and its effect. */
+export interface ActionSpec<S extends MissionTypes, A extends S['action']> {
+  /**
+   * The keyboard shortcut, 1 to 9, fixed for the whole mission. A row of options also takes the following numbers. Two
+   * actions may share a shortcut only if they are never offered together, or if one is in the dock and the other on a
+   * card; the card's action then takes precedence. Absent if students are never offered the action.
+   */
+  shortcut?: number
+  /** The only role that has this action. Default: all roles. */
+  role?: string
+  fields: Fields
+  /** Returns the button's label: a verb and its object. */
+  label(self: Self<S>): string
+  /**
+   * Returns the small text below the label, which describes the effect, e.g. `to A` or `starts term 3`. `to` is the
+   * target peer, if known.
+   */
+  consequence?(
+    self: Self<S>,
+    subject: InboxMessage<S['message']> | PendingRequest<S['operation']> | null,
+    to?: NodeId | null,
+  ): string
+  /** Returns the field values that are filled in automatically from L1 on. At L0 the student enters them. */
+  autofill?(
+    self: Self<S>,
+    subject: InboxMessage<S['message']> | PendingRequest<S['operation']> | null,
+  ): { readonly [field: string]: Json }
+  /**
+   * Returns the current values of the numeric fields, for a form or a slider. If absent, the form shows the defaults
+   * and there is no slider.
+   */
+  currentValues?(self: Self<S>, to: NodeId | null): { readonly [field: string]: number }
+  /** The trade-off shown below the slider, e.g. `sooner: more asks`. Keyed by field if there are several sliders. */
+  price?: string | { readonly [field: string]: string }
+  /**
+   * For values that a rule also sets: returns the actions that give control back to the rule, or none if the rule
+   * already has it. A value set by hand stays until then. Absent if no rule sets the values.
+   */
+  resetToAuto?(self: Self<S>, to: NodeId | null): readonly S['action'][]
+  /**
+   * For an action with a few options: returns the button text of one option. Default: the option's name and the
+   * action's `consequence`.
+   */
+  optionLabel?(self: Self<S>, optionValue: string): { label: string; consequence: string }
+  /**
+   * For an action that takes a peer, an integer or one of many options: returns the values that currently have a
+   * shortcut, numbered from `shortcut` upwards. Null skips a number. If absent, each of a few options always has a
+   * shortcut, and a peer is selected on the stage.
+   */
+  shortcutOptions?(self: Self<S>): readonly (string | null)[]
+  /** Returns whether the button is shown now. Limits a screen to six buttons; it is not a permission check. */
+  isOffered(self: Self<S>, subject: InboxMessage<S['message']> | PendingRequest<S['operation']> | null): boolean
+  /**
+   * Returns why the action is impossible, or null. An action that only violates the protocol must not be refused. The
+   * mission's `refusals` has the text for each code.
+   */
+  refusal?(self: Self<S>, action: A): S['refusal'] | null
+  /** Returns a warning if the action would violate the protocol. Shown from L1 on; a second press overrides it. */
+  warning?(self: Self<S>, action: A): string | null
+  /**
+   * Returns extra fields for the `acted` fact, computed from the state just before the action, e.g. the term of the
+   * committed entry. Invariants read only facts, and a witness of a few facts must suffice to show a violation.
+   */
+  extraFactFields?(self: Self<S>, action: A): { readonly [name: string]: Json }
+  perform(self: Self<S>, action: A, out: Effects<S>): void
+}
+
+/**
+ * A condition and the actions to take when it holds. Rules run in listed order; each sees the earlier ones' effects.
+ */
+export interface Rule<S extends MissionTypes> {
+  on: readonly Trigger[]
+  sort: 'chore' | 'handler' | 'judgement'
+  /** The only role whose players are shown the rule. Default: all roles. The engine does not filter by it. */
+  role?: string
+  /** The rule as text, shown to students as a hint and in the list of rules that they apply by hand. */
+  sentence: TimedText
+  when(self: Self<S>, event: NodeEvent<S>): boolean
+  act(self: Self<S>, event: NodeEvent<S>, rng: Rng): readonly S['action'][]
+}
+
+/** A plausible but wrong version of the protocol, defined as changes to its rules. */
+export interface Misconception<S extends MissionTypes> {
+  /** The misconception, phrased as a student who holds it would state it. */
+  statement: string
+  /** Rules to replace or add, by id. Null removes the rule. */
+  replaces: { readonly [rule: string]: Rule<S> | null }
+  /** The invariants that it violates. Alternatively, `missesObjective` names the metric whose objective it misses. */
+  violates: readonly string[]
+  missesObjective?: string
+  heldBy: 'one' | 'all'
+  /**
+   * Set if a single node that holds it leaves clues in its bot log, although a violation needs all nodes to hold it.
+   */
+  hasCluesInOneNode?: true
+  /** The start position that exposes it, if a run from the initial state hardly ever does. */
+  position?: string
+}
+
+/** The appearance and identity of one kind of message. */
+export interface MessageSpec<M> {
+  /** The letter drawn on the packet. Never A to G, which are node names. */
+  letter: string
+  family: 'beat' | 'ask' | 'answer' | 'order'
+  /** The name on the inbox card, in monospace, e.g. `REQUEST_VOTE`. */
+  name: string
+  /** Returns the subject of the message, which is part of its id. Must be the same for a retransmission. */
+  subject(message: M): string
+  isHollow?(message: M): boolean
+}
+
+/** The simulated clients of a mission. All durations are in ms. */
+export interface Workload<S extends MissionTypes> {
+  /** Returns the number of clients at the round's help level. Students who do more by hand can serve fewer. */
+  clientCount(nodes: number, level: Level): number
+  /** Returns the range of the think time between the end of one request and the start of the next. */
+  thinkTimeMs(level: Level): readonly [min: number, max: number]
+  /** Returns the latest time of a client's first request, at least 1,000. Absent or null: the longest think time. */
+  firstRequestByMs?(client: number): number | null
+  deadlineMs: number
+  /** Returns the nodes that clients contact, given the roles. Default: all nodes in turn. */
+  contactNodes?(roles: Roles): readonly NodeId[]
+  /** The time that a redirected request takes to reach the other node. Default: 500. */
+  redirectMs?: number
+  /** The chance that a client that has tried every node returns to the last one that answered. Default: 0. */
+  stickyPercent?: number
+  /**
+   * Returns a client's `n`-th operation. `session` is the latest non-null result of `sessionFrom`. `timings` holds the
+   * current cluster-wide parameters. `roles` is empty in a mission without roles. `sharedRng` gives all clients the
+   * same draws.
+   */
+  operation(
+    client: number,
+    n: number,
+    rng: Rng,
+    session: Json | null,
+    timings: Timings,
+    roles: Roles,
+    sharedRng: Rng,
+  ): S['operation']
+  /**
+   * Returns the state that a client retains from a reply for its later requests, or null to leave that state unchanged.
+   * Absent if clients are stateless.
+   */
+  sessionFrom?(reply: S['reply']): Json | null
+}
+
+/**
+ * The outcome of a request for its client. An error does not count as a response (Gilbert and Lynch, 2002). `unknown`
+ * means that the reply reports a failure although the operation may have taken effect.
+ */
+type Outcome = 'served' | 'refused' | 'unknown'
+
+/**
+ * The faults that random plans may use in a mission, by fault type, with bounds on their durations and parameters.
+ * Where no bound is given, the fault's own limits apply.
+ */
+export interface RandomFaultLimits {
+  readonly [fault: string]: {
+    durationMs?: readonly [min: number, max: number]
+    /** A range for an integer parameter, or the allowed options for a choice. */
+    params?: { readonly [name: string]: readonly [min: number, max: number] | readonly string[] }
+  }
+}
+
+/**
+ * Maps client operations to calls on an object that the consistency checkers model. Used by invariants over histories
+ * and by the export.
+ */
+export interface HistorySpec<S extends MissionTypes> {
+  /** The name of a model in `shared/consistency/models`. `init` is the object's initial state. */
+  model: string
+  init: Json
+  call(operation: S['operation']): { f: string; key: string | null; arg: Json }
+  /**
+   * Maps a reply to a response. `fail` means that the operation certainly had no effect, `info` that its outcome is
+   * unknown. An undefined `result` matches any value.
+   */
+  response(operation: S['operation'], reply: S['reply']): { status: 'ok' | 'fail' | 'info'; result: Json | undefined }
+}
+
+/** What the contacted node must reach to serve a request: a majority, no other node, or specific nodes. */
+export type Dependency = 'majority' | 'itself' | { nodes: readonly NodeId[] }
+
+/**
+ * A fold over the facts that tracks which nodes act as leader. A node leads until it steps down or crashes, so a
+ * partitioned or paused node may still count. Use it through `watchLeaders` in `shared/chaos/leaders.ts`.
+ */
+export interface LeaderTracker {
+  /** Returns the initial state, as plain JSON. */
+  init(): object
+  fold(state: object, fact: Fact): void
+  /** Returns the time within which a correctly played cluster usually has a leader again. */
+  expectedRecoveryMs(timings: Timings): number
+  /** Returns all current leaders. The first is "the leader": the one with the highest term, if there are terms. */
+  leaders(state: object): readonly NodeId[]
+  /**
+   * The id of the mission's own metric for the time without a leader. Reports then use its sum `withoutMs`. If absent,
+   * they count the time during which no running node was leader.
+   */
+  leaderlessMetric?: string
+}
+
+/** A fold over the facts that tracks the lock holder, for fault plans that target it. */
+export interface LockTracker {
+  /** Returns the initial state, as plain JSON. */
+  init(): object
+  fold(state: object, fact: Fact): void
+  /** Returns the node that acquired the lock last, or null if none has yet. */
+  holder(state: object): NodeId | null
+  /** Returns whether the holder is between its read and its write, where a fault is most instructive. */
+  isInCriticalSection(state: object): boolean
+}
+
+/** A cluster-wide parameter that is chosen before the round. */
+export interface ClusterParameter {
+  label: string
+  min: number
+  max(nodes: number): number
+  defaultValue(nodes: number): number
+}
+
+/** The text for each of a mission's refusal codes. A mission cannot reuse a code of `ActionRefusal`. */
+export type MissionRefusalFormatters<R extends { readonly code: string }> = {
+  readonly [C in R['code']]: C extends ActionRefusal['code'] ? never : RefusalFormatters<R>[C]
+}
+
+/** A mission: a playable protocol with its invariants, metrics, faults and lesson. */
+export interface Mission<S extends MissionTypes = MissionTypes> {
+  id: string
+  title: string
+  version: number
+  lesson: Lesson
+  nodes: { min: number; defaultCount: number; max: number }
+  /** Leader tracking. Absent in a mission without leaders, whose screens then never mention one. */
+  leading?: LeaderTracker
+  /** Lock holder tracking. Absent in a mission without a lock. */
+  locking?: LockTracker
+  /** Returns the named durations. The engine itself reads only `clockErrorMs`, the bound on initial clock offsets. */
+  timings(level: Level): Timings
+  /**
+   * Returns the tuned timings with which bots play the reference score, in a mission where students have to improve the
+   * initial ones.
+   */
+  parTimings?(level: Level): Timings
+  /**
+   * Assigns the roles that `lesson.roles` describes. `turn` is the seat that gets the role that only one node has.
+   * Absent in a mission without roles.
+   */
+  cast?(nodes: readonly NodeId[], turn: number): Roles
+  /** Start positions, by id. */
+  positions?: { readonly [id: string]: StartPosition<S> }
+  /** The default help level. L2 if absent. */
+  defaultLevel?: Level
+  /** The seat with the most decisions, which a student plays in solo practice. Default: the first. */
+  practiceSeat?: number
+  /** Cluster-wide parameters, by their names in the timings. */
+  choices?: { readonly [name: string]: ClusterParameter }
+  /** Returns whether correct rules satisfy the invariants with the chosen parameters. Absent if they always do. */
+  isSafeWith?(cluster: ClusterInfo): boolean
+  /** Returns the simulation speed at the start of a round. */
+  speed(level: Level): number
+  latency: LatencyDistribution
+  /** Returns a node's initial state. After a crash (`restarted`), only `memory` is used: the node keeps its disk. */
+  state(
+    id: NodeId,
+    peers: readonly NodeId[],
+    clockMs: ClockMs,
+    timings: Timings,
+    restarted: boolean,
+    rng: Rng,
+  ): { disk: S['disk']; memory: S['memory'] }
+  /**
+   * The keys of `disk` that hold lists of immutable entries, such as a log. Snapshots share those entries, so a write
+   * need not copy them.
+   */
+  settled?: readonly string[]
+  messages: { readonly [K in S['message']['kind']]: MessageSpec<Extract<S['message'], { kind: K }>> }
+  /**
+   * Returns a corrupted version of a message, for corruption that no checksum detects. If absent, the mission allows no
+   * such fault, and corrupted messages are always discarded.
+   */
+  garble?(message: S['message'], rng: Rng): S['message']
+  /** Whether clock faults are allowed during a round. False if the mission's safety depends on accurate clocks. */
+  bentClocks: boolean
+  /** Runs on each delivery, before any rule. Bookkeeping only: decisions belong in rules. */
+  arrive(self: Self<S>, from: NodeId, message: S['message']): void
+  actions: { readonly [K in S['action']['kind']]: ActionSpec<S, Extract<S['action'], { kind: K }>> }
+  /** The text for each reason why an action can be refused. */
+  refusals: MissionRefusalFormatters<S['refusal']>
+  /** Returns each timer's due time on the node's clock, or null if it is not running. Depends only on `self`. */
+  timers(self: Self<S>): { readonly [name: string]: ClockMs | null }
+  /** The label of each timer on the student's screen, e.g. `next heartbeat`. A timer without one is not drawn. */
+  timerNames?: { readonly [name: string]: string }
+  rules: { readonly [id: string]: Rule<S> }
+  /** The rules that run automatically at each help level. A bot runs all rules. */
+  levels: { readonly [L in Level]: readonly string[] }
+  misconceptions: { readonly [id: string]: Misconception<S> }
+  workload: Workload<S>
+  /**
+   * The scoring. Each correctly served request earns one point.
+   * - `wrongCosts`: the penalty for each wrong answer, calibrated with `npm run bench -- par`.
+   * - `cascadeMs`: violations within this time of a penalised one count as its consequences and are not penalised.
+   * - `metric`: the metric that earns the points instead, in a mission without clients.
+   * - `payer`: the node charged for a violation. Default: the node that gave the wrong answer, or else only the
+   *   cluster.
+   * - `partners`: roles that clients never contact but that contribute to every answer. They earn each point too.
+   * - `priceOf`: the penalty for a degraded reply, or (null) for a request that timed out. Default: none.
+   */
+  pay: {
+    wrongCosts: number
+    cascadeMs?: number
+    metric?: string
+    payer?(violation: FactOf<'breached'>): NodeId | undefined
+    partners?: readonly string[]
+    priceOf?(reply: S['reply'] | null, round: Timings): number
+  }
+  /**
+   * Returns what an operation needs to be served. Default: a majority. A node is not blamed for a request that it could
+   * not have served.
+   */
+  needs?(operation: S['operation']): Dependency
+  /** Classifies a reply. If absent, every reply counts as served. */
+  outcome?(reply: S['reply']): Outcome
+  /**
+   * A measure of replication progress, read from a replica's disk in `unit`s such as terms or entries. Used to show how
+   * far a replica lags. Absent if nothing is replicated.
+   */
+  behind?: { unit: string; of(disk: S['disk']): number }
+  /** Absent if no consistency checker models the clients' operations. */
+  history?: HistorySpec<S>
+  invariants: { readonly [id: string]: Invariant }
+  metrics: { readonly [id: string]: Metric }
+  /** Prediction questions for idle periods, the most instructive first. At any time, at least one must apply. */
+  bets?: { readonly [id: string]: Bet<S> }
+  debrief?: DebriefSpec<S>
+  counterfactual?: Counterfactual<Mission>
+  /**
+   * Returns a bot log entry about the action that the bot is about to take, or (null) about not acting. Students read
+   * the log to identify a misconception.
+   */
+  botLog?(self: Self<S>, action: S['action'] | null): BotLogLine | null
+  view(self: Self<S>): StudentView
+  /**
+   * Returns a diagram of the node's beliefs, shown instead of the state panel. `request` and `letter` are the request
+   * and the message that the student is handling.
+   */
+  drawing?(
+    self: Self<S>,
+    canvas: Canvas,
+    request: PendingRequest<S['operation']> | null,
+    message?: InboxMessage<S['message']>,
+  ): Drawing
+  chart?: Chart
+  describeMessage(self: Self<S>, message: InboxMessage<S['message']>): MessageCardText
+  describeRequest(self: Self<S>, request: PendingRequest<S['operation']>): RequestCardText
+  describeReply(reply: S['reply']): string
+  /** Describes an operation briefly, for views of the whole cluster. Default: the operation's fields. */
+  describeOperation?(operation: S['operation']): string
+  /**
+   * Describes a fact from the global view, or returns null to use `shared/describe/facts.ts`. `violation` is the violation
+   * whose witness contains the fact.
+   */
+  describeFact?(fact: Fact, violation?: FactOf<'breached'>): string | null
+  badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): Badge
+  /**
+   * The default fault plan. `chaosLimits` bounds random plans; if it omits `power-cut`, power failures are not allowed
+   * in this mission at all.
+   */
+  chaos: readonly MissionStep[]
+  chaosLimits: RandomFaultLimits
+  /** Returns whether a correct node could have responded to `event` with `action`. `nothing` means ignoring it. */
+  allows(self: Self<S>, event: NodeEvent<S>, action: S['action'] | 'nothing'): boolean
+}

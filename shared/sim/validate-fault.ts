@@ -1,0 +1,148 @@
+// Checks on a fault before it starts: whether it is valid, and which nodes and links it will affect.
+
+import { isIntegerInRange, NAME_LENGTH_MAX } from './model/fields.ts'
+import type { Fault, FaultField, FaultParams } from './model/fault.ts'
+import { PHASE_MS_MIN } from './model/limits.ts'
+import type { ExpectedValue, FaultRefusal, ForbiddenCapability } from './model/refusals.ts'
+import type { Mission } from './model/mission.ts'
+import type { Json, NodeId } from './model/types.ts'
+
+function validateField(field: FaultField, value: Json | undefined, ids: readonly NodeId[]): ExpectedValue | null {
+  switch (field.type) {
+    case 'nodes': {
+      const list = Array.isArray(value) ? (value as Json[]) : []
+      const isValid =
+        list.length > 0 && list.every(item => ids.includes(item as string)) && new Set(list).size === list.length
+      return isValid && (!field.proper || list.length < ids.length)
+        ? null
+        : { code: 'nodes', nodes: ids, proper: field.proper }
+    }
+    case 'node':
+      return ids.includes(value as string) ? null : { code: 'one-of', options: ids }
+    case 'integer':
+      return isIntegerInRange(value, field)
+        ? null
+        : { code: 'whole', least: field.min, most: field.max, unit: field.unit }
+    case 'choice':
+      return field.options.includes(value as string) ? null : { code: 'one-of', options: field.options }
+  }
+}
+
+/** Returns the first error in a fault's parameters for a cluster of these nodes, or null if they are valid. */
+export function validateFaultParams(fault: Fault, params: Json, ids: readonly NodeId[]): FaultRefusal | null {
+  if (params === null || typeof params !== 'object' || Array.isArray(params)) return { code: 'no-parameters' }
+  const values = params as { readonly [name: string]: Json | undefined }
+  for (const name of Object.keys(values)) {
+    if (!Object.hasOwn(fault.fields, name)) return { code: 'unknown-parameter', name: name.slice(0, NAME_LENGTH_MAX) }
+  }
+  for (const name in fault.fields) {
+    const expected = validateField(fault.fields[name] as FaultField, values[name], ids)
+    if (expected !== null) return { code: 'must-be', name, expected }
+  }
+  const reason = fault.validator?.check(values as FaultParams, ids) ?? null
+  return reason === null ? null : { code: 'invalid', why: reason }
+}
+
+/** The fields of a mission that determine which faults it allows. */
+export type FaultPermissions = Pick<Mission, 'garble' | 'bentClocks' | 'chaosLimits'>
+
+/** Returns why the mission forbids this fault, or null if it is allowed. `params` must already be validated. */
+export function checkFaultAllowed(
+  fault: Fault,
+  params: FaultParams,
+  mission: FaultPermissions,
+): ForbiddenCapability | null {
+  const capability = fault.needs?.(params) ?? null
+  switch (capability) {
+    case 'lies':
+      return mission.garble === undefined ? { code: capability } : null
+    case 'bent-clocks':
+      return mission.bentClocks ? null : { code: capability }
+    // A mission that excludes power failures from random faults allows none at all.
+    case 'lost-writes':
+      return Object.hasOwn(mission.chaosLimits, 'power-cut') ? null : { code: capability }
+    case null:
+      return null
+  }
+}
+
+/** Returns why the duration is invalid for this fault, or null if it is valid. */
+export function validateFaultDuration(fault: Fault, durationMs: number | null): FaultRefusal | null {
+  if (durationMs === null) return fault.canLastUntilHealed ? null : { code: 'endless', mostMs: fault.durationMsMax }
+  return Number.isInteger(durationMs) && durationMs >= 1 && durationMs <= fault.durationMsMax
+    ? null
+    : { code: 'lasts', mostMs: fault.durationMsMax }
+}
+
+/** Returns why a fault cannot be started in this cluster and mission, or null if it can. */
+export function validateFaultStart(
+  fault: Fault,
+  params: Json,
+  durationMs: number | null,
+  ids: readonly NodeId[],
+  mission: FaultPermissions,
+): FaultRefusal | null {
+  return (
+    validateFaultInput(fault, params, durationMs, ids, mission) ??
+    checkFaultAllowed(fault, params as FaultParams, mission)
+  )
+}
+
+/**
+ * Like `validateFaultStart`, for an input that was already accepted. It always permits lost writes, because older
+ * recordings contain them in any mission and must replay unchanged.
+ */
+export function validateFaultInput(
+  fault: Fault,
+  params: Json,
+  durationMs: number | null,
+  ids: readonly NodeId[],
+  mission: FaultPermissions,
+): FaultRefusal | null {
+  const refusal = validateFaultParams(fault, params, ids) ?? validateFaultDuration(fault, durationMs)
+  return (
+    refusal ??
+    (fault.needs?.(params as FaultParams) === 'lost-writes'
+      ? null
+      : checkFaultAllowed(fault, params as FaultParams, mission))
+  )
+}
+
+/**
+ * Returns the nodes (including their clocks) and the directed links that a fault affects in any of `phases`. The
+ * default covers both phases of an intermittent fault.
+ */
+export function computeFaultScope(
+  fault: Fault,
+  params: FaultParams,
+  ids: readonly NodeId[],
+  phases: readonly number[] = phaseMsOf(fault, params) === null ? [0] : [0, 1],
+): { nodes: NodeId[]; links: [NodeId, NodeId][] } {
+  // Plain loops for speed: this runs for every fault in each of a hundred forks.
+  const nodes: NodeId[] = []
+  const links: [NodeId, NodeId][] = []
+  const contexts = phases.map(phase => ({ ids, phase }))
+  for (const id of ids) {
+    for (const context of contexts) {
+      if ((fault.node?.(params, id, context) ?? fault.clock?.(params, id, context) ?? null) === null) continue
+      nodes.push(id)
+      break
+    }
+  }
+  for (const from of ids) {
+    for (const to of ids) {
+      for (const context of to === from ? [] : contexts) {
+        if ((fault.link?.(params, from, to, context) ?? null) === null) continue
+        links.push([from, to])
+        break
+      }
+    }
+  }
+  return { nodes, links }
+}
+
+/** Returns the interval at which a fault toggles, or null if it is not intermittent. */
+export function phaseMsOf(fault: Fault, params: FaultParams): number | null {
+  const ms = fault.phaseMs?.(params) ?? null
+  return ms === null ? null : Math.max(PHASE_MS_MIN, ms)
+}

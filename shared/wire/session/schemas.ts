@@ -1,0 +1,92 @@
+import { z } from 'zod'
+import { ROUND_MINUTES_MAX, TITLE_LENGTH_MAX } from '../../classroom/limits.ts'
+import {
+  CUES_MAX,
+  SESSION_FAULTS,
+  SESSION_FORMAT,
+  STEP_KINDS,
+  STEP_MINUTES_MAX,
+  STEP_TEXT_LENGTH_MAX,
+  STEPS_MAX,
+  WHEN_LATE,
+} from '../../classroom/session/plan.ts'
+import type { SessionPlan } from '../../classroom/session/plan.ts'
+import { RESULT_PARTS, SUMMARY_SENTENCE_COUNT } from '../../classroom/session/slides.ts'
+import type { Slide } from '../../classroom/session/slides.ts'
+import { LEVELS } from '../../sim/model/types.ts'
+import { singleLineText } from '../single-line-text.ts'
+
+/** Schemas for slides and session plans. `shared/lesson` checks that the ids in them exist. */
+
+const HOME_SHEETS_MAX = 8
+const QUESTIONS_MAX = 5
+
+const id = z.string().min(1).max(60)
+const minutes = z.int().min(1).max(STEP_MINUTES_MAX)
+const variant = <Kind extends string>(kind: Kind) => z.strictObject({ kind: z.literal(kind) })
+
+const card = variant('card').extend({ card: id })
+const sheet = variant('sheet').extend({
+  sheet: id,
+  minutes,
+  question: z.int().min(1).max(QUESTIONS_MAX).exactOptional(),
+})
+const home = variant('home').extend({ sheets: z.array(id).max(HOME_SHEETS_MAX) })
+const result = variant('result').extend({ part: z.enum(RESULT_PARTS) })
+
+const slide = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.enum(['code', 'blank', 'terms']) }),
+  card,
+  sheet,
+  home,
+  result,
+  variant('sentences').extend({ count: z.int().min(1).max(SUMMARY_SENTENCE_COUNT) }),
+  variant('demo').extend({ scenario: id }),
+]) satisfies z.ZodType<Slide>
+
+const late = { late: z.enum(WHEN_LATE).exactOptional() }
+const cue = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.enum(['code', 'blank', 'terms', 'sentences', 'demo', 'rules', 'replay', 'lab']), ...late }),
+  card.extend({ isVoted: z.boolean().exactOptional(), ...late }),
+  sheet.extend(late),
+  home.extend(late),
+  result.extend(late),
+  variant('round').extend({ minutes: z.int().min(1).max(ROUND_MINUTES_MAX), position: id.exactOptional(), ...late }),
+])
+
+const step = z.strictObject({
+  kind: z.enum(STEP_KINDS),
+  minutes,
+  cues: z.array(cue).min(1).max(CUES_MAX),
+  script: id.exactOptional(),
+  students: singleLineText(STEP_TEXT_LENGTH_MAX, 0).exactOptional(),
+  say: singleLineText(STEP_TEXT_LENGTH_MAX, 0).exactOptional(),
+})
+
+export const sessionPlanSchema = z.strictObject({
+  format: z.literal(SESSION_FORMAT),
+  ready: id,
+  title: singleLineText(TITLE_LENGTH_MAX).exactOptional(),
+  mission: z.strictObject({
+    scenario: id,
+    level: z.enum(LEVELS),
+    sameLuck: z.boolean(),
+    faults: z.enum(SESSION_FAULTS),
+  }),
+  steps: z.array(step).min(1).max(STEPS_MAX),
+}) satisfies z.ZodType<SessionPlan>
+
+const indexBelow = (length: number) =>
+  z
+    .int()
+    .min(0)
+    .max(length - 1)
+
+/** Schemas for the variants of `SessionCommand`. */
+export const sessionCommandSchemas = [
+  variant('show').extend({ slide: slide.nullable() }),
+  variant('blank').extend({ on: z.boolean() }),
+  variant('session').extend({ plan: sessionPlanSchema.nullable() }),
+  variant('session-go').extend({ step: indexBelow(STEPS_MAX), cue: indexBelow(CUES_MAX) }),
+  variant('session-shorten').extend({ step: indexBelow(STEPS_MAX), on: z.boolean() }),
+] as const

@@ -1,0 +1,91 @@
+import { fork } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
+import { fileURLToPath } from 'node:url'
+import { expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
+import type { TestPage } from '../server/harness/classroom.ts'
+import { nextMessage } from '../bench/server-process.ts'
+
+/**
+ * A bystander class that plays on the same server during every attack. It runs in its own process, so that a busy
+ * attacker does not distort its timing. Each page pings the room several times a second and records the latency.
+ */
+
+/** Statistics since the last collection. The latencies include pings that are still unanswered. */
+export interface BystanderStats {
+  pingCount: number
+  latencyMsMax: number
+  p99Ms: number
+  disconnected: number
+}
+
+const STUDENTS = 5
+const PING_INTERVAL_MS = 100
+const CHILD_FLAG = '--play'
+
+export class Bystanders {
+  readonly #child: ChildProcess
+  private constructor(child: ChildProcess) {
+    this.#child = child
+  }
+
+  static async join(url: string): Promise<Bystanders> {
+    const child = fork(fileURLToPath(import.meta.url), [CHILD_FLAG, url], { execArgv: [] })
+    await nextMessage(child)
+    return new Bystanders(child)
+  }
+
+  async collectStats(): Promise<BystanderStats> {
+    const response = nextMessage<BystanderStats>(this.#child)
+    this.#child.send('tell')
+    return response
+  }
+
+  leave(): void {
+    this.#child.kill()
+  }
+}
+
+async function play(url: string): Promise<void> {
+  const { code, secret } = await openClassAt(url, 'The others')
+  const instructor = await joinAt(url, code, { role: 'host', secret })
+  const pages: TestPage[] = [instructor]
+  for (let n = 1; n <= STUDENTS; n++) pages.push(await joinAt(url, code, { role: 'student', name: `Other ${n}` }))
+  // Normal speed, and longer than any attack.
+  await expectOk(
+    instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: STUDENTS, minutes: 60 }),
+  )
+  await expectOk(instructor.command({ kind: 'brief' }))
+  await expectOk(instructor.command({ kind: 'start', chaos: true }))
+  let latencies: number[] = []
+  const pendingPings = new Map<string, number>()
+  for (const [index, page] of pages.entries()) {
+    page.room.onMessage('pong', ({ n }: { n: number }) => {
+      const key = `${index} ${n}`
+      const atMs = pendingPings.get(key)
+      pendingPings.delete(key)
+      if (atMs !== undefined) latencies.push(performance.now() - atMs)
+    })
+    let n = 0
+    setInterval(() => {
+      page.clearReceived()
+      if (page.closed !== null) return
+      pendingPings.set(`${index} ${++n}`, performance.now())
+      page.room.send('ping', { n })
+    }, PING_INTERVAL_MS)
+  }
+  process.on('disconnect', () => process.exit())
+  process.on('message', () => {
+    const nowMs = performance.now()
+    const sorted = [...latencies, ...[...pendingPings.values()].map(atMs => nowMs - atMs)].sort((a, b) => a - b)
+    latencies = []
+    process.send?.({
+      pingCount: sorted.length,
+      latencyMsMax: sorted.at(-1) ?? 0,
+      p99Ms: sorted[Math.ceil(sorted.length * 0.99) - 1] ?? 0,
+      disconnected: pages.filter(({ closed }) => closed !== null).length,
+    } satisfies BystanderStats)
+  })
+  process.send?.('playing')
+}
+
+if (process.argv[2] === CHILD_FLAG) await play(process.argv[3] ?? '')

@@ -1,0 +1,49 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { INSTRUCTOR_PAGES_MAX } from '#shared/classroom/limits.ts'
+import { createTestClass, expectOk } from '../../../server/harness/classroom.ts'
+import type { Attack } from '../../attack.ts'
+import { RawSocket } from '../../raw-socket.ts'
+
+/** A class of the maximum size runs at ten times normal speed, while its instructor pages resync at the rate limit. */
+const STUDENTS = 84
+const PAGES = INSTRUCTOR_PAGES_MAX - 1
+const WARM_UP_MS = 4_000
+const RESYNCS = 36
+const RESYNC_INTERVAL_MS = 55
+
+export const resyncFlood: Attack = {
+  description: 'somebody opens a large class of their own, and all its cockpits ask for everything again and again',
+  async run({ target }) {
+    const {
+      instructor,
+      opened: { code, secret },
+    } = await createTestClass(target.url, 0)
+    const sockets: RawSocket[] = []
+    const join = async (options: Parameters<typeof RawSocket.join>[2]): Promise<RawSocket> => {
+      const socket = await RawSocket.join(target.url, code, options)
+      socket.answersPings = true
+      sockets.push(socket)
+      return socket
+    }
+    for (let n = 0; n < STUDENTS; n++) await join({ role: 'student', name: `Seat ${n}` })
+    await expectOk(
+      instructor.command({ kind: 'set-up', scenario: 'election', level: 'L3', clusterSize: 7, minutes: 5 }),
+    )
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'start', chaos: true }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
+    await sleep(WARM_UP_MS)
+    const instructorViews: RawSocket[] = []
+    for (let n = 0; n < PAGES; n++) instructorViews.push(await join({ role: 'host', secret, device: `cockpit${n}` }))
+    for (let n = 0; n < RESYNCS; n++) {
+      for (const socket of instructorViews) socket.send('resync', {})
+      for (const { received } of sockets) received.length = 0
+      await sleep(RESYNC_INTERVAL_MS)
+    }
+    // The harness checks the bystanders' latency.
+    await target.health()
+    await expectOk(instructor.command({ kind: 'end' }))
+    for (const socket of sockets) socket.end()
+    return `${PAGES * RESYNCS} times; each cockpit is shown everything once in five seconds`
+  },
+}

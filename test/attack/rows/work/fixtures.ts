@@ -1,0 +1,26 @@
+import type { Json } from '#shared/sim/model/types.ts'
+import type { StudentCredentials } from '#shared/wire/work.ts'
+import { openClassAt } from '../../../server/harness/classroom.ts'
+import { httpRequest } from '../../../server/harness/played-class.ts'
+import type { HttpResult } from '../../../server/harness/played-class.ts'
+
+export const SHEET = 'sheet.explain.r0'
+
+/** Creates a class with the students Ada and Eve, and a function that calls its work API with any key. */
+export async function createClassWithAdaAndEve(url: string) {
+  const { code, secret } = await openClassAt(url)
+  const request = <T>(key: string, method: string, path: string, body?: unknown): Promise<HttpResult<T>> =>
+    httpRequest(url, `/api/classes/${code}/work${path}`, { keys: key === '' ? [] : [key], method, body })
+  const enrol = async (name: string): Promise<StudentCredentials> =>
+    (await request<StudentCredentials>('', 'POST', '/students', { name })).body
+  return { code, secret, request, ada: await enrol('Ada'), eve: await enrol('Eve') }
+}
+
+/** Returns the request body of a page's first write. */
+export const firstWrite = (content: Json, shouldSubmit = true) => ({
+  base: 0,
+  writer: 'page',
+  count: 1,
+  content,
+  shouldSubmit,
+})

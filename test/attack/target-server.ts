@@ -1,0 +1,103 @@
+import { fork } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { serverFlags } from '#server/tools/child.mjs'
+import { until } from '../server/harness/classroom.ts'
+import type { ProcessStats } from './probe.ts'
+import { REPO_ROOT } from '../tools/repo-root.ts'
+
+const MAIN = join(REPO_ROOT, 'server/main.ts')
+const PROBE = new URL('./probe.ts', import.meta.url).href
+/** A server that does not respond within this time counts as hung. */
+const RESPONSE_TIMEOUT_MS = 10_000
+const START_MS_MAX = 60_000
+
+/** The production server, in a child process on a free local port, with a temporary data directory. */
+export class TargetServer {
+  readonly url: string
+  readonly folder: string
+  readonly #child: ChildProcess
+  readonly #output: () => string
+  readonly #isFolderExternal: boolean
+
+  private constructor(
+    child: ChildProcess,
+    output: () => string,
+    url: string,
+    folder: string,
+    isFolderExternal: boolean,
+  ) {
+    this.#child = child
+    this.#output = output
+    this.url = url
+    this.folder = folder
+    this.#isFolderExternal = isFolderExternal
+  }
+
+  /** Starts a server. `heapMb` limits its heap, and defaults to Node's own limit. */
+  static async start(existingFolder?: string, heapMb?: number): Promise<TargetServer> {
+    const folder = existingFolder ?? mkdtempSync(join(tmpdir(), 'netsplit-attack-'))
+    const heap = heapMb === undefined ? [] : [`--initial-old-space-size=${heapMb}`, `--max-old-space-size=${heapMb}`]
+    const child = fork(MAIN, [], {
+      execArgv: [...serverFlags, ...heap, '--expose-gc', '--import', PROBE],
+      stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+      env: { ...process.env, INSTRUCTOR: '127.0.0.1', PORT: '0', NETSPLIT_DATA: folder },
+    })
+    let output = ''
+    for (const stream of [child.stdout, child.stderr])
+      stream?.setEncoding('utf8').on('data', (chunk: string) => {
+        output += chunk
+      })
+    const port = await until('the server', () => /http:\/\/localhost:(\d+)/.exec(output)?.[1], START_MS_MAX)
+    return new TargetServer(child, () => output, `http://127.0.0.1:${port}`, folder, existingFolder !== undefined)
+  }
+
+  /** Everything written to stdout and stderr so far. */
+  get output(): string {
+    return this.#output()
+  }
+  get alive(): boolean {
+    return this.#child.exitCode === null && this.#child.signalCode === null
+  }
+
+  /** Returns resource usage after garbage collection. Throws if the server has exited or hangs. */
+  async health(): Promise<ProcessStats> {
+    if (!this.alive) throw new Error(`the server ended: ${this.output.slice(-400)}`)
+    let stats: ProcessStats | null = null
+    const onMessage = (message: unknown): void => {
+      stats = message as ProcessStats
+    }
+    this.#child.once('message', onMessage)
+    this.#child.send('health')
+    try {
+      return await until('the server to answer', () => stats, RESPONSE_TIMEOUT_MS)
+    } finally {
+      this.#child.off('message', onMessage)
+    }
+  }
+
+  /** Disables rate limits, so that an attack can send an hour's traffic in seconds. Do not use on the shared server. */
+  async liftRateLimits(): Promise<void> {
+    this.#child.send('lift rate limits')
+    await this.health()
+  }
+
+  /** Stops the process, with SIGKILL if necessary. Leaves the data for another server to use. */
+  async end(): Promise<void> {
+    if (!this.alive) return
+    const ended = once(this.#child, 'exit')
+    this.#child.kill('SIGTERM')
+    const killTimer = setTimeout(() => this.#child.kill('SIGKILL'), RESPONSE_TIMEOUT_MS)
+    await ended
+    clearTimeout(killTimer)
+  }
+
+  /** Stops the process and deletes its data directory, unless the caller supplied it. */
+  async stop(): Promise<void> {
+    await this.end()
+    if (!this.#isFolderExternal) rmSync(this.folder, { recursive: true, force: true })
+  }
+}

@@ -1,0 +1,171 @@
+import { loadFixtures, measureSlowestHistories } from './judge/single-history.ts'
+import { measureOnline, onlineWorkloads } from './judge/online.ts'
+import {
+  decideAll,
+  externalFixtures,
+  checkAll,
+  largestOfModel,
+  generateKeyValue,
+  generateMillionOps,
+} from './judge/histories.ts'
+import {
+  hashLoop,
+  runInterleaved,
+  parseJsonFlag,
+  median,
+  printReport,
+  rateOf,
+  formatCompact,
+  timed,
+} from './measure.ts'
+
+/**
+ * Benchmarks the linearizability checker on externally recorded histories, on large generated ones, and incrementally,
+ * event by event. A plain hash loop in the same process serves as a machine-independent reference.
+ */
+
+const WARM_UPS = 3
+const RUNS = 9
+const HASH_ITERATIONS = 5_000_000
+/** Below this share of a CPU, the results mostly reflect other load on the machine. */
+const PROCESSOR_SHARE_MIN = 0.85
+/** Performance targets. */
+const MILLION_MS_MAX = 1_500
+const FIXTURE_MS_MAX = 50
+const EVENT_P99_US_MAX = 100
+
+const json = parseJsonFlag(process.argv.slice(2))
+const external = externalFixtures()
+const hasExternal = external.length > 0
+const fixtures = hasExternal ? external : loadFixtures()
+/** Time of the first check of each history, in sequence. */
+const firstRunMs = fixtures.map(item => timed(() => checkAll([item])).ms)
+const etcd = hasExternal ? fixtures.filter(({ name }) => name.includes('etcd_')) : fixtures
+const [kv] = largestOfModel(fixtures, 'kv')
+const large = generateKeyValue()
+const millionOps = generateMillionOps()
+
+const runs = runInterleaved(
+  {
+    reference: () => hashLoop(HASH_ITERATIONS),
+    decided: () => decideAll(etcd),
+    etcd: () => checkAll(etcd),
+    kv: () => checkAll(kv === undefined ? [] : [kv]),
+    large: () => checkAll([large.right]),
+    largeWrong: () => checkAll([large.wrong]),
+    million: () => checkAll([millionOps.right]),
+    millionWrong: () => checkAll([millionOps.wrong]),
+  },
+  WARM_UPS,
+  RUNS,
+)
+
+const reference = rateOf(runs.reference)
+const hashesPerCpuMs = rateOf(runs.reference, 'cpuMs').median / 1_000
+const processorShare = reference.median / 1_000 / hashesPerCpuMs
+const corpusLabel = `${etcd.length} ${hasExternal ? 'etcd histories' : 'histories made like those of etcd'}`
+const batchResults = (
+  [
+    ['decided', `${corpusLabel}, verdicts alone`],
+    ['etcd', `${corpusLabel}, with witnesses`],
+    ...(kv === undefined
+      ? []
+      : [['kv', `largest key-value history, ${kv.history.operations.length} operations`] as const]),
+    ['large', `made: 50 clients, 10 texts, ${large.right.history.operations.length} operations`],
+    ['largeWrong', 'the same with one wrong answer, and its witness'],
+    ['million', 'a million operations on a register'],
+    ['millionWrong', 'the same with one wrong answer, and its witness'],
+  ] as const
+).map(([id, title]) => {
+  const ms = runs[id].map(item => item.ms)
+  const cpuMs = median(runs[id].map(item => item.cpuMs))
+  return {
+    id,
+    title,
+    ms: median(ms),
+    minMs: Math.min(...ms),
+    maxMs: Math.max(...ms),
+    cpuMs,
+    hashEquivalent: cpuMs * hashesPerCpuMs,
+  }
+})
+const singleResults = measureSlowestHistories(fixtures)
+const online = Object.entries(onlineWorkloads).map(([id, { title, traffic }]) => ({
+  id,
+  ...measureOnline(title, traffic),
+}))
+
+const msOf = (id: string): number => batchResults.find(item => item.id === id)?.ms ?? Infinity
+const slowestSingleMs = Math.max(...singleResults.flatMap(({ coldMs, warmMs }) => [coldMs, warmMs]))
+const eventP99Us = Math.max(...online.map(({ p99Us }) => p99Us))
+const formatUs = (value: number): string => value.toFixed(value < 10 ? 2 : 0)
+const limits = [
+  {
+    title: 'a million operations',
+    actual: `${Math.max(msOf('million'), msOf('millionWrong')).toFixed(0)} ms`,
+    limit: `${MILLION_MS_MAX} ms`,
+    ok: Math.max(msOf('million'), msOf('millionWrong')) <= MILLION_MS_MAX,
+  },
+  {
+    title: 'any one history',
+    actual: `${slowestSingleMs.toFixed(1)} ms`,
+    limit: `${FIXTURE_MS_MAX} ms`,
+    ok: slowestSingleMs <= FIXTURE_MS_MAX,
+  },
+  {
+    title: '99 of 100 events',
+    actual: `${formatUs(eventP99Us)} microseconds`,
+    limit: `${EVENT_P99_US_MAX} microseconds`,
+    ok: online.every(({ verdict }) => verdict === 'fine') && eventP99Us <= EVENT_P99_US_MAX,
+  },
+]
+
+printReport(
+  json,
+  {
+    bench: 'judge',
+    runs: RUNS,
+    reference: { what: 'hashed words a second', ...reference },
+    external: external.length,
+    batchResults,
+    singleResults,
+    firstMsMax: Math.max(...firstRunMs),
+    online,
+    promised: { millionMs: MILLION_MS_MAX, fixtureMs: FIXTURE_MS_MAX, eventP99Us: EVENT_P99_US_MAX },
+    limits,
+    processorShare,
+    ok: limits.every(({ ok }) => ok),
+  },
+  ['whole histories', 'ms', 'least', 'most', 'CPU ms', 'hashed words'],
+  batchResults.map(({ title, ms, minMs, maxMs, cpuMs, hashEquivalent }) => [
+    title,
+    ...[ms, minMs, maxMs, cpuMs].map(item => item.toFixed(1)),
+    formatCompact(hashEquivalent),
+  ]),
+  [
+    `Medians of ${RUNS} runs, one core. Reference: a hash loop of ${formatCompact(reference.median)} words a second.`,
+    ...(hasExternal
+      ? []
+      : ['Histories from outside are absent: these are made from seeds instead, and nothing is said of the others.']),
+    '',
+    `Each of ${fixtures.length} histories alone, one after the other, once: at most ${Math.max(...firstRunMs).toFixed(1)} ms. The slowest, as the first of a new process, and warm:`,
+    ...singleResults
+      .slice(0, 4)
+      .map(({ name, coldMs, warmMs }) => `  ${name}: ${coldMs.toFixed(1)} ms, ${warmMs.toFixed(1)} ms`),
+    '',
+    'Event by event, 30 clients on 10 registers, microseconds an event (median, 99 of 100, 999 of 1,000, most):',
+    ...online.map(
+      item =>
+        `  ${item.title}: ${[item.medianUs, item.p99Us, item.p999Us, item.maxUs].map(formatUs).join(', ')}; ${formatCompact(item.events)} events, ${item.verdict}; at most ${item.stateKb10Min.toFixed(0)} KB kept in 10 minutes, ${item.stateKb60Min.toFixed(0)} in an hour`,
+    ),
+    '',
+    ...limits.map(
+      ({ title, actual, limit, ok }) => `Promised: ${title} in ${limit}; took ${actual}: ${ok ? 'ok' : 'NOT OK'}.`,
+    ),
+    ...(processorShare < PROCESSOR_SHARE_MIN
+      ? [
+          `This machine was busy: the bench had ${(processorShare * 100).toFixed(0)}% of a processor. Run it again when it is quiet; CPU ms hardly depend on that.`,
+        ]
+      : []),
+  ],
+)

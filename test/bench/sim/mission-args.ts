@@ -1,0 +1,28 @@
+import { parseArgs } from 'node:util'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+
+/**
+ * Parses `--mission ID` (repeatable), `--rounds N` and `--json`. Defaults to all missions and `defaultRounds`. Exits
+ * with status 2 on any other argument.
+ */
+export function parseMissionArgs(defaultRounds: number): { json: boolean; missions: Mission[]; rounds: number } {
+  const ids = Object.keys(scenarios)
+  const exitWithUsage = (): never => {
+    process.stderr.write(`Usage: npm run bench -- NAME [--mission ${ids.join('|')}] [--rounds N] [--json]\n`)
+    process.exit(2)
+  }
+  try {
+    const { values } = parseArgs({
+      options: { json: { type: 'boolean' }, mission: { type: 'string', multiple: true }, rounds: { type: 'string' } },
+    })
+    const rounds = Number(values.rounds ?? defaultRounds)
+    return {
+      json: values.json === true,
+      missions: (values.mission ?? ids).map(id => (ids.includes(id) ? scenarios[id]! : exitWithUsage())),
+      rounds: Number.isInteger(rounds) && rounds > 0 ? rounds : exitWithUsage(),
+    }
+  } catch {
+    return exitWithUsage()
+  }
+}

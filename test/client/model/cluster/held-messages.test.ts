@@ -1,0 +1,469 @@
+// Tests how held-back messages and intermittent faults appear on the stage and on fault chips.
+
+import { describe, expect, test } from 'vitest'
+import { createClusterObserver } from '#client/model/cluster/observer.ts'
+import { describeFaultStats, describeFaultState } from '#client/model/cluster/fault-effects.ts'
+import { packetPoseAt, offsetInQueue } from '#client/stage/flight.ts'
+import { layoutNodes, computeTears } from '#client/stage/layout.ts'
+import { linkEffectOf } from '#shared/faults/effects.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import { offsetAt } from '#shared/sim/engine/clock.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
+import { createSettings } from '#shared/recording/header.ts'
+import { faults } from '#shared/faults/index.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+
+const election = scenarios['election'] as Mission
+const ids = ['A', 'B', 'C', 'D', 'E']
+const base = { before: [], because: [] }
+const body = { kind: 'beat', term: 1, beat: 1 }
+const sent = (n: number, atMs: number, arrivals: number[]): Fact => ({
+  ...base,
+  n,
+  atMs,
+  kind: 'sent',
+  node: 'A',
+  message: `m${n}`,
+  to: 'B',
+  body,
+  arrivals,
+})
+const held = (
+  n: number,
+  atMs: number,
+  sentFact: number,
+  why: 'hold' | 'rate' | 'overtaken',
+  because: number[] = [],
+): Fact => ({
+  n,
+  atMs,
+  before: [sentFact],
+  because,
+  kind: 'held',
+  node: null,
+  message: `m${sentFact}`,
+  from: 'A',
+  to: 'B',
+  copy: 0,
+  why,
+})
+const released = (n: number, atMs: number, sentFact: number, inMs: number): Fact => ({
+  ...base,
+  n,
+  atMs,
+  before: [sentFact],
+  kind: 'released',
+  node: null,
+  message: `m${sentFact}`,
+  from: 'A',
+  to: 'B',
+  copy: 0,
+  inMs,
+})
+const lost = (
+  n: number,
+  atMs: number,
+  sentFact: number,
+  reason: 'cut' | 'rate' | 'corrupted',
+  because: number[] = [],
+): Fact => ({
+  n,
+  atMs,
+  before: [sentFact],
+  because,
+  kind: 'lost',
+  node: null,
+  message: `m${sentFact}`,
+  from: 'A',
+  to: 'B',
+  copy: 0,
+  reason,
+})
+const started = (n: number, type: string, params: object, links: [string, string][], nodes: string[] = []): Fact => ({
+  ...base,
+  n,
+  atMs: 0,
+  kind: 'fault-started',
+  node: null,
+  fault: `f${n}`,
+  type,
+  params: params as never,
+  endsAtMs: null,
+  nodes,
+  links,
+})
+
+const observe = (...facts: Fact[]) => {
+  const observer = createClusterObserver(ids, election)
+  observer.add(facts)
+  return observer
+}
+/** Returns where the single packet is at each time: `fly`, `near`, `far` or `gone`. */
+const packetPlaces = (facts: Fact[], ...times: number[]): string[] => {
+  const observer = observe(...facts)
+  return times.map(nowMs => {
+    const all = observer
+      .sceneAt(nowMs, [], {})
+      .packets.filter(packet => packet.departMs <= nowMs && packet.arriveMs > nowMs)
+    expect(all.length).toBeLessThanOrEqual(1)
+    return all[0] === undefined ? 'gone' : (all[0].heldAt ?? 'fly')
+  })
+}
+
+describe('held message', () => {
+  test('waits at the receiver during a hold and arrives on release', () => {
+    expect(
+      packetPlaces(
+        [sent(0, 1_000, [500]), held(1, 1_500, 0, 'hold'), released(2, 9_000, 0, 0)],
+        999,
+        1_200,
+        1_500,
+        8_999,
+        9_000,
+      ),
+    ).toEqual(['gone', 'fly', 'far', 'far', 'gone'])
+  })
+  test('waits at the sender under a rate limit, then travels', () => {
+    expect(
+      packetPlaces(
+        [sent(0, 1_000, [500]), held(1, 1_000, 0, 'rate'), released(2, 4_000, 0, 500)],
+        1_000,
+        1_400,
+        3_999,
+        4_100,
+        4_500,
+      ),
+    ).toEqual(['near', 'near', 'near', 'fly', 'gone'])
+  })
+  test('waits indefinitely if it is never released', () => {
+    expect(packetPlaces([sent(0, 1_000, [500]), held(1, 1_500, 0, 'overtaken')], 1_400, 250_000)).toEqual([
+      'fly',
+      'far',
+    ])
+  })
+  test('continues to wait when it is released and held again at once', () => {
+    expect(
+      packetPlaces(
+        [
+          sent(0, 0, [500]),
+          held(1, 500, 0, 'hold'),
+          released(2, 2_000, 0, 0),
+          held(3, 2_000, 0, 'overtaken'),
+          released(4, 3_000, 0, 0),
+        ],
+        1_999,
+        2_000,
+        2_999,
+        3_000,
+      ),
+    ).toEqual(['far', 'far', 'far', 'gone'])
+  })
+  test('counts as arrived only after its release', () => {
+    const observer = observe(
+      { ...base, n: 0, atMs: 0, kind: 'paused', node: 'B' },
+      sent(1, 0, [500]),
+      held(2, 500, 1, 'hold'),
+      released(3, 2_000, 1, 0),
+    )
+    expect([1_000, 2_500].map(nowMs => observer.nodesAt(nowMs, [], {})[1]?.labelLines)).toEqual([
+      ['paused'],
+      ['paused, 1 message waits'],
+    ])
+  })
+  test("is dropped at the sender when the rate limit's queue is full", () => {
+    for (const facts of [
+      [sent(0, 0, [500]), held(1, 0, 0, 'rate'), lost(2, 3_000, 0, 'rate')],
+      [sent(0, 3_000, [500]), lost(1, 3_000, 0, 'rate')],
+    ]) {
+      const last = observe(...facts)
+        .sceneAt(3_400, [], {})
+        .packets.filter(packet => packet.fate === 'lost')
+      expect(last).toMatchObject([{ heldAt: 'near', departMs: 3_000 }])
+      expect(packetPlaces(facts, 3_100, 5_000)).toEqual(['near', 'gone'])
+    }
+  })
+  test('travels almost the whole link if corrupted, and the default share if lost', () => {
+    const fateOf = (reason: 'cut' | 'corrupted') =>
+      observe(sent(0, 0, [900]), lost(1, 900, 0, reason)).sceneAt(100, [], {}).packets[0]
+    expect(fateOf('corrupted')).toMatchObject({ fate: 'lost', endFraction: 0.97 })
+    expect(fateOf('cut')?.endFraction).toBeUndefined()
+  })
+
+  const a = { x: 0, y: 0, r: 10 }
+  const b = { x: 240, y: 0, r: 10 }
+  const queueX = (heldAt: 'near' | 'far', position: number): number => {
+    const flight = { x: 0, y: 0, alpha: 0, angle: 0 }
+    const packet = {
+      key: 'k',
+      from: 'A',
+      to: 'B',
+      family: 'beat',
+      letter: 'H',
+      hollow: false,
+      departMs: 0,
+      arriveMs: Infinity,
+      fate: 'kept',
+      heldAt,
+    } as const
+    expect(packetPoseAt(packet, 5_000, a, b, false, flight)).toMatchObject({ alpha: 1 })
+    offsetInQueue(packet, position, flight)
+    return flight.x
+  }
+  test('queues behind earlier packets, never past the middle of the link', () => {
+    expect(queueX('far', 0)).toBe(220)
+    expect(queueX('near', 0)).toBe(20)
+    expect(queueX('far', 1)).toBeLessThan(queueX('far', 0))
+    expect(queueX('near', 1)).toBeGreaterThan(queueX('near', 0))
+    expect(queueX('far', 40)).toBeGreaterThan(120)
+  })
+})
+
+describe('fault statistics on a chip', () => {
+  const link: [string, string][] = [['A', 'B']]
+  const between = { from: ['A'], to: ['B'] }
+  const statsText = (...facts: Fact[]): string | null => {
+    const observer = observe(...facts)
+    const fault = observer.faults[0]
+    return fault === undefined ? null : describeFaultStats(fault, observer.statsOf(fault))
+  }
+  test('shows how many messages a hold currently has', () => {
+    const hold = started(0, 'hold', between, link)
+    expect(statsText(hold)).toBe('0 kept back')
+    expect(
+      statsText(hold, sent(1, 0, [500]), sent(2, 0, [600]), held(3, 500, 1, 'hold', [0]), held(4, 600, 2, 'hold', [0])),
+    ).toBe('2 kept back')
+    expect(
+      statsText(
+        hold,
+        sent(1, 0, [500]),
+        sent(2, 0, [600]),
+        held(3, 500, 1, 'hold', [0]),
+        held(4, 600, 2, 'hold', [0]),
+        released(5, 700, 1, 0),
+      ),
+    ).toBe('1 kept back')
+  })
+  test('shows the waiting and dropped messages of a rate limit', () => {
+    expect(
+      statsText(
+        started(0, 'rate', { ...between, perMinute: 6, queue: 1, drop: 'oldest' }, link),
+        sent(1, 0, [500]),
+        sent(2, 0, [500]),
+        held(3, 0, 2, 'rate', [0]),
+        sent(4, 0, [500]),
+        lost(5, 0, 2, 'rate', [0]),
+        held(6, 0, 4, 'rate', [0]),
+      ),
+    ).toBe('1 waits, 1 dropped')
+  })
+  test('shows counts for reordering, corruption and burst loss', () => {
+    expect(
+      statsText(
+        started(0, 'reorder', { ...between, share: 25, gap: 1 }, link),
+        sent(1, 0, [500]),
+        sent(2, 0, [500]),
+        held(3, 500, 1, 'overtaken', [0]),
+        released(4, 500, 1, 0),
+      ),
+    ).toBe('1 of 2 overtaken')
+    expect(
+      statsText(
+        started(0, 'corrupt', { ...between, share: 10, damage: 'caught by a checksum' }, link),
+        sent(1, 0, [500]),
+        lost(2, 500, 1, 'corrupted', [0]),
+      ),
+    ).toBe('1 of 1 damaged')
+    expect(
+      statsText(started(0, 'corrupt', { ...between, share: 10, damage: 'let through' }, link), sent(1, 0, [500])),
+    ).toBeNull()
+    expect(
+      statsText(
+        started(0, 'burst-loss', { ...between, p: 5, r: 20, lossBad: 100, lossGood: 0 }, link),
+        sent(1, 0, [500]),
+        sent(2, 0, [500]),
+      ),
+    ).toBe('0 of 2 lost')
+  })
+  test("shows a slow node's mean handling delay", () => {
+    const delivered = (n: number, atMs: number, sentFact: number): Fact => ({
+      ...base,
+      n,
+      atMs,
+      kind: 'delivered',
+      node: 'B',
+      message: `m${sentFact}`,
+      from: 'A',
+      body,
+      letter: 0,
+      copy: 0,
+    })
+    expect(
+      statsText(
+        started(0, 'slow-node', { nodes: ['B'], workMs: 2_000 }, [], ['B']),
+        sent(1, 0, [500]),
+        sent(2, 0, [600]),
+        delivered(3, 2_500, 1),
+        delivered(4, 4_500, 2),
+      ),
+    ).toBe('2 handled, each after 3.0 s')
+  })
+  test("shows an intermittent fault's state at any time", () => {
+    const phaseChange: Fact = {
+      ...base,
+      n: 1,
+      atMs: 5_000,
+      kind: 'fault-turned',
+      node: null,
+      fault: 'f0',
+      type: 'flapping',
+      params: { side: ['A'], everyMs: 5_000 },
+      phase: 1,
+      nodes: [],
+      links: [],
+    }
+    const links = ids.slice(1).flatMap((id): [string, string][] => [
+      ['A', id],
+      [id, 'A'],
+    ])
+    const observer = observe(started(0, 'flapping', { side: ['A'], everyMs: 5_000 }, links), phaseChange)
+    const fault = observer.faults[0]
+    expect([4_999, 5_000].map(nowMs => fault && describeFaultState(fault, nowMs, () => 0))).toEqual([
+      'cut now',
+      'open now',
+    ])
+    expect([1_000, 4_999, 5_400].map(nowMs => observer.sceneAt(nowMs, [], {}).partitions.length)).toEqual([1, 1, 0])
+    expect(observer.partitionSpans).toMatchObject([{ fromMs: 0, toMs: 5_000 }])
+  })
+  test('marks and labels a node while it is slow', () => {
+    const observer = observe(started(0, 'slow-node', { nodes: ['B'], workMs: 3_000 }, [], ['B']), {
+      ...base,
+      n: 1,
+      atMs: 9_000,
+      kind: 'fault-ended',
+      node: null,
+      fault: 'f0',
+      type: 'slow-node',
+      healed: true,
+    })
+    expect([8_999, 9_000].map(nowMs => observer.nodesAt(nowMs, [], {})[1])).toMatchObject([
+      { slow: true, labelLines: ['slow: 3 s a thing'] },
+      { slow: false, labelLines: [] },
+    ])
+  })
+})
+
+describe('clock offsets', () => {
+  test('match the simulation at every second under bumps, drift and a reset', () => {
+    // A variant of the mission that allows clock faults.
+    const mission: Mission = { ...election, bentClocks: true }
+    const settings = createSettings(
+      mission,
+      7,
+      5,
+      120_000,
+      'L2',
+      ids.map(() => 'bot' as const),
+    )
+    const facts: Fact[] = []
+    const truth: number[][] = []
+    const sim = startSimulation({ mission: mission, faults, sink: fact => facts.push(fact) }, 7, settings)
+    sim.submit({
+      kind: 'fault',
+      atMs: 10_000,
+      id: 'f1',
+      type: 'clock-bump',
+      params: { nodes: ['A', 'C'], byMs: 10_000 },
+      durationMs: 20_000,
+    })
+    sim.submit({
+      kind: 'fault',
+      atMs: 15_000,
+      id: 'f2',
+      type: 'clock-drift',
+      params: { nodes: ['C'], msPerSecond: -50 },
+      durationMs: 30_000,
+    })
+    for (let nowMs = 15_500; nowMs < 80_000; nowMs += 1_000) {
+      if (nowMs === 70_500) sim.submit({ kind: 'set-clocks', atMs: nowMs })
+      sim.runUntil(nowMs)
+      truth.push(sim.world.nodes.map(node => offsetAt(node.clock, nowMs)))
+    }
+    const observer = createClusterObserver(ids, mission, Infinity, settings.clockOffsetsMs)
+    observer.add(facts)
+    const all = truth.map((_, index) => ids.map(id => observer.offsetMs(id, 15_500 + index * 1_000)))
+    expect(all).toEqual(truth)
+    expect(new Set(truth.map(row => row[2])).size).toBeGreaterThan(20)
+    expect([9_999, 10_000, 60_000, 79_000].map(nowMs => observer.skewMs('A', nowMs))).toEqual([0, 10_000, 10_000, 0])
+    expect(observer.skewMs('B', 60_000)).toBe(0)
+    const bump = observer.faults[0]
+    expect(bump && describeFaultState(bump, 12_000, observer.skewMs)).toBe('A bent by +10.0 s, C bent by +10.0 s')
+  })
+})
+
+describe('partial partitions', () => {
+  const spots = layoutNodes({ viewport: 'above', nodes: ids.map(id => ({ id }) as never) }, 800, 500)
+  const linksOf = (type: string, params: object): [string, string][] =>
+    ids.flatMap(from =>
+      ids
+        .filter(
+          to => to !== from && linkEffectOf({ type, params: params as never }, from, to, { ids, phase: 0 }) !== null,
+        )
+        .map((to): [string, string] => [from, to]),
+    )
+  test.each([
+    ['ring', {}],
+    ['bridge', { bridge: 'A', side: ['B', 'C'] }],
+  ])('%s: draws one tear in the middle of each blocked link and none elsewhere', (type, params) => {
+    const links = linksOf(type, params)
+    const { partitions } = observe(started(0, type, params, links)).sceneAt(1_000, [], {})
+    const pairs = partitions.flatMap(partition =>
+      computeTears(partition, spots, 800, 500).map(tear => ({
+        name: [...tear.sides[0], ...tear.sides[1]].toSorted().join(''),
+        line: tear.line,
+      })),
+    )
+    expect(pairs.map(pair => pair.name).toSorted()).toEqual(
+      [...new Set(links.map(link => link.toSorted().join('')))].toSorted(),
+    )
+    for (const {
+      name,
+      line: [from, to],
+    } of pairs) {
+      const [a, b] = [...name].map(id => spots[id])
+      if (a === undefined || b === undefined) throw new Error('no spot')
+      expect((from.x + to.x) / 2).toBeCloseTo((a.x + b.x) / 2, 3)
+      expect((from.y + to.y) / 2).toBeCloseTo((a.y + b.y) / 2, 3)
+      expect(Math.hypot(to.x - from.x, to.y - from.y)).toBeLessThan(70)
+    }
+    expect(partitions.filter(partition => partition.label !== '')).toHaveLength(1)
+  })
+  test('draws a full partition as one tear if a straight line separates its sides', () => {
+    expect(
+      computeTears(
+        {
+          sides: [
+            ['A', 'B'],
+            ['C', 'D', 'E'],
+          ],
+        },
+        spots,
+        800,
+        500,
+      ),
+    ).toHaveLength(1)
+    expect(
+      computeTears(
+        {
+          sides: [
+            ['A', 'C'],
+            ['B', 'D', 'E'],
+          ],
+        },
+        spots,
+        800,
+        500,
+      ),
+    ).toHaveLength(6)
+  })
+})

@@ -1,0 +1,438 @@
+import { afterEach, describe, expect, test, vi } from 'vitest'
+import { createInstructorModel, PANEL_REFRESH_MS } from '#client/model/cluster/instructor-model.ts'
+import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
+import { formatSafety, formatInvariantStatus } from '#client/model/cluster/format-status.ts'
+import { AHEAD_MS_MAX, createClusterClock } from '#client/model/cluster/cluster-clock.ts'
+import {
+  dependsOnLeader,
+  createTargetContext,
+  nodeFaultOptions,
+  clampDuration,
+  allowedDurations,
+  resolveFormValues,
+  presetsFor,
+  defaultFormValues,
+  summarizeParams,
+} from '#client/model/faults/form.ts'
+import { disallowedReason, previewFault } from '#client/model/faults/preview.ts'
+import { parseInstructorHash } from '#client/link/room/instructor-connection.ts'
+import { faults, faultRegistry } from '#shared/faults/index.ts'
+import { spanishFaults } from '#shared/faults/spanish.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { Fault, FaultRegistry } from '#shared/sim/model/fault.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import { validateFaultDuration, validateFaultParams } from '#shared/sim/validate-fault.ts'
+import type { Json } from '#shared/sim/model/types.ts'
+import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+
+const election = scenarios['election'] as Mission
+const ids = ['A', 'B', 'C', 'D', 'E']
+const badge: Badge = { fill: 'empty', isLeader: false, tab: 'T0', summary: 'follows' }
+const leaderBadge: Badge = { fill: 'full', isLeader: true, tab: 'T2', summary: 'leads term 2' }
+
+function simulate(seed: number, rules = 'good'): Fact[] {
+  const facts: Fact[] = []
+  playRound(election, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'default' }, fact => facts.push(fact))
+  return facts
+}
+const snapshot = (facts: Fact[], clusters = 1) => ({
+  round: 2,
+  clusters: Array.from({ length: clusters }, (_, cluster) => ({
+    cluster,
+    name: `Cluster ${cluster}`,
+    nodes: ids,
+    seed: 1,
+    clusterParams: {},
+    clockOffsetsMs: [0, 0, 0, 0, 0],
+    nowMs: 0,
+    facts,
+    badges: ids.map(() => badge),
+    plans: [],
+    bookmarks: [],
+  })),
+})
+const open: InstructorModel[] = []
+function openModel(facts: Fact[] = [], clusters = 1): InstructorModel {
+  const model = createInstructorModel(election, 'L2')
+  open.push(model)
+  model.applySnapshot(snapshot(facts, clusters), 0)
+  return model
+}
+afterEach(() => {
+  for (const item of open.splice(0)) item.close()
+  vi.useRealTimers()
+})
+
+/** Returns the facts of the first seed for which the misconception causes a violation. */
+function roundWithViolation(): Fact[] {
+  for (let seed = 1; seed < 60; seed++) {
+    const facts = simulate(seed, 'eager')
+    if (facts.some(fact => fact.kind === 'breached')) return facts
+  }
+  throw new Error('no seed below 60 breaks a claim')
+}
+
+describe('InstructorModel', () => {
+  test('gives the same state for one snapshot and for incremental facts', () => {
+    const facts = roundWithViolation()
+    const whole = openModel(facts)
+    const pieces = openModel()
+    for (let offset = 0; offset < facts.length; offset += 7) {
+      expect(
+        pieces.applyFacts(
+          { cluster: 0, nowMs: facts[offset]?.atMs ?? 0, facts: facts.slice(offset, offset + 7), badges: {} },
+          0,
+        ),
+      ).toBe('taken')
+    }
+    expect(pieces.clusters[0]?.score()).toEqual(whole.clusters[0]?.score())
+    expect(pieces.clusters[0]?.invariantStatuses(300_000)).toEqual(whole.clusters[0]?.invariantStatuses(300_000))
+    expect(pieces.clusters[0]?.missionMetrics(300_000)).toEqual(whole.clusters[0]?.missionMetrics(300_000))
+    expect(pieces.feed(50)).toEqual(whole.feed(50))
+  })
+
+  test('detects a gap without changing state, and ignores duplicate facts', () => {
+    const facts = simulate(1)
+    const model = openModel(facts.slice(0, 50))
+    const before = model.clusters[0]?.score()
+    expect(model.applyFacts({ cluster: 0, nowMs: 0, facts: facts.slice(51, 60), badges: {} }, 0)).toBe('gap')
+    expect(
+      model.applyFacts(
+        { cluster: 0, nowMs: 0, facts: [...facts.slice(50, 55), ...facts.slice(56, 60)], badges: {} },
+        0,
+      ),
+    ).toBe('gap')
+    expect(model.clusters[0]?.score()).toEqual(before)
+    expect(model.applyFacts({ cluster: 0, nowMs: 0, facts: facts.slice(40, 60), badges: {} }, 0)).toBe('taken')
+    expect(model.applyFacts({ cluster: 0, nowMs: 0, facts: facts.slice(60), badges: {} }, 0)).toBe('taken')
+    expect(model.clusters[0]?.score()).toEqual(openModel(facts).clusters[0]?.score())
+    expect(model.applyFacts({ cluster: 7, nowMs: 0, facts: [], badges: {} }, 0)).toBe('gap')
+  })
+
+  test('updates the invariant status and the feed on a violation', () => {
+    const facts = roundWithViolation()
+    const model = openModel(facts)
+    const violation = facts.find(fact => fact.kind === 'breached')
+    if (violation?.kind !== 'breached') throw new Error('no breach')
+    const invariantStatus = model.clusters[0]
+      ?.invariantStatuses(300_000)
+      .find(item => item.invariant === violation.claim)
+    expect(invariantStatus?.status).toEqual({
+      state: 'broken',
+      times: facts.filter(item => item.kind === 'breached' && item.claim === violation.claim).length,
+    })
+    expect(model.feed(50).at(-1)).toMatchObject({
+      invariant: violation.claim,
+      clusterName: 'Cluster 0',
+      sentence: election.invariants[violation.claim]?.sentence(violation.values),
+    })
+  })
+
+  test('shows invariant status and safety only once they are exercised', () => {
+    const actual = (facts: Fact[]): { invariantStatuses: { [invariant: string]: string }; safety: string } => {
+      const cluster = openModel(facts).clusters[0]!
+      return {
+        invariantStatuses: Object.fromEntries(
+          cluster.invariantStatuses(60_000).map(item => [item.invariant, formatInvariantStatus(item.status, 60_000)]),
+        ),
+        safety: formatSafety(cluster.score().safety),
+      }
+    }
+    expect(actual([])).toMatchObject({
+      invariantStatuses: { 'one-vote': 'not tried', 'quorum-to-lead': 'not tried', 'leader-returns': 'due in 3:00' },
+      safety: 'not tried',
+    })
+    const ended: Fact = { n: 0, atMs: 5, kind: 'ended', node: null, before: [], because: [] }
+    expect(actual([ended])).toMatchObject({
+      invariantStatuses: { 'leader-returns': 'not due yet' },
+      safety: 'not tried',
+    })
+    expect(actual(simulate(1))).toMatchObject({
+      invariantStatuses: { 'quorum-to-lead': expect.stringMatching(/^kept (once|twice|\d+ times)$/) as string },
+      safety: '100',
+    })
+  })
+
+  test('batches facts into one refresh within 100 ms', () => {
+    vi.useFakeTimers()
+    const model = openModel()
+    const facts = simulate(1)
+    vi.advanceTimersByTime(PANEL_REFRESH_MS)
+    const before = model.version.value
+    for (const fact of facts.slice(0, 40)) model.applyFacts({ cluster: 0, nowMs: 0, facts: [fact], badges: {} }, 0)
+    expect(model.version.value).toBe(before)
+    vi.advanceTimersByTime(PANEL_REFRESH_MS)
+    expect(model.version.value).toBe(before + 1)
+  })
+
+  test('derives the leader from facts, not from badges', () => {
+    const model = openModel()
+    const heartbeats: Fact[] = []
+    const actual: (readonly string[] | undefined)[] = []
+    const expected: (string | null)[][] = []
+    for (const fact of simulate(3)) {
+      model.applyFacts({ cluster: 0, nowMs: fact.atMs, facts: [fact], badges: { B: leaderBadge } }, 0)
+      if (fact.kind === 'sent' && fact.body.kind === 'beat') heartbeats.push(fact)
+      // There is a single leader until the mission's plan partitions it at 60 s.
+      if (fact.atMs >= 60_000) continue
+      actual.push(model.clusters[0]?.leaders())
+      expected.push(heartbeats.slice(0, 1).map(({ node }) => node))
+    }
+    expect(actual).toEqual(expected)
+    expect(new Set(heartbeats.map(({ node }) => node)).size).toBeGreaterThan(1)
+    expect(model.clusters[0]?.leaders()[0]).toBe(heartbeats.at(-1)?.node)
+  })
+
+  test('replaces the badge array only when a badge changes', () => {
+    const model = openModel()
+    const first = model.clusters[0]?.badges
+    model.applyFacts({ cluster: 0, nowMs: 1, facts: [], badges: {} }, 0)
+    expect(model.clusters[0]?.badges).toBe(first)
+    model.applyFacts({ cluster: 0, nowMs: 1, facts: [], badges: { D: leaderBadge } }, 0)
+    expect(model.clusters[0]?.badges.map(item => item.isLeader)).toEqual([false, false, false, true, false])
+  })
+
+  test('stores the latest plans per cluster', () => {
+    const model = openModel([], 2)
+    const plan = { name: 'p7', fromMs: 5_000, steps: [{ do: 'halt', atMs: 1 }], seed: null } as const
+    model.plans({ cluster: 1, plans: [plan] })
+    expect(model.clusters.map(({ plans }) => plans)).toEqual([[], [plan]])
+    model.plans({ cluster: 1, plans: [] })
+    expect(model.clusters.map(({ plans }) => plans)).toEqual([[], []])
+  })
+
+  test('stores the latest bookmarks per cluster', () => {
+    const model = openModel([], 2)
+    model.bookmarks({ cluster: 1, marks: [4_000, 9_000] })
+    expect(model.clusters.map(({ bookmarks }) => bookmarks)).toEqual([[], [4_000, 9_000]])
+  })
+
+  test('returns the feed newest first and within the limit', () => {
+    const feed = openModel(roundWithViolation(), 3).feed(4)
+    expect(feed.length).toBeLessThanOrEqual(4)
+    expect(feed.map(item => item.atMs)).toEqual(feed.map(item => item.atMs).toSorted((a, b) => b - a))
+  })
+})
+
+describe('ClusterClock', () => {
+  test('is stopped initially and then runs at the set speed', () => {
+    const clock = createClusterClock(1_000, 0)
+    expect(clock.at(500)).toBe(1_000)
+    clock.setSpeed(2, 500)
+    expect(clock.at(600)).toBe(1_200)
+  })
+  test('ignores backward jitter but follows a real jump', () => {
+    const clock = createClusterClock(0, 0)
+    clock.setSpeed(1, 0)
+    expect(clock.at(500)).toBe(500)
+    clock.sync(480, 500)
+    expect(clock.at(510)).toBe(500)
+    expect(clock.at(540)).toBe(520)
+    clock.sync(100_000, 600)
+    expect(clock.at(600)).toBe(100_000)
+    clock.sync(20, 700)
+    expect(clock.at(700)).toBe(20)
+  })
+  test('stops when the server is silent', () => {
+    const clock = createClusterClock(0, 0)
+    clock.setSpeed(1, 0)
+    expect(clock.at(60_000)).toBe(AHEAD_MS_MAX)
+  })
+  test("shows exactly the server's time while paused", () => {
+    const clock = createClusterClock(0, 0)
+    clock.setSpeed(4, 0)
+    clock.at(1_000)
+    clock.setSpeed(0, 1_000)
+    clock.sync(3_960, 1_010)
+    expect(clock.at(5_000)).toBe(3_960)
+  })
+  test('does not count a pause as silence', () => {
+    const clock = createClusterClock(0, 0)
+    clock.setSpeed(1, 0)
+    clock.setSpeed(0, 100)
+    clock.setSpeed(1, 90_000)
+    expect(clock.at(90_100)).toBe(200)
+  })
+})
+
+describe('fault form', () => {
+  const all = Object.entries(faultRegistry)
+  const faultOf = (type: string): Fault => {
+    const fault = faultRegistry[type]
+    if (fault === undefined) throw new Error(`no fault ${type}`)
+    return fault
+  }
+  /** A mission that allows every fault, so that only invalid parameters are refused. */
+  const open: Mission = { ...election, bentClocks: true, garble: message => message }
+  const sizes = (fault: Fault): number[] => [3, 5, 7].filter(size => fault !== faults.ring || size >= 4)
+
+  test.each(all)(
+    '%s: default values and presets are valid for every cluster size and leader',
+    (_type, fault: Fault) => {
+      for (const size of sizes(fault))
+        for (const leader of ['A', 'C'])
+          for (let seed = 0; seed < 20; seed++) {
+            const nodes = 'ABCDEFG'.slice(0, size).split('')
+            for (const values of [defaultFormValues(fault), ...fault.presets.map(preset => preset.params)]) {
+              const params = resolveFormValues(fault, values, createTargetContext(nodes, leader, seed))
+              expect(validateFaultParams(fault, params, nodes)).toBeNull()
+              expect(previewFault(fault, params, nodes, open).refusal).toBeNull()
+            }
+          }
+    },
+  )
+  test.each(all)('%s: offered, default and preset durations are valid', (_type, fault: Fault) => {
+    for (const ms of allowedDurations(fault)) expect(validateFaultDuration(fault, ms)).toBeNull()
+    for (const wanted of [5_000, 45_000, 900_000, null])
+      expect(validateFaultDuration(fault, clampDuration(fault, wanted))).toBeNull()
+    for (const ms of [fault.defaultDurationMs, ...fault.presets.flatMap(preset => preset.durationMs ?? [])])
+      expect(clampDuration(fault, ms)).toBe(ms)
+    expect(allowedDurations(fault)).toContain(fault.defaultDurationMs)
+  })
+  test('resolves a random selector the same for one seed and differently for others', () => {
+    const chosen = (seed: number, cluster = 0) =>
+      JSON.stringify(
+        resolveFormValues(faultOf('crash'), { nodes: ['any'] }, createTargetContext(ids, 'A', seed, cluster)),
+      )
+    expect(chosen(1)).toBe(chosen(1))
+    expect(new Set(Array.from({ length: 40 }, (_, seed) => chosen(seed))).size).toBe(5)
+    expect(new Set(Array.from({ length: 40 }, (_, cluster) => chosen(1, cluster))).size).toBe(5)
+  })
+  test('offers a valid node menu entry for every fault that targets nodes', () => {
+    const choices = nodeFaultOptions(faultRegistry, 'C', ids)
+    expect(new Set(choices.map(item => item.type))).toEqual(
+      new Set(all.map(([type]) => type).filter(type => type !== 'ring')),
+    )
+    expect(choices.filter(choice => validateFaultParams(faultOf(choice.type), choice.params, ids) !== null)).toEqual([])
+    expect(choices.find(item => item.key === 'one-way from')?.params).toEqual({ from: ['C'], to: ['A', 'B', 'D', 'E'] })
+    expect(choices.find(item => item.key === 'one-way to')?.params).toEqual({ from: ['A', 'B', 'D', 'E'], to: ['C'] })
+    expect(choices.find(item => item.type === 'bridge')?.params).toMatchObject({ bridge: 'C' })
+  })
+  test('drops duplicate nodes and nodes that the cluster lacks', () => {
+    expect(
+      resolveFormValues(
+        faultOf('crash'),
+        { nodes: ['leader', 'B', 'F'] },
+        createTargetContext(['A', 'B', 'C'], 'B', 0),
+      ),
+    ).toEqual({
+      nodes: ['B'],
+    })
+  })
+  test('previews the affected nodes and links, or explains what is missing', () => {
+    const apply = (type: string, params: { [name: string]: Json }) => previewFault(faultOf(type), params, ids, open)
+    expect(apply('crash', { nodes: ['B'] })).toMatchObject({
+      refusal: null,
+      touches: 'Touches 1 of 5 nodes.',
+      aim: { nodes: ['B'], links: [] },
+    })
+    expect(apply('partition', { side: ['A', 'B'] })).toMatchObject({
+      touches: 'Touches 12 of 20 directions, 5 of 5 nodes.',
+    })
+    expect(apply('one-way', { from: ['A'], to: ['B', 'C'] })).toMatchObject({
+      touches: 'Touches 2 of 20 directions, 3 of 5 nodes.',
+      sentence: 'Nothing from A reaches B and C. The way back is open.',
+      aim: {
+        nodes: [],
+        links: [
+          ['A', 'B'],
+          ['A', 'C'],
+        ],
+      },
+    })
+    expect(apply('partition', { side: [] }).refusal).toBe('One side: choose at least one node.')
+    expect(apply('partition', { side: ids }).refusal).toMatch(/some, not all/)
+    expect(apply('one-way', { from: ['A'], to: ['A'] }).refusal).toBe('This touches nobody.')
+  })
+  test("reports the mission's restrictions before other errors", () => {
+    expect(previewFault(faultOf('clock-bump'), { nodes: [], byMs: 10_000 }, ids, election).refusal).toMatch(
+      /no clock is bent/,
+    )
+    expect(all.filter(([, fault]) => disallowedReason(fault, election) !== null).map(([type]) => type)).toEqual([
+      'clock-bump',
+      'clock-strobe',
+      'clock-drift',
+    ])
+    expect(
+      previewFault(faultOf('corrupt'), { from: ['A'], to: ['B'], share: 10, damage: 'let through' }, ids, election)
+        .refusal,
+    ).toMatch(/nobody lies/)
+    expect(
+      previewFault(
+        faultOf('corrupt'),
+        { from: ['A'], to: ['B'], share: 10, damage: 'caught by a checksum' },
+        ids,
+        election,
+      ).refusal,
+    ).toBeNull()
+    expect(all.filter(([, fault]) => disallowedReason(fault, open) !== null)).toEqual([])
+  })
+  test('summarises parameters for a chip', () => {
+    expect(summarizeParams(faultOf('partition'), { side: ['A', 'B'] })).toBe('A B')
+    expect(summarizeParams(faultOf('loss'), { from: ['A'], to: ['B', 'C'], share: 20 })).toBe('A to B C, 20%')
+    expect(summarizeParams(faultOf('loss'), { from: ids, to: ids, share: 20 }, ids)).toBe('all to all, 20%')
+    expect(
+      summarizeParams(faultOf('latency'), { from: ['A'], to: ['B'], extraMs: 2_500, share: 100, shape: 'constant' }),
+    ).toBe('A to B, 2,500 ms')
+    expect(summarizeParams(faultOf('rate'), { from: ['A'], to: ['B'], perMinute: 12, queue: 4, drop: 'newest' })).toBe(
+      'A to B, 12 messages a minute',
+    )
+    expect(summarizeParams(faultOf('ring'), {})).toBe('')
+    expect(summarizeParams(faultOf('bridge'), { bridge: 'A', side: ['D', 'E'] })).toBe('A, one side D E')
+    expect(summarizeParams(faultOf('rate'), { from: ['A'], to: ['B'], perMinute: 1, queue: 4, drop: 'newest' })).toBe(
+      'A to B, 1 message a minute',
+    )
+  })
+  test('describes a fault for one node, several nodes and identical ends', () => {
+    const apply = (type: string, params: { [name: string]: Json }) => faultOf(type).sentence(params)
+    expect(['slow-node', 'crash'].map(type => apply(type, { nodes: ['B'], workMs: 3_000 }))).toEqual([
+      'At B, each thing that comes takes 3 s.',
+      'Crash of B: memory is lost, the disk is kept.',
+    ])
+    expect(['slow-node', 'crash'].map(type => apply(type, { nodes: ['B', 'C'], workMs: 3_000 }))).toEqual([
+      'At B and C, each thing that comes takes 3 s.',
+      'Crash of B and C: memory is lost, the disk is kept.',
+    ])
+    expect(apply('bridge', { bridge: 'A', side: ['E'] })).toBe('Only A connects E with the rest.')
+    expect(apply('hold', { from: ids, to: ids })).toBe(
+      'Messages between A, B, C, D and E are kept back, and all arrive at once when this is over.',
+    )
+    expect(apply('loss', { from: ['A'], to: ['B', 'C'], share: 10 })).toBe(
+      'Of the messages from A to B and C, 10% are lost.',
+    )
+  })
+  test('depends on the leader only when a selector refers to it', () => {
+    const leaderPresets = Object.entries(faults).flatMap(([type, fault]: [string, Fault]) =>
+      fault.presets.filter(({ params }) => dependsOnLeader(fault, params, ids)).map(({ title }) => `${type}: ${title}`),
+    )
+    expect(leaderPresets.filter(item => item.startsWith('partition'))).toEqual([
+      'partition: Isolate the leader',
+      'partition: Leader in the minority',
+      'partition: Leader in the majority',
+    ])
+    expect(leaderPresets).toContain('bridge: The leader is the bridge')
+    expect(dependsOnLeader(faultOf('crash'), { nodes: ['B'] }, ids)).toBe(false)
+  })
+  test.each(Object.entries({ English: faults, Spanish: spanishFaults }))(
+    'leaderless missions have presets for every fault, none mentioning the leader: %s',
+    (_, registry: FaultRegistry) => {
+      const titles = (isLeaderless: boolean): string[] =>
+        Object.values(registry).flatMap(fault => presetsFor(fault, isLeaderless).map(({ title }) => title))
+      expect(titles(false).filter(title => /leader|líder/i.test(title)).length).toBeGreaterThan(10)
+      expect(titles(true).filter(title => /leader|líder/i.test(title))).toEqual([])
+      for (const fault of Object.values(registry)) expect(presetsFor(fault, true).length).toBeGreaterThan(0)
+    },
+  )
+})
+
+describe('instructor view URL', () => {
+  test('parses a code with or without a secret', () => {
+    expect(parseInstructorHash('#K7M4QX.se-cret.x')).toEqual({ code: 'K7M4QX', secret: 'se-cret.x' })
+    expect(parseInstructorHash('#k7m4qx')).toEqual({ code: 'K7M4QX', secret: null })
+  })
+  test.each(['', '#', '#K7M4Q', '#K7M4Q0', '#<b>.x', '#K7M4QXX.s'])('rejects %j', hash =>
+    expect(parseInstructorHash(hash)).toBeNull(),
+  )
+})

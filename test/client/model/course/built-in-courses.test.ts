@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { classMinutes, nextStop, stopsInCourse } from '#client/model/course/built-in-courses.ts'
+import type { Course } from '#client/model/course/built-in-courses.ts'
+import { eightStops, fourteenStops } from './stop-fixtures.ts'
+
+test('an hour has one class, three weeks have nine, and a term has all', () => {
+  expect(stopsInCourse(fourteenStops, 'hour').map(classMinutes)).toEqual([60])
+  expect(stopsInCourse(fourteenStops, 'weeks').map(classMinutes)).toEqual([60, 50, 50, 50, 50, 50, 50, 50, 50])
+  expect(stopsInCourse(fourteenStops, 'term')).toEqual(fourteenStops)
+})
+
+test('omits a class without a mission and does not move later ones up', () => {
+  const stops = fourteenStops.filter(({ id }) => id !== 'lease')
+  expect(stopsInCourse(stops, 'weeks')).toEqual(eightStops)
+})
+
+test.each<[Course, string[], string | undefined]>([
+  ['term', [], 'quorum-store'],
+  ['term', ['quorum-store', 'heartbeat'], 'logical-clocks'],
+  ['term', ['election', 'no-longer-here'], 'quorum-store'],
+  ['weeks', ['quorum-store'], 'heartbeat'],
+  ['hour', ['quorum-store'], undefined],
+])('in the course %s, after %j, the next stop is %s', (course, played, next) => {
+  expect(nextStop(fourteenStops, { course, played: new Set(played) })?.id).toBe(next)
+})

@@ -1,0 +1,200 @@
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { createPieceWriter } from '#client/link/api/work.ts'
+import type { DraftSlot } from '#client/link/storage/drafts.ts'
+import { RETRY_INTERVAL_MS, SAVE_INTERVAL_MS, SheetSync } from '#client/model/sheets/sheet-sync.ts'
+import { defaultSheetRound } from '#client/model/sheets/occasion.ts'
+import { withDraft, withSubmission, ownHead, ownPiece, pieceOf, classifyWrite } from '#server/work/piece.ts'
+import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import type { WorkItem, PieceWrite } from '#shared/wire/work.ts'
+
+const item: WorkItem = { kind: 'sheet', name: 'explain', occasion: 'r1' }
+const workWith = (text: string): SheetWork => ({ ...createSheetWork('explain'), answers: { product: '', text } })
+
+/** A fake server that uses the real write logic. `deaf`: requests are lost. `mute`: responses are lost. */
+let server: { piece: ReturnType<typeof pieceOf>; connection: 'up' | 'deaf' | 'mute'; writes: number }
+
+function fakeFetch(_path: string, { body }: { body: string }): Promise<Response> {
+  if (server.connection === 'deaf') return Promise.reject(new TypeError('no line'))
+  const write = JSON.parse(body) as PieceWrite
+  const text = JSON.stringify(write.content)
+  const writeStatus = classifyWrite(server.piece, write, text)
+  server.writes++
+  if (writeStatus === 'next') server.piece = withDraft(server.piece, write, text)
+  if (writeStatus === 'next' && write.submit)
+    server.piece = withSubmission(server.piece, text, { atMs: 1, by: 'student', found: null })
+  if (server.connection === 'mute') return Promise.reject(new TypeError('no answer'))
+  return Promise.resolve(
+    Response.json(
+      writeStatus === 'behind'
+        ? { outcome: 'newer', piece: ownPiece(server.piece) }
+        : { outcome: 'kept', piece: ownHead(server.piece) },
+    ),
+  )
+}
+
+/** Simulates one browser's storage. */
+function fakeDraftSlot(canStore = true): DraftSlot {
+  let stored = 'null'
+  return {
+    read: () => JSON.parse(stored) as unknown,
+    write(value) {
+      if (canStore) stored = JSON.stringify(value)
+      return canStore
+    },
+    watch: () => () => undefined,
+  }
+}
+
+const open = (slot = fakeDraftSlot(), initialWork = createSheetWork('explain')): SheetSync =>
+  new SheetSync(initialWork, slot, {
+    piece: ownPiece(server.piece),
+    remote: {
+      fetch: () => Promise.resolve({ ok: true, value: ownPiece(server.piece) }),
+      writerFrom: base => createPieceWriter({ code: 'ABC234', key: 'token' }, item, base),
+    },
+  })
+const onServer = (): unknown => ownPiece(server.piece).content
+
+async function type(sync: SheetSync, text: string): Promise<void> {
+  sync.change(workWith(text))
+  await sync.save()
+}
+
+beforeEach(() => {
+  server = { piece: pieceOf('ana', item, null), connection: 'up', writes: 0 }
+  vi.stubGlobal('fetch', fakeFetch)
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+})
+afterEach(() => {
+  vi.useRealTimers()
+})
+
+/** Advances time and waits for the requests that this starts. */
+async function advance(sync: SheetSync, ms: number): Promise<void> {
+  vi.advanceTimersByTime(ms)
+  await sync.refresh()
+}
+
+describe('SheetSync', () => {
+  test('stores edits locally at once, saves them in one write, then deletes the draft', async () => {
+    const slot = fakeDraftSlot()
+    const sync = open(slot)
+    expect(sync.saveState.value).toBe('untouched')
+    for (const text of ['a', 'ab', 'abc']) sync.change(workWith(text))
+    expect([sync.saveState.value, slot.read(), onServer()]).toMatchObject(['saving', { work: workWith('abc') }, null])
+    await advance(sync, SAVE_INTERVAL_MS)
+    expect([sync.saveState.value, slot.read(), onServer(), server.writes]).toEqual(['server', null, workWith('abc'), 1])
+  })
+
+  test("retains a sheet's original data on another device, whatever was played since", async () => {
+    await type(open(), 'begun')
+    const later = { ...createSheetWork('explain'), given: { kind: 'shards', nodes: 3, ranges: 10, unserved: [] } }
+    expect(open(fakeDraftSlot(), later).work.value).toEqual(workWith('begun'))
+  })
+
+  test('reports local storage while offline, and saves after reconnecting', async () => {
+    const [sync, withoutStorage] = [open(), open(fakeDraftSlot(false))]
+    server.connection = 'deaf'
+    await type(withoutStorage, 'lost')
+    vi.clearAllTimers()
+    await type(sync, 'offline')
+    expect([sync.saveState.value, withoutStorage.saveState.value]).toEqual(['browser', 'nowhere'])
+    server.connection = 'up'
+    await advance(sync, RETRY_INTERVAL_MS)
+    expect([sync.saveState.value, onServer()]).toEqual(['server', workWith('offline')])
+  })
+
+  test('does not report saved while a later edit is unsaved', async () => {
+    const sync = open()
+    vi.stubGlobal('fetch', (path: string, sent: { body: string }) => {
+      sync.change(workWith('ab'))
+      return fakeFetch(path, sent)
+    })
+    await type(sync, 'a')
+    expect([sync.saveState.value, sync.work.value, onServer()]).toEqual(['saving', workWith('ab'), workWith('a')])
+  })
+
+  test.each([
+    ['own', 'old laptop'],
+    ['rival', 'new laptop'],
+  ] as const)('a stale draft overwrites nothing until the student chooses: %s', async (which, text) => {
+    const slot = fakeDraftSlot()
+    server.connection = 'deaf'
+    await type(open(slot), 'old laptop')
+    vi.clearAllTimers()
+    server.connection = 'up'
+    await type(open(), 'new laptop')
+    const old = open(slot)
+    await old.save()
+    await old.submit()
+    expect([old.work.value, old.conflict.value, onServer()]).toEqual(
+      ['old laptop', 'new laptop', 'new laptop'].map(workWith),
+    )
+    old.resolveConflict(which)
+    await old.save()
+    expect([old.work.value, onServer(), old.saveState.value, slot.read()]).toEqual([
+      workWith(text),
+      workWith(text),
+      'server',
+      null,
+    ])
+  })
+
+  test('reports a conflict in an edited page and updates an idle one', async () => {
+    const [first, second, idle] = [open(), open(), open()]
+    await type(first, 'first')
+    await type(second, 'second')
+    await idle.refresh()
+    expect([second.conflict.value, idle.work.value, onServer()]).toEqual(['first', 'first', 'first'].map(workWith))
+  })
+
+  test('does not treat its own unacknowledged write as a conflict after a reload', async () => {
+    const slot = fakeDraftSlot()
+    const sync = open(slot)
+    server.connection = 'mute'
+    await type(sync, 'a')
+    sync.change(workWith('ab'))
+    vi.clearAllTimers()
+    server.connection = 'up'
+    const reloaded = open(slot)
+    await reloaded.save()
+    expect([reloaded.conflict.value, onServer()]).toEqual([null, workWith('ab')])
+  })
+
+  test('submits the latest edit, and can resubmit after a change', async () => {
+    const sync = open()
+    sync.change(workWith('one'))
+    await sync.submit()
+    expect([sync.summary.value, sync.submitState.value]).toMatchObject([{ handed: { n: 1 }, hasDraft: false }, 'idle'])
+    await type(sync, 'two')
+    expect([sync.summary.value?.hasDraft, server.piece.content]).toEqual([true, JSON.stringify(workWith('one'))])
+    await sync.submit()
+    expect([sync.summary.value?.handed?.n, server.piece.content]).toEqual([2, JSON.stringify(workWith('two'))])
+  })
+
+  test('stores work in the browser without a class, and ignores an invalid draft', () => {
+    const slot = fakeDraftSlot()
+    const openOffline = () => new SheetSync(createSheetWork('explain'), slot, null)
+    openOffline().change(workWith('mine'))
+    expect([openOffline().work.value, openOffline().saveState.value]).toEqual([workWith('mine'), 'browser'])
+    slot.write({ work: { ...workWith('mine'), given: 7 }, base: 0, unanswered: [] })
+    expect(openOffline().work.value).toEqual(createSheetWork('explain'))
+  })
+})
+
+test("defaults to the started sheet's round until it is submitted and a newer round applies", () => {
+  const started = ownHead(pieceOf('ana', item, null))
+  const submitted = {
+    ...started,
+    handed: { n: 1, atMs: 1, firstAtMs: 1, by: 'student', about: null, found: null },
+  } as const
+  const defaultRound = (pieces: (typeof started)[], mission: string) =>
+    defaultSheetRound('explain', { round: 2, pieces }, [{ round: 2, mission, clusters: [] }])
+  expect([
+    defaultRound([], 'cap'),
+    defaultRound([started], 'sharding'),
+    defaultRound([submitted], 'cap'),
+    defaultRound([submitted], 'sharding'),
+  ]).toEqual([2, 1, 1, 2])
+})

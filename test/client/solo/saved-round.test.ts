@@ -1,0 +1,113 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { buildActionPanel } from '#client/model/student/actions.ts'
+import { formatSoloChoice } from '#client/solo/choice-url.ts'
+import { saveRound, resumeRound } from '#client/solo/saved-round.ts'
+import { startSolo } from '#client/solo/solo-game.ts'
+import type { SoloGame, SoloChoice } from '#client/solo/solo-game.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { sampleCases } from '../../sample-sizes.ts'
+import { engineMissions } from '../../missions.ts'
+
+let stored: string
+beforeEach(() => {
+  stored = ''
+  vi.useFakeTimers()
+  vi.stubGlobal('document', { documentElement: { dataset: {} } })
+  vi.stubGlobal('sessionStorage', { getItem: () => stored, setItem: (_: string, text: string) => (stored = text) })
+})
+afterEach(() => {
+  vi.useRealTimers()
+})
+
+/** Missions that are played with a hidden misconception, which each reload has to search for again. */
+const HIDDEN_MISCONCEPTION_MISSIONS = sampleCases(Object.keys(scenarios), 2)
+/** The turns, out of ten, after which the page reloads. */
+const RELOAD_TURNS = sampleCases([2, 8, 0, 1, 3, 4, 5, 6, 7, 9], 2)
+
+const choiceOf = (id: string, seed: number): SoloChoice => ({
+  mission: scenarios[id]!,
+  level: 'L2',
+  nodes: 5,
+  minutes: 5,
+  seed,
+  chaos: true,
+  hidden: true,
+})
+
+async function reload(solo: SoloGame): Promise<SoloGame> {
+  solo.link.pause(true)
+  saveRound(solo)
+  solo.game.close()
+  const next = resumeRound(formatSoloChoice(solo.choice), scenarios)!
+  await vi.advanceTimersByTimeAsync(0)
+  next.link.pause(false)
+  return next
+}
+
+/** Presses the first button that needs no form, ignoring its warning. */
+function press({ game: { student, controller }, choice }: SoloGame): void {
+  if (student.crash.value !== null) return
+  const self = { ...student.seat.value!.self, clockMs: student.clockMs() }
+  const { tickets, dock } = buildActionPanel(choice.mission, self, choice.level, controller.selection.value, 'B')
+  const button = [...tickets.flatMap(({ buttons }) => buttons), ...dock].find(
+    ({ openFields }) => openFields.length === 0,
+  )
+  if (button !== undefined) controller.press({ ...button, warning: null })
+}
+
+test.each(Object.keys(engineMissions))('%s: reloads do not change a round', async id => {
+  const play = async (between: (solo: SoloGame) => Promise<SoloGame>) => {
+    let solo = startSolo({ ...choiceOf(id, 3), hidden: HIDDEN_MISCONCEPTION_MISSIONS.includes(id) })
+    for (let turn = 0; turn < 10; turn++) {
+      await vi.advanceTimersByTimeAsync(31_000)
+      press(solo)
+      if (RELOAD_TURNS.includes(turn)) solo = await between(solo)
+    }
+    expect(solo.isOver.value).toBe(true)
+    expect(solo.link.inputs.some(({ kind }) => kind === 'act')).toBe(true)
+    return [solo.link.inputs, solo.link.sim.digest(), solo.score(), solo.quality()]
+  }
+  expect(await play(reload)).toEqual(await play(async solo => solo))
+})
+
+test('a reload during a pause preserves its duration and the held button', async () => {
+  for (let seed = 1; seed < 40; seed++) {
+    let solo = startSolo(choiceOf('heartbeat', seed))
+    while (!solo.isOver.value && (solo.game.student.pausedForMs() ?? 0) < 5_000)
+      await vi.advanceTimersByTimeAsync(1_000)
+    if (solo.isOver.value) continue
+    const soFarMs = solo.game.student.pausedForMs()
+    press(solo)
+    solo = await reload(solo)
+    press(solo)
+    expect(solo.game.student.pausedForMs()).toBe(soFarMs)
+    expect(solo.link.sim.world.nodes[0]?.backlog.filter(({ kind }) => kind === 'act')).toHaveLength(1)
+    // Heartbeats are queued at the node too, but the page does not learn of them.
+    expect(solo.game.controller.queuedActions()).toEqual([{ kind: 'suspect', peer: 'B' }])
+    return
+  }
+  expect.fail('no plan paused A')
+})
+
+test('does not resume for another URL, another version or damaged data', () => {
+  const choice = choiceOf('election', 1)
+  const solo = startSolo(choice)
+  solo.game.close()
+  saveRound(solo)
+  expect(resumeRound(formatSoloChoice({ ...choice, seed: 2 }), scenarios)).toBeNull()
+  stored = stored.slice(0, -20)
+  expect(resumeRound(formatSoloChoice(choice), scenarios)).toBeNull()
+  saveRound({
+    ...solo,
+    partialRecording: () => ({ entries: [], header: { ...solo.partialRecording().header, scenarioVersion: 1 } }),
+  })
+  expect(resumeRound(formatSoloChoice(choice), scenarios)).toBeNull()
+})
+
+test.each(['bank', 'till'])('practice as the %s assigns that role for any seed, also after a reload', async role => {
+  for (const seed of [1, 2, 3]) {
+    const solo = await reload(startSolo({ ...choiceOf('exactly-once', seed), hidden: false, role }))
+    expect(solo.link.sim.self(0).role).toBe(role)
+    solo.game.close()
+  }
+})

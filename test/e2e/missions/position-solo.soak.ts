@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
+import { countedInFigure8, mission } from '../../shared/missions/replicated-log/counting.ts'
+import { setUpApp } from '../browser.ts'
+import { resumeSoloRound } from '../student/resume-solo.ts'
+
+const app = setUpApp('position-alone')
+
+test('solo play seats the student at a chosen start position, which is in the URL and survives a reload', async () => {
+  const page = await app.visit('/solo?mission=replicated-log')
+  await page.getByLabel('Start from').selectOption('figure-7')
+  await page.getByText('You are F, one of 7 nodes.').waitFor()
+  await page.locator('button[type=submit]').click()
+  await page.getByText('G asks for your vote in term 8').first().waitFor()
+  expect(page.url()).toContain('position=figure-7')
+  await page.reload()
+  await page.getByRole('button', { name: 'Go on' }).click()
+  await page.getByRole('button', { name: /^End/ }).click()
+  await page.getByRole('heading', { name: /Who can be elected/ }).waitFor()
+})
+
+test('a student who committed the old entry in Figure 8 truncates it, and the debrief says so', async () => {
+  const { recording, cutAtMs } = countedInFigure8()
+  const page = await app.visit('/solo')
+  const cut = page.getByRole('button', { name: /Cut/ })
+  await resumeSoloRound(page, mission, recording, cutAtMs - 1)
+  await page.getByRole('button', { name: 'Go on' }).click()
+  await cut.waitFor()
+  await page.waitForTimeout(SHORTCUT_GUARD_MS)
+  await cut.click()
+  await cut.waitFor({ state: 'detached' })
+  await page.getByRole('button', { name: /^End/ }).click()
+  await page.getByText('Entry 2 was committed too early, and was overwritten.').waitFor()
+  expect(await page.locator('.position-picture tr:has(.is-own) del').allTextContents()).toEqual(['2', '4'])
+})

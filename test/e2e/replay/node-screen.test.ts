@@ -1,0 +1,99 @@
+import type { Page } from 'playwright-core'
+import { describe, expect, test } from 'vitest'
+import { isMissing } from '../../needs.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
+import { startRoundWithStudents } from '../student/seated.ts'
+import { expectOk } from '../../server/harness/classroom.ts'
+import { sampleCases } from '../../sample-sizes.ts'
+
+/** Tests a node's own screen in the replay, displayed beside the true state. */
+describe.skipIf(isMissing('chromium'))("a node's screen", () => {
+  const app = setUpApp('eyes')
+  const small = { width: 1024, height: 600 }
+  const projector = { width: 1920, height: 1080 }
+
+  /** Returns the text of a student's screen, by selector. */
+  const read = async (page: Page, within = ''): Promise<Record<string, string[]>> =>
+    Object.fromEntries(
+      await Promise.all(
+        ['.plate', '.own-clock b, .own-clock time', '.side-list', '.answers', '.dock', '.stage-twin'].map(
+          async part =>
+            [
+              part,
+              (await page.locator(`${within} .play-round ${part}`.trim()).allTextContents()).map(text =>
+                text.replaceAll(/\s+/g, ' '),
+              ),
+            ] as const,
+        ),
+      ),
+    )
+
+  /**
+   * Returns the differences between two sets of texts, or an empty string. Numbers may differ by up to 0.5, or by
+   * exactly 1 to allow for ages rounded to whole seconds.
+   */
+  function diffTexts(first: Record<string, string[]>, second: Record<string, string[]>): string {
+    const [a, b] = [first, second].map(texts => JSON.stringify(texts)) as [string, string]
+    const numberPattern = /\d+(?:\.\d+)?/g
+    if (a.replace(numberPattern, '#') !== b.replace(numberPattern, '#')) return `${a}\n${b}`
+    const otherValues = b.match(numberPattern) ?? []
+    return (a.match(numberPattern) ?? [])
+      .filter(
+        (value, app) =>
+          Math.abs(Number(value) - Number(otherValues[app])) > 0.5 &&
+          Math.abs(Number(value) - Number(otherValues[app])) !== 1,
+      )
+      .join(' ')
+  }
+
+  test('matches what the student saw at the pause, and takes no keyboard focus', async () => {
+    const {
+      instructor,
+      pages: [ada],
+    } = await startRoundWithStudents(app, ['Ada'], { scenario: 'heartbeat', level: 'L2', clusterSize: 3 })
+    // Wait until some heartbeats have arrived.
+    await ada.locator('.side-list .slip, .view-panel tbody tr').first().waitFor({ timeout: 60_000 })
+    await ada.waitForTimeout(4_000)
+    await expectOk(instructor.command({ kind: 'pause' }))
+    await ada.getByText('has stopped the world').first().waitFor()
+    // Timer rings and ages update only a few times a second.
+    await ada.waitForTimeout(800)
+    const liveTexts = await read(ada)
+    const node = (liveTexts['.plate']?.[0] ?? '').slice('You are'.length).trim()[0] ?? ''
+    await expectOk(instructor.command({ kind: 'end' }))
+    const replay = ada
+    await replay.goto(app.served.url + (await ada.getByRole('link', { name: /Watch/ }).getAttribute('href')))
+    await replay.locator('.replay-digest[data-digest]').waitFor()
+    await replay.keyboard.press('End')
+    await replay.getByRole('radio', { name: node, exact: true }).click()
+    await replay.keyboard.press('v')
+    await replay.keyboard.press('v')
+    await replay.locator('.eyes-screen .plate').waitFor()
+    // A recording contains neither the student's name nor the instructor's pause.
+    const withoutName = (texts: Record<string, string[]>): Record<string, string[]> => ({
+      ...texts,
+      '.plate': (texts['.plate'] ?? []).map(text => text.replace('Ada', '')),
+    })
+    // The live page's clock ran until it learned of the pause, so ages may differ by the network latency.
+    await expect
+      .poll(async () => diffTexts(withoutName(await read(replay, '.eyes-screen')), withoutName(liveTexts)))
+      .toBe('')
+    // The embedded screen is inert, so Tab skips it.
+    for (let n = 0; n < 30; n++) {
+      await replay.keyboard.press('Tab')
+      expect(await replay.evaluate(() => document.activeElement?.closest('.eyes-screen') ?? null)).toBeNull()
+    }
+    for (const size of sampleCases([small, projector, LAPTOP_VIEWPORT, SHORT_VIEWPORT], 2)) {
+      await expectLayoutFits(replay, [size])
+      const screen = await replay.locator('.eyes-screen').boundingBox()
+      const place = await replay.locator('.eyes-place').boundingBox()
+      expect((screen?.height ?? 0) - (place?.height ?? 0)).toBeLessThanOrEqual(2)
+      expect((screen?.width ?? 0) - (place?.width ?? 0)).toBeLessThanOrEqual(2)
+    }
+    expect(await findAxeViolations(replay)).toEqual([])
+    // At the start of the replay, the screen shows the earlier state.
+    await replay.keyboard.press('Home')
+    await expect.poll(async () => (await read(replay, '.eyes-screen'))['.plate']).not.toEqual(liveTexts['.plate'])
+  })
+})

@@ -1,0 +1,120 @@
+import type { Page } from 'playwright-core'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { isMissing } from '../../needs.ts'
+import { expectOk, until } from '../../server/harness/classroom.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp, visit } from '../browser.ts'
+import { setUpFlakyStudent, waitUntilSeated, waitForRound, describeFirstSeat } from './flaky-student.ts'
+
+/** Simulates ten minutes of laptop sleep, during which no timer or event fires. Requires a fake clock. */
+const sleep = (page: Page): Promise<void> => page.clock.fastForward('10:00')
+
+describe.skipIf(isMissing('chromium'))('a paused node', () => {
+  const app = setUpApp('asleep', () => ({ newSeed: () => 1, gracePeriodMs: 1_000 }))
+  const joinAnn = setUpFlakyStudent(app)
+
+  test('keeps an action pending across a disconnect and a reload, and performs it once on resume', async () => {
+    const { page, instructor } = await joinAnn()
+    const overlay = page.locator('.asleep')
+    const screen = (): Promise<string[]> => page.locator('.own-clock time, .now').allTextContents()
+    await expectOk(
+      instructor.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 25_000 }),
+    )
+    await overlay.getByText('A stands still, and does not know it.').waitFor()
+    const last = await screen()
+    const soFar = await overlay.locator('.asleep-time b').innerText()
+    await expect.poll(() => overlay.locator('.asleep-time b').innerText()).not.toBe(soFar)
+    expect(await screen()).toEqual(last)
+    await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
+    await page.keyboard.press('5')
+    await page.keyboard.press('y')
+    const pressAgain = async (): Promise<void> => {
+      await overlay.getByText('You pressed').waitFor()
+      await page.locator('.dock .key-pressed', { hasText: 'for term 1' }).waitFor()
+      await page.keyboard.press('5')
+    }
+    await pressAgain()
+    await page.context().setOffline(true)
+    await page.getByText('Your network is gone').first().waitFor()
+    await page.context().setOffline(false)
+    await pressAgain()
+    await page.reload()
+    await pressAgain()
+    await expectLayoutFits(page, [SHORT_VIEWPORT, LAPTOP_VIEWPORT])
+    expect(await findAxeViolations(page)).toEqual([])
+    await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
+    await page.getByText(/Only its clock tells: 25\ss are gone\. You were right\./).waitFor()
+    await instructor.first('facts', ({ facts }) => facts.some(({ kind }) => kind === 'resumed'))
+    const facts = instructor.all('facts').flatMap(update => update.facts)
+    expect(facts.filter(fact => fact.kind === 'acted' && fact.rule === null)).toMatchObject([
+      { action: { kind: 'stand' }, atMs: facts.find(({ kind }) => kind === 'resumed')?.atMs },
+    ])
+  })
+
+  test('restores a solo round, paused, after a reload', async () => {
+    const page = await app.visit('/solo?mission=election&seed=1')
+    const role = page.locator('.plate').getByText('Candidate')
+    await page.locator('button[type=submit]').click()
+    await page.locator('.stage canvas').waitFor()
+    await page.keyboard.press('5')
+    await role.waitFor()
+    await page.reload()
+    await page.getByRole('button', { name: 'Go on' }).waitFor()
+    await role.waitFor()
+  })
+
+  test('keeps an action pending while the laptop sleeps and a bot has the seat, and performs it once', async () => {
+    const { page, proxy, instructor } = await joinAnn()
+    const facts = () => instructor.all('facts').flatMap(update => update.facts)
+    await page.clock.install()
+    await page.reload()
+    await waitForRound(page)
+    await expectOk(
+      instructor.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 15_000 }),
+    )
+    await page.locator('.asleep').waitFor()
+    await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
+    await page.keyboard.press('5')
+    await page.getByText('You pressed').waitFor()
+    proxy.goOffline()
+    await until('the bot', () => describeFirstSeat(instructor) === 'Ann A away bot')
+    await sleep(page)
+    proxy.goOnline()
+    await waitUntilSeated(instructor)
+    await page.getByText(/^Your network is (?:fine|slow)$/).waitFor()
+    await page.locator('.dock .key-pressed', { hasText: 'for term 1' }).waitFor()
+    await page.keyboard.press('5')
+    await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
+    const { atMs } = await until('the end of the pause', () => facts().find(({ kind }) => kind === 'resumed'))
+    await page.locator('.asleep').waitFor({ state: 'detached' })
+    expect(facts().filter(fact => fact.kind === 'acted' && fact.rule === null)).toMatchObject([
+      { action: { kind: 'stand' }, atMs },
+    ])
+  })
+
+  test('does not advance a solo round while the laptop sleeps, and performs the pending action once', async () => {
+    // A fake clock cannot be uninstalled, so do not use a pooled page.
+    const page = await visit(app.browser, 'about:blank')
+    const overlay = page.locator('.asleep')
+    const heartbeatsSent = page.locator('.plate > div', { hasText: 'Beats sent' }).locator('dd b')
+    onTestFinished(() => page.context().close())
+    const fastForwardUntil = async (isPaused: boolean): Promise<void> => {
+      while ((await overlay.isVisible()) !== isPaused) await page.clock.fastForward(3_000)
+    }
+    await page.clock.install()
+    // With this seed the fault plan pauses A. At L0, heartbeats are sent only by hand.
+    await page.goto(`${app.served.url}/solo?mission=heartbeat&level=L0&minutes=10&seed=1&chaos=yes`)
+    await page.locator('button[type=submit]').click()
+    await heartbeatsSent.waitFor()
+    await fastForwardUntil(true)
+    await page.keyboard.press('6')
+    await overlay.getByText('You pressed').waitFor()
+    await sleep(page)
+    await page.keyboard.press('6')
+    expect(await overlay.getByText('You pressed').count()).toBe(1)
+    await expect.poll(() => overlay.locator('.asleep-time b').innerText()).toMatch(/^[12]?\d\ss$/)
+    expect(await heartbeatsSent.innerText()).toBe('0')
+    await fastForwardUntil(false)
+    expect(await heartbeatsSent.innerText()).toBe('1')
+  })
+})

@@ -1,0 +1,39 @@
+import type { Page } from 'playwright-core'
+import { formatSoloChoice } from '#client/solo/choice-url.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+
+/** Opens `/solo` with a recording restored and paused at `untilMs`, as after a reload. */
+export async function resumeSoloRound(
+  page: Page,
+  mission: Mission,
+  { header, entries }: Recording,
+  untilMs: SimMs,
+  hidden = false,
+): Promise<void> {
+  const {
+    seed,
+    settings: { level, nodes, durationMs, position },
+  } = header
+  const search = formatSoloChoice({
+    mission,
+    seed,
+    level,
+    nodes,
+    minutes: durationMs / 60_000,
+    chaos: true,
+    hidden,
+    position,
+  })
+  const text = encodeRecording({
+    header,
+    entries: entries.filter(entry => entry.t === 'input' && entry.input.atMs <= untilMs),
+  })
+  await page.evaluate(
+    savedRound => sessionStorage.setItem('netsplit-practice', savedRound),
+    [search, untilMs, text].join('\n'),
+  )
+  await page.goto(new URL(`/solo${search}`, page.url()).href)
+}

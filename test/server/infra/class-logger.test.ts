@@ -1,0 +1,63 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { expectOk, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
+import { ServerProcesses } from '../harness/server-process.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'netsplit-journal-'))
+const programs = new ServerProcesses(folder)
+afterAll(() => {
+  programs.killAll()
+  rmSync(folder, { recursive: true, force: true })
+})
+
+test("logs a class's events with seats, but no key, token, recording id or name", async () => {
+  const program = await programs.serve({ LOG_LEVEL: 'debug' })
+  const { url } = program
+  const { code, secret } = await openClassAt(url, 'Lamport and friends')
+  const instructor = await joinAt(url, code, { role: 'host', secret })
+  const { links } = await instructor.first('hostWelcome')
+  const ada = await joinAt(url, code, { role: 'student', name: 'Ada Lovelace' })
+  const { token } = await ada.first('welcome')
+  await startRound(instructor, 3)
+  await expectOk(instructor.command({ kind: 'bot', student: (await ada.first('welcome')).student, on: true }))
+  // Failing requests that contain a key are the likeliest to leak it into logs.
+  const postInvalid = (path: string, body: string): Promise<Response> =>
+    fetch(url + path, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json', authorization: `Bearer ${secret}` },
+      body,
+    })
+  await postInvalid(`/matchmake/joinById/${code}`, `{"role":"host","secret":"${secret}"`)
+  await postInvalid(`/matchmake/joinById/${code}`, `{"role":"student","token":"${token}x"}`)
+  ada.room.connection.send(new TextEncoder().encode(`?${token}`))
+  await until('the end of the line', () => ada.closed)
+  await expectOk(instructor.command({ kind: 'end' }))
+  const { recordings } = await instructor.first('recordings', message => message.recordings.length > 0)
+  program.child.kill('SIGTERM')
+  await program.exited
+
+  const lines = program
+    .err()
+    .trim()
+    .split('\n')
+    .map(line => JSON.parse(line) as { [field: string]: unknown })
+  expect(lines).toContainEqual(
+    expect.objectContaining({ level: 'info', class: code, cluster: 0, seat: 0, msg: 'A bot plays this seat now.' }),
+  )
+  expect(lines).toContainEqual(
+    expect.objectContaining({ class: code, seat: 0, msg: 'A line was ended: it sent something that is no message.' }),
+  )
+  for (const hidden of [
+    secret,
+    links?.coInstructor ?? '?',
+    links?.projector ?? '?',
+    token,
+    token.split('.')[1] ?? '?',
+    recordings[0]?.id ?? '?',
+    'Ada',
+    'Lamport',
+  ])
+    expect(program.err()).not.toContain(hidden)
+})

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest'
+import { presetPlans } from '#shared/lesson/sessions/presets.ts'
+import type { ProjectorView } from '#shared/wire/messages.ts'
+import { createTestClass, expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
+import { httpRequest } from '../harness/played-class.ts'
+import { memoryStore } from '../store/memory.ts'
+
+test('the current slide and session progress survive a restart, and students never receive the plan', async () => {
+  const store = memoryStore()
+  const first = await startTestServer({ store: { ...store, close: () => Promise.resolve() } })
+  const { opened, instructor, students } = await createTestClass(first.url, 1)
+  const { code, secret } = opened
+  const co = (await instructor.first('hostWelcome')).links?.coInstructor ?? ''
+  await expectOk(instructor.command({ kind: 'session', plan: presetPlans.lesson }))
+  await expectOk(instructor.command({ kind: 'session-go', step: 2, cue: 0 }))
+  await instructor.first('plan', ({ plan }) => plan?.steps.length === 1)
+  await expectOk(instructor.command({ kind: 'start', chaos: true }))
+  await expectOk(instructor.command({ kind: 'end' }))
+  await instructor.first('session', ({ running }) => running?.at.step === 3 && running.at.cue === 0)
+  await expectOk(instructor.command({ kind: 'session-go', step: 4, cue: 0 }))
+  await until('the sheet', () => students[0]?.lobby.shown.includes('partition-table'))
+  const { running } = await instructor.first('session', message => message.running?.at.step === 4)
+  expect(students[0]?.all('session')).toEqual([])
+  await first.stop()
+
+  const second = await startTestServer({ store })
+  const coInstructor = await joinAt(second.url, code, { role: 'host', secret: co })
+  expect((await coInstructor.first('session')).running).toEqual(running)
+  expect(
+    (await httpRequest<ProjectorView>(second.url, `/api/wall/${code}`, { keys: [secret] })).body.activeSlide,
+  ).toMatchObject({
+    slide: { kind: 'sheet', sheet: 'partition-table', minutes: 5 },
+    submissionCount: 0,
+  })
+  expect(await coInstructor.command({ kind: 'show', slide: { kind: 'card', card: 'raft' } })).toEqual({
+    ok: false,
+    reason: 'This server has no such card, sheet or mission.',
+  })
+  await second.stop()
+})

@@ -1,0 +1,182 @@
+import { queryObjects } from 'node:v8'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import type { ClassSession } from '#server/class/class-session.ts'
+import { createDiskLimits } from '#server/class/resources/disk-quota.ts'
+import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
+import type { Tenant } from '#server/class/resources/memory-budget.ts'
+import { UNWATCHED_MS, LINGER_MS } from '#server/class/resources/round-loader.ts'
+import { buildProjectorView } from '#server/http/projector.ts'
+import { restoreClass } from '#server/ownership/restore.ts'
+import { Cluster } from '#server/round/cluster/cluster.ts'
+import { RECORDS_PER_READ } from '#server/store/limits.ts'
+import { storeErrors } from '#server/store/errors.ts'
+import { until } from '../harness/classroom.ts'
+import { LONG_PLAN } from '../harness/long-plan.ts'
+import { createTestSession, FakePage } from '../harness/session.ts'
+
+const BUDGET_BYTES = 10_000_000
+
+/** Creates a class with a running round that already has some facts, on a fake clock. */
+async function startRunningClass(disk = createDiskLimits()) {
+  let nowMs = 0
+  const memory = new MemoryBudget(BUDGET_BYTES)
+  const parts = { memory, disk, now: () => nowMs, gracePeriodMs: 10_000 }
+  const session = await createTestSession(parts)
+  const instructor = await FakePage.instructor(session)
+  const ana = await FakePage.student(session, 'Ana')
+  onTestFinished(() => session.dispose())
+  await instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 })
+  await instructor.command({ kind: 'brief' })
+  await instructor.command({ kind: 'start', chaos: true })
+  await instructor.command({ kind: 'pause' })
+  for (let n = 0; n < 60; n++) await instructor.command({ kind: 'step', cluster: null })
+  await instructor.command({ kind: 'resume' })
+  return {
+    session,
+    instructor,
+    ana,
+    memory,
+    advance: (ms: number): void => {
+      nowMs += ms
+      memory.check()
+    },
+    end: async (): Promise<void> => {
+      await instructor.command({ kind: 'pause' })
+      await instructor.command({ kind: 'end' })
+      await until('the scores', () => ana.received.score)
+    },
+    restart: async (): Promise<ClassSession> => {
+      await session.dispose()
+      const again = (await restoreClass(session.store, session.id, parts))!.session
+      onTestFinished(() => again.dispose())
+      return again
+    },
+  }
+}
+
+function tenant(network: string, heapBytes: number, isInUse = true): Tenant {
+  const created = { network, heapBytes, isInUse, check() {}, evict: () => void (created.heapBytes = 0) }
+  return created
+}
+
+const factsIn = ({ round }: ClassSession) => [...round!.clusters[0]!.facts]
+
+test('keeps a round through a one-minute outage, unloads an unwatched one and reloads it paused', async () => {
+  const { session, instructor, ana, memory, advance } = await startRunningClass()
+  const factsBefore = factsIn(session)
+  instructor.leave()
+  advance(2 * UNWATCHED_MS)
+  ana.leave()
+  advance(65_000)
+  expect(session.round?.running).toBe(true)
+  advance(UNWATCHED_MS)
+  expect([session.round, memory.freeBytes]).toEqual([null, BUDGET_BYTES])
+  await ana.rejoin()
+  await session.roundLoader.loading
+  expect(session.round?.pauseReason).toMatch(/^Nobody was here/)
+  expect(factsIn(session).slice(0, factsBefore.length)).toEqual(factsBefore)
+  expect(await instructor.command({ kind: 'resume' })).toBeNull()
+})
+
+test('unloads a finished round, retains its scores, and reloads it for an instructor', async () => {
+  const { session, ana, advance, end } = await startRunningClass()
+  await end()
+  const projector = buildProjectorView(session).clusters
+  const facts = factsIn(session)
+  const clustersInHeap = queryObjects(Cluster, { format: 'count' })
+  advance(LINGER_MS)
+  expect(queryObjects(Cluster, { format: 'count' })).toBeLessThan(clustersInHeap)
+  ana.leave()
+  await ana.rejoin()
+  expect([buildProjectorView(session).clusters, session.round, session.roundLoader.loading]).toEqual([
+    projector,
+    null,
+    null,
+  ])
+  expect(ana.received.score).toEqual([projector[0]!.score, projector[0]!.score])
+  const instructorView = await FakePage.instructor(session)
+  await session.roundLoader.loading
+  expect([factsIn(session), instructorView.received.cockpit?.length]).toEqual([facts, 1])
+})
+
+test('evicts from the network that uses the most memory: unused rounds first, then the largest', () => {
+  const memory = new MemoryBudget(100)
+  const all = [
+    tenant('school', 45),
+    tenant('school', 2, false),
+    tenant('greedy', 30),
+    tenant('greedy', 40),
+    tenant('greedy', 5, false),
+  ]
+  for (const item of all) memory.add(item)
+  memory.check()
+  expect(all.map(({ heapBytes }) => heapBytes)).toEqual([45, 2, 30, 0, 0])
+})
+
+test.each(['waits', 'is ended'])(
+  'a round that does not fit reports so, %s, and is reloaded once memory is free',
+  async how => {
+    const { session, instructor, memory, advance } = await startRunningClass()
+    const other = tenant('other', BUDGET_BYTES)
+    session.roundLoader.evict()
+    memory.add(other)
+    advance(1)
+    expect(buildProjectorView(session)).toMatchObject({ loadState: 'no-room', paused: true })
+    expect(await instructor.command({ kind: 'resume' })).toMatch(/no memory/)
+    if (how === 'is ended') await instructor.command({ kind: 'end' })
+    memory.delete(other)
+    advance(1)
+    await session.roundLoader.loading
+    expect([session.record.phase, session.round?.over]).toEqual(how === 'waits' ? ['round', false] : ['debrief', true])
+  },
+)
+
+test('reads no log at startup, loads a round in batches and retries after a store error', async () => {
+  const { session, instructor, advance, end, restart } = await startRunningClass()
+  for (let n = 0; n < RECORDS_PER_READ; n++) await instructor.command({ kind: 'speed', speed: 1 })
+  await end()
+  const read = vi.spyOn(session.store, 'read')
+  const facts = factsIn(session)
+  const again = await restart()
+  expect(read).not.toHaveBeenCalled()
+  read.mockRejectedValueOnce(storeErrors.overloaded())
+  expect(buildProjectorView(again).loadState).toBe('reading')
+  await again.roundLoader.loading
+  expect(buildProjectorView(again).loadState).toBe('reading')
+  advance(1_000)
+  await again.roundLoader.loading
+  expect([buildProjectorView(again).loadState, factsIn(again), again.log.lastSeq]).toEqual([
+    '',
+    facts,
+    session.log.lastSeq,
+  ])
+  expect(read.mock.calls.filter(([, filter]) => filter?.limit !== RECORDS_PER_READ)).toEqual([])
+})
+
+test('reports a debrief of another version as unreadable', async () => {
+  const { session, end, restart } = await startRunningClass()
+  await end()
+  const [stored] = await session.store.listRecordings(session.id)
+  vi.spyOn(session.store, 'listRecordings').mockResolvedValue([{ ...stored!, header: { simVersion: 0 } }])
+  const again = await restart()
+  buildProjectorView(again)
+  await again.roundLoader.loading
+  expect(buildProjectorView(again).loadState).toBe('unreadable')
+})
+
+test('warns near the disk quota, then ends the round and refuses new ones, even after a restart', async () => {
+  const { session, instructor, ana, restart } = await startRunningClass(createDiskLimits(100_000))
+  await instructor.command({ kind: 'pause' })
+  for (let n = 0; n < 40; n++) await instructor.command(LONG_PLAN)
+  await until('the debrief', () => ana.received.score)
+  expect(instructor.received.notice?.map(({ text }) => text)).toEqual([
+    expect.stringMatching(/most of its/),
+    session.quota.refusal,
+  ])
+  expect(ana.received.notice?.at(-1)?.text).toMatch(/has used its 0.1 MB/)
+  await instructor.command({ kind: 'brief' })
+  expect(await instructor.command({ kind: 'start', chaos: false })).toMatch(/has used its/)
+  const again = await restart()
+  await FakePage.instructor(again)
+  expect(again.quota.refusal).toMatch(/has used its/)
+})

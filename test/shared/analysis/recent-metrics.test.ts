@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest'
+import { RECENT_MS, watchMetrics } from '#shared/analysis/recent-metrics.ts'
+import { faults } from '#shared/faults/index.ts'
+import { createSettings } from '#shared/recording/header.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
+
+const WARM_UP_MS = 20 * 60_000
+
+/** Starts a fault-free round with three students at L3. `after` advances to a time after the warm-up. */
+function startLongRound(id: string) {
+  const mission = scenarios[id]!
+  const settings = createSettings(mission, 7, 3, 2 * WARM_UP_MS, 'L3', ['student', 'student', 'student'])
+  const watch = watchMetrics(mission, { seed: 7, settings })
+  const sim = startSimulation({ mission, faults, sink: fact => watch.onFact(fact) }, 7, settings)
+  const after = (ms: number) => {
+    sim.runUntil(WARM_UP_MS + ms)
+    return watch.valuesAt(WARM_UP_MS + ms)
+  }
+  return { sim, after }
+}
+
+test.each([
+  [
+    'heartbeat',
+    'mistakes',
+    [
+      { kind: 'set-interval', intervalMs: 12_000 },
+      { kind: 'set-all', timeoutMs: 10_000 },
+    ],
+  ],
+  ['logical-clocks', 'messages', [{ kind: 'set-repeat', repeatMs: 2_000 }]],
+  ['quorum-store', 'write-time', [{ kind: 'set-quorum', read: 1, write: 1 }]],
+])('%s: a late parameter change shows in the recent %s, but barely in the overall value', (id, metricId, actions) => {
+  const { sim, after } = startLongRound(id)
+  const before = after(0)
+  for (const seat of [0, 1, 2])
+    for (const action of actions) sim.submit({ kind: 'act', atMs: WARM_UP_MS, seat, action })
+  const now = after(RECENT_MS)
+  const moved = (scope: 'values' | 'recent'): number =>
+    Math.abs((now[scope][metricId] ?? NaN) - (before[scope][metricId] ?? NaN))
+  expect(moved('recent')).toBeGreaterThan(4 * moved('values'))
+})
+
+test('a leaderless period enters and leaves the recent window', () => {
+  const { sim, after } = startLongRound('election')
+  sim.submit({
+    kind: 'fault',
+    atMs: WARM_UP_MS,
+    id: 'all',
+    type: 'loss',
+    params: { from: ['A', 'B', 'C'], to: ['A', 'B', 'C'], share: 100 },
+    durationMs: RECENT_MS,
+  })
+  expect(after(RECENT_MS).recent['leaderless']).toBeGreaterThan(85)
+  expect(after(RECENT_MS).values['leaderless']).toBeLessThan(20)
+  expect(after(3 * RECENT_MS).recent['leaderless']).toBeLessThan(5)
+})

@@ -1,0 +1,230 @@
+import { watchEarned } from '#shared/analysis/earned.ts'
+import type { Earned } from '#shared/analysis/earned.ts'
+import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { proposing } from '#shared/missions/paxos/rules.ts'
+import type { Rule, Mission } from '#shared/sim/model/mission.ts'
+import type { MissionTypes } from '#shared/sim/model/types.ts'
+
+/**
+ * Degenerate strategies for a whole cluster, to measure what idling, refusing and gambling score. Rounds alternate
+ * between the mission's fault plan and random faults.
+ */
+
+const NODES = 5
+const ROUND_MS = 300_000
+
+/** Responds to every client request at once with the given action. */
+const replyAtOnce = (kind: string): RuleOverride => ({
+  act: (_self, event) => (event.on === 'request' ? [{ kind, request: event.request.n }] : []),
+})
+type RuleOverride = Partial<Rule<MissionTypes>>
+const never: RuleOverride = { when: () => false }
+/** Fires a rule for every message that offers its action. */
+const wheneverOffered = (missionId: string, kind: string): RuleOverride => ({
+  when: (self, event) => event.on === 'message' && scenarios[missionId]!.actions[kind]!.isOffered(self, event.letter),
+})
+const isUnhandledMessage: Rule<MissionTypes>['when'] = (_self, event) => event.on === 'message' && !event.letter.handled
+/** Rules for `cap` that answer every withdrawal and every balance query at once with a fixed action. */
+const bankRules = (withdraw: string, balance: string): { readonly [rule: string]: RuleOverride } => ({
+  ...Object.fromEntries(['borrow', 'say-sure', 'say-so-far', 'refuse'].map(id => [id, { when: () => false }])),
+  pay: {
+    when: (_self, event) => event.on === 'request' && ['withdraw', 'balance'].includes(event.request.operation.kind),
+    act: (_self, event) =>
+      event.on === 'request'
+        ? [{ kind: event.request.operation.kind === 'withdraw' ? withdraw : balance, request: event.request.n }]
+        : [],
+  },
+})
+/** Rule overrides with which a cluster refuses all clients, voters and peers. */
+const refusing: { readonly [mission: string]: { readonly [rule: string]: RuleOverride } } = {
+  heartbeat: {
+    suspect: {
+      on: ['message beat'],
+      when: () => true,
+      act: (_self, event) => (event.on === 'message' ? [{ kind: 'suspect', peer: event.letter.from }] : []),
+    },
+    trust: { when: () => false },
+  },
+  'logical-clocks': { stamp: { when: () => false }, answer: replyAtOnce('too-few') },
+  'quorum-store': { query: replyAtOnce('reply-fail') },
+  election: { grant: { when: () => false }, deny: { when: () => true }, serve: { when: () => false } },
+  cap: bankRules('refuse', 'refuse'),
+  paxos: { promise: { when: () => false }, accept: { when: () => false }, no: { when: isUnhandledMessage } },
+  sharding: { take: { when: () => false }, volunteer: { when: () => false } },
+  lease: {
+    write: { act: () => [{ kind: 'release' }] },
+    grant: never,
+    queue: wheneverOffered('lease', 'queue'),
+    next: never,
+    accept: never,
+    refuse: wheneverOffered('lease', 'refuse'),
+  },
+  'exactly-once': {
+    paid: { on: ['request'], when: () => true, ...replyAtOnce('unpaid') },
+    take: never,
+    book: { act: () => [{ kind: 'repeat' }] },
+    busy: wheneverOffered('exactly-once', 'busy'),
+  },
+  'replicated-log': {
+    take: { when: () => false },
+    cut: { when: () => false },
+    refuse: { when: (_self, event) => event.on === 'message' && !event.letter.handled },
+  },
+  'latency-budget': { degrade: { on: ['request'], when: () => true, ...replyAtOnce('degrade') } },
+}
+
+/** Rule overrides with which a cluster accepts everything at once, without checks. */
+const agreeing: typeof refusing = {
+  heartbeat: { suspect: { when: () => false }, trust: { when: () => true } },
+  'logical-clocks': {
+    apply: {
+      act: (self, event) =>
+        event.on === 'message'
+          ? [{ kind: 'apply', letter: event.letter.n, stamp: [0, ...self.peers.map(() => 0), 0] }]
+          : [],
+      when: (_self, event) => event.on === 'message',
+    },
+    answer: {
+      act: (_self, event) =>
+        event.on === 'request' ? [{ kind: 'answer', request: event.request.n, relation: 'before' }] : [],
+    },
+  },
+  'quorum-store': {
+    query: {
+      act(_self, event) {
+        if (event.on !== 'request') return []
+        const { n, operation } = event.request
+        const about = { request: n, durable: true }
+        return operation.kind === 'read'
+          ? [
+              { kind: 'query', ...about },
+              { kind: 'reply-value', request: n },
+            ]
+          : [
+              { kind: 'query', ...about },
+              { kind: 'store', ...about },
+              { kind: 'reply-ok', request: n },
+            ]
+      },
+    },
+  },
+  election: {
+    grant: { when: () => true },
+    serve: {
+      when: self => self.requests.length > 0,
+      act: self => self.requests.map(({ n }) => ({ kind: 'serve', request: n })),
+    },
+  },
+  cap: bankRules('pay', 'say-sure'),
+  paxos: {
+    promise: { when: isUnhandledMessage },
+    accept: { when: isUnhandledMessage },
+    no: { when: () => false },
+    propose: { act: proposing((_highest, wish) => wish).act as Rule<MissionTypes>['act'] },
+  },
+  sharding: {
+    take: { when: (_self, event) => event.on === 'message' },
+    confirm: { when: () => false },
+    give: { act: ({ peers }) => [{ kind: 'give', to: peers[0] }, { kind: 'serve-on' }] },
+  },
+  lease: {
+    // A worker that writes whenever it can, and holds the lock until it expires.
+    write: { when: self => scenarios['lease']!.actions['write']!.isOffered(self, null) },
+    release: { on: ['alarm over'] },
+    grant: wheneverOffered('lease', 'grant'),
+    queue: never,
+    accept: wheneverOffered('lease', 'accept'),
+    refuse: never,
+  },
+  'exactly-once': {
+    paid: { on: ['request'], when: () => true, ...replyAtOnce('paid') },
+    take: wheneverOffered('exactly-once', 'take'),
+    busy: never,
+    repeat: { act: () => [{ kind: 'book' }] },
+  },
+  'replicated-log': {
+    grant: { when: (_self, event) => event.on === 'message' && !event.letter.handled },
+    take: { when: (_self, event) => event.on === 'message' && !event.letter.handled },
+  },
+  'latency-budget': { whole: { on: ['request'], when: () => true, ...replyAtOnce('whole') } },
+}
+
+/** Returns true if a rule belongs to `role`, or if no role is given. */
+export const appliesToRole = (rule: Rule<MissionTypes> | undefined, role?: string): boolean =>
+  role === undefined || rule?.role === role
+
+/** Returns `undefined` (the whole cluster), followed by the mission's roles. */
+export const rolesOf = ({ lesson }: Mission): (string | undefined)[] => [undefined, ...Object.keys(lesson.roles ?? {})]
+
+/** Returns a strategy's rule overrides. Empty for correct play. */
+export const ruleOverridesOf = (
+  mission: Mission,
+  strategy: string,
+  role?: string,
+): { readonly [rule: string]: RuleOverride } =>
+  Object.fromEntries(
+    Object.entries(
+      (strategy === 'refusing' ? refusing : strategy === 'agreeing' ? agreeing : {})[mission.id] ?? {},
+    ).filter(([id]) => appliesToRole(mission.rules[id], role)),
+  )
+
+/**
+ * Returns the mission with a strategy applied: `good`, `idle`, `refusing`, `agreeing`, or a misconception that all
+ * nodes hold. With `role`, only its nodes are idle, refusing or agreeing.
+ */
+export function withStrategy(mission: Mission, strategy: string, level: 'L0' | 'L2' = 'L2', role?: string): Mission {
+  const { rules, levels, misconceptions } = mission
+  const misconception = misconceptions[strategy]
+  if (misconception !== undefined)
+    return { ...mission, misconceptions: { [strategy]: { ...misconception, heldBy: 'all' } } }
+  const overrides = ruleOverridesOf(mission, strategy, role)
+  // An idle node runs only the rules that the help level automates.
+  const activeRules = Object.entries(rules).filter(
+    ([id, rule]) => strategy !== 'idle' || !appliesToRole(rule, role) || levels[level].includes(id),
+  )
+  return { ...mission, rules: Object.fromEntries(activeRules.map(([id, rule]) => [id, { ...rule, ...overrides[id] }])) }
+}
+
+/** `chaos` fixes the kind of faults. `role` limits the strategy to one role. */
+interface StrategyOptions {
+  chaos?: 'default' | 'monkey'
+  role?: string | undefined
+}
+
+function earnedBy(
+  mission: Mission,
+  strategy: string,
+  seed: number,
+  { role, chaos = seed % 2 === 0 ? 'default' : 'monkey' }: StrategyOptions,
+): Earned {
+  const variant = withStrategy(mission, strategy, 'L2', role)
+  const earned = watchEarned(variant, roundStartOf({ seed, nodes: NODES }))
+  playRound(
+    variant,
+    {
+      seed,
+      nodes: NODES,
+      durationMs: ROUND_MS,
+      rules: mission.misconceptions[strategy] === undefined ? 'good' : strategy,
+      chaos,
+    },
+    earned.onFact,
+  )
+  return earned.result(ROUND_MS)
+}
+
+/** Returns a strategy's mean score over `rounds` rounds. */
+export function meanScoreOf(mission: Mission, strategy: string, rounds: number, options: StrategyOptions = {}): Earned {
+  const all = Array.from({ length: rounds }, (_, n) => earnedBy(mission, strategy, n + 1, options))
+  const mean = (field: Exclude<keyof Earned, 'seats' | 'degraded'>): number =>
+    all.reduce((sum, result) => sum + result[field], 0) / rounds
+  return {
+    right: mean('right'),
+    wrong: mean('wrong'),
+    wrongCosts: mean('wrongCosts'),
+    forfeited: mean('forfeited'),
+    seats: [],
+    total: mean('total'),
+  }
+}

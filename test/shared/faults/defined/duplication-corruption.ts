@@ -1,0 +1,147 @@
+import type { FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
+import { createHarness } from '../../sim/probe.ts'
+import { withLinkEffect, linkScope, withParams } from './definition.ts'
+import type { FaultDefinition } from './definition.ts'
+import { DRAWS, ensure, ensureDistribution, ensureEqual, ensureMean, ensureProportion } from '../statistics.ts'
+import { createTestNetwork } from '../test-network.ts'
+
+/** Reference definitions of duplication and corruption. */
+
+const link = { from: ['A'], to: ['B'] }
+
+/** Checks that the two copies of a message have independent latencies. */
+function checkIndependentCopies(registry: FaultRegistry): void {
+  const wire = createTestNetwork(registry, [{ type: 'duplicate', params: { ...link, share: 100 } }], {
+    latency: { shape: 'uniform', leastMs: 100, mostMs: 899 },
+  })
+  const pairs = Array.from({ length: DRAWS }, (_, n) => wire.copies(`A>B note x #${n}`, 0).map(copy => copy.ms))
+  ensure(
+    pairs.every(item => item.length === 2),
+    'of 100% each message has one copy more',
+  )
+  const uniform = (k: number): number => Math.min(1, Math.max(0, (k - 99) / 800))
+  const [first, second] = [pairs.map(item => item[0] ?? 0), pairs.map(item => item[1] ?? 0)]
+  ensureDistribution(first, uniform, 'the travel time of originals')
+  ensureDistribution(second, uniform, 'the travel time of copies')
+  const variance = (800 ** 2 - 1) / 12
+  ensureMean(
+    first.reduce((sum, ms, n) => sum + ((ms - 499.5) * ((second[n] ?? 0) - 499.5)) / variance, 0) / DRAWS,
+    0,
+    1 / Math.sqrt(DRAWS),
+    'the correlation of the two',
+  )
+}
+
+function checkDuplicationRate(registry: FaultRegistry): void {
+  for (const share of [1, 33, 80]) {
+    const wire = createTestNetwork(registry, [{ type: 'duplicate', params: { ...link, share } }])
+    const copies = Array.from({ length: DRAWS }, (_, n) => wire.copies(`A>B note x #${n}`, n).length)
+    ensure(
+      copies.every(item => item === 1 || item === 2),
+      'a message arrives once or twice',
+    )
+    ensureProportion(copies.filter(item => item === 2).length, DRAWS, share / 100, `${share}% arrive twice`)
+  }
+}
+
+const lessOften = withParams(params => ({ ...params, share: Number(params['share']) * 0.97 }))
+
+export const duplicate: FaultDefinition = {
+  sample: { from: ['B', 'E'], to: ['A', 'E'], share: 70 },
+  scope: linkScope,
+  checks: {
+    'its share': {
+      verify: checkDuplicationRate,
+      mutants: {
+        'is 3% too small': lessOften,
+        'is lost': withLinkEffect(effect => ({ lossPpm: effect.duplicatePpm ?? 0 })),
+      },
+    },
+    'copies travel by themselves': {
+      verify: checkIndependentCopies,
+      mutants: {
+        'but a little later': withLinkEffect(effect => ({ ...effect, latency: { shape: 'constant', ms: 10 } })),
+        'or do not': lessOften,
+      },
+    },
+  },
+}
+
+const DETECTED = 'caught by a checksum'
+const UNDETECTED = 'let through'
+const corruptionParams = (share: number, damage: string): FaultParams => ({ ...link, share, damage })
+
+/** Checks what happens to corrupted messages in a running cluster with a latency of 100 ms. */
+function checkCorruptedDelivery(registry: FaultRegistry): void {
+  const messages = 500
+  for (const damage of [DETECTED, UNDETECTED]) {
+    const { sim, act, fault, factsOfKind } = createHarness({ registry })
+    fault(500, 'f', 'corrupt', corruptionParams(40, damage), null)
+    for (let n = 0; n < messages; n++) act(1_000 + n, 0, { kind: 'say', to: 'B', text: 'x' })
+    sim.runUntil(10_000)
+    ensure(
+      factsOfKind('lost').every(
+        fact => fact.reason === 'corrupted' && damage === DETECTED && fact.because.length === 1,
+      ),
+      'only what a checksum caught is thrown away',
+    )
+    const sentAtMs = (message: string): number => 1_000 + Number(message.split('#')[1]) - 1
+    for (const fact of [...factsOfKind('lost'), ...factsOfKind('delivered')])
+      ensureEqual(fact.atMs, sentAtMs(fact.message) + 100, 'damage shows on arrival')
+    const corrupted = factsOfKind('delivered').filter(
+      fact => JSON.stringify(fact.body) === '{"kind":"note","text":"not x"}',
+    )
+    const intact = factsOfKind('delivered').filter(fact => JSON.stringify(fact.body) === '{"kind":"note","text":"x"}')
+    ensure(
+      corrupted.every(fact => fact.because.length === 1) && intact.every(fact => fact.because.length === 0),
+      'a lie names the fault, a truth does not',
+    )
+    ensureEqual(
+      factsOfKind('lost').length + corrupted.length + intact.length,
+      messages,
+      'each message is thrown away, garbled or whole',
+    )
+    ensureProportion(
+      damage === DETECTED ? factsOfKind('lost').length : corrupted.length,
+      messages,
+      0.4,
+      `damaged and ${damage}`,
+    )
+  }
+}
+
+function checkCorruptionRate(registry: FaultRegistry): void {
+  for (const [share, damage] of [
+    [1, DETECTED],
+    [40, UNDETECTED],
+    [90, DETECTED],
+  ] as const) {
+    const wire = createTestNetwork(registry, [{ type: 'corrupt', params: corruptionParams(share, damage) }])
+    const outcomes = Array.from({ length: DRAWS }, (_, n) => wire.copies(`A>B note x #${n}`, n)[0]?.corrupted ?? null)
+    ensureProportion(outcomes.filter(item => item !== null).length, DRAWS, share / 100, `${share}% are damaged`)
+    ensure(
+      outcomes.every(item => item === null || item.detected === (damage === DETECTED)),
+      `damage is ${damage}`,
+    )
+  }
+}
+
+const asLoss = withLinkEffect(({ corrupt: corruption }) =>
+  corruption === undefined ? null : { lossPpm: corruption.ppm },
+)
+
+export const corrupt: FaultDefinition = {
+  sample: { from: ['C'], to: ['A', 'D'], share: 80, damage: UNDETECTED },
+  scope: linkScope,
+  checks: {
+    'its share': { verify: checkCorruptionRate, mutants: { 'is 3% too small': lessOften, 'is lost': asLoss } },
+    'what becomes of damage': {
+      verify: checkCorruptedDelivery,
+      mutants: {
+        'when it is always caught': withParams(params => ({ ...params, damage: DETECTED })),
+        'when it is never caught': withParams(params => ({ ...params, damage: UNDETECTED })),
+        'when it is lost at once': asLoss,
+      },
+    },
+  },
+}

@@ -1,0 +1,201 @@
+import { describe, expect, test } from 'vitest'
+import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import { metrics } from '#shared/missions/election/figures.ts'
+import { holdsLease } from '#shared/missions/election/state.ts'
+import type { Self } from '#shared/missions/election/types.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import type { ClusterInfo } from '#shared/sim/model/invariant.ts'
+import { nodeIds } from '#shared/sim/create.ts'
+import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Metric } from '#shared/sim/model/metric.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
+import { faults } from '#shared/faults/index.ts'
+
+const election = scenarios['election'] as Mission
+const clusterOf = (nodes: number): ClusterInfo => ({
+  nodes: nodeIds(nodes),
+  timings: election.timings('L2'),
+  majority: (nodes >> 1) + 1,
+})
+
+/** The value of a figure at a time, from facts made by hand. */
+function valueOf(metric: Metric, drafts: readonly [atMs: number, draft: object][], nowMs: number): number | null {
+  const state = metric.init(clusterOf(3))
+  drafts.forEach(([atMs, draft], n) =>
+    metric.fold(state, { ...(draft as FactDraft), before: [], because: [], n, atMs } as Fact),
+  )
+  return metric.value(state, nowMs)
+}
+const beat = (node: string, term: number, n = 1): object => ({
+  kind: 'sent',
+  node,
+  to: 'B',
+  message: `${node}${term}${n}`,
+  arrivals: [2_500],
+  body: { kind: 'beat', term, beat: n },
+})
+const stand = (node: string, term: number): object => ({
+  kind: 'sent',
+  node,
+  to: 'B',
+  message: `${node}?${term}`,
+  arrivals: [2_500],
+  body: { kind: 'ask-vote', term },
+})
+const acked = (node: string, from: string, term: number, n = 1): object => ({
+  kind: 'delivered',
+  node,
+  from,
+  message: `${from}!${term}${n}`,
+  letter: n,
+  copy: 0,
+  body: { kind: 'beat-ack', term, beat: n },
+})
+
+describe('leaderless', () => {
+  const timeWithout: Metric = {
+    ...metrics.leaderless,
+    value: (state, nowMs) => metrics.leaderless.totals?.at(state, nowMs)['withoutMs'] ?? null,
+  }
+
+  test('is a share of the time, from the first minute on', () => {
+    expect([59_999, 60_000].map(nowMs => valueOf(metrics.leaderless, [], nowMs))).toEqual([null, 100])
+  })
+
+  test.each([2, 5, 50])('tells good rules from endless split votes in a round of %i minutes', minutes => {
+    const metric = metrics.leaderless
+    const durationMs = minutes * 60_000
+    const met = ['good', 'in-step'].map(rules => {
+      const state = metric.init(clusterOf(5))
+      playRound(election, { seed: 1, nodes: 5, durationMs, rules, chaos: 'default' }, fact => metric.fold(state, fact))
+      return meetsObjective(metric, metric.value(state, durationMs))
+    })
+    expect(met).toEqual([true, false])
+  })
+
+  test('counts from the start, less 14 s from the sending of every heartbeat that a majority acknowledged', () => {
+    const lease: [number, object][] = [
+      [10_000, beat('A', 1)],
+      [15_000, acked('A', 'B', 1)],
+    ]
+    expect(valueOf(timeWithout, [], 30_000)).toBe(30_000)
+    expect(valueOf(timeWithout, lease, 20_000)).toBe(15_000)
+    expect(valueOf(timeWithout, lease, 24_000)).toBe(15_000)
+    expect(valueOf(timeWithout, lease, 30_000)).toBe(21_000)
+  })
+
+  test('a lease ends when its holder crashes or steps down', () => {
+    const lease: [number, object][] = [
+      [10_000, beat('A', 1)],
+      [15_000, acked('A', 'B', 1)],
+    ]
+    for (const end of [
+      { kind: 'crashed', node: 'A' },
+      { kind: 'acted', node: 'A', action: { kind: 'step-down' }, rule: null, message: null, request: null },
+    ]) {
+      expect(valueOf(timeWithout, [...lease, [18_000, end]], 30_000)).toBe(27_000)
+    }
+  })
+
+  test('is what one sees who looks at every node ten times a second, to half a second a round', () => {
+    for (let seed = 1; seed <= 5; seed++) {
+      const { inputs, settings } = playRound(
+        election,
+        { seed, nodes: 5, durationMs: 200_000, rules: 'good', chaos: 'default' },
+        () => {},
+      )
+      const state = metrics.leaderless.init(clusterOf(5))
+      const sim = startSimulation(
+        { mission: election, faults, sink: fact => metrics.leaderless.fold(state, fact) },
+        seed,
+        settings,
+      )
+      const waiting = [...inputs]
+      let withoutMs = 0
+      for (let atMs = 0; atMs < 200_000; atMs += 100) {
+        for (let next = waiting[0]; next !== undefined && next.atMs <= atMs; next = waiting[0]) {
+          sim.submit(next)
+          waiting.shift()
+        }
+        sim.runUntil(atMs)
+        // A node that stands still holds its lease all the same: it only cannot use it.
+        const leased = sim.ids.some(
+          (_, seat) => sim.world.nodes[seat]?.isUp === true && holdsLease(sim.self(seat) as Self),
+        )
+        if (!leased) withoutMs += 100
+      }
+      expect(Math.abs((timeWithout.value(state, 200_000) ?? 0) - withoutMs), `seed ${seed}`).toBeLessThan(500)
+    }
+  })
+})
+
+test('split votes are terms in which two stood and nobody led', () => {
+  expect(valueOf(metrics['split-votes'], [], 1)).toBe(0)
+  expect(
+    valueOf(
+      metrics['split-votes'],
+      [
+        [1, stand('A', 1)],
+        [2, stand('B', 1)],
+        [3, stand('A', 2)],
+        [4, stand('B', 3)],
+        [5, stand('C', 3)],
+        [6, beat('C', 3)],
+      ],
+      10,
+    ),
+  ).toBe(1)
+})
+
+test("two believe that they lead from the second one's first heartbeat until one of them knows better", () => {
+  const both: [number, object][] = [
+    [1_000, beat('A', 1)],
+    [5_000, beat('B', 2)],
+  ]
+  const heard: object = {
+    kind: 'delivered',
+    node: 'A',
+    from: 'B',
+    message: 'x',
+    letter: 4,
+    copy: 0,
+    body: { kind: 'beat', term: 2, beat: 1 },
+  }
+  const adopts: object = {
+    kind: 'acted',
+    node: 'A',
+    action: { kind: 'adopt-term', letter: 4, durable: true },
+    rule: null,
+    message: 'x',
+    request: null,
+  }
+  expect(valueOf(metrics['two-believe'], both, 9_000)).toBe(4_000)
+  expect(valueOf(metrics['two-believe'], [...both, [7_000, heard], [8_000, adopts]], 20_000)).toBe(3_000)
+  expect(valueOf(metrics['two-believe'], [...both, [6_000, { kind: 'crashed', node: 'B' }]], 20_000)).toBe(1_000)
+})
+
+test('until a leader is back says nothing while that may still be in time, and then how long it has been since the calm', () => {
+  const fault: [number, object][] = [
+    [
+      1_000,
+      { kind: 'fault-started', node: null, fault: 'f', type: 'loss', params: {}, endsAtMs: null, nodes: [], links: [] },
+    ],
+    [4_000, { kind: 'fault-ended', node: null, fault: 'f', type: 'loss', healed: true }],
+  ]
+  expect(valueOf(metrics.recovery, fault.slice(0, 1), 9_000)).toBeNull()
+  expect(valueOf(metrics.recovery, fault, 244_000)).toBeNull()
+  expect(valueOf(metrics.recovery, fault, 244_001)).toBe(240_001)
+  expect(valueOf(metrics.recovery, [...fault, [10_000, beat('A', 1)], [15_000, acked('A', 'B', 1)]], 90_000)).toBe(
+    11_000,
+  )
+  // What a rate limit kept back leaves when it ends, and the calm begins when that has arrived.
+  const released: [number, object] = [
+    4_000,
+    { kind: 'released', node: null, message: 'x', from: 'A', to: 'B', copy: 0, inMs: 5_000 },
+  ]
+  expect(
+    valueOf(metrics.recovery, [...fault, released, [10_000, beat('A', 1)], [15_000, acked('A', 'B', 1)]], 90_000),
+  ).toBe(6_000)
+})

@@ -1,0 +1,232 @@
+import { expect, test } from 'vitest'
+import { recordRound } from '#shared/recording/play-headless.ts'
+import { replay } from '#shared/recording/replay.ts'
+import { buildReport } from '#shared/report/index.ts'
+import { metrics } from '#shared/missions/heartbeat/figures.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { nodeIds } from '#shared/sim/create.ts'
+import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Metric } from '#shared/sim/model/metric.ts'
+
+const heartbeat = scenarios['heartbeat'] as Mission
+const cluster = { nodes: nodeIds(3), timings: heartbeat.timings('L2'), majority: 2 }
+
+/** The value of a figure at a time, from facts made by hand, in a cluster of three. */
+function valueOf(metric: Metric, drafts: readonly [atMs: number, draft: object][], nowMs: number): number | null {
+  const state = metric.init(cluster)
+  drafts.forEach(([atMs, draft], n) =>
+    metric.fold(state, { ...(draft as FactDraft), before: [], because: [], n, atMs } as Fact),
+  )
+  return metric.value(state, nowMs)
+}
+const does = (node: string, action: object): object => ({
+  kind: 'acted',
+  node,
+  action,
+  rule: null,
+  message: null,
+  request: null,
+})
+const suspects = (node: string, peer: string): object => does(node, { kind: 'suspect', peer })
+const hears = (node: string, from: string, message: number): object => ({
+  kind: 'delivered',
+  node,
+  from,
+  message: `${from}${message}`,
+  letter: message,
+  copy: 0,
+  body: { kind: 'beat', beat: message },
+})
+const trusts = (node: string, message: number): object => does(node, { kind: 'trust', letter: message })
+const crashes = (node: string): object => ({ kind: 'crashed', node, lostWrite: false })
+const restarts = (node: string): object => ({ kind: 'restarted', node })
+const starts = (fault: string): object => ({
+  kind: 'fault-started',
+  node: null,
+  fault,
+  type: 'loss',
+  params: {},
+  endsAtMs: null,
+  nodes: [],
+  links: [],
+})
+const ends = (fault: string): object => ({ kind: 'fault-ended', node: null, fault, type: 'loss', healed: true })
+
+test('detection: the mean over observers from the crash to their suspicion; who suspected it already took none', () => {
+  expect(valueOf(metrics.detection, [], 60_000)).toBeNull()
+  expect(
+    valueOf(
+      metrics.detection,
+      [
+        [10_000, crashes('C')],
+        [22_000, suspects('A', 'C')],
+        [26_000, suspects('B', 'C')],
+      ],
+      60_000,
+    ),
+  ).toBe(14_000)
+  expect(
+    valueOf(
+      metrics.detection,
+      [
+        [5_000, suspects('A', 'C')],
+        [10_000, crashes('C')],
+        [26_000, suspects('B', 'C')],
+      ],
+      60_000,
+    ),
+  ).toBe(8_000)
+  // Back before anybody noticed: nothing was detected.
+  expect(
+    valueOf(
+      metrics.detection,
+      [
+        [10_000, crashes('C')],
+        [12_000, restarts('C')],
+        [26_000, suspects('B', 'C')],
+      ],
+      60_000,
+    ),
+  ).toBeNull()
+})
+
+test('detection: until a dead node is suspected for good; a late heartbeat may make somebody trust it again', () => {
+  const facts: [number, object][] = [
+    [10_000, crashes('C')],
+    [18_000, suspects('A', 'C')],
+    [20_000, hears('A', 'C', 1)],
+    [21_000, trusts('A', 1)],
+  ]
+  expect(valueOf(metrics.detection, facts, 30_000)).toBeNull()
+  expect(valueOf(metrics.detection, [...facts, [34_000, suspects('A', 'C')]], 60_000)).toBe(24_000)
+  expect(valueOf(metrics.detection, [...facts, [34_000, suspects('A', 'C')], [50_000, restarts('C')]], 60_000)).toBe(
+    24_000,
+  )
+})
+
+test('detection: a crash that one node did not notice in time is not hidden by those who did', () => {
+  const late = {
+    kind: 'breached',
+    node: null,
+    invariant: 'strong-completeness',
+    key: 'B C 0',
+    severity: 'severe',
+    values: { node: 'B', peer: 'C', crashMs: 10_000, heardMs: null, withinMs: 30_000 },
+  }
+  const facts: [number, object][] = [
+    [10_000, crashes('C')],
+    [18_000, suspects('A', 'C')],
+  ]
+  expect(valueOf(metrics.detection, facts, 39_000)).toBe(8_000)
+  expect(valueOf(metrics.detection, [...facts, [40_000, late]], 40_000)).toBe(30_000)
+  expect(valueOf(metrics.detection, [...facts, [40_000, late]], 60_000)).toBe(50_000)
+  for (const end of [suspects('B', 'C'), restarts('C'), crashes('B')])
+    expect(valueOf(metrics.detection, [...facts, [40_000, late], [45_000, end]], 60_000)).toBe(35_000)
+  // Back, but B has not heard it: the judge holds it to its crash all the same.
+  expect(valueOf(metrics.detection, [...facts, [20_000, restarts('C')], [40_000, late]], 60_000)).toBe(30_000)
+})
+
+test('detection: in whole rounds no crash that was noticed too late leaves the objective met', () => {
+  const told = [1, 2, 3, 4, 5, 6].flatMap(seed => {
+    const { violations, missionMetrics } = buildReport(
+      replay(recordRound(heartbeat, { seed, nodes: 5, durationMs: 300_000, rules: 'trusting', chaos: 'default' })),
+      heartbeat,
+    )
+    return violations.some(({ invariant }) => invariant === 'strong-completeness')
+      ? [missionMetrics.find(({ id }) => id === 'detection')?.met]
+      : []
+  })
+  expect(told.length).toBeGreaterThan(0)
+  expect(new Set(told)).toEqual(new Set([false]))
+})
+
+const hasty: [number, object][] = [
+  [10_000, hears('A', 'B', 1)],
+  [24_000, suspects('A', 'B')],
+]
+
+test('mistakes: suspicions a minute that the longest usual timeout, 22 s, would have spared', () => {
+  expect(valueOf(metrics.mistakes, [...hasty, [32_000, hears('A', 'B', 2)]], 59_000)).toBeNull()
+  expect(valueOf(metrics.mistakes, [...hasty, [32_000, hears('A', 'B', 2)]], 120_000)).toBe(0.5)
+  expect(valueOf(metrics.mistakes, [...hasty, [32_001, hears('A', 'B', 2)]], 120_000)).toBe(0)
+  expect(valueOf(metrics.mistakes, hasty, 120_000)).toBe(0)
+})
+
+test('mistakes: a suspicion counts once, however many beats come before it is taken back', () => {
+  const once: [number, object][] = [...hasty, [26_000, hears('A', 'B', 2)], [30_000, hears('A', 'B', 3)]]
+  expect(valueOf(metrics.mistakes, once, 60_000)).toBe(1)
+  const again: [number, object][] = [
+    [31_000, trusts('A', 3)],
+    [44_000, suspects('A', 'B')],
+    [46_000, hears('A', 'B', 4)],
+  ]
+  expect(valueOf(metrics.mistakes, [...once, ...again], 60_000)).toBe(2)
+})
+
+test('mistakes: to suspect the dead is none, though they are back soon', () => {
+  const facts: [number, object][] = [
+    [10_000, hears('A', 'B', 1)],
+    [11_000, crashes('B')],
+    [24_000, suspects('A', 'B')],
+    [25_000, restarts('B')],
+    [26_000, hears('A', 'B', 2)],
+  ]
+  expect(valueOf(metrics.mistakes, facts, 60_000)).toBe(0)
+})
+
+test('mistake time: until it is taken back, or comes true', () => {
+  expect(
+    valueOf(
+      metrics['mistake-time'],
+      [
+        [10_000, suspects('A', 'B')],
+        [14_000, hears('A', 'B', 1)],
+        [16_000, trusts('A', 1)],
+      ],
+      60_000,
+    ),
+  ).toBe(6_000)
+  expect(
+    valueOf(
+      metrics['mistake-time'],
+      [
+        [10_000, suspects('A', 'B')],
+        [20_000, crashes('B')],
+      ],
+      60_000,
+    ),
+  ).toBe(10_000)
+  expect(valueOf(metrics['mistake-time'], [[10_000, suspects('A', 'B')]], 60_000)).toBe(50_000)
+})
+
+test('accuracy: the share of all pairs and times in which a belief was right; who is down is not asked', () => {
+  expect(valueOf(metrics.accuracy, [], 60_000)).toBe(100)
+  // One pair of six wrong for half the time.
+  expect(valueOf(metrics.accuracy, [[30_000, suspects('A', 'B')]], 60_000)).toBe(91)
+  // C is down from 30 s on: two observers of two peers, both wrong about C until the end.
+  expect(valueOf(metrics.accuracy, [[30_000, crashes('C')]], 60_000)).toBe(80)
+})
+
+test('agreement: from the last heal until all beliefs are right; nothing while something is broken', () => {
+  expect(
+    valueOf(
+      metrics.agreement,
+      [
+        [10_000, starts('f')],
+        [12_000, suspects('A', 'B')],
+      ],
+      60_000,
+    ),
+  ).toBeNull()
+  const healed: [number, object][] = [
+    [10_000, starts('f')],
+    [12_000, suspects('A', 'B')],
+    [30_000, ends('f')],
+  ]
+  expect(valueOf(metrics.agreement, healed, 60_000)).toBeNull()
+  expect(valueOf(metrics.agreement, healed, 160_000)).toBe(130_000)
+  expect(valueOf(metrics.agreement, [...healed, [33_000, hears('A', 'B', 1)], [37_000, trusts('A', 1)]], 60_000)).toBe(
+    7_000,
+  )
+})

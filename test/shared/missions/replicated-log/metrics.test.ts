@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest'
+import { buildSliders } from '#client/model/student/sliders.ts'
+import type { ClusterInfo } from '#shared/sim/model/invariant.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import { mission, node } from './node.ts'
+
+test('recovery counts from the heal, and only while a customer waits', () => {
+  const recovery = mission.metrics['recovery']!
+  const state = recovery.init({} as ClusterInfo)
+  for (const fact of [
+    { kind: 'fault-started', fault: 'f', atMs: 0 },
+    { kind: 'requested', customer: 0, atMs: 1_000 },
+    { kind: 'fault-ended', fault: 'f', atMs: 10_000 },
+    { kind: 'expired', customer: 0, atMs: 12_000 },
+    { kind: 'requested', customer: 1, atMs: 50_000 },
+    { kind: 'replied', customer: 1, atMs: 55_000 },
+    { kind: 'requested', customer: 0, atMs: 60_000 },
+  ])
+    recovery.fold(state, fact as unknown as Fact)
+  expect(recovery.value(state, 90_000)).toBe(7_000)
+})
+
+test('each slider says its own price', () => {
+  expect(buildSliders(mission, node([]).self, null).map(({ note }) => note)).toEqual([
+    'shorter: more elections',
+    'shorter: more letters',
+  ])
+})

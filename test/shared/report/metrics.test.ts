@@ -1,0 +1,271 @@
+import { describe, expect, test } from 'vitest'
+import { recordRound } from '#shared/recording/play-headless.ts'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
+import { PERCENTILES } from '#shared/analysis/load.ts'
+import { replay } from '#shared/recording/replay.ts'
+import type { ReplayResult } from '#shared/recording/replay.ts'
+import { watchLoad } from '#shared/report/load.ts'
+import { buildReport } from '#shared/report/index.ts'
+import type { Report } from '#shared/report/report.ts'
+import { nearestRank } from '#shared/report/watch.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import {
+  lagAt,
+  countOutcomes,
+  isRefusal,
+  longestMissed,
+  sampleWorld,
+  overTime,
+  percentile,
+  stateAt,
+  queueDepthAt,
+} from './brute-force.ts'
+import { sampleSize } from '../../sample-sizes.ts'
+import { engineMissions } from '../../missions.ts'
+
+const rounds = Object.keys(engineMissions).flatMap(id =>
+  [
+    ['monkey', 4],
+    ['default', 3],
+    ['monkey', 5],
+  ]
+    .slice(0, sampleSize({ test: 1, soak: 3 }))
+    .map(([chaos, seed]) => [id, chaos, seed] as [string, 'default' | 'monkey', number]),
+)
+/** Short, because the brute-force reference takes quadratic time. */
+const MINUTES = sampleSize({ test: 2, soak: 3 })
+
+function playAndReport(
+  id: string,
+  chaos: 'default' | 'monkey',
+  seed: number,
+): { replayed: ReplayResult; report: Report } {
+  const mission = scenarios[id]!
+  const replayed = replay(recordRound(mission, { seed, nodes: 5, durationMs: MINUTES * 60_000, rules: 'good', chaos }))
+  return { replayed, report: buildReport(replayed, mission) }
+}
+
+describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute force', (id, chaos, seed) => {
+  const { replayed, report } = playAndReport(id, chaos, seed)
+  const {
+    facts,
+    endMs,
+    recording: { header },
+  } = replayed
+  const { metrics, seats } = report
+
+  test('requests, latencies and errors', () => {
+    const { answered, refused, timeout, unreachable, open } = countOutcomes(facts)
+    const requestCount = answered + refused + timeout + unreachable + open
+    const served = facts.flatMap(fact => (fact.kind === 'replied' && !isRefusal(fact.reply) ? fact : []))
+    const tookMs = served.map(fact => fact.tookMs)
+    const latencyMs = Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(tookMs, percent)]))
+    const { missed, excused } = metrics.score
+    expect(missed + excused).toBe(refused + timeout + unreachable)
+    expect(metrics.clients).toEqual(
+      requestCount === 0
+        ? null
+        : {
+            asked: requestCount,
+            answered,
+            refused,
+            missed,
+            excused,
+            open,
+            onTimeShare: answered / (answered + missed),
+            latencyMs,
+            sortedLatenciesMs: tookMs.toSorted((a, b) => a - b),
+          },
+    )
+    expect(metrics.errors).toMatchObject({ timeout, unreachable, refused })
+    expect(seats.reduce((sum, { requests }) => sum + requests.answered, 0)).toBe(answered)
+    for (const seat of seats) {
+      const own = served.flatMap(fact => (fact.node === seat.node ? [fact.tookMs] : []))
+      expect(seat.latencyMs).toEqual(
+        Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(own, percent)])),
+      )
+    }
+  })
+
+  test('queues and replication lag', () => {
+    const relevantFacts = (node: string): Fact[] => facts.filter(fact => fact.node === node || fact.node === null)
+    const queues = header.nodes.map(node =>
+      overTime(relevantFacts(node), endMs, factsSoFar => queueDepthAt(node, factsSoFar)),
+    )
+    const mean = (all: { mean: number }[]): number => all.reduce((sum, item) => sum + item.mean, 0) / all.length
+    for (const [seat, queue] of queues.entries()) {
+      expect(seats[seat]?.queue.max).toBe(queue.max)
+      expect(seats[seat]?.queue.mean).toBeCloseTo(queue.mean, 9)
+    }
+    expect(metrics.queue.max).toBe(Math.max(...queues.map(({ max }) => max)))
+    expect(metrics.queue.mean).toBeCloseTo(mean(queues), 9)
+    const counted = scenarios[id]?.behind !== undefined
+    const lags = counted
+      ? header.nodes.map(node => overTime(facts, endMs, factsSoFar => lagAt(node, replayed, factsSoFar)))
+      : []
+    expect(seats.map(({ replicationLag }) => replicationLag !== null)).toEqual(seats.map(() => counted))
+    expect(metrics.replicationLag?.max ?? -Infinity).toBe(Math.max(...lags.map(({ max }) => max)))
+    for (const [seat, lag] of lags.entries()) {
+      expect(seats[seat]?.replicationLag?.max).toBe(lag.max)
+      expect(seats[seat]?.replicationLag?.mean).toBeCloseTo(lag.mean, 9)
+      expect(metrics.replicationLag?.mean).toBeCloseTo(mean(lags), 9)
+    }
+  })
+
+  test('missed heartbeats and uptime', () => {
+    const hasHeartbeats = Object.values(scenarios[id]!.messages).some(({ family }) => family === 'beat')
+    expect(seats.map(({ missedHeartbeats }) => missedHeartbeats)).toEqual(
+      header.nodes.map(node => (hasHeartbeats ? longestMissed(node, replayed) : null)),
+    )
+    expect(metrics.missedHeartbeats).toBe(
+      hasHeartbeats ? Math.max(...header.nodes.map(node => longestMissed(node, replayed))) : null,
+    )
+    for (const [seat, node] of header.nodes.entries()) {
+      expect(seats[seat]?.upShare).toBeCloseTo(
+        overTime(facts, endMs, factsSoFar => (stateAt(node, factsSoFar).up ? 1 : 0)).mean,
+        9,
+      )
+      expect(seats[seat]?.runningShare).toBeCloseTo(
+        overTime(facts, endMs, factsSoFar => (stateAt(node, factsSoFar).runs ? 1 : 0)).mean,
+        9,
+      )
+    }
+    expect(metrics.upShare).toBeCloseTo(seats.reduce((sum, { upShare }) => sum + upShare, 0) / seats.length, 9)
+  })
+
+  test('clock skew and leaderless time', () => {
+    const sampled = sampleWorld(replayed, 250)
+    // Each clock is rounded to whole ms.
+    expect(Math.abs(metrics.skewMs - sampled.skewMs)).toBeLessThanOrEqual(1)
+    for (const [seat, offset] of sampled.offsets.entries())
+      expect(Math.abs((seats[seat]?.offsetMs ?? 0) - offset)).toBeLessThanOrEqual(1)
+    const { leading, ...mission } = scenarios[id]!
+    const counted = { ms: sampled.leaderlessMs, share: sampled.leaderlessMs / endMs }
+    const { leaderlessMetric, ...plain } = leading ?? {}
+    const fallbackReport = buildReport(
+      replayed,
+      leading === undefined ? mission : { ...mission, leading: plain as typeof leading },
+    )
+    expect(fallbackReport.metrics.leaderless).toEqual(leading === undefined ? null : counted)
+    // If the mission has its own leaderless metric, the report must agree with it. Otherwise it uses the generic
+    // measure.
+    const percentOf = (time: { share: number } | null) => (time === null ? undefined : Math.round(100 * time.share))
+    expect(percentOf(metrics.leaderless)).toBe(
+      leaderlessMetric === undefined
+        ? percentOf(fallbackReport.metrics.leaderless)
+        : report.missionMetrics.find(item => item.id === leaderlessMetric)?.value,
+    )
+  })
+})
+
+test('the comparison detects a missing client timeout', () => {
+  const { replayed } = playAndReport('election', 'monkey', 4)
+  const lost = replayed.facts.findIndex(({ kind }) => kind === 'expired')
+  const { errors } = buildReport(
+    { ...replayed, facts: replayed.facts.toSpliced(lost, 1) },
+    scenarios['election']!,
+  ).metrics
+  expect(errors.timeout).not.toBe(countOutcomes(replayed.facts).timeout)
+})
+
+test('counts a wrong answer for each violation that cites a reply, however old', () => {
+  const fullMission = scenarios['quorum-store']!
+  const replayed = replay(
+    recordRound(fullMission, { seed: 5, nodes: 5, durationMs: 600_000, rules: 'ack-volatile', chaos: 'default' }),
+  )
+  const { facts, violations } = replayed
+  const wrong = violations.filter(({ before, because }) =>
+    [...before, ...because].some(n => facts[n]?.kind === 'replied'),
+  )
+  expect(buildReport(replayed, fullMission).metrics.errors.wrong).toBe(wrong.length)
+  expect(wrong.length).toBeGreaterThan(5)
+  const loadWatcher = watchLoad(['A'], fullMission)
+  const base = { before: [], atMs: 1_000 }
+  const answer = (n: number): Fact =>
+    ({
+      ...base,
+      because: [],
+      n,
+      kind: 'replied',
+      node: 'A',
+      request: `c0/${n}`,
+      customer: 0,
+      local: n,
+      reply: {},
+      tookMs: 60,
+    }) as unknown as Fact
+  for (let n = 0; n < 300; n++) loadWatcher.onFact(answer(n))
+  for (const because of [[0], [299], [300]])
+    loadWatcher.onFact({
+      ...base,
+      because,
+      n: 301,
+      kind: 'breached',
+      claim: 'x',
+      key: 'k',
+      severity: 'severe',
+      values: {},
+      node: null,
+    } as unknown as Fact)
+  expect(loadWatcher.result(2_000).cluster.errors.wrong).toBe(2)
+})
+
+describe('rare fault combinations', () => {
+  const playWithPlan = (id: string, steps: FaultPlan['steps']): { replayed: ReplayResult; report: Report } => {
+    const fullMission = scenarios[id]!
+    const replayed = replay(
+      recordRound(fullMission, {
+        seed: 1,
+        nodes: 5,
+        durationMs: 150_000,
+        rules: 'good',
+        chaos: { format: PLAN_FORMAT, title: id, scenario: null, seed: null, steps },
+      }),
+    )
+    return { replayed, report: buildReport(replayed, fullMission) }
+  }
+
+  test('a node that crashes while paused is running after its restart', () => {
+    const { replayed, report } = playWithPlan('election', [
+      { do: 'fault', atMs: 40_000, type: 'pause', params: { nodes: ['B'] }, durationMs: 20_000 },
+      { do: 'fault', atMs: 50_000, type: 'crash', params: { nodes: ['B'] }, durationMs: 20_000 },
+    ])
+    expect(
+      replayed.facts
+        .filter(fact => fact.node === 'B' && ['paused', 'resumed', 'crashed', 'restarted'].includes(fact.kind))
+        .map(({ kind, atMs }) => [kind, atMs]),
+    ).toEqual([
+      ['paused', 40_000],
+      ['crashed', 50_000],
+      ['restarted', 70_000],
+    ])
+    expect([report.seats[1]?.upShare, report.seats[1]?.runningShare]).toEqual([130 / 150, 120 / 150])
+  })
+
+  test("finds a clock's largest offset just before it is adjusted", () => {
+    const { replayed, report } = playWithPlan('quorum-store', [
+      {
+        do: 'fault',
+        atMs: 10_000,
+        type: 'clock-drift',
+        params: { nodes: ['B'], msPerSecond: -200 },
+        durationMs: 100_000,
+      },
+      { do: 'fault', atMs: 100_000, type: 'clock-bump', params: { nodes: ['B'], byMs: 8_000 }, durationMs: 20_000 },
+    ])
+    const sampled = sampleWorld(replayed, 250)
+    const start = replayed.recording.header.settings.clockOffsetsMs[1] ?? 0
+    expect(report.seats[1]?.offsetMs).toBe(start - 18_000)
+    expect(Math.abs(report.metrics.skewMs - sampled.skewMs)).toBeLessThanOrEqual(1)
+    expect(Math.abs((sampled.offsets[1] ?? 0) - (start - 18_000))).toBeLessThanOrEqual(1)
+  })
+})
+
+test('nearestRank avoids floating-point rounding errors', () => {
+  const thousand = Array.from({ length: 1_000 }, (_, index) => index + 1)
+  expect([50, 95, 99, 99.9].map(percent => nearestRank(thousand, percent))).toEqual([500, 950, 990, 999])
+  expect([50, 99.9].map(percent => nearestRank([7], percent))).toEqual([7, 7])
+  expect(nearestRank([], 50)).toBeNull()
+})

@@ -1,0 +1,186 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { latestOfMajority } from '#shared/missions/voting/ballots.ts'
+import { countAttempt, createAttemptCounters } from '#shared/sim/network/attempts.ts'
+import { createRng } from '#shared/sim/engine/rng.ts'
+import { mixAction, mixMessage, mixValue } from '#shared/sim/engine/digest.ts'
+import { drawBetween } from '#shared/sim/engine/random.ts'
+import { finalizeHash, hashOnce, hashParts, hashText, mix } from '#shared/sim/engine/hash.ts'
+import { attemptKey, buildMessageId, getIdPrefix } from '#shared/sim/network/send.ts'
+import type { MessageIdPrefixCache } from '#shared/sim/model/run.ts'
+import { findInboxIndex } from '#shared/sim/engine/inbox.ts'
+import { ATTEMPT_COUNTERS_MAX, TIMER_HISTORY_MAX } from '#shared/sim/model/limits.ts'
+import { hasFired, recordFired } from '#shared/sim/node/timers.ts'
+import { createHarness } from '../probe.ts'
+import { propertyRuns } from '../../../sample-sizes.ts'
+
+/** Checks each optimised path against its naive definition. */
+
+/** Computes a string's hash without any cache. */
+function slowHash(text: string): number {
+  let h = text.length
+  for (const unit of text.split('')) h = mix(h, unit.charCodeAt(0))
+  return finalizeHash(h)
+}
+
+describe('hashes', () => {
+  test('cached, repeated, single-character and piecewise hashes match the definition', () => {
+    fc.assert(
+      fc.property(fc.array(fc.string({ maxLength: 40 }), { minLength: 1, maxLength: 8 }), texts => {
+        for (const text of [...texts, ...texts, 'A', '']) {
+          expect(hashText(text)).toBe(slowHash(text))
+          expect(hashOnce(text)).toBe(slowHash(text))
+          expect(hashOnce(text)).toBe(slowHash(text))
+        }
+        const [first = '', second = '', third = ''] = texts
+        const whole = first + second + third
+        expect(hashParts(whole, first, second, third)).toBe(slowHash(whole))
+        expect(hashOnce(whole)).toBe(slowHash(whole))
+        expect(hashOnce(`${whole}.`)).toBe(slowHash(`${whole}.`))
+      }),
+    )
+  })
+
+  test('a message id is built from its parts and has the hash of the whole string', () => {
+    const ids = ['A', 'B', 'C']
+    const prefixes: MessageIdPrefixCache = ids.flatMap(() => ids.map(() => new Map()))
+    for (const [from, to, kind, about, attempt] of [
+      [0, 1, 'beat', '3.17', 1],
+      [0, 1, 'beat', '3.18', 2],
+      [2, 0, 'ask-vote', '4', 12],
+      [0, 1, 'beat', '3.17', 1],
+    ] as const) {
+      const message = buildMessageId(getIdPrefix(prefixes, ids, from, to, kind), about, attempt)
+      expect(message).toBe(`${ids[from]}>${ids[to]} ${kind} ${about} #${attempt}`)
+      expect(hashOnce(message)).toBe(slowHash(message))
+    }
+    const key = (to: number, kind: string, about: string): number =>
+      attemptKey(getIdPrefix(prefixes, ids, 0, to, kind), about)
+    expect(
+      new Set([key(1, 'beat', '1'), key(2, 'beat', '1'), key(1, 'vote', '1'), key(1, 'beat', '2'), key(1, 'beat', '1')])
+        .size,
+    ).toBe(4)
+  })
+
+  test('messages and actions hash like any object, whatever key layout is cached', () => {
+    const value = fc.oneof(
+      fc.boolean(),
+      fc.integer(),
+      fc.string({ maxLength: 5 }),
+      fc.constant(undefined),
+      fc.constant(null),
+      fc.double({ noNaN: true }),
+    )
+    const object = fc.record(
+      { kind: fc.constantFrom('a', 'b', 'toString'), ...Object.fromEntries(['x', 'y', 'z'].map(key => [key, value])) },
+      { requiredKeys: ['kind'] },
+    )
+    fc.assert(
+      fc.property(object, fc.integer(), (item, h) => {
+        expect(mixMessage(h, item)).toBe(mixValue(h, item))
+        const reversed = Object.fromEntries(Object.entries(item).reverse())
+        expect(mixAction(h, { ...reversed, kind: item.kind })).toBe(mixValue(h, item))
+      }),
+    )
+  })
+
+  test('values of different types, and large integers, hash differently', () => {
+    const values = [
+      0,
+      1,
+      -1,
+      2,
+      2 ** 31 - 1,
+      -(2 ** 31),
+      2 ** 31,
+      2 ** 32,
+      2 ** 32 + 1,
+      -(2 ** 32),
+      2 ** 53,
+      0.5,
+      1.5,
+      '',
+      '0',
+      '1',
+      'true',
+      true,
+      false,
+      null,
+      [],
+      [0],
+      [[0]],
+      [0, 0],
+      {},
+      { a: 0 },
+      { a: [0] },
+      { a: {} },
+    ]
+    expect(new Set(values.map(value => mixValue(1, value) >>> 0)).size).toBe(values.length)
+    // The two words of a large integer must not be confused with neighbouring values.
+    expect(mixValue(1, [3 * 2 ** 32 + 1, 4, 5])).not.toBe(mixValue(1, [1, 4 * 2 ** 32 + 3, 5]))
+  })
+})
+
+describe('attempt counters', () => {
+  test('count like a map while nothing is evicted', () => {
+    const hash = fc.integer({ min: -40, max: 40 }).map(n => Math.imul(n, 0x9e3779b1))
+    fc.assert(
+      fc.property(fc.array(hash, { maxLength: 300 }), hashes => {
+        const attempts = createAttemptCounters()
+        const counts = new Map<number, number>()
+        for (const key of hashes) {
+          counts.set(key, (counts.get(key) ?? 0) + 1)
+          expect(countAttempt(attempts, key)).toBe(counts.get(key))
+        }
+      }),
+    )
+  })
+
+  test('stay within their size limit and retain recent messages', () => {
+    const attempts = createAttemptCounters()
+    for (let n = 0; n < 5 * ATTEMPT_COUNTERS_MAX; n++) {
+      expect(countAttempt(attempts, finalizeHash(n) | 0)).toBe(1)
+      expect(countAttempt(attempts, finalizeHash(Math.max(0, n - 500)) | 0)).toBeGreaterThan(1)
+    }
+    expect(attempts.reduce((total, bucket) => total + bucket.length, 0)).toBeLessThanOrEqual(2 * ATTEMPT_COUNTERS_MAX)
+  })
+})
+
+test('a generator with cached purposes gives the same draws as drawBetween', () => {
+  const rng = createRng(7, 'C')
+  for (const key of ['term 1', 'term 2', 'term 1', '']) {
+    for (const purpose of ['timeout', 'rest', 'timeout'])
+      expect(rng.between(purpose, key, 5, 5_000)).toBe(drawBetween(7, `C ${purpose}`, hashText(key), 0, 5, 5_000))
+  }
+})
+
+test('hasFired is true exactly for the recorded due times', () => {
+  fc.assert(
+    fc.property(fc.array(fc.integer({ min: 0, max: 12 }), { maxLength: TIMER_HISTORY_MAX }), dues => {
+      const node = createHarness().sim.world.nodes[0]
+      if (node === undefined) throw new Error('the first node is gone')
+      dues.forEach((dueMs, n) => {
+        recordFired(node, 'beat', dueMs)
+        for (let ms = -1; ms < 14; ms++) expect(hasFired(node, 'beat', ms)).toBe(dues.slice(0, n + 1).includes(ms))
+        expect(hasFired(node, 'stand', dueMs)).toBe(false)
+      })
+    }),
+    propertyRuns({ test: 30, soak: 300 }),
+  )
+})
+
+test('findInboxIndex agrees with a forward search', () => {
+  const inbox = [3, 4, 5, 9].map(n => ({ n, from: 'A', body: { kind: 'x' }, atMs: 0, handled: false }))
+  for (let n = 0; n < 12; n++) expect(findInboxIndex(inbox, n)).toBe(inbox.findIndex(item => item.n === n))
+  expect(findInboxIndex([], 1)).toBe(-1)
+})
+
+test('latestOfMajority agrees with sorting', () => {
+  const acks = fc.dictionary(fc.constantFrom('A', 'B', 'C', 'D', 'E', 'F'), fc.integer({ min: 0, max: 9 }))
+  fc.assert(
+    fc.property(acks, fc.integer({ min: 2, max: 4 }), (ackTimes, majority) => {
+      const sorted = Object.values(ackTimes).sort((a, b) => b - a)
+      expect(latestOfMajority(ackTimes, majority)).toBe(sorted[majority - 2] ?? null)
+    }),
+  )
+})

@@ -1,0 +1,50 @@
+import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
+import { httpRequest, playedClass } from '../../server/harness/played-class.ts'
+import type { TourContext } from '../tour-context.ts'
+
+const STUDENTS = 14
+const SUBMISSION_COUNT = 11
+
+/** Tours the grading page: empty, partly graded, in Spanish with the light theme, and restoring a lost seat. */
+export async function tourGrading({ url, capture, visit }: TourContext): Promise<void> {
+  const { opened, tokens, recordings } = await playedClass(url, STUDENTS)
+  const { code, secret } = opened
+  const page = await visit(`/host#${code}.${secret}`)
+  const gradingLink = page.getByRole('link', { name: 'Marks' })
+  await gradingLink.waitFor()
+  await capture('marks-way', page)
+  await page.goto(url + ((await gradingLink.getAttribute('href')) ?? ''))
+  await page.getByText('No worksheet is handed in yet').waitFor()
+  await capture('marks-none', page)
+  const sheet = sheetOf('partition-table')
+  const content = {
+    ...createSheetWork(sheet.id),
+    from: { mission: 'election', recording: recordings[0], cluster: 'Heron', round: 1, node: 'C' },
+    answers: (await sheet.text.en()).text.example,
+  }
+  for (const token of tokens.slice(0, SUBMISSION_COUNT)) {
+    const body = { base: 0, writer: 'tour', count: 1, handIn: true, content }
+    await httpRequest(url, `/api/classes/${code}/work/own/sheet.${sheet.id}.r1`, { keys: [token], method: 'PUT', body })
+  }
+  await page.getByText(`Handed in: ${SUBMISSION_COUNT} of`).waitFor()
+  for (const key of ['3', '4', '2', '1']) {
+    await page.locator('.marking-sheet .ws-paper').waitFor()
+    await page.keyboard.press(key)
+  }
+  await page.getByText('The cluster earned').waitFor()
+  await capture('marks-sheet', page, true)
+  await page.evaluate(() => localStorage.setItem('netsplit-theme', 'light'))
+  await page.goto(`${url}/marks?class=${code}&lang=es`)
+  await page.getByRole('button', { name: 'Atrás' }).click()
+  await page.getByText('El grupo ganó').waitFor()
+  await capture('marks-sheet-light-es', page, true)
+  await page.getByRole('radio', { name: 'Estudiantes' }).click()
+  await page.getByRole('button', { name: 'Devolver el puesto' }).first().click()
+  await page.getByRole('button', { name: 'Crear el enlace' }).click()
+  await page.getByText('Se muestra una sola vez').waitFor()
+  await capture('marks-seat', page)
+  await page.goto(`${url}/host?lang=es#${code}`)
+  await page.getByRole('link', { name: 'Notas' }).waitFor()
+  await capture('marks-way-es', page)
+}

@@ -1,0 +1,99 @@
+import { scenarios } from '#shared/missions/index.ts'
+import type { TourContext } from './tour-context.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
+import { playWithStudents } from '../shared/reveal/students.ts'
+import { resumeSoloRound } from '../e2e/student/resume-solo.ts'
+
+/** Key sequences that violate an invariant, so that the projector view has a violation to show. */
+const MISTAKE_KEYS: { readonly [mission: string]: string } = { election: '5577', heartbeat: '22' }
+
+/** Tours, for each mission, a bet, a paused node and the debrief on the student page and the projector. */
+export async function tourDebriefs(walk: TourContext): Promise<void> {
+  for (const mission of Object.values(scenarios)) {
+    if (['bet', 'reveal'].some(stop => walk.wants(`${stop}-${mission.id}`))) await tourSoloDebrief(walk, mission)
+    if (['asleep', 'reveal-class', 'wall-reveal'].some(stop => walk.wants(`${stop}-${mission.id}`)))
+      await tourClassDebrief(walk, mission)
+  }
+}
+
+/** Finds a solo round and a time after which the next event is a bet. */
+function findQuietPeriod(mission: Mission): { recording: Recording; fromMs: SimMs } | null {
+  // If every seat gets a client request early, look between two bets of a student who makes no mistakes.
+  for (const mistakes of ['idle', 0] as const)
+    for (let seed = 1; seed <= 60; seed++) {
+      const { recording, events } = playWithStudents(mission, {
+        seed,
+        seats: [mission.practiceSeat ?? 0],
+        durationMs: 120_000,
+        mistakePercent: mistakes,
+      })
+      const own = [{ what: 'bet', atMs: 0 }, ...(events[0] ?? []).slice(0, mistakes === 'idle' ? 2 : Infinity)]
+      const from = own.find(({ what }, index) => {
+        const [bet, next] = own.slice(index + 1)
+        return what === 'bet' && bet?.what === 'bet' && (next?.atMs ?? 0) > bet.atMs + 1_000
+      })
+      if (from !== undefined) return { recording, fromMs: from.atMs }
+    }
+  return null
+}
+
+/** A full solo round with a few mistakes. */
+async function tourSoloDebrief({ visit, capture }: TourContext, mission: Mission): Promise<void> {
+  const { recording } = playWithStudents(mission, { seed: 10, seats: [mission.practiceSeat ?? 0], mistakePercent: 2 })
+  const quiet = findQuietPeriod(mission)
+  const betPage = await visit('/solo')
+  const page = await visit('/solo')
+  await resumeSoloRound(betPage, mission, quiet?.recording ?? recording, quiet?.fromMs ?? 0)
+  await betPage.getByRole('button', { name: 'Go on' }).click()
+  await betPage.locator('.bet .key').first().waitFor({ timeout: 120_000 })
+  await betPage.getByRole('button', { name: 'Pause' }).click()
+  await capture(`bet-${mission.id}`, betPage, true)
+  await betPage.close()
+  await resumeSoloRound(page, mission, recording, 300_000)
+  await page.getByText(/^par \d/).waitFor()
+  await capture(`reveal-${mission.id}`, page, true)
+  await page.close()
+}
+
+/** Eight clusters at 4x speed. One student has a page and barely acts; bots play the rest. */
+async function tourClassDebrief({ url, visit, capture }: TourContext, { id }: Mission): Promise<void> {
+  const { code, secret } = await openClassAt(url, id)
+  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
+  const projector = await visit(`/wall#${code}.${(await instructor.first('hostWelcome')).links?.projector ?? ''}`)
+  const student = await visit(`/?code=${code}`)
+  await student.getByRole('button', { name: 'Join the class' }).click()
+  await student.getByText('You are A.').waitFor()
+  for (let n = 1; n < 40; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })
+  await expectOk(instructor.command({ kind: 'set-up', scenario: id, level: 'L2', clusterSize: 5, minutes: 2 }))
+  await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
+  await expectOk(instructor.command({ kind: 'brief' }))
+  await expectOk(instructor.command({ kind: 'start', chaos: true }))
+  for (const cluster of instructor.lobby.clusters)
+    for (const seat of cluster.seats)
+      if (seat.name.startsWith('Student '))
+        await expectOk(instructor.command({ kind: 'bot', student: seat.student, on: true }))
+  await student.locator('.dock').waitFor()
+  await expectOk(
+    instructor.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 12_000 }),
+  )
+  await student.locator('.asleep').waitFor()
+  await expectOk(instructor.command({ kind: 'pause' }))
+  await capture(`asleep-${id}`, student, true)
+  await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
+  await expectOk(instructor.command({ kind: 'resume' }))
+  await student.locator('.asleep').waitFor({ state: 'detached' })
+  for (const key of MISTAKE_KEYS[id] ?? '') {
+    await student.waitForTimeout(700)
+    await student.keyboard.press(key)
+  }
+  await projector.locator('.par-cluster').first().waitFor({ timeout: 180_000 })
+  await student.getByText(/^par \d/).waitFor()
+  await capture(`reveal-class-${id}`, student, true)
+  await projector.keyboard.press('Space')
+  await capture(`wall-reveal-${id}`, projector, true)
+  await expectOk(instructor.command({ kind: 'close' }))
+  for (const page of [student, projector]) await page.close()
+}

@@ -1,0 +1,99 @@
+import { expectOk } from '../server/harness/classroom.ts'
+import { drawPartition } from '../e2e/browser.ts'
+import type { ClassTourContext } from './tour-context.ts'
+
+/**
+ * Tours the instructor view during a round: a violation, drawing a partition, configuring and running a fault, and
+ * viewing as a node.
+ */
+export async function tourInstructorRound({
+  instructorView,
+  projector,
+  instructor,
+  capture,
+}: ClassTourContext): Promise<void> {
+  await instructorView.getByText('Show the witness').first().waitFor()
+  await capture('host-breach', instructorView, true)
+  await instructorView
+    .getByRole('button', { name: /Show the witness/ })
+    .first()
+    .click()
+  await instructorView.getByRole('region', { name: /^Why .* broke/ }).waitFor()
+  await capture('host-witness', instructorView, true)
+  await instructorView.keyboard.press('Escape')
+  await instructorView.getByRole('region', { name: /^Why .* broke/ }).waitFor({ state: 'hidden' })
+  await instructorView.getByRole('button', { name: 'Draw a cut' }).click()
+  await instructorView.getByText('Press, draw a line').waitFor()
+  await capture('host-cutting', instructorView, true)
+  const stage = await instructorView.locator('.stage-host').boundingBox()
+  if (stage === null) throw new Error('no stage')
+  await instructorView.mouse.move(stage.x + stage.width * 0.42, stage.y + 60)
+  await instructorView.mouse.down()
+  await instructorView.mouse.move(stage.x + stage.width * 0.42, stage.y + stage.height * 0.6, { steps: 4 })
+  await instructorView.getByText('Let go to cut').waitFor()
+  await capture('host-cut-drawn', instructorView, true)
+  await instructorView.keyboard.press('Escape')
+  await instructorView.mouse.up()
+  await drawPartition(instructorView)
+  await instructorView.getByText('1 fault active').waitFor()
+  await instructorView.locator('.fault-key[data-fault="latency"]').click()
+  await instructorView.getByRole('button', { name: 'Start', exact: true }).waitFor()
+  await capture('host-fault-form', instructorView, true)
+  await instructorView.getByRole('button', { name: 'Start', exact: true }).click()
+  // The partition may have healed by now.
+  await instructorView.locator('.fault-chip').first().waitFor()
+  await capture('host-faults', instructorView, true)
+  await capture('wall-live', projector)
+  await instructorView.getByRole('combobox', { name: /See as/ }).selectOption('B')
+  await instructorView.getByText('What B knows').first().waitFor()
+  await capture('host-see-as', instructorView, true)
+  await instructorView.getByRole('combobox', { name: /See as/ }).selectOption('')
+  await expectOk(instructor.command({ kind: 'halt', cluster: null }))
+  await instructorView.getByText('Baseline restored').waitFor()
+}
+
+/** Tours the instructor view's overlays (node menu, roster and links) and the session timer. */
+export async function tourInstructorDialogs({
+  instructorView,
+  instructor,
+  projector,
+  capture,
+}: ClassTourContext): Promise<void> {
+  await instructorView.getByRole('button', { name: 'Session', exact: true }).click()
+  await instructorView.getByRole('button', { name: 'Start: The game, 50 minutes' }).click()
+  await instructorView.locator('.session-strip [aria-current="step"]').waitFor()
+  await capture('host-session', instructorView, true)
+  const node = instructorView
+    .getByRole('list', { name: /as a list/ })
+    .getByRole('button')
+    .first()
+  await node.focus()
+  await instructorView.keyboard.press('Enter')
+  await instructorView.getByRole('menu').waitFor()
+  await capture('host-node-menu', instructorView)
+  await instructorView.keyboard.press('Escape')
+  await instructorView.getByRole('menu').waitFor({ state: 'hidden' })
+  await instructorView.getByRole('button', { name: /played by/ }).click()
+  await instructorView.getByRole('dialog').waitFor()
+  await capture('host-students', instructorView)
+  await instructorView
+    .getByRole('dialog')
+    .getByRole('button', { name: /Calm Badger/ })
+    .click()
+  await instructorView.getByRole('dialog').getByRole('button', { name: 'Rename' }).waitFor()
+  await capture('host-student', instructorView)
+  await instructorView.keyboard.press('Escape')
+  await instructorView.getByRole('dialog').waitFor({ state: 'hidden' })
+  await instructorView.getByRole('button', { name: 'Share links' }).click()
+  await instructorView.getByRole('dialog').waitFor()
+  await capture('host-share', instructorView)
+  await instructorView.keyboard.press('Escape')
+  await instructorView.getByRole('dialog').waitFor({ state: 'hidden' })
+  await expectOk(instructor.command({ kind: 'scores', live: true }))
+  await projector.getByText('earned').first().waitFor()
+  await capture('wall-scores', projector)
+  await expectOk(instructor.command({ kind: 'pause' }))
+  await instructorView.getByText('All clusters stand still.').waitFor()
+  await capture('host-paused', instructorView, true)
+  await expectOk(instructor.command({ kind: 'resume' }))
+}

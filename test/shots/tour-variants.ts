@@ -1,0 +1,66 @@
+import { expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
+import type { TourContext } from './tour-context.ts'
+import { newContext } from '../e2e/page-pool.ts'
+
+/** Tours a round in Spanish and in the light theme, and the screens for rejected students. */
+export async function tourVariants({ browser, url, capture, visit }: TourContext): Promise<void> {
+  const { code, secret } = await openClassAt(url, 'Sistemas distribuidos')
+  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'others' })
+  const instructorView = await visit(`/host?lang=es#${code}.${secret}`)
+  await instructorView.getByText('Aún no hay nadie').waitFor()
+  await capture('host-lobby-spanish', instructorView)
+  const lightContext = await newContext(browser, { reducedMotion: 'reduce' })
+  try {
+    await lightContext.addInitScript(() => localStorage.setItem('netsplit-theme', 'light'))
+    const student = await visit(`/play?code=${code}&lang=es#name=Marta`)
+    const lightStudent = await lightContext.newPage()
+    await student.getByText('Eres A.').waitFor()
+    await capture('lobby-spanish', student)
+    await lightStudent.goto(`${url}/play?code=${code}#name=Luz`)
+    await lightStudent.getByText('You are B.').waitFor()
+    await capture('lobby-light', lightStudent)
+    const third = await joinAt(url, code, { role: 'student', name: 'Tres' })
+    await expectOk(
+      instructor.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }),
+    )
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
+    await expectOk(third.act({ kind: 'stand' }))
+    await student.locator('.slip-hot').waitFor()
+    await capture('play-spanish', student, true)
+    await lightStudent.locator('.slip-hot').waitFor()
+    await capture('round-light', lightStudent, true)
+    await instructorView.locator('.fault-key[data-fault="partition"]').click()
+    await instructorView.getByRole('button', { name: 'Empezar', exact: true }).waitFor()
+    await capture('host-spanish', instructorView, true)
+    // The partition must last until a second instructor view has opened.
+    await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
+    await instructorView.getByRole('button', { name: 'Empezar', exact: true }).click()
+    await instructorView.locator('.fault-chip').first().waitFor()
+    const lightInstructor = await lightContext.newPage()
+    await lightInstructor.goto(`${url}/host#${code}.${secret}`)
+    await lightInstructor.locator('.fault-chip').first().waitFor()
+    await capture('host-light', lightInstructor, true)
+    const late = await visit(`/play?code=${code}#name=Late`)
+    await late.getByText('This class is full').waitFor()
+    await capture('play-full', late)
+    const secondTab = await lightContext.newPage()
+    await secondTab.goto(`${url}/play?code=${code}`)
+    await lightStudent.getByText('opened in another tab').waitFor()
+    await capture('play-elsewhere', lightStudent)
+    await expectOk(instructor.command({ kind: 'end' }))
+    await student.getByText('La ronda ha terminado.').waitFor()
+    await capture('debrief-spanish', student)
+    await secondTab.getByText('The round is over.').waitFor()
+    await capture('debrief-light', secondTab)
+    await instructorView.getByText('Garantías rotas').waitFor()
+    await capture('host-debrief-spanish', instructorView)
+    const replay = await visit(`${(await student.locator('.debrief a.button').getAttribute('href')) ?? ''}?lang=es`)
+    await replay.locator('.replay').waitFor()
+    await capture('replay-spanish', replay, true)
+    await expectOk(instructor.command({ kind: 'close' }))
+  } finally {
+    await lightContext.close()
+  }
+}
