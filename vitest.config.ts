@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os'
 import { normalizePath } from 'vite'
 import { defineConfig } from 'vitest/config'
 import type { TestProjectInlineConfiguration, TestUserConfig } from 'vitest/config'
-import { OUTSIDE_HISTORIES } from './test/shared/consistency/read/outside.ts'
+import { OUTSIDE_HISTORIES } from './test/shared/consistency/parse/outside.ts'
 import { filesOfSlice } from './test/tools/soak-slice.ts'
 import { SummaryReporter } from './test/tools/summary-reporter.ts'
 

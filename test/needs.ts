@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { outsideFolder } from './shared/consistency/read/outside.ts'
+import { outsideFolder } from './shared/consistency/parse/outside.ts'
 import { browsers, findBrowser } from './tools/browsers.ts'
 import { findBun } from './tools/bun.ts'
 import { findPostgres } from './tools/postgres.ts'

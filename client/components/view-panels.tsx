@@ -1,5 +1,5 @@
 import { formatClock, formatSeconds, formatSecondsWithUnit } from '#shared/i18n/format.ts'
-import type { Panel } from '#shared/sim/model/shown/screen.ts'
+import type { Panel } from '#shared/sim/model/view/screen.ts'
 
 /**
  * Renders a mission's panels, which show a node's state as tables and counters. The mission supplies all their text.

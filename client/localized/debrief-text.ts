@@ -1,12 +1,12 @@
 import { texts } from '../texts/debrief.ts'
 import { describeViolation } from './fact-text.ts'
-import type { Moment } from '#shared/reveal/moments.ts'
+import type { Moment } from '#shared/debrief/moments.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import type { PeerBelief, BeliefSnapshot } from '#shared/reveal/belief-snapshot.ts'
-import type { Debrief } from '#shared/reveal/debrief.ts'
+import type { PeerBelief, BeliefSnapshot } from '#shared/debrief/belief-snapshot.ts'
+import type { Debrief } from '#shared/debrief/debrief.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
-import { isLinkBlocked } from '#shared/reveal/truth.ts'
+import { isLinkBlocked } from '#shared/debrief/truth.ts'
 
 /** Builds the sentences of a debrief in the page's language. */
 

@@ -1,5 +1,5 @@
-import { surveyText as english } from '#shared/lesson/survey/words/en.ts'
+import { surveyText as english } from '#shared/lesson/survey/text/en.ts'
 import { language } from '../texts/language.ts'
 
 /** The text of the pre- and post-course survey, in the page's language. */
-export const surveyText = language === 'en' ? english : (await import('#shared/lesson/survey/words/es.ts')).surveyText
+export const surveyText = language === 'en' ? english : (await import('#shared/lesson/survey/text/es.ts')).surveyText

@@ -1,7 +1,7 @@
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { SoloChoice } from './solo-game.ts'
-import { findPosition } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/view/position.ts'
 
 /** Encodes the settings of a practice round in the page's URL, so that the same URL gives the same round. */
 

@@ -12,7 +12,7 @@ import { drawBetween } from '#shared/sim/engine/random.ts'
 import { hashText } from '#shared/sim/engine/hash.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { runPlanUntil } from '#shared/chaos/run-plan.ts'
-import { watchBotLogs } from '#shared/reveal/bot-logs.ts'
+import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 
 /**

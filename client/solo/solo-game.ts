@@ -18,12 +18,12 @@ import { texts } from '../texts/solo.ts'
 import { createLocalGame } from './local-game.ts'
 import type { LocalGame } from './local-game.ts'
 import type { RoundProgress } from '../link/room/local-connection.ts'
-import type { BotLogEntry } from '#shared/reveal/bot-logs.ts'
+import type { BotLogEntry } from '#shared/debrief/bot-logs.ts'
 import type { HiddenMisconception, PracticeRound } from './hidden-misconception.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { chooseHiddenMisconception } from './hidden-misconception.ts'
-import { watchBotLogs } from '#shared/reveal/bot-logs.ts'
-import { findPosition } from '#shared/sim/model/shown/position.ts'
+import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
+import { findPosition } from '#shared/sim/model/view/position.ts'
 
 /** Solo practice: any mission against bots, one of which may hold a misconception. */
 

@@ -1,6 +1,6 @@
 import { messageField, peerField } from '#shared/sim/model/fields.ts'
 import { findInboxIndex } from '#shared/sim/engine/inbox.ts'
-import type { PeerView, StudentView } from '#shared/sim/model/shown/screen.ts'
+import type { PeerView, StudentView } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClockMs, NodeId, Self as AnySelf } from '#shared/sim/model/types.ts'
 import { texts } from '../texts/solo.ts'

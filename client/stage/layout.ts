@@ -1,5 +1,5 @@
-import { peerPosition } from '#shared/sim/model/shown/drawing.ts'
-import type { PeerPosition } from '#shared/sim/model/shown/drawing.ts'
+import { peerPosition } from '#shared/sim/model/view/drawing.ts'
+import type { PeerPosition } from '#shared/sim/model/view/drawing.ts'
 import type { NodePosition, StagePartition, StageNode, StageScene } from './scene.ts'
 
 /**

@@ -6,11 +6,11 @@ import {
   dismissQuestion,
   setCorrectAnswer,
   voteAgain,
-} from '#shared/classroom/asking/questions.ts'
+} from '#shared/classroom/questions/questions.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { CommandOrigin } from '#shared/classroom/class-record.ts'
-import { disclosureOf } from '#shared/classroom/asking/question.ts'
-import type { Answer, Answers, Disclosure, Question, CorrectAnswer } from '#shared/classroom/asking/question.ts'
+import { disclosureOf } from '#shared/classroom/questions/question.ts'
+import type { Answer, Answers, Disclosure, Question, CorrectAnswer } from '#shared/classroom/questions/question.ts'
 import type { QuestionView, Votes } from '#shared/wire/question.ts'
 import { applyChange, applyChangeSilently } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'

@@ -1,4 +1,4 @@
-import type { SurveyTime } from '#shared/classroom/asking/surveys.ts'
+import type { SurveyTime } from '#shared/classroom/questions/surveys.ts'
 import type { CommandOrigin } from '#shared/classroom/class-record.ts'
 import {
   answerSurvey,

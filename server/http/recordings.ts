@@ -12,7 +12,7 @@ import type { RecordingLookup, RouteDependencies } from './recording-access.ts'
 import { isClassMember } from './bearer-keys.ts'
 import { sendError } from './errors.ts'
 import { recordOf } from '../class/record-store.ts'
-import { Downloads } from './reading/downloads.ts'
+import { Downloads } from './downloads/downloads.ts'
 
 /** A recording with the seats that a student played at some point. */
 type PlayedRecording = NewRecording & { readonly playedSeats: ReadonlySet<number> }

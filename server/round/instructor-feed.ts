@@ -1,7 +1,7 @@
 import { FactPacker } from '#shared/recording/compact-facts.ts'
 import type { PackedFact } from '#shared/recording/compact-facts.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { Badge } from '#shared/sim/model/view/screen.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { visibleTo } from '#shared/seat/visibility.ts'
 import type { InstructorCluster, ActivePlan, ToClient } from '#shared/wire/messages.ts'

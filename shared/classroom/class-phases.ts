@@ -8,7 +8,7 @@ import { CLUSTER_SIZE_MAX, CLUSTER_SIZE_MIN, CLUSTERS_MAX } from './limits.ts'
 import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, simulatedMs } from './round-length.ts'
 import { nextSoloRoleSeat, recordSeating } from './seatings.ts'
 import { moveToPreferredSeats, formClusters } from './seats.ts'
-import { findPosition, validatePosition } from '../sim/model/shown/position.ts'
+import { findPosition, validatePosition } from '../sim/model/view/position.ts'
 
 /** Phase transitions of a class: lobby, briefing, round, debrief and closed. */
 

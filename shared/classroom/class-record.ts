@@ -7,8 +7,8 @@ import { CLUSTER_SIZE_MIN } from './limits.ts'
 import type { RunningSession } from './session/plan.ts'
 import type { ActiveSlide } from './session/slides.ts'
 import type { Phase } from './phase.ts'
-import type { Question } from './asking/question.ts'
-import type { SurveyStates } from './asking/surveys.ts'
+import type { Question } from './questions/question.ts'
+import type { SurveyStates } from './questions/surveys.ts'
 
 /**
  * The persistent state of a class: its roster, phase, settings and past rounds. All personal data is here and none is

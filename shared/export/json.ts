@@ -1,5 +1,5 @@
 import type { Operation } from '../consistency/history.ts'
-import { HISTORY_FORMAT } from '../consistency/read/history-json.ts'
+import { HISTORY_FORMAT } from '../consistency/parse/history-json.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import { faultEventOf } from './fault-events.ts'
 import { arrayLines, NS_PER_MS, toChunks, safeJson } from './format.ts'

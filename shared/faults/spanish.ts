@@ -1,8 +1,8 @@
 import type { Fault, FaultField, FaultRegistry } from '../sim/model/fault.ts'
 import { faults } from './index.ts'
 import type { FaultId } from './index.ts'
-import { spanish } from './words/es.ts'
-import type { FaultText } from './words/fault-text.ts'
+import { spanish } from './text/es.ts'
+import type { FaultText } from './text/fault-text.ts'
 
 /** Returns the field with its label, unit and option names translated. The accepted values do not change. */
 function translateField(field: FaultField, label: string, { options, units }: FaultText): FaultField {

@@ -1,6 +1,6 @@
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { NodeId, MissionTypes } from '../sim/model/types.ts'
-import type { Surprise, GlobalNodeState, GlobalState } from '../sim/model/shown/screen.ts'
+import type { Surprise, GlobalNodeState, GlobalState } from '../sim/model/view/screen.ts'
 
 /** What missions ask of the truth, when they settle a bet or look back on a decision. */
 

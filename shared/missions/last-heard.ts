@@ -1,4 +1,4 @@
-import type { PeerView } from '../sim/model/shown/screen.ts'
+import type { PeerView } from '../sim/model/view/screen.ts'
 import type { ClockMs, NodeId } from '../sim/model/types.ts'
 
 /** When each peer was last heard, by the own clock; without those that never were. */

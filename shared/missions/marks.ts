@@ -1,4 +1,4 @@
-import type { LineStyle, PlainMark, Point, TextStyle, BoxStyle } from '../sim/model/shown/drawing.ts'
+import type { LineStyle, PlainMark, Point, TextStyle, BoxStyle } from '../sim/model/view/drawing.ts'
 
 /** Short names for the marks of a mission's drawing. Lengths in px of its canvas. */
 

@@ -1,6 +1,6 @@
 import { formatSecondsWithUnit } from '../i18n/format.ts'
 import { fail } from '../sim/model/assert.ts'
-import type { TimedText } from '../sim/model/shown/screen.ts'
+import type { TimedText } from '../sim/model/view/screen.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Level } from '../sim/model/types.ts'
 

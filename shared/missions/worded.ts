@@ -1,5 +1,5 @@
 import type { InvariantText } from '../sim/model/invariant.ts'
-import type { TimedText } from '../sim/model/shown/screen.ts'
+import type { TimedText } from '../sim/model/view/screen.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { MissionTypes } from '../sim/model/types.ts'
 

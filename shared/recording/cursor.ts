@@ -1,7 +1,7 @@
 import { missionOf } from './replay.ts'
 import type { ReplayResult } from './replay.ts'
 import { Seeker } from './seek.ts'
-import type { Badge } from '../sim/model/shown/screen.ts'
+import type { Badge } from '../sim/model/view/screen.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Self, SimMs } from '../sim/model/types.ts'
 import type { World } from '../sim/model/world.ts'

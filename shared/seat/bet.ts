@@ -1,4 +1,4 @@
-import type { Bet } from '../sim/model/shown/screen.ts'
+import type { Bet } from '../sim/model/view/screen.ts'
 import type { PlacedBet } from '../sim/model/inputs.ts'
 import type { Mission } from '../sim/model/mission.ts'
 

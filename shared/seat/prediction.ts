@@ -1,6 +1,6 @@
 import type { Input } from '../sim/model/inputs.ts'
 import { NODES_MAX } from '../sim/model/limits.ts'
-import type { StatePanelValue } from '../sim/model/shown/screen.ts'
+import type { StatePanelValue } from '../sim/model/view/screen.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { Self } from '../sim/model/types.ts'

@@ -18,7 +18,7 @@ import type { Mission } from './model/mission.ts'
 import { LEVELS, NODE_IDS } from './model/types.ts'
 import type { NodeWorld, World } from './model/world.ts'
 import type { ClusterInfo } from './model/invariant.ts'
-import { findPosition, validatePosition } from './model/shown/position.ts'
+import { findPosition, validatePosition } from './model/view/position.ts'
 
 export function nodeIds(nodes: number): NodeId[] {
   return NODE_IDS.slice(0, nodes)

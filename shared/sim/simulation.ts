@@ -27,7 +27,7 @@ import { assembleRun, reseed } from './assemble.ts'
 import type { SimulationDeps } from './assemble.ts'
 import { createWorld } from './create.ts'
 import type { NodeWorld, QueueEntry, ScheduledEvent, World } from './model/world.ts'
-import { findPosition } from './model/shown/position.ts'
+import { findPosition } from './model/view/position.ts'
 
 /** The version of the simulation. A recording from another version may not replay to the same facts. */
 export const SIM_VERSION = 6

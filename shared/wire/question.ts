@@ -1,4 +1,4 @@
-import type { Answer, Disclosure, CorrectAnswer } from '../classroom/asking/question.ts'
+import type { Answer, Disclosure, CorrectAnswer } from '../classroom/questions/question.ts'
 
 /** For each option, the number of votes and their mean confidence in percent. */
 export type Votes = readonly { count: number; confidence: number | null }[]

@@ -1,4 +1,4 @@
-import type { SurveyState, SurveyTime } from '../classroom/asking/surveys.ts'
+import type { SurveyState, SurveyTime } from '../classroom/questions/surveys.ts'
 
 /** A student's view of the pre- or post-course survey, whichever was opened last. */
 export type StudentSurveyView =

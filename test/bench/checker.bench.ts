@@ -1,5 +1,5 @@
-import { loadFixtures, measureSlowestHistories } from './judge/single-history.ts'
-import { measureOnline, onlineWorkloads } from './judge/online.ts'
+import { loadFixtures, measureSlowestHistories } from './checker/single-history.ts'
+import { measureOnline, onlineWorkloads } from './checker/online.ts'
 import {
   decideAll,
   externalFixtures,
@@ -7,7 +7,7 @@ import {
   largestOfModel,
   generateKeyValue,
   generateMillionOps,
-} from './judge/histories.ts'
+} from './checker/histories.ts'
 import {
   hashLoop,
   runInterleaved,

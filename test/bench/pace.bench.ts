@@ -1,9 +1,9 @@
 import { parseMissionArgs } from './sim/mission-args.ts'
 import { clusterInfoOf } from '#shared/sim/create.ts'
-import type { ScreenEvent } from '../shared/reveal/students.ts'
+import type { ScreenEvent } from '../shared/debrief/students.ts'
 import { median, printReport } from './measure.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
-import { idleGapsOf, playWithStudents } from '../shared/reveal/students.ts'
+import { idleGapsOf, playWithStudents } from '../shared/debrief/students.ts'
 
 /**
  * Measures how long a student waits between decisions or bets. Five simulated students play correctly, taking 2 to 5 s

@@ -76,7 +76,7 @@ const serverSources = [
   ].map(name => `server/${name}.ts`),
   'shared/seat/action.ts',
   'shared/classroom/class-record.ts',
-  'shared/classroom/asking/questions.ts',
+  'shared/classroom/questions/questions.ts',
   'shared/lesson/survey/lifecycle.ts',
   'shared/classroom/names.ts',
   'shared/wire/parse.ts',

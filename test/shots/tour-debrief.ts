@@ -4,7 +4,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
-import { playWithStudents } from '../shared/reveal/students.ts'
+import { playWithStudents } from '../shared/debrief/students.ts'
 import { resumeSoloRound } from '../e2e/student/resume-solo.ts'
 
 /** Key sequences that violate an invariant, so that the projector view has a violation to show. */

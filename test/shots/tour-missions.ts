@@ -4,7 +4,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level, SimMs } from '#shared/sim/model/types.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { resumeSoloRound } from '../e2e/student/resume-solo.ts'
-import { playWithStudents } from '../shared/reveal/students.ts'
+import { playWithStudents } from '../shared/debrief/students.ts'
 import type { TourContext } from './tour-context.ts'
 
 /** Number of seeds to try, enough for the student to get every role. */

@@ -1,5 +1,5 @@
 import type { Recording } from '#shared/recording/format.ts'
-import { counterfactualSteps } from '#shared/reveal/counterfactual.ts'
+import { counterfactualSteps } from '#shared/debrief/counterfactual.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { useRecordings } from '../hooks/use-recordings.ts'

@@ -1,6 +1,6 @@
 import type { Recording } from '#shared/recording/format.ts'
-import { endingSteps, countVerdicts } from '#shared/reveal/ending.ts'
-import type { ClosingQuestion, PositionOutcome, StartPosition } from '#shared/sim/model/shown/position.ts'
+import { endingSteps, countVerdicts } from '#shared/debrief/ending.ts'
+import type { ClosingQuestion, PositionOutcome, StartPosition } from '#shared/sim/model/view/position.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts } from '../../texts/debrief.ts'

@@ -1,5 +1,5 @@
-import type { StartPosition, HasPositions } from '#shared/sim/model/shown/position.ts'
-import { findPosition } from '#shared/sim/model/shown/position.ts'
+import type { StartPosition, HasPositions } from '#shared/sim/model/view/position.ts'
+import { findPosition } from '#shared/sim/model/view/position.ts'
 
 interface Props {
   mission: HasPositions

@@ -6,7 +6,7 @@ import { explainView } from './views/explain.tsx'
 import { leaderMapView } from './views/leader-map/view.tsx'
 import { partitionTableView } from './views/partition-table.tsx'
 import { reflectionView } from './views/reflection.tsx'
-import { timestampsView } from './views/stamps/view.tsx'
+import { timestampsView } from './views/timestamps/view.tsx'
 import { timeBudgetView } from './views/time-budget/view.tsx'
 
 const views: readonly SheetView[] = [

@@ -1,5 +1,5 @@
 import { unreachable } from '#shared/sim/model/assert.ts'
-import type { Mark } from '#shared/sim/model/shown/drawing.ts'
+import type { Mark } from '#shared/sim/model/view/drawing.ts'
 
 export const stateClasses = (base: string, ...states: (string | false | undefined)[]): string =>
   [base, ...states.flatMap(state => (state ? `is-${state}` : []))].join(' ')

@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks'
-import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
-import type { Mark, Point } from '#shared/sim/model/shown/drawing.ts'
+import { CANVASES } from '#shared/sim/model/view/drawing.ts'
+import type { Mark, Point } from '#shared/sim/model/view/drawing.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json, InboxMessage, PendingRequest, Self } from '#shared/sim/model/types.ts'
 import { useSize } from '../hooks/use-size.ts'

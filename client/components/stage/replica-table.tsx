@@ -1,4 +1,4 @@
-import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { Badge } from '#shared/sim/model/view/screen.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { heldColumns } from '../../model/cluster/held-columns.ts'
 import { texts } from '../../texts/instructor-view.ts'

@@ -1,4 +1,4 @@
-import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { Badge } from '#shared/sim/model/view/screen.ts'
 
 /**
  * Returns the positions to show as columns when comparing what the nodes hold: the highest ones that any node has, as

@@ -1,5 +1,5 @@
 import type { Fact, FactOf, Severity } from '#shared/sim/model/facts.ts'
-import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { Badge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, Json, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { StageNode, StagePacket, StageScene } from '../../stage/scene.ts'

@@ -3,7 +3,7 @@
 
 import { PARTS } from '#shared/missions/place.ts'
 import type { Part, Stop } from '#shared/missions/place.ts'
-import type { Point } from '#shared/sim/model/shown/drawing.ts'
+import type { Point } from '#shared/sim/model/view/drawing.ts'
 
 interface Cell {
   stop: Stop

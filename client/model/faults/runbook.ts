@@ -1,6 +1,6 @@
 // Matches the instructor's runbook against the fault plans, so that nobody injects by hand a fault that a plan injects.
 
-import type { Lesson } from '#shared/sim/model/shown/screen.ts'
+import type { Lesson } from '#shared/sim/model/view/screen.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ObservedFault } from '../cluster/fault-effects.ts'

@@ -2,7 +2,7 @@
 
 import type { ReadonlySignal } from '@preact/signals'
 import type { Field } from '#shared/sim/model/fields.ts'
-import type { StudentView, MessageCardText } from '#shared/sim/model/shown/screen.ts'
+import type { StudentView, MessageCardText } from '#shared/sim/model/view/screen.ts'
 import type { Json, InboxMessage, NodeId, PendingRequest, MissionTypes } from '#shared/sim/model/types.ts'
 import type { ActionOutcome } from './student-types.ts'
 

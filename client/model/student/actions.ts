@@ -9,7 +9,7 @@ import type {
 } from './action-panel.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
-import type { StudentView, MessageCardText } from '#shared/sim/model/shown/screen.ts'
+import type { StudentView, MessageCardText } from '#shared/sim/model/view/screen.ts'
 import type { InboxMessage, Level, NodeId, PendingRequest, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'

@@ -1,4 +1,4 @@
-import type { StudentView } from '#shared/sim/model/shown/screen.ts'
+import type { StudentView } from '#shared/sim/model/view/screen.ts'
 import type { ClockMs, NodeId } from '#shared/sim/model/types.ts'
 import type { StageNode, StagePacket, StageScene } from '../../stage/scene.ts'
 import type { RunningTimer } from './timers.ts'

@@ -15,7 +15,7 @@ import { initialTimings } from '#shared/sim/create.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as common } from '../../texts/common.ts'
 import { wrongCostsIn } from '#shared/analysis/earned.ts'
-import { findPosition } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/view/position.ts'
 
 /** Shows the class's settings, for a mission that prices its responses. */
 function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Mission; lobby: LobbyView }) {

@@ -21,7 +21,7 @@ import { usePars } from '../../components/hooks/use-pars.ts'
 import { useCardLinks } from '../../components/cards/use-card-links.ts'
 import { AgainstPar } from './against-par.tsx'
 import type { SoloChoice } from '../../solo/solo-game.ts'
-import { getDebriefModule } from './reveal/load.ts'
+import { getDebriefModule } from './debrief/load.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 const QUESTIONS_MAX = 3

@@ -16,7 +16,7 @@ import { StandaloneQuestion } from './round/question.tsx'
 import { RoundScreen } from './round/round.tsx'
 import { SoloLink, NoSeatScreen } from './seatless.tsx'
 import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
-import { usePreloadDebrief } from './reveal/load.ts'
+import { usePreloadDebrief } from './debrief/load.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { playUrl } from '../../link/storage/seats.ts'
 

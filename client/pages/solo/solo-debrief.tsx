@@ -16,7 +16,7 @@ import { Decisions } from '../play/decisions.tsx'
 import { Scores } from '../play/round/scores.tsx'
 import { AgainstPar } from '../play/against-par.tsx'
 import { parStepsOf } from '#shared/report/par.ts'
-import { RoundSummary, SummaryPlaceholder, useDebrief } from '../play/reveal/round-summary.tsx'
+import { RoundSummary, SummaryPlaceholder, useDebrief } from '../play/debrief/round-summary.tsx'
 import { MisconceptionHunt } from './misconception-hunt.tsx'
 import { MissionMetrics } from '../play/round/policy.tsx'
 import { Notice } from '../../components/inbox-cards.tsx'
@@ -24,7 +24,7 @@ import { useSteps } from '../../components/hooks/use-steps.ts'
 import { SheetLinks } from '../../components/sheets/sheet-links.tsx'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { findPosition } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/view/position.ts'
 
 export interface SoloDebriefProps {
   solo: SoloGame

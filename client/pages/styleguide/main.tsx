@@ -23,7 +23,7 @@ import {
 } from '../../components/index.ts'
 import { mount } from '../../components/mount.ts'
 import { CardSamples } from './cards.tsx'
-import type { Panel } from '#shared/sim/model/shown/screen.ts'
+import type { Panel } from '#shared/sim/model/view/screen.ts'
 import { ViewPanels } from '../../components/view-panels.tsx'
 import { globalScene, studentScene } from '../../stage/sample.ts'
 import type { NodeGlyphProps } from '../../components/index.ts'

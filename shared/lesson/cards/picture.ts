@@ -2,7 +2,7 @@
 // the game's current symbols. Positions are set by hand and labels do not wrap: check both languages after a change.
 
 import { line, text } from '../../missions/marks.ts'
-import type { LineStyle, PlainMark, Point, TextStyle } from '../../sim/model/shown/drawing.ts'
+import type { LineStyle, PlainMark, Point, TextStyle } from '../../sim/model/view/drawing.ts'
 
 /**
  * A card's picture is plain data: the shapes of mission drawings plus the glyphs of the stage. Lengths are canvas px,

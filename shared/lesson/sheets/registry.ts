@@ -5,7 +5,7 @@ import type { SheetId } from './ids.ts'
 import { leaderMap } from './leader-map/sheet.ts'
 import { partitionTable } from './partition-table/sheet.ts'
 import { reflection } from './reflection/sheet.ts'
-import { timestamps } from './stamps/sheet.ts'
+import { timestamps } from './timestamps/sheet.ts'
 import { timeBudget } from './time-budget/sheet.ts'
 import type { Worksheet } from './worksheet.ts'
 

@@ -1,4 +1,4 @@
-import type { SurveyState, SurveyTime } from '../../classroom/asking/surveys.ts'
+import type { SurveyState, SurveyTime } from '../../classroom/questions/surveys.ts'
 import { rejectChange, acceptChange } from '../../classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '../../classroom/class-record.ts'
 import type { SurveySummaries, SurveySummary, StudentSurveyView } from '../../wire/survey.ts'

@@ -1,5 +1,5 @@
 import type { DebriefWords } from './words/hindsight-en.ts'
-import type { Bet } from '../../sim/model/shown/screen.ts'
+import type { Bet } from '../../sim/model/view/screen.ts'
 import type { Election } from './types.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
 import { knowsLeader } from './rules.ts'

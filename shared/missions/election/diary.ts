@@ -1,6 +1,6 @@
 import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Action, Self } from './types.ts'
-import type { BotLogLine } from '../../sim/model/shown/screen.ts'
+import type { BotLogLine } from '../../sim/model/view/screen.ts'
 import { majority, otherVote } from '../voting/ballots.ts'
 import { holdsLease } from './state.ts'
 import { messageOf } from '../usual/in-hand.ts'

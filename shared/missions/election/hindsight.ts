@@ -1,6 +1,6 @@
 import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Action, Election, Self } from './types.ts'
-import type { DebriefSpec, DecisionReview, GlobalState } from '../../sim/model/shown/screen.ts'
+import type { DebriefSpec, DecisionReview, GlobalState } from '../../sim/model/view/screen.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { majority, otherVote } from '../voting/ballots.ts'
 import { holdsLease, leaseEndsAtMs, mustWait, timeoutOf } from './state.ts'

@@ -1,6 +1,6 @@
 import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Heartbeat } from './types.ts'
-import type { DebriefSpec, GlobalState } from '../../sim/model/shown/screen.ts'
+import type { DebriefSpec, GlobalState } from '../../sim/model/view/screen.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { nodesWhere } from '../from-above.ts'
 import { formatSecondsWithUnit } from '../../i18n/format.ts'

@@ -1,5 +1,5 @@
 import { formatSecondsWithUnit } from '../../i18n/format.ts'
-import type { BotLogLine } from '../../sim/model/shown/screen.ts'
+import type { BotLogLine } from '../../sim/model/view/screen.ts'
 import { isFull } from './desk.ts'
 import { lateOf, missingOf, requestOf, waitedMs } from './pages.ts'
 import { isOverdue } from './rules.ts'

@@ -1,5 +1,5 @@
 import { formatSecondsWithUnit } from '../../i18n/format.ts'
-import type { DebriefSpec, Surprise, GlobalState } from '../../sim/model/shown/screen.ts'
+import type { DebriefSpec, Surprise, GlobalState } from '../../sim/model/view/screen.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { closedForMs, isFull, placesOf } from './desk.ts'
 import { beganAtMs, debtsOf, isWhole, missingOf, nextHedgesOf, pageOf, requestOf, waitedMs } from './pages.ts'

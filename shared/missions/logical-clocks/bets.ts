@@ -1,5 +1,5 @@
 import type { DebriefWords } from './words/hindsight-en.ts'
-import type { Bet } from '../../sim/model/shown/screen.ts'
+import type { Bet } from '../../sim/model/view/screen.ts'
 import type { LogicalClocks, Self } from './types.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { applied, entryOf, isReady, seatOf } from './state.ts'

@@ -1,6 +1,6 @@
 import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Action, Self } from './types.ts'
-import type { BotLogLine } from '../../sim/model/shown/screen.ts'
+import type { BotLogLine } from '../../sim/model/view/screen.ts'
 import { inOrderOf } from './hindsight.ts'
 import { isReady, nextStamp, pairOf } from './state.ts'
 import { rightAnswer } from './actions.ts'

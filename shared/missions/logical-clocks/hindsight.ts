@@ -1,6 +1,6 @@
 import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Entry, LogicalClocks, Relation, Stamp } from './types.ts'
-import type { DebriefSpec, DecisionReview, GlobalState } from '../../sim/model/shown/screen.ts'
+import type { DebriefSpec, DecisionReview, GlobalState } from '../../sim/model/view/screen.ts'
 import { applied, broughtBy, entryOf, isReady, nextStamp, pairOf } from './state.ts'
 import { isDeepEqual } from '../../sim/engine/disk.ts'
 import { rightAnswer } from './actions.ts'

@@ -1,5 +1,5 @@
 import type { DebriefWords } from './words/hindsight-en.ts'
-import type { Bet } from '../../sim/model/shown/screen.ts'
+import type { Bet } from '../../sim/model/view/screen.ts'
 import type { QuorumStore, Self } from './types.ts'
 import { counterOf } from './hindsight.ts'
 import { inReach, yesIf } from '../from-above.ts'

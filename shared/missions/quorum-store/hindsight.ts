@@ -1,5 +1,5 @@
 import type { DebriefWords } from './words/hindsight-en.ts'
-import type { DebriefSpec, DecisionReview, GlobalState } from '../../sim/model/shown/screen.ts'
+import type { DebriefSpec, DecisionReview, GlobalState } from '../../sim/model/view/screen.ts'
 import type { QuorumStore, Self, Version } from './types.ts'
 import { answered, copyOf, isNewer, knownHolders, newest, underOf } from './state.ts'
 import { inReach, nodesWhere } from '../from-above.ts'

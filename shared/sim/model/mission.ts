@@ -13,11 +13,11 @@ import type {
   TimedText,
   MessageCardText,
   RequestCardText,
-} from './shown/screen.ts'
+} from './view/screen.ts'
 import type { MissionStep } from './plan.ts'
-import type { StartPosition } from './shown/position.ts'
-import type { Canvas, Chart, Drawing } from './shown/drawing.ts'
-import type { Counterfactual } from './shown/counterfactual.ts'
+import type { StartPosition } from './view/position.ts'
+import type { Canvas, Chart, Drawing } from './view/drawing.ts'
+import type { Counterfactual } from './view/counterfactual.ts'
 import type { Metric } from './metric.ts'
 import type { Fields } from './fields.ts'
 import type { Invariant, ClusterInfo } from './invariant.ts'

@@ -4,7 +4,7 @@ import { launch } from '../../e2e/browser.ts'
 import { expectOk, joinAt, openClassAt, startTestServer } from '../../server/harness/classroom.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { drawing, newContext } from '../../e2e/page-pool.ts'
-import { playWithStudents } from '../../shared/reveal/students.ts'
+import { playWithStudents } from '../../shared/debrief/students.ts'
 import { resumeSoloRound } from '../../e2e/student/resume-solo.ts'
 
 const ROUND_MS = 300_000

@@ -7,7 +7,7 @@ import {
   readSessionFile,
   decodeSessionFragment,
 } from '#client/link/storage/session-plans.ts'
-import { formatSessionError } from '#client/pages/host/session/plans/format-error.ts'
+import { formatSessionError } from '#client/pages/instructor/session/plans/format-error.ts'
 import { SESSION_BYTES_MAX, STEPS_MAX } from '#shared/classroom/session/plan.ts'
 import { encodeSession, parseSession } from '#shared/lesson/sessions/plan-file.ts'
 import { coursePlans, presetPlans } from '#shared/lesson/sessions/presets.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { countFittingSentences, layOutGrid, layOutRing, layOutArc, cellScale } from '#client/pages/wall/layout.ts'
-import type { Cell, Point } from '#client/pages/wall/layout.ts'
+import { countFittingSentences, layOutGrid, layOutRing, layOutArc, cellScale } from '#client/pages/projector/layout.ts'
+import type { Cell, Point } from '#client/pages/projector/layout.ts'
 import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
 import { CLUSTER_NAMES } from '#shared/classroom/names.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { initialView } from '#client/pages/report/document.tsx'
-import { ClusterCard, ProblemList, listProblems } from '#client/pages/wall/cluster-card.tsx'
+import { ClusterCard, ProblemList, listProblems } from '#client/pages/projector/cluster-card.tsx'
 import { Scores } from '#client/pages/play/round/scores.tsx'
 import type { NamedSeat } from '#shared/report/names.ts'
 import { scenarios } from '#shared/missions/index.ts'

@@ -5,9 +5,9 @@ import { describeMoment } from '#client/localized/debrief-text.ts'
 import { ActionButtons } from '#client/pages/play/round/action-buttons.tsx'
 import { RequestsPanel } from '#client/pages/play/round/requests.tsx'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { debriefSteps } from '#shared/reveal/debrief.ts'
+import { debriefSteps } from '#shared/debrief/debrief.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { playWithStudents } from '../../shared/reveal/students.ts'
+import { playWithStudents } from '../../shared/debrief/students.ts'
 
 const descendants = (children: ComponentChildren): VNode<{ hot?: () => boolean }>[] =>
   toChildArray(children).flatMap(child => (isValidElement(child) ? [child, ...descendants(child.props.children)] : []))

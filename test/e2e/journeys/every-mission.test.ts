@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
-import { playWithStudents } from '../../shared/reveal/students.ts'
+import { playWithStudents } from '../../shared/debrief/students.ts'
 import { expectLayoutFits, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 import { resumeSoloRound } from '../student/resume-solo.ts'
 

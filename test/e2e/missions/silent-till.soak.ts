@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
-import { playWithStudents } from '../../shared/reveal/students.ts'
+import { playWithStudents } from '../../shared/debrief/students.ts'
 import { setUpApp } from '../browser.ts'
 import { resumeSoloRound } from '../student/resume-solo.ts'
 

@@ -6,7 +6,7 @@ import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 import { setUpFlakyStudent } from './flaky-student.ts'
-import { playWithStudents } from '../../shared/reveal/students.ts'
+import { playWithStudents } from '../../shared/debrief/students.ts'
 import { resumeSoloRound } from './resume-solo.ts'
 
 describe.skipIf(isMissing('chromium'))("the student's debrief", () => {

@@ -9,7 +9,7 @@ import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { createTestSession } from '../harness/session.ts'
 
 /**
- * Tests eviction from a full roster. `test/attack/rows/class/fake-names.ts` tests the same over real connections.
+ * Tests eviction from a full roster. `test/attack/cases/class/fake-names.ts` tests the same over real connections.
  */
 
 const SCHOOL = '10.0.0.1'

@@ -2,7 +2,7 @@ import { PassThrough } from 'node:stream'
 import { once } from 'node:events'
 import { expect, test } from 'vitest'
 import { createDiskLimits, DiskQuota } from '#server/class/resources/disk-quota.ts'
-import { Downloads } from '#server/http/reading/downloads.ts'
+import { Downloads } from '#server/http/downloads/downloads.ts'
 import { chooseClassToEvict } from '#server/ownership/eviction.ts'
 import { memoryStore } from '../store/memory.ts'
 

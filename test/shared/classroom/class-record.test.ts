@@ -12,7 +12,7 @@ import {
 import { formClusters, findFreeSeat, seatOf, takeSeat } from '#shared/classroom/seats.ts'
 import { joinClass, removeStudent, renameStudent } from '#shared/classroom/students.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
-import { answerOutsideRound, openQuestion, closeQuestion } from '#shared/classroom/asking/questions.ts'
+import { answerOutsideRound, openQuestion, closeQuestion } from '#shared/classroom/questions/questions.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
 import { scenarios } from '#shared/missions/index.ts'

@@ -3,8 +3,8 @@ import { faults, faultRegistry } from '#shared/faults/index.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
 import { checkFaultAllowed } from '#shared/sim/validate-fault.ts'
 import * as contract from './contract.ts'
-import { withMutant } from './defined/definition.ts'
-import { definitions } from './defined/index.ts'
+import { withMutant } from './definitions/definition.ts'
+import { definitions } from './definitions/index.ts'
 import { Deviation } from './statistics.ts'
 
 /** Returns whether the check throws `Deviation`. */

@@ -6,8 +6,8 @@ import { describeFaultRefusal } from '#shared/describe/refusals.ts'
 import { computeFaultScope, validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import { createHarness } from '../sim/probe.ts'
-import { linksWhere } from './defined/definition.ts'
-import type { FaultDefinition, FaultScope } from './defined/definition.ts'
+import { linksWhere } from './definitions/definition.ts'
+import type { FaultDefinition, FaultScope } from './definitions/definition.ts'
 import { ensure, ensureEqual } from './statistics.ts'
 import {
   ensureBaseLatency,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { withMutant } from './defined/definition.ts'
-import { definitions } from './defined/index.ts'
+import { withMutant } from './definitions/definition.ts'
+import { definitions } from './definitions/index.ts'
 import { Deviation, ensureDistribution, normalCdf } from './statistics.ts'
 
 /** Tests every fault against its reference definition, and every check against mutants with one defect each. */

@@ -5,7 +5,7 @@ import type { Fault, FaultField, FaultPreset } from '#shared/sim/model/fault.ts'
 import { resolveSelectors } from '#shared/chaos/selectors.ts'
 import { nodeFaultOptions, defaultFormValues } from '#client/model/faults/form.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
-import { definitions } from './defined/index.ts'
+import { definitions } from './definitions/index.ts'
 
 /** Text that is the same in both languages: a distribution and a preposition. */
 const SAME = new Set(['normal', 'A'])

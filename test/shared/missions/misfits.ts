@@ -1,4 +1,4 @@
-import type { Canvas, Mark } from '#shared/sim/model/shown/drawing.ts'
+import type { Canvas, Mark } from '#shared/sim/model/view/drawing.ts'
 
 /** The width of a letter as a share of its size, on average, in the two faces of the pages. */
 const MESSAGE = { text: 0.5, mono: 0.62 }

@@ -1,7 +1,7 @@
 import { cardsOfMission } from '#shared/lesson/cards/registry.ts'
 import { resumeSoloRound } from '../../e2e/student/resume-solo.ts'
 import { expectOk, joinAt, openClassAt, until } from '../../server/harness/classroom.ts'
-import { playWithStudents } from '../../shared/reveal/students.ts'
+import { playWithStudents } from '../../shared/debrief/students.ts'
 import { countedInFigure8, mission } from '../../shared/missions/replicated-log/counting.ts'
 import type { TourContext } from '../tour-context.ts'
 

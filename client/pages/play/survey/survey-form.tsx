@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { SurveyTime } from '#shared/classroom/asking/surveys.ts'
+import type { SurveyTime } from '#shared/classroom/questions/surveys.ts'
 import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
 import { Button } from '../../../components/controls.tsx'
 import { describeRefusal } from '../../../localized/refusals.ts'

@@ -1,6 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
-import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { Badge } from '#shared/sim/model/view/screen.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { Stage } from '../../../components/index.ts'
 import { ReplicaTable } from '../../../components/stage/replica-table.tsx'

@@ -1,7 +1,7 @@
 import { formatBody } from '#shared/describe/facts.ts'
 import type { ClusterState } from '#shared/recording/cursor.ts'
 import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
-import type { PeerView } from '#shared/sim/model/shown/screen.ts'
+import type { PeerView } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { Icon } from '../../../components/index.ts'
 import { formatOffset } from '../../../model/cluster/format-metric.ts'

@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals'
 import { useMemo, useRef } from 'preact/hooks'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
-import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { Badge } from '#shared/sim/model/view/screen.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { SceneOptions } from '../../../model/cluster/observer.ts'
 import { traceAwareness } from '../../../model/replay/could-know.ts'

@@ -1,4 +1,4 @@
-import { isInitialState } from '#shared/consistency/draw/index.ts'
+import { isInitialState } from '#shared/consistency/diagram/index.ts'
 import { withFailedOperations } from '#shared/consistency/failed.ts'
 import type { History, Operation, Status } from '#shared/consistency/history.ts'
 import { formatValue } from '#shared/consistency/linearizable/explain/format.ts'

@@ -1,4 +1,4 @@
-import type { Panel } from '../../../sim/model/shown/screen.ts'
+import type { Panel } from '../../../sim/model/view/screen.ts'
 import { openThread, threadOf } from '../chat.ts'
 import type { Line } from '../chat.ts'
 import type { Self } from '../types.ts'

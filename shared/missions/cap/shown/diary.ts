@@ -1,4 +1,4 @@
-import type { BotLogLine } from '../../../sim/model/shown/screen.ts'
+import type { BotLogLine } from '../../../sim/model/view/screen.ts'
 import { ownPart } from '../account.ts'
 import { heldCount } from '../chat.ts'
 import { timeOf, unanswered } from '../state.ts'

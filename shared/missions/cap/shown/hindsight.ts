@@ -1,4 +1,4 @@
-import type { DebriefSpec, DecisionReview, Surprise, GlobalState } from '../../../sim/model/shown/screen.ts'
+import type { DebriefSpec, DecisionReview, Surprise, GlobalState } from '../../../sim/model/view/screen.ts'
 import { inReach } from '../../from-above.ts'
 import { balanceOf, ownPart, partOf } from '../account.ts'
 import { heldCount } from '../chat.ts'

@@ -1,4 +1,4 @@
-import type { GlobalState } from '../../../sim/model/shown/screen.ts'
+import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { balanceOf, listOf } from '../account.ts'
 import type { Cap, Lists, Self } from '../types.ts'
 

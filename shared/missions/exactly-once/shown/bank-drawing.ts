@@ -1,6 +1,6 @@
 import { box, labelled, line, text } from '../../marks.ts'
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
-import type { Canvas, Drawing, Mark } from '../../../sim/model/shown/drawing.ts'
+import type { Canvas, Drawing, Mark } from '../../../sim/model/view/drawing.ts'
 import { PLACES, deskMsOf, twinOf, waiting } from '../state.ts'
 import type { Charge, Self } from '../types.ts'
 import type { OnceWords } from '../words/en.ts'

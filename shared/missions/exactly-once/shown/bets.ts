@@ -1,5 +1,5 @@
 import { yesIf } from '../../from-above.ts'
-import type { Bet } from '../../../sim/model/shown/screen.ts'
+import type { Bet } from '../../../sim/model/view/screen.ts'
 import { isBank, purchaseOf, unanswered } from '../state.ts'
 import type { ExactlyOnce } from '../types.ts'
 import type { DebriefWords } from '../words/hindsight-en.ts'

@@ -1,6 +1,6 @@
 import { surprising } from '../../from-above.ts'
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
-import type { DebriefSpec, DecisionReview, Surprise } from '../../../sim/model/shown/screen.ts'
+import type { DebriefSpec, DecisionReview, Surprise } from '../../../sim/model/view/screen.ts'
 import { isSound } from '../allows.ts'
 import { PLACES, hasKey, isBank, purchaseOf, twinOf, unanswered, waiting } from '../state.ts'
 import type { Action, BankAction, ExactlyOnce, Self, TillAction } from '../types.ts'

@@ -1,6 +1,6 @@
 import { labelled, line, text } from '../../marks.ts'
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
-import type { Canvas, Drawing, Mark, Point, BoxStyle } from '../../../sim/model/shown/drawing.ts'
+import type { Canvas, Drawing, Mark, Point, BoxStyle } from '../../../sim/model/view/drawing.ts'
 import type { PendingRequest } from '../../../sim/model/types.ts'
 import { bankIn, purchaseOf } from '../state.ts'
 import type { Message, Operation, Self, Tries } from '../types.ts'

@@ -1,5 +1,5 @@
 import { fail } from '../../../sim/model/assert.ts'
-import type { GlobalState } from '../../../sim/model/shown/screen.ts'
+import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { isBank, purchaseOf, unanswered } from '../state.ts'
 import type { Payment } from '../state.ts'

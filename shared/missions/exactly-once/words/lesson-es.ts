@@ -1,4 +1,4 @@
-import type { Lesson } from '../../../sim/model/shown/screen.ts'
+import type { Lesson } from '../../../sim/model/view/screen.ts'
 
 export const lesson: Lesson = {
   brief:

@@ -1,7 +1,7 @@
 import { formatList } from '../../../i18n/format.ts'
 import type { Translation } from '../../../i18n/catalogue.ts'
 import type { InvariantText } from '../../../sim/model/invariant.ts'
-import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
+import type { Lesson, DurationFormatter } from '../../../sim/model/view/screen.ts'
 import { invariants } from '../claims/index.ts'
 import type { InvariantId } from '../claims/index.ts'
 import { english as facts } from './facts-en.ts'

@@ -1,6 +1,6 @@
 import { formatSeconds } from '../../../i18n/format.ts'
 import { box, labelled, line, text } from '../../marks.ts'
-import type { Canvas, Drawing, Mark } from '../../../sim/model/shown/drawing.ts'
+import type { Canvas, Drawing, Mark } from '../../../sim/model/view/drawing.ts'
 import { closedForMs, placesOf } from '../desk.ts'
 import { beganAtMs, holdersOf, isAgain, missingOf, owingOf, pageOf, waitedMs } from '../pages.ts'
 import { BUDGET_MS, DEADLINE_MS } from '../timings.ts'

@@ -1,4 +1,4 @@
-import type { Lesson } from '../../../sim/model/shown/screen.ts'
+import type { Lesson } from '../../../sim/model/view/screen.ts'
 import { TRADE } from '../figures/trade.ts'
 
 export const lesson: Lesson = {

@@ -1,5 +1,5 @@
 import { nameAt, yesIf } from '../../from-above.ts'
-import type { Bet } from '../../../sim/model/shown/screen.ts'
+import type { Bet } from '../../../sim/model/view/screen.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import { running } from '../state.ts'
 import type { Lease } from '../types.ts'

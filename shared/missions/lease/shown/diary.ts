@@ -1,5 +1,5 @@
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
-import type { BotLogLine } from '../../../sim/model/shown/screen.ts'
+import type { BotLogLine } from '../../../sim/model/view/screen.ts'
 import { isSound } from '../allows.ts'
 import { endOf, leftMs, messageOf, running } from '../state.ts'
 import type { Action, Self, Start } from '../types.ts'

@@ -1,5 +1,5 @@
 import { line, text } from '../../marks.ts'
-import type { Canvas, Drawing, Mark, Point } from '../../../sim/model/shown/drawing.ts'
+import type { Canvas, Drawing, Mark, Point } from '../../../sim/model/view/drawing.ts'
 import { countIn, isUndecided, messageOf } from '../state.ts'
 import type { Self, Visit } from '../types.ts'
 import type { LeaseWords } from '../words/en.ts'

@@ -1,5 +1,5 @@
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
-import type { DebriefSpec, DecisionReview } from '../../../sim/model/shown/screen.ts'
+import type { DebriefSpec, DecisionReview } from '../../../sim/model/view/screen.ts'
 import { enoughMsOf, isSound } from '../allows.ts'
 import { leftMs, messageOf, roleOf, running, stageOf } from '../state.ts'
 import type { Action, Lease, Self } from '../types.ts'

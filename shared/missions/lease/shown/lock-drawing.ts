@@ -1,5 +1,5 @@
 import { text } from '../../marks.ts'
-import type { Canvas, Drawing, Mark } from '../../../sim/model/shown/drawing.ts'
+import type { Canvas, Drawing, Mark } from '../../../sim/model/view/drawing.ts'
 import { endOf, lineOf, running } from '../state.ts'
 import type { Grant, Self } from '../types.ts'
 import type { LeaseWords } from '../words/en.ts'

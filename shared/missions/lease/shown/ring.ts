@@ -1,6 +1,6 @@
 import { text } from '../../marks.ts'
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
-import type { Canvas, Mark, Point, BoxStyle } from '../../../sim/model/shown/drawing.ts'
+import type { Canvas, Mark, Point, BoxStyle } from '../../../sim/model/view/drawing.ts'
 import type { LeaseWords } from '../words/en.ts'
 
 /** A lease as a ring: once round is its length. The own clock runs on a wide ring, the other's on a thin one in it. */

@@ -1,6 +1,6 @@
 import { surprising } from '../../from-above.ts'
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
-import type { Surprise } from '../../../sim/model/shown/screen.ts'
+import type { Surprise } from '../../../sim/model/view/screen.ts'
 import { roleOf, running } from '../state.ts'
 import type { Self, Visit } from '../types.ts'
 import type { DebriefWords } from '../words/hindsight-en.ts'

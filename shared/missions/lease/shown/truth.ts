@@ -1,5 +1,5 @@
 import { fail } from '../../../sim/model/assert.ts'
-import type { GlobalNodeState, GlobalState } from '../../../sim/model/shown/screen.ts'
+import type { GlobalNodeState, GlobalState } from '../../../sim/model/view/screen.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { running } from '../state.ts'
 import type { Lease, Self } from '../types.ts'

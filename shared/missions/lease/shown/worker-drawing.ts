@@ -1,5 +1,5 @@
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
-import type { Canvas, Drawing } from '../../../sim/model/shown/drawing.ts'
+import type { Canvas, Drawing } from '../../../sim/model/view/drawing.ts'
 import { leftMs, nodeIn, stageOf, timeOf } from '../state.ts'
 import type { Held, Self } from '../types.ts'
 import type { LeaseWords } from '../words/en.ts'

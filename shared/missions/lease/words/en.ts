@@ -1,5 +1,5 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
-import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
+import type { Lesson, DurationFormatter } from '../../../sim/model/view/screen.ts'
 import type { MissionRefusalFormatters } from '../../../sim/model/mission.ts'
 import type { Refusal } from '../types.ts'
 import { english as invariants } from './claims-en.ts'

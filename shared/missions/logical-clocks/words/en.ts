@@ -1,6 +1,6 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
 import type { InvariantText } from '../../../sim/model/invariant.ts'
-import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
+import type { Lesson, DurationFormatter } from '../../../sim/model/view/screen.ts'
 import type { MissionRefusalFormatters } from '../../../sim/model/mission.ts'
 import { invariants } from '../claims/index.ts'
 import type { InvariantId } from '../claims/index.ts'

@@ -1,5 +1,5 @@
 import { formatClock } from '../../../i18n/format.ts'
-import type { ClosingQuestion } from '../../../sim/model/shown/position.ts'
+import type { ClosingQuestion } from '../../../sim/model/view/position.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { slotOf } from '../state.ts'
 import type { Disk, Gate, Message, Slot } from '../types.ts'

@@ -1,5 +1,5 @@
 import type { PlanStep } from '../../../sim/model/plan.ts'
-import type { StartPosition } from '../../../sim/model/shown/position.ts'
+import type { StartPosition } from '../../../sim/model/view/position.ts'
 import { slotOf } from '../state.ts'
 import type { Disk, Paxos } from '../types.ts'
 import { closingOf, FLIGHT } from './closing.ts'

@@ -1,4 +1,4 @@
-import type { StartPosition } from '../../../sim/model/shown/position.ts'
+import type { StartPosition } from '../../../sim/model/view/position.ts'
 import type { Paxos } from '../types.ts'
 import { closingOf, FLIGHT } from './closing.ts'
 import type { Slots } from './closing.ts'

@@ -1,5 +1,5 @@
 import { box, labelled, line, text } from '../../marks.ts'
-import type { Canvas, Drawing, Mark } from '../../../sim/model/shown/drawing.ts'
+import type { Canvas, Drawing, Mark } from '../../../sim/model/view/drawing.ts'
 import { ownerOf } from '../proposals.ts'
 import { isAsk, notesOf, slotOf } from '../state.ts'
 import type { Gate, Self, Slot } from '../types.ts'

@@ -1,5 +1,5 @@
 import { nodesWhere, yesIf } from '../../from-above.ts'
-import type { Bet } from '../../../sim/model/shown/screen.ts'
+import type { Bet } from '../../../sim/model/view/screen.ts'
 import { majorityOf } from '../state.ts'
 import type { Paxos } from '../types.ts'
 import type { DebriefWords } from '../words/hindsight-en.ts'

@@ -1,4 +1,4 @@
-import type { BotLogLine } from '../../../sim/model/shown/screen.ts'
+import type { BotLogLine } from '../../../sim/model/view/screen.ts'
 import { isSound } from '../allows.ts'
 import type { Action, Self } from '../types.ts'
 import type { DebriefWords } from '../words/hindsight-en.ts'

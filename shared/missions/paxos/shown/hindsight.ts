@@ -1,5 +1,5 @@
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
-import type { DebriefSpec, DecisionReview } from '../../../sim/model/shown/screen.ts'
+import type { DebriefSpec, DecisionReview } from '../../../sim/model/view/screen.ts'
 import { isSound } from '../allows.ts'
 import { notesOf, slotOf } from '../state.ts'
 import type { Action, Paxos, Self } from '../types.ts'

@@ -1,5 +1,5 @@
 import { box, labelled, line, text } from '../../marks.ts'
-import type { Canvas, Drawing, Mark, BoxStyle } from '../../../sim/model/shown/drawing.ts'
+import type { Canvas, Drawing, Mark, BoxStyle } from '../../../sim/model/view/drawing.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { isAllowedBy, provenBy, rankOf } from '../proposals.ts'
 import { beatenBy, knownChosen, majorityOf, notesOf, sizeOf } from '../state.ts'

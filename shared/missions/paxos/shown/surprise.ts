@@ -1,6 +1,6 @@
 import { surprising } from '../../from-above.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
-import type { Surprise } from '../../../sim/model/shown/screen.ts'
+import type { Surprise } from '../../../sim/model/view/screen.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { highestOf, isAllowedBy } from '../proposals.ts'
 import { knownChosen, majorityOf, notesOf, slotOf } from '../state.ts'

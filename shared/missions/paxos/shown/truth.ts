@@ -1,5 +1,5 @@
 import { nodesWhere } from '../../from-above.ts'
-import type { GlobalState } from '../../../sim/model/shown/screen.ts'
+import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { majorityOf, notesOf, slotOf } from '../state.ts'
 import type { Gate, Paxos } from '../types.ts'

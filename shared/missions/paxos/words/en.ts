@@ -1,7 +1,7 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
 import { formatList } from '../../../i18n/format.ts'
 import type { MissionRefusalFormatters } from '../../../sim/model/mission.ts'
-import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
+import type { Lesson, DurationFormatter } from '../../../sim/model/view/screen.ts'
 import { english as positions } from '../positions/words-en.ts'
 import type { Gate, Message, Proposal, Refusal, Report, Slot } from '../types.ts'
 import { english as invariants } from './claims-en.ts'

@@ -1,4 +1,4 @@
-import type { ClosingQuestion, StartPosition } from '../../../sim/model/shown/position.ts'
+import type { ClosingQuestion, StartPosition } from '../../../sim/model/view/position.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { lastOf } from '../log.ts'
 import { withWaits } from '../state.ts'

@@ -4,7 +4,7 @@
 
 import { formatClock } from '../../../i18n/format.ts'
 import type { PlanStep } from '../../../sim/model/plan.ts'
-import type { ClosingQuestion, StartPosition } from '../../../sim/model/shown/position.ts'
+import type { ClosingQuestion, StartPosition } from '../../../sim/model/view/position.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import { lastOf } from '../log.ts'
 import { withWaits } from '../state.ts'

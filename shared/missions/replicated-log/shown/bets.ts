@@ -1,4 +1,4 @@
-import type { Bet } from '../../../sim/model/shown/screen.ts'
+import type { Bet } from '../../../sim/model/view/screen.ts'
 import { yesIf } from '../../from-above.ts'
 import { majority } from '../../voting/ballots.ts'
 import { lastOf } from '../log.ts'

@@ -1,4 +1,4 @@
-import type { BotLogLine } from '../../../sim/model/shown/screen.ts'
+import type { BotLogLine } from '../../../sim/model/view/screen.ts'
 import { messageOf, requestOf } from '../../usual/in-hand.ts'
 import { isSound } from '../allows.ts'
 import { endOf, keptBy, lastOf } from '../log.ts'

@@ -1,6 +1,6 @@
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import { isDeepEqual } from '../../../sim/engine/disk.ts'
-import type { DebriefSpec, DecisionReview, Surprise } from '../../../sim/model/shown/screen.ts'
+import type { DebriefSpec, DecisionReview, Surprise } from '../../../sim/model/view/screen.ts'
 import { surprising } from '../../from-above.ts'
 import { messageOf, requestOf } from '../../usual/in-hand.ts'
 import { majority, otherVote } from '../../voting/ballots.ts'

@@ -1,4 +1,4 @@
-import type { GlobalState } from '../../../sim/model/shown/screen.ts'
+import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { termAt } from '../log.ts'
 import { isLeader } from '../state.ts'
 import type { ReplicatedLog, Self, Spot } from '../types.ts'

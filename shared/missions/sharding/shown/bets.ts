@@ -1,4 +1,4 @@
-import type { Bet } from '../../../sim/model/shown/screen.ts'
+import type { Bet } from '../../../sim/model/view/screen.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import { nameAt, yesIf } from '../../from-above.ts'
 import { needy } from '../load.ts'

@@ -1,4 +1,4 @@
-import type { BotLogLine } from '../../../sim/model/shown/screen.ts'
+import type { BotLogLine } from '../../../sim/model/view/screen.ts'
 import { rangeInHand } from '../actions/giving.ts'
 import { isMessage } from '../../usual/in-hand.ts'
 import { shouldGive } from '../rules.ts'

@@ -4,7 +4,7 @@ import type {
   Surprise,
   GlobalNodeState,
   GlobalState,
-} from '../../../sim/model/shown/screen.ts'
+} from '../../../sim/model/view/screen.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { nodesWhere } from '../../from-above.ts'
 import { rangeInHand } from '../actions/giving.ts'

@@ -1,5 +1,5 @@
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
-import type { ReplyCounts } from '../../../sim/model/shown/counterfactual.ts'
+import type { ReplyCounts } from '../../../sim/model/view/counterfactual.ts'
 import { linearizableInSpanish } from '../../linearizable-es.ts'
 import { GRACE_MS } from '../claims/no-lost-range.ts'
 import type { ShardingWords } from './en.ts'

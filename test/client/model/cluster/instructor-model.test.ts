@@ -24,7 +24,7 @@ import type { Fault, FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { validateFaultDuration, validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { Json } from '#shared/sim/model/types.ts'
-import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { Badge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
 const election = scenarios['election'] as Mission

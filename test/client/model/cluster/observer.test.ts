@@ -4,7 +4,7 @@ import type { SceneOptions } from '#client/model/cluster/observer.ts'
 import { describeFaultStats } from '#client/model/cluster/fault-effects.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { Badge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { scenarios } from '#shared/missions/index.ts'
 

@@ -12,8 +12,8 @@ import { faultRegistry } from '#shared/faults/index.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
-import type { StartPosition } from '#shared/sim/model/shown/position.ts'
-import type { Badge } from '#shared/sim/model/shown/screen.ts'
+import type { StartPosition } from '#shared/sim/model/view/position.ts'
+import type { Badge } from '#shared/sim/model/view/screen.ts'
 import { countedInFigure8, mission } from '../../../shared/missions/replicated-log/counting.ts'
 
 const figure8 = mission.positions?.['figure-8'] as StartPosition

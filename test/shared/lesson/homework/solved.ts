@@ -9,8 +9,8 @@ import { watchEarned } from '#shared/analysis/earned.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { missionOf, replay } from '#shared/recording/replay.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { playWithStudents } from '../../reveal/students.ts'
-import type { StudentSetup } from '../../reveal/students.ts'
+import { playWithStudents } from '../../debrief/students.ts'
+import type { StudentSetup } from '../../debrief/students.ts'
 
 /** Solves homework as a student would. It plays and scores the round without the homework module's own replay. */
 

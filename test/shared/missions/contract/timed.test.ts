@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { rulesAt, saidAt } from '#shared/missions/said-at.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { TimedText } from '#shared/sim/model/shown/screen.ts'
+import type { TimedText } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { inSpanish } from '../in-spanish.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
-import { playWithStudents } from '../../reveal/students.ts'
+import { playWithStudents } from '../../debrief/students.ts'
 
 test('"which came first?" keeps its two operations while the book grows', () => {
   const mission = scenarios['logical-clocks']!

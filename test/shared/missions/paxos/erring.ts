@@ -2,7 +2,7 @@ import { paxos } from '#shared/missions/paxos/index.ts'
 import { proposing } from '#shared/missions/paxos/rules.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { playWithStudents } from '../../reveal/students.ts'
+import { playWithStudents } from '../../debrief/students.ts'
 import type { PaxosRule } from '#shared/missions/paxos/rules.ts'
 
 /** A rule that A follows wrongly. */

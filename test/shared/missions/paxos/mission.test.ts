@@ -13,10 +13,10 @@ import type { Action, Message, Paxos, Self } from '#shared/missions/paxos/types.
 import { MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
-import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
+import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
-import { playWithStudents } from '../../reveal/students.ts'
+import { playWithStudents } from '../../debrief/students.ts'
 
 const mission = scenarios['paxos']!
 const flight = 7

@@ -2,7 +2,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { playWithStudents } from '../../reveal/students.ts'
+import { playWithStudents } from '../../debrief/students.ts'
 
 export const mission = scenarios['replicated-log']!
 

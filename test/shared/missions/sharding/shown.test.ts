@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { buildActionPanel } from '#client/model/student/actions.ts'
 import { computeHints } from '#client/model/student/hint.ts'
 import { createPracticeRound } from '#client/solo/solo-game.ts'
-import { groundTruthOf } from '#shared/reveal/truth.ts'
+import { groundTruthOf } from '#shared/debrief/truth.ts'
 import { lineOf, waitingFor } from '#shared/missions/sharding/load.ts'
-import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
+import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import { A, B, E, NOTHING_PICKED, sharding, students } from './students.ts'
 
 type Cluster = ReturnType<typeof students>

@@ -1,5 +1,5 @@
 import { box, labelled } from '../../../../missions/marks.ts'
-import type { Point } from '../../../../sim/model/shown/drawing.ts'
+import type { Point } from '../../../../sim/model/view/drawing.ts'
 import { arrow, midpoint, fog, heading, label, LEFT, node, note, packet, RIGHT, labelledPacket } from '../../picture.ts'
 import type { CardPictures } from '../../card.ts'
 import type { english } from './en.ts'

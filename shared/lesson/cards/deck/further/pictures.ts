@@ -1,5 +1,5 @@
 import { box, labelled, line } from '../../../../missions/marks.ts'
-import type { Point } from '../../../../sim/model/shown/drawing.ts'
+import type { Point } from '../../../../sim/model/view/drawing.ts'
 import {
   arrow,
   heading,

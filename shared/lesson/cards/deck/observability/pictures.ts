@@ -1,5 +1,5 @@
 import { labelled, line } from '../../../../missions/marks.ts'
-import type { LineStyle, Point } from '../../../../sim/model/shown/drawing.ts'
+import type { LineStyle, Point } from '../../../../sim/model/view/drawing.ts'
 import {
   arrow,
   midpoint,

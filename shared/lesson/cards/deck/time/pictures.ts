@@ -1,5 +1,5 @@
 import { labelled } from '../../../../missions/marks.ts'
-import type { Point } from '../../../../sim/model/shown/drawing.ts'
+import type { Point } from '../../../../sim/model/view/drawing.ts'
 import { arrow, event, heading, icon, lane, LEFT, node, note, labelledPacket } from '../../picture.ts'
 import type { CardShape } from '../../picture.ts'
 import type { CardPictures } from '../../card.ts'

@@ -1,0 +1,87 @@
+import { useState } from 'preact/hooks'
+import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { parseOccasion } from '#shared/wire/work.ts'
+import { Notice } from '../../../components/index.ts'
+import { gradeSubmission } from '../../../link/api/work.ts'
+import { GradeOutbox, submissionKey } from '../../../model/grading/outbox.ts'
+import type { GradeApi } from '../../../model/grading/outbox.ts'
+import { buildGradingQueues, needsGrading } from '../../../model/grading/grading-queues.ts'
+import type { GradingQueue } from '../../../model/grading/grading-queues.ts'
+import { language } from '../../../texts/language.ts'
+import { texts as all } from '../../../texts/grades.ts'
+import { findPieceInUrl } from '../piece-url.ts'
+import type { TabProps } from '../tab.ts'
+import { Grading } from './grading.tsx'
+import './sheets-tab.css'
+
+const texts = all.sheets
+const dayFormat = new Intl.DateTimeFormat(language, { day: 'numeric', month: 'short' })
+
+/** Module-level, so that grades continue to be sent while another tab is open. */
+const outbox = new GradeOutbox()
+addEventListener('beforeunload', event => {
+  if (outbox.pending.value.size > 0) event.preventDefault()
+})
+
+function formatPileLabel({ item, sheet, submissions }: GradingQueue): string {
+  const occasion = parseOccasion(item.occasion)
+  const when =
+    occasion === null ? item.occasion : 'round' in occasion ? texts.afterRound(occasion.round) : texts.homework
+  return [
+    sheetTitle(sheet, language),
+    `${when}, ${dayFormat.format(submissions[0]?.submission.firstAtMs)}`,
+    texts.toGrade(submissions.filter(needsGrading).length),
+  ].join(' · ')
+}
+
+/** The worksheets tab, where submissions are read and graded one worksheet at a time. */
+export function SheetsTab({ access, work, refresh }: TabProps) {
+  const piles = buildGradingQueues(work.pieces.map(outbox.withPendingGrade))
+  const [selectedKey, setSelectedKey] = useState(
+    () => piles.find(({ submissions }) => findPieceInUrl(submissions))?.key ?? null,
+  )
+  const pile =
+    piles.find(({ key }) => key === selectedKey) ??
+    piles.findLast(({ submissions }) => submissions.some(needsGrading)) ??
+    piles.at(-1)
+  if (pile === undefined)
+    return (
+      <div class="marks-plain">
+        <h2>{texts.none.title}</h2>
+        <p>{texts.none.description}</p>
+      </div>
+    )
+  // Pin the selection, so that it does not change when the last submission is graded or a new worksheet appears.
+  if (pile.key !== selectedKey) setSelectedKey(pile.key)
+  const post: GradeApi = { send: (piece, grade) => gradeSubmission(access, piece, grade), refresh }
+  const nameOf = (student: string): string => work.students.find(({ id }) => id === student)?.name ?? ''
+  const pendingCount = outbox.pending.value.size
+  return (
+    <div class="marking">
+      <div class="marking-head">
+        <select aria-label={texts.which} value={pile.key} onChange={event => setSelectedKey(event.currentTarget.value)}>
+          {piles.map(candidate => (
+            <option key={candidate.key} value={candidate.key}>
+              {formatPileLabel(candidate)}
+            </option>
+          ))}
+        </select>
+        <span class="quiet">{pendingCount === 0 ? texts.allSaved : texts.saving(pendingCount)}</span>
+        {outbox.failed.value.map(({ submission, reason }) => (
+          <div key={submissionKey(submission)} role="alert" class="marking-unkept">
+            <Notice kind="error">
+              {texts.notSaved(nameOf(submission.student))} {reason ?? texts.again}
+            </Notice>
+          </div>
+        ))}
+      </div>
+      <Grading
+        key={pile.key}
+        access={access}
+        pile={pile}
+        students={work.students}
+        saveGrade={(piece, grade) => void outbox.submit(post, piece, grade)}
+      />
+    </div>
+  )
+}

@@ -1,0 +1,248 @@
+import { signal } from '@preact/signals'
+import type { ComponentChildren } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import { BlockedNotice, Button, ConnectionBadge, Notice, TopBar } from '../../components/index.ts'
+import { fetchClassRetention } from '../../link/api/retention.ts'
+import { removeSavedClass, findSavedClass } from '../../link/storage/saved-classes.ts'
+import type { LobbyView } from '../../link/room/connection.ts'
+import { findCourseEntry } from '../../localized/course.ts'
+import { texts as common } from '../../texts/common.ts'
+import { texts } from '../../texts/instructor.ts'
+import { initialQuestion } from './lesson/poll/initial-question.ts'
+import { PollSheet } from './lesson/poll/poll-sheet.tsx'
+import { Debrief } from './class/debrief.tsx'
+import { GradesLink } from '../../components/class/grades-link.tsx'
+import { CloseClassSheet, RetentionControls, classTitleOf } from './class/end.tsx'
+import { PeopleSheet } from './class/people.tsx'
+import { currentRunbookState } from './lesson/runbook-panel.tsx'
+import { SessionFrame } from './session/frame.tsx'
+import { linkedSession, takeSessionLink } from './session/session-link.ts'
+import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { ShareSheet } from './class/share.tsx'
+import './class/people.css'
+import { LobbyPage } from './class/lobby.tsx'
+import { NoSecret, OpenClass } from './class/open.tsx'
+import { RoundView } from './round/round.tsx'
+import { PlayedRounds, RoundsSheet } from './class/rounds.tsx'
+import { openSession } from './state/session.ts'
+import type { SessionProps, InstructorSession } from './state/session.ts'
+import { theme } from './state/theme.ts'
+import { takePlanFromUrl } from './faults/plans.ts'
+import { takeClassFromUrl } from './state/class-secret.ts'
+
+/** The class code and secret from the URL, or null if the URL names no class. */
+const address = signal(takeClassFromUrl())
+
+/** Blurs a button after a mouse click, so that the space bar pauses the round and does not press the button again. */
+function releaseFocus(event: MouseEvent): void {
+  if (event.detail > 0 && event.target instanceof Element) event.target.closest('button')?.blur()
+}
+
+/**
+ * Root of the instructor page. Shows the form that opens a class, or the view for the current phase of the class in the
+ * URL.
+ */
+export function App() {
+  useEffect(() => {
+    const syncWithUrl = (): void => {
+      void takePlanFromUrl()
+      takeSessionLink()
+      address.value = takeClassFromUrl()
+    }
+    void takePlanFromUrl()
+    takeSessionLink()
+    addEventListener('hashchange', syncWithUrl)
+    return () => removeEventListener('hashchange', syncWithUrl)
+  }, [])
+  useEffect(() => {
+    document.documentElement.dataset['theme'] = theme.value
+  }, [theme.value])
+  const current = address.value
+  if (current === null) return <OpenClass />
+  if (current.secret === null) return <NoSecret code={current.code} />
+  return <InClass key={`${current.code}.${current.secret}`} code={current.code} secret={current.secret} />
+}
+
+/** Returns true while the mission that the class has selected is still being loaded. */
+const isLoadingMission = (session: InstructorSession, lobby: LobbyView): boolean =>
+  lobby.phase !== 'closed' && findCourseEntry(lobby.missionId) !== undefined && session.mission() === null
+
+function InClass({ code, secret }: { code: string; secret: string }) {
+  const [session, setSession] = useState<InstructorSession | null>(null)
+  useEffect(() => {
+    const newSession = openSession(code, secret)
+    if (linkedSession.peek() !== null) newSession.sheet.value = 'session'
+    setSession(newSession)
+    return () => newSession.close()
+  }, [])
+  if (session === null) return null
+  const { link } = session
+  const lobby = link.lobby.value
+  if (link.state.value === 'refused') return <Refused session={session} />
+  if (lobby === null || isLoadingMission(session, lobby))
+    return (
+      <Waiting blocked={link.blocked.value}>
+        {link.blocked.value ? (
+          <BlockedNotice audience="instructor" />
+        ) : (
+          <p role="status">
+            {link.state.value === 'lost' ? (link.proxyError.value ?? texts.link.lost) : texts.link.connecting}
+          </p>
+        )}
+      </Waiting>
+    )
+  if (lobby.phase === 'closed') return <Ended session={session} />
+  return (
+    <div class="host" onClick={releaseFocus}>
+      <SessionFrame session={session} lobby={lobby}>
+        {lobby.phase === 'round' ? (
+          <RoundView session={session} lobby={lobby} />
+        ) : lobby.phase === 'debrief' ? (
+          <Debrief session={session} lobby={lobby} />
+        ) : (
+          <LobbyPage session={session} lobby={lobby} />
+        )}
+      </SessionFrame>
+      <Sheets session={session} lobby={lobby} />
+      <div class="host-say">
+        {link.state.value === 'lost' && (
+          <Notice kind="error">
+            {link.blocked.value ? common.blocked.short(location.host) : (link.proxyError.value ?? texts.link.lost)}
+          </Notice>
+        )}
+        {lobby.phase === 'round' && lobby.readback !== '' && (
+          <Notice kind="info">{common.readback[lobby.readback]}</Notice>
+        )}
+        {session.notice.value !== null && <Notice kind="info">{session.notice.value}</Notice>}
+      </div>
+    </div>
+  )
+}
+
+/** Renders the open modal sheet, in any phase. */
+function Sheets({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
+  switch (session.sheet.value) {
+    case 'ask':
+      return lobby.phase === 'round' ? (
+        <PollSheet session={session} initialText={currentRunbookState(session, lobby).entry?.question ?? ''} inRound />
+      ) : (
+        <PollSheet session={session} initialText={initialQuestion.value} inRound={false} />
+      )
+    case 'people':
+      return <PeopleSheet session={session} lobby={lobby} />
+    case 'session':
+      return <LazyPlansSheet session={session} lobby={lobby} />
+    case 'share':
+      return <ShareSheet session={session} lobby={lobby} />
+    case 'rounds':
+      return <RoundsSheet session={session} />
+    case 'end':
+      return lobby.phase === 'round' ? null : <CloseClassSheet session={session} />
+    case null:
+      return null
+  }
+}
+
+/** Loads the session plans sheet on demand, to keep the plan parser and editor out of the initial bundle. */
+function LazyPlansSheet(props: SessionProps) {
+  const module = useLoaded(() => import('./session/plans/plans-sheet.tsx'), [])
+  return module && <module.PlansSheet {...props} />
+}
+
+function Refused({ session }: { session: InstructorSession }) {
+  const refusalCode = session.link.refusedBy.value
+  const [canRestore, setCanRestore] = useState(false)
+  const [isGone, setIsGone] = useState(false)
+  useEffect(() => {
+    // The secret in the link was wrong, but this browser has stored a different one: try that.
+    if (
+      (refusalCode === 'badSecret' || refusalCode === 'malformed') &&
+      (findSavedClass(session.code)?.secret ?? session.secret) !== session.secret
+    )
+      location.replace(`#${session.code}`)
+    if (refusalCode === 'noClass')
+      void fetchClassRetention(session.code, session.secret).then(response => {
+        setIsGone(!response.ok && response.isNotFound)
+        setCanRestore(response.ok && response.value.restorableUntilMs !== null)
+      })
+  }, [refusalCode])
+  if (canRestore) return <ExpiredClass session={session} />
+  if (refusalCode === 'badSecret') return <NoSecret code={session.code} />
+  const isOpenElsewhere = refusalCode === 'replaced'
+  if (refusalCode === 'ended') return <Ended session={session} />
+  return (
+    <div class="host-wait">
+      <TopBar />
+      <main>
+        <h1>{isOpenElsewhere ? texts.link.elsewhere : texts.link.refused}</h1>
+        <p>{isOpenElsewhere ? texts.link.elsewhereDescription : session.link.refusal.value}</p>
+        <div class="host-row">
+          <Button kind="primary" onClick={() => location.reload()}>
+            {isOpenElsewhere ? texts.link.bringBack : texts.link.again}
+          </Button>
+          <OpenAnother codeToForget={isGone ? session.code : undefined} />
+        </div>
+      </main>
+    </div>
+  )
+}
+
+/** Page for a class that was deleted when its retention period ended. Its primary instructor can restore it here. */
+function ExpiredClass({ session }: { session: InstructorSession }) {
+  return (
+    <div class="host-wait">
+      <TopBar />
+      <main>
+        <h1>{classTitleOf(session)}</h1>
+        <RetentionControls session={session} onRestored={() => location.reload()} />
+        <OpenAnother />
+      </main>
+    </div>
+  )
+}
+
+/**
+ * Button that leaves this class. `codeToForget` names a deleted class to remove from browser storage. The current URL
+ * stays in the history because it may hold the only copy of the secret.
+ */
+function OpenAnother({ kind, codeToForget }: { kind?: 'primary'; codeToForget?: string | undefined }) {
+  const leave = (): void => {
+    if (codeToForget !== undefined) removeSavedClass(codeToForget)
+    history.pushState(null, '', location.pathname + location.search)
+    address.value = null
+  }
+  return (
+    <Button {...(kind === undefined ? {} : { kind })} onClick={leave}>
+      {texts.link.another}
+    </Button>
+  )
+}
+
+function Ended({ session }: { session: InstructorSession }) {
+  return (
+    <div class="host-wait">
+      <TopBar />
+      <main>
+        <h1>{texts.link.over}</h1>
+        <p>{texts.link.closed}</p>
+        <PlayedRounds session={session} head={<p>{texts.link.stays}</p>}>
+          <p class="quiet">{texts.link.noRounds}</p>
+        </PlayedRounds>
+        <p>
+          <GradesLink code={session.code} secret={session.secret} />: {texts.link.workGoesOn}
+        </p>
+        <RetentionControls session={session} />
+        <OpenAnother kind="primary" />
+      </main>
+    </div>
+  )
+}
+
+function Waiting({ blocked, children }: { blocked: boolean; children: ComponentChildren }) {
+  return (
+    <div class="host-wait">
+      <TopBar right={<ConnectionBadge state={blocked ? 'blocked' : 'slow'} />} />
+      <main>{children}</main>
+    </div>
+  )
+}

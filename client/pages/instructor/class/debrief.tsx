@@ -1,0 +1,347 @@
+import { findFirstCause, pickReplay } from '#shared/analysis/worst-first.ts'
+import type { Par } from '#shared/report/par.ts'
+import { ViolationItem, Button, Icon, Verdict } from '../../../components/index.ts'
+import type { LobbyView } from '../../../link/room/connection.ts'
+import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
+import { describeEvidence } from '../../../model/replay/evidence.ts'
+import { formatMetric, formatObjective, sumText } from '../../../model/cluster/format-metric.ts'
+import { isAnyExercised, formatSafety } from '../../../model/cluster/format-status.ts'
+import { texts } from '../../../texts/instructor-view.ts'
+import { texts as common } from '../../../texts/common.ts'
+import { texts as directTexts } from '../../../texts/lesson-controls.ts'
+import { initialQuestion } from '../lesson/poll/initial-question.ts'
+import { ProjectorCards } from '../lesson/projector-cards.tsx'
+import { InstructorBar } from './lobby.tsx'
+import { subscribeToFacts } from '../state/session.ts'
+import type { InstructorSession } from '../state/session.ts'
+import { SetupForm } from '../setup/setup.tsx'
+import { texts as instructorTexts } from '../../../texts/instructor.ts'
+import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
+import { useLoaded } from '../../../components/hooks/use-loaded.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { usePars } from '../../../components/hooks/use-pars.ts'
+import { pathTo } from '../../../link/page/paths.ts'
+import { findPosition } from '#shared/sim/model/view/position.ts'
+import type { StartPosition } from '#shared/sim/model/view/position.ts'
+import { getMissionIfLoaded } from '../../../localized/missions.ts'
+
+const t = instructorTexts.debrief
+const questionText = directTexts.poll
+/** Maximum number of violations listed. The replay has all of them. */
+const VIOLATIONS_MAX = 60
+
+/** The debrief page: violations, metrics, replay links, discussion questions, and the setup of the next round. */
+export function Debrief({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
+  // While the server is reloading the round, the facts that this page holds may be incomplete.
+  const classView = lobby.readback === '' ? session.classView.value : null
+  subscribeToFacts(session)
+  const recordingIdOf = (cluster: number): string | null =>
+    session.recordings.value?.recordings.find(item => item.cluster === cluster)?.id ?? null
+  const ids = (session.recordings.value?.round === lobby.round ? session.recordings.value.recordings : []).map(
+    ({ id }) => id,
+  )
+  const pars = usePars(ids)
+  const mission = session.mission()
+  // Use the recordings: the lobby switches to the next mission and start position as soon as they are chosen.
+  const roundRecordings = session.recordings.value
+  const playedMission = roundRecordings === null ? null : getMissionIfLoaded(roundRecordings.mission)
+  const position = findPosition(playedMission, roundRecordings?.position)
+  const questions = mission?.lesson.questions ?? []
+  const question = session.question.value
+  return (
+    <div class="host-debrief">
+      <InstructorBar session={session} lobby={lobby} />
+      <main>
+        <section class="debrief-main" aria-label={t.what}>
+          <h1>{t.round(lobby.round, session.mission()?.title ?? '')}</h1>
+          {playedMission !== null && position !== undefined
+            ? ids.length > 0 && <LazyPositionSummary mission={playedMission} position={position} ids={ids} />
+            : mission !== null && ids.length > 0 && <LazyProjectorCaption lobby={lobby} mission={mission} ids={ids} />}
+          {classView === null ? (
+            <p role="status">{common.readback[lobby.readback || 'reading']}</p>
+          ) : (
+            <>
+              <SuggestedReplay session={session} recordingIdOf={recordingIdOf} pars={pars} />
+              <MetricsTable session={session} recordingIdOf={recordingIdOf} pars={pars} />
+              {mission?.counterfactual !== undefined && <LazyCounterfactual mission={mission} ids={ids} />}
+              <ViolationList session={session} recordingIdOf={recordingIdOf} />
+            </>
+          )}
+        </section>
+        <section class="debrief-ask" aria-label={t.questions}>
+          <h2>{t.askClass}</h2>
+          {question !== null && (
+            <Button
+              icon="people"
+              onClick={() => {
+                session.sheet.value = 'ask'
+              }}
+            >
+              {question.open ? questionText.open : questionText.closed}
+            </Button>
+          )}
+          <ol>
+            {questions.map(item => {
+              const evidenceText = describeEvidence(
+                item.facts,
+                classView?.clusters ?? [],
+                cluster => cluster.clock.at(performance.now()),
+                metric => formatMetric(metric, texts.none),
+              )
+              return (
+                <li key={item.question}>
+                  {item.question}
+                  {evidenceText !== null && <small>{evidenceText}</small>}
+                  {question === null && (
+                    <button
+                      type="button"
+                      class="link"
+                      aria-label={`${questionText.this}: ${item.question}`}
+                      onClick={() => {
+                        initialQuestion.value = item.question
+                        session.sheet.value = 'ask'
+                      }}
+                    >
+                      {questionText.this}
+                    </button>
+                  )}
+                </li>
+              )
+            })}
+          </ol>
+          <ProjectorCards session={session} missionId={(playedMission ?? mission)?.id ?? lobby.missionId} />
+        </section>
+        <section class="next" aria-label={instructorTexts.setup.title}>
+          <h2>{instructorTexts.setup.title}</h2>
+          <SetupForm session={session} lobby={lobby} />
+          <Button
+            kind="primary"
+            iconAfter="right"
+            onClick={() => {
+              void session.command({ kind: 'brief' })
+            }}
+          >
+            {instructorTexts.setup.brief}
+          </Button>
+        </section>
+      </main>
+    </div>
+  )
+}
+
+/**
+ * Describes the moment that a session plan is showing on the projector. Loaded on demand because it needs the
+ * simulation.
+ */
+function LazyProjectorCaption({
+  lobby: { shown: projected },
+  ...props
+}: {
+  lobby: LobbyView
+  mission: Mission
+  ids: readonly string[]
+}) {
+  const part = projected?.slide.kind === 'result' && projected.slide.part !== 'clusters' ? projected.slide.part : null
+  const module = useLoaded(
+    () => (part === null ? undefined : import('../session/projector-caption.tsx')),
+    [part === null],
+  )
+  return module && part && <module.ProjectorCaption {...props} part={part} />
+}
+
+/** Shows the mission's counterfactual for the whole class. Loaded on demand because it needs the simulation. */
+function LazyCounterfactual(props: { mission: Mission; ids: readonly string[] }) {
+  const module = useLoaded(() => import('../../../components/class/counterfactual.tsx'), [])
+  return module && <module.CounterfactualOfRounds {...props} />
+}
+
+/**
+ * Shows the question of a start position and how the clusters answered it. Loaded on demand because it needs the
+ * simulation.
+ */
+function LazyPositionSummary(props: { mission: Mission; position: StartPosition; ids: readonly string[] }) {
+  const module = useLoaded(() => import('../../../components/position/closing.tsx'), [])
+  return module && <module.ClassClosing {...props} />
+}
+
+interface ResultProps {
+  session: InstructorSession
+  /** Returns the id of a cluster's recording, or null while it is being saved. */
+  recordingIdOf: (cluster: number) => string | null
+  /** Score of correct bots under the same faults, by recording id. */
+  pars: ReadonlyMap<string, Par>
+}
+
+function ViolationList({ session, recordingIdOf }: Omit<ResultProps, 'pars'>) {
+  const classView = session.classView.value
+  const feed = classView?.feed(VIOLATIONS_MAX) ?? []
+  const violationCount = classView?.clusters.reduce((sum, cluster) => sum + cluster.score().violations, 0) ?? 0
+  return (
+    <>
+      <h2>
+        {t.broken} <span class="quiet">{violationCount === 0 ? '' : texts.checker.feedOf(violationCount)}</span>
+      </h2>
+      <div class="debrief-feed">
+        {feed.length === 0 && (
+          <p class="quiet">
+            {isAnyExercised(classView?.clusters ?? []) ? texts.checker.empty : texts.checker.notExercised}
+          </p>
+        )}
+        {feed.map(item => {
+          const id = recordingIdOf(item.cluster)
+          return (
+            <div key={`${item.cluster} ${item.n}`} class="debrief-breach">
+              <ViolationItem
+                invariant={item.invariant}
+                severity={texts.checker.severities[item.severity]}
+                time={`${item.clusterName} ${formatClock(item.atMs)}`}
+                sentence={item.sentence}
+              />
+              <p class="quiet">
+                {item.prevention}{' '}
+                {id !== null && (
+                  <a href={pathTo(`/replay/${id}#breach=${item.n}`)} target="_blank" rel="noreferrer">
+                    {t.watchIt}
+                  </a>
+                )}
+              </p>
+            </div>
+          )
+        })}
+      </div>
+    </>
+  )
+}
+
+/** Links to the most instructive moment of any cluster's replay, with the reason for choosing it. */
+function SuggestedReplay({ session, recordingIdOf, pars }: ResultProps) {
+  const classView = session.classView.value
+  const nowMs = (candidate: ObservedCluster): number => candidate.clock.at(performance.now())
+  const isAtPosition = session.recordings.value?.position !== undefined
+  const highlight = pickReplay(
+    (classView?.clusters ?? []).map(candidate => {
+      const par = pars.get(recordingIdOf(candidate.cluster) ?? '')
+      const leaderless = candidate.leaderless(nowMs(candidate))
+      return {
+        cluster: candidate.cluster,
+        violations: candidate.observer.violations,
+        // A start position can begin with a leader whose election appears in no fact.
+        leaderless: isAtPosition && leaderless?.fromMs === 0 ? null : leaderless,
+        overPar: par === undefined ? null : candidate.earned(nowMs(candidate)).total - par.total,
+      }
+    }),
+  )
+  const cluster = classView?.clusters.find(candidate => candidate.cluster === highlight?.cluster)
+  const id = highlight === null ? null : recordingIdOf(highlight.cluster)
+  if (highlight === null || cluster === undefined || id === null) return null
+  const cause = isAtPosition ? findFirstCause(cluster.observer.violations, n => cluster.fact(n)) : null
+  const { atMs } = cause ?? highlight
+  const violation =
+    cause?.violation ??
+    (highlight.why === 'breach' ? cluster.observer.violations.find(({ n }) => n === highlight.n) : undefined)
+  const reason =
+    highlight.why === 'breach'
+      ? (session.mission()?.invariants[violation?.invariant ?? '']?.sentence(violation?.values ?? {}) ?? '')
+      : highlight.why === 'leaderless'
+        ? t.noLeader(formatSecondsWithUnit(highlight.forMs, 'running'))
+        : t.offPar(highlight.overPar)
+  return (
+    <p class="debrief-show">
+      <a
+        class="button"
+        href={pathTo(
+          `/replay/${id}#${highlight.why === 'breach' && cause === null ? `breach=${highlight.n}` : `t=${atMs}`}`,
+        )}
+        target="_blank"
+        rel="noreferrer"
+      >
+        <Icon name="play" /> <span>{t.show(cluster.name, formatClock(atMs, 'm:ss'))}</span>
+      </a>{' '}
+      {reason}
+    </p>
+  )
+}
+
+function MetricsTable({ session, recordingIdOf, pars }: ResultProps) {
+  const clusters = session.classView.value?.clusters ?? []
+  const hasRequests = clusters.some(cluster => cluster.hasClients)
+  const metricColumns = clusters[0]?.missionMetrics(clusters[0].clock.at(performance.now())) ?? []
+  return (
+    <table class="debrief-figures">
+      <thead>
+        <tr>
+          {[t.cluster, t.earned, t.safety, ...(hasRequests ? [t.inTime, t.p99] : [])].map(title => (
+            <th scope="col" key={title}>
+              {title}
+            </th>
+          ))}
+          {metricColumns.map(metric => (
+            <th scope="col" key={metric.id}>
+              {metric.title}
+              {formatObjective(metric) !== null && <small>{formatObjective(metric)}</small>}
+            </th>
+          ))}
+          <th scope="col">{t.replay}</th>
+          <th scope="col">{t.report}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {clusters.map(cluster => {
+          const score = cluster.score()
+          const earned = cluster.earned(cluster.clock.at(performance.now()))
+          const id = recordingIdOf(cluster.cluster)
+          const par = pars.get(id ?? '')
+          return (
+            <tr key={cluster.name}>
+              <th scope="row">{cluster.name}</th>
+              <td>
+                {earned.total}
+                {par !== undefined && <small title={t.parNote(par.low, par.high)}> {t.par(par.total)}</small>}
+                {earned.total !== earned.right && <small class="debrief-sum">{sumText(earned)}</small>}
+              </td>
+              <td>{formatSafety(score.safety)}</td>
+              {hasRequests && (
+                <>
+                  <td>{score.onTimePercent === null ? t.none : `${score.onTimePercent}%`}</td>
+                  <td>{score.p99Ms === null ? t.none : formatSecondsWithUnit(score.p99Ms, 'tenths')}</td>
+                </>
+              )}
+              {cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => (
+                <td key={metric.id}>
+                  {formatMetric(metric, t.none)}{' '}
+                  <Verdict objective={metric.objective} value={metric.value} missedOnly />
+                </td>
+              ))}
+              <td>
+                {id === null ? (
+                  <span class="quiet">{t.saving}</span>
+                ) : (
+                  <a
+                    href={pathTo(`/replay/${id}`)}
+                    target="_blank"
+                    rel="noreferrer"
+                    aria-label={t.watchOf(cluster.name)}
+                  >
+                    {t.watch}
+                  </a>
+                )}
+              </td>
+              <td>
+                {id !== null && (
+                  <a
+                    href={pathTo(`/report/${id}`)}
+                    target="_blank"
+                    rel="noreferrer"
+                    aria-label={t.reportOf(cluster.name)}
+                  >
+                    {t.report}
+                  </a>
+                )}
+              </td>
+            </tr>
+          )
+        })}
+      </tbody>
+    </table>
+  )
+}

@@ -1,0 +1,185 @@
+import { Button, ConnectionBadge, TopBar, formatClassCode } from '../../../components/index.ts'
+import { GradesLink } from '../../../components/class/grades-link.tsx'
+import type { LobbyView } from '../../../link/room/connection.ts'
+import { JoinPanel } from './join-panel.tsx'
+import { Roster } from './roster.tsx'
+import { ProjectorCards } from '../lesson/projector-cards.tsx'
+import { RunbookList } from '../lesson/runbook-panel.tsx'
+import type { InstructorSession } from '../state/session.ts'
+import { SessionPlansButton } from '../session/strip.tsx'
+import { texts as directTexts } from '../../../texts/lesson-controls.ts'
+import { autoRunPlan } from '../faults/plans.ts'
+import { describeFaultPlan, SetupForm } from '../setup/setup.tsx'
+import { toggleTheme, theme } from '../state/theme.ts'
+import { rulesAt } from '#shared/missions/said-at.ts'
+import { texts } from '../../../texts/instructor.ts'
+import { texts as voteTexts } from '../../../texts/vote.ts'
+import { initialQuestion } from '../lesson/poll/initial-question.ts'
+import { findPosition } from '#shared/sim/model/view/position.ts'
+
+/** Round-trip time above which the connection is shown as slow. */
+const SLOW_RTT_MS = 400
+
+/** Top bar between rounds. */
+export function InstructorBar({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
+  const { link } = session
+  const rttMs = link.rttMs.value
+  return (
+    <TopBar
+      left={
+        <>
+          <SessionPlansButton session={session} />
+          {lobby.phase !== 'debrief' && <b>{lobby.title}</b>}
+          <span class="quiet">{lobby.round === 0 ? texts.bar.before : texts.bar.round(lobby.round)}</span>
+          {lobby.phase === 'debrief' && (
+            <span class="quiet">
+              <span class="topbar-words">{texts.bar.code}</span> <b class="mono">{formatClassCode(lobby.code)}</b>
+            </span>
+          )}
+        </>
+      }
+      right={
+        <>
+          <Button
+            kind={session.question.value === null ? 'quiet' : 'plain'}
+            icon="help"
+            onClick={() => {
+              initialQuestion.value = ''
+              session.sheet.value = 'ask'
+            }}
+          >
+            {session.question.value === null ? voteTexts.key : voteTexts.voteButton}
+          </Button>
+          {lobby.round > 0 && (
+            <Button
+              kind="quiet"
+              icon="again"
+              onClick={() => {
+                session.sheet.value = 'rounds'
+              }}
+            >
+              {texts.bar.rounds}
+            </Button>
+          )}
+          <Button
+            kind="quiet"
+            icon="people"
+            onClick={() => {
+              session.sheet.value = 'people'
+            }}
+          >
+            {directTexts.people.title}
+          </Button>
+          <Button
+            kind="quiet"
+            icon="eye"
+            onClick={() => {
+              session.sheet.value = 'share'
+            }}
+          >
+            {directTexts.share.title}
+          </Button>
+          <GradesLink code={session.code} secret={session.secret} kind="button button-quiet" />
+          <ConnectionBadge
+            state={link.state.value !== 'live' ? 'gone' : (rttMs ?? 0) > SLOW_RTT_MS ? 'slow' : 'fine'}
+            latencyMs={rttMs}
+          />
+          <Button kind="quiet" onClick={toggleTheme}>
+            {theme.value === 'dark' ? texts.bar.light : texts.bar.dark}
+          </Button>
+          <Button
+            kind="quiet"
+            onClick={() => {
+              session.sheet.value = 'end'
+            }}
+          >
+            {texts.bar.close}
+          </Button>
+        </>
+      }
+    />
+  )
+}
+
+/** Page for the lobby and briefing phases: join code, roster, and the setup or briefing of the next round. */
+export function LobbyPage({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
+  return (
+    <div class="host-lobby">
+      <InstructorBar session={session} lobby={lobby} />
+      <main>
+        <JoinPanel session={session} />
+        <Roster session={session} lobby={lobby}>
+          {lobby.phase === 'briefing' && <RunbookList session={session} />}
+          <ProjectorCards session={session} missionId={lobby.missionId} />
+        </Roster>
+        {lobby.phase === 'briefing' ? (
+          <Briefing session={session} lobby={lobby} />
+        ) : (
+          <section class="next" aria-label={texts.setup.title}>
+            <h2>{texts.setup.title}</h2>
+            <SetupForm session={session} lobby={lobby} />
+            <Button
+              kind="primary"
+              iconAfter="right"
+              onClick={() => {
+                void session.command({ kind: 'brief' })
+              }}
+            >
+              {texts.setup.brief}
+            </Button>
+            <p class="quiet">{texts.setup.briefDescription}</p>
+          </section>
+        )}
+      </main>
+    </div>
+  )
+}
+
+/** Shows the briefing and rules that the students see, and the button that starts the round. */
+function Briefing({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
+  const mission = session.mission()
+  if (mission === null) return null
+  const position = findPosition(mission, lobby.position)
+  const { brief } = position ?? mission.lesson
+  const backToSetup = (): void => {
+    void session.command({
+      kind: 'set-up',
+      scenario: lobby.missionId,
+      level: lobby.level,
+      clusterSize: lobby.clusterSize,
+      minutes: lobby.minutes,
+      sameLuck: lobby.sameSeed,
+      chosen: lobby.chosen,
+      position: lobby.position,
+    })
+  }
+  return (
+    <section class="next" aria-label={texts.setup.briefing}>
+      <div class="next-head">
+        <h2>{(position ?? mission).title}</h2>
+        <span class="quiet">{lobby.level}</span>
+        <button type="button" class="link" onClick={backToSetup}>
+          {texts.setup.change}
+        </button>
+      </div>
+      <p>{brief}</p>
+      <ol class="briefing-rules">
+        {rulesAt(mission, lobby.level).map(rule => (
+          <li key={rule.strong}>
+            <b>{rule.strong}</b> {rule.rest}
+          </li>
+        ))}
+      </ol>
+      <Button
+        kind="primary"
+        icon="play"
+        onClick={() => {
+          void session.command({ kind: 'start', chaos: autoRunPlan.value })
+        }}
+      >
+        {texts.setup.start}
+      </Button>
+      <p class="quiet">{describeFaultPlan(session, lobby)}</p>
+    </section>
+  )
+}

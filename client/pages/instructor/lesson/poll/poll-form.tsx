@@ -1,0 +1,153 @@
+import { useState } from 'preact/hooks'
+import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
+import type { PreparedQuestion } from '#shared/lesson/questions/mission-questions.ts'
+import { OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX } from '#shared/wire/question.ts'
+import { Button, Segmented } from '../../../../components/index.ts'
+import { texts } from '../../../../texts/lesson-controls.ts'
+import type { InstructorSession } from '../../state/session.ts'
+import { selectedCluster } from '../../state/session.ts'
+import { missionAnswers } from './mission-answers.ts'
+import { CorrectAnswerField } from './correct-answer-field.tsx'
+import type { CorrectAnswer } from './correct-answer-field.tsx'
+
+const t = texts.poll
+type OptionSource = 'nodes' | 'yes-no' | 'free'
+
+const NO_CORRECT_ANSWER: CorrectAnswer = { option: null, why: '' }
+
+/**
+ * Form for polling the class with one of the mission's questions or a custom one. `initialText` selects the question to
+ * start with.
+ */
+export function PollForm({
+  session,
+  initialText,
+  inRound,
+}: {
+  session: InstructorSession
+  initialText: string
+  inRound: boolean
+}) {
+  const mission = session.mission()
+  const presets = mission === null ? [] : missionQuestions(mission, missionAnswers)
+  const findPreset = (questionText: string): PreparedQuestion | undefined =>
+    presets.find(item => item.text === questionText)
+  const [text, setText] = useState(initialText === '' ? (presets[0]?.text ?? '') : initialText)
+  const [optionSource, setOptionSource] = useState<OptionSource>('free')
+  const [customOptions, setCustomOptions] = useState(findPreset(text)?.options ?? ['', ''])
+  const [correctAnswer, setCorrectAnswer] = useState<CorrectAnswer>(
+    findPreset(text)?.correctAnswer ?? NO_CORRECT_ANSWER,
+  )
+  const nodes = selectedCluster(session)?.nodes ?? []
+  const rawOptions = (
+    optionSource === 'nodes' ? nodes : optionSource === 'yes-no' ? [t.yes, t.no, t.cannotKnow] : customOptions
+  ).map(item => item.trim())
+  const options = rawOptions.filter(item => item !== '')
+  // Empty options are dropped, which can shift the index of the correct one.
+  const correctIndex = options.indexOf(rawOptions[correctAnswer.option ?? -1] ?? '')
+  const refusal = text.trim() === '' || options.length < 2 || new Set(options).size < options.length ? t.needs : null
+  return (
+    <form
+      class="ask-sheet"
+      onSubmit={event => {
+        event.preventDefault()
+        if (refusal === null)
+          void session.command({
+            kind: 'ask',
+            text: text.trim(),
+            options,
+            ...(correctIndex < 0 ? {} : { right: { option: correctIndex, why: correctAnswer.why } }),
+          })
+      }}
+    >
+      <p class="quiet">{inRound ? t.description : t.descriptionOutsideRound}</p>
+      {presets.length > 0 && (
+        <label>
+          <span>{t.ready}</span>
+          <select
+            class="field"
+            value={findPreset(text)?.text ?? ''}
+            onChange={event => {
+              const item = findPreset(event.currentTarget.value)
+              setText(item?.text ?? '')
+              setCustomOptions(item?.options ?? ['', ''])
+              setCorrectAnswer(item?.correctAnswer ?? NO_CORRECT_ANSWER)
+              setOptionSource('free')
+            }}
+          >
+            <option value="">{t.own}</option>
+            {presets.map(item => (
+              <option key={item.text} value={item.text}>
+                {item.text}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      <label>
+        <span>{t.question}</span>
+        <textarea
+          class="field"
+          rows={2}
+          value={text}
+          maxLength={QUESTION_LENGTH_MAX}
+          onInput={event => setText(event.currentTarget.value)}
+        />
+      </label>
+      <Segmented
+        label={t.answers}
+        value={optionSource}
+        onChange={next => {
+          setOptionSource(next)
+          setCorrectAnswer(NO_CORRECT_ANSWER)
+        }}
+        options={[
+          { value: 'free', label: t.free },
+          { value: 'yes-no', label: t.yesNo },
+          ...(nodes.length >= 2 && nodes.length <= OPTIONS_MAX ? [{ value: 'nodes' as const, label: t.nodes }] : []),
+        ]}
+      />
+      {optionSource === 'free' ? (
+        <div class="ask-options-free">
+          {customOptions.map((item, optionIndex) => (
+            <label key={optionIndex}>
+              <span class="sr-only">{t.option(optionIndex + 1)}</span>
+              <input
+                class="field"
+                value={item}
+                placeholder={t.option(optionIndex + 1)}
+                maxLength={OPTION_LENGTH_MAX}
+                onInput={event =>
+                  setCustomOptions(
+                    customOptions.map((old, index) => (index === optionIndex ? event.currentTarget.value : old)),
+                  )
+                }
+              />
+            </label>
+          ))}
+          {customOptions.length < OPTIONS_MAX && (
+            <Button kind="quiet" onClick={() => setCustomOptions([...customOptions, ''])}>
+              {t.more}
+            </Button>
+          )}
+        </div>
+      ) : (
+        <p class="ask-options-set">
+          {options.map((item, optionIndex) => (
+            <span key={item}>
+              <b class="mono">{optionIndex + 1}</b> {item}
+            </span>
+          ))}
+        </p>
+      )}
+      <CorrectAnswerField
+        options={rawOptions}
+        answer={correctIndex < 0 ? { ...correctAnswer, option: null } : correctAnswer}
+        onChange={setCorrectAnswer}
+      />
+      <Button kind="primary" type="submit" icon={inRound ? 'pause' : 'people'} disabledReason={refusal}>
+        {inRound ? t.send : t.sendAfter}
+      </Button>
+    </form>
+  )
+}

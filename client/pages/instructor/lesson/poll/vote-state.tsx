@@ -1,0 +1,34 @@
+import { adviseAfterVote } from '#shared/lesson/questions/advice.ts'
+import type { VoteAdvice } from '#shared/lesson/questions/advice.ts'
+import type { QuestionView } from '#shared/wire/question.ts'
+import { VoteResult } from '../../../../components/class/vote-result.tsx'
+import { texts as direct } from '../../../../texts/lesson-controls.ts'
+import { texts } from '../../../../texts/vote.ts'
+import './poll.css'
+
+/** Advice waits until voting closes or more than half have answered. Before that it would change with every vote. */
+const isAdviceDue = ({ open, disclosure, answerCount, participantCount }: QuestionView): boolean =>
+  disclosure !== 'answer' && (!open || 2 * answerCount > participantCount)
+
+/** Returns the advice on the next step, or null if there is none yet. */
+export const currentAdvice = (question: QuestionView): VoteAdvice | null =>
+  isAdviceDue(question) ? adviseAfterVote(question) : null
+
+/** Shows the instructor the incoming votes, what the class can see of them, and advice on the next step. */
+export function VoteStatus({ question }: { question: QuestionView }) {
+  const advice = currentAdvice(question)
+  return (
+    <>
+      <VoteResult question={question} withConfidence withoutExplanation />
+      <p role="status">
+        <span>{direct.poll.answered(question.answerCount, question.participantCount)}</span>.{' '}
+        <span class="quiet">{texts.sees[question.disclosure]}</span>
+        <b class="ask-advice">
+          {advice !== null
+            ? texts.advice[advice.next](advice.correctPercent)
+            : isAdviceDue(question) && question.correctAnswer === null && texts.advice.unmarked}
+        </b>
+      </p>
+    </>
+  )
+}

@@ -1,0 +1,186 @@
+import { simulatedMs } from '#shared/classroom/round-length.ts'
+import { MissionCards } from '../../../components/cards/card-links.tsx'
+import { Button } from '../../../components/index.ts'
+import { elapsedMsAt } from '../../../link/room/connection.ts'
+import type { LobbyView } from '../../../link/room/connection.ts'
+import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
+import {
+  dropUncausedEntries,
+  firstSentence,
+  runbookEntryStatus,
+  scheduleRunbook,
+} from '../../../model/faults/runbook.ts'
+import type { RunbookEntry, RunbookEntryStatus, ScheduledEntry } from '../../../model/faults/runbook.ts'
+import { texts } from '../../../texts/lesson-controls.ts'
+import type { SmallTable } from '#shared/sim/model/view/screen.ts'
+import { upcomingSteps } from '../faults/plan-draft.ts'
+import { describeCondition } from '../faults/timeline.tsx'
+import { autoRunPlan } from '../faults/plans.ts'
+import { RoundGuide } from '../session/dock.tsx'
+import { selectedCluster, subscribeToTicks } from '../state/session.ts'
+import type { InstructorSession } from '../state/session.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { findPosition } from '#shared/sim/model/view/position.ts'
+
+/** Renders the table that accompanies a runbook entry. */
+export function RunbookTable({ table: { head, rows } }: { table: SmallTable }) {
+  return (
+    <table class="runbook-table">
+      <thead>
+        <tr>
+          {head.map((title, index) => (
+            <th key={index} scope="col">
+              {title}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(([rowTitle, ...cells]) => (
+          <tr key={rowTitle}>
+            <th scope="row">{rowTitle}</th>
+            {cells.map((cell, index) => (
+              <td key={index}>{cell}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+/** If a session plan replaces the mission's faults, drops the runbook entries about faults that will not occur. */
+function filterForSessionFaults(
+  session: InstructorSession,
+  due: readonly ScheduledEntry[],
+  findCause: (entry: RunbookEntry) => RunbookEntryStatus | null,
+): readonly ScheduledEntry[] {
+  const faults = session.runningPlan.value?.plan.mission.faults ?? 'mission'
+  const hasOwnFaults = faults !== 'mission' && autoRunPlan.value && (session.plan.value?.steps.length ?? 0) > 0
+  return hasOwnFaults ? dropUncausedEntries(due, entry => findCause(entry) !== null) : due
+}
+
+/** Returns the runbook of the round's start position, or else that of the mission. */
+function runbookOf(session: InstructorSession): readonly RunbookEntry[] {
+  const mission = session.mission()
+  return (findPosition(mission, session.link.lobby.value?.position) ?? mission?.lesson)?.runbook ?? []
+}
+
+/** Returns a cluster's current and next runbook entries, each null if there is none. */
+export function currentRunbookState(session: InstructorSession, lobby: LobbyView, cluster = selectedCluster(session)) {
+  const runbook = runbookOf(session)
+  const nowMs = elapsedMsAt(lobby, performance.now())
+  const faults = cluster?.observer.faults ?? []
+  const upcoming = cluster === null ? [] : upcomingSteps(cluster, lobby.durationMs)
+  const findCause = (entry: RunbookEntry): RunbookEntryStatus | null =>
+    runbookEntryStatus(runbook, entry, faults, upcoming, nowMs)
+  const due = filterForSessionFaults(
+    session,
+    scheduleRunbook(runbook, lobby.durationMs, faults, upcoming, nowMs),
+    findCause,
+  )
+  const current = due.findLast(({ atMs }) => atMs !== null && atMs <= nowMs) ?? null
+  const next = due[current === null ? 0 : due.indexOf(current) + 1] ?? null
+  return {
+    nowMs,
+    entry: current?.entry ?? null,
+    next,
+    /** Returns the past or planned fault that carries out an entry, if any. */
+    findCause,
+  }
+}
+
+const describeCause = ({ state, atMs, when }: RunbookEntryStatus): string =>
+  texts.already[state](when === undefined ? formatClock(atMs, 'm:ss') : describeCondition(when))
+
+/**
+ * Shows what to say and ask at this point in the round, with a button to poll the class. Notes faults that the plan
+ * injects, so that the instructor does not repeat them.
+ */
+export function RunbookPanel({
+  session,
+  lobby,
+  cluster,
+}: {
+  session: InstructorSession
+  lobby: LobbyView
+  cluster: ObservedCluster | null
+}) {
+  subscribeToTicks(session)
+  const { nowMs, entry, next, findCause } = currentRunbookState(session, lobby, cluster)
+  const question = session.question.value
+  const cause = entry === null ? null : findCause(entry)
+  const nextCause = next === null || next.atMs !== null ? null : findCause(next.entry)
+  return (
+    <div class="runbook">
+      <RoundGuide session={session} />
+      <h2 class="panel-head">
+        {texts.minute(Math.floor(nowMs / 60_000))}
+        <span>
+          {next === null
+            ? texts.nothingMore
+            : next.atMs === null
+              ? texts.waiting
+              : texts.nextAt(formatClock(next.atMs, 'm:ss'))}
+        </span>
+      </h2>
+      {entry !== null && (
+        <p class="quiet">
+          {entry.cue} {cause !== null && <b>{describeCause(cause)}</b>}
+        </p>
+      )}
+      {entry?.question !== undefined && <p class="runbook-ask">{entry.question}</p>}
+      {entry?.table !== undefined && <RunbookTable table={entry.table} />}
+      <Button
+        icon="pause"
+        onClick={() => {
+          session.sheet.value = 'ask'
+        }}
+      >
+        {question === null ? texts.poll.button : question.open ? texts.poll.open : texts.poll.closed}
+      </Button>
+      {next !== null && (
+        <p class="runbook-next quiet">
+          {texts.next(firstSentence(next.entry.cue))} {nextCause !== null && describeCause(nextCause)}
+        </p>
+      )}
+    </div>
+  )
+}
+
+/** Lists the whole runbook for reading before the round, noting what the fault plan will do automatically. */
+export function RunbookList({ session }: { session: InstructorSession }) {
+  const mission = session.mission()
+  const runbook = runbookOf(session)
+  const lobby = session.link.lobby.value
+  // `lobby.durationMs` belongs to the last round that was started, so compute the duration here.
+  const endMs = mission === null || lobby === null ? Infinity : simulatedMs(mission, lobby.level, lobby.minutes)
+  const upcoming = autoRunPlan.value
+    ? (session.plan.value?.steps ?? mission?.chaos ?? []).map(step => ({ step, atMs: step.atMs }))
+    : []
+  return (
+    <section class="runbook-list" aria-label={texts.runbook}>
+      <h2>{texts.runbook}</h2>
+      <ol>
+        {filterForSessionFaults(session, scheduleRunbook(runbook, endMs, [], upcoming, 0), entry =>
+          runbookEntryStatus(runbook, entry, [], upcoming, 0),
+        ).map(({ entry }) => {
+          const cause = runbookEntryStatus(runbook, entry, [], upcoming, 0)
+          return (
+            <li key={entry.atMs}>
+              <time class="mono">{formatClock(entry.atMs, 'm:ss')}</time>
+              <div>
+                <p>
+                  {entry.cue}{' '}
+                  {cause !== null && <b>{cause.atMs === entry.atMs ? texts.already.itself : describeCause(cause)}</b>}
+                </p>
+                {entry.question !== undefined && <p class="quiet">{entry.question}</p>}
+              </div>
+            </li>
+          )
+        })}
+      </ol>
+      {mission !== null && <MissionCards mission={mission.id} />}
+    </section>
+  )
+}

@@ -1,0 +1,12 @@
+import '../../style/index.css'
+import './class/index.css'
+import '../../style/fault-fields.css'
+import './round/index.css'
+import { App } from './app.tsx'
+import { texts } from '../../texts/instructor.ts'
+import { mount } from '../../components/mount.ts'
+import { startPollingOrigins } from '../../link/api/origins.ts'
+
+document.title = texts.pageTitle
+startPollingOrigins()
+mount(<App />)

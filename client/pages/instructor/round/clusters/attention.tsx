@@ -1,0 +1,118 @@
+import { formatList } from '#shared/i18n/format.ts'
+import { saidAt } from '#shared/missions/said-at.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { findPosition } from '#shared/sim/model/view/position.ts'
+import type { IdleSeat } from '#shared/wire/messages.ts'
+import { findAttentionItems } from '../../../../model/cluster/attention.ts'
+import type { AttentionItem } from '../../../../model/cluster/attention.ts'
+import { texts as all } from '../../../../texts/instructor-view.ts'
+import { subscribeToTicks } from '../../state/session.ts'
+import type { SessionProps } from '../../state/session.ts'
+
+const texts = all.attention
+const VISIBLE_ALERTS_MAX = 3
+
+/** Returns the alerts for clusters that need the instructor's attention, most urgent first. */
+export function currentAlerts({ session, lobby }: SessionProps): AttentionItem[] {
+  const mission = session.mission()
+  const clusters = session.classView.value?.clusters ?? []
+  const awayCounts = lobby.clusters.map(
+    ({ seats }) => seats.filter(seat => seat.student !== '' && !seat.here && seat.playedBy === 'bot').length,
+  )
+  const wallMs = performance.now()
+  return mission === null
+    ? []
+    : findAttentionItems(
+        mission,
+        lobby.level,
+        clusters,
+        session.idle.value,
+        cluster => cluster.clock.at(wallMs),
+        awayCounts,
+        findPosition(mission, lobby.position),
+      )
+}
+
+/** Describes what is waiting at an idle student's node, and for how long. */
+export const describeIdleSeat = ({ idleMs, letters: messages, requests }: IdleSeat): string =>
+  texts.idleFor(Math.round(idleMs / 1_000), messages, requests)
+
+/** Shows which clusters need the instructor's attention, why, and what to say to them. */
+export function AttentionBar({ session, lobby, onSelect }: SessionProps & { onSelect: (index: number) => void }) {
+  subscribeToTicks(session)
+  const clusters = session.classView.value?.clusters ?? []
+  const mission = session.mission()
+  const alerts = currentAlerts({ session, lobby })
+  return (
+    <section
+      class={alerts.length === 0 ? 'attention is-calm' : 'attention'}
+      aria-label={texts.label}
+      aria-live="polite"
+    >
+      {alerts.length === 0 && <p>{texts.nobody}</p>}
+      {alerts.slice(0, VISIBLE_ALERTS_MAX).map((alert, rank) => {
+        const index = clusters.findIndex(({ cluster }) => cluster === alert.cluster)
+        return (
+          <button type="button" key={alert.cluster} onClick={() => onSelect(index)}>
+            <b>{formatHeadline(alert)}</b>
+            <span>{mission !== null && formatAdvice(alert, mission, lobby)}</span>
+            {rank === VISIBLE_ALERTS_MAX - 1 && alerts.length > VISIBLE_ALERTS_MAX && (
+              <small>{texts.more(alerts.length - VISIBLE_ALERTS_MAX)}</small>
+            )}
+          </button>
+        )
+      })}
+    </section>
+  )
+}
+
+/** Returns a short headline with the cluster name and the reason for the alert. */
+function formatHeadline(alert: AttentionItem): string {
+  switch (alert.kind) {
+    case 'stuck':
+      return texts.stuck(alert.name, Math.round(alert.forMs / 1_000))
+    case 'awaits':
+    case 'held-up':
+      return texts.awaits(alert.name)
+    case 'idle':
+    case 'stood-in':
+      return texts.idle(alert.name, alert.idle.length)
+    case 'away':
+      return texts.away(alert.name, alert.count)
+    case 'leaders':
+      return texts.leaders(alert.name, alert.leaders.length)
+    case 'breach':
+      return texts.violation(alert.name)
+  }
+}
+
+/** Returns what the instructor should say or do. */
+function formatAdvice(alert: AttentionItem, mission: Mission, { level, clusters }: SessionProps['lobby']): string {
+  const { name, idle } = alert
+  const sum = (field: 'letters' | 'requests'): number => idle.reduce((total, item) => total + item[field], 0)
+  // Prefer student names, but use node ids when there are more than two, to save space.
+  const idleNames = formatList(
+    idle.map(({ cluster, seat }) => clusters[cluster]?.seats[seat]?.[idle.length > 2 ? 'node' : 'name'] ?? ''),
+  )
+  if (alert.kind === 'awaits' || alert.kind === 'held-up') {
+    const milestoneText = texts.milestones[alert.milestone] ?? texts.until(alert.milestone)
+    const seats = idle.flatMap(({ cluster, seat }) => clusters[cluster]?.seats[seat] ?? [])
+    const seatLabels = seats.map(item => (seats.length > 2 ? item.node : `${item.name} (${item.node})`))
+    return seatLabels.length === 0 ? milestoneText : `${texts.heldUp(formatList(seatLabels))} ${milestoneText}`
+  }
+  if (alert.kind === 'idle')
+    return texts.idleWho(idleNames, Math.round(Math.max(...idle.map(({ idleMs }) => idleMs)) / 1_000))
+  if (alert.kind === 'away') return texts.awayAdvice
+  if (alert.kind === 'stood-in') return texts.stoodIn(idleNames)
+  if (alert.kind === 'leaders') return texts.leadersAdvice(formatList(alert.leaders))
+  if (alert.kind === 'breach')
+    return mission.invariants[alert.violation.invariant]?.sentence(alert.violation.values) ?? ''
+  const rule = mission.rules[idle.find(item => item.rule !== null)?.rule ?? '']
+  const sentence = rule === undefined ? null : saidAt(rule.sentence, mission, level)
+  if (sum('letters') > 0) return texts.suggestion(texts.lookLeft(name, sum('letters')))
+  if (sum('requests') > 0) return texts.suggestion(texts.lookRight(name, sum('requests')))
+  // The rule's first sentence is enough to read aloud.
+  return texts.suggestion(
+    sentence === null ? texts.askForLeader(name) : `${name}: ${/^.*?[.!?](?=\s|$)/.exec(sentence)?.[0] ?? sentence}`,
+  )
+}

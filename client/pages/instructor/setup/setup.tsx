@@ -1,0 +1,319 @@
+import { useRef, useState } from 'preact/hooks'
+import { getMissionIfLoaded } from '../../../localized/missions.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
+import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
+import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, simulatedMs } from '#shared/classroom/round-length.ts'
+import { LEVELS } from '#shared/sim/model/types.ts'
+import type { Level } from '#shared/sim/model/types.ts'
+import { Button, FilePicker, Segmented } from '../../../components/index.ts'
+import type { LobbyView } from '../../../link/room/connection.ts'
+import { texts as common } from '../../../texts/common.ts'
+import { texts as directTexts } from '../../../texts/lesson-controls.ts'
+import { texts } from '../../../texts/instructor.ts'
+import { texts as sessionTexts } from '../../../texts/session.ts'
+import {
+  downloadPlan,
+  isRandomPlan,
+  loadedPlan,
+  createRandomPlan,
+  autoRunPlan,
+  readPlanFile,
+  setAutoRunPlan,
+} from '../faults/plans.ts'
+import { ClusterParameters } from './cluster-parameters.tsx'
+import { MissionField } from './mission-field.tsx'
+import type { InstructorSession } from '../state/session.ts'
+import { fitStepsToRound } from '#shared/chaos/mission-plan.ts'
+import { findPosition } from '#shared/sim/model/view/position.ts'
+import { PositionField } from '../../../components/position/position-field.tsx'
+
+const t = texts.setup
+const levels: readonly Level[] = LEVELS
+
+/** Longest expected delay between the server accepting a setup and the lobby state showing it. */
+const LOBBY_SYNC_MS = 300
+interface RoundSetup {
+  scenario: string
+  level: Level
+  clusterSize: number
+  minutes: number
+  sameLuck: boolean
+  chosen: LobbyView['chosen']
+  position: LobbyView['position']
+}
+
+/** Selectable round lengths, in real minutes. */
+const ROUND_MINUTES_OPTIONS: readonly number[] = [3, 5, 8, 10, 15, 20, 30, 45, 60]
+
+/** Form for the next round: mission, help level, cluster size, length and source of faults. */
+export function SetupForm({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
+  const mission = session.mission()
+  const speed = mission?.speed(lobby.level) ?? 1
+  const pendingSetup = useRef<RoundSetup | null>(null)
+  const updateSetup = (change: Partial<RoundSetup>): void => {
+    const setup: RoundSetup = {
+      scenario: lobby.missionId,
+      level: lobby.level,
+      clusterSize: lobby.clusterSize,
+      minutes: lobby.minutes,
+      sameLuck: lobby.sameSeed,
+      chosen: lobby.chosen,
+      position: lobby.position,
+      ...pendingSetup.current,
+      ...change,
+    }
+    const { scenario: missionId } = setup
+    const nextMission = getMissionIfLoaded(missionId)
+    const { min = 3, max = 7 } = nextMission?.nodes ?? {}
+    const size = (setup.clusterSize =
+      findPosition(nextMission, setup.position)?.nodes ?? Math.max(min, Math.min(max, setup.clusterSize)))
+    if (nextMission !== null) setup.minutes = Math.min(setup.minutes, maxRoundMinutes(nextMission, setup.level))
+    // Parameters chosen for another mission or cluster size may be invalid here.
+    if (missionId !== lobby.missionId || size !== lobby.clusterSize) setup.chosen = {}
+    // The command carries all fields. Until the lobby reflects it, further changes build on this value and not on the
+    // stale lobby.
+    pendingSetup.current = setup
+    void session.command({ kind: 'set-up', ...setup }).finally(() =>
+      setTimeout(() => {
+        if (pendingSetup.current === setup) pendingSetup.current = null
+      }, LOBBY_SYNC_MS),
+    )
+    // A random plan names specific nodes, so regenerate it for a new size or mission.
+    if (
+      nextMission !== null &&
+      faultSourceOf(session) === 'monkey' &&
+      (size !== lobby.clusterSize || missionId !== lobby.missionId)
+    )
+      void session.command({ kind: 'plan', plan: createRandomPlan(nextMission, size) })
+  }
+  const fixedSize = findPosition(mission, lobby.position)?.nodes
+  const minSize = fixedSize ?? mission?.nodes.min ?? 3
+  const sizes = Array.from(
+    { length: (fixedSize ?? mission?.nodes.max ?? 7) - minSize + 1 },
+    (_, index) => minSize + index,
+  )
+  return (
+    <div class="setup">
+      <MissionField
+        session={session}
+        current={lobby.missionId}
+        onChoose={(missionId, position) => {
+          const nextMission = getMissionIfLoaded(missionId)
+          const { defaultLevel } = nextMission ?? {}
+          const { minutes } = findPosition(nextMission, position) ?? {}
+          updateSetup({
+            scenario: missionId,
+            position,
+            ...(minutes === undefined ? {} : { minutes }),
+            ...(defaultLevel === undefined ? {} : { level: defaultLevel }),
+          })
+        }}
+      />
+      {mission !== null && (
+        <PositionField
+          class="setup-position"
+          mission={mission}
+          value={lobby.position}
+          labels={t.position}
+          onChange={(id, position) =>
+            updateSetup({ position: id, minutes: position?.minutes ?? ROUND_MINUTES_DEFAULT })
+          }
+        />
+      )}
+      <div class="setup-field">
+        <span>{t.help}</span>
+        <Segmented
+          label={t.helpLevel}
+          value={lobby.level}
+          onChange={level => updateSetup({ level })}
+          options={levels.map(value => ({ value, label: common.levels[value] }))}
+        />
+        <small>
+          {texts.levels[lobby.level]}
+          {speed !== 1 && ` ${t.speed(speed, 60 / speed)}`}
+        </small>
+      </div>
+      <div class="setup-pair">
+        <div class="setup-field">
+          <span class="setup-nodes">
+            {t.nodes}
+            <label class="setup-luck" title={t.sameSeedNote}>
+              <input
+                type="checkbox"
+                checked={lobby.sameSeed}
+                onChange={event => updateSetup({ sameLuck: event.currentTarget.checked })}
+              />
+              <span>{t.sameSeed}</span>
+            </label>
+          </span>
+          <Segmented
+            label={t.nodes}
+            value={lobby.clusterSize}
+            onChange={clusterSize => updateSetup({ clusterSize })}
+            options={sizes.map(value => ({ value, label: String(value) }))}
+          />
+        </div>
+        <label class="setup-field">
+          <span>{directTexts.minutes.label}</span>
+          <select
+            class="setup-minutes"
+            value={lobby.minutes}
+            onChange={event => updateSetup({ minutes: Number(event.currentTarget.value) })}
+          >
+            {[...new Set([...ROUND_MINUTES_OPTIONS, lobby.minutes])]
+              .filter(minutes => mission === null || minutes <= maxRoundMinutes(mission, lobby.level))
+              .map(minutes => (
+                <option key={minutes} value={minutes}>
+                  {directTexts.minutes.option(minutes)}
+                </option>
+              ))}
+          </select>
+        </label>
+      </div>
+      {mission !== null && (
+        <ClusterParameters
+          mission={mission}
+          nodeCount={lobby.clusterSize}
+          chosen={lobby.chosen}
+          onChoose={chosen => updateSetup({ chosen })}
+        />
+      )}
+      <FaultSourceField session={session} lobby={lobby} />
+    </div>
+  )
+}
+
+type FaultSource = 'mission' | 'none' | 'monkey' | 'file'
+
+function faultSourceOf(session: InstructorSession): FaultSource {
+  const plan = session.plan.value
+  if (!autoRunPlan.value) return 'none'
+  return plan === null ? 'mission' : isRandomPlan(plan) ? 'monkey' : 'file'
+}
+
+/**
+ * Selects the source of faults in the next rounds: the mission's plan, manual injection only, a random plan, or a file.
+ */
+function FaultSourceField({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
+  const [error, setError] = useState<string | null>(null)
+  const mission = session.mission()
+  const applyPlan = async (plan: FaultPlan | null): Promise<void> => {
+    if (await session.command({ kind: 'plan', plan })) setAutoRunPlan(true)
+  }
+  const choose = (source: FaultSource): void => {
+    setError(null)
+    if (source === 'none') setAutoRunPlan(false)
+    else if (source === 'mission') void applyPlan(null)
+    else if (source === 'monkey' && mission !== null) void applyPlan(createRandomPlan(mission, lobby.clusterSize))
+  }
+  const load = async (file: File): Promise<void> => {
+    const result = await readPlanFile(file, {
+      ...(mission === null ? {} : { mission }),
+      nodes: lobby.clusterSize,
+      position: lobby.position ?? null,
+    })
+    setError(result.error)
+    if (result.plan !== null) await applyPlan(result.plan)
+  }
+  const source = faultSourceOf(session)
+  const linkedPlan = loadedPlan.value
+  return (
+    <div class="setup-field setup-breaker">
+      <span>{t.breaker}</span>
+      <Segmented
+        label={t.breaker}
+        value={source}
+        onChange={choose}
+        options={[
+          { value: 'mission', label: t.who.mission },
+          { value: 'none', label: t.who.none },
+          { value: 'monkey', label: t.who.random },
+          ...(source === 'file' ? [{ value: 'file' as const, label: t.who.file }] : []),
+        ]}
+      />
+      <div class="setup-file">
+        <FilePicker
+          label={texts.plans.fromFile}
+          kind="button button-quiet"
+          icon="open"
+          accept=".json,application/json"
+          onFile={file => {
+            void load(file)
+          }}
+        />
+        {source === 'monkey' && (
+          <Button kind="quiet" icon="again" onClick={() => choose('monkey')}>
+            {t.another}
+          </Button>
+        )}
+        {(source === 'monkey' || source === 'file') && session.plan.value !== null && (
+          <Button
+            kind="quiet"
+            icon="save"
+            label={texts.plans.saveThis}
+            onClick={() => {
+              if (session.plan.value !== null) downloadPlan(session.plan.value)
+            }}
+          >
+            {t.save}
+          </Button>
+        )}
+      </div>
+      {linkedPlan !== null && (
+        <div class="setup-file">
+          {linkedPlan.plan === null ? (
+            <p class="setup-error" role="alert">
+              {linkedPlan.error}
+            </p>
+          ) : (
+            <Button
+              icon="open"
+              label={`${t.useLink(linkedPlan.plan.title)}. ${texts.plans.use}`}
+              onClick={() => {
+                if (linkedPlan.plan !== null)
+                  void applyPlan(linkedPlan.plan).then(() => {
+                    loadedPlan.value = null
+                  })
+              }}
+            >
+              {t.useLink(linkedPlan.plan.title)}
+            </Button>
+          )}
+        </div>
+      )}
+      {error !== null && (
+        <p class="setup-error" role="alert">
+          {error}
+        </p>
+      )}
+      <small>{describeFaultPlan(session, lobby)}</small>
+    </div>
+  )
+}
+
+/** Returns a sentence about the faults that the next round will inject automatically. */
+export function describeFaultPlan(session: InstructorSession, lobby: LobbyView): string {
+  const plan = session.plan.value
+  const mission = session.mission()
+  const durationMs = mission === null ? 0 : simulatedMs(mission, lobby.level, lobby.minutes)
+  const steps =
+    mission === null
+      ? []
+      : plan === null
+        ? fitStepsToRound(mission, durationMs, lobby.position)
+        : expandChosenPlan(plan, mission, lobby.clusterSize, durationMs)
+  const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
+  const faultsText = t.faults(count)
+  // The fault plan of a session plan has an id as its title.
+  const title = Object.entries(sessionTexts.faults).find(([id]) => id === plan?.title)?.[1] ?? plan?.title ?? ''
+  switch (faultSourceOf(session)) {
+    case 'none':
+      return t.ofNobody
+    case 'mission':
+      return t.ofMission(faultsText)
+    case 'monkey':
+      return t.ofRandom(faultsText, title)
+    case 'file':
+      return t.ofFile(faultsText, title)
+  }
+}

@@ -1,0 +1,228 @@
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
+import { replaySteps } from '#shared/recording/replay.ts'
+import { texts } from '../../../texts/debrief.ts'
+import { Counterfactual } from '../../../components/class/counterfactual.tsx'
+import { ScoreTimeline } from './score-timeline.tsx'
+import { Icon } from '../../../components/icon.tsx'
+import { MomentList, replayStartMs } from './moment-list.tsx'
+import type { Debrief } from '#shared/debrief/debrief.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { isUnsound } from '#shared/debrief/moments.ts'
+import type { MetricsUpdate } from '#shared/wire/messages.ts'
+import { ShortcutButton } from '../../../components/controls.tsx'
+import { BeliefMap } from './belief-map.tsx'
+import type { Par } from '#shared/report/par.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import { ScoreSummary } from './result.tsx'
+import { SHORTCUT_GUARD_MS } from '../../../model/student/selection.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
+import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
+import { digitOf } from '../../../model/student/digit-key.ts'
+import { createFutureRunner } from '#shared/fork/futures.ts'
+import { forkOriginOf } from '#shared/fork/run.ts'
+import { debriefSteps } from '#shared/debrief/debrief.ts'
+import { useSteps } from '../../../components/hooks/use-steps.ts'
+import { findSlumps } from '#shared/debrief/slump.ts'
+import { FUTURE_COUNT } from '../../../model/what-if/what-if.ts'
+import { findPosition } from '#shared/sim/model/view/position.ts'
+import { OwnClosing } from '../../../components/position/closing.tsx'
+
+const DOUBTFUL_DECISIONS_MAX = 12
+
+/** Lists the outcome of each bet and the doubtful decisions with their reasons. */
+export function DebriefDetails({
+  debrief: { bets, moments },
+  mission,
+  onReplay,
+}: {
+  debrief: Debrief
+  mission: Mission
+  onReplay: (hash: string) => void
+}) {
+  const doubtful = moments.filter(isUnsound)
+  const t = texts.bets
+  return (
+    <>
+      {bets.length > 0 && (
+        <section class="settled-bets">
+          <h2>{t.title}</h2>
+          <ul>
+            {bets.map(({ promptedAtMs, question, answer, outcome }, index) => (
+              <li key={index}>
+                <Icon name={outcome === null ? 'help' : outcome.isWon ? 'check' : 'cross'} />
+                <span>
+                  <time class="mono">{formatClock(promptedAtMs, 'm:ss')}</time> {question}{' '}
+                  <b>
+                    {outcome === null
+                      ? t.open
+                      : `${outcome.isWon ? t.right(answer) : t.wrong(answer, outcome.correctAnswer)} ${outcome.explanation}`}
+                  </b>
+                </span>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {doubtful.length > 0 && (
+        <section>
+          <h2>{texts.moment.doubtful}</h2>
+          <MomentList moments={doubtful.slice(0, DOUBTFUL_DECISIONS_MAX)} mission={mission} onReplay={onReplay} />
+          {doubtful.length > DOUBTFUL_DECISIONS_MAX && (
+            <p>{texts.moment.more(doubtful.length - DOUBTFUL_DECISIONS_MAX)}</p>
+          )}
+        </section>
+      )}
+    </>
+  )
+}
+
+/**
+ * Duration of the fog-lifting animation. A key press during it only skips the animation, since it may have been meant
+ * for the round.
+ */
+const FOG_ANIMATION_MS = 2_400
+/** Time slices can be long because the page is not interactive until the debrief is computed. */
+const DEBRIEF_SLICE_MS = 250
+
+/** Counts the futures forked at `atMs` that violate an invariant, in the same way as the replay's "what if". */
+function* countViolatingFutures(mission: Mission, recording: Recording, atMs: SimMs): Generator<unknown, number, void> {
+  const runFuture = createFutureRunner(forkOriginOf(mission, yield* replaySteps(recording), atMs), {
+    atMs,
+    changes: [],
+  })
+  let violatingCount = 0
+  for (let n = 1; n <= FUTURE_COUNT; n++) {
+    if (runFuture(n).length > 0) violatingCount++
+    yield
+  }
+  return violatingCount
+}
+
+/** Computes a seat's debrief in time slices. Returns null until it is done. */
+export const useDebrief = (
+  mission: Mission | null,
+  recording: Recording | null,
+  seat: number,
+  onFailed: () => void,
+): Debrief | null =>
+  useSteps(
+    () => (mission === null || recording === null ? null : debriefSteps(mission, recording, seat)),
+    [mission, recording, seat],
+    {
+      sliceMs: DEBRIEF_SLICE_MS,
+      onFailed,
+    },
+  )
+
+/** Placeholder displayed while the debrief is computed. */
+export const SummaryPlaceholder = () => (
+  <section class="reveal reveal-waiting" role="status">
+    <h2>{texts.lifting}</h2>
+  </section>
+)
+
+interface Props {
+  mission: Mission
+  recording: Recording
+  debrief: Debrief
+  par: Par | null
+  metrics: MetricsUpdate['values'] | null
+  /** Score of the previous attempt on the same network. */
+  previousScore?: number | undefined
+  onAgain: () => void
+  /** Opens the replay at the URL fragment `hash`. */
+  onReplay: (hash: string) => void
+}
+
+/** Summarises a round: the student's beliefs against the true state, the key moments, the score and the next steps. */
+export function RoundSummary({ mission, recording, debrief, par, metrics, previousScore, onAgain, onReplay }: Props) {
+  const [isLifting, setLifting] = useState(true)
+  const detailsRef = useRef<HTMLDivElement>(null)
+  const mountedAtMs = useMemo(() => performance.now(), [])
+  useEffect(() => {
+    const timer = setTimeout(() => setLifting(false), FOG_ANIMATION_MS)
+    return () => clearTimeout(timer)
+  }, [])
+  const ownMoments = useMemo(() => selectKeyMoments(debrief.moments), [debrief])
+  const moments = useMemo(
+    () => (par === null ? ownMoments : selectKeyMoments([...ownMoments, ...findSlumps(debrief, par)])),
+    [ownMoments, par],
+  )
+  const recordings = useMemo(() => [recording], [recording])
+  const position = findPosition(mission, recording.header.settings.position)
+  const t = texts.keys
+  const doubtful = ownMoments.find(moment => isUnsound(moment) && moment.cost > 0) ?? ownMoments.find(isUnsound)
+  const forkMs = replayStartMs((doubtful ?? ownMoments[0])?.atMs ?? 0)
+  // Wait for par, and skip the count if there was no doubtful decision, since no future would then have a violation.
+  const shouldCountFutures = par !== null && doubtful !== undefined
+  const violatingCount = useSteps(
+    () => (shouldCountFutures ? countViolatingFutures(mission, recording, forkMs) : null),
+    [debrief, shouldCountFutures],
+  )
+  const settledBets = debrief.bets.flatMap(({ outcome }) => outcome ?? [])
+  const nextSteps = [
+    { label: t.again, note: t.scoreToBeat(debrief.earned.total), run: onAgain },
+    { label: t.above, note: t.whole, run: () => onReplay('#above') },
+    {
+      label: t.whatIf(formatClock(forkMs, 'm:ss')),
+      // Bots play the futures. If they avoid every violation, a count of 0 would seem to contradict the one that just
+      // happened.
+      note: violatingCount === null || violatingCount === 0 ? t.change : t.futures(violatingCount, FUTURE_COUNT),
+      run: () => onReplay(`#what-if=${forkMs}`),
+    },
+    {
+      label: t.more,
+      note:
+        settledBets.length === 0
+          ? null
+          : texts.bets.won(settledBets.filter(({ isWon }) => isWon).length, settledBets.length),
+      run: () => {
+        detailsRef.current?.focus()
+        detailsRef.current?.scrollIntoView()
+      },
+    },
+  ]
+  const press = (index: number): void => {
+    if (performance.now() - mountedAtMs >= SHORTCUT_GUARD_MS) nextSteps[index]?.run()
+  }
+  useShortcutKeys(event => (isLifting ? setLifting(false) : press((digitOf(event) ?? 0) - 1)))
+  return (
+    <>
+      <section class={isLifting ? 'reveal is-lifting' : 'reveal'} aria-label={texts.lifting}>
+        {position === undefined ? (
+          <BeliefMap debrief={debrief} />
+        ) : (
+          <OwnClosing mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
+        )}
+        <div class="reveal-story">
+          <ScoreTimeline debrief={debrief} par={par} moments={moments} />
+          <h3 class="sr-only">{texts.moment.title}</h3>
+          {moments.length === 0 ? (
+            <p>{texts.moment.none}</p>
+          ) : (
+            <MomentList moments={moments} mission={mission} onReplay={onReplay} isNumbered />
+          )}
+          <Counterfactual mission={mission} recordings={recordings} />
+          <div class="reveal-ways">
+            {nextSteps.map(({ label, note }, index) => (
+              <ShortcutButton
+                key={index}
+                shortcut={index + 1}
+                label={label}
+                consequence={note}
+                state={index === 0 ? 'hot' : 'rest'}
+                onPress={() => press(index)}
+              />
+            ))}
+          </div>
+        </div>
+        <ScoreSummary mission={mission} debrief={debrief} par={par} previousScore={previousScore} metrics={metrics} />
+      </section>
+      <div class="reveal-details" ref={detailsRef} tabIndex={-1}>
+        <DebriefDetails debrief={debrief} mission={mission} onReplay={onReplay} />
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,153 @@
+import { useLayoutEffect, useState } from 'preact/hooks'
+import type { ComponentChildren, JSX } from 'preact'
+import { texts } from '../../texts/debrief.ts'
+import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
+import { allMissions } from '../../localized/all-missions.ts'
+import { Logo } from '../../components/stage/brand.tsx'
+import { describeHighlight, HighlightPicture } from './highlight.tsx'
+import { Icon } from '../../components/icon.tsx'
+import type { Par } from '#shared/report/par.ts'
+import { ParAxis } from './par-axis.tsx'
+import type { ProjectorView } from '#shared/wire/messages.ts'
+import { RESULT_PARTS } from '#shared/classroom/session/slides.ts'
+import type { ResultPart } from '#shared/classroom/session/slides.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { highlightSteps } from '#shared/debrief/highlight.ts'
+import { usePars } from '../../components/hooks/use-pars.ts'
+import { useRecordings } from '../../components/hooks/use-recordings.ts'
+import { useSteps } from '../../components/hooks/use-steps.ts'
+import { findPosition } from '#shared/sim/model/view/position.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import type { ClosingQuestion } from '#shared/sim/model/view/position.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { PositionPicture, useEndings, Verdicts } from '../../components/position/closing.tsx'
+
+/** Shows the closing of a start position: first the picture alone, then with the answer and the class's outcomes. */
+export function PositionClosing({
+  mission,
+  closing,
+  recordings,
+  isAnswered,
+}: {
+  mission: Mission
+  closing: ClosingQuestion
+  recordings: readonly Recording[] | null
+  isAnswered: boolean
+}) {
+  const endings = useEndings(mission, closing, recordings)
+  const soleEnding = isAnswered && endings?.length === 1 ? endings[0] : undefined
+  return (
+    <section class="closing wall-closing">
+      <PositionPicture picture={closing.picture} lostFrom={soleEnding?.lostFrom} />
+      {isAnswered && (
+        <div class="closing-words" role="status">
+          <p>{closing.answer}</p>
+          {endings !== null && <Verdicts endings={endings} />}
+        </div>
+      )}
+    </section>
+  )
+}
+
+/** Label of the "next" button at each step: the question, its answer, then the results of each cluster. */
+const NEXT_LABEL_KEYS = ['toAnswer', 'toClusters', 'toMoment'] as const
+/** Presentation remotes send Page Up and Page Down. */
+const KEY_DIRECTIONS: { readonly [key: string]: number } = {
+  ' ': 1,
+  ArrowRight: 1,
+  PageDown: 1,
+  ArrowLeft: -1,
+  PageUp: -1,
+}
+
+/**
+ * The projector view after a round. `renderClusters` draws the last step, which is the only step if no recording can be
+ * replayed.
+ */
+export function AfterRound({
+  view,
+  part,
+  renderClusters,
+}: {
+  view: ProjectorView
+  /** The step selected in the instructor view. The projector's own keys continue from there. */
+  part: ResultPart | null
+  renderClusters: (pars: ReadonlyMap<string, Par>, nextButton: ComponentChildren) => JSX.Element
+}) {
+  const ids = view.clusters.flatMap(({ recording }) => recording ?? [])
+  const mission = allMissions[view.mission]
+  const position = findPosition(mission, view.position)
+  const recordings = useRecordings(ids)
+  const highlight = useSteps(
+    () =>
+      mission === undefined || recordings === null || position !== undefined
+        ? null
+        : highlightSteps(mission, recordings),
+    [recordings],
+  )
+  const pars = usePars(ids)
+  const [step, setStep] = useState(0)
+  useLayoutEffect(() => {
+    if (part !== null) setStep(RESULT_PARTS.indexOf(part))
+  }, [part])
+  const advance = (direction: number): void =>
+    setStep(current => (current + direction + NEXT_LABEL_KEYS.length) % NEXT_LABEL_KEYS.length)
+  useShortcutKeys(event => {
+    const direction = KEY_DIRECTIONS[event.key]
+    // A focused button handles Space itself.
+    if (direction === undefined || (event.key === ' ' && event.target instanceof HTMLButtonElement)) return
+    event.preventDefault()
+    advance(direction)
+  })
+  const nextKey = NEXT_LABEL_KEYS[step] ?? 'toAnswer'
+  const nextButton = (
+    <button type="button" class="wall-next" onClick={() => advance(1)}>
+      {texts.projector[nextKey]} <small>{texts.projector.space}</small>
+    </button>
+  )
+  if (mission === undefined || recordings?.length === 0) return renderClusters(pars, null)
+  if (nextKey === 'toMoment') return renderClusters(pars, nextButton)
+  if (position !== undefined)
+    return (
+      <main class="wall wall-reveal">
+        <header class="wall-head">
+          <Logo sizePx={42} />
+          <h1>{position.title}</h1>
+        </header>
+        <PositionClosing
+          mission={mission}
+          closing={position.closing}
+          recordings={recordings}
+          isAnswered={nextKey !== 'toAnswer'}
+        />
+        <footer class="wall-foot">
+          <Icon name="help" sizePx={34} />
+          <b>{position.closing.question}</b>
+          {nextButton}
+        </footer>
+      </main>
+    )
+  const caption = highlight === null ? null : describeHighlight(highlight, mission)
+  const results = view.clusters.flatMap(({ recording, score }) => {
+    const par = pars.get(recording ?? '')
+    return par === undefined || score === null ? [] : [{ earned: score.earned, par }]
+  })
+  return (
+    <main class="wall wall-reveal">
+      <header class="wall-head">
+        <Logo sizePx={42} />
+        <h1>{caption?.title ?? texts.lifting}</h1>
+        {highlight !== null && <span>{texts.projector.at(formatClock(highlight.map.atMs, 'm:ss'))}</span>}
+      </header>
+      {caption?.invariantText !== undefined && <p class="wall-promise">{caption.invariantText}</p>}
+      {highlight === null ? <div class="highlight" /> : <HighlightPicture highlight={highlight} mission={mission} />}
+      {/* Show all results at once: their order of arrival would identify the clusters. */}
+      <ParAxis count={ids.length} results={results.length < (recordings?.length ?? Infinity) ? [] : results} />
+      <footer class="wall-foot">
+        <Icon name={nextKey === 'toAnswer' ? 'help' : 'eye'} sizePx={34} />
+        <b role="status">{nextKey === 'toAnswer' ? caption?.question : caption?.answer}</b>
+        {nextButton}
+      </footer>
+    </main>
+  )
+}

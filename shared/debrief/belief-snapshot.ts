@@ -1,0 +1,159 @@
+import type { NodeId, Self, SimMs } from '../sim/model/types.ts'
+import type { FactOf } from '../sim/model/facts.ts'
+import type { ReplayObserver } from './observed-replay.ts'
+import type { PeerView, Surprise, GlobalState } from '../sim/model/view/screen.ts'
+import type { Mission } from '../sim/model/mission.ts'
+import type { ClusterMap } from './truth.ts'
+import { blocksLink, linkEffectOf } from '../faults/effects.ts'
+import { fail } from '../sim/model/assert.ts'
+import { clusterMapOf, groundTruthOf } from './truth.ts'
+import { nodesWhere } from '../missions/from-above.ts'
+
+/** Compares a node's beliefs with the true state, at the end of a round and at the moment when they differed most. */
+
+/** A partition counts as a belief error once it has lasted this long. */
+const NOTICEABLE_SILENCE_MS = 10_000
+/** A surprise with less weight is not an error, because news normally takes a few seconds to arrive. */
+const ERROR_WEIGHT_MIN = 20
+
+/** Something that the node did not know: either mission-specific, or one of the generic kinds. */
+type BeliefError =
+  | ({ kind: 'mission' } & Surprise)
+  /**
+   * `alone`: no peer could reach the node. `unheard`: it could reach no peer. `hidden`: a partition hid live peers.
+   * `dead`: a peer that it believed alive had crashed.
+   */
+  | { kind: 'alone' | 'unheard' | 'hidden' | 'dead'; nodes: readonly NodeId[]; weight: number }
+
+export interface PeerBelief {
+  id: NodeId
+  believed: PeerView
+  /** Time since the last message from the peer. Null if there was none. */
+  silentMs: number | null
+  /** The mission's description of the peer's true state. Null for a crashed peer, unless a scene describes it. */
+  stateText: string | null
+  differs: boolean
+}
+
+export interface BeliefSnapshot extends ClusterMap {
+  peers: readonly PeerBelief[]
+  error: BeliefError | null
+  /** Since when a link of the node has been blocked, and how many messages to or from it the partition has dropped. */
+  partition: { sinceMs: SimMs; lost: number } | null
+}
+
+function findBeliefError(
+  mission: Mission,
+  self: Self,
+  truth: GlobalState,
+  partitionedForMs: number,
+  violations: readonly FactOf<'breached'>[],
+): BeliefError | null {
+  const living = nodesWhere(truth, node => node.state === 'ok' && node.self.id !== self.id)
+  const relevantPeers = partitionedForMs >= NOTICEABLE_SILENCE_MS ? living : []
+  const hidden = relevantPeers.filter(peer => truth.link(peer, self.id) !== 'open')
+  const unreachable = relevantPeers.filter(peer => truth.link(self.id, peer) !== 'open')
+  const dead = nodesWhere(
+    truth,
+    node => node.state === 'crashed' && mission.view(self).peers[node.self.id]?.belief === 'alive',
+  )
+  const surprise = mission.debrief?.surprise(self, truth, violations) ?? null
+  const candidates: BeliefError[] =
+    surprise === null || surprise.weight < ERROR_WEIGHT_MIN ? [] : [{ kind: 'mission', ...surprise }]
+  if (hidden.length > 1 && hidden.length === living.length)
+    candidates.push({ kind: 'alone', nodes: hidden, weight: 95 })
+  else if (hidden.length > 0) candidates.push({ kind: 'hidden', nodes: hidden, weight: 50 })
+  else if (unreachable.length > 1 && unreachable.length === living.length)
+    candidates.push({ kind: 'unheard', nodes: unreachable, weight: 60 })
+  if (dead.length > 0) candidates.push({ kind: 'dead', nodes: dead, weight: 40 })
+  return candidates.toSorted((a, b) => b.weight - a.weight)[0] ?? null
+}
+
+const sceneOf = (error: BeliefError | null): Surprise['scene'] => (error?.kind === 'mission' ? error.scene : undefined)
+
+/** Ranks snapshots by error weight, with a bonus for those with a scene or a partition to draw. */
+const interestOf = ({ error, partition }: Pick<BeliefSnapshot, 'error' | 'partition'>): number =>
+  (error?.weight ?? 0) + (partition === null && sceneOf(error) === undefined ? 0 : 10)
+
+function peerBeliefsOf(mission: Mission, self: Self, truth: GlobalState, error: BeliefError | null): PeerBelief[] {
+  const { peers } = mission.view(self)
+  return truth.nodes.flatMap(({ self: peer, state }) => {
+    const believed = peers[peer.id]
+    if (believed === undefined) return []
+    const stateText =
+      sceneOf(error)?.peers[peer.id] ?? (state === 'crashed' ? undefined : mission.debrief?.peer(self, peer))
+    return [
+      {
+        id: peer.id,
+        believed,
+        silentMs: believed.lastHeardAtMs === null ? null : Math.max(0, self.clockMs - believed.lastHeardAtMs),
+        stateText: stateText?.actual ?? null,
+        differs: stateText?.differs === true || believed.belief === (state === 'ok' ? 'suspected' : 'alive'),
+      },
+    ]
+  })
+}
+
+/**
+ * Tracks a seat's beliefs during a replay. `last` is the snapshot at `endMs`, without peers if the node was not
+ * running. `worst` is the snapshot with the greatest error, or null if there was none. Ties go to the latest, except
+ * that the first snapshot of a scene wins.
+ */
+export function watchBeliefs(
+  mission: Mission,
+  seat: number,
+  endMs: SimMs,
+): ReplayObserver & { result(): { last: BeliefSnapshot; worst: BeliefSnapshot | null } } {
+  let last: BeliefSnapshot | null = null
+  let worst: BeliefSnapshot | null = null
+  let worstInterest = 0
+  let partition: BeliefSnapshot['partition'] = null
+  const violations: FactOf<'breached'>[] = []
+  return {
+    onFact(fact, sim) {
+      const id = sim.ids[seat] ?? ''
+      if (fact.kind === 'breached') violations.push(fact)
+      if (fact.kind === 'seat-changed' && fact.node === id && fact.reason === 'latecomer') worst = null
+      if (fact.kind === 'lost' && fact.reason === 'cut' && partition !== null && (fact.from === id || fact.to === id))
+        partition = { ...partition, lost: partition.lost + 1 }
+      if (
+        fact.kind === 'fault-started' &&
+        partition === null &&
+        fact.links.some(
+          ([from, to]) =>
+            (from === id || to === id) && blocksLink(linkEffectOf(fact, from, to, { ids: sim.ids, phase: 0 })),
+        )
+      )
+        partition = { sinceMs: fact.atMs, lost: 0 }
+    },
+    onSample(sim) {
+      const truth = groundTruthOf(sim)
+      const { nowMs } = sim.world
+      const self = sim.self(seat)
+      const isRunning = truth.nodes[seat]?.state === 'ok'
+      const isPartitioned = self.peers.some(
+        peer => truth.link(peer, self.id) !== 'open' || truth.link(self.id, peer) !== 'open',
+      )
+      partition = isPartitioned ? (partition ?? { sinceMs: nowMs, lost: 0 }) : null
+      const error = isRunning
+        ? findBeliefError(mission, self, truth, nowMs - (partition?.sinceMs ?? nowMs), violations)
+        : null
+      // Prefer errors made while the student played: one made by a stand-in bot would only confuse them.
+      const interest = interestOf({ error, partition }) / (sim.world.nodes[seat]?.playedBy === 'student' ? 1 : 10)
+      const isWorst =
+        error !== null &&
+        (worst === null || interest > worstInterest || (interest === worstInterest && sceneOf(error) === undefined))
+      if (!isWorst && nowMs < endMs) return
+      last = {
+        ...clusterMapOf(mission, sim),
+        peers: isRunning ? peerBeliefsOf(mission, self, truth, error) : [],
+        error,
+        partition,
+      }
+      if (!isWorst) return
+      worst = last
+      worstInterest = interest
+    },
+    result: () => ({ last: last ?? fail('the end of a round is looked at'), worst }),
+  }
+}

@@ -1,0 +1,277 @@
+import type { Decision } from '../analysis/decisions/evaluate-decision.ts'
+import type { Fact, FactOf } from '../sim/model/facts.ts'
+import type { FactNo, Level, RoundStart, Self, MissionTypes, SimMs } from '../sim/model/types.ts'
+import type { NodeWorld } from '../sim/model/world.ts'
+import type { ReplayObserver } from './observed-replay.ts'
+import type { DecisionReview } from '../sim/model/view/screen.ts'
+import type { Mission } from '../sim/model/mission.ts'
+import type { Simulation } from '../sim/simulation.ts'
+import { nodeEventOf } from '../analysis/decisions/offers.ts'
+import { pendingTasks } from '../analysis/decisions/pending-tasks.ts'
+import { groundTruthOf } from './truth.ts'
+import { pendingActions } from '../analysis/decisions/pending-rules.ts'
+import { watchEarned } from '../analysis/earned.ts'
+import { watchQuality } from '../analysis/decisions/decision-quality.ts'
+
+/**
+ * Finds the moments of a round that mattered for one seat. Each decision is evaluated twice: against what the node
+ * knew, and against the true state. This separates a lucky risk from a good decision, and a sound decision with a bad
+ * outcome from a mistake.
+ */
+
+type Verdict = 'good' | 'unknowable' | 'luck' | 'mistake'
+
+export type Moment = {
+  atMs: SimMs
+  /** Null if the student did not cause it. */
+  verdict: Verdict | null
+  /** The points that it cost the cluster. */
+  cost: number
+} & (
+  | { kind: 'decision'; action: string; review: DecisionReview; violatedInvariant: string | null; isByRule: boolean }
+  /**
+   * The student ignored something for ten seconds. `buttonLabel` names the action that a correct rule would have taken.
+   */
+  | { kind: 'passed'; subject: string; buttonLabel: string }
+  /**
+   * A client timed out at this node. `hold` is the request's last status text, or null if the node was paused. `price`
+   * is the mission's penalty. `isByRule` means that rules served the clients and the screen showed no requests.
+   */
+  | { kind: 'left'; command: string; hold: string | null; buttonLabel: string | null; price: number; isByRule: boolean }
+  /**
+   * The cluster lost `points` against the reference score while `unserved` clients timed out, `unservedHere` of them at
+   * this node.
+   */
+  | { kind: 'slump'; untilMs: SimMs; points: number; unserved: number; unservedHere: number }
+  | { kind: 'breach'; violation: FactOf<'breached'> }
+)
+
+/** Returns true if correct rules would have acted differently. */
+export const isUnsound = ({ verdict }: Moment): boolean => verdict === 'luck' || verdict === 'mistake'
+
+type DecisionMoment = Extract<Moment, { kind: 'decision' }>
+
+/**
+ * Facts at a node within this time after a decision, such as the write or the reply, are attributed to the decision.
+ */
+const CONSEQUENCE_WINDOW_MS = 200
+/** A student is not blamed for a button that became available less than this long before the client timed out. */
+const REACTION_MS = 6_000
+/** Resisting a wrong action for this long counts as a decision. */
+const TEMPTATION_MS = 10_000
+
+const verdictOf = (isSound: boolean, { suitedActual }: DecisionReview): Verdict =>
+  isSound ? (suitedActual ? 'good' : 'unknowable') : suitedActual ? 'luck' : 'mistake'
+
+/**
+ * Returns true if the same omission was reported in the last 30 s, so that five ignored heartbeats of one peer count
+ * once.
+ */
+const isAlreadyReported = (moments: readonly Moment[], subject: string, atMs: SimMs): boolean =>
+  moments.some(item => item.kind === 'passed' && item.subject === subject && atMs - item.atMs < 30_000)
+
+/** Returns the label of an action's button. For a choice, it is the label of the chosen option. */
+function buttonLabelOf({ actions }: Mission, self: Self, action: MissionTypes['action']): string {
+  const spec = actions[action.kind]
+  const [, choice] = Object.entries(action).find(([name]) => spec?.fields[name]?.type === 'choice') ?? []
+  return (choice === undefined ? undefined : spec?.optionLabel?.(self, String(choice)).label) ?? spec?.label(self) ?? ''
+}
+
+/** Emits a moment for each client that times out at a seat. */
+function watchUnserved(
+  mission: Mission,
+  seat: number,
+  emit: (moment: Moment) => void,
+): Required<Pick<ReplayObserver, 'onFact' | 'onSample'>> {
+  /** By request: its text at the last sample, and since when its button has been available. */
+  const tickets = new Map<number, { command: string; waitReason: string; buttonLabel: string | null; sinceMs: SimMs }>()
+  return {
+    onSample(sim) {
+      const node = sim.world.nodes[seat]
+      const self = sim.self(seat)
+      if (node?.isUp !== true || node.playedBy !== 'student') return tickets.clear()
+      if (self.requests.length === 0) return
+      const actions = pendingTasks(mission, node.level, self).flatMap(({ action }) => action ?? [])
+      for (const request of self.requests) {
+        const action = actions.find(item => item.request === request.n)
+        const buttonLabel =
+          action !== undefined && node.pausedAtMs === null ? buttonLabelOf(mission, self, action) : null
+        const before = tickets.get(request.n)
+        tickets.set(request.n, {
+          ...mission.describeRequest(self, request),
+          buttonLabel,
+          sinceMs: before?.buttonLabel === buttonLabel ? before.sinceMs : sim.world.nowMs,
+        })
+      }
+    },
+    onFact(fact, sim) {
+      const ticket = fact.kind === 'expired' && fact.node === sim.ids[seat] ? tickets.get(fact.local ?? -1) : undefined
+      if (ticket === undefined) return
+      const buttonLabel = fact.atMs - ticket.sinceMs >= REACTION_MS ? ticket.buttonLabel : null
+      const hold = sim.world.nodes[seat]?.pausedAtMs === null ? ticket.waitReason : null
+      emit({
+        kind: 'left',
+        atMs: fact.atMs,
+        verdict: buttonLabel === null ? null : 'mistake',
+        cost: 0,
+        price: mission.pay.priceOf?.(null, sim.self(seat).timings) ?? 0,
+        command: ticket.command,
+        hold,
+        isByRule: sim.world.nodes[seat]?.level === 'L3',
+        buttonLabel,
+      })
+    },
+  }
+}
+
+/**
+ * Detects a wrong action that was tempting for a long time. `result` returns the first such moment, unless the student
+ * took the action later.
+ */
+function watchRestraint({ debrief }: Mission, seat: number) {
+  let sinceMs: SimMs | null = null
+  let resisted: DecisionMoment | null = null
+  return {
+    onTimer(atMs: SimMs, sim: Simulation): void {
+      const tempting = debrief?.temptation?.(sim.self(seat), groundTruthOf(sim)) ?? null
+      sinceMs = tempting === null ? null : (sinceMs ?? atMs)
+      if (tempting !== null && sinceMs !== null && atMs - sinceMs >= TEMPTATION_MS)
+        resisted ??= {
+          kind: 'decision',
+          atMs: sinceMs,
+          verdict: 'good',
+          cost: 0,
+          violatedInvariant: null,
+          isByRule: false,
+          ...tempting,
+        }
+    },
+    result: (unsoundDecisions: readonly Decision[]): DecisionMoment[] =>
+      resisted === null ||
+      unsoundDecisions.some(({ choice, atMs }) => choice === resisted?.action && atMs >= resisted.atMs)
+        ? []
+        : [resisted],
+  }
+}
+
+/** Collects all moments of a seat. Call `result` once, at the end. It returns them in chronological order. */
+export function watchMoments(
+  mission: Mission,
+  round: RoundStart,
+  seat: number,
+): ReplayObserver & { result(): Moment[] } {
+  let currentSim: Simulation
+  let others: Moment[] = []
+  const quality = watchQuality(mission, () => currentSim)
+  const earned = watchEarned(mission, round)
+  const unserved = watchUnserved(mission, seat, moment => others.push(moment))
+  const restraint = watchRestraint(mission, seat)
+  const decisionMoments = new Map<FactNo, DecisionMoment>()
+  /** The time of each of the node's facts, and the prompts of those that called for an action. */
+  const timesMs = new Map<FactNo, SimMs>()
+  const prompts = new Map<FactNo, { subject: string; buttonLabel: string }>()
+  const unsoundDecisions = (): Decision[] =>
+    quality
+      .result()
+      .find(item => item.seat === seat)
+      ?.decisions.filter(({ isSound }) => !isSound) ?? []
+
+  function onViolation(violation: FactOf<'breached'>, cost: number): void {
+    const witnessMs = [...violation.before, ...violation.because].flatMap(n => timesMs.get(n) ?? [])
+    const cause = unsoundDecisions()
+      .flatMap(({ fact }) => decisionMoments.get(fact) ?? [])
+      .findLast(({ atMs }) => witnessMs.some(ms => ms >= atMs && ms - atMs <= CONSEQUENCE_WINDOW_MS))
+    if (cause === undefined) others.push({ kind: 'breach', atMs: violation.atMs, verdict: null, cost, violation })
+    else {
+      cause.cost += cost
+      cause.violatedInvariant ??= violation.claim
+    }
+  }
+  function onOwnFact(fact: Fact, sim: Simulation, { level, playedBy }: NodeWorld): void {
+    timesMs.set(fact.n, fact.atMs)
+    if (fact.kind === 'seat-changed' && fact.reason === 'latecomer') {
+      decisionMoments.clear()
+      others = others.filter(({ kind }) => kind === 'breach')
+    }
+    if (playedBy !== 'student') return
+    const self = sim.self(seat)
+    if (fact.kind === 'timer' && level !== 'L3') restraint.onTimer(fact.atMs, sim)
+    // At L3 the rules act with the student's parameters.
+    if (fact.kind === 'acted' && (fact.rule === null || level === 'L3')) {
+      const review = mission.debrief?.review(self, fact.action, groundTruthOf(sim)) ?? null
+      if (review !== null)
+        decisionMoments.set(fact.n, {
+          kind: 'decision',
+          atMs: fact.atMs,
+          // A parameter change is evaluated by the metrics instead.
+          verdict:
+            fact.rule === null && mission.actions[fact.action.kind]?.currentValues === undefined
+              ? verdictOf(true, review)
+              : null,
+          isByRule: fact.rule !== null,
+          cost: 0,
+          action: fact.action.kind,
+          review,
+          violatedInvariant: null,
+        })
+    }
+    const prompt = promptOf(mission, level, self, fact)
+    if (prompt !== null) prompts.set(fact.n, prompt)
+  }
+  return {
+    onSample: unserved.onSample,
+    onFact(fact, sim) {
+      currentSim = sim
+      quality.onFact(fact)
+      unserved.onFact(fact, sim)
+      const before = fact.kind === 'breached' ? earned.result(fact.atMs).wrong : 0
+      earned.onFact(fact)
+      if (fact.kind === 'breached') {
+        const { wrong, wrongCosts } = earned.result(fact.atMs)
+        onViolation(fact, (wrong - before) * wrongCosts)
+      }
+      const node = sim.world.nodes[seat]
+      if (node !== undefined && fact.node === node.self.id) onOwnFact(fact, sim, node)
+    },
+    result() {
+      for (const { fact, atMs, choice } of unsoundDecisions()) {
+        const moment = decisionMoments.get(fact)
+        const prompt = prompts.get(fact)
+        if (moment !== undefined)
+          moment.verdict = moment.violatedInvariant === null ? verdictOf(false, moment.review) : 'mistake'
+        else if (choice === 'nothing' && prompt !== undefined && !isAlreadyReported(others, prompt.subject, atMs))
+          others.push({ kind: 'passed', atMs, verdict: 'mistake', cost: 0, ...prompt })
+      }
+      return [...decisionMoments.values(), ...restraint.result(unsoundDecisions()), ...others].toSorted(
+        (a, b) => a.atMs - b.atMs,
+      )
+    },
+  }
+}
+
+/**
+ * Returns the on-screen text of a fact that calls for an action, and the label of that action's button. Otherwise null.
+ */
+function promptOf(
+  mission: Mission,
+  level: Level,
+  self: Self,
+  fact: Fact,
+): { subject: string; buttonLabel: string } | null {
+  const event = nodeEventOf(self, fact)
+  if (event === null) return null
+  const action = pendingActions(mission, level, self, event).find(
+    ({ kind }) => mission.actions[kind]?.shortcut !== undefined,
+  )
+  if (action === undefined) return null
+  const buttonLabel = buttonLabelOf(mission, self, action)
+  const request = self.requests.find(({ n }) => n === action.request)
+  if (request !== undefined) return { subject: mission.describeRequest(self, request).command, buttonLabel }
+  return {
+    subject:
+      event.on === 'message'
+        ? mission.describeMessage(self, event.letter).text
+        : (mission.view(self).prompt ?? buttonLabel),
+    buttonLabel,
+  }
+}

@@ -1,0 +1,148 @@
+import { checkHistory } from '#shared/consistency/index.ts'
+import { groupBy } from '#shared/consistency/group-by.ts'
+import type { History, Operation } from '#shared/consistency/history.ts'
+import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
+import { models } from '#shared/consistency/models/index.ts'
+import { StepMeter, DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
+import { largeHistory } from '../../shared/consistency/large.ts'
+import { loadHistory } from '../../shared/consistency/load.ts'
+import { operationsOf, generateTraffic } from '../../shared/consistency/online/events.ts'
+import { outsideHistories } from '../../shared/consistency/parse/outside.ts'
+
+/** A history and its expected verdict. */
+export interface HistoryFixture {
+  name: string
+  history: History
+  linearizable: boolean
+}
+
+/** Returns the externally recorded histories, or none if their directory is absent. */
+export const externalFixtures = (): HistoryFixture[] =>
+  outsideHistories().map(({ name, text, expected }) => ({
+    name,
+    history: loadHistory(text),
+    linearizable: expected.linearizable === true,
+  }))
+
+/**
+ * Number of generated histories that replace the external ones. They are sized like etcd's: 5 clients and about 85
+ * reads, writes and compare-and-sets, one in eight unanswered.
+ */
+const GENERATED_COUNT = 100
+const ETCD_LIKE = { type: 'cas-register', clients: 5, operations: 85, keys: 0, values: 5, lostPerMille: 125 }
+/** 50 clients on 10 string keys, as large as the largest published history of this kind. */
+const KV_LIKE = { type: 'kv', clients: 50, operations: 2_024, keys: 10, values: 0, lostPerMille: 0 }
+
+/**
+ * Generates histories like etcd's. In two of every three, a late read returns the result of another read. An unbounded
+ * search provides the expected verdict.
+ */
+export function generateEtcdLike(): HistoryFixture[] {
+  return Array.from({ length: GENERATED_COUNT }, (_, seed): HistoryFixture => {
+    const { init, operations } = largeHistory(ETCD_LIKE, seed)
+    const reads = operations.filter(({ f, status }) => f === 'read' && status === 'ok')
+    const wrong = reads[Math.floor(reads.length * 0.75)]
+    const other = reads.find(({ result }) => result !== wrong?.result)
+    const observed =
+      seed % 3 === 0 || other === undefined
+        ? operations
+        : operations.map(operation => (operation === wrong ? { ...operation, result: other.result } : operation))
+    const model = models[ETCD_LIKE.type]!.create(init)
+    return {
+      name: `seed ${seed}`,
+      history: { model: { type: ETCD_LIKE.type, init }, operations: observed },
+      linearizable: isLinearizable(model, observed, new StepMeter({ steps: Infinity })) === 'fine',
+    }
+  })
+}
+
+/**
+ * Generates a large linearizable key-value history, and a variant in which one get in the second half lacks its last
+ * character.
+ */
+export function generateKeyValue(): { right: HistoryFixture; wrong: HistoryFixture } {
+  const { init, operations } = largeHistory(KV_LIKE, 1)
+  const model = { type: KV_LIKE.type, init }
+  const get = operations.find(
+    ({ f, status, result }, index) =>
+      index > operations.length / 2 &&
+      f === 'get' &&
+      status === 'ok' &&
+      typeof result === 'string' &&
+      result.length > 1,
+  )
+  if (get === undefined) throw new Error('a large history without a get')
+  const corrupted = operations.map(operation =>
+    operation === get ? { ...operation, result: String(operation.result).slice(0, -1) } : operation,
+  )
+  return {
+    right: { name: 'right', history: { model, operations }, linearizable: true },
+    wrong: { name: 'wrong', history: { model, operations: corrupted }, linearizable: false },
+  }
+}
+
+/**
+ * Checks histories through the public API, including witnesses, and returns their count. Throws on an unexpected
+ * verdict.
+ */
+export function checkAll(fixtures: readonly HistoryFixture[]): number {
+  for (const { name, history, linearizable } of fixtures) {
+    const { verdict } = checkHistory(history, 'linearizable', { steps: DEFAULT_STEPS })
+    if (verdict !== (linearizable ? 'fine' : 'violated')) throw new Error(`${name} is ${verdict}`)
+  }
+  return fixtures.length
+}
+
+/** Checks histories without searching for a witness, and returns their count. */
+export function decideAll(fixtures: readonly HistoryFixture[]): number {
+  for (const {
+    name,
+    history: {
+      model: { type, init },
+      operations,
+    },
+    linearizable,
+  } of fixtures) {
+    const model = models[type]!.create(init)
+    const meter = new StepMeter({ steps: DEFAULT_STEPS })
+    const parts = [...groupBy(operations, operation => model.partition(operation)).values()]
+    if (parts.every(part => isLinearizable(model, part, meter) === 'fine') !== linearizable)
+      throw new Error(`${name} was decided wrongly`)
+  }
+  return fixtures.length
+}
+
+/** Returns the history of a model with the most operations, as an array of at most one. */
+export const largestOfModel = (fixtures: readonly HistoryFixture[], type: string): HistoryFixture[] =>
+  fixtures
+    .filter(({ history }) => history.model.type === type)
+    .sort((a, b) => b.history.operations.length - a.history.operations.length)
+    .slice(0, 1)
+
+/**
+ * Generates a million answered operations by 30 clients on one register, with unique written values. In the `wrong`
+ * variant, the last read returns the first read's value.
+ */
+export function generateMillionOps(): { right: HistoryFixture; wrong: HistoryFixture } {
+  const operations = operationsOf(
+    generateTraffic(1, {
+      clients: 30,
+      keys: 1,
+      operations: 1_000_000,
+      values: null,
+      lostPerMille: 0,
+      wrongPerMille: 0,
+    }),
+  )
+  const isRead = ({ f, status, result }: Operation): boolean => f === 'read' && status === 'ok' && result !== null
+  const first = operations.find(isRead)
+  const stale = operations.findLast(isRead)
+  const model = { type: 'register', init: null }
+  const corrupted = operations.map(operation =>
+    operation === stale ? { ...operation, result: first!.result } : operation,
+  )
+  return {
+    right: { name: 'a million, right', history: { model, operations }, linearizable: true },
+    wrong: { name: 'a million, wrong', history: { model, operations: corrupted }, linearizable: false },
+  }
+}

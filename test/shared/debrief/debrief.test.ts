@@ -1,0 +1,258 @@
+import { describe, expect, test } from 'vitest'
+import { scenarios } from '#shared/missions/index.ts'
+import { missionRegistry } from '#shared/missions/registry.ts'
+import type { Input, PlacedBet } from '#shared/sim/model/inputs.ts'
+import type { Json } from '#shared/sim/model/json.ts'
+import { NODE_IDS } from '#shared/sim/model/types.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import type { Debrief } from '#shared/debrief/debrief.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
+import { findPlayableChoice, createPracticeRound } from '#client/solo/solo-game.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import { idleGapsOf, playWithStudents } from './students.ts'
+import { getDebriefHeadline, describeMoment } from '#client/localized/debrief-text.ts'
+import { chooseHiddenMisconception } from '#client/solo/hidden-misconception.ts'
+import { highlightSteps } from '#shared/debrief/highlight.ts'
+import { isUnsound } from '#shared/debrief/moments.ts'
+import { nodeIds } from '#shared/sim/create.ts'
+import { parseReplayable, replay } from '#shared/recording/replay.ts'
+import { recordInputs } from '#shared/recording/play-headless.ts'
+import { debriefSteps } from '#shared/debrief/debrief.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { createSettings } from '#shared/recording/header.ts'
+import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
+import { findSlumps } from '#shared/debrief/slump.ts'
+import { sampleCases } from '../../sample-sizes.ts'
+import { engineMissions, thresholds } from '../../missions.ts'
+
+const heartbeat = scenarios['heartbeat']!
+const election = scenarios['election']!
+
+/** Records a round with a student at A, four bots and the given inputs. */
+const recorded = (mission: Mission, endMs: number, ...inputs: Input[]): Recording =>
+  recordInputs(mission, 1, createSettings(mission, 1, 5, 300_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']), [
+    ...inputs,
+    { kind: 'end', atMs: endMs },
+  ])
+const debriefOf = (...round: Parameters<typeof recorded>): Debrief =>
+  runToCompletion(debriefSteps(round[0], recorded(...round), 0))
+const fault = (atMs: number, type: string, params: Json): Input => ({
+  kind: 'fault',
+  atMs,
+  id: type,
+  type,
+  params,
+  durationMs: 30_000,
+})
+const crashB = fault(10_000, 'crash', { nodes: ['B'] })
+const isolateA = fault(10_000, 'partition', { side: ['A'] })
+const suspectB = (atMs: number): Input => ({ kind: 'act', atMs, seat: 0, action: { kind: 'suspect', peer: 'B' } })
+const bet = (atMs: number, overrides: Partial<PlacedBet> = {}): Input => ({
+  kind: 'bet',
+  atMs,
+  seat: 0,
+  bet: 'silence',
+  values: [1, 9],
+  answer: 0,
+  agoMs: 0,
+  ...overrides,
+})
+
+describe('bets', () => {
+  test.each([
+    ['Dead', crashB],
+    ['Cut off', isolateA],
+    ['Slow', fault(10_000, 'pause', { nodes: ['B'] })],
+    ['Slow', fault(10_000, 'hold', { from: ['B'], to: ['A'] })],
+  ])('settles a silence as "%s" at the time of the question, even if answered late', (correctAnswer, cause) => {
+    expect(debriefOf(heartbeat, 60_000, cause, bet(55_000, { agoMs: 35_000 })).bets).toMatchObject([
+      { promptedAtMs: 20_000, outcome: { correctAnswer, isWon: correctAnswer === 'Dead' } },
+    ])
+  })
+
+  test('do not affect facts; unknown ones are skipped and those past the end stay open', () => {
+    const bets = [
+      bet(1_000, { bet: 'constructor' }),
+      bet(2_000, { bet: 'term', answer: 2 }),
+      bet(40_000, { bet: 'follows' }),
+    ]
+    expect(debriefOf(election, 60_000, ...bets).bets).toMatchObject([{ promptedAtMs: 40_000, outcome: null }])
+    expect(replay(parseReplayable(encodeRecording(recorded(election, 60_000, ...bets)))!).digest).toBe(
+      replay(recorded(election, 60_000)).digest,
+    )
+  })
+})
+
+describe('debrief', () => {
+  test('reports an isolated node and the messages that the partition dropped', () => {
+    const { worst, last } = debriefOf(heartbeat, 70_000, isolateA)
+    const lost = replay(recorded(heartbeat, 70_000, isolateA)).facts.filter(
+      ({ kind, atMs }) => kind === 'lost' && atMs <= 39_000,
+    ).length
+    expect(getDebriefHeadline(worst!)).toEqual(['They were not gone.', 'You were.'])
+    expect(worst).toMatchObject({ atMs: 39_000, partition: { sinceMs: 10_000, lost } })
+    expect(getDebriefHeadline(last)).toEqual(['It was as you thought.'])
+  })
+
+  test('flags only the peer about which the node was wrong', () => {
+    const { last } = debriefOf(heartbeat, 15_000, crashB)
+    expect(last.peers.filter(({ differs }) => differs).map(({ id }) => id)).toEqual(['B'])
+  })
+
+  test('evaluates a decision by knowledge and by truth, and charges it for its violation', () => {
+    const decided = (...round: Parameters<typeof recorded>) =>
+      debriefOf(...round).moments.find(({ kind }) => kind === 'decision')
+    expect(decided(heartbeat, 30_000, crashB, suspectB(26_000))).toMatchObject({ verdict: 'good', cost: 0 })
+    expect(decided(heartbeat, 45_000, crashB, suspectB(40_500))).toMatchObject({ verdict: 'unknowable' })
+    expect(decided(heartbeat, 30_000, suspectB(26_000))).toMatchObject({
+      verdict: 'mistake',
+      cost: heartbeat.pay.wrongCosts,
+      violatedInvariant: 'suspicion-earned',
+    })
+    const stand: Input = { kind: 'act', atMs: 61_000, seat: 0, action: { kind: 'stand', durable: true } }
+    expect(decided(election, 62_000, fault(60_000, 'crash', { nodes: ['B', 'C', 'D', 'E'] }), stand)).toMatchObject({
+      verdict: 'luck',
+    })
+  })
+
+  test("does not attribute the previous student's decisions or bets to a latecomer", () => {
+    const { moments, bets } = debriefOf(
+      heartbeat,
+      30_000,
+      suspectB(15_000),
+      bet(16_000),
+      { kind: 'seat', atMs: 17_000, seat: 0, playedBy: 'bot' },
+      { kind: 'seat', atMs: 25_000, seat: 0, playedBy: 'student', reason: 'latecomer' },
+    )
+    expect([moments.filter(isUnsound), bets]).toEqual([[], []])
+  })
+
+  test('records the actual duration of a fault that was healed manually', () => {
+    expect(
+      debriefOf(heartbeat, 30_000, isolateA, { kind: 'heal', atMs: 17_000, id: 'partition' }).faults,
+    ).toMatchObject([{ atMs: 10_000, durationMs: 7_000, params: { side: ['A'] } }])
+  })
+
+  test('finds where a cluster fell behind, unless it is within the reference range', () => {
+    const debrief = debriefOf(election, 300_000)
+    const timeline = debrief.earned.timeline.map((total, step) => total + Math.max(0, Math.min(12, step - 23)))
+    expect(findSlumps(debrief, { low: Infinity, timeline })).toMatchObject([
+      { atMs: 120_000, untilMs: 180_000, points: 12 },
+    ])
+    expect(findSlumps(debrief, { low: 0, timeline })).toEqual([])
+  })
+
+  test('highlights a violation, else a leaderless period, else the greatest belief error', () => {
+    const highlightOf = (mission: Mission, ...all: Recording[]) => runToCompletion(highlightSteps(mission, all))
+    const calm = recorded(heartbeat, 30_000, isolateA)
+    expect(highlightOf(heartbeat, calm, recorded(heartbeat, 30_000, suspectB(26_000)))).toMatchObject({
+      why: 'breach',
+      map: { atMs: 26_000, blockedLinks: [] },
+      arrows: [{ from: 'B', to: 'A' }],
+    })
+    expect(highlightOf(election, recorded(election, 40_000))).toMatchObject({ why: 'leaderless', fromMs: 0 })
+    expect(highlightOf(heartbeat, calm)).toMatchObject({ why: 'blind', node: 'A' })
+    expect(highlightOf(heartbeat)).toBeNull()
+  })
+})
+
+describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
+  test.each(['L1', 'L2'] as const)('at %s, no seat is idle for more than 40 s, or 20 s at the start', level => {
+    for (const events of playWithStudents(mission, { seed: 1, level, seats: [0, 1, 2, 3, 4] }).events) {
+      const gaps = idleGapsOf(events, 300_000)
+      expect(gaps[0]).toBeLessThanOrEqual(20_000)
+      expect(Math.max(...gaps)).toBeLessThanOrEqual(40_000)
+    }
+  })
+
+  test.each(sampleCases([1, 4], 1))(
+    'seed %i: a student who plays correctly gets three key moments and no blame',
+    seed => {
+      const { moments } = runToCompletion(
+        debriefSteps(mission, playWithStudents(mission, { seed, seats: [seed] }).recording, seed),
+      )
+      expect(selectKeyMoments(moments)).toHaveLength(3)
+      expect(moments.filter(isUnsound)).toEqual([])
+    },
+  )
+
+  test("moment costs add up to the cluster's penalty, and a costly mistake is a key moment", async () => {
+    const { recording } = playWithStudents(mission, {
+      seed: 4,
+      seats: [4],
+      mistakePercent: thresholds.mistakePercent(id),
+    })
+    const spanish = await missionRegistry[id]!.es()
+    const { moments, earned, bets } = runToCompletion(debriefSteps(spanish, recording, 4))
+    expect(moments.reduce((sum, { cost }) => sum + cost, 0)).toBe(earned.wrong * earned.wrongCosts)
+    expect(selectKeyMoments(moments).some(isUnsound)).toBe(true)
+    expect(selectKeyMoments(moments).some(({ cost }) => cost > 0)).toBe(earned.wrong > 0)
+    expect(earned.timeline.at(-1)).toBe(earned.total)
+    expect(JSON.stringify([bets, moments.map(item => describeMoment(item, spanish))])).not.toMatch(/undefined|NaN/)
+  })
+
+  test('settles bets with any values after all nodes crash, and handles an empty round', () => {
+    const all = Object.keys(mission.bets!).flatMap(name =>
+      [[], [99, 2 ** 50, 0]].map(values => bet(15_000, { bet: name, values })),
+    )
+    const { bets } = debriefOf(mission, 50_000, fault(10_000, 'crash', { nodes: nodeIds(5) }), ...all)
+    expect(bets.map(({ outcome }) => outcome !== null && outcome.correctAnswer !== '')).toEqual(all.map(() => true))
+    expect(debriefOf(mission, 0).moments).toEqual([])
+  })
+
+  test.each(sampleCases([1, 2], 1))(
+    'seed %i: only the peer with the misconception leaves clues, at least two',
+    first => {
+      const choice = findPlayableChoice({
+        mission,
+        seed: first,
+        level: 'L2',
+        nodes: 5,
+        minutes: 3,
+        chaos: true,
+        hidden: true,
+      })!
+      const { node, misconception } = chooseHiddenMisconception(createPracticeRound(choice))!
+      const botLogs = watchBotLogs(mission, 0)
+      playWithStudents(mission, {
+        seed: choice.seed,
+        seats: [0],
+        durationMs: 180_000,
+        beliefs: { [NODE_IDS.indexOf(node)]: misconception },
+        onFact: botLogs.onFact,
+      })
+      const clues = botLogs.entries.filter(({ isClue }) => isClue)
+      expect(clues.length).toBeGreaterThanOrEqual(2)
+      expect(clues.filter(item => item.node !== node)).toEqual([])
+      expect(botLogs.entries.some(item => item.node !== node)).toBe(true)
+    },
+  )
+})
+
+test('generates no round if no misconception could show in it', () => {
+  expect(
+    findPlayableChoice({
+      mission: election,
+      seed: 1,
+      level: 'L2',
+      nodes: 3,
+      minutes: 0.25,
+      chaos: false,
+      hidden: true,
+    }),
+  ).toBeNull()
+})
+
+test('debriefs a round whose watermark is beyond its end', () => {
+  const exact = recorded(election, 61_234)
+  const ahead: Recording = { ...exact, entries: [{ t: 'watermark', toMs: 63_000 }, ...exact.entries] }
+  expect(runToCompletion(debriefSteps(election, ahead, 0))).toEqual(runToCompletion(debriefSteps(election, exact, 0)))
+})
+
+test('prefers the partition that the student experienced to a later one under a stand-in', () => {
+  const later = { ...fault(70_000, 'partition', { side: ['A'] }), id: 'later' }
+  const standIn: Input = { kind: 'seat', atMs: 60_000, seat: 0, playedBy: 'bot', reason: 'idle' }
+  expect(debriefOf(heartbeat, 110_000, isolateA, later).worst?.atMs).toBeGreaterThan(70_000)
+  expect(debriefOf(heartbeat, 110_000, isolateA, standIn, later).worst?.atMs).toBeLessThan(60_000)
+})

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+import { inputsOf } from '#shared/recording/format.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { debriefSteps } from '#shared/debrief/debrief.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { playWithStudents } from './students.ts'
+
+const election = scenarios['election']!
+
+test('never offers a bet that cannot be settled before the round ends', () => {
+  const leftMs = Array.from({ length: 12 }, (_, seed) =>
+    inputsOf(playWithStudents(election, { seed, seats: [0, 1, 2], durationMs: 100_000 }).recording).flatMap(input =>
+      input.kind === 'bet'
+        ? 100_000 - (input.atMs - 3_000) - (election.bets![input.bet]!.offsetMs?.(input.values) ?? 0)
+        : [],
+    ),
+  ).flat()
+  expect(leftMs.length).toBeGreaterThan(12)
+  expect(Math.min(...leftMs)).toBeGreaterThanOrEqual(0)
+})
+
+test("a follower suspects only the leader, and a leader's timer never shows an expired lease", () => {
+  let silent = 0
+  playWithStudents(election, {
+    seed: 3,
+    seats: [0],
+    onFact({ kind, node }, sim) {
+      if (kind !== 'timer') return
+      const self = sim.self(sim.ids.indexOf(node))
+      const { isLeader, peers, countdown } = election.view(self)
+      const others = isLeader ? [] : Object.values(peers)
+      silent += others.filter(({ belief, lastHeardAtMs }) => belief === 'silent' && lastHeardAtMs !== null).length
+      expect(others.filter(peer => peer.belief === 'suspected' && !peer.isLeader)).toEqual([])
+      expect(isLeader && countdown !== null && countdown.dueMs < self.clockMs).toBe(false)
+    },
+  })
+  expect(silent).toBeGreaterThan(0)
+})
+
+test('the debrief uses on-screen button labels, including those of choices', () => {
+  const clocks = scenarios['logical-clocks']!
+  const labels = [1, 2, 3].flatMap(seed =>
+    runToCompletion(
+      debriefSteps(clocks, playWithStudents(clocks, { seed, seats: [0], mistakePercent: 'idle' }).recording, 0),
+    ).moments.flatMap(moment => (moment.kind === 'passed' ? moment.buttonLabel : [])),
+  )
+  expect(labels).not.toContain('Answer')
+  expect(labels.join()).toMatch(/[A-E]\d+/)
+})

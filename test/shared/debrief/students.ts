@@ -1,0 +1,180 @@
+import { faultRegistry as faults } from '#shared/faults/index.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
+import { parseAction } from '#shared/seat/action.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import type { Level, Seed, Self, Settings, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import { RunningPlan } from '#shared/chaos/plan-runner.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Simulation } from '#shared/sim/simulation.ts'
+import { drawBetween } from '#shared/sim/engine/random.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
+import { missionSteps } from '#shared/chaos/mission-plan.ts'
+import { nodeIds } from '#shared/sim/create.ts'
+import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
+import { runPlanUntil } from '#shared/chaos/run-plan.ts'
+import { createBetScheduler } from '#client/model/student/bets.ts'
+import { watchLeaders } from '#shared/chaos/leaders.ts'
+import { findPosition } from '#shared/sim/model/view/position.ts'
+
+/**
+ * Simulated students who check their screens once a second, take a few seconds per action and answer bets at random.
+ */
+
+export interface StudentSetup {
+  seed: Seed
+  level?: Level
+  /** The students' seats. Bots play the other nodes, of five by default. */
+  seats: readonly number[]
+  durationMs?: number
+  /** The percentage of checks at which they take a random action, or `idle` for never acting. */
+  mistakePercent?: number | 'idle'
+  beliefs?: Settings['beliefs']
+  /** A start position, which sets the number of nodes and the fault plan. */
+  position?: string
+  /** The range of reaction times in whole seconds. Defaults to 2 to 5. */
+  reactionS?: readonly [min: number, max: number]
+  onFact?(fact: Fact, sim: Simulation): void
+}
+
+/** Something new on a student's screen. A pause counts as a bet, because it prompts one. */
+export interface ScreenEvent {
+  atMs: SimMs
+  what: 'decision' | 'bet' | 'crashed' | 'restarted'
+}
+
+/** Returns the offered actions that take no numeric input. */
+function availableActions(mission: Mission, self: Self, pick: (count: number) => number): MissionTypes['action'][] {
+  return Object.entries(mission.actions).flatMap(([kind, spec]) => {
+    const fields = Object.entries(spec.fields)
+    const has = (type: string): boolean => fields.some(([, field]) => field.type === type)
+    const targets = has('integer') ? [] : has('letter') ? self.inbox.slice(-3) : has('request') ? self.requests : [null]
+    return targets
+      .filter(target => spec.isOffered(self, target))
+      .map(target => ({
+        kind,
+        ...Object.fromEntries(
+          fields.map(([name, field]) => [
+            name,
+            field.type === 'peer'
+              ? self.peers[pick(self.peers.length)]
+              : field.type === 'choice'
+                ? field.options[pick(field.options.length)]
+                : name === 'durable'
+                  ? true
+                  : target?.n,
+          ]),
+        ),
+        ...spec.autofill?.(self, target),
+      }))
+  })
+}
+
+/**
+ * Plays a round under the mission's fault plan. `events` has a list for each of `seats`. The recording has no digests.
+ */
+export function playWithStudents(
+  mission: Mission,
+  {
+    seed,
+    level = 'L2',
+    seats,
+    durationMs = 300_000,
+    mistakePercent = 0,
+    beliefs,
+    position,
+    reactionS: [minS, maxS] = [2, 5],
+    onFact,
+  }: StudentSetup,
+): { recording: Recording; events: ScreenEvent[][] } {
+  const nodes = findPosition(mission, position)?.nodes ?? 5
+  const settings = {
+    ...createSettings(
+      mission,
+      seed,
+      nodes,
+      durationMs,
+      level,
+      nodeIds(nodes).map((_, seat) => (seats.includes(seat) ? 'student' : 'bot')),
+      beliefs,
+    ),
+    ...(position === undefined ? {} : { position }),
+  }
+  const leaders = watchLeaders(mission)
+  const plan = new RunningPlan(missionSteps(mission, seed, durationMs, position))
+  const inputs: Input[] = []
+  const students = seats.map(seat => ({
+    seat,
+    bets: createBetScheduler(mission, 0, () => durationMs),
+    dueMs: new Map<string, SimMs>(),
+    events: [] as ScreenEvent[],
+  }))
+  const sink = (fact: Fact): void => {
+    leaders.onFact(fact)
+    onFact?.(fact, sim)
+    if (fact.kind === 'crashed' || fact.kind === 'restarted' || fact.kind === 'paused')
+      students
+        .find(({ seat }) => sim.ids[seat] === fact.node)
+        ?.events.push(
+          fact.kind === 'paused' ? { atMs: fact.atMs + 2_000, what: 'bet' } : { atMs: fact.atMs, what: fact.kind },
+        )
+  }
+  const sim: Simulation = startSimulation({ mission, faults, sink }, seed, settings)
+  const submit = (input: Input): void => {
+    inputs.push(input)
+    sim.submit(input)
+    plan.markApplied(input)
+  }
+  let draws = 0
+  const pick = (count: number): number => drawBetween(seed, 'student', draws++, 0, 0, Math.max(0, count - 1))
+  function takeTurn(student: (typeof students)[number], atMs: SimMs): void {
+    const { seat, bets, events } = student
+    const node = sim.world.nodes[seat]!
+    const self = node.isUp && node.pausedAtMs === null ? sim.self(seat) : null
+    const what = bets.update(level, self, atMs)
+    if (what !== null) events.push({ atMs, what })
+    if (self === null || mistakePercent === 'idle') return
+    const prompt = bets.currentPrompt()
+    if (prompt?.promptedAtMs === atMs - 3_000)
+      submit({
+        kind: 'bet',
+        atMs,
+        seat,
+        bet: prompt.bet,
+        values: prompt.values,
+        answer: pick(mission.bets![prompt.bet]!.answers.length),
+        agoMs: atMs - prompt.aboutMs,
+      })
+    const open = pendingTasks(mission, level, self).filter(({ action }) => action !== null)
+    student.dueMs = new Map(
+      open.map(({ key }) => [key, student.dueMs.get(key) ?? atMs + 1_000 * (minS + pick(maxS - minS + 1))]),
+    )
+    const randomActions = pick(100) < mistakePercent ? availableActions(mission, self, pick) : []
+    const action =
+      randomActions[pick(randomActions.length)] ??
+      open.find(({ key }) => student.dueMs.get(key)! <= atMs)?.action ??
+      null
+    const parsed = action === null ? null : parseAction({ mission, sim }, seat, action as never)
+    if (parsed?.ok === true) submit({ kind: 'act', atMs, seat, action: parsed.action })
+  }
+  for (let atMs = 1_000; atMs < durationMs; atMs += 1_000) {
+    runPlanUntil(sim, leaders, plan, atMs + 1, submit)
+    sim.runUntil(atMs)
+    for (const student of students) takeTurn(student, atMs)
+  }
+  submit({ kind: 'end', atMs: durationMs })
+  return {
+    recording: {
+      header: createHeader(mission, seed, settings, 'Test', 1),
+      entries: inputs.map(input => ({ t: 'input', input })),
+    },
+    events: students.map(({ events }) => events),
+  }
+}
+
+/** Returns the gaps in ms between a student's screen events over the round, excluding time spent crashed. */
+export function idleGapsOf(events: readonly ScreenEvent[], endMs: SimMs): number[] {
+  const all: ScreenEvent[] = [{ atMs: 0, what: 'restarted' }, ...events]
+  return all.flatMap(({ atMs, what }, index) => (what === 'crashed' ? [] : [(all[index + 1]?.atMs ?? endMs) - atMs]))
+}

@@ -1,0 +1,85 @@
+import { describe, expect, test } from 'vitest'
+import {
+  answerOutsideRound,
+  openQuestion,
+  closeQuestion,
+  setCorrectAnswer,
+  voteAgain,
+} from '#shared/classroom/questions/questions.ts'
+import { newClass } from '#shared/classroom/class-record.ts'
+import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
+import { adviseAfterVote } from '#shared/lesson/questions/advice.ts'
+import { answers as english } from '#shared/lesson/questions/answers-en.ts'
+import { answers as spanish } from '#shared/lesson/questions/answers-es.ts'
+import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
+import { scenarios } from '#shared/missions/index.ts'
+import { EXPLANATION_LENGTH_MAX } from '#shared/wire/question.ts'
+
+function unwrap(change: ClassChange): ClassRecord {
+  if (!change.ok) throw new Error(change.reason)
+  return change.record
+}
+const rejectionOf = (change: ClassChange): string | null => (change.ok ? null : change.reason)
+
+describe('a question with a correct answer', () => {
+  const question = { n: 1, text: 'Who leads?', options: ['A', 'B'] }
+  const correctAnswer = { option: 1, why: 'It has the lease.' }
+  const withQuestion = unwrap(openQuestion(newClass('Class'), question))
+
+  test('requires the correct answer to be an option, and to be set before disclosure', () => {
+    const wrong = { option: 2, why: '' }
+    expect(rejectionOf(openQuestion(newClass('Class'), { ...question, right: wrong }))).toMatch(/one of the answers/)
+    expect(rejectionOf(setCorrectAnswer(withQuestion, wrong))).toMatch(/one of the answers/)
+    expect(rejectionOf(closeQuestion(withQuestion, 'answer'))).toBe('Mark the right answer first.')
+  })
+
+  test('never hides what was disclosed, but needs a new disclosure after the answer is cleared', () => {
+    const disclosed = unwrap(closeQuestion(unwrap(setCorrectAnswer(withQuestion, correctAnswer)), 'answer'))
+    expect(unwrap(closeQuestion(disclosed, 'nothing'))).toBe(disclosed)
+    expect(unwrap(setCorrectAnswer(unwrap(setCorrectAnswer(disclosed, null)), correctAnswer)).question?.shows).toBe(
+      'votes',
+    )
+    expect(rejectionOf(voteAgain(disclosed, {}))).toMatch(/has seen the answer/)
+  })
+
+  test('allows one second vote, which starts empty and rejects late answers to the first', () => {
+    const answer = { option: 0, confidence: 75 }
+    const second = unwrap(
+      voteAgain(unwrap(closeQuestion(unwrap(answerOutsideRound(withQuestion, 'ann', 1, answer)))), {}),
+    )
+    expect(second.question).toEqual({ ...question, n: 2, open: true, answers: {}, first: { ann: answer } })
+    expect(second.questions).toBe(2)
+    expect(rejectionOf(answerOutsideRound(second, 'bob', 1, answer))).toBe('This question is closed.')
+    expect(rejectionOf(voteAgain(second, {}))).toMatch(/voted twice/)
+  })
+
+  test.each([
+    [0, 0, 1, undefined],
+    [29, 71, 1, 'explain'],
+    [30, 70, 1, 'talk'],
+    [70, 30, 1, 'talk'],
+    [71, 29, 1, 'show'],
+    [70, 30, 2, 'explain'],
+    [71, 29, 2, 'show'],
+  ])('with %i correct and %i wrong answers in vote %i, the advice is %s', (good, bad, vote, next) => {
+    const tally = [bad, good].map(count => ({ count, confidence: null }))
+    expect(
+      adviseAfterVote({ tally, correctAnswer, firstVote: vote === 1 ? null : { tally, ownAnswer: null } })?.next,
+    ).toBe(next)
+  })
+})
+
+test.each(Object.keys(english))('%s has matching correct answers for its questions in both languages', id => {
+  const mission = scenarios[id]!
+  const questions = missionQuestions(mission, english)
+  expect(english[id]).toHaveLength(questions.length)
+  expect(spanish[id]!.map(answer => answer?.option)).toEqual(english[id]!.map(answer => answer?.option))
+  for (const answer of [...english[id]!, ...spanish[id]!])
+    expect(answer?.why.length ?? 0).toBeLessThanOrEqual(EXPLANATION_LENGTH_MAX)
+  // Answers are matched by index. The snapshot shows the effect of reordering questions or options.
+  return expect(
+    questions
+      .map(({ text, options, correctAnswer }) => `${text}\n  ${correctAnswer ? options[correctAnswer.option] : '-'}\n`)
+      .join(''),
+  ).toMatchFileSnapshot(`./right-answers/${id}.txt`)
+})
