@@ -9,7 +9,7 @@ import type { OxlintOverride } from 'oxlint'
 const LAYERS: Record<string, string[][]> = {
   shared: [
     ['lesson'],
-    ['report', 'reveal'],
+    ['report', 'summary'],
     ['wire', 'shrink', 'export'],
     ['analysis', 'fork'],
     ['recording'],

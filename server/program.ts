@@ -52,7 +52,7 @@ function parseBasePath(text = ''): string | undefined {
   const path = `/${text.replace(/^\/|\/$/g, '')}`
   if (path === '/') return undefined
   if (!/^(?:\/[\w~][\w~.-]*)+$/.test(path))
-    fail(`BASE_PATH must be a path of letters and figures, such as /netsplit, not "${text.slice(0, 80)}".`)
+    fail(`BASE_PATH must be a path of letters and digits, such as /netsplit, not "${text.slice(0, 80)}".`)
   if (isReservedPath(path))
     fail(`BASE_PATH cannot be ${path}: Netsplit has that path itself. Take another, such as /netsplit.`)
   return path

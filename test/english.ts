@@ -2,7 +2,7 @@
 
 /** Common English words that do not exist in Spanish. */
 const ENGLISH_WORDS =
-  /(?<!\p{L})(?:and|or|the|of|its|it|with|only|from|is|are|was|were|at|by|for|more|must|some|all|any|none|nobody|not|to|in|on|that|this|there|has|had|long|an|be|name|list|value|object|missing|another|message|messages|node|nodes|term|clock|customer|steps)(?!\p{L})/iu
+  /(?<!\p{L})(?:and|or|the|of|its|it|with|only|from|is|are|was|were|at|by|for|more|must|some|all|any|none|nobody|not|to|in|on|that|this|there|has|had|long|an|be|name|list|value|object|missing|another|message|messages|node|nodes|term|clock|client|steps)(?!\p{L})/iu
 
 /** Returns the first English word, or null. Ignores quoted text, which is interpolated. */
 export const findEnglishWord = (text: string): string | null =>

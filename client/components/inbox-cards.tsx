@@ -124,7 +124,7 @@ export interface ViolationItemProps {
 /** A violation in the feed: time, description and a link to its witness. */
 export function ViolationItem({ invariant, severity, time, sentence, witnessLabel, onWitness }: ViolationItemProps) {
   return (
-    <article class="breach">
+    <article class="violation">
       <header>
         <b class="mono">{invariant}</b> <span>{severity}</span>
         <time>{time}</time>

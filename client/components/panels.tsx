@@ -36,7 +36,7 @@ export interface StatePanelProps {
 /** Lists a node's own state, and marks each item as on disk or in memory. */
 export function StatePanel({ items }: StatePanelProps) {
   return (
-    <dl class="plate">
+    <dl class="state-panel">
       {items.map(item => (
         <div>
           <dt>
@@ -80,7 +80,7 @@ export interface InvariantStatusProps {
 /** Shows an invariant's status. The icon is lit only if the invariant was exercised and held. */
 export function InvariantStatus({ state, invariant, note }: InvariantStatusProps) {
   return (
-    <div class={`lamp lamp-${state}`}>
+    <div class={`invariant-status invariant-status-${state}`}>
       <InvariantStatusIcon state={state} />
       <span class="mono">{invariant}</span>
       <span>{note}</span>

@@ -84,7 +84,7 @@ export function describeMoment(moment: Moment, mission: Mission): [what: string,
         t.slump(formatClock(moment.untilMs, 'm:ss'), moment.points),
         t.unserved(moment.unserved, moment.unservedHere),
       ]
-    case 'breach':
+    case 'violation':
       return [describeViolation(moment.violation, mission), violationText]
   }
 }

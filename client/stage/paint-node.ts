@@ -10,13 +10,13 @@ export const isDotted = ({ state }: Pick<StageNode, 'state'>): boolean => state 
 /** Paints a node centred on the origin. Timer rings are animated, so they are drawn separately. */
 export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r: number, palette: Palette): void {
   const colour = node.own
-    ? palette['lamp-ink']
+    ? palette['accent-ink']
     : node.state === 'crashed'
       ? palette.fault
       : node.state === 'suspected' || isDotted(node)
         ? palette['ink-3']
         : palette.ink
-  const fillColour = node.own ? palette.lamp : colour
+  const fillColour = node.own ? palette.accent : colour
   const stroke = Math.max(2, r * 0.085)
   const outline = (scale = 1): void => {
     context.beginPath()
@@ -57,7 +57,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
       ? palette.ink
       : node.fill === 'full'
         ? node.own
-          ? palette['on-lamp']
+          ? palette['on-accent']
           : palette.stage
         : colour
   paintText(context, node.id, 0, third ? -r * 0.2 : 0, r * (third ? 0.88 : 1.02), textColour, palette.font)
@@ -111,7 +111,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
   if (node.selected) {
     const q = r * 1.5
     const arm = r * 0.45
-    context.strokeStyle = palette['lamp-ink']
+    context.strokeStyle = palette['accent-ink']
     context.lineWidth = 3
     context.beginPath()
     for (const [sx, sy] of [

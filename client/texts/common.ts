@@ -15,12 +15,12 @@ export const english = {
     idle: (cost: number): string => `${cost} by bots`,
   },
   pays: (hasClients: boolean, costs: number): string =>
-    `${hasClients ? 'Each customer served right earns 1' : 'Right beliefs earn up to 100'}. A severe mistake costs ${costs}. While a bot stands in for you, your share does not count.`,
-  leaving: (cost: number): string => `A customer who leaves without an answer costs ${cost}.`,
+    `${hasClients ? 'Each client served right earns 1' : 'Right beliefs earn up to 100'}. A severe mistake costs ${costs}. While a bot stands in for you, your share does not count.`,
+  leaving: (cost: number): string => `A client who leaves without an answer costs ${cost}.`,
   degraded: (cost: number): string => `Refused, marked or missing answers cost ${cost}.`,
   forfeited: (count: number): string => `Not counted: ${count} that bots earned for idle or absent students.`,
   /** Why the server cannot show a round. */
-  readback: {
+  loadState: {
     reading: 'The round is being read from its recording.',
     'no-room':
       'The server has no memory for this round now. Nothing is lost: it is back when there is room, and has its replay once it is ended.',
@@ -54,7 +54,7 @@ export const english = {
   andMore: (label: string, more: number): string => `${label}, and ${more} more`,
   missing: {
     title: 'There is nothing here.',
-    note: 'No page has this address. The code of a class has six letters and figures; type it on the start page.',
+    note: 'No page has this address. The code of a class has six letters and digits; type it on the start page.',
     start: 'To the start page',
   },
   close: 'Close',
@@ -89,7 +89,7 @@ export const english = {
   },
   /** Why a page cannot reconnect, and connection errors. */
   link: {
-    noClass: 'This code has no class. Check the wall.',
+    noClass: 'This code has no class. Check the projector.',
     replaced: 'This seat was opened in another tab, and is played there now.',
     removed: 'Your instructor took you out of this class.',
     ended: 'The class is over.',

@@ -63,7 +63,7 @@ export const english = {
       earned: (all: number, node: string, own: number): string => `The cluster earned ${all}; ${node} earned ${own}.`,
       decided: (agreed: number, offered: number): string => `Decisions as a good node: ${agreed} of ${offered}.`,
       noViolation: 'No guarantee was broken.',
-      violations: (count: number): string => (count === 1 ? 'One breach:' : `${count} breaches. The worst:`),
+      violations: (count: number): string => (count === 1 ? 'One violation:' : `${count} violations. The worst:`),
       replay: 'Watch the replay',
     },
   },

@@ -99,12 +99,12 @@ export const english = {
       over: 'the round was over.',
       crashed: 'the node was down.',
       'letter-gone': 'the message that it answers was not there.',
-      'request-gone': 'the customer whom it answers was not there.',
+      'request-gone': 'the client whom it answers was not there.',
       value: 'it has a value that nobody can choose.',
     },
     otherResult: (claimed: number, earned: number) =>
-      `Its result does not follow from its decisions: it claims ${claimed}, and they earn ${earned}.`,
-    otherRound: 'The round that it claims does not follow from its decisions: played again, they make another one.',
+      `Its result does not follow from its decisions: it invariants ${claimed}, and they earn ${earned}.`,
+    otherRound: 'The round that it invariants does not follow from its decisions: played again, they make another one.',
   },
 }
 

@@ -4,7 +4,7 @@ import type { Translation } from './language.ts'
 
 /** Text of the instructor's pages, apart from what the mission and fault registries provide. */
 export const english = {
-  pageTitle: 'Cockpit, Netsplit',
+  pageTitle: 'Instructor view, Netsplit',
   levels: {
     L0: 'Students do everything by hand.',
     L1: 'Routine work runs by itself. Students answer messages and take the decisions.',
@@ -13,7 +13,7 @@ export const english = {
   } satisfies { readonly [L in Level]: string },
   open: {
     title: 'Open a class',
-    description: 'You get a code for the wall. Students join with it; no accounts.',
+    description: 'You get a code for the projector. Students join with it; no accounts.',
     field: 'Name of the class',
     defaultName: 'Distributed systems',
     button: 'Open the class',
@@ -36,7 +36,7 @@ export const english = {
     connecting: 'Connecting to the class.',
     lost: 'The server does not answer. This page comes back by itself; nothing that was confirmed is lost.',
     refused: 'The class did not let this page in.',
-    elsewhere: 'The cockpit is open in another tab',
+    elsewhere: 'The instructor view is open in another tab',
     elsewhereDescription: "A newer page has taken this one's place. It runs the class now.",
     closed: 'This class is closed.',
     workGoesOn: 'your students can still hand in work, and you can mark it.',
@@ -46,7 +46,7 @@ export const english = {
   lobby: {
     local:
       'Students cannot open this address: it means their own machine. Open this page under the address of this machine in your network.',
-    empty: 'Nobody is here yet. Put the code on the wall.',
+    empty: 'Nobody is here yet. Put the code on the projector.',
     free: 'free: a bot plays',
     gone: 'away',
     rename: 'Click a name to rename or remove.',
@@ -87,12 +87,12 @@ export const english = {
     sameSeedNote: 'One seed for all clusters, so that their replays can be compared.',
     numbers: 'Numbers of the round',
     wrongCosts: 'A severe mistake costs',
-    wrongCostsNote: 'So many customers served right. With the usual price neither gambling nor refusing pays.',
+    wrongCostsNote: 'So many clients served right. With the usual price neither gambling nor refusing pays.',
     title: 'Next round',
     mission: 'Mission',
     position: { label: 'Start from', beginning: 'The beginning' },
     positions: 'Start positions',
-    onProjector: 'Put a card on the wall:',
+    onProjector: 'Put a card on the projector:',
     help: 'Help',
     helpLevel: 'Help level',
     nodes: 'Nodes',
@@ -117,7 +117,7 @@ export const english = {
   debrief: {
     what: 'What happened',
     round: (n: number, mission: string): string => `Round ${n}: ${mission}`,
-    broken: 'Broken claims',
+    broken: 'Broken invariants',
     show: (cluster: string, clock: string): string => `Show ${cluster} from ${clock}`,
     noLeader: (length: string): string => `For ${length} nobody led.`,
     offPar: (over: number): string =>
@@ -185,7 +185,7 @@ export const english = {
       after: (seconds: string, fault: string): string =>
         seconds === '0' ? `when ${fault} is over` : `${seconds} s after the end of ${fault}`,
       reached: (milestone: string): string => `when ${milestone} is reached`,
-      violation: (invariant: string | null): string => `when ${invariant ?? 'a claim'} breaks`,
+      violation: (invariant: string | null): string => `when ${invariant ?? 'an invariant'} breaks`,
     },
     randomTitle: (seed: number): string => `Monkey ${seed}`,
     savedTitle: (title: string, round: number, cluster: string): string => `${title}, round ${round}, ${cluster}`,

@@ -22,7 +22,7 @@ export const english = {
     button: 'Freeze and ask',
     title: 'Freeze and ask',
     description:
-      'The world goes on until you ask. Then it stands still, with the question on all screens and on the wall.',
+      'The world goes on until you ask. Then it stands still, with the question on all screens and on the projector.',
     ready: 'Questions at hand',
     own: 'A question of your own',
     question: 'Question',
@@ -45,7 +45,7 @@ export const english = {
     closeAndStayPaused: 'Take it off, stay still',
     /** Variants for questions outside a round. */
     this: 'Ask on all screens',
-    descriptionOutsideRound: 'The question goes to all screens and to the wall.',
+    descriptionOutsideRound: 'The question goes to all screens and to the projector.',
     sendAfter: 'Ask the class',
     takeOff: 'Take it off',
   },
@@ -98,8 +98,8 @@ export const english = {
     title: 'Share',
     button: 'Share links',
     join: 'Students join here',
-    projector: 'The wall, for a projector: no names, nothing to click',
-    openProjector: 'Open the wall',
+    projector: 'The projector, for a projector: no names, nothing to click',
+    openProjector: 'Open the projector',
     co: 'A co-instructor: all but ending the class',
     own: 'Yourself, on a second device',
     ownNote: 'Whoever has this link is you. Show it to nobody.',
@@ -109,7 +109,7 @@ export const english = {
     onlyInstructor: 'Only the host of the class hands out its other links.',
   },
   scores: {
-    label: "Safety and p99 on students' screens and the wall",
+    label: "Safety and p99 on students' screens and the projector",
     after: 'After the round',
     live: 'Live',
     description: 'A live score tells a node what it cannot know.',

@@ -26,7 +26,7 @@ export const english = {
     clock: 'its clock',
     disk: 'on disk:',
     unread: 'Unread',
-    clients: 'Customers',
+    clients: 'Clients',
     waiting: 'waiting',
     believed: (node: string): string => `What ${node} believed of the others`,
     lastHeard: (seconds: string): string => `heard ${seconds} s ago`,
@@ -48,13 +48,14 @@ export const english = {
       text === '' ? `Bookmark at ${clock}` : `Bookmark at ${clock}: ${text}`,
     questionAsked: (clock: string, question: string): string => `Asked at ${clock}: ${question}`,
     overview: (violations: number): string =>
-      `The whole round: how much happened, faults, and ${violations === 1 ? 'one breach' : `${violations} breaches`}`,
+      `The whole round: how much happened, faults, and ${violations === 1 ? 'one violation' : `${violations} breaches`}`,
     broke: (invariant: string, clock: string): string => `${invariant} broke at ${clock}`,
   },
   walk: {
     tryRule: 'Try this rule',
-    label: 'Broken claims',
-    head: (violations: number): string => (violations === 1 ? 'One claim broke' : `${violations} times a claim broke`),
+    label: 'Broken invariants',
+    head: (violations: number): string =>
+      violations === 1 ? 'One invariant broke' : `${violations} times an invariant broke`,
     key: 'B for the next',
     how: (invariant: string): [string, string, string] => ['How', invariant, 'broke'],
     facts: (facts: number): string => `${facts} ${facts === 1 ? 'fact shows' : 'facts show'} it`,
@@ -86,7 +87,7 @@ export const english = {
       play: 'play',
       speed: 'speed',
       step: 'a fact',
-      breach: 'next breach',
+      violation: 'next violation',
       walk: 'how it broke',
       view: 'view',
       whatIf: 'what if',
@@ -125,11 +126,11 @@ export const english = {
     progress: (share: number): string => `${Math.round(share * 100)}% of the curve is played`,
     curve: (invariant: string | null): string =>
       invariant === null
-        ? 'Futures that break any claim, by fork time'
+        ? 'Futures that break any invariant, by fork time'
         : `Futures that break ${invariant}, by fork time`,
     breaking: 'Futures that break',
     ofInvariant: (invariant: string | null, percent: number | null): string =>
-      `${invariant ?? 'any claim'}${percent === null ? '' : `: ${Math.round(percent)}%`}`,
+      `${invariant ?? 'any invariant'}${percent === null ? '' : `: ${Math.round(percent)}%`}`,
     curveLabel: (from: number, to: number): string =>
       `Share of a hundred futures that break it, by fork time: from ${Math.round(from)} to ${Math.round(to)} of 100`,
     noReturn: 'point of no return',
@@ -211,13 +212,13 @@ export const english = {
     here: (cluster: string): string => `${cluster}, this one`,
     there: (cluster: string): string => `${cluster}, the other`,
     metrics: {
-      broke: 'Claims broken',
+      broke: 'Invariants broken',
       inTime: 'Answered in time',
       p99: '99 of 100 answers within',
       slowest: 'Slowest answer',
       quality: 'Good decisions',
     },
-    counting: 'Counting the figures ...',
+    counting: 'Counting the metrics ...',
     nothing: 'none',
     decision: (node: string, clock: string, did: string): string =>
       `First decision that differs: ${node} at ${clock}, ${did}`,
@@ -237,7 +238,7 @@ export const english = {
       count === 1 ? 'One decision has no place in it:' : `${count} decisions have no place in it:`,
     causes: { replaced: 'somebody else plays', withdrawn: 'not taken' },
     breaks: (who: string | null): string => `${who ?? 'It'} breaks:`,
-    breaksNone: (who: string | null): string => `${who ?? 'It'} breaks no claim.`,
+    breaksNone: (who: string | null): string => `${who ?? 'It'} breaks no invariant.`,
     was: 'then',
     now: 'now',
   },
@@ -245,7 +246,7 @@ export const english = {
     question: (node: string): string => `Could ${node} have known?`,
     knew: (node: string, clock: string): string => `${node} could know this from ${clock} on:`,
     notYet: (node: string, clock: string): string => `Not yet. ${node} could first know at ${clock}:`,
-    never: (node: string): string => `${node} could never know: no message and no customer went there from it.`,
+    never: (node: string): string => `${node} could never know: no message and no client went there from it.`,
     knewAll: (node: string, clock: string): string =>
       `${node} could know every fact that shows it from ${clock} on. The last came like this:`,
     notYetAll: (node: string, clock: string): string =>
@@ -301,8 +302,8 @@ export const english = {
   noState: 'Only the facts of this round were kept: what a node knew cannot be shown.',
   unfinished: 'This round was not brought to its end.',
   factsLeft: 'Before the first fact.',
-  noViolation: 'No claim is broken.',
-  untried: 'Nothing tried a claim.',
+  noViolation: 'No invariant is broken.',
+  untried: 'Nothing tried an invariant.',
   noViolationHint: 'Step through the facts, or pick a node to see what it knew.',
   askClass: 'Ask the class',
   pickNode: 'Pick a node to see what it knew at this moment.',
@@ -318,7 +319,7 @@ export const english = {
       csv: ['Table', 'One fact a row, for spreadsheets. Text that a spreadsheet would carry out is made harmless.'],
       shiviz: ['ShiViz', 'A log with vector clocks, for the space-time diagrams of ShiViz.'],
       facts: ['Facts', 'All that happened, with its causes, as JSON.'],
-      json: ['Operations', 'What customers did and were answered, as JSON, for netsplit check.'],
+      json: ['Operations', 'What clients did and were answered, as JSON, for netsplit check.'],
       jepsen: ['Jepsen', 'The same in EDN, for Knossos.'],
       elle: ['Elle', 'The same as transactions in EDN, for Elle.'],
     },
@@ -366,7 +367,7 @@ export const english = {
   },
   spaceTime: {
     label: 'Messages over time: a lane for each node, a line for each message',
-    keys: 'Plus and minus zoom, Shift with the left and right arrows moves, 0 goes back to the breach or the cursor, 9 shows the whole round, L lights up what the fact at the cursor depends on and leads to, T changes between true and logical time, slash searches.',
+    keys: 'Plus and minus zoom, Shift with the left and right arrows moves, 0 goes back to the violation or the cursor, 9 shows the whole round, L lights up what the fact at the cursor depends on and leads to, T changes between true and logical time, slash searches.',
     open: 'Filter, search',
     nodes: 'Only messages of these nodes',
     kinds: 'Only these messages',

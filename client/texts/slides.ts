@@ -4,7 +4,7 @@ import type { Translation } from './language.ts'
 /** Text of the slides between rounds, apart from the concept cards. */
 export const english = {
   join: (hostname: string): string => `Join at ${hostname} with`,
-  blank: 'The wall is blank.',
+  blank: 'The projector is blank.',
   sheet: {
     kicker: 'Worksheet',
     onScreen: 'It is on your screen.',

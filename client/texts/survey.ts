@@ -37,7 +37,7 @@ export const english = {
     results: 'See the results',
   },
   results: {
-    start: 'You open and close them in the cockpit: Ask, then Before and after.',
+    start: 'You open and close them in the instructor view: Ask, then Before and after.',
     before: 'Before',
     after: 'After',
     right: (percent: number): string => `${percent}% right`,

@@ -29,7 +29,7 @@ export const english = {
   decisions: (agreed: number, offered: number): string => `${agreed} of ${offered} decisions were good`,
   watch: 'Watch the replay',
   progress: {
-    figures: (done: number, all: number): string => `Playing the rounds again: ${done} of ${all} recordings.`,
+    metrics: (done: number, all: number): string => `Playing the rounds again: ${done} of ${all} recordings.`,
     pars: (done: number, all: number): string => `Working out par: ${done} of ${all} recordings.`,
   },
   unreadable: (count: number): string =>

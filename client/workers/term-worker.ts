@@ -9,7 +9,7 @@ import type { ScoreRange } from '#shared/report/par.ts'
 config({ jitless: true })
 
 export interface TermRequest {
-  want: 'figures' | 'par'
+  want: 'metrics' | 'par'
   text: string
   storedFacts?: string
 }

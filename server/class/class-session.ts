@@ -192,7 +192,7 @@ export class ClassSession implements CommandContext {
     if (this.record.round > 0 && this.checkAdmission(options).ok) await this.#prepareFor(options.role)
     const who = this.#requireAdmission(options)
     this.network ||= page.network ?? ''
-    if (who.role === 'host') await this.#admitInstructor(who, page, options)
+    if (who.role === 'instructor') await this.#admitInstructor(who, page, options)
     else if (who.role === 'student') await this.#admitStudent(who.id, page, options)
     else return this.#admitNewcomer(who.name, page)
     return who
@@ -230,8 +230,12 @@ export class ClassSession implements CommandContext {
     this.#isLogUnread = false
   }
 
-  async #admitInstructor(who: Extract<Identity, { role: 'host' }>, page: Page, options: JoinOptions): Promise<void> {
-    const links = who.rank === 'host' && options.role === 'host' ? deriveKeys(options.secret) : null
+  async #admitInstructor(
+    who: Extract<Identity, { role: 'instructor' }>,
+    page: Page,
+    options: JoinOptions,
+  ): Promise<void> {
+    const links = who.rank === 'primary' && options.role === 'instructor' ? deriveKeys(options.secret) : null
     if (links !== null && this.record.keys === undefined)
       await this.recordStore.change(record =>
         acceptChange({
@@ -248,7 +252,7 @@ export class ClassSession implements CommandContext {
     const before = this.connections.instructors.get(who.device)
     if (before !== undefined) this.round?.unsubscribeInstructor(before)
     this.connections.register(who, page)
-    page.send('hostWelcome', {
+    page.send('instructorWelcome', {
       nextSeq: this.commandDeduplicator.nextSeq(instructorAuthor(who.device)),
       title: this.record.title,
       links,
@@ -265,7 +269,7 @@ export class ClassSession implements CommandContext {
   }
 
   #sendInstructorCount(): void {
-    this.connections.sendToInstructors('hosts', { pages: this.connections.instructors.size })
+    this.connections.sendToInstructors('instructors', { pages: this.connections.instructors.size })
   }
 
   async #admitNewcomer(name: string, page: Page): Promise<Identity> {
@@ -276,7 +280,7 @@ export class ClassSession implements CommandContext {
       throw new JoinRefused(now.ok ? JOIN_ERROR_CODES.unavailable : now.code, result.reason)
     }
     const { id, token, evictedId } = result
-    if (evictedId !== null) this.disconnectStudent(evictedId, 'gaveWay')
+    if (evictedId !== null) this.disconnectStudent(evictedId, 'evicted')
     await this.#admitStudent(id, page, { role: 'student', name, token }, true)
     return { role: 'student', id }
   }
@@ -303,7 +307,7 @@ export class ClassSession implements CommandContext {
   /** Handles a disconnect. Does nothing if a newer page has replaced this one. */
   leave(who: Identity, page: Page): void {
     if (!this.connections.unregister(who, page)) return
-    if (who.role === 'host') {
+    if (who.role === 'instructor') {
       this.round?.unsubscribeInstructor(page)
       return this.#sendInstructorCount()
     }

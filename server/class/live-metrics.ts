@@ -119,6 +119,6 @@ export class LiveMetrics {
     cache.set(place.cluster, metrics)
     if (this.#lastSent.get(id) === text) return
     this.#lastSent.set(id, text)
-    connections.students.get(id)?.send('figures', metrics)
+    connections.students.get(id)?.send('metrics', metrics)
   }
 }

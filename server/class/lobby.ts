@@ -13,12 +13,12 @@ import type { ClassContext } from './context.ts'
 import type { RoundLoader } from './resources/round-loader.ts'
 
 type Dependencies = Pick<ClassContext, 'id' | 'record' | 'round' | 'connectedIds'> & {
-  readonly roundLoader: Pick<RoundLoader, 'readback'>
+  readonly roundLoader: Pick<RoundLoader, 'loadState'>
 }
 
 /** Returns the public state of a class, except for the seating. */
-export function lobbyFields({ id, record, round, connectedIds, roundLoader: { readback } }: Dependencies) {
-  const paused = record.phase === 'round' && (round === null ? readback !== '' : !round.running)
+export function lobbyFields({ id, record, round, connectedIds, roundLoader: { loadState } }: Dependencies) {
+  const paused = record.phase === 'round' && (round === null ? loadState !== '' : !round.running)
   return {
     title: record.title,
     code: id,
@@ -32,8 +32,8 @@ export function lobbyFields({ id, record, round, connectedIds, roundLoader: { re
     chosen: JSON.stringify(record.setUp.chosen ?? {}),
     position: record.setUp.position ?? '',
     paused,
-    whyPaused: paused ? (round?.pauseReason ?? '') : '',
-    readback,
+    pauseReason: paused ? (round?.pauseReason ?? '') : '',
+    loadState,
     speed: round?.speed ?? 1,
     // Whole seconds are enough, because pages advance the time locally.
     elapsedMs: round === null ? 0 : Math.floor(round.elapsedMs / 1_000) * 1_000,

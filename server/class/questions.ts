@@ -26,7 +26,7 @@ interface QueuedAnswer {
   response: { question: number } & Answer
   readonly result: Promise<ChangeResult>
 }
-type Viewer = { role: 'host' } | { role: 'wall' } | { role: 'student'; id: string }
+type Viewer = { role: 'instructor' } | { role: 'projector' } | { role: 'student'; id: string }
 
 /**
  * Multiple-choice questions that the instructor puts to the whole class, pausing the round if one is running. The
@@ -231,7 +231,7 @@ export class Questions {
     if (question === undefined) return null
     const { n, text, options, open, first, right = null } = question
     const nextDisclosure = disclosureOf(question)
-    const disclosure = viewer.role === 'host' ? 'answer' : nextDisclosure
+    const disclosure = viewer.role === 'instructor' ? 'answer' : nextDisclosure
     const place = viewer.role === 'student' ? seatOf(record, viewer.id) : null
     const vote = (answers: Answers): Pick<QuestionView, 'tally' | 'ownAnswer'> => ({
       tally: disclosure === 'nothing' ? null : votesOf(answers, options),
@@ -269,7 +269,7 @@ export class Questions {
   }
 
   sendToInstructor(page: Page): void {
-    page.send('question', { question: this.viewFor({ role: 'host' }) })
+    page.send('question', { question: this.viewFor({ role: 'instructor' }) })
   }
 
   /** Sends the question to a student who has joined, and updates the instructors' counts. */
@@ -283,7 +283,7 @@ export class Questions {
   }
 
   #sendToInstructors(): void {
-    this.#context.connections.sendToInstructors('question', { question: this.viewFor({ role: 'host' }) })
+    this.#context.connections.sendToInstructors('question', { question: this.viewFor({ role: 'instructor' }) })
   }
 
   #scheduleTallyUpdate(): void {

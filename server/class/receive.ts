@@ -62,7 +62,7 @@ export async function handleMessage(
       return
     case 'resync':
       session.roundLoader.request(who.role)
-      if (who.role === 'host') session.round?.subscribeInstructor(page)
+      if (who.role === 'instructor') session.round?.subscribeInstructor(page)
       else session.seats.sendSnapshot(who.id)
       return
     case 'act': {
@@ -79,12 +79,12 @@ export async function handleMessage(
     }
     case 'look': {
       const { cluster, seat } = message.body
-      const snapshot = who.role === 'host' ? (session.round?.seatPages.snapshotOf(cluster, seat) ?? null) : null
+      const snapshot = who.role === 'instructor' ? (session.round?.seatPages.snapshotOf(cluster, seat) ?? null) : null
       if (snapshot !== null) page.send('looked', { cluster, seat, snapshot })
       return
     }
     case 'alike':
-      if (who.role === 'host') page.send('alike', session.newcomers.countAlike(message.body.student))
+      if (who.role === 'instructor') page.send('alike', session.newcomers.countAlike(message.body.student))
       return
     case 'answer': {
       const { seq, ...response } = message.body
@@ -105,7 +105,7 @@ export async function handleMessage(
     }
     case 'command': {
       const { seq, command } = message.body
-      assert(who.role === 'host', UNCHECKED)
+      assert(who.role === 'instructor', UNCHECKED)
       if (who.rank === 'co' && command.kind === 'close')
         return page.send('nack', { seq, reason: 'Only the host can end the class.' })
       const commandId = { author: instructorAuthor(who.device), seq }

@@ -6,7 +6,7 @@ const help = `netsplit [command] [options]
   serve    serves the pages and the classes (the default)
   sim      plays a mission with bots, for one seed or many, and says what broke
   plan     checks a chaos plan and tells it as a timeline, or writes a random one
-  replay   runs a recording again, verifies its digests and lists its breaches
+  replay   runs a recording again, verifies its digests and lists its violations
   report   reports on a recorded round and on each of its nodes: text, JSON or a table
   check    judges histories of operations, and shows the smallest part that is wrong
   lab      runs the heartbeat experiment: wrong suspicions against late ones

@@ -21,9 +21,9 @@ const PROGRESS_SECONDS_MAX = 3_600
 
 export const simHelp = `netsplit sim [options]
 
-Plays a mission with bots only, without a clock, and says which claims broke.
+Plays a mission with bots only, without a clock, and says which invariants broke.
 
-  --scenario ID    the mission: ${Object.keys(scenarios).join(', ')} (election)
+  --mission ID    the mission: ${Object.keys(scenarios).join(', ')} (election)
   --seed N         the seed of the round, or of the first one (1)
   --seeds N        plays N seeds, counted up from --seed, and prints shares instead of one round (1)
   --seeds A..B     plays the seeds A to B
@@ -50,7 +50,7 @@ Many seeds:
 
 Ctrl-C ends a run of many seeds in order, with what was found so far; a second one ends it at once.
 
-Exit status: 0 nothing failed, 1 a claim broke, a misconception showed or a seed could not be played, 2 bad arguments or a file that
+Exit status: 0 nothing failed, 1 an invariant broke, a misconception showed or a seed could not be played, 2 bad arguments or a file that
 cannot be read or written, 130 stopped by Ctrl-C.
 With --rules all: 0 good rules broke nothing and every misconception showed, 1 otherwise.`
 
@@ -80,7 +80,7 @@ export interface SimRequest {
 
 /** Returns the mission with this id. Throws `UsageError` if there is none. */
 export function findMission(id = 'election'): Mission {
-  const mission = scenarios[parseChoice('scenario', id, Object.keys(scenarios))]
+  const mission = scenarios[parseChoice('mission', id, Object.keys(scenarios))]
   assert(mission !== undefined, `mission ${id} is registered`)
   return mission
 }
@@ -90,7 +90,7 @@ export function parseSimRequest(args: readonly string[]): SimRequest | null {
   const { values } = parseOptions(
     args,
     {
-      scenario: { type: 'string' },
+      mission: { type: 'string' },
       seed: { type: 'string' },
       seeds: { type: 'string', default: '1' },
       rules: { type: 'string', default: 'good' },
@@ -111,7 +111,7 @@ export function parseSimRequest(args: readonly string[]): SimRequest | null {
     0,
   )
   if (values.help) return null
-  const mission = findMission(values.scenario)
+  const mission = findMission(values.mission)
   const minutes = parseInteger('minutes', values.minutes, 1, MINUTES_MAX)
   const { seed, seeds } = parseSeeds(values.seeds, values.seed)
   const level = parseChoice('level', values.level, LEVELS)
@@ -190,7 +190,7 @@ export function planForRules({ mission, plan, rules: all }: SimRequest, rules: s
 export function commandFor(request: SimRequest, seed: number, rules = request.plan.rules): string {
   const { mission, minutes, chaos } = request
   const plan = planForRules(request, rules)
-  return `npm run -s netsplit -- sim --scenario ${mission.id} --seed ${seed} --rules ${rules} --chaos ${quoteForShell(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
+  return `npm run -s netsplit -- sim --mission ${mission.id} --seed ${seed} --rules ${rules} --chaos ${quoteForShell(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
 }
 
 /** Summarises the options in one line. */

@@ -40,7 +40,7 @@ const BODY_BYTES_MAX = 4_096
 const CLASSES_CREATED_MAX = 60
 const CREATION_WINDOW_MS = 300_000
 
-const NO_CLASS = 'This code has no class. Check the wall.'
+const NO_CLASS = 'This code has no class. Check the projector.'
 
 export interface AppOptions {
   classes: ClassRegistry
@@ -119,14 +119,14 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
   })
 
   // The projector view and joins need the class in memory.
-  router.use(['/api/wall/:code', '/matchmake/:method/:code'], async (request, response, next) => {
+  router.use(['/api/projector/:code', '/matchmake/:method/:code'], async (request, response, next) => {
     const code = parseClassCode(String(request.params['code']))
     const refusal = code === null ? null : await classes.wake(code, networkOf(request.ip))
     if (refusal === null) next()
     else sendError(response, JOIN_ERROR_CODES.unavailable, refusal)
   })
 
-  router.get('/api/wall/:code', async (request, response) => {
+  router.get('/api/projector/:code', async (request, response) => {
     const network = networkOf(request.ip)
     const code = parseClassCode(request.params.code)
     const session = code === null ? null : classes.find(code)
@@ -139,7 +139,7 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
       return sendError(response, JOIN_ERROR_CODES.tooMany, TOO_MANY_ATTEMPTS)
     failures.record(network, performance.now())
     if (session === null) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
-    sendError(response, JOIN_ERROR_CODES.badSecret, "This is not the key of this class's wall.")
+    sendError(response, JOIN_ERROR_CODES.badSecret, "This is not the key of this class's projector.")
   })
 
   const dependencies = { classes, store, reader: new RecordingReader(store), failures, json, wallMs }

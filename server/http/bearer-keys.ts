@@ -10,7 +10,7 @@ import { parseClassCode } from '#shared/classroom/class-code.ts'
  * The identity that a request's keys prove. `rank` distinguishes the primary instructor's key from the co-instructor's.
  */
 export type Requester =
-  | { role: 'instructor'; rank: 'host' | 'co' }
+  | { role: 'instructor'; rank: 'primary' | 'co' }
   | { role: 'student'; id: string }
   | { role: 'anyone' }
 
@@ -71,7 +71,7 @@ export function identifyRequester(
     if (rank !== null)
       requester = {
         role: 'instructor',
-        rank: requester.role === 'instructor' && requester.rank === 'host' ? 'host' : rank,
+        rank: requester.role === 'instructor' && requester.rank === 'primary' ? 'primary' : rank,
       }
     else if (student === null) wrongKeys++
     else if (requester.role === 'anyone') requester = { role: 'student', id: student.id }

@@ -19,7 +19,7 @@ import { parseClassCode } from '#shared/classroom/class-code.ts'
 /** Header that marks a forwarded request. It prevents forwarding loops when a class changes owner in the meantime. */
 const FORWARDED_HEADER = 'x-netsplit-passed-on'
 /** The path prefixes of all routes that address a class by its code. */
-const CLASS_PATHS = ['/api/classes/:code', '/api/wall/:code', '/matchmake/:method/:code']
+const CLASS_PATHS = ['/api/classes/:code', '/api/projector/:code', '/matchmake/:method/:code']
 /** Timeout for a stalled owner, after which pages retry. Deleting a class is slow and has a longer timeout. */
 const PROXY_TIMEOUT_MS = 4_000
 const DELETE_TIMEOUT_MS = 120_000
@@ -50,7 +50,7 @@ export function createForwarder(classes: ClassRegistry, store: Store, trust: Pro
     if (classes.find(code) !== null || classes.isDormant(code)) return undefined
     if (activeLookups >= LOOKUPS_MAX) return null
     activeLookups++
-    const owner = await store.homeOf(code).finally(() => {
+    const owner = await store.findOwner(code).finally(() => {
       activeLookups--
     })
     return owner === null ? undefined : headers[FORWARDED_HEADER] === undefined ? owner.address : null

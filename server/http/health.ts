@@ -61,7 +61,7 @@ export function healthRoutes(
   const tokenHash = hashSecret(metricsToken)
   router.get('/metrics', async (request, response) => {
     const network = networkOf(request.ip)
-    if (metricsToken === '') return sendError(response, 403, 'Set METRICS_TOKEN on the server to read the figures.')
+    if (metricsToken === '') return sendError(response, 403, 'Set METRICS_TOKEN on the server to read the metrics.')
     if (failures.isLimitReached(network, performance.now()))
       return sendError(response, 429, 'Too many wrong tokens came from this network. Wait five minutes.')
     const token = readSingleKey(request.headers)
@@ -70,7 +70,7 @@ export function healthRoutes(
       return sendError(
         response.setHeader('WWW-Authenticate', 'Bearer'),
         401,
-        'The figures need the token that METRICS_TOKEN has on the server, as "Authorization: Bearer TOKEN".',
+        'The metrics need the token that METRICS_TOKEN has on the server, as "Authorization: Bearer TOKEN".',
       )
     }
     response

@@ -30,9 +30,9 @@ export async function countSubmissions({ id, store, record: { shown, round } }: 
  * the round, which loads it or keeps it in memory.
  */
 export function buildProjectorView(session: ClassSession, submitted: number | null = null): ProjectorView {
-  session.roundLoader.request('wall')
+  session.roundLoader.request('projector')
   const { record, round, connectedIds, scores } = session
-  const { title, code, phase, paused, readback, speed, elapsedMs, durationMs } = lobbyFields(session)
+  const { title, code, phase, paused, loadState, speed, elapsedMs, durationMs } = lobbyFields(session)
   // During the debrief, show the finished round's settings, even if the next mission has already been chosen.
   const {
     scenario: mission,
@@ -48,7 +48,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
     ...(position === undefined ? {} : { position }),
     level,
     paused,
-    loadState: scores.areAvailable ? '' : readback,
+    loadState: scores.areAvailable ? '' : loadState,
     speed,
     elapsedMs,
     durationMs,
@@ -67,7 +67,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
       recording: phase === 'debrief' ? (record.playing?.clusters[cluster]?.recordingId ?? null) : null,
       ...scores.projectorView(cluster),
     })),
-    question: session.questions.viewFor({ role: 'wall' }),
+    question: session.questions.viewFor({ role: 'projector' }),
     activeSlide:
       record.shown === undefined
         ? null

@@ -72,7 +72,7 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
       year: wallMs() + EXTENDED_RETENTION_DAYS * DAY_MS,
       always: FOREVER_MS,
     } satisfies { [K in RetentionOption]: number | null }
-    await store.keepClass(row.classId, untilMs[parsed.value.retention])
+    await store.setRetention(row.classId, untilMs[parsed.value.retention])
     await sendRetention(row, response)
   })
 
@@ -95,7 +95,7 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
   }
 
   async function sendRetention(row: ClassRow, response: Response): Promise<void> {
-    const retention = await store.readKeeping(row.classId)
+    const retention = await store.readRetention(row.classId)
     const untilMs = retention?.keepUntilMs ?? null
     // A date this near is reported as the default: it was set only for a share link or homework, or a chosen year has
     // almost passed.
@@ -134,6 +134,6 @@ async function requirePrimaryInstructor(
   const row = liveRow === null && code !== null && which === 'binned too' ? await store.readBinned(code) : liveRow
   const requester = row === null ? null : authenticate(ports, row, request, response)
   if (row !== null && requester === null) return null
-  if (requester?.role === 'instructor' && requester.rank === 'host') return row
+  if (requester?.role === 'instructor' && requester.rank === 'primary') return row
   return sendUnauthorized(ports, row, request, response, 'Only whoever opened the class can do this.')
 }

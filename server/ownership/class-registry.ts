@@ -159,7 +159,7 @@ export class ClassRegistry {
       if (!(error instanceof StoreError)) {
         this.#broken.add(classId)
         // Release the class: another server, perhaps with another version, may be able to restore it.
-        if (this.#lease !== null) await this.#store.claim(classId).catch(() => {})
+        if (this.#lease !== null) await this.#store.acquire(classId).catch(() => {})
       }
       logger.error({ class: classId, err: error }, 'A class cannot be brought back.')
     } finally {
@@ -193,7 +193,7 @@ export class ClassRegistry {
 
   /** Takes ownership of a class that has no session on this server, and returns the new epoch. */
   acquire(classId: string): Promise<{ readonly ownerEpoch: number }> {
-    return this.#store.claim(classId, this.#lease?.serverId)
+    return this.#store.acquire(classId, this.#lease?.serverId)
   }
 
   /** Starts the sweep that closes and deletes old classes. It runs now and then every hour. */
@@ -242,7 +242,7 @@ export class ClassRegistry {
     const { clock } = this
     if (clock.doubt !== null || clock.sureMs - createdAtMs < CLASS_LIFE_MS) return false
     // Check the last use too, because every class is empty just after a restart.
-    const { usedAtMs } = (await this.#store.readKeeping(classId)) ?? { usedAtMs: null }
+    const { usedAtMs } = (await this.#store.readRetention(classId)) ?? { usedAtMs: null }
     // A class with submitted work or homework will meet again, so it stays open for its whole retention period.
     const hasWork = (await this.#store.sizeOfWork(classId)).handedIn > 0
     const openDays = hasWork ? workRetentionDays(this.retentionDays) : hasHomework(record) ? this.retentionDays : 0

@@ -34,7 +34,7 @@ export async function restoreClass(
   options: SharedOptions,
   lease: Lease | null = null,
 ): Promise<{ session: ClassSession; createdAtMs: number } | null> {
-  const { ownerEpoch } = await store.claim(classId, lease?.serverId)
+  const { ownerEpoch } = await store.acquire(classId, lease?.serverId)
   lease?.logOwnership(classId, ownerEpoch)
   let outcome = 'failed'
   try {

@@ -63,7 +63,7 @@ async function binOldClasses(store: Store, retentionDays: number, nowMs: number,
   // Dates that an instructor chose (link expiry, retention) are never shortened. A clock that is years behind also
   // becomes trusted after a few days, and clamping to it would lose them permanently. The cost is that a date chosen
   // while the clock was ahead lasts too long, until the instructor changes it.
-  for (const classId of await store.mendDates(nowMs + CLOCK_SKEW_MS_MAX))
+  for (const classId of await store.repairDates(nowMs + CLOCK_SKEW_MS_MAX))
     logger.info({ class: classId }, 'A class is back that a clock had deleted while it was ahead.')
   const retentionMs = retentionDays * DAY_MS
   const withWorkLongerMs = workRetentionDays(retentionDays) * DAY_MS - retentionMs
@@ -130,7 +130,7 @@ export function homeworkEndMs(record: ClassRecord | null, nowMs: number): number
 
 /** Extends the retention of a class to at least `untilMs` (Unix ms). */
 export async function extendRetention(store: Store, classId: string, untilMs: number): Promise<void> {
-  if (((await store.readKeeping(classId))?.keepUntilMs ?? 0) < untilMs) await store.keepClass(classId, untilMs)
+  if (((await store.readRetention(classId))?.keepUntilMs ?? 0) < untilMs) await store.setRetention(classId, untilMs)
 }
 
 /** Deletes share links that expired long ago. */

@@ -87,7 +87,7 @@ export class WallClock {
   async check(): Promise<void> {
     const wasDistrusted = (this.#history?.doubtedDays ?? 0) > 0
     this.#history = updateClockHistory(await this.#store.readDates(), this.#wallMs())
-    await this.#store.noteDates(this.#history)
+    await this.#store.writeDates(this.#history)
     const { doubt } = this
     if (doubt !== null && !wasDistrusted) logger.warn({}, formatClockWarning(doubt))
     if (doubt === null && wasDistrusted) logger.warn({}, `The date ${formatDate(this.#wallMs())} is believed.`)

@@ -20,7 +20,7 @@ const FACTS_PER_MESSAGE = 400
 const SNAPSHOT_INTERVAL_MS = 5_000
 
 /** The round's number, mission and help level. */
-type RoundInfo = Omit<ToClient['cockpit'], 'clusters'>
+type RoundInfo = Omit<ToClient['instructorView'], 'clusters'>
 
 /** An instructor's page, and what it has been sent so far for each cluster. */
 interface Subscription {
@@ -71,7 +71,7 @@ export class InstructorFeed {
       bookmarks: this.#clusters.map(({ bookmarks }) => bookmarks),
     }
     this.#subscriptions.set(page, subscription)
-    page.send('cockpit', {
+    page.send('instructorView', {
       ...this.#round,
       clusters: this.#clusters.map((cluster, index) =>
         this.#cluster(

@@ -24,7 +24,7 @@ const EXCESS_MAX = 200
  * Maximum size of a connection's send buffer, by role. Beyond it the connection is closed, and the browser reconnects
  * and gets a full snapshot. The instructor's limit is higher, because that view receives every cluster.
  */
-const UNREAD_BYTES_MAX = { host: 16 * 1024 * 1024, student: 1024 * 1024 } as const
+const UNREAD_BYTES_MAX = { instructor: 16 * 1024 * 1024, student: 1024 * 1024 } as const
 /** Time limit for a browser to acknowledge the join. Until it does, Colyseus buffers all messages to it. */
 const JOIN_ACK_TIMEOUT_MS = 10_000
 /** WebSocket close code that tells the browser to reconnect. */

@@ -30,7 +30,7 @@ export type ShareRow = Omit<Share, 'names'> & { readonly names: 0 | 1 }
  */
 interface ConvertedCalls {
   createClass(row: ClassText, serverId: string | null): { ownerEpoch: number }
-  claim(classId: string, serverId: string | null): { ownerEpoch: number }
+  acquire(classId: string, serverId: string | null): { ownerEpoch: number }
   openClasses(): ClassRowText[]
   readClass(classId: string): ClassRowText | null
   updateBody(classId: string, ownerEpoch: number, body: string, usedAtMs: number | null): void

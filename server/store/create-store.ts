@@ -50,7 +50,7 @@ export function createStore(
         name: 'createClass',
         args: [{ classId, createdAtMs, instructorSecretHash, body: JSON.stringify(body) }, serverId ?? null],
       }),
-    claim: async (classId, serverId) => groups.submit({ name: 'claim', args: [classId, serverId ?? null] }),
+    acquire: async (classId, serverId) => groups.submit({ name: 'acquire', args: [classId, serverId ?? null] }),
     openClasses: async () => (await groups.submit({ name: 'openClasses', args: [] })).map(toRow),
     async readClass(classId) {
       const row = await groups.submit({ name: 'readClass', args: [classId] })

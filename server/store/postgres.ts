@@ -162,10 +162,10 @@ async function migrate(client: Client): Promise<void> {
  */
 function classToLock(call: Call): string | null {
   switch (call.name) {
-    case 'claim':
+    case 'acquire':
     case 'updateBody':
     case 'rewrite':
-    case 'keepClass':
+    case 'setRetention':
     case 'unbin':
     case 'trimClass':
     case 'closeClass':

@@ -171,12 +171,12 @@ export class StoreError extends Error {
 
 /** The store's calls for retention, the bin (soft deletion) and the clock history. */
 export interface RetentionStore {
-  readKeeping(classId: string): Promise<RetentionState | null>
+  readRetention(classId: string): Promise<RetentionState | null>
   /**
    * Sets the date until which a class is retained; null restores the default. It takes no epoch, because retention does
    * not depend on the owner. Rejects with 'unknown-class'.
    */
-  keepClass(classId: string, untilMs: number | null): Promise<void>
+  setRetention(classId: string, untilMs: number | null): Promise<void>
   /**
    * Moves the least recently used expired class to the bin and returns its id, or null if there is none. A class whose
    * `keepUntilMs` has not passed is exempt, and one with no recorded use counts as used now. A binned class is closed,
@@ -198,13 +198,13 @@ export interface RetentionStore {
   takeBinned(cutoff: PurgeCutoff): Promise<{ readonly classId: string; readonly ownerEpoch: number } | null>
   /** Returns null if no server has recorded its clock yet. */
   readDates(): Promise<ClockHistory | null>
-  noteDates(dates: ClockHistory): Promise<void>
+  writeDates(dates: ClockHistory): Promise<void>
   /**
    * Repairs timestamps written by a clock that was ahead. Clamps last-use times to `nowMs`, takes classes binned after
    * `nowMs` out of the bin, and returns the ids of the latter. Dates that a user chose (retention, expiry of share
    * links) are left alone.
    */
-  mendDates(nowMs: number): Promise<string[]>
+  repairDates(nowMs: number): Promise<string[]>
 }
 
 /**
@@ -223,7 +223,7 @@ export interface Store extends RetentionStore, WorkStore {
    * 'stale-owner'. With a `serverId`, rejects with 'leased' while another server's lease on the class is valid. Without
    * one, leases are ignored: the caller is assumed to be the only server.
    */
-  claim(classId: string, serverId?: string): Promise<{ readonly ownerEpoch: number }>
+  acquire(classId: string, serverId?: string): Promise<{ readonly ownerEpoch: number }>
   /**
    * Acquires or renews a server's lease. For the next `forMs` on the store's clock, no other server can acquire its
    * classes. Returns the open classes that it still owns, with their epochs. A missing class was acquired by another
@@ -235,7 +235,7 @@ export interface Store extends RetentionStore, WorkStore {
   /** Returns the ids of the open classes that no valid lease covers, oldest first. */
   freeClasses(): Promise<string[]>
   /** Returns where a class is served, or null if no open class has this id. */
-  homeOf(classId: string): Promise<OwnerLocation | null>
+  findOwner(classId: string): Promise<OwnerLocation | null>
   /** Returns all open classes, oldest first. A restarted server restores these. */
   openClasses(): Promise<ClassRow[]>
   /** Returns null if the class is unknown or in the bin. */

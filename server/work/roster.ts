@@ -98,7 +98,7 @@ export class Roster {
     }
     const listed = await session.newcomers.enrol(name, context.network)
     if (!listed.ok) throw refusalOf(listed.reason)
-    if (listed.evictedId !== null) session.disconnectStudent(listed.evictedId, 'gaveWay')
+    if (listed.evictedId !== null) session.disconnectStudent(listed.evictedId, 'evicted')
     session.changed()
     return { student: requireStudent(session.record, listed.id), token: listed.token }
   }

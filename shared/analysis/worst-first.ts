@@ -42,7 +42,7 @@ export interface ClusterOutcome {
 
 /** The cluster whose replay is most instructive, the time to start from, and the reason. */
 export type ReplayPick = { cluster: number; atMs: SimMs } & (
-  | { why: 'breach'; n: FactNo }
+  | { why: 'violation'; n: FactNo }
   | { why: 'leaderless'; forMs: SimMs }
   | { why: 'par'; overPar: number }
 )
@@ -57,7 +57,7 @@ export function pickReplay(outcomes: readonly ClusterOutcome[]): ReplayPick | nu
       .flatMap(({ cluster, violations }) => violations.map(({ n, atMs, severity }) => ({ cluster, n, atMs, severity })))
       .toSorted((a, b) => a.atMs - b.atMs),
   )
-  if (worst !== undefined) return { cluster: worst.cluster, atMs: worst.atMs, why: 'breach', n: worst.n }
+  if (worst !== undefined) return { cluster: worst.cluster, atMs: worst.atMs, why: 'violation', n: worst.n }
   const [longest] = outcomes
     .flatMap(({ cluster, leaderless }) =>
       leaderless === null

@@ -203,7 +203,7 @@ export class RunningPlan {
         return hasElapsed(this.#ended.get(this.#qualifyId(when.fault)), when.ms)
       case 'reached':
         return hasReached?.(when.milestone) === true
-      case 'breach':
+      case 'violation':
         return when.claim === null
           ? Object.values(world.violations).some(keys => keys.length > 0)
           : (world.violations[when.claim] ?? []).length > 0

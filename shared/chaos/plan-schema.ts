@@ -78,10 +78,10 @@ const when = z.discriminatedUnion(
     z.strictObject({ kind: z.literal('no-leader'), forMs: ms }),
     z.strictObject({ kind: z.literal('holder-at-work') }),
     z.strictObject({ kind: z.literal('after'), fault: stepName, ms }),
-    z.strictObject({ kind: z.literal('breach'), claim: nameSchema({ code: 'claim-name-or-null' }).nullable() }),
+    z.strictObject({ kind: z.literal('violation'), claim: nameSchema({ code: 'claim-name-or-null' }).nullable() }),
     z.strictObject({ kind: z.literal('reached'), milestone: stepName }),
   ],
-  unionError('leader', 'no-leader', 'holder-at-work', 'after', 'breach', 'reached'),
+  unionError('leader', 'no-leader', 'holder-at-work', 'after', 'violation', 'reached'),
 )
 
 const step = z.discriminatedUnion(

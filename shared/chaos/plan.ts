@@ -47,7 +47,7 @@ function withCondition(fields: { [field: string]: Json }, when: PlanCondition | 
       return { ...fields, when: { kind: when.kind, fault: when.fault, ms: when.ms } }
     case 'reached':
       return { ...fields, when: { kind: when.kind, milestone: when.milestone } }
-    case 'breach':
+    case 'violation':
       return { ...fields, when: { kind: when.kind, claim: when.claim } }
   }
 }

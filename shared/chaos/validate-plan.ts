@@ -289,7 +289,7 @@ function validateCondition(
         ? null
         : mustBeError([...path, 'milestone'], { code: 'own-milestone', position: owner }, when.milestone)
     }
-    case 'breach': {
+    case 'violation': {
       const invariants = (mission === undefined ? Object.values(scenarios) : [mission]).flatMap(item =>
         Object.keys(item.invariants),
       )

@@ -26,7 +26,7 @@ interface Arrow {
 const ARROWS_MAX = 6
 
 export type Highlight = { map: ClusterMap } & (
-  | { why: 'breach'; violation: FactOf<'breached'>; arrows: readonly Arrow[]; witness: readonly Fact[] }
+  | { why: 'violation'; violation: FactOf<'breached'>; arrows: readonly Arrow[]; witness: readonly Fact[] }
   | { why: 'leaderless'; fromMs: SimMs; forMs: number; sent: number; unserved: number }
   /** No violation and no leaderless period: the node whose beliefs were furthest from the truth. */
   | { why: 'blind'; node: NodeId; snapshot: BeliefSnapshot }
@@ -114,7 +114,7 @@ export function* highlightSteps(
   assert(violation?.kind === 'breached', 'facts are numbered by their place')
   const witness = violation.because.flatMap(n => facts[n] ?? [])
   return {
-    why: 'breach',
+    why: 'violation',
     violation,
     arrows: arrowsOf(witness, facts),
     witness,

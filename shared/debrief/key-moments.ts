@@ -13,7 +13,7 @@ function weightOf(moment: Moment): number {
       if (moment.isByRule) return moment.review.weight / 4
       if (moment.violatedInvariant !== null) return 1_000 + moment.cost
       return moment.review.weight + { good: 0, unknowable: 5, luck: 100, mistake: 120 }[moment.verdict ?? 'good']
-    case 'breach':
+    case 'violation':
       return moment.cost > 0 ? 500 : 50
     case 'left':
       return moment.buttonLabel !== null ? 200 : moment.price > 0 ? 110 : 8
@@ -41,7 +41,7 @@ export function selectKeyMoments(moments: readonly Moment[]): Moment[] {
     chosen.reduce(
       (weight, other) =>
         weight /
-        (categoryOf(other) === categoryOf(moment) ? (moment.kind === 'breach' ? 200 : 12) : 1) /
+        (categoryOf(other) === categoryOf(moment) ? (moment.kind === 'violation' ? 200 : 12) : 1) /
         (Math.abs(other.atMs - moment.atMs) < 15_000 ? 2 : 1),
       weightOf(moment),
     )

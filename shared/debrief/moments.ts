@@ -43,7 +43,7 @@ export type Moment = {
    * this node.
    */
   | { kind: 'slump'; untilMs: SimMs; points: number; unserved: number; unservedHere: number }
-  | { kind: 'breach'; violation: FactOf<'breached'> }
+  | { kind: 'violation'; violation: FactOf<'breached'> }
 )
 
 /** Returns true if correct rules would have acted differently. */
@@ -181,7 +181,7 @@ export function watchMoments(
     const cause = unsoundDecisions()
       .flatMap(({ fact }) => decisionMoments.get(fact) ?? [])
       .findLast(({ atMs }) => witnessMs.some(ms => ms >= atMs && ms - atMs <= CONSEQUENCE_WINDOW_MS))
-    if (cause === undefined) others.push({ kind: 'breach', atMs: violation.atMs, verdict: null, cost, violation })
+    if (cause === undefined) others.push({ kind: 'violation', atMs: violation.atMs, verdict: null, cost, violation })
     else {
       cause.cost += cost
       cause.violatedInvariant ??= violation.claim
@@ -191,7 +191,7 @@ export function watchMoments(
     timesMs.set(fact.n, fact.atMs)
     if (fact.kind === 'seat-changed' && fact.reason === 'latecomer') {
       decisionMoments.clear()
-      others = others.filter(({ kind }) => kind === 'breach')
+      others = others.filter(({ kind }) => kind === 'violation')
     }
     if (playedBy !== 'student') return
     const self = sim.self(seat)

@@ -90,7 +90,7 @@ const english = {
   faultRefused: (reason: string): string => `A fault was refused. ${reason}`,
   plays: (node: string, bot: boolean): string => `A ${bot ? 'bot' : 'student'} plays ${node} from now on.`,
   level: (node: string, level: string): string => `${node} plays at help level ${level} from now on.`,
-  broke: (invariant: string): string => `The claim ${invariant} broke.`,
+  broke: (invariant: string): string => `The invariant ${invariant} broke.`,
   ends: 'The round ends.',
   secondCopy: 'It is a second copy.',
 }

@@ -59,7 +59,7 @@ export function describeCondition(when: PlanCondition): string {
       return when.ms === 0 ? `when ${when.fault} is over` : `${formatSeconds(when.ms)} s after the end of ${when.fault}`
     case 'reached':
       return `when ${when.milestone} is reached`
-    case 'breach':
-      return when.claim === null ? 'when a claim breaks' : `when ${when.claim} breaks`
+    case 'violation':
+      return when.claim === null ? 'when an invariant breaks' : `when ${when.claim} breaks`
   }
 }

@@ -22,7 +22,7 @@ export const elle: ExportFormat = {
     if (history === undefined)
       return {
         ok: false,
-        error: `The customers of ${round.mission.id} act on no object, so Elle has nothing to judge.`,
+        error: `The clients of ${round.mission.id} act on no object, so Elle has nothing to judge.`,
       }
     const error = validateForElle(round, history)
     return error === null
@@ -102,7 +102,7 @@ function validateForElle({ facts }: ExportRound, spec: HistorySpec<MissionTypes>
     const { f, key, arg } = spec.call(fact.operation)
     const transaction = transactionOf(f, arg)
     if (transaction === null)
-      return `Elle's rw-register knows reads and writes; the customers of this round do ${JSON.stringify(f)}.`
+      return `Elle's rw-register knows reads and writes; the clients of this round do ${JSON.stringify(f)}.`
     const { writes } = transaction
     if (writes === undefined) continue
     const keySuffix = key === null ? '' : ` to ${JSON.stringify(key)}`

@@ -37,7 +37,7 @@ export const jepsen: ExportFormat = {
     if (options.key !== null)
       return {
         ok: false,
-        error: `The customers of ${round.mission.id} act on no object, so there is no key to choose.`,
+        error: `The clients of ${round.mission.id} act on no object, so there is no key to choose.`,
       }
     return { ok: true, chunks: toChunks(ednLines(round, rawMapping)) }
   },

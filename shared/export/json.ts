@@ -95,8 +95,7 @@ export const facts: ExportFormat = {
 
 /** Exports `history/1` if the mission has a history model, and otherwise the facts. The `format` member says which. */
 export const json: ExportFormat = {
-  title:
-    "what the customers did, as `check` reads it (history/1); where a mission's customers act on no object, its facts",
+  title: "what the clients did, as `check` reads it (history/1); where a mission's clients act on no object, its facts",
   supportsKey: false,
   write: (round, options) => {
     const { history } = round.mission

@@ -32,7 +32,7 @@ export interface HeadlessOptions {
    * The fault plan. `default` repeats the mission's own plan. The random plan injects faults during the first three
    * fifths of the round, so that liveness can be checked afterwards. A custom plan comes from `parsePlan`.
    */
-  chaos: 'none' | 'default' | 'monkey' | FaultPlan
+  chaos: 'none' | 'default' | 'random' | FaultPlan
   level?: Level
   /** A start position of the mission. Its fault plan then becomes the `default`. */
   position?: string
@@ -99,7 +99,7 @@ export function faultStepsOf(
 ): readonly PlanStep[] {
   if (chaos === 'none') return []
   if (chaos === 'default') return missionSteps(mission, seed, durationMs, position)
-  return chaos === 'monkey' ? randomStepsForRound(mission, seed, nodes, durationMs) : chaos.steps
+  return chaos === 'random' ? randomStepsForRound(mission, seed, nodes, durationMs) : chaos.steps
 }
 
 /**

@@ -16,7 +16,7 @@ import type { ReportText } from './text.ts'
 
 type Row = readonly Cell[]
 
-export const REPORT_TABLES = ['clusters', 'seats', 'breaches'] as const
+export const REPORT_TABLES = ['clusters', 'seats', 'violations'] as const
 export type ReportTable = (typeof REPORT_TABLES)[number]
 
 /** Returns one table as CSV chunks. Needs at least one report, all of the same mission. `title` is the mission's. */
@@ -30,7 +30,7 @@ export function reportCsv(
   const rows = {
     clusters: () => clusterRows(namedReports, title, t),
     seats: () => seatRows(namedReports, t),
-    breaches: () => violationRows(namedReports, t, dialect),
+    violations: () => violationRows(namedReports, t, dialect),
   }
   return csvChunks(rows[table](), dialect)
 }

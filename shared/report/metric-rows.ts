@@ -100,9 +100,9 @@ export function metricGroups(reports: readonly Report[], t: ReportText): MetricG
       metricRow('leaderlessShare', percentOf(leaderless?.share ?? null), 'percent', why.noLeaders),
     ]),
     group('load', [
-      metricRow('queueMost', queue.max),
+      metricRow('queueMax', queue.max),
       metricRow('queueMean', queue.mean),
-      withLagUnit(metricRow('behindMost', replicationLag?.max ?? null, 'count', why.notReplicated)),
+      withLagUnit(metricRow('behindMax', replicationLag?.max ?? null, 'count', why.notReplicated)),
       withLagUnit(metricRow('behindMean', replicationLag?.mean ?? null, 'count', why.notReplicated)),
       metricRow('missedBeats', missedHeartbeats, 'count', why.noHeartbeats),
       metricRow('skew', skewMs, 'ms'),
@@ -170,13 +170,13 @@ export function seatMetricRows(seat: SeatReport, report: Report, t: ReportText):
     metricRow('p99', seat.latencyMs['99'], 'ms', noLatencyReason),
     metricRow('up', percentOf(seat.upShare), 'percent'),
     metricRow('running', percentOf(seat.runningShare), 'percent'),
-    metricRow('queueMost', seat.queue.max),
+    metricRow('queueMax', seat.queue.max),
     metricRow('queueMean', seat.queue.mean),
-    withLagUnit(metricRow('behindMost', replicationLag?.max ?? null, 'count', why.notReplicated)),
+    withLagUnit(metricRow('behindMax', replicationLag?.max ?? null, 'count', why.notReplicated)),
     withLagUnit(metricRow('behindMean', replicationLag?.mean ?? null, 'count', why.notReplicated)),
     metricRow('missedBeats', seat.missedHeartbeats, 'count', why.noHeartbeats),
     metricRow('offset', seat.offsetMs, 'ms'),
-    metricRow('breaches', seat.violations.length),
+    metricRow('violations', seat.violations.length),
   ]
 }
 

@@ -21,7 +21,7 @@ export interface RunSpec {
  * misconception.
  */
 export interface Failure {
-  kind: 'claim' | 'figure'
+  kind: 'claim' | 'metric'
   id: string
 }
 
@@ -110,7 +110,7 @@ function sampleMetric(
 
 function findMissedObjective(mission: Mission, round: RunSpec, id: string): FailurePoint | null {
   const metric = mission.metrics[id]
-  assert(metric !== undefined, `mission ${mission.id} has no figure ${id}`)
+  assert(metric !== undefined, `mission ${mission.id} has no metric ${id}`)
   const values = (run: RunSpec): ReturnType<typeof sampleMetric> =>
     sampleMetric(mission, run, createMetricFold(mission, id, metric, round))
   const missed = values(round).filter(({ value }) => meetsObjective(metric, value) === false)

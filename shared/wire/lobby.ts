@@ -45,9 +45,9 @@ export const Lobby = schema(
     sameLuck: t.boolean(),
     paused: t.boolean(),
     /** A message that explains why the server paused the round by itself. Otherwise ''. */
-    whyPaused: t.string(),
+    pauseReason: t.string(),
     /** A `RoundLoadState`. */
-    readback: t.string(),
+    loadState: t.string(),
     speed: t.number(),
     /**
      * The round timer in simulated ms, rounded down to whole seconds. It is updated only occasionally, so pages advance

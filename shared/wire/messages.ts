@@ -34,7 +34,7 @@ export type JoinOptions =
    * `secret` is the instructor's or the co-instructor's key. `device` identifies one of their pages, so that several
    * can be connected at once. A page without `device` replaces the previous page without one.
    */
-  | { role: 'host'; secret: string; device?: string }
+  | { role: 'instructor'; secret: string; device?: string }
 
 export interface ToServer {
   /** A student's action on their own node. It refers to messages and requests by the node's local numbers. */
@@ -162,13 +162,13 @@ export interface ToClient extends SeatMessages {
    * To an instructor. `links` holds the keys for the co-instructor and projector links. It is null for a co-instructor,
    * who may not share them.
    */
-  hostWelcome: { nextSeq: number; title: string; links: { coInstructor: string; projector: string } | null }
+  instructorWelcome: { nextSeq: number; title: string; links: { coInstructor: string; projector: string } | null }
   /** The reply to `look`: the snapshot that a student at that node would receive. */
   looked: { cluster: number; seat: number; snapshot: SelfSnapshot }
   /** The reply to `alike`: the number of matching students, including `student`, and how many of them are connected. */
   alike: { student: string; names: number; connectedCount: number }
   /** To instructors: the number of connected instructor pages. */
-  hosts: { pages: number }
+  instructors: { pages: number }
   /**
    * To instructors, on joining and on change: the fault plan for the next rounds, or null for the mission's default.
    */
@@ -176,7 +176,7 @@ export interface ToClient extends SeatMessages {
   /** To instructors, on joining and on change: the session plan that the class follows. */
   session: SessionUpdate
   /** To instructors: the full state and history of every cluster in the round. */
-  cockpit: { round: number; mission: string; level: Level; clusters: InstructorCluster[] }
+  instructorView: { round: number; mission: string; level: Level; clusters: InstructorCluster[] }
   /**
    * To instructors: the new facts of one cluster, its simulated time, and the badges of the nodes that were active.
    * Badges are keyed by node id and not by seat, because numeric keys cause MessagePack's code to be recompiled thirty
@@ -214,7 +214,7 @@ export interface ToClient extends SeatMessages {
    * wall-clock second during the round. Metrics reveal what no node could know, which is intended at L3, where students
    * only tune parameters and watch the effect. At other levels it is sent once, after the round.
    */
-  figures: MetricsUpdate
+  metrics: MetricsUpdate
   /** To a student, after a round: their decision quality. */
   quality: QualitySummary
   /** A one-line notice, e.g. that another tab has taken over the seat. `from` is set if an instructor wrote it. */
@@ -290,7 +290,7 @@ export interface ClassSummary {
   phase: Phase
 }
 /**
- * The response to `GET /api/wall/CODE` with `Authorization: Bearer KEY`: everything that the projector view shows. It
+ * The response to `GET /api/projector/CODE` with `Authorization: Bearer KEY`: everything that the projector view shows. It
  * contains no student names.
  */
 export interface ProjectorView {
@@ -352,7 +352,7 @@ export const CLOSE_CODES = {
   replaced: 4100,
   removed: 4101,
   /** The roster was full, and this student was removed to make room for another. */
-  gaveWay: 4104,
+  evicted: 4104,
   /** Too many messages, or malformed data. */
   flood: 4102,
   /** The class has ended. */

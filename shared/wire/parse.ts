@@ -238,7 +238,7 @@ export function extractSeq(body: unknown): number {
 }
 
 const token = z.string().min(1).max(TEXT_LENGTH_MAX)
-const pageId = z.string().regex(/^[a-z0-9]{1,16}$/, 'must be up to 16 small letters and figures')
+const pageId = z.string().regex(/^[a-z0-9]{1,16}$/, 'must be up to 16 small letters and digits')
 const joinOptions = z.discriminatedUnion('role', [
   z.strictObject({
     role: z.literal('student'),
@@ -249,7 +249,7 @@ const joinOptions = z.discriminatedUnion('role', [
     isReconnect: z.literal(true).optional(),
   }),
   z.strictObject({
-    role: z.literal('host'),
+    role: z.literal('instructor'),
     secret: z.string().min(1).max(TEXT_LENGTH_MAX),
     device: pageId.optional(),
   }),
@@ -259,7 +259,7 @@ const joinOptions = z.discriminatedUnion('role', [
 export function parseJoin(options: unknown): ParseResult<JoinOptions> {
   const parsed = validate(joinOptions, options)
   if (!parsed.ok) return parsed
-  if (parsed.value.role === 'host') {
+  if (parsed.value.role === 'instructor') {
     const { role, secret, device } = parsed.value
     return { ok: true, value: device === undefined ? { role, secret } : { role, secret, device } }
   }

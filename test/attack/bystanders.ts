@@ -47,7 +47,7 @@ export class Bystanders {
 
 async function play(url: string): Promise<void> {
   const { code, secret } = await openClassAt(url, 'The others')
-  const instructor = await joinAt(url, code, { role: 'host', secret })
+  const instructor = await joinAt(url, code, { role: 'instructor', secret })
   const pages: TestPage[] = [instructor]
   for (let n = 1; n <= STUDENTS; n++) pages.push(await joinAt(url, code, { role: 'student', name: `Other ${n}` }))
   // Normal speed, and longer than any attack.

@@ -137,11 +137,11 @@ function mutate(rng: Rng, value: object): void {
 }
 
 /** Returns a frame with a decodable student or instructor message, usually mutated. */
-export function fuzzMessage(seed: number, sender: 'student' | 'host'): Buffer {
+export function fuzzMessage(seed: number, sender: 'student' | 'instructor'): Buffer {
   const rng = createRng(seed)
   const seq = 1 + rng(1_000_000)
   const [type, body]: [string, object] =
-    sender === 'host' && rng(8) > 0
+    sender === 'instructor' && rng(8) > 0
       ? ['command', { seq, command: structuredClone(pick(rng, COMMANDS)) }]
       : pick<() => [string, object]>(rng, [
           () => ['act', { seq, action: JSON.parse(pick(rng, actions)) as object }],

@@ -53,7 +53,7 @@ async function measure(args: readonly string[]): Promise<void> {
     printReport(
       args.includes('--json'),
       { bench: 'page', limits: LIMITS, join, stages: stageResults, played, memory: heapSamples },
-      ['', 'figure', 'limit', ''],
+      ['', 'metric', 'limit', ''],
       [
         row(
           'join page, ms until a letter shows (median)',
@@ -106,7 +106,7 @@ async function measure(args: readonly string[]): Promise<void> {
         ...(heapSamples === null
           ? []
           : [
-              `Heap in MB at the start, every ten minutes, and a minute before the last: student ${formatList(heapSamples.student)}; cockpit ${formatList(heapSamples.cockpit)}.`,
+              `Heap in MB at the start, every ten minutes, and a minute before the last: student ${formatList(heapSamples.student)}; instructor view ${formatList(heapSamples.instructorView)}.`,
             ]),
       ],
     )
@@ -133,6 +133,6 @@ function growthRows(heapSamples: HeapSamples): string[][] {
       `${LIMITS.growthMb}`,
       growth(heapSamples.student) <= LIMITS.growthMb ? 'holds' : 'FALLS SHORT',
     ],
-    ['cockpit, MB more from minute 10 on', growth(heapSamples.cockpit).toFixed(1), 'facts', ''],
+    ['instructor view, MB more from minute 10 on', growth(heapSamples.instructorView).toFixed(1), 'facts', ''],
   ]
 }

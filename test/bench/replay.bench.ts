@@ -58,7 +58,7 @@ async function measure(json: boolean): Promise<void> {
     printReport(
       json,
       { bench: 'replay', limits: LIMITS, referenceMs: reference, longRounds, futureCosts, diagram: diagramCost },
-      ['', 'figure', 'limit', 'to reference', ''],
+      ['', 'metric', 'limit', 'to reference', ''],
       [
         ...longRounds.flatMap(({ missionId, facts, openedMs, seekMs, frames, heapMb }) => [
           row(

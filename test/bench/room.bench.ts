@@ -124,7 +124,7 @@ async function measure(args: readonly string[]): Promise<void> {
     printReport(
       args.includes('--json'),
       { bench: 'room', playedMs: elapsedMs, limits: LIMITS, ...report },
-      [`${students} students in classes of ${CLASS_SIZE}`, 'figure', 'limit', ''],
+      [`${students} students in classes of ${CLASS_SIZE}`, 'metric', 'limit', ''],
       [
         row('added to a delivery, ms, half of them', report.added.p50Ms.toFixed(1)),
         row(
@@ -162,7 +162,7 @@ async function measure(args: readonly string[]): Promise<void> {
       ],
       [
         '',
-        `${(elapsedMs / 1_000).toFixed(0)} s of rounds at L2 and the usual speed, ${added.length} deliveries between two students. All students are in this one process, whose own delays are in the figures.`,
+        `${(elapsedMs / 1_000).toFixed(0)} s of rounds at L2 and the usual speed, ${added.length} deliveries between two students. All students are in this one process, whose own delays are in the metrics.`,
       ],
     )
   } finally {

@@ -50,7 +50,7 @@ const runs = runInterleaved(
     reference: () => hashLoop(HASH_ITERATIONS),
     quiet: rounds('none'),
     default: rounds('default'),
-    monkey: rounds('monkey'),
+    random: rounds('random'),
     replay: () => recordings.reduce((facts, recording) => facts + replay(recording).facts.length, 0),
   },
   WARM_UPS,
@@ -62,7 +62,7 @@ const referenceCpu = rateOf(runs.reference, 'cpuMs')
 const titles = {
   quiet: 'no faults',
   default: "the mission's plan",
-  monkey: 'hostile faults',
+  random: 'hostile faults',
   replay: 'replay with checkpoints',
 } as const
 const results = Object.entries(titles).map(([id, title]) => {
@@ -101,7 +101,15 @@ printReport(
     processorShare,
     ok,
   },
-  ['5 nodes, claims, causes, digest', 'facts/s', 'least', 'most', 'facts/CPU s', 'x real time', 'hashed words a fact'],
+  [
+    '5 nodes, invariants, causes, digest',
+    'facts/s',
+    'least',
+    'most',
+    'facts/CPU s',
+    'x real time',
+    'hashed words a fact',
+  ],
   results.map(({ title, facts, cpu, timesReal, hashesPerFact }) => [
     title,
     formatCompact(facts.median),

@@ -29,7 +29,7 @@ for (const mission of missions) {
     rules: 'good',
     nodes: mission.nodes.defaultCount,
     durationMs: ROUND_MS,
-    chaos: 'monkey',
+    chaos: 'random',
   }
   const workerPool = new WorkerPool(THREADS)
   const startMs = performance.now()

@@ -23,7 +23,7 @@ async function visit(
   missionId: string,
 ): Promise<{ join: number; afterJoin: BytesByFile }> {
   const { code, secret } = await openClassAt(url, 'Bench')
-  const instructor = await joinAt(url, code, { role: 'host', secret })
+  const instructor = await joinAt(url, code, { role: 'instructor', secret })
   // Set the mission first, or the page would also load the class's default mission.
   await expectOk(instructor.command({ kind: 'set-up', scenario: missionId, level: 'L2', clusterSize: 5 }))
   const { context, page, cdp, bytes } = await openPage(browser, null)
@@ -43,7 +43,7 @@ async function visit(
   await page.getByText(', meet your node').waitFor()
   await expectOk(instructor.command({ kind: 'brief' }))
   await expectOk(instructor.command({ kind: 'start', chaos: true }))
-  await page.locator('.stage-host canvas').waitFor()
+  await page.locator('.stage-container canvas').waitFor()
   await page.waitForTimeout(SETTLE_MS)
   await context.close()
   await expectOk(instructor.command({ kind: 'end' }))

@@ -171,15 +171,15 @@ const SAME_IN_BOTH_LANGUAGES = new Set([
 describe.each([
   ['play', englishPlay, spanishPlay],
   ['marks', englishMarks, spanishMarks],
-  ['host', englishInstructor, spanishInstructor],
+  ['instructor', englishInstructor, spanishInstructor],
   ['replay', englishReplay, spanishReplay],
   ['survey', englishSurvey, spanishSurvey],
   ['vote', englishVote, spanishVote],
   ['session', englishSession, spanishSession],
   ['slides', englishSlides, spanishSlides],
-  ['wall', englishProjector, spanishProjector],
+  ['projector', englishProjector, spanishProjector],
   ['direct', englishDirect, spanishDirect],
-  ['cockpit', englishInstructorView, spanishInstructorView],
+  ['instructorView', englishInstructorView, spanishInstructorView],
   ['common', englishCommon, spanishCommon],
   ['course', englishCourse, spanishCourse],
   ['solo', englishSolo, spanishSolo],
@@ -192,7 +192,7 @@ describe.each([
   ['sheet', englishSheet, spanishSheet],
   ['preflight', englishPreflight, spanishPreflight],
   ['privacy', englishPrivacy, spanishPrivacy],
-  ['the figures of a report', englishMetrics, spanishMetrics],
+  ['the metrics of a report', englishMetrics, spanishMetrics],
 ])('the Spanish catalogue %s', (_, english, spanish) => {
   const spanishTexts = new Map(flattenCatalogue(spanish))
 

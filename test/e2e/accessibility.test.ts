@@ -65,12 +65,12 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
       await student.getByRole('button', { name: 'Join the class' }).click()
       await student.getByText('You are A.').waitFor()
       expect(await findUnreachableControls(student)).toEqual([])
-      const instructorView = await app.visit(`/host#${code}.${secret}`)
+      const instructorView = await app.visit(`/instructor#${code}.${secret}`)
       await instructorView.emulateMedia({ reducedMotion: 'reduce' })
       await instructorView.setViewportSize(ZOOMED_VIEWPORT)
       await instructorView.getByText('1 student here').waitFor()
       expect(await findUnreachableControls(instructorView)).toEqual([])
-      const instructor = await joinAt(app.served.url, code, { role: 'host', secret, device: 'comfort' })
+      const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret, device: 'comfort' })
       await expectOk(
         instructor.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 5, minutes: 10 }),
       )
@@ -80,7 +80,7 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
       await expectOk(instructor.command({ kind: 'start', chaos: false }))
       await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
       await student.locator('.dock').waitFor()
-      await instructorView.locator('.cockpit').waitFor()
+      await instructorView.locator('.instructor-view').waitFor()
       expect(await findUnreachableControls(instructorView)).toEqual([])
       await instructorView.locator('.fault-key[data-fault="latency"]').click()
       await instructorView.getByRole('button', { name: 'Start', exact: true }).waitFor()
@@ -171,9 +171,9 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
     const page = await app.laptop()
     for (const path of [
       '/',
-      `/host#${code}.${secret}`,
-      '/host',
-      '/wall',
+      `/instructor#${code}.${secret}`,
+      '/instructor',
+      '/projector',
       '/lab',
       '/preflight',
       '/privacy',
@@ -195,12 +195,12 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
     await page.getByText('No code has O.').waitFor()
     expect(await page.locator('.code-field').inputValue()).toBe('A')
     await page.locator('.code-field').pressSequentially('B')
-    await page.getByText('Six letters and figures').waitFor()
+    await page.getByText('Six letters and digits').waitFor()
   })
 
   test("shows a term's tooltip for mouse, touch and keyboard, with one tab stop for the state panel", async () => {
     const { code, secret } = await openClassAt(app.served.url)
-    const instructor = await joinAt(app.served.url, code, { role: 'host', secret, device: 'terms' })
+    const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret, device: 'terms' })
     const page = await app.visit(`/${code}`)
     const tooltip = page.locator('.meanings')
     await page.getByRole('button', { name: 'Join the class' }).click()
@@ -208,7 +208,7 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
     await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
-    await page.locator('.plate .term').first().hover()
+    await page.locator('.state-panel .term').first().hover()
     await tooltip.getByText('A numbered period').waitFor()
     // The tooltip stays open under the pointer, and Escape dismisses it.
     await tooltip.hover()
@@ -231,7 +231,7 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
       await touched.goto(page.url())
       // Tap rather than click: a mouse pointer resting over the stage would close the tooltip.
       await touched.getByRole('button', { name: 'Yes, I am' }).tap()
-      await touched.locator('.plate [data-term="term"]').first().tap()
+      await touched.locator('.state-panel [data-term="term"]').first().tap()
       await touched.locator('.meanings').getByText('A numbered period').waitFor()
       await touched.locator('.now').tap()
       await touched.locator('.meanings').waitFor({ state: 'detached' })

@@ -125,7 +125,7 @@ export async function expectLayoutFits(
 export async function drawPartition(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Draw a cut' }).click()
   await page.getByText('Press, draw a line').waitFor()
-  const stage = await page.locator('.stage-host').boundingBox()
+  const stage = await page.locator('.stage-container').boundingBox()
   if (stage === null) throw new Error('no stage')
   await page.mouse.move(stage.x + stage.width * 0.44, stage.y + 20)
   await page.mouse.down()

@@ -64,7 +64,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
     { timeout: 240_000 },
     async () => {
       const { code, secret } = await openClassAt(app.served.url)
-      const instructor = await joinAt(app.served.url, code, { role: 'host', secret, device: 'keys' })
+      const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret, device: 'keys' })
       const page = await openKeyboardOnlyPage(app, '/')
       await page.getByRole('heading', { name: 'You are one machine' }).waitFor()
       await page.keyboard.type(code.toLowerCase())
@@ -135,7 +135,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
       const opened = page.context().waitForEvent('page')
       await page.keyboard.press('Enter')
       const replay = await opened
-      await replay.locator('.stage-host canvas').waitFor()
+      await replay.locator('.stage-container canvas').waitFor()
       expect(await clicked(page)).toBeUndefined()
       await page.context().close()
     },
@@ -145,7 +145,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
     'lets an instructor open a class, run a round with faults, pause, step, end it and brief again',
     { timeout: 240_000 },
     async () => {
-      const page = await openKeyboardOnlyPage(app, '/host')
+      const page = await openKeyboardOnlyPage(app, '/instructor')
       await page.getByRole('button', { name: 'Open the class' }).waitFor()
       await tabTo(page, 'Open the class')
       await page.keyboard.press('Enter')

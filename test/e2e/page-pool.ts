@@ -24,7 +24,7 @@ function throttleRendering(tickMs: number): void {
   // Disable transitions: each costs ten frames, and at 4x speed one is always running. Leave reduced motion alone, so
   // that tests check the page's own handling of it.
   const noTransitions = new CSSStyleSheet({ media: '(prefers-reduced-motion: no-preference)' })
-  noTransitions.replaceSync(':root { --m-tap: 0ms; --m-move: 0ms; --m-arrive: 0ms; --m-breach: 0ms }')
+  noTransitions.replaceSync(':root { --m-tap: 0ms; --m-move: 0ms; --m-arrive: 0ms; --m-violation: 0ms }')
   document.adoptedStyleSheets = [noTransitions]
   const nativeSetInterval = window.setInterval.bind(window)
   const nativeClearInterval = window.clearInterval.bind(window)

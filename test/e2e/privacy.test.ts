@@ -44,7 +44,7 @@ describe.skipIf(isMissing('chromium'))('data retention and deletion', () => {
     const page = await app.visit(`/?code=${code}`)
     await page.getByRole('button', { name: 'Join the class' }).click()
     await page.getByText('You are A.').waitFor()
-    await page.goto(`${app.served.url}/host#${code}.${secret}`)
+    await page.goto(`${app.served.url}/instructor#${code}.${secret}`)
     await page.getByRole('button', { name: 'Brief the class' }).waitFor()
     for (const path of ['/lab', '/solo', '/replay', '/report', '/privacy?lang=en'])
       await page.goto(app.served.url + path)
@@ -62,7 +62,7 @@ describe.skipIf(isMissing('chromium'))('data retention and deletion', () => {
 
   test('lets an instructor delete a class by keyboard after listing what will be lost', async () => {
     const { code, secret } = await openClassAt(app.served.url, 'Monday')
-    const page = await app.visit(`/host#${code}.${secret}`)
+    const page = await app.visit(`/instructor#${code}.${secret}`)
     const student = await joinAt(app.served.url, code, { role: 'student', name: 'Ada' })
     await page.getByRole('button', { name: 'Close the class' }).focus()
     await page.keyboard.press('Enter')
@@ -89,7 +89,7 @@ describe.skipIf(isMissing('chromium'))('data retention and deletion', () => {
     const { code, secret } = played.opened
     const [id = ''] = played.recordings
     await expectOk(played.instructor.command({ kind: 'close' }))
-    const page = await app.visit(`/host#${code}.${secret}`)
+    const page = await app.visit(`/instructor#${code}.${secret}`)
     await page.getByRole('heading', { name: 'The class is over' }).waitFor()
     await page.getByRole('button', { name: 'Remove the names' }).waitFor()
     await page.goto(`${app.served.url}/report/${id}`)
@@ -111,7 +111,7 @@ describe.skipIf(isMissing('chromium'))('data retention and deletion', () => {
 
   test('does not let a co-instructor delete the class', async () => {
     const played = await playedClass(app.served.url, 1)
-    const page = await app.visit(`/host#${played.opened.code}.${played.co}`)
+    const page = await app.visit(`/instructor#${played.opened.code}.${played.co}`)
     await page.getByRole('button', { name: 'Replays' }).click()
     await page.getByText('Only whoever opened the class can do this.').waitFor()
     expect(await page.getByRole('button', { name: 'Delete the class' }).count()).toBe(0)
@@ -123,10 +123,10 @@ describe.skipIf(isMissing('chromium'))('data retention and deletion', () => {
       tokens: [token = ''],
       projector: projectorKey,
     } = await playedClass(app.served.url, 1)
-    const projector = await app.visit(`/wall#${code}.${projectorKey}`)
+    const projector = await app.visit(`/projector#${code}.${projectorKey}`)
     const student = await app.visit(seatUrl(code, { name: 'Ann', token }))
-    const instructor = await app.visit(`/host#${code}.${secret}`)
-    await projector.locator('.wall-reveal').waitFor()
+    const instructor = await app.visit(`/instructor#${code}.${secret}`)
+    await projector.locator('.projector-summary').waitFor()
     await student.getByRole('button', { name: 'Yes, I am' }).click()
     await student.getByText('The round is over.').waitFor()
     await instructor.getByRole('heading', { name: /^Round 1/ }).waitFor()
@@ -147,8 +147,8 @@ describe.skipIf(isMissing('chromium'))('data retention and deletion', () => {
       instructor,
       projector: projectorKey,
     } = await playedClass(app.served.url, 1)
-    const projector = await app.visit(`/wall#${code}.${projectorKey}`)
-    await projector.locator('.wall-reveal').waitFor()
+    const projector = await app.visit(`/projector#${code}.${projectorKey}`)
+    await projector.locator('.projector-summary').waitFor()
     await expectOk(instructor.command({ kind: 'close' }))
     await projector.getByText('Replays stay where they are.').waitFor()
     await httpRequest(app.served.url, `/api/classes/${code}`, { keys: [secret], method: 'DELETE' })
@@ -170,7 +170,7 @@ describe.skipIf(isMissing('chromium'))('an expired class', () => {
     await expectOk(instructor.command({ kind: 'close' }))
     await until('the line to end', () => instructor.closed)
     expect(await store.binUnused({ nowMs, closedBeforeMs: nowMs + 60_000, openBeforeMs: 0 })).toBe(code)
-    const page = await app.visit(`/host#${code}.${secret}`)
+    const page = await app.visit(`/instructor#${code}.${secret}`)
     await page.getByText(/^Nobody used it for long\. Until .* you can bring it/).waitFor()
     expect(await findAxeViolations(page)).toEqual([])
     await page.getByRole('button', { name: 'Bring the class back' }).click()

@@ -71,8 +71,8 @@ describe.skipIf(isMissing('chromium'))('page latency', () => {
     await waitForRound(page)
     expect(performance.now() - startedAtMs).toBeLessThan(SEAT_MS * SLACK)
     await waitUntilSeated(instructor)
-    const instructorView = await app.visit(`/host#${code}.${secret}`)
-    const stage = instructorView.locator('.stage-host canvas')
+    const instructorView = await app.visit(`/instructor#${code}.${secret}`)
+    const stage = instructorView.locator('.stage-container canvas')
     await stage.waitFor()
     startedAtMs = performance.now()
     await instructorView.reload()
@@ -82,13 +82,13 @@ describe.skipIf(isMissing('chromium'))('page latency', () => {
 
   test('shows a violation in the instructor view within a second of its cause', async () => {
     const { opened, instructor, students } = await createTestClass(app.served.url, 5)
-    const page = await app.visit(`/host#${opened.code}.${opened.secret}`)
+    const page = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
     // At this level the leader's heartbeats are automatic, and the first one shows that it leads.
     await startRound(instructor, 5, false, { level: 'L2' })
     await page.locator('.stage-label').nth(4).waitFor()
     await expectOk(students[0]!.act({ kind: 'stand' }))
     const violationSeenAt = page
-      .locator('.feed .breach', { hasText: 'quorum-to-lead' })
+      .locator('.feed .violation', { hasText: 'quorum-to-lead' })
       .waitFor()
       .then(() => performance.now())
     const startedAtMs = performance.now()
@@ -102,7 +102,7 @@ describe.skipIf(isMissing('chromium'))('page latency', () => {
       nodes: 7,
       durationMs: 1_800_000,
       rules: 'good',
-      chaos: 'monkey',
+      chaos: 'random',
     })
     const page = await app.visit('/replay/')
     const path = join(app.folder, 'long.jsonl')

@@ -19,7 +19,7 @@ export const ROUNDS = 200
 export const MINUTES: readonly number[] = [1, 2, 3, 5]
 /** The `satisfies` below fails to compile unless every fault mode is listed. */
 type FaultMode = Extract<HeadlessOptions['chaos'], string>
-export const FAULT_MODES = Object.keys({ none: true, default: true, monkey: true } satisfies Record<
+export const FAULT_MODES = Object.keys({ none: true, default: true, random: true } satisfies Record<
   FaultMode,
   true
 >) as FaultMode[]

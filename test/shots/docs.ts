@@ -66,10 +66,10 @@ async function open(path: string): Promise<Page> {
 
 async function gatherClass(): Promise<Classroom> {
   const { code, secret } = await openClassAt(server.url, 'Distributed systems')
-  const instructorPage = await joinAt(server.url, code, { role: 'host', secret, device: 'docs' })
-  const { links } = await instructorPage.first('hostWelcome')
-  const instructor = await open(`/host#${code}.${secret}`)
-  const projector = await open(`/wall#${code}.${links?.projector ?? ''}`)
+  const instructorPage = await joinAt(server.url, code, { role: 'instructor', secret, device: 'docs' })
+  const { links } = await instructorPage.first('instructorWelcome')
+  const instructor = await open(`/instructor#${code}.${secret}`)
+  const projector = await open(`/projector#${code}.${links?.projector ?? ''}`)
   const student = await open(`/?code=${code}`)
   await student.getByLabel('Your name for today').fill('Ana')
   await student.getByRole('button', { name: 'Join the class' }).click()
@@ -168,7 +168,7 @@ async function gradeSheets({ code, classmates, instructor }: Classroom, recordin
       body,
     })
   }
-  await instructor.goto(`${server.url}/marks?class=${code}`)
+  await instructor.goto(`${server.url}/grades?class=${code}`)
   await instructor.getByText(`Handed in: ${authors.length} of`).waitFor()
   for (const key of ['3', '4', '2']) {
     await instructor.locator('.marking-sheet .ws-paper').waitFor()

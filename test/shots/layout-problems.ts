@@ -57,7 +57,7 @@ export function findLayoutProblems(page: Page, forbidScroll: boolean): Promise<s
       if (
         box.width > 0 &&
         (box.right > clientWidth + 1 || box.left < -1) &&
-        element.closest('.stage, .wall-sea, .art, .term-scroll > *') === null
+        element.closest('.stage, .projector-sea, .art, .term-scroll > *') === null
       )
         problems.push(`sticks out: ${describeElement(element)}`)
       const clipsContent =

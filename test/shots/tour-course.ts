@@ -5,8 +5,8 @@ import type { TourContext } from './tour-context.ts'
 /** Tours the course map: for a new class, after two missions in Spanish with the light theme, and in solo practice. */
 export async function tourCourse({ url, capture, visit }: TourContext): Promise<void> {
   const { code, secret } = await openClassAt(url)
-  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
-  const instructorView = await visit(`/host#${code}.${secret}`)
+  const instructor = await joinAt(url, code, { role: 'instructor', secret, device: 'tour' })
+  const instructorView = await visit(`/instructor#${code}.${secret}`)
   await instructorView.getByRole('button', { name: 'Map of the course' }).waitFor()
   await capture('course-lobby', instructorView)
   await instructorView.getByRole('button', { name: 'Map of the course' }).click()
@@ -20,7 +20,7 @@ export async function tourCourse({ url, capture, visit }: TourContext): Promise<
     await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
   }
-  await instructorView.goto(`${url}/host?lang=es#${code}`)
+  await instructorView.goto(`${url}/instructor?lang=es#${code}`)
   await instructorView.getByRole('button', { name: 'Mapa del curso' }).click()
   await instructorView.getByText('Jugadas: 2').waitFor()
   await instructorView.getByRole('radio', { name: /^Elección/ }).check()

@@ -13,8 +13,8 @@ const MISTAKE_KEYS: { readonly [mission: string]: string } = { election: '5577',
 /** Tours, for each mission, a bet, a paused node and the debrief on the student page and the projector. */
 export async function tourDebriefs(walk: TourContext): Promise<void> {
   for (const mission of Object.values(scenarios)) {
-    if (['bet', 'reveal'].some(stop => walk.wants(`${stop}-${mission.id}`))) await tourSoloDebrief(walk, mission)
-    if (['asleep', 'reveal-class', 'wall-reveal'].some(stop => walk.wants(`${stop}-${mission.id}`)))
+    if (['bet', 'summary'].some(stop => walk.wants(`${stop}-${mission.id}`))) await tourSoloDebrief(walk, mission)
+    if (['asleep', 'summary-class', 'projector-summary'].some(stop => walk.wants(`${stop}-${mission.id}`)))
       await tourClassDebrief(walk, mission)
   }
 }
@@ -54,15 +54,17 @@ async function tourSoloDebrief({ visit, capture }: TourContext, mission: Mission
   await betPage.close()
   await resumeSoloRound(page, mission, recording, 300_000)
   await page.getByText(/^par \d/).waitFor()
-  await capture(`reveal-${mission.id}`, page, true)
+  await capture(`summary-${mission.id}`, page, true)
   await page.close()
 }
 
 /** Eight clusters at 4x speed. One student has a page and barely acts; bots play the rest. */
 async function tourClassDebrief({ url, visit, capture }: TourContext, { id }: Mission): Promise<void> {
   const { code, secret } = await openClassAt(url, id)
-  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
-  const projector = await visit(`/wall#${code}.${(await instructor.first('hostWelcome')).links?.projector ?? ''}`)
+  const instructor = await joinAt(url, code, { role: 'instructor', secret, device: 'tour' })
+  const projector = await visit(
+    `/projector#${code}.${(await instructor.first('instructorWelcome')).links?.projector ?? ''}`,
+  )
   const student = await visit(`/?code=${code}`)
   await student.getByRole('button', { name: 'Join the class' }).click()
   await student.getByText('You are A.').waitFor()
@@ -91,9 +93,9 @@ async function tourClassDebrief({ url, visit, capture }: TourContext, { id }: Mi
   }
   await projector.locator('.par-cluster').first().waitFor({ timeout: 180_000 })
   await student.getByText(/^par \d/).waitFor()
-  await capture(`reveal-class-${id}`, student, true)
+  await capture(`summary-class-${id}`, student, true)
   await projector.keyboard.press('Space')
-  await capture(`wall-reveal-${id}`, projector, true)
+  await capture(`projector-summary-${id}`, projector, true)
   await expectOk(instructor.command({ kind: 'close' }))
   for (const page of [student, projector]) await page.close()
 }

@@ -20,7 +20,7 @@ export async function tourMissions({ visit, capture, wants }: TourContext): Prom
       for (const [role, { recording, atMs }] of findDecisionPoints(mission, level)) {
         const page = await visit('/solo')
         await resumeSoloRound(page, mission, recording, atMs)
-        await page.locator('.stage-host canvas').waitFor()
+        await page.locator('.stage-container canvas').waitFor()
         await capture(`mission-${mission.id}-${level}${role === undefined ? '' : `-${role}`}`, page, true)
         await page.close()
       }

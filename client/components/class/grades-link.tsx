@@ -4,7 +4,7 @@ import { texts } from '../../texts/instructor.ts'
 
 /** Returns the URL of the grading page. The key goes in the fragment unless this browser has saved it. */
 export const gradesPath = (code: string, secret: string): string =>
-  pathTo(`/marks?class=${code}${findSavedClass(code) === undefined ? `#${secret}` : ''}`)
+  pathTo(`/grades?class=${code}${findSavedClass(code) === undefined ? `#${secret}` : ''}`)
 
 /** Links to a class's submissions. Opens a new tab, because the instructor view keeps running and may be projected. */
 export function GradesLink({ code, secret, kind: className }: { code: string; secret: string; kind?: string }) {

@@ -12,7 +12,7 @@ export function Logo({ sizePx = 28 }: { sizePx?: number }) {
       </clipPath>
       <g clip-path="url(#mark-left)" fill="none">
         <circle cx="15" cy="15.5" r="10.5" stroke="var(--packet-edge)" stroke-width="8.4" />
-        <circle cx="15" cy="15.5" r="10.5" stroke="var(--lamp)" stroke-width="6" />
+        <circle cx="15" cy="15.5" r="10.5" stroke="var(--accent)" stroke-width="6" />
       </g>
       <g transform="translate(2.6 2.2)">
         <g clip-path="url(#mark-right)">

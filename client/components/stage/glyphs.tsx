@@ -78,13 +78,13 @@ export function NodeGlyph(props: NodeGlyphProps) {
   const { letter: char, shape = 'circle', fill = 'empty', state = 'ok', isOwn = false, sizePx = 64 } = props
   const dotted = isDotted({ state })
   const colour = isOwn
-    ? 'var(--lamp-ink)'
+    ? 'var(--accent-ink)'
     : state === 'crashed'
       ? 'var(--fault)'
       : state === 'suspected' || dotted
         ? 'var(--ink-3)'
         : 'var(--ink)'
-  const fillColour = isOwn ? 'var(--lamp)' : colour
+  const fillColour = isOwn ? 'var(--accent)' : colour
   const dash = dotted ? '1 6' : state === 'suspected' ? '11 5' : undefined
   const ariaProps = props.label
     ? { role: 'img' as const, 'aria-label': props.label }
@@ -93,7 +93,7 @@ export function NodeGlyph(props: NodeGlyphProps) {
   const textColour =
     fill === 'full' && state !== 'crashed'
       ? isOwn
-        ? 'var(--on-lamp)'
+        ? 'var(--on-accent)'
         : 'var(--stage)'
       : state === 'crashed'
         ? 'var(--ink)'
@@ -172,7 +172,7 @@ export function NodeGlyph(props: NodeGlyphProps) {
         <circle
           r="36"
           fill="none"
-          stroke={isOwn ? 'var(--lamp)' : 'var(--ink-2)'}
+          stroke={isOwn ? 'var(--accent)' : 'var(--ink-2)'}
           stroke-width="4"
           pathLength={1}
           stroke-dasharray={`${props.ring.fraction} 1`}
@@ -191,7 +191,7 @@ export function NodeGlyph(props: NodeGlyphProps) {
         <path
           d="M-44-28V-44H-28M28-44H44V-28M44 28V44H28M-28 44H-44V28"
           fill="none"
-          stroke="var(--lamp-ink)"
+          stroke="var(--accent-ink)"
           stroke-width="4"
         />
       )}

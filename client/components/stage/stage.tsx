@@ -123,7 +123,7 @@ export function Stage({
 
   return (
     <section class={isDrawingPartition ? 'stage is-cutting' : 'stage'} aria-label={label}>
-      <div class="stage-host" ref={container} aria-hidden="true" />
+      <div class="stage-container" ref={container} aria-hidden="true" />
       <div class="stage-labels" aria-hidden="true">
         {nodes.map(node => {
           const position = positions[node.id]

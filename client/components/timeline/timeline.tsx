@@ -153,7 +153,7 @@ export function Timeline({
       {groupViolationMarkers(violations, durationMs, width).map(({ first: violation, more }) => {
         const description = more === 0 ? violation.label : texts.andMore(violation.label, more)
         const attributes = {
-          class: 'breach-mark',
+          class: 'violation-mark',
           style: { left: percent(violation.atMs) },
           'aria-label': description,
           title: description,

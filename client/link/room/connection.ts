@@ -39,7 +39,7 @@ const CAUSE_BY_CODE: { readonly [code: number]: RefusalCause } = {
   [CLOSE_CODES.ended]: 'ended',
   [JOIN_ERROR_CODES.replaced]: 'replaced',
   // An evicted student's token is no longer known, but the student may join again.
-  [CLOSE_CODES.gaveWay]: 'badToken',
+  [CLOSE_CODES.evicted]: 'badToken',
   [JOIN_ERROR_CODES.ended]: 'ended',
   [JOIN_ERROR_CODES.alreadySeated]: 'seated',
   [JOIN_ERROR_CODES.full]: 'full',
@@ -102,7 +102,7 @@ const RETRY_BACKOFF_FACTOR = 1.6
  * Longest retry delay. A student is back within five seconds after the server or network recovers. The instructor, for
  * whom everybody waits, is back within three.
  */
-const RETRY_MS_MAX = { student: 3_000, host: 1_500 } as const
+const RETRY_MS_MAX = { student: 3_000, instructor: 1_500 } as const
 /** Spreads the joins of a class whose laptops all wake at once. */
 const WAKE_JITTER_MS = 250
 /**
@@ -224,7 +224,7 @@ export function connect(
     }
     dial(
       code,
-      requested.role === 'host'
+      requested.role === 'instructor'
         ? requested
         : { ...requested, pageLoadId, ...(hasConnected ? { isReconnect: true } : {}) },
       {

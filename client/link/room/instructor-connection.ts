@@ -23,7 +23,7 @@ export function connectAsInstructor(
 ): InstructorConnection {
   // A new id for each page load, so that a duplicated tab does not displace the original.
   const device = Math.random().toString(36).slice(2, 10)
-  const connection = connect(code, () => ({ role: 'host', secret, device }), handlers)
+  const connection = connect(code, () => ({ role: 'instructor', secret, device }), handlers)
   return {
     ...connection,
     async command(command) {

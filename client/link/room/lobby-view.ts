@@ -27,7 +27,7 @@ export interface LobbyView {
   position?: string | undefined
   paused: boolean
   pauseReason: string
-  readback: RoundLoadState
+  loadState: RoundLoadState
   speed: number
   elapsedMs: number
   durationMs: number
@@ -66,8 +66,8 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     phase: PHASES.find(each => each === state.phase) ?? 'lobby',
     level: LEVELS.find(each => each === state.level) ?? 'L2',
     paused: state.paused,
-    pauseReason: state.whyPaused,
-    readback: ROUND_LOAD_STATES.find(each => each === state.readback) ?? '',
+    pauseReason: state.pauseReason,
+    loadState: ROUND_LOAD_STATES.find(each => each === state.loadState) ?? '',
     speed: state.speed,
     elapsedMs: state.elapsedMs,
     durationMs: state.durationMs,

@@ -119,7 +119,7 @@ export function createLocalConnection(
     chosen: {},
     paused: false,
     pauseReason: '',
-    readback: '',
+    loadState: '',
     speed: clock.speed,
     elapsedMs: 0,
     durationMs,
@@ -188,7 +188,7 @@ export function createLocalConnection(
       (settings.level === 'L3' && (now() - metricsSentAtMs >= METRICS_INTERVAL_MS || !clock.running))
     ) {
       metricsSentAtMs = now()
-      page.send('figures', metrics.valuesAt(sim.world.nowMs))
+      page.send('metrics', metrics.valuesAt(sim.world.nowMs))
     }
     clearTimeout(timer)
     if (sim.world.ended) {

@@ -38,9 +38,9 @@ function readProjectorHash(hash: string): ProjectorKey | null {
  */
 export function takeProjectorKey(): ProjectorKey | null {
   const fromUrl = readProjectorHash(location.hash)
-  if (fromUrl !== null && setTabItem('wall', `${fromUrl.code}.${fromUrl.key}`))
+  if (fromUrl !== null && setTabItem('projector', `${fromUrl.code}.${fromUrl.key}`))
     replaceUrl(location.pathname + location.search)
-  return fromUrl ?? readProjectorHash(getTabItem('wall') ?? '')
+  return fromUrl ?? readProjectorHash(getTabItem('projector') ?? '')
 }
 
 export interface ProjectorConnection {
@@ -68,7 +68,7 @@ export function connectProjector({ code, key }: ProjectorKey): ProjectorConnecti
   const checkDeleted = async (): Promise<ProjectorState> => ((await isClassDeleted(code)) ? 'deleted' : 'gone')
   const fetchView = async (): Promise<ProjectorState> => {
     try {
-      const response = await fetch(pathTo(`/api/wall/${code}`), {
+      const response = await fetch(pathTo(`/api/projector/${code}`), {
         headers: { [KEYS_HEADER]: `Bearer ${key}` },
         signal: AbortSignal.timeout(TIMEOUT_MS),
       })

@@ -3,7 +3,7 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { encodePlan } from '#shared/chaos/plan.ts'
 import { encodeFragment, decodeFragment } from './packed-fragment.ts'
 
-/** Encodes a fault plan in a URL: `/host#plan=...`. */
+/** Encodes a fault plan in a URL: `/instructor#plan=...`. */
 
 const PREFIX = '#plan='
 

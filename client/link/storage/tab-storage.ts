@@ -6,7 +6,7 @@ type TabStorageKey =
   | 'recording'
   | 'practice'
   | 'guess'
-  | 'wall'
+  | 'projector'
   | 'session-link'
   | 'one-screen'
   | 'somebody-else'

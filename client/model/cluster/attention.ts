@@ -25,7 +25,7 @@ export type AttentionItem = {
   | { kind: 'idle' | 'stood-in' }
   | { kind: 'away'; count: number }
   | { kind: 'leaders'; leaders: readonly NodeId[] }
-  | { kind: 'breach'; violation: ObservedViolation }
+  | { kind: 'violation'; violation: ObservedViolation }
 )
 
 const PRIORITY_ORDER: readonly AttentionItem['kind'][] = [
@@ -33,7 +33,7 @@ const PRIORITY_ORDER: readonly AttentionItem['kind'][] = [
   'stuck',
   'idle',
   'leaders',
-  'breach',
+  'violation',
   'awaits',
   'away',
   'stood-in',
@@ -85,7 +85,7 @@ export function findAttentionItems(
       if (base.idle.length > 1 || longestIdleMs(base.idle) >= SINGLE_IDLE_MS)
         return [{ ...base, idle: idleSeats, kind: 'idle' }]
       if (leaders.length > 1 && forMs >= SUSTAINED_MS) return [{ ...base, kind: 'leaders', leaders }]
-      if (violation !== undefined) return [{ ...base, kind: 'breach', violation }]
+      if (violation !== undefined) return [{ ...base, kind: 'violation', violation }]
       // Bots keep this cluster going, but its students learn nothing.
       const count = awayCounts[cluster.cluster] ?? 0
       if (count > 1) return [{ ...base, kind: 'away', count }]

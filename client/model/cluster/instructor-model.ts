@@ -103,7 +103,7 @@ export interface InstructorModel {
   readonly round: number
   readonly clusters: readonly ObservedCluster[]
   /** Replaces all state. */
-  applySnapshot(message: Pick<ToClient['cockpit'], 'round' | 'clusters'>, wallMs: number): void
+  applySnapshot(message: Pick<ToClient['instructorView'], 'round' | 'clusters'>, wallMs: number): void
   /** Returns `gap` if facts are missing, in which case the page must request a new snapshot. */
   applyFacts(message: ToClient['facts'], wallMs: number): 'taken' | 'gap'
   plans(message: ToClient['plans']): void

@@ -43,7 +43,7 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
     chosen: {},
     paused: false,
     pauseReason: '',
-    readback: '',
+    loadState: '',
     speed: 1,
     elapsedMs: 0,
     durationMs,
@@ -106,7 +106,7 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
             },
           ],
         }
-      if (metrics !== null) handlers.figures?.(metrics.at(ms))
+      if (metrics !== null) handlers.metrics?.(metrics.at(ms))
     },
   }
 }

@@ -86,7 +86,7 @@ export interface StudentModel {
         | 'question'
         | 'survey'
         | 'score'
-        | 'figures'
+        | 'metrics'
         | 'quality'
     ]: (message: ToClient[K]) => void
   }

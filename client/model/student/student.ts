@@ -226,7 +226,7 @@ export function createStudentModel(
     quality: message => {
       quality.value = message
     },
-    figures: message => {
+    metrics: message => {
       metrics.value = message.values
       // A paused node's screen shows nothing new.
       if (isPaused.value) return

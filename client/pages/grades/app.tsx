@@ -34,12 +34,12 @@ export function App() {
   const [access] = useState(readAccessFromUrl)
   if (access !== null) return <ClassGrades access={access} />
   return (
-    <div class="marks">
+    <div class="grades">
       <TopBar left={<b>{texts.title}</b>} />
-      <main class="marks-plain">
+      <main class="grades-plain">
         <h1>{texts.noKey.title}</h1>
         <p>{texts.noKey.description}</p>
-        <SavedClassList page={pathTo('/host')} ExtraLink={GradesLink} />
+        <SavedClassList page={pathTo('/instructor')} ExtraLink={GradesLink} />
       </main>
     </div>
   )
@@ -57,17 +57,19 @@ function ClassGrades({ access }: { access: ClassAccess }) {
     replaceUrl(url)
   }, [tabId])
   return (
-    <div class="marks">
+    <div class="grades">
       <TopBar
         left={
           <>
             <a
-              class="marks-back"
-              href={pathTo(`/host#${access.code}${findSavedClass(access.code) === undefined ? `.${access.key}` : ''}`)}
+              class="grades-back"
+              href={pathTo(
+                `/instructor#${access.code}${findSavedClass(access.code) === undefined ? `.${access.key}` : ''}`,
+              )}
             >
               {texts.toClass}
             </a>
-            <h1 class="marks-title">
+            <h1 class="grades-title">
               {texts.title} <span class="quiet">{work?.title}</span>{' '}
               <span class="mono quiet">{formatClassCode(access.code)}</span>
             </h1>
@@ -86,11 +88,11 @@ function ClassGrades({ access }: { access: ClassAccess }) {
         }
       />
       {errorText !== null && (
-        <div class="marks-trouble" role="alert">
+        <div class="grades-trouble" role="alert">
           <Notice kind="error">{errorText}</Notice>
         </div>
       )}
-      <main class="marks-tab" aria-busy={work === null && errorText === null}>
+      <main class="grades-tab" aria-busy={work === null && errorText === null}>
         {work !== null && <LazyTab key={tabId} id={tabId} access={access} work={work} refresh={refresh} />}
       </main>
     </div>

@@ -1,7 +1,7 @@
 import { texts } from '../../texts/grades.ts'
 import type { Tab } from './tab.ts'
 
-/** The tabs in display order. The keys appear in the URL: `/marks?class=CODE&tab=KEY`. */
+/** The tabs in display order. The keys appear in the URL: `/grades?class=CODE&tab=KEY`. */
 export const tabs = {
   sheets: { label: texts.tabs.sheets, load: async () => (await import('./sheets/sheets-tab.tsx')).SheetsTab },
   homework: { label: texts.tabs.homework, load: async () => (await import('./homework/homework-tab.tsx')).HomeworkTab },

@@ -93,7 +93,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
     )
   if (lobby.phase === 'closed') return <Ended session={session} />
   return (
-    <div class="host" onClick={releaseFocus}>
+    <div class="instructor" onClick={releaseFocus}>
       <SessionFrame session={session} lobby={lobby}>
         {lobby.phase === 'round' ? (
           <RoundView session={session} lobby={lobby} />
@@ -104,14 +104,14 @@ function InClass({ code, secret }: { code: string; secret: string }) {
         )}
       </SessionFrame>
       <Sheets session={session} lobby={lobby} />
-      <div class="host-say">
+      <div class="instructor-say">
         {link.state.value === 'lost' && (
           <Notice kind="error">
             {link.blocked.value ? common.blocked.short(location.host) : (link.proxyError.value ?? texts.link.lost)}
           </Notice>
         )}
-        {lobby.phase === 'round' && lobby.readback !== '' && (
-          <Notice kind="info">{common.readback[lobby.readback]}</Notice>
+        {lobby.phase === 'round' && lobby.loadState !== '' && (
+          <Notice kind="info">{common.loadState[lobby.loadState]}</Notice>
         )}
         {session.notice.value !== null && <Notice kind="info">{session.notice.value}</Notice>}
       </div>
@@ -171,12 +171,12 @@ function Refused({ session }: { session: InstructorSession }) {
   const isOpenElsewhere = refusalCode === 'replaced'
   if (refusalCode === 'ended') return <Ended session={session} />
   return (
-    <div class="host-wait">
+    <div class="instructor-wait">
       <TopBar />
       <main>
         <h1>{isOpenElsewhere ? texts.link.elsewhere : texts.link.refused}</h1>
         <p>{isOpenElsewhere ? texts.link.elsewhereDescription : session.link.refusal.value}</p>
-        <div class="host-row">
+        <div class="instructor-row">
           <Button kind="primary" onClick={() => location.reload()}>
             {isOpenElsewhere ? texts.link.bringBack : texts.link.again}
           </Button>
@@ -190,7 +190,7 @@ function Refused({ session }: { session: InstructorSession }) {
 /** Page for a class that was deleted when its retention period ended. Its primary instructor can restore it here. */
 function ExpiredClass({ session }: { session: InstructorSession }) {
   return (
-    <div class="host-wait">
+    <div class="instructor-wait">
       <TopBar />
       <main>
         <h1>{classTitleOf(session)}</h1>
@@ -220,7 +220,7 @@ function OpenAnother({ kind, codeToForget }: { kind?: 'primary'; codeToForget?: 
 
 function Ended({ session }: { session: InstructorSession }) {
   return (
-    <div class="host-wait">
+    <div class="instructor-wait">
       <TopBar />
       <main>
         <h1>{texts.link.over}</h1>
@@ -240,7 +240,7 @@ function Ended({ session }: { session: InstructorSession }) {
 
 function Waiting({ blocked, children }: { blocked: boolean; children: ComponentChildren }) {
   return (
-    <div class="host-wait">
+    <div class="instructor-wait">
       <TopBar right={<ConnectionBadge state={blocked ? 'blocked' : 'slow'} />} />
       <main>{children}</main>
     </div>

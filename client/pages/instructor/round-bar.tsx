@@ -17,7 +17,7 @@ export function RoundBar({ session, lobby }: SessionProps) {
   const botCount = lobby.clusters.flatMap(cluster => cluster.seats).filter(seat => seat.playedBy !== 'student').length
   const soundLabel = soundOn.value ? texts.soundOff : texts.soundOn
   return (
-    <header class="cockpit-bar">
+    <header class="instructor-view-bar">
       <Wordmark />
       <h1 class="sr-only">{texts.round(session.mission()?.title ?? '', lobby.round)}</h1>
       <button

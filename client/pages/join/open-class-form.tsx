@@ -25,7 +25,7 @@ export function OpenClassForm() {
       ({ code, secret }) => {
         // The instructor view stores the secret itself, but does not know the title yet.
         saveClass({ code, secret, title: title.trim() })
-        location.assign(pathTo(`/host#${code}.${secret}`))
+        location.assign(pathTo(`/instructor#${code}.${secret}`))
       },
       (reason: unknown) => {
         setBusy(false)
@@ -35,7 +35,7 @@ export function OpenClassForm() {
   }
   return (
     <>
-      <SavedClassList page={pathTo('/host')} />
+      <SavedClassList page={pathTo('/instructor')} />
       <form class="join-form" onSubmit={submit} noValidate>
         <label class="join-label" for="teach-title">
           {texts.teachTitle}

@@ -103,7 +103,7 @@ export function LabPage() {
         <p class="lab-ask">{texts.question}</p>
       </section>
       <main class="lab-results">
-        <dl class="lab-figures">
+        <dl class="lab-metrics">
           <div>
             <dd>
               <b>{percentLabel(current.suspectedShare)}</b>

@@ -83,7 +83,7 @@ export function Debrief({ game, lobby }: { game: StudentSession; lobby: LobbyVie
                 <b>{texts.youWere(place.node, place.cluster)}</b>
               </div>
             )}
-            {score === null && lobby.readback !== '' && <p role="status">{common.readback[lobby.readback]}</p>}
+            {score === null && lobby.loadState !== '' && <p role="status">{common.loadState[lobby.loadState]}</p>}
             {score !== null && (
               <>
                 <p>

@@ -14,7 +14,7 @@ export const MISSED_DECISIONS_MAX = 3
 function describeTrigger(mission: Mission, about: string): string {
   const [triggerKind = '', name = ''] = about.split(' ')
   if (triggerKind === 'message') return mission.messages[name]?.name ?? name
-  if (triggerKind === 'alarm') return texts.decidedOn.timer
+  if (triggerKind === 'timer') return texts.decidedOn.timer
   return triggerKind === 'request' ? texts.decidedOn.request : texts.decidedOn.start
 }
 

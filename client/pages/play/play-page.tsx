@@ -125,7 +125,7 @@ function PhaseScreen({ game }: { game: StudentSession }) {
     case 'briefing':
       return <Briefing game={game} lobby={lobby} />
     case 'round':
-      if (lobby.readback !== '') return <Waiting game={game} text={common.readback[lobby.readback]} />
+      if (lobby.loadState !== '') return <Waiting game={game} text={common.loadState[lobby.loadState]} />
       return seat !== null && isPlaying ? (
         <RoundScreen game={game} lobby={lobby} seat={seat} />
       ) : game.seating.value === null && game.student.studentId.value !== null ? (

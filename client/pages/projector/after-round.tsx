@@ -37,7 +37,7 @@ export function PositionClosing({
   const endings = useEndings(mission, closing, recordings)
   const soleEnding = isAnswered && endings?.length === 1 ? endings[0] : undefined
   return (
-    <section class="closing wall-closing">
+    <section class="closing projector-closing">
       <PositionPicture picture={closing.picture} lostFrom={soleEnding?.lostFrom} />
       {isAnswered && (
         <div class="closing-words" role="status">
@@ -101,7 +101,7 @@ export function AfterRound({
   })
   const nextKey = NEXT_LABEL_KEYS[step] ?? 'toAnswer'
   const nextButton = (
-    <button type="button" class="wall-next" onClick={() => advance(1)}>
+    <button type="button" class="projector-next" onClick={() => advance(1)}>
       {texts.projector[nextKey]} <small>{texts.projector.space}</small>
     </button>
   )
@@ -109,8 +109,8 @@ export function AfterRound({
   if (nextKey === 'toMoment') return renderClusters(pars, nextButton)
   if (position !== undefined)
     return (
-      <main class="wall wall-reveal">
-        <header class="wall-head">
+      <main class="projector projector-summary">
+        <header class="projector-head">
           <Logo sizePx={42} />
           <h1>{position.title}</h1>
         </header>
@@ -120,7 +120,7 @@ export function AfterRound({
           recordings={recordings}
           isAnswered={nextKey !== 'toAnswer'}
         />
-        <footer class="wall-foot">
+        <footer class="projector-foot">
           <Icon name="help" sizePx={34} />
           <b>{position.closing.question}</b>
           {nextButton}
@@ -133,17 +133,17 @@ export function AfterRound({
     return par === undefined || score === null ? [] : [{ earned: score.earned, par }]
   })
   return (
-    <main class="wall wall-reveal">
-      <header class="wall-head">
+    <main class="projector projector-summary">
+      <header class="projector-head">
         <Logo sizePx={42} />
         <h1>{caption?.title ?? texts.lifting}</h1>
         {highlight !== null && <span>{texts.projector.at(formatClock(highlight.map.atMs, 'm:ss'))}</span>}
       </header>
-      {caption?.invariantText !== undefined && <p class="wall-promise">{caption.invariantText}</p>}
+      {caption?.invariantText !== undefined && <p class="projector-promise">{caption.invariantText}</p>}
       {highlight === null ? <div class="highlight" /> : <HighlightPicture highlight={highlight} mission={mission} />}
       {/* Show all results at once: their order of arrival would identify the clusters. */}
       <ParAxis count={ids.length} results={results.length < (recordings?.length ?? Infinity) ? [] : results} />
-      <footer class="wall-foot">
+      <footer class="projector-foot">
         <Icon name={nextKey === 'toAnswer' ? 'help' : 'eye'} sizePx={34} />
         <b role="status">{nextKey === 'toAnswer' ? caption?.question : caption?.answer}</b>
         {nextButton}

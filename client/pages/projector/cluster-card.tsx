@@ -19,7 +19,7 @@ export function OutcomeIcon({ outcome }: { outcome: Outcome }) {
   const label = outcome === 'answered' ? texts.answered : outcome === 'ran-out' ? texts.ranOut : texts.wrong
   const path = 'M-12-8H12V-2.4A2.4 2.4 0 0 0 12 2.4V8H-12V2.4A2.4 2.4 0 0 0-12-2.4z'
   return (
-    <svg class="wall-ticket" width="26" height="20" viewBox="-13 -10 26 20" role="img" aria-label={label}>
+    <svg class="projector-ticket" width="26" height="20" viewBox="-13 -10 26 20" role="img" aria-label={label}>
       <path d={path} fill={outcome === 'ran-out' ? 'none' : 'currentColor'} stroke="currentColor" stroke-width="1.8" />
       {outcome === 'wrong' && <path d="M2-11L-3-3L3 1L-3 11" fill="none" stroke="var(--stage)" stroke-width="3" />}
     </svg>
@@ -27,7 +27,7 @@ export function OutcomeIcon({ outcome }: { outcome: Outcome }) {
 }
 
 interface Problem {
-  kind: 'is-breach' | 'is-missed'
+  kind: 'is-violation' | 'is-missed'
   text: string
 }
 
@@ -40,7 +40,7 @@ export function listProblems(
   mission: Mission | undefined,
 ): Problem[] {
   const violations = violated.map((violation, index) => ({
-    kind: 'is-breach' as const,
+    kind: 'is-violation' as const,
     text: mission === undefined ? violation.claim : describeViolation(violation, mission),
     again: violated.findIndex(({ claim: invariant }) => invariant === violation.claim) < index,
   }))
@@ -121,7 +121,7 @@ export function ClusterCard({
         height: `${cell.height}px`,
         '--size': cellScale(cell),
         '--name': `${fontSizePx('name', cell)}px`,
-        '--figure': `${fontSizePx('figure', cell)}px`,
+        '--metric': `${fontSizePx('metric', cell)}px`,
         '--letter': `${arc.radiusPx}px`,
         '--text': `${fontSizePx('text', cell)}px`,
       }}
@@ -143,7 +143,7 @@ export function ClusterCard({
       )}
       <h2>{cluster.name}</h2>
       {score !== null && showsScore && (
-        <p class="island-figure">
+        <p class="island-metric">
           {violations.length > 0 && <InvariantStatusIcon state="broken" sizePx={Math.round(40 * cellScale(cell))} />}
           <b>{score.earned}</b> <span>{par === undefined ? texts.earned : texts.earnedBesidePar(par)}</span>
         </p>
@@ -153,7 +153,7 @@ export function ClusterCard({
         (play.onTimePercent === null ? (
           <p>{texts.noneAnswered}</p>
         ) : (
-          <p class={score !== null && showsScore ? '' : 'island-figure'}>
+          <p class={score !== null && showsScore ? '' : 'island-metric'}>
             <b>{play.onTimePercent}%</b> <span>{texts.inTime}</span>
           </p>
         ))}

@@ -46,7 +46,7 @@ export function ClusterGrid({
     [cells],
   )
   return (
-    <div class="wall-sea" ref={element}>
+    <div class="projector-sea" ref={element}>
       {fog ? <FogPanel clearings={clearings}>{children(cells)}</FogPanel> : children(cells)}
     </div>
   )

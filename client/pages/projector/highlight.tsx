@@ -21,7 +21,7 @@ export function describeHighlight(
 ): { title: string; invariantText?: string; question: string; answer: string } {
   const t = texts.projector
   switch (highlight.why) {
-    case 'breach': {
+    case 'violation': {
       const { violation } = highlight
       return {
         title: t.broke,
@@ -70,13 +70,13 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
   const { width, height } = useSize(containerRef)
   const { map } = highlight
   const spots = layOutNodes(map, width, height)
-  const violation = highlight.why === 'breach' ? highlight.violation : undefined
-  const witness = highlight.why === 'breach' ? highlight.witness : []
+  const violation = highlight.why === 'violation' ? highlight.violation : undefined
+  const witness = highlight.why === 'violation' ? highlight.witness : []
   const highlightedNodes = highlight.why === 'blind' ? [highlight.node] : witness.flatMap(({ node }) => node ?? [])
   return (
     <div class="highlight" ref={containerRef}>
       <ClusterMapPicture map={map} positions={spots} width={width} height={height} highlighted={highlightedNodes}>
-        {highlight.why === 'breach' &&
+        {highlight.why === 'violation' &&
           highlight.arrows.map(({ from, to, body, atMs }) => {
             const a = spots[from]
             const b = spots[to]

@@ -83,7 +83,7 @@ export function layOutRing(nodes: number, cell: Size): { radiusPx: number; point
 }
 
 /** Font sizes by role: at scale 1, and the smallest that a class can read. */
-export const FONT_SIZES = { name: [28, 18], figure: [64, 32], text: [18, 15] } as const
+export const FONT_SIZES = { name: [28, 18], metric: [64, 32], text: [18, 15] } as const
 /** Line heights relative to the font size. These and the gaps below must match the projector's stylesheet. */
 const LINE_HEIGHTS = { name: 1.2, metric: 1.1, text: 1.35, sentence: 1.25 }
 const SENTENCE_GAP_PX = 4
@@ -110,7 +110,7 @@ export function countFittingSentences(sentences: readonly string[], cell: Size):
   // The first line of text contains a larger number.
   const headerPx =
     LINE_HEIGHTS.name * fontSizePx('name', cell) +
-    LINE_HEIGHTS.metric * fontSizePx('figure', cell) +
+    LINE_HEIGHTS.metric * fontSizePx('metric', cell) +
     1.2 * LINE_HEIGHTS.text * textPx
   const detailsPx = hasRoomForDetails(cell) ? LINE_HEIGHTS.text * textPx : 0
   const availablePx = cell.height - PADDING_TOP_PX - headerPx - detailsPx - 8 * scale

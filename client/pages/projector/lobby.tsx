@@ -15,17 +15,17 @@ export function ProjectorLobby({ view }: { view: ProjectorView }) {
   const seats = view.clusters.reduce((sum, { seats: clusterSeats }) => sum + clusterSeats.length, 0)
   const [here, totalText] = texts.here(view.connectedCount, seats)
   return (
-    <main class="wall wall-lobby">
-      <header class="wall-head">
+    <main class="projector projector-lobby">
+      <header class="projector-head">
         <Wordmark sizePx={44} />
         <span>{view.title}</span>
       </header>
-      <section class="wall-join">
+      <section class="projector-join">
         <div>
           <p>
             {prefix} <b>{address}</b> {suffix}
           </p>
-          <h1 class="wall-letters" aria-label={[...view.code].join(' ')}>
+          <h1 class="projector-code-letters" aria-label={[...view.code].join(' ')}>
             {formatClassCode(view.code)}
           </h1>
         </div>
@@ -39,7 +39,7 @@ export function ProjectorLobby({ view }: { view: ProjectorView }) {
           })
         }
       </ClusterGrid>
-      <footer class="wall-count-line">
+      <footer class="projector-count-line">
         <p role="status">
           <b>{here}</b> {totalText}
         </p>
@@ -55,7 +55,7 @@ const GLYPH_WIDTH_PER_RADIUS = 102 / 28
 function SeatRing({ name, seats, cell }: { name: string; seats: ProjectorCluster['seats']; cell: Cell }) {
   const { radiusPx, points, nameY } = layOutRing(seats.length, cell)
   return (
-    <section class="wall-crowd" aria-label={name} style={{ left: `${cell.x}px`, top: `${cell.y}px` }}>
+    <section class="projector-crowd" aria-label={name} style={{ left: `${cell.x}px`, top: `${cell.y}px` }}>
       <h2 style={{ top: `${nameY}px`, fontSize: `${Math.max(15, 0.8 * radiusPx)}px` }}>{name}</h2>
       {seats.map(({ node, connected }, index) => (
         <span style={{ left: `${points[index]?.x ?? 0}px`, top: `${points[index]?.y ?? 0}px` }}>

@@ -15,14 +15,14 @@ interface ProjectorPollProps {
 export function ProjectorPoll({ question, header, card = null }: ProjectorPollProps) {
   const { open, firstVote, tally } = question
   return (
-    <main class={card === null ? 'wall wall-asking' : 'wall wall-asking has-card'}>
+    <main class={card === null ? 'projector projector-asking' : 'projector projector-asking has-card'}>
       {header}
-      <div class="wall-asking-parts">
-        {card !== null && <div class="wall-asking-card">{card}</div>}
+      <div class="projector-asking-parts">
+        {card !== null && <div class="projector-asking-card">{card}</div>}
         <section class={tally === null ? undefined : 'has-result'}>
           <h1>{question.text}</h1>
           {tally === null ? (
-            <ol class="wall-options">
+            <ol class="projector-options">
               {question.options.map((option, index) => (
                 <li key={option}>
                   <b class="mono">{index + 1}</b> <span>{option}</span>
@@ -34,7 +34,7 @@ export function ProjectorPoll({ question, header, card = null }: ProjectorPollPr
           )}
         </section>
       </div>
-      <p class="wall-count" role="status">
+      <p class="projector-count" role="status">
         <span>{texts.answeredOf(question.answerCount, question.participantCount)}</span>
         {tally === null && <b>{open ? firstVote !== null && texts.talk : texts.voteOver}</b>}
       </p>

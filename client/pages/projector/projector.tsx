@@ -26,7 +26,7 @@ const BLANK = { kind: 'blank' } as const
 /** Full-screen notice with an optional hint. */
 export function ProjectorNotice({ title, note = null }: { title: string; note?: string | null }) {
   return (
-    <main class="wall wall-notice">
+    <main class="projector projector-notice">
       <Wordmark sizePx={64} />
       <h1>{title}</h1>
       {note !== null && <p>{note}</p>}
@@ -72,7 +72,7 @@ export function ProjectorPage({ link }: { link: ProjectorConnection }) {
       ) : slide !== null && slide.kind !== 'result' ? (
         <ProjectorSlide slide={slide} view={view} link={link} />
       ) : view.loadState !== '' ? (
-        <ProjectorNotice title={texts.round(view.round)} note={common.readback[view.loadState]} />
+        <ProjectorNotice title={texts.round(view.round)} note={common.loadState[view.loadState]} />
       ) : view.phase === 'lobby' ? (
         <ProjectorLobby view={view} />
       ) : view.phase === 'briefing' ? (
@@ -90,7 +90,7 @@ export function ProjectorPage({ link }: { link: ProjectorConnection }) {
         <ClusterOverview view={view} link={link} />
       )}
       {state !== 'live' && (
-        <p class="wall-lost" role="status">
+        <p class="projector-lost" role="status">
           <Icon name="plug" sizePx={28} /> {state === 'tooMany' ? texts.tooMany : texts.lost}
         </p>
       )}
@@ -109,14 +109,14 @@ function Header({ view, showsMission = true, children }: HeaderProps) {
   const round =
     view.phase === 'round' || view.phase === 'debrief' ? texts.round(view.round) : texts.nextRound(view.round + 1)
   return (
-    <header class="wall-head">
-      <span class="wall-mission">
+    <header class="projector-head">
+      <span class="projector-mission">
         <Logo sizePx={42} />
         <b>{showsMission ? (allMissions[view.mission]?.title ?? '') : view.title}</b>{' '}
-        {showsMission && <span class="wall-round">{round}</span>}
+        {showsMission && <span class="projector-round">{round}</span>}
       </span>
       {children}
-      <span class="wall-code">
+      <span class="projector-code">
         {texts.join} <b class="mono">{formatClassCode(view.code)}</b>
       </span>
     </header>
@@ -128,12 +128,12 @@ function Briefing({ view }: { view: ProjectorView }) {
   const mission = allMissions[view.mission]
   const position = findPosition(mission, view.position)
   return (
-    <main class={position === undefined ? 'wall wall-briefing' : 'wall wall-briefing has-position'}>
+    <main class={position === undefined ? 'projector projector-briefing' : 'projector projector-briefing has-position'}>
       <Header view={view} />
       <section>
-        <p class="wall-kicker">{texts.briefing}</p>
+        <p class="projector-kicker">{texts.briefing}</p>
         <h1>{(position ?? mission)?.title}</h1>
-        <p class="wall-brief">{(position ?? mission?.lesson)?.brief}</p>
+        <p class="projector-brief">{(position ?? mission?.lesson)?.brief}</p>
       </section>
       <section>
         <h2>{mission?.lesson.ruleCard.title}</h2>
@@ -147,7 +147,7 @@ function Briefing({ view }: { view: ProjectorView }) {
         </ol>
       </section>
       {position !== undefined && (
-        <aside class="wall-position">
+        <aside class="projector-position">
           <PositionPicture picture={position.closing.picture} />
           <h2>{position.closing.question}</h2>
         </aside>
@@ -189,9 +189,9 @@ function ClusterOverview({
   const hasRequests =
     mission === undefined || view.clusters.some(({ seats }) => missionHasClients(mission, seats.length))
   return (
-    <main class="wall wall-islands">
+    <main class="projector projector-islands">
       <Header view={view}>
-        {!isOver && <time class="wall-timer">{formatDuration((view.durationMs - elapsedMs) / view.speed)}</time>}
+        {!isOver && <time class="projector-timer">{formatDuration((view.durationMs - elapsedMs) / view.speed)}</time>}
       </Header>
       <ClusterGrid count={view.clusters.length} fog={!isOver}>
         {cells =>
@@ -213,7 +213,7 @@ function ClusterOverview({
           })
         }
       </ClusterGrid>
-      <footer class="wall-foot">
+      <footer class="projector-foot">
         <Icon name="eye" sizePx={34} />
         <b>{isOver ? texts.lifted : view.paused ? texts.stopped : texts.fog}</b>
         {isOver && <span>{hasRequests ? texts.howEarned : texts.howEarnedAlone}</span>}

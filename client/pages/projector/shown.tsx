@@ -17,7 +17,7 @@ export function ProjectorSlide({ slide, view: { title, code, activeSlide }, link
   useTick(250)
   const elapsedMs = (): number => (activeSlide?.elapsedMs ?? 0) + performance.now() - link.readAtMs.peek()
   return (
-    <main class="wall wall-slide" data-theme={slide.kind === 'blank' ? 'dark' : undefined}>
+    <main class="projector projector-slide" data-theme={slide.kind === 'blank' ? 'dark' : undefined}>
       <h1 class="sr-only">{title}</h1>
       <SlideBox>
         <SlideView

@@ -22,9 +22,9 @@ const columns = [
   'p999',
   'errors',
   'leaderless',
-  'queueMost',
+  'queueMax',
   'quality',
-  'breaches',
+  'violations',
 ] as const
 /** Short column headings. */
 const COLUMN_LABELS: { readonly [key: string]: string } = {
@@ -35,9 +35,9 @@ const COLUMN_LABELS: { readonly [key: string]: string } = {
   p999: 'p99.9',
   errors: texts.errors,
   leaderless: all.leaderless,
-  queueMost: reportText.seats.queueMost,
+  queueMax: reportText.seats.queueMax,
   quality: all.quality,
-  breaches: all.broke,
+  violations: all.broke,
 }
 
 /** Returns one row's formatted values in column order, with null for a missing one. */
@@ -53,7 +53,7 @@ function classRowValues(reports: readonly Report[]): (string | null)[] {
       : String(keys.reduce((sum, key) => sum + (metricRows.get(key)?.value ?? 0), 0))
   return columns.map(key => {
     if (key === 'errors') return sumOf(ERROR_CAUSES)
-    if (key === 'breaches') return sumOf(['severe', 'liveness', 'minor'])
+    if (key === 'violations') return sumOf(['severe', 'liveness', 'minor'])
     const metricRow = metricRows.get(key)
     return metricRow === undefined ? null : formatMetricValue(metricRow)
   })

@@ -51,7 +51,7 @@ export function ClusterView({ loaded, onSeat }: { loaded: LoadedReport; onSeat: 
         <h2>
           {texts.violations} <span class="quiet">{report.violations.length === 0 ? '' : report.violations.length}</span>
         </h2>
-        <div class="report-lamps">
+        <div class="report-invariant-list">
           {report.invariants.map(({ invariant, ...status }) => (
             <InvariantStatus
               key={invariant}
@@ -188,10 +188,10 @@ export function ViolationList({
   limit?: number
 }) {
   return (
-    <div class="report-breaches">
+    <div class="report-violations">
       {violations.length === 0 && <p class="quiet">{emptyText}</p>}
       {violations.slice(0, limit).map((entry, index) => (
-        <div key={entry.fact} class="report-breach">
+        <div key={entry.fact} class="report-violation">
           <ViolationItem
             invariant={entry.invariant}
             severity={reportText.severities[entry.severity]}
@@ -207,7 +207,7 @@ export function ViolationList({
             {id !== null && (
               <a
                 class="no-print"
-                href={pathTo(`/replay/${id}#breach=${entry.fact}`)}
+                href={pathTo(`/replay/${id}#violation=${entry.fact}`)}
                 target="_blank"
                 rel="noreferrer"
                 aria-label={texts.watchViolation(entry.invariant, formatClock(entry.atMs))}

@@ -103,7 +103,7 @@ export function CardSamples() {
           options={[
             { label: 'It cannot know', count: 9, note: 'your answer', own: true },
             { label: 'Its lease runs out', count: 14, note: null, own: false },
-            { label: 'A customer tells it', count: 0, note: null, own: false },
+            { label: 'A client tells it', count: 0, note: null, own: false },
           ]}
         />
         <p class="quiet">

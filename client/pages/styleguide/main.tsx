@@ -84,7 +84,7 @@ export function ControlSamples() {
         }}
       />
       <CodeBoxes
-        label="Code on the wall"
+        label="Code on the projector"
         value={code.value}
         onChange={value => {
           code.value = value
@@ -273,7 +273,7 @@ function StyleGuide({ theme }: { theme: 'dark' | 'light' }) {
         <CardSamples />
         <PanelSamples />
       </div>
-      <div data-part="plate">
+      <div data-part="state-panel">
         <StatePanel
           items={[
             { label: 'You are', value: 'C', note: 'Brisk Otter' },

@@ -35,6 +35,6 @@ export function drawRings(
     // Only some themes outline highlighted shapes.
     if (node.own && palette['packet-edge'].startsWith('#'))
       drawArc(x, y, r, fraction, widthPx + 3, palette['packet-edge'])
-    drawArc(x, y, r, fraction, widthPx, node.own ? palette.lamp : palette['ink-2'])
+    drawArc(x, y, r, fraction, widthPx, node.own ? palette.accent : palette['ink-2'])
   }
 }

@@ -17,7 +17,7 @@ export const texts: Translation<typeof english> = {
   leaving: cost => `Un cliente que se va sin respuesta cuesta ${cost}.`,
   degraded: cost => `Rechazar, marcar o no responder costó ${cost}.`,
   forfeited: count => `No se cuenta: ${count} que ganaron los bots por estudiantes inactivos o ausentes.`,
-  readback: {
+  loadState: {
     reading: 'Se está leyendo la ronda de su grabación.',
     'no-room':
       'El servidor no tiene memoria para esta ronda ahora. No se pierde nada: vuelve cuando haya sitio, y tiene su repetición una vez terminada.',

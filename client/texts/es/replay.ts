@@ -78,7 +78,7 @@ export const texts: Translation<typeof english> = {
       play: 'reproducir',
       speed: 'velocidad',
       step: 'un hecho',
-      breach: 'otra ruptura',
+      violation: 'otra ruptura',
       walk: 'cómo se rompió',
       view: 'vista',
       whatIf: 'y si',

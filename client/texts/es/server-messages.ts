@@ -49,7 +49,7 @@ export const sentences: TranslationTable = {
   'Your seat is not known here any more. Join again with your name.':
     'Aquí ya no se conoce tu puesto. Entra otra vez con tu nombre.',
   'This code has no class.': 'Este código no tiene clase.',
-  'This code has no class. Check the wall.': 'Este código no tiene clase. Mira el muro.',
+  'This code has no class. Check the projector.': 'Este código no tiene clase. Mira el muro.',
   'Too many wrong codes came from this network. Wait five minutes.':
     'De esta red llegaron demasiados códigos falsos. Espera cinco minutos.',
   'Too many classes were opened from here. Try again in five minutes.':

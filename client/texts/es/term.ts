@@ -28,7 +28,7 @@ export const texts: Translation<typeof english> = {
   decisions: (agreed, offered) => `${agreed} de ${offered} decisiones fueron buenas`,
   watch: 'Ver la repetición',
   progress: {
-    figures: (done, all) => `Repitiendo las rondas: ${done} de ${all} grabaciones.`,
+    metrics: (done, all) => `Repitiendo las rondas: ${done} de ${all} grabaciones.`,
     pars: (done, all) => `Calculando el par: ${done} de ${all} grabaciones.`,
   },
   unreadable: count =>

@@ -11,7 +11,7 @@ import { matchesHash, studentIdOf } from '../../infra/secrets.ts'
  * The identity of a page that has joined. `device` distinguishes an instructor's pages and is '' if the page gave no
  * name. A co-instructor (rank `co`) may send every command except the one that closes the class.
  */
-export type Identity = { role: 'host'; device: string; rank: 'host' | 'co' } | { role: 'student'; id: string }
+export type Identity = { role: 'instructor'; device: string; rank: 'primary' | 'co' } | { role: 'student'; id: string }
 export type Admission =
   | { ok: true; who: Identity | { role: 'newcomer'; name: string } }
   | { ok: false; code: number; reason: string }
@@ -42,8 +42,8 @@ export function findInstructorRank(
   record: ClassRecord | null,
   instructorSecretHash: string,
   key: string,
-): 'host' | 'co' | null {
-  if (matchesHash(key, instructorSecretHash)) return 'host'
+): 'primary' | 'co' | null {
+  if (matchesHash(key, instructorSecretHash)) return 'primary'
   return record?.keys !== undefined && matchesHash(key, record.keys.coHash) ? 'co' : null
 }
 
@@ -91,7 +91,7 @@ export function checkAdmission(
   state: AdmissionState,
 ): Admission {
   if (record.phase === 'closed') return refuse(JOIN_ERROR_CODES.ended, 'This class has ended.')
-  if (options.role === 'host') {
+  if (options.role === 'instructor') {
     const { secret, device = '' } = options
     const rank = findInstructorRank(record, instructorSecretHash, secret)
     if (rank === null) return refuse(JOIN_ERROR_CODES.badSecret, "This is not the instructor's key of this class.")
@@ -104,7 +104,7 @@ export function checkAdmission(
         JOIN_ERROR_CODES.full,
         `This class is open on ${INSTRUCTOR_PAGES_MAX} pages with this key. Close one, then try again.`,
       )
-    return { ok: true, who: { role: 'host', device: name, rank } }
+    return { ok: true, who: { role: 'instructor', device: name, rank } }
   }
   if (options.token !== undefined) {
     const student = findStudentByToken(record, options.token)

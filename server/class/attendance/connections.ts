@@ -8,7 +8,7 @@ const BUFFERED_NOTICES_MAX = 5
 /** Close reasons shown to a student who is removed from the roster. */
 export const REMOVAL_REASONS = {
   removed: 'The instructor took you off the list of this class.',
-  gaveWay: 'This class was full, and somebody else has your place now. Join again with your name.',
+  evicted: 'This class was full, and somebody else has your place now. Join again with your name.',
 } as const
 
 /** The connected pages of a class: one per student and one per instructor device. A newer tab replaces an older one. */
@@ -40,7 +40,7 @@ export class Connections {
 
   /** Registers a page. A page that it replaces is notified and closed. */
   register(who: Identity, page: Page): void {
-    if (who.role === 'host') {
+    if (who.role === 'instructor') {
       const previous = this.#instructors.get(who.device) ?? null
       this.#instructors.set(who.device, page)
       closeReplaced(previous, 'You opened this class in another tab. That one is in charge now.')
@@ -54,7 +54,7 @@ export class Connections {
 
   /** Notifies the user's current page that it replaced another one, which may have belonged to a different person. */
   notifyOfReplacement(who: Identity): void {
-    if (who.role === 'host')
+    if (who.role === 'instructor')
       this.#instructors
         .get(who.device)
         ?.send('notice', { text: 'This class was open in another tab. That one is closed now.', kind: 'info' })
@@ -67,7 +67,8 @@ export class Connections {
 
   /** Unregisters a page. Returns false if a newer page has already replaced it. */
   unregister(who: Identity, page: Page): boolean {
-    if (who.role === 'host') return this.#instructors.get(who.device) === page && this.#instructors.delete(who.device)
+    if (who.role === 'instructor')
+      return this.#instructors.get(who.device) === page && this.#instructors.delete(who.device)
     return this.#students.get(who.id) === page && this.#students.delete(who.id)
   }
 

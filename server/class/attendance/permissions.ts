@@ -3,7 +3,7 @@ import type { Identity } from './admission.ts'
 
 type RoleRequirement = { role: Identity['role']; refusal: string }
 
-const INSTRUCTOR_ONLY: RoleRequirement = { role: 'host', refusal: 'Only the instructor can do this.' }
+const INSTRUCTOR_ONLY: RoleRequirement = { role: 'instructor', refusal: 'Only the instructor can do this.' }
 const PLAYER_ONLY: RoleRequirement = { role: 'student', refusal: 'Only a student has a node to act on.' }
 const RESPONDENT_ONLY: RoleRequirement = { role: 'student', refusal: 'Only students answer.' }
 

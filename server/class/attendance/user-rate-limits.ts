@@ -4,7 +4,7 @@ import type { Identity } from './admission.ts'
 type Rate = readonly [burst: number, perSecond: number]
 
 /** Message rate limits. A fast student clicks five times a second; an instructor may inspect nodes in several views. */
-const MESSAGE_RATES: { readonly [Role in Identity['role']]: Rate } = { student: [60, 20], host: [120, 30] }
+const MESSAGE_RATES: { readonly [Role in Identity['role']]: Rate } = { student: [60, 20], instructor: [120, 30] }
 /** Rate limit for opening the instructor view, which is expensive because each new view receives the whole round. */
 const VIEW_OPENING_RATE: Rate = [30, 0.5]
 
@@ -19,11 +19,11 @@ export class UserRateLimits {
 
   /** Counts a message. Returns false if it exceeds the limit. */
   takeMessage(who: Identity, nowMs: number): boolean {
-    return take(this.#messages, who.role === 'host' ? who.rank : who.id, MESSAGE_RATES[who.role], nowMs)
+    return take(this.#messages, who.role === 'instructor' ? who.rank : who.id, MESSAGE_RATES[who.role], nowMs)
   }
 
   /** Counts the opening of an instructor view. Returns false if it exceeds the limit. */
-  takeOpening(rank: 'host' | 'co', nowMs: number): boolean {
+  takeOpening(rank: 'primary' | 'co', nowMs: number): boolean {
     return take(this.#openings, rank, VIEW_OPENING_RATE, nowMs)
   }
 

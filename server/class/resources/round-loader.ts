@@ -93,7 +93,7 @@ export class RoundLoader implements Tenant {
     this.#now = now
   }
 
-  get readback(): RoundLoadState {
+  get loadState(): RoundLoadState {
     return this.#displayedRound === null ? '' : READBACK[this.#state.is]
   }
   /** A promise that resolves when the current load ends, successfully or not. Null if no load is in progress. */
@@ -131,9 +131,9 @@ export class RoundLoader implements Tenant {
    * Notes that a viewer needs the round, and starts loading it if necessary. After a round, retained scores are enough
    * for every viewer except the instructor.
    */
-  request(viewer: 'host' | 'student' | 'wall'): void {
+  request(viewer: 'instructor' | 'student' | 'projector'): void {
     const { record, scores } = this.#class
-    if (record.phase !== 'round' && viewer !== 'host' && scores.areAvailable) return
+    if (record.phase !== 'round' && viewer !== 'instructor' && scores.areAvailable) return
     this.#lastUsedMs = this.#now()
     if (this.#state.is === 'stored') this.#load()
   }
@@ -159,8 +159,8 @@ export class RoundLoader implements Tenant {
 
   /** The reason why the round in progress cannot accept inputs, or null if it is in memory or there is none. */
   get refusal(): string | null {
-    if (this.#class.record.phase !== 'round' || this.readback === '') return null
-    return this.readback === 'no-room'
+    if (this.#class.record.phase !== 'round' || this.loadState === '') return null
+    return this.loadState === 'no-room'
       ? 'The server has no memory for this round now. Wait, or end the round.'
       : 'The round is being read. Try again in a moment.'
   }

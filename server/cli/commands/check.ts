@@ -36,7 +36,7 @@ Judges histories: what clients asked of an object, and what they were answered. 
 the smallest set of operations found that still is one, in a sentence and as a table.
 
   FILE             a history as history/1 (JSON) or as Jepsen's operations (EDN or JSON, one a line or all in one list; history.txt;
-                   jepsen.log); a recording, whose customers' operations are judged; or - for stdin
+                   jepsen.log); a recording, whose clients' operations are judged; or - for stdin
   --check NAME     what must hold (${DEFAULT_CHECK}):
 ${formatTable(Object.entries(checks).map(([name, { statement }]) => [name, statement]))
   .map(line => `                   ${line}`)

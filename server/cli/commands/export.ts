@@ -21,14 +21,14 @@ ${indented(indented(formatTable(names.map(name => [name, formats[name].title])))
   --out FILE      where to write; without it, to stdout
   --locale TAG    of the spreadsheet: en has commas, es semicolons and decimal commas; without it, this machine's (csv)
 
-jepsen, elle  A customer whose operation nobody answered goes on as another process. Faults are what the nemesis does.
+jepsen, elle  A client whose operation nobody answered goes on as another process. Faults are what the nemesis does.
               A request that reached no node is left out: it did nothing, and no fact says what it was. One that a node kept waiting
               and never took up has failed.
 jepsen        What a register holds at the start is written first, by a client of its own. Its null is :null, since
               nil is an answer that nobody knows.
 shiviz        Load the file, or paste it: its first line is the expression that ShiViz uses by default,
               ${SHIVIZ_PARSER}
-              Every node is a host; what a customer carries from one node to the next is an arrow between them.
+              Every node is a host; what a client carries from one node to the next is an arrow between them.
 csv           Rows end with CR LF. Text that a spreadsheet would carry out begins with an apostrophe.
 
 A damaged recording: what precedes the damage is written, and the damage is named.

@@ -16,16 +16,16 @@ import { parseOptions, UsageError, parseInteger } from '../usage.ts'
 import { formatClock, formatSeconds } from '#shared/i18n/format.ts'
 
 const planHelp = `netsplit plan FILE [--json]
-netsplit plan --monkey SEED [options] > FILE
+netsplit plan --random SEED [options] > FILE
 netsplit plan --faults
 
 The first checks a chaos plan and tells it as a timeline. The second writes the plan that a monkey makes of a seed, to be edited and shared:
-\`sim --chaos FILE\` plays it, and the cockpit loads it. The third lists all faults with their parameters and limits.
+\`sim --chaos FILE\` plays it, and the instructor view loads it. The third lists all faults with their parameters and limits.
 
-  FILE             a plan, as this command or the cockpit saves it
+  FILE             a plan, as this command or the instructor view saves it
   --json           the plan itself instead of the timeline, in one order of its fields
-  --monkey SEED    the seed of a random plan: faults until three fifths of the round, then all is healed
-  --scenario ID    the mission whose limits it keeps: ${Object.keys(scenarios).join(', ')} (election)
+  --random SEED    the seed of a random plan: faults until three fifths of the round, then all is healed
+  --mission ID    the mission whose limits it keeps: ${Object.keys(scenarios).join(', ')} (election)
   --nodes N        nodes of the cluster (the mission's usual number)
   --minutes N      simulated length of the round, 1 to ${MINUTES_MAX} (5)
 
@@ -37,8 +37,8 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
     args,
     {
       json: { type: 'boolean' },
-      monkey: { type: 'string' },
-      scenario: { type: 'string' },
+      random: { type: 'string' },
+      mission: { type: 'string' },
       nodes: { type: 'string' },
       minutes: { type: 'string' },
       faults: { type: 'boolean' },
@@ -52,19 +52,19 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
     if (file !== undefined || Object.keys(values).length > 1) throw new UsageError('--faults stands alone.')
     return { lines: formatFaultCatalogue(faults), status: 0 }
   }
-  if (values.monkey === undefined) {
+  if (values.random === undefined) {
     if (file === undefined) throw new UsageError('Which plan? netsplit plan FILE')
-    for (const option of ['scenario', 'nodes', 'minutes'] as const)
+    for (const option of ['mission', 'nodes', 'minutes'] as const)
       if (values[option] !== undefined)
         throw new UsageError(
-          `--${option} is for a monkey's plan: netsplit plan --monkey SEED --${option} ${values[option]}`,
+          `--${option} is for a monkey's plan: netsplit plan --random SEED --${option} ${values[option]}`,
         )
     const plan = readPlanFile(file)
     return { lines: values.json === true ? [encodePlan(plan).trimEnd()] : formatTimeline(plan), status: 0 }
   }
   if (file !== undefined) throw new UsageError('A monkey makes its plan of a seed alone; no file is expected.')
-  const mission = findMission(values.scenario)
-  const seed = parseInteger('monkey', values.monkey, 0, Number.MAX_SAFE_INTEGER)
+  const mission = findMission(values.mission)
+  const seed = parseInteger('random', values.random, 0, Number.MAX_SAFE_INTEGER)
   const nodes =
     values.nodes === undefined
       ? mission.nodes.defaultCount
@@ -78,7 +78,7 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
     steps: randomStepsForRound(mission, seed, nodes, durationMs),
   }
   const text = encodePlan(plan)
-  const read = parsePlan(text, { mission: mission, nodes })
+  const read = parsePlan(text, { mission, nodes })
   if (!read.ok)
     throw new UsageError(
       `This monkey's plan is too long for a file: ${formatPlanError(read.error)} Take fewer minutes.`,

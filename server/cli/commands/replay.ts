@@ -12,14 +12,14 @@ import { formatClock } from '#shared/i18n/format.ts'
 
 const replayHelp = `netsplit replay FILE [--json]
 
-Runs a recording again, compares its digests on the way, and lists the broken claims with their witnesses, and the figures
+Runs a recording again, compares its digests on the way, and lists the broken invariants with their witnesses, and the metrics
 that missed their objectives.
 A damaged recording: what precedes the damage is replayed, and the damage is named.
 
   FILE     a recording, as \`sim --out\` or the replay page saves it
   --json   one JSON object instead of text
 
-Exit status: 0 no claim broke and every digest agrees, 1 a claim broke, a digest differs or the recording is damaged,
+Exit status: 0 no invariant broke and every digest agrees, 1 an invariant broke, a digest differs or the recording is damaged,
 2 bad arguments or no recording.`
 
 /** The output of `replay --json`. */
@@ -98,7 +98,7 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
       digestLine(replayed),
       ...(replayed.damage === null ? [] : [`Damaged: ${replayed.damage}`]),
       '',
-      violations.length === 0 ? 'No claim broke.' : `${formatCount(violations.length, 'breach', 'breaches')}:`,
+      violations.length === 0 ? 'No invariant broke.' : `${formatCount(violations.length, 'violation', 'violations')}:`,
       ...formatViolations(violations),
       ...missed.map(
         ({ metric, value }) =>

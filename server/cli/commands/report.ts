@@ -18,20 +18,20 @@ const outputFormats = ['text', 'json', 'csv'] as const
 
 const reportHelp = `netsplit report FILE [--format text|json|csv] [--output FILE] [--table NAME] [--locale TAG]
 
-Runs a recording again and reports on the round and on each node: what customers got and how soon, errors by cause, queues, replication
-lag, missed heartbeats, clocks, time without a leader, the mission's figures, breaches, and how good the decisions were that students took.
+Runs a recording again and reports on the round and on each node: what clients got and how soon, errors by cause, queues, replication
+lag, missed heartbeats, clocks, time without a leader, the mission's metrics, violations, and how good the decisions were that students took.
 No student's name is in it: a recording holds none.
 
   FILE            a recording, as \`sim --out\` or the replay page saves it
   --format        text: tables for people (the default)
                   json: one object, exact; durations in ms, shares from 0 to 1
                   csv: one table for a spreadsheet. Text that a spreadsheet would carry out begins with an apostrophe.
-  --table NAME    which one (csv): seats, a row for each node (the default); clusters, one row of figures; breaches
+  --table NAME    which one (csv): seats, a row for each node (the default); clusters, one row of metrics; violations
   --output FILE   where to write; without it, to stdout. --out is the same.
   --locale TAG    of the spreadsheet: en has commas, es semicolons and decimal commas; without it, this machine's (csv)
 
 Percentiles are by nearest rank over all answers of the round. What waits at a node is letters that nobody has handled and requests.
-A live leader is a node that takes itself for the leader and is neither crashed nor paused; whether it held a lease is the mission's own figure.
+A live leader is a node that takes itself for the leader and is neither crashed nor paused; whether it held a lease is the mission's own metric.
 A damaged recording: what precedes the damage is reported, and the damage is named.
 Exit status: 0 written, 1 written as far as it can be trusted: the recording is damaged or a digest differs,
 2 bad arguments or no recording.`
@@ -82,7 +82,7 @@ export function runReport(
     writeParts(outputFile, parts)
     return {
       lines: [
-        `Report on ${formatCount(report.nodes.length, 'node')} and ${formatCount(report.violations.length, 'breach', 'breaches')}, as ${outputFormat}, to ${outputFile}`,
+        `Report on ${formatCount(report.nodes.length, 'node')} and ${formatCount(report.violations.length, 'violation', 'violations')}, as ${outputFormat}, to ${outputFile}`,
       ],
       notes,
       status,
@@ -113,7 +113,7 @@ function formatReport(report: Report, mission: Mission): string[] {
       ...indented(formatTable(lines.map(line => [line.label, formatValue(line)]))),
     ]),
     '',
-    "The mission's own figures",
+    "The mission's own metrics",
     ...indented(formatTable(report.missionMetrics.map(metricRow))),
     // One column for each node, because one for each metric would be too wide for a terminal.
     '',
@@ -131,8 +131,8 @@ function formatReport(report: Report, mission: Mission): string[] {
     ),
     '',
     report.violations.length === 0
-      ? 'No claim broke.'
-      : `${formatCount(report.violations.length, 'breach', 'breaches')}:`,
+      ? 'No invariant broke.'
+      : `${formatCount(report.violations.length, 'violation', 'violations')}:`,
     ...report.violations.flatMap(violation => [
       `${formatClock(violation.atMs)}  ${violation.invariant} (${violation.severity})`,
       ...indented([violation.sentence, `Prevented by: ${violation.prevention}`]),

@@ -10,7 +10,7 @@ Serves everything on one port, as npm start does, and prints the addresses to op
   --data FOLDER   where classes and recordings are kept (NETSPLIT_DATA, or ./data)
 
 DATABASE_URL, such as postgres://USER:PASSWORD@HOST:5432/DATABASE, keeps them in PostgreSQL instead, unless --data is given.
-LOG_LEVEL (debug, info, warn, error, silent) is the least that it tells on stderr. /metrics has figures for Prometheus, for whoever
+LOG_LEVEL (debug, info, warn, error, silent) is the least that it tells on stderr. /metrics has metrics for Prometheus, for whoever
 sends the token that METRICS_TOKEN has, and for nobody else.
 KEEP_DAYS says how many days after its last use a class is deleted (30), unless its instructor keeps it.
 

@@ -82,7 +82,7 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
       titleOf(request),
       `${formatCount(facts.length, 'fact')}, digest ${sim.digest()}, ${formatCount(faultFacts.length, 'fault')}`,
       '',
-      violations.length === 0 ? 'No claim broke.' : `${formatCount(violations.length, 'breach', 'breaches')}:`,
+      violations.length === 0 ? 'No invariant broke.' : `${formatCount(violations.length, 'violation', 'violations')}:`,
       ...formatViolations(violations),
       ...(exposed === null ? [] : [describeMissedObjective(exposed)]),
       '',

@@ -74,11 +74,11 @@ export async function shrinkAndSaveFirstFailure(
 function describeFailure({ mission, invariants }: Totals, { failure }: FirstFailure): string {
   if (failure.kind === 'claim') {
     const violation = invariants.get(failure.id)?.first?.violation
-    assert(violation !== undefined, `a claim ${failure.id} that broke has a first breach`)
+    assert(violation !== undefined, `an invariant ${failure.id} that broke has a first breach`)
     return describeViolation(violation, mission)
   }
   const metric = mission.metrics[failure.id]
-  assert(metric !== undefined, `mission ${mission.id} has no figure ${failure.id}`)
+  assert(metric !== undefined, `mission ${mission.id} has no metric ${failure.id}`)
   return describeMissedObjective(metric)
 }
 

@@ -59,7 +59,7 @@ export function progressLine(totals: Totals, seeds: number, elapsedMs: number): 
   return [
     `${totals.rules}: ${formatInteger(totals.seeds)} of ${formatCount(seeds, 'seed')}`,
     `${formatInteger(Math.round(perSecond))} a second`,
-    ...(violated.length === 0 ? ['no breach'] : violated),
+    ...(violated.length === 0 ? ['no violation'] : violated),
     ...(totals.errors.length === 0 ? [] : [`${formatInteger(totals.errors.length)} could not be played`]),
     ...(perSecond === 0 ? [] : [`${formatInteger(Math.ceil((seeds - totals.seeds) / perSecond))} s left`]),
   ].join(', ')

@@ -182,14 +182,17 @@ export function formatSwarmReport(request: SimRequest, result: SwarmResult): str
   return [
     titleOf(request),
     ...[stopText(request, totals)].filter(line => line !== ''),
-    `${formatCount(totals.facts, 'fact')}. ${failingSeeds === 0 ? `No claim broke in any of ${formatCount(seeds, 'seed')}.` : `A claim broke in ${formatInteger(failingSeeds)} of ${formatCount(seeds, 'seed')}, ${percent(failingSeeds, seeds)}.`}`,
+    `${formatCount(totals.facts, 'fact')}. ${failingSeeds === 0 ? `No invariant broke in any of ${formatCount(seeds, 'seed')}.` : `An invariant broke in ${formatInteger(failingSeeds)} of ${formatCount(seeds, 'seed')}, ${percent(failingSeeds, seeds)}.`}`,
     ...(exposedSeeds === 0
       ? []
-      : [`In ${formatCount(exposedSeeds, 'seed')} a figure was missed that good rules meet there.`]),
+      : [`In ${formatCount(exposedSeeds, 'seed')} a metric was missed that good rules meet there.`]),
     '',
-    ...formatTable([['claim', 'severity', 'seeds', 'share', 'breaches', 'first seed'], ...invariantRows], [2, 3, 4, 5]),
+    ...formatTable(
+      [['claim', 'severity', 'seeds', 'share', 'violations', 'first seed'], ...invariantRows],
+      [2, 3, 4, 5],
+    ),
     '',
-    ...formatTable([['figure', 'median', '90%', '99%', 'most', 'met', 'objective'], ...metricRows], [1, 2, 3, 4, 5]),
+    ...formatTable([['metric', 'median', '90%', '99%', 'most', 'met', 'objective'], ...metricRows], [1, 2, 3, 4, 5]),
     ...(shares.length === 0
       ? []
       : [

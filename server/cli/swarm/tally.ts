@@ -75,7 +75,7 @@ export function findExposingMetric(
     !values.some(({ id, value }) => id === missesObjective && meetsObjective(metric, value) === false)
   )
     return null
-  return findFailure(mission, round, { kind: 'figure', id: missesObjective }) === null ? null : metric
+  return findFailure(mission, round, { kind: 'metric', id: missesObjective }) === null ? null : metric
 }
 
 /** How often an invariant was violated, and its first violation. */
@@ -162,7 +162,7 @@ export class Totals {
     if (exposed) {
       this.exposedSeeds++
       this.#exposed ??= {
-        failure: { kind: 'figure', id: this.mission.misconceptions[this.rules]?.missesObjective ?? '' },
+        failure: { kind: 'metric', id: this.mission.misconceptions[this.rules]?.missesObjective ?? '' },
         seed,
         atMs: null,
       }

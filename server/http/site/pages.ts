@@ -15,7 +15,7 @@ const STEPS_UP_MAX = 20
 /** Paths that only programs request. */
 const API_PATHS = /^\/(?:api|assets|matchmake)(?:\/|$)/i
 const PAGE_PATHS =
-  /^\/(?:(play|host|wall|lab|solo|cards|sheet|marks|homework|preflight|privacy|styleguide)|(replay|report)(?:\/[^/]+)?)(?:\.html|\/)?$/i
+  /^\/(?:(play|instructor|projector|lab|solo|cards|sheet|grades|homework|preflight|privacy|styleguide)|(replay|report)(?:\/[^/]+)?)(?:\.html|\/)?$/i
 
 /** Returns whether a path collides with one of the server's routes, and so cannot be the base path. */
 export const isReservedPath = (path: string): boolean => API_PATHS.test(path) || PAGE_PATHS.test(path)

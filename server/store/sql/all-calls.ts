@@ -47,7 +47,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
     if (!created) throw storeErrors.classTaken(row.classId)
     return { ownerEpoch: 1 }
   },
-  *claim(classId, serverId) {
+  *acquire(classId, serverId) {
     const owner = yield* queryOne<{ by: string | null }>(
       'SELECT server_id AS by FROM classes WHERE class_id = ? AND closed_at_ms IS NULL',
       classId,
@@ -92,7 +92,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
       WHERE closed_at_ms IS NULL AND servers.server_id IS NULL ORDER BY created_at_ms, class_id`)
     return rows.map(({ classId }) => classId)
   },
-  homeOf: classId =>
+  findOwner: classId =>
     queryOne<OwnerLocation>(
       `SELECT address FROM classes LEFT JOIN servers ON servers.server_id = classes.server_id AND ${LEASE_IS_VALID}
     WHERE class_id = ? AND closed_at_ms IS NULL`,

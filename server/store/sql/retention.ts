@@ -17,13 +17,13 @@ const BINNED = `used_at_ms = 0 OR binned_at_ms <= ?`
 
 /** The calls for retention, the bin (soft deletion) and the clock history. */
 export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
-  readKeeping: classId =>
+  readRetention: classId =>
     queryOne<RetentionState>(
       `SELECT used_at_ms AS "usedAtMs", keep_until_ms AS "keepUntilMs", binned_at_ms AS "binnedAtMs"
       FROM classes WHERE class_id = ?`,
       classId,
     ),
-  *keepClass(classId, untilMs) {
+  *setRetention(classId, untilMs) {
     const updated = yield* changesRows(
       'UPDATE classes SET keep_until_ms = ? WHERE class_id = ? RETURNING 1',
       untilMs,
@@ -75,7 +75,7 @@ export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
     queryOne<ClockHistory>(
       `SELECT ran_ms AS "ranMs", sure_ms AS "sureMs", day_ms AS "dayMs", doubted_days AS "doubtedDays" FROM seen_dates`,
     ),
-  *noteDates({ ranMs, sureMs, dayMs, doubtedDays }) {
+  *writeDates({ ranMs, sureMs, dayMs, doubtedDays }) {
     yield* queryAll(
       `INSERT INTO seen_dates (one, ran_ms, sure_ms, day_ms, doubted_days) VALUES (1, ?, ?, ?, ?)
       ON CONFLICT (one) DO UPDATE SET ran_ms = excluded.ran_ms, sure_ms = excluded.sure_ms, day_ms = excluded.day_ms,
@@ -86,7 +86,7 @@ export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
       doubtedDays,
     )
   },
-  *mendDates(nowMs) {
+  *repairDates(nowMs) {
     yield* queryAll('UPDATE classes SET used_at_ms = ? WHERE used_at_ms > ?', nowMs, nowMs)
     const restored = yield* queryAll<{ classId: string }>(
       'UPDATE classes SET binned_at_ms = NULL WHERE binned_at_ms > ? AND used_at_ms > 0 RETURNING class_id AS "classId"',

@@ -12,7 +12,7 @@ export interface Decision {
   /** When it was made, and the fact of the action or, for inaction, of the triggering event. */
   atMs: SimMs
   fact: FactNo
-  /** The trigger, e.g. `message ask-vote`, `request` or `alarm stand`. */
+  /** The trigger, e.g. `message ask-vote`, `request` or `timer stand`. */
   about: Trigger
   /** The kind of the action, or `nothing`. */
   choice: string
@@ -34,7 +34,7 @@ export function evaluateInaction(
 ): Decision | null {
   const isSound = mission.allows(self, event, 'nothing')
   // The next step of the same request is a separate offer, and a postponed timer no longer needs a response.
-  const isPostponed = event.on === 'alarm' && (mission.timers(self)[event.name] ?? Infinity) > self.clockMs
+  const isPostponed = event.on === 'timer' && (mission.timers(self)[event.name] ?? Infinity) > self.clockMs
   const isStillPending = pendingActions(mission, level, self, event).some(
     ({ kind, request }) =>
       (request !== undefined || !isPostponed) &&

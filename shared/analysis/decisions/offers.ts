@@ -53,7 +53,7 @@ export function nodeEventOf(self: Self, fact: Fact): NodeEvent | null {
       return request === undefined ? null : { on: 'request', request }
     }
     case 'timer':
-      return { on: 'alarm', name: fact.name, dueMs: fact.dueMs }
+      return { on: 'timer', name: fact.name, dueMs: fact.dueMs }
     default:
       return null
   }
@@ -168,9 +168,9 @@ export function candidateEventsFor(mission: Mission, self: Self, action: Action)
   const timers = mission.timers(self)
   return (mission.rules[action.kind]?.on ?? []).flatMap((trigger): NodeEvent[] => {
     const [on, name = ''] = trigger.split(' ')
-    if (on === 'alarm') {
+    if (on === 'timer') {
       const dueMs = timers[name]
-      return dueMs === undefined ? [] : [{ on: 'alarm', name, dueMs: dueMs ?? self.clockMs }]
+      return dueMs === undefined ? [] : [{ on: 'timer', name, dueMs: dueMs ?? self.clockMs }]
     }
     const latest = on === 'message' ? self.inbox.findLast(({ body }) => body.kind === name) : undefined
     return latest === undefined ? [] : [{ on: 'message', letter: latest }]

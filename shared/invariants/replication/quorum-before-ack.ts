@@ -41,7 +41,7 @@ export const quorumBeforeAck = <E extends PersistedEntry>(
   replies: Extractor<ReplyEvent>,
   overrides: TextOverrides = {},
 ): Invariant<State> => ({
-  statement: 'A customer is answered only after more than half of all disks took what the answer rests on.',
+  statement: 'A client is answered only after more than half of all disks took what the answer rests on.',
   severity: 'minor',
   concept: 'quorum',
   prevention: 'Write to disk, then acknowledge; wait for a majority of acknowledgements, then answer.',
@@ -77,5 +77,5 @@ export const quorumBeforeAck = <E extends PersistedEntry>(
     }),
   }),
   sentence: v =>
-    `${v['node']} answered a customer when ${v['count']} of ${v['nodes']} disks had taken ${v['rests']}${v['count'] === 0 ? '' : `: ${v['holders']}`}. It takes ${v['majority']}.`,
+    `${v['node']} answered a client when ${v['count']} of ${v['nodes']} disks had taken ${v['rests']}${v['count'] === 0 ? '' : `: ${v['holders']}`}. It takes ${v['majority']}.`,
 })

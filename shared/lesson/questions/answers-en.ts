@@ -53,7 +53,7 @@ export const answers: MissionAnswers = {
     null,
     {
       option: 0,
-      why: 'The few copies that have it can fail, or be missed by a read. The customer was told that it is safe.',
+      why: 'The few copies that have it can fail, or be missed by a read. The client was told that it is safe.',
     },
     null,
     { option: 1, why: 'What was written but not synced is still in memory. Only what was synced is on the disk.' },
@@ -86,7 +86,7 @@ export const answers: MissionAnswers = {
       why: '“Sure” needs an answer from every node. A cut keeps that from both sides, for as long as it lasts.',
     },
     { option: 0, why: 'Both sides took posts without asking anybody, and merged them after the cut.' },
-    { option: 0, why: 'Both say no to a customer, so that they need not risk a promise.' },
+    { option: 0, why: 'Both say no to a client, so that they need not risk a promise.' },
     {
       option: 0,
       why: 'During a cut each side shows only what has reached it. Nothing is lost, and no reply comes before its post.',
@@ -162,7 +162,7 @@ export const answers: MissionAnswers = {
     },
     {
       option: 2,
-      why: 'A customer is answered only after the commit. Its request may have been done elsewhere or not at all: it cannot know.',
+      why: 'A client is answered only after the commit. Its request may have been done elsewhere or not at all: it cannot know.',
     },
     { option: 1, why: 'The last term counts first. Length decides only between logs that end in the same term.' },
     {

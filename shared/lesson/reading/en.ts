@@ -38,7 +38,7 @@ export const english = {
     raft: { where: 'sections 5.1 and 5.2', question: 'Why can a term not have two leaders?' },
     paxos: { where: 'section 2.1', question: 'Which three rules must hold when nodes choose one value?' },
     tail: { where: '', question: 'Why do more machines make slow answers more frequent?' },
-    signals: { where: 'chapter 6', question: 'Which four figures come first, and why these?' },
+    signals: { where: 'chapter 6', question: 'Which four metrics come first, and why these?' },
     spanner: { where: 'section 3', question: 'What does TrueTime return, instead of a time?' },
     dynamo: { where: 'sections 4.4 and 4.5', question: 'Who merges two versions of a cart, and why not the store?' },
     figma: { where: '', question: 'Who decides when two designers change one colour?' },

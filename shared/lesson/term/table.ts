@@ -13,7 +13,7 @@ import type { PointScale } from './points.ts'
 
 /** Results by recording id. An entry is absent until it is computed, and null if it cannot be. */
 export interface ComputedRounds {
-  figures: ReadonlyMap<string, RoundMetrics | null>
+  metrics: ReadonlyMap<string, RoundMetrics | null>
   pars: ReadonlyMap<string, ScoreRange | null>
 }
 
@@ -87,11 +87,7 @@ function itemsOf(pieces: readonly SubmittedPiece[]): WorkItem[] {
  * For a student who was moved during the round, sums the time and decisions of all seats and names the one played
  * longest.
  */
-function participationOf(
-  student: string,
-  { clusters }: SeatedRound,
-  { figures: metrics, pars }: ComputedRounds,
-): Participation {
+function participationOf(student: string, { clusters }: SeatedRound, { metrics, pars }: ComputedRounds): Participation {
   if (clusters.every(({ seats }) => seats.length === 0)) return { status: 'unknown' }
   const seatsPlayed: PlayedParticipation[] = []
   for (const { id, name, seats } of clusters)

@@ -15,8 +15,8 @@ const AT_THE_BANK: readonly Trigger[] = [
   'message news',
   'message lists',
   'message loan',
-  'alarm wait',
-  'alarm news',
+  'timer wait',
+  'timer news',
 ]
 
 /**
@@ -28,7 +28,7 @@ function onStep(step: Step, sort: CapRule['sort'], on: readonly Trigger[]): CapR
     for (const request of concernedBy(self, event)) {
       const next = stepOf(self, request)
       if (next === step) return request
-      if (next !== null && sort !== 'chore') break
+      if (next !== null && sort !== 'routine') break
     }
     return undefined
   }
@@ -64,22 +64,22 @@ const onMessage = (kind: 'merge' | 'tell' | 'lend', sort: CapRule['sort'], on: r
 
 /** In the order in which they are asked: lists are merged before anything is made of them. */
 export const rules = {
-  merge: onMessage('merge', 'chore', ['message news', 'message lists', 'message loan']),
-  tell: onMessage('tell', 'chore', ['message ask-lists']),
+  merge: onMessage('merge', 'routine', ['message news', 'message lists', 'message loan']),
+  tell: onMessage('tell', 'routine', ['message ask-lists']),
   lend: onMessage('lend', 'handler', ['message ask-loan']),
-  deposit: onStep('deposit', 'chore', ['request']),
-  post: onStep('post', 'chore', ['request']),
-  show: onStep('show', 'chore', ['request', 'message news', 'message lists', 'message loan']),
-  'hold-back': onStep('hold-back', 'judgement', ['request']),
-  'ask-all': onStep('ask-all', 'chore', ['request']),
-  pay: onStep('pay', 'judgement', AT_THE_BANK),
-  borrow: onStep('borrow', 'judgement', AT_THE_BANK),
-  'say-sure': onStep('say-sure', 'judgement', AT_THE_BANK),
-  'say-so-far': onStep('say-so-far', 'judgement', AT_THE_BANK),
-  refuse: onStep('refuse', 'judgement', AT_THE_BANK),
+  deposit: onStep('deposit', 'routine', ['request']),
+  post: onStep('post', 'routine', ['request']),
+  show: onStep('show', 'routine', ['request', 'message news', 'message lists', 'message loan']),
+  'hold-back': onStep('hold-back', 'decision', ['request']),
+  'ask-all': onStep('ask-all', 'routine', ['request']),
+  pay: onStep('pay', 'decision', AT_THE_BANK),
+  borrow: onStep('borrow', 'decision', AT_THE_BANK),
+  'say-sure': onStep('say-sure', 'decision', AT_THE_BANK),
+  'say-so-far': onStep('say-so-far', 'decision', AT_THE_BANK),
+  refuse: onStep('refuse', 'decision', AT_THE_BANK),
   news: {
-    on: ['alarm news'],
-    sort: 'chore',
+    on: ['timer news'],
+    sort: 'routine',
     sentence: english.rules.news,
     when: self => self.clockMs >= self.memory.toldAtMs + timeOf(self, 'newsMs'),
     act: () => [{ kind: 'news' }],

@@ -125,7 +125,7 @@ function allows(self: Self, event: Parameters<Mission<Election>['allows']>[1], a
           ? self.memory.leader !== null && self.memory.role !== 'leader'
           : // Nobody lets a customer wait who can serve them or send them on.
             !holdsLease(self) && !knowsLeader(self)
-    case 'alarm':
+    case 'timer':
       return event.name !== 'stand' ? true : kind === 'set-timeout'
     case 'start':
       return true

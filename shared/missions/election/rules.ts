@@ -56,21 +56,21 @@ export const rules = {
   },
   ack: {
     on: ['message beat'],
-    sort: 'chore',
+    sort: 'routine',
     sentence: english.rules.ack,
     when: () => true,
     act: (_self, event) => [{ kind: 'ack', letter: letterOf(event) }],
   },
   grant: {
     on: ['message ask-vote'],
-    sort: 'judgement',
+    sort: 'decision',
     sentence: english.rules.grant,
     when: mayGrant,
     act: (_self, event) => [{ kind: 'grant', letter: letterOf(event), durable: true }],
   },
   deny: {
     on: ['message ask-vote'],
-    sort: 'judgement',
+    sort: 'decision',
     sentence: english.rules.deny,
     when: (self, event) =>
       event.on === 'message' &&
@@ -97,36 +97,36 @@ export const rules = {
   lead: {
     // The alarm is for a bot that takes over from a candidate who had the votes and did not lead: they are counted, so
     // none comes again.
-    on: ['message vote', 'alarm ask'],
-    sort: 'judgement',
+    on: ['message vote', 'timer ask'],
+    sort: 'decision',
     sentence: english.rules.lead,
     when: self => self.memory.role === 'candidate' && self.memory.votes.length >= majority(self),
     act: () => [{ kind: 'lead' }],
   },
   beat: {
-    on: ['alarm beat'],
-    sort: 'chore',
+    on: ['timer beat'],
+    sort: 'routine',
     sentence: english.rules.beat,
     when: self => self.memory.role === 'leader',
     act: () => [{ kind: 'beat' }],
   },
   'note-ack': {
     on: ['message beat-ack'],
-    sort: 'chore',
+    sort: 'routine',
     sentence: english.rules['note-ack'],
     when: (self, event) => self.memory.role === 'leader' && termOf(event) === self.disk.term,
     act: (_self, event) => [{ kind: 'note-ack', letter: letterOf(event) }],
   },
   'ask-again': {
-    on: ['alarm ask'],
-    sort: 'chore',
+    on: ['timer ask'],
+    sort: 'routine',
     sentence: english.rules['ask-again'],
     when: self => self.memory.role === 'candidate',
     act: () => [{ kind: 'ask-again' }],
   },
   stand: {
-    on: ['alarm stand'],
-    sort: 'judgement',
+    on: ['timer stand'],
+    sort: 'decision',
     sentence: english.rules.stand,
     when: self => self.memory.role !== 'leader' && !mustWait(self),
     act: (self, _event, rng) => [
@@ -148,14 +148,14 @@ export const rules = {
   },
   serve: {
     on: ['request', 'message beat-ack'],
-    sort: 'judgement',
+    sort: 'decision',
     sentence: english.rules.serve,
     when: self => holdsLease(self) && self.requests.length > 0,
     act: serveAll,
   },
   redirect: {
     on: ['request', 'message beat'],
-    sort: 'judgement',
+    sort: 'decision',
     sentence: english.rules.redirect,
     when: self => knowsLeader(self) && self.requests.length > 0,
     act: self => self.requests.map(one => ({ kind: 'redirect', request: one.n, to: self.memory.leader?.id ?? '' })),

@@ -36,9 +36,9 @@ export const charging = (kind: 'charge' | 'new-key'): OnceRule => ({
 
 /** What a till does when it has waited long enough. */
 export const whenOverdue = (kind: 'again' | 'new-key' | 'paid' | 'unpaid'): OnceRule => ({
-  on: ['alarm again', 'request'],
+  on: ['timer again', 'request'],
   role: 'till',
-  sort: 'judgement',
+  sort: 'decision',
   sentence: english.rules.again,
   when: (self, event) => overdue(self, event).length > 0,
   act: (self, event) => overdue(self, event).map(({ request }) => ({ kind, request: request.n })),
@@ -54,7 +54,7 @@ const atDoor = (kind: 'take' | 'busy', named: Named, holds: (self: Self) => bool
 
 const atDesk = (kind: 'book' | 'repeat', named: Named, holds: (self: Self, charge: Charge) => boolean): OnceRule => ({
   ...named,
-  on: ['alarm desk'],
+  on: ['timer desk'],
   role: 'bank',
   when(self) {
     const charge = readAtDesk(self)
@@ -69,10 +69,10 @@ export const lookingUp = (
 ): { book: OnceRule; repeat: OnceRule } => ({
   book: atDesk(
     'book',
-    { sort: 'judgement', sentence: english.rules.book },
+    { sort: 'decision', sentence: english.rules.book },
     (self, charge) => twinOf(self, charge) !== undefined && !isRepeated(self, charge),
   ),
-  repeat: atDesk('repeat', { sort: 'judgement', sentence: english.rules.repeat }, isRepeated),
+  repeat: atDesk('repeat', { sort: 'decision', sentence: english.rules.repeat }, isRepeated),
 })
 
 const hasRoom = (self: Self): boolean => waiting(self) < self.disk.places
@@ -86,7 +86,7 @@ export const rules = {
   paid: {
     on: ['message booked', 'request'],
     role: 'till',
-    sort: 'judgement',
+    sort: 'decision',
     sentence: english.rules.paid,
     when: (self, event) => booked(self, event).length > 0,
     act: (self, event) => booked(self, event).map(({ request }) => ({ kind: 'paid', request: request.n })),
@@ -94,11 +94,11 @@ export const rules = {
   again: whenOverdue('again'),
   'take-plain': atDoor(
     'take',
-    { sort: 'chore', sentence: english.rules['take-plain'] },
+    { sort: 'routine', sentence: english.rules['take-plain'] },
     self => waiting(self) + LAST_PLACES < self.disk.places,
   ),
-  take: atDoor('take', { sort: 'judgement', sentence: english.rules.take }, hasRoom),
-  busy: atDoor('busy', { sort: 'judgement', sentence: english.rules.busy }, self => !hasRoom(self)),
+  take: atDoor('take', { sort: 'decision', sentence: english.rules.take }, hasRoom),
+  busy: atDoor('busy', { sort: 'decision', sentence: english.rules.busy }, self => !hasRoom(self)),
   'book-plain': atDesk(
     'book',
     { sort: 'handler', sentence: english.rules['book-plain'] },

@@ -109,7 +109,7 @@ function allows(self: Self, event: Parameters<Mission<Heartbeat>['allows']>[1], 
       const suspected = knownOf(self, peer)?.belief === 'suspected'
       return kind === 'trust' ? suspected : kind === 'nothing' ? !suspected : false
     }
-    case 'alarm': {
+    case 'timer': {
       return (
         kind === 'nothing' &&
         self.peers.every(peer => doubtAtMs(self, peer) === null || silentMs(self, peer) < timing(self, 'tuneMostMs'))

@@ -8,10 +8,10 @@ import { english } from './words/en.ts'
 type Event = NodeEvent<Heartbeat>
 type HeartbeatRule = Rule<Heartbeat>
 
-const doubts: readonly Trigger[] = NODE_IDS.map((peer): Trigger => `alarm ${doubtName(peer)}`)
+const doubts: readonly Trigger[] = NODE_IDS.map((peer): Trigger => `timer ${doubtName(peer)}`)
 export const senderOf = (event: Event): NodeId | null => (event.on === 'message' ? event.letter.from : null)
 const messageOf = (event: Event): number => (event.on === 'message' ? event.letter.n : -1)
-const inDoubt = (event: Event): NodeId | null => (event.on === 'alarm' ? doubted(event.name) : null)
+const inDoubt = (event: Event): NodeId | null => (event.on === 'timer' ? doubted(event.name) : null)
 
 /** Whether the timeout of the peer that an alarm names has run out, and it is still believed alive. */
 function ranOut(self: Self, event: Event): boolean {
@@ -23,15 +23,15 @@ function ranOut(self: Self, event: Event): boolean {
 /** In the order in which they are asked: who is heard is trusted again before its timeout is tuned. */
 export const rules = {
   beat: {
-    on: ['start', 'alarm beat'],
-    sort: 'chore',
+    on: ['start', 'timer beat'],
+    sort: 'routine',
     sentence: english.rules.beat,
     when: () => true,
     act: () => [{ kind: 'beat' }],
   },
   trust: {
     on: ['message beat'],
-    sort: 'judgement',
+    sort: 'decision',
     sentence: english.rules.trust,
     when: (self, event) => event.on === 'message' && clears(self, event.letter),
     act: (_self, event) => [{ kind: 'trust', letter: messageOf(event) }],
@@ -51,7 +51,7 @@ export const rules = {
   },
   suspect: {
     on: doubts,
-    sort: 'judgement',
+    sort: 'decision',
     sentence: english.rules.suspect,
     when: ranOut,
     act: (_self, event) => [{ kind: 'suspect', peer: inDoubt(event) ?? '' }],

@@ -10,7 +10,7 @@ export const misconceptions: { readonly [id: string]: Misconception<LatencyBudge
     replaces: {
       whole: {
         ...rules.whole,
-        on: [...rules.whole.on, 'alarm hedge'],
+        on: [...rules.whole.on, 'timer hedge'],
         ...forRequests('whole', (self, request) => {
           const { length } = missingOf(self, request)
           return length === 0 || (length === 1 && lateOf(self, request).length > 0)

@@ -48,21 +48,21 @@ export const isOverdue: Holds<Request> = (self, request) =>
 /** In the order in which they are asked: nobody hedges for a customer who is given up at the same moment. */
 export const rules = {
   degrade: {
-    on: ['alarm give-up', 'request'],
-    sort: 'judgement',
+    on: ['timer give-up', 'request'],
+    sort: 'decision',
     sentence: english.rules.degrade,
     ...forRequests('degrade', isOverdue),
   },
   ask: { on: ['request'], sort: 'handler', sentence: english.rules.ask, ...forRequests('ask', isUnasked) },
   whole: {
     on: ['message part', 'request'],
-    sort: 'judgement',
+    sort: 'decision',
     sentence: english.rules.whole,
     ...forRequests('whole', isWhole),
   },
   hedge: {
-    on: ['alarm hedge'],
-    sort: 'judgement',
+    on: ['timer hedge'],
+    sort: 'decision',
     sentence: english.rules.hedge,
     ...forRequests('hedge', (self, request) => lateOf(self, request).length > 0 && !isOverdue(self, request)),
   },
@@ -74,19 +74,19 @@ export const rules = {
   },
   admit: {
     on: ['message get'],
-    sort: 'chore',
+    sort: 'routine',
     sentence: english.rules.admit,
     ...forMessage('take', self => !isFull(self)),
   },
   busy: {
     on: ['message get'],
-    sort: 'judgement',
+    sort: 'decision',
     sentence: english.rules.busy,
     ...forMessage('busy', (self, { atMs }) => isFull(self) && self.clockMs - atMs < ASKED_LATELY_MS),
   },
   serve: {
-    on: ['alarm desk'],
-    sort: 'chore',
+    on: ['timer desk'],
+    sort: 'routine',
     sentence: english.rules.serve,
     when: isReady,
     act: () => [{ kind: 'serve' }],
@@ -111,7 +111,7 @@ export const timers = (self: Self): { readonly [name: string]: ClockMs | null } 
 
 /** Whether good rules would act on an event now. */
 function asksForSomething(self: Self, event: Event): boolean {
-  const about = event.on === 'message' ? ` ${event.letter.body.kind}` : event.on === 'alarm' ? ` ${event.name}` : ''
+  const about = event.on === 'message' ? ` ${event.letter.body.kind}` : event.on === 'timer' ? ` ${event.name}` : ''
   return Object.values<LatencyRule>(rules).some(
     rule => rule.on.some(trigger => trigger === event.on + about) && rule.when(self, event),
   )

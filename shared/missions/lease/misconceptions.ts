@@ -18,7 +18,7 @@ const wrongIdeas = {
   },
   'check-then-act': {
     replaces: {
-      write: pressing('write', 'judgement', ['alarm done'], () => true),
+      write: pressing('write', 'decision', ['timer done'], () => true),
       ...leaving(self => stageOf(self) !== 'working' && stageOf(self) !== 'done'),
     },
     violates: ['lease-kept'],

@@ -80,11 +80,11 @@ function isSpent(self: Self): boolean {
 
 /** How a holder parts with a lease of which `isOver` holds: for a new one while customers wait. */
 export const leaving = (isOver: (self: Self) => boolean): { renew: LeaseRule; release: LeaseRule } => {
-  const on: Trigger[] = ['alarm ready', 'alarm over']
+  const on: Trigger[] = ['timer ready', 'timer over']
   const parts = (self: Self): boolean => isSpent(self) && isOver(self)
   return {
-    renew: pressing('ask', 'judgement', on, parts, 'renew'),
-    release: pressing('release', 'judgement', on, self => self.requests.length === 0 && parts(self)),
+    renew: pressing('ask', 'decision', on, parts, 'renew'),
+    release: pressing('release', 'decision', on, self => self.requests.length === 0 && parts(self)),
   }
 }
 
@@ -92,9 +92,9 @@ export const leaving = (isOver: (self: Self) => boolean): { renew: LeaseRule; re
 export const granting = (isFree: (self: Self) => boolean): { grant: LeaseRule; queue: LeaseRule; next: LeaseRule } => {
   const isItsTurn = (self: Self): boolean => isFree(self) && lineOf(self).length === 0
   return {
-    grant: answering('grant', 'judgement', 'ask', isItsTurn),
-    queue: answering('queue', 'judgement', 'ask', self => !isItsTurn(self)),
-    next: pressing('next', 'judgement', ['alarm free', 'message ask'], isFree),
+    grant: answering('grant', 'decision', 'ask', isItsTurn),
+    queue: answering('queue', 'decision', 'ask', self => !isItsTurn(self)),
+    next: pressing('next', 'decision', ['timer free', 'message ask'], isFree),
   }
 }
 
@@ -102,11 +102,11 @@ export const granting = (isFree: (self: Self) => boolean): { grant: LeaseRule; q
 export const fencing = (
   mayWrite: (self: Self, token: number) => boolean,
 ): { accept: LeaseRule; refuse: LeaseRule } => ({
-  accept: answering('accept', 'judgement', 'write', mayWrite),
-  refuse: answering('refuse', 'judgement', 'write', (self, token) => !mayWrite(self, token)),
+  accept: answering('accept', 'decision', 'write', mayWrite),
+  refuse: answering('refuse', 'decision', 'write', (self, token) => !mayWrite(self, token)),
 })
 
-const READY: Trigger[] = ['alarm ready', 'request']
+const READY: Trigger[] = ['timer ready', 'request']
 const isFirstJob = ({ memory }: Self): boolean => memory.held?.hasWritten === false
 
 /**
@@ -115,27 +115,33 @@ const isFirstJob = ({ memory }: Self): boolean => memory.held?.hasWritten === fa
  * and a lock that comes back goes on by itself.
  */
 export const rules = {
-  ask: pressing('ask', 'judgement', ['alarm idle', 'request'], self => stageOf(self) === 'idle'),
+  ask: pressing('ask', 'decision', ['timer idle', 'request'], self => stageOf(self) === 'idle'),
   take: taking('ask'),
-  decline: answering('decline', 'chore', 'granted'),
-  note: answering('note', 'chore', 'copy'),
-  'begin-first': pressing('begin', 'chore', READY, self => isFirstJob(self) && hasTime(self), 'begin-first'),
-  begin: pressing('begin', 'judgement', READY, self => !isFirstJob(self) && hasTime(self)),
-  finish: pressing('finish', 'chore', ['alarm done'], () => true),
-  write: pressing('write', 'judgement', ['alarm done'], self => leftMs(self) > 0),
-  answer: answering('answer', 'chore', 'stored'),
-  lose: answering('lose', 'chore', 'too-old'),
+  decline: answering('decline', 'routine', 'granted'),
+  note: answering('note', 'routine', 'copy'),
+  'begin-first': pressing('begin', 'routine', READY, self => isFirstJob(self) && hasTime(self), 'begin-first'),
+  begin: pressing('begin', 'decision', READY, self => !isFirstJob(self) && hasTime(self)),
+  finish: pressing('finish', 'routine', ['timer done'], () => true),
+  write: pressing('write', 'decision', ['timer done'], self => leftMs(self) > 0),
+  answer: answering('answer', 'routine', 'stored'),
+  lose: answering('lose', 'routine', 'too-old'),
   ...leaving(() => true),
-  repeat: pressing('repeat', 'chore', ['alarm again', 'request'], self =>
+  repeat: pressing('repeat', 'routine', ['timer again', 'request'], self =>
     self.memory.held === null ? self.requests.length > 0 : leftMs(self) > 0,
   ),
-  'grant-again': answering('grant-again', 'chore', 'ask'),
-  'take-back': answering('take-back', 'chore', 'free'),
-  'hand-on': pressing('next', 'chore', ['alarm free'], ({ disk }) => (disk.grant?.backMs ?? null) !== null, 'hand-on'),
+  'grant-again': answering('grant-again', 'routine', 'ask'),
+  'take-back': answering('take-back', 'routine', 'free'),
+  'hand-on': pressing(
+    'next',
+    'routine',
+    ['timer free'],
+    ({ disk }) => (disk.grant?.backMs ?? null) !== null,
+    'hand-on',
+  ),
   ...granting(self => running(self) === null),
-  'answer-again': { ...answering('answer-again', 'chore', 'write'), on: ['message read', 'message write'] },
+  'answer-again': { ...answering('answer-again', 'routine', 'write'), on: ['message read', 'message write'] },
   show: answering('show', 'handler', 'read', passes),
-  'refuse-read': answering('refuse', 'judgement', 'read', (self, token) => !passes(self, token), 'refuse-read'),
+  'refuse-read': answering('refuse', 'decision', 'read', (self, token) => !passes(self, token), 'refuse-read'),
   ...fencing(passes),
 } as const satisfies { [id in Sentence]: LeaseRule }
 

@@ -119,7 +119,7 @@ function allows(self: Self, event: NodeEvent<LogicalClocks>, action: Action | 'n
       // A customer may be let wait for what it builds on.
       case 'request':
         return event.request.operation.kind === 'place' && !isKnown(self, broughtBy(event.request.operation))
-      case 'alarm':
+      case 'timer':
         return event.name === 'repeat' || nextAtMs(self) === null
       case 'start':
         return true

@@ -32,7 +32,7 @@ export const applyRule = (
   counts: Counts,
   ready: (self: Self, entry: Entry) => boolean = isReady,
 ): ClockRule => ({
-  on: ['message op', 'alarm next', 'start'],
+  on: ['message op', 'timer next', 'start'],
   sort: 'handler',
   sentence,
   when: self => nextReady(self, ready) !== undefined,
@@ -54,8 +54,8 @@ const places = (self: Self, event: Event): { n: number; after: Stamp | null }[] 
 
 /** Stamps what customers place, once what they bring along is known here. */
 export const stampRule = (sentence: string, counts: Counts): ClockRule => ({
-  on: ['request', 'message op', 'alarm next'],
-  sort: 'judgement',
+  on: ['request', 'message op', 'timer next'],
+  sort: 'decision',
   sentence,
   when: (self, event) => places(self, event).length > 0,
   act(self, event) {
@@ -68,8 +68,8 @@ const asked = (self: Self, event: Event): number | undefined =>
   self.requests.find(one => (event.on !== 'request' || event.request.n === one.n) && one.operation.kind === 'compare')
     ?.n
 export const answerRule = (sentence: string, relation: (self: Self) => Relation): ClockRule => ({
-  on: ['request', 'alarm next'],
-  sort: 'judgement',
+  on: ['request', 'timer next'],
+  sort: 'decision',
   sentence,
   when: (self, event) => asked(self, event) !== undefined,
   act(self, event) {
@@ -87,7 +87,7 @@ export const rules = {
   apply: applyRule(english.rules.apply, nextStamp),
   ack: {
     on: ['message op'],
-    sort: 'chore',
+    sort: 'routine',
     sentence: english.rules.ack,
     when: (self, event) => {
       const entry = event.on === 'message' ? opIn(event.letter) : null
@@ -97,7 +97,7 @@ export const rules = {
   },
   note: {
     on: ['message got'],
-    sort: 'chore',
+    sort: 'routine',
     sentence: english.rules.note,
     when: () => true,
     act: (_self, event) => [{ kind: 'note', letter: event.on === 'message' ? event.letter.n : -1 }],
@@ -105,8 +105,8 @@ export const rules = {
   stamp: stampRule(english.rules.stamp, nextStamp),
   answer: answerRule(english.rules.answer, rightAnswer),
   repeat: {
-    on: ['alarm repeat'],
-    sort: 'chore',
+    on: ['timer repeat'],
+    sort: 'routine',
     sentence: english.rules.repeat,
     when: self => self.disk.outbox.length > 0 && self.clockMs >= self.memory.sentAtMs + self.disk.repeatMs,
     act: () => [{ kind: 'repeat' }],

@@ -38,7 +38,7 @@ const answering = (
 /** Proposes once a majority has promised. `pick`: the gate, from the highest report and the customer's wish. */
 export const proposing = (pick: (highest: Report, wish: Gate) => Gate): PaxosRule => ({
   on: ['message promise', 'request'],
-  sort: 'judgement',
+  sort: 'decision',
   sentence: english.rules.propose,
   when: (self, event) => concerned(self, event).some(({ operation }) => phaseOf(self, operation.flight) === 'promised'),
   act: (self, event) =>
@@ -68,25 +68,25 @@ const rested = (self: Self): ReturnType<typeof openBallots> =>
  * first number of a round, the first gate of a flight, and copies are rules of their own, for help levels to run.
  */
 export const rules = {
-  'promise-plain': answering('promise', { sort: 'chore', sentence: english.rules['promise-plain'] }, (self, ask) => {
+  'promise-plain': answering('promise', { sort: 'routine', sentence: english.rules['promise-plain'] }, (self, ask) => {
     const { promised } = slotOf(self.disk, ask.flight)
     return ask.number === promised || roundOf(ask.number) > roundOf(promised)
   }),
-  'accept-plain': answering('accept', { sort: 'chore', sentence: english.rules['accept-plain'] }, (self, ask) => {
+  'accept-plain': answering('accept', { sort: 'routine', sentence: english.rules['accept-plain'] }, (self, ask) => {
     const { promised, accepted } = slotOf(self.disk, ask.flight)
     return [0, ask.number].includes(promised) && (accepted === null || accepted.number === ask.number)
   }),
   promise: answering(
     'promise',
-    { sort: 'judgement', sentence: english.rules.promise },
+    { sort: 'decision', sentence: english.rules.promise },
     (self, ask) => !isBelowPromise(self, ask),
   ),
   accept: answering(
     'accept',
-    { sort: 'judgement', sentence: english.rules.accept },
+    { sort: 'decision', sentence: english.rules.accept },
     (self, ask) => !isBelowPromise(self, ask),
   ),
-  no: answering('no', { sort: 'judgement', sentence: english.rules.no }, isBelowPromise),
+  no: answering('no', { sort: 'decision', sentence: english.rules.no }, isBelowPromise),
   prepare: {
     on: ['request'],
     sort: 'handler',
@@ -97,15 +97,15 @@ export const rules = {
   propose: proposing((highest, wish) => highest?.gate ?? wish),
   tell: {
     on: ['message accepted'],
-    sort: 'chore',
+    sort: 'routine',
     sentence: english.rules.tell,
     when: (self, event) => event.on === 'message' && !event.letter.handled && isNewsForRivals(self, event.letter),
     act: (_self, event) => (event.on === 'message' ? [{ kind: 'tell', letter: event.letter.n }] : []),
   },
   answer: saying((self, flight) => phaseOf(self, flight) === 'chosen'),
   again: {
-    on: ['alarm rest', 'request'],
-    sort: 'judgement',
+    on: ['timer rest', 'request'],
+    sort: 'decision',
     sentence: english.rules.again,
     when: self => rested(self).length > 0,
     act: self => rested(self).map(() => ({ kind: 'again' })),

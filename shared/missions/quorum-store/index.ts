@@ -160,7 +160,7 @@ function allows(self: Self, event: NodeEvent<QuorumStore>, action: Action | 'not
       if (body.kind === 'store') return kind === 'ack'
       return kind === 'nothing' && !ready
     }
-    case 'alarm':
+    case 'timer':
       return kind === 'nothing' && !ready
     case 'start':
       return kind === 'nothing'

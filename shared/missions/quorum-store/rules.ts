@@ -18,8 +18,8 @@ export function whenReady(
 ): QuorumRule {
   const found = (self: Self, event: Event): number | undefined => firstReady(self, event, ready)
   return {
-    on: ['request', 'message value', 'message stored', 'alarm repeat'],
-    sort: 'judgement',
+    on: ['request', 'message value', 'message stored', 'timer repeat'],
+    sort: 'decision',
     sentence,
     when: (self, event) => found(self, event) !== undefined,
     act: (self, event) => [act(found(self, event) ?? -1)],
@@ -30,14 +30,14 @@ export function whenReady(
 export const rules = {
   query: {
     on: ['request'],
-    sort: 'judgement',
+    sort: 'decision',
     sentence: english.rules.query,
     when: (self, event) => event.on === 'request' && underOf(self, event.request.n) === undefined,
     act: (_self, event) => [{ kind: 'query', request: event.on === 'request' ? event.request.n : -1, durable: true }],
   },
   count: {
     on: ['message value', 'message stored'],
-    sort: 'chore',
+    sort: 'routine',
     sentence: english.rules.count,
     when: (self, event) => event.on === 'message' && under(self).some(({ one }) => one.op === event.letter.body.op),
     act: (_self, event) => [{ kind: 'count', letter: messageOf(event) }],
@@ -52,7 +52,7 @@ export const rules = {
   'reply-ok': whenReady('reply-ok', english.rules['reply-ok'], request => ({ kind: 'reply-ok', request })),
   answer: {
     on: ['message query'],
-    sort: 'chore',
+    sort: 'routine',
     sentence: english.rules.answer,
     when: () => true,
     act: (_self, event) => [{ kind: 'answer', letter: messageOf(event), durable: true }],
@@ -65,8 +65,8 @@ export const rules = {
     act: (_self, event) => [{ kind: 'ack', letter: messageOf(event), durable: true }],
   },
   repeat: {
-    on: ['alarm repeat'],
-    sort: 'chore',
+    on: ['timer repeat'],
+    sort: 'routine',
     sentence: english.rules.repeat,
     when: self => under(self).some(({ one }) => self.clockMs >= one.sentAtMs + timingOf(self)),
     act: () => [{ kind: 'repeat' }],
@@ -84,7 +84,7 @@ export const levels = {
 /** A quorum of one's own, from the start. */
 export const quorums = (of: (nodes: number) => { read: number; write: number }, sentence: string): QuorumRule => ({
   on: ['start'],
-  sort: 'judgement',
+  sort: 'decision',
   sentence,
   when: () => true,
   act: self => [{ kind: 'set-quorum', ...of(self.peers.length + 1) }],

@@ -44,7 +44,7 @@ export const misconceptions: { readonly [id: string]: Misconception<ReplicatedLo
     replaces: {
       commit: {
         ...rules.commit,
-        on: ['request', 'alarm commit'],
+        on: ['request', 'timer commit'],
         when: self => isLeader(self) && self.memory.commit < self.disk.log.length,
         act: self => [{ kind: 'commit', index: self.disk.log.length }],
       },

@@ -22,7 +22,7 @@ export const isGoodTaker = (self: Node, to: string): boolean =>
     (hasRoom(self, to) && (rangeInHand(self) !== hotRange(self) || ownedBy(self, to).length === 0)))
 
 function mayLetPass(self: Self, event: NodeEvent<Sharding>): boolean {
-  if (event.on !== 'alarm') return copyAsked(self, event) === null
+  if (event.on !== 'timer') return copyAsked(self, event) === null
   if (event.name === 'surplus' || event.name === 'picked')
     return !shouldGive(self) || lineOf(self).length < self.disk.crowdedFrom
   return !shouldHelp(self) || self.disk.held.length > 0

@@ -116,7 +116,7 @@ const verbs: { [K in Own['kind']]: Perform<K> } = {
 
 const rule = (on: Rule<Copying>['on'], act: (self: Self, event: NodeEvent<Copying>) => Own[]): Rule<Copying> => ({
   on,
-  sort: 'chore',
+  sort: 'routine',
   sentence: '',
   when: () => true,
   act,
@@ -134,15 +134,15 @@ const rules = {
       ? [{ kind: 'divert', request: event.request.n }]
       : [],
   ),
-  serve: rule(['request', 'alarm desk'], self => {
+  serve: rule(['request', 'timer desk'], self => {
     const [first] = waiting(self)
     return first !== undefined && self.clockMs >= self.memory.deskFreeAtMs ? [{ kind: 'serve', request: first.n }] : []
   }),
-  copy: rule(['alarm surplus'], self => {
+  copy: rule(['timer surplus'], self => {
     const [range, to] = [uncopied(self), takers(self)[0]]
     return range !== undefined && to !== undefined && shouldGive(self) ? [{ kind: 'copy', range, to }] : []
   }),
-  resend: rule(['alarm tell'], ({ disk }) => (Object.keys(disk.followers).length > 0 ? [{ kind: 'resend' }] : [])),
+  resend: rule(['timer tell'], ({ disk }) => (Object.keys(disk.followers).length > 0 ? [{ kind: 'resend' }] : [])),
 }
 
 /** The mission with copies instead of moves. Desks, customers, maps, offers of help and claims are as they were. */

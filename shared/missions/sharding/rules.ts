@@ -62,7 +62,7 @@ export function copyAsked(self: Self, event: Event): Shard | null {
 export function copyRules(takes: (self: Node, shard: Shard) => boolean): { take: ShardingRule; confirm: ShardingRule } {
   const rule = (kind: 'take' | 'confirm'): ShardingRule => ({
     on: ['message move'],
-    sort: 'judgement',
+    sort: 'decision',
     sentence: english.rules[kind],
     when(self, event) {
       const shard = copyAsked(self, event)
@@ -84,7 +84,7 @@ const astray = (self: Node): Self['requests'] =>
 export const rules = {
   learn: {
     on: ['message map'],
-    sort: 'chore',
+    sort: 'routine',
     sentence: english.rules.learn,
     when(self, event) {
       const message = messageIn(event)
@@ -104,57 +104,57 @@ export const rules = {
     act: (_self, event) => [{ kind: 'forget', letter: messageIn(event)?.n ?? -1 }],
   },
   serve: {
-    on: ['request', 'alarm desk', 'message move'],
-    sort: 'chore',
+    on: ['request', 'timer desk', 'message move'],
+    sort: 'routine',
     sentence: english.rules.serve,
     when: self => self.clockMs >= self.memory.deskFreeAtMs && lineOf(self).length > 0,
     act: self => [{ kind: 'serve', request: lineOf(self)[0]?.n ?? -1 }],
   },
   redirect: {
     on: ['request', 'message have', 'message map'],
-    sort: 'chore',
+    sort: 'routine',
     sentence: english.rules.redirect,
     when: self => astray(self).length > 0,
     act: self => astray(self).map(({ n }) => ({ kind: 'redirect', request: n })),
   },
   pick: {
-    on: ['alarm surplus'],
-    sort: 'judgement',
+    on: ['timer surplus'],
+    sort: 'decision',
     sentence: english.rules.pick,
     when: self => shouldGive(self) && mayBegin(self),
     act: self => [{ kind: 'pick', range: String(byHeat(self).at(-1)) }],
   },
   give: {
-    on: ['alarm picked'],
-    sort: 'judgement',
+    on: ['timer picked'],
+    sort: 'decision',
     sentence: english.rules.give,
     when: self => rangeInHand(self) !== null,
     act: ({ memory }) => [{ kind: 'give', to: memory.hand?.ranked[0] ?? '' }],
   },
   volunteer: {
-    on: ['alarm calm', 'alarm tell'],
-    sort: 'judgement',
+    on: ['timer calm', 'timer tell'],
+    sort: 'decision',
     sentence: english.rules.volunteer,
     when: self => shouldHelp(self) && mayBegin(self),
     act: () => [{ kind: 'volunteer' }],
   },
   offer: {
-    on: ['alarm volunteered'],
-    sort: 'judgement',
+    on: ['timer volunteered'],
+    sort: 'decision',
     sentence: english.rules.offer,
     when: ({ memory }) => memory.hand?.holds === 'help',
     act: ({ memory }) => [{ kind: 'offer', to: memory.hand?.ranked[0] ?? '' }],
   },
   repeat: {
-    on: ['alarm repeat'],
-    sort: 'chore',
+    on: ['timer repeat'],
+    sort: 'routine',
     sentence: english.rules.repeat,
     when: ({ disk }) => disk.leaving !== null,
     act: () => [{ kind: 'repeat' }],
   },
   tell: {
-    on: ['alarm tell'],
-    sort: 'chore',
+    on: ['timer tell'],
+    sort: 'routine',
     sentence: english.rules.tell,
     when: () => true,
     act: () => [{ kind: 'tell' }],

@@ -10,5 +10,5 @@ type Sort = Rule<MissionTypes>['sort']
 export function levelsBySort(rules: { readonly [id: string]: { sort: Sort } }): Record<Level, string[]> {
   const ofSort = (...sorts: Sort[]): string[] =>
     Object.entries(rules).flatMap(([id, { sort }]) => (sorts.includes(sort) ? [id] : []))
-  return { L0: [], L1: ofSort('chore'), L2: ofSort('chore', 'handler'), L3: Object.keys(rules) }
+  return { L0: [], L1: ofSort('routine'), L2: ofSort('routine', 'handler'), L3: Object.keys(rules) }
 }

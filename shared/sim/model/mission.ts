@@ -139,7 +139,7 @@ export interface ActionSpec<S extends MissionTypes, A extends S['action']> {
  */
 export interface Rule<S extends MissionTypes> {
   on: readonly Trigger[]
-  sort: 'chore' | 'handler' | 'judgement'
+  sort: 'routine' | 'handler' | 'decision'
   /** The only role whose players are shown the rule. Default: all roles. The engine does not filter by it. */
   role?: string
   /** The rule as text, shown to students as a hint and in the list of rules that they apply by hand. */

@@ -70,7 +70,7 @@ type RuleEntries = readonly { id: string; rule: Rule<never> }[]
 /** The active rules of one node, indexed by trigger. */
 export interface RuleIndex {
   message: ReadonlyMap<string, RuleEntries>
-  alarm: ReadonlyMap<string, RuleEntries>
+  timer: ReadonlyMap<string, RuleEntries>
   request: RuleEntries
   start: RuleEntries
 }

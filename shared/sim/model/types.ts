@@ -88,15 +88,15 @@ export type Timings = { readonly [name: string]: number }
 export type NodeEvent<S extends MissionTypes = MissionTypes> =
   | { on: 'message'; letter: InboxMessage<S['message']> }
   | { on: 'request'; request: PendingRequest<S['operation']> }
-  | { on: 'alarm'; name: string; dueMs: ClockMs }
+  | { on: 'timer'; name: string; dueMs: ClockMs }
   | { on: 'start'; restarted: boolean }
 
-/** An event selector, e.g. `message ask-vote`, `alarm beat`, `request` or `start`. */
-export type Trigger = `message ${string}` | `alarm ${string}` | 'request' | 'start'
+/** An event selector, e.g. `message ask-vote`, `timer beat`, `request` or `start`. */
+export type Trigger = `message ${string}` | `timer ${string}` | 'request' | 'start'
 
 /** Returns the trigger that matches an event. */
 export const triggerOf = (event: NodeEvent): Trigger =>
-  event.on === 'message' ? `message ${event.letter.body.kind}` : event.on === 'alarm' ? `alarm ${event.name}` : event.on
+  event.on === 'message' ? `message ${event.letter.body.kind}` : event.on === 'timer' ? `timer ${event.name}` : event.on
 
 /** A distribution of one-way latency, in integer ms. */
 export type LatencyDistribution =

@@ -34,7 +34,7 @@ function buildRuleIndex(run: Run, node: NodeWorld): RuleIndex {
   const replaced = node.misconception === null ? {} : (misconceptions[node.misconception]?.replaces ?? {})
   const index = {
     message: new Map<string, RuleEntry[]>(),
-    alarm: new Map<string, RuleEntry[]>(),
+    timer: new Map<string, RuleEntry[]>(),
     request: [] as RuleEntry[],
     start: [] as RuleEntry[],
   }
@@ -46,7 +46,7 @@ function buildRuleIndex(run: Run, node: NodeWorld): RuleIndex {
         index[trigger].push({ id, rule })
         continue
       }
-      const [eventKind, name] = trigger.split(' ') as ['message' | 'alarm', string]
+      const [eventKind, name] = trigger.split(' ') as ['message' | 'timer', string]
       index[eventKind].set(name, [...(index[eventKind].get(name) ?? []), { id, rule }])
     }
   }
@@ -74,8 +74,8 @@ export function rulesTriggeredBy(index: RuleIndex, event: NodeEvent): readonly R
   switch (event.on) {
     case 'message':
       return index.message.get(event.letter.body.kind)
-    case 'alarm':
-      return index.alarm.get(event.name)
+    case 'timer':
+      return index.timer.get(event.name)
     case 'request':
       return index.request
     case 'start':
@@ -249,7 +249,7 @@ export function fireTimer(run: Run, seat: number): void {
     before: predecessorsOf(node),
     because: [],
   })
-  runRules(run, seat, { on: 'alarm', name, dueMs })
+  runRules(run, seat, { on: 'timer', name, dueMs })
   rescheduleTimers(run, seat)
 }
 
@@ -299,7 +299,7 @@ export function runRulesOnFiredTimers(run: Run, seat: number, newRules: Readonly
   updateClockReading(run, node)
   for (const [name, dueMs] of Object.entries(run.mission.timers(node.self))) {
     if (dueMs !== null && dueMs <= node.self.clockMs && hasFired(node, name, dueMs))
-      runRules(run, seat, { on: 'alarm', name, dueMs }, newRules)
+      runRules(run, seat, { on: 'timer', name, dueMs }, newRules)
   }
   rescheduleTimers(run, seat)
 }

@@ -91,7 +91,7 @@ export class LoadClass {
   async begin(url: string): Promise<void> {
     const { title, students } = this.plan
     const { code, secret } = await openClassAt(url, title)
-    this.#instructor = await LoadClient.join(url, code, { role: 'host', secret }, frame =>
+    this.#instructor = await LoadClient.join(url, code, { role: 'instructor', secret }, frame =>
       this.#handleInstructorFrame(frame),
     )
     for (let n = 0; n < students; n++) await this.#enrol(url, code, `Student ${n + 1}`)
@@ -148,7 +148,7 @@ export class LoadClass {
     const allEvents: { page: number; pageEvents: PageEvent }[] = []
     for (const { page, frame } of this.#frameLog.frames()) {
       const message = decodeFrame(frame)
-      if (message.type === 'cockpit') message.body.clusters.forEach(open)
+      if (message.type === 'instructorView') message.body.clusters.forEach(open)
       if (message.type === 'facts') clusters[message.body.cluster]?.facts.push(...message.body.facts)
       if (message.type === 'self') nodes.set(page, message.body.self.id)
       if (message.type !== 'step') continue
@@ -235,7 +235,7 @@ export class LoadClass {
 
   #handleInstructorFrame(frame: Frame): void {
     const type = frameTypeOf(frame)
-    if (type === 'cockpit' || type === 'facts') this.#frameLog.add(INSTRUCTOR_PAGE, frame)
+    if (type === 'instructorView' || type === 'facts') this.#frameLog.add(INSTRUCTOR_PAGE, frame)
     if (type !== 'ack' && type !== 'nack') return
     const message = decodeFrame(frame)
     if (message.type === 'ack') this.#answers.set(message.body.seq, null)

@@ -55,7 +55,7 @@ export async function measureDebriefLatency(missions: readonly Mission[]): Promi
     const classes = await Promise.all(
       missions.map(async ({ id }) => {
         const { code, secret } = await openClassAt(server.url)
-        const instructor = await joinAt(server.url, code, { role: 'host', secret })
+        const instructor = await joinAt(server.url, code, { role: 'instructor', secret })
         const page = await visit(`/play?code=${code}#name=Ann`)
         await page.getByText('You are A.').waitFor()
         await expectOk(instructor.command({ kind: 'set-up', scenario: id, level: 'L2', clusterSize: 5, minutes: 6 }))

@@ -98,7 +98,7 @@ export async function measureDiagram(browser: Browser, url: string): Promise<Dia
   const openedMs = await openFile(
     page,
     encodeRecording(
-      recordRound(mission, { seed: 3, nodes: 7, durationMs: ROUND_MS, rules: 'good', chaos: 'monkey', level: 'L2' }),
+      recordRound(mission, { seed: 3, nodes: 7, durationMs: ROUND_MS, rules: 'good', chaos: 'random', level: 'L2' }),
     ),
   )
   await page.locator('.diagram-plot').focus()

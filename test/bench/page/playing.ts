@@ -21,7 +21,7 @@ export interface RoundFrameRates {
  */
 export async function measureRoundFrameRates(browser: Browser, url: string): Promise<RoundFrameRates> {
   const { code, secret } = await openClassAt(url, 'Bench')
-  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'bench' })
+  const instructor = await joinAt(url, code, { role: 'instructor', secret, device: 'bench' })
   for (let n = 1; n < CLUSTERS * CLUSTER_SIZE; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })
   await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: CLUSTER_SIZE }))
   const visit = await openPage(browser, null)
@@ -31,14 +31,14 @@ export async function measureRoundFrameRates(browser: Browser, url: string): Pro
   await expectOk(instructor.command({ kind: 'brief' }))
   await expectOk(instructor.command({ kind: 'start', chaos: true }))
   await until('the round', () => instructor.lobby.phase === 'round')
-  await visit.page.locator('.stage-host canvas').waitFor()
+  await visit.page.locator('.stage-container canvas').waitFor()
   await visit.page.waitForTimeout(5_000)
   const student = await measureFrameRate(visit.page, MEASURE_MS)
   await visit.context.close()
 
   const instructorPage = await openPage(browser, null)
-  await instructorPage.page.goto(`${url}/host#${code}.${secret}`)
-  await instructorPage.page.locator('.stage-host canvas').waitFor()
+  await instructorPage.page.goto(`${url}/instructor#${code}.${secret}`)
+  await instructorPage.page.locator('.stage-container canvas').waitFor()
   await instructorPage.page.waitForTimeout(5_000)
   const instructorView = await measureFrameRate(instructorPage.page, MEASURE_MS)
   await instructorPage.context.close()
@@ -51,7 +51,7 @@ const simulatedTimesMs = (instructor: TestPage): number[] => instructor.all('tim
 export interface HeapSamples {
   minutes: number
   student: readonly number[]
-  cockpit: readonly number[]
+  instructorView: readonly number[]
 }
 
 /**
@@ -60,7 +60,7 @@ export interface HeapSamples {
  */
 export async function measureHeapGrowth(browser: Browser, url: string, minutes: number): Promise<HeapSamples> {
   const { code, secret } = await openClassAt(url, 'Bench memory')
-  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'bench' })
+  const instructor = await joinAt(url, code, { role: 'instructor', secret, device: 'bench' })
   await joinAt(url, code, { role: 'student', name: 'Student 1' })
   const student = await openPage(browser, null)
   await student.page.goto(`${url}/?code=${code}`)
@@ -70,12 +70,12 @@ export async function measureHeapGrowth(browser: Browser, url: string, minutes: 
   await expectOk(instructor.command({ kind: 'brief' }))
   await expectOk(instructor.command({ kind: 'start', chaos: true }))
   await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
-  await student.page.locator('.stage-host canvas').waitFor()
+  await student.page.locator('.stage-container canvas').waitFor()
   const instructorView = await openPage(browser, null)
-  await instructorView.page.goto(`${url}/host#${code}.${secret}`)
-  await instructorView.page.locator('.stage-host canvas').waitFor()
-  const samples: { student: number[]; cockpit: number[] } = { student: [], cockpit: [] }
-  const sample = async (name: 'student' | 'cockpit', visit: PageSession): Promise<void> => {
+  await instructorView.page.goto(`${url}/instructor#${code}.${secret}`)
+  await instructorView.page.locator('.stage-container canvas').waitFor()
+  const samples: { student: number[]; instructorView: number[] } = { student: [], instructorView: [] }
+  const sample = async (name: 'student' | 'instructorView', visit: PageSession): Promise<void> => {
     samples[name].push(await heapMb(visit.cdp))
   }
   const sampleMinutes = [...Array.from({ length: minutes / 10 }, (_, index) => index * 10), minutes - 1]
@@ -87,7 +87,7 @@ export async function measureHeapGrowth(browser: Browser, url: string, minutes: 
     )
     instructor.clearReceived()
     await sample('student', student)
-    await sample('cockpit', instructorView)
+    await sample('instructorView', instructorView)
   }
   if (instructor.lobby.phase !== 'round') throw new Error('the round ended before its memory was measured')
   await student.context.close()

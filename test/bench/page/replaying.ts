@@ -39,7 +39,7 @@ export interface FuturesCost {
 const recordRoundText = (id: string, rules: string, durationMs: number): string => {
   const mission = scenarios[id]
   if (mission === undefined) throw new Error(`there is no mission ${id}`)
-  return encodeRecording(recordRound(mission, { seed: 3, nodes: 5, durationMs, rules, chaos: 'monkey', level: 'L2' }))
+  return encodeRecording(recordRound(mission, { seed: 3, nodes: 5, durationMs, rules, chaos: 'random', level: 'L2' }))
 }
 
 /** Opens a recording in the page and returns the ms until it is displayed. */
@@ -110,7 +110,7 @@ export async function measureLongRound(browser: Browser, url: string, id: string
   await page.goto(`${url}/replay`)
   await page.locator('input[type="file"]').first().waitFor({ state: 'attached' })
   const openedMs = await openFile(page, recordRoundText(id, 'good', HOUR_MS))
-  await page.locator('.stage-host canvas').waitFor()
+  await page.locator('.stage-container canvas').waitFor()
   // A fixed-seed generator, so that every run seeks to the same positions.
   let state = 12_345
   const positions = Array.from({ length: SEEKS }, () => {
@@ -140,7 +140,7 @@ export async function measureFutures(browser: Browser, url: string, id: string, 
   await page.goto(`${url}/replay`)
   await page.locator('input[type="file"]').first().waitFor({ state: 'attached' })
   await openFile(page, recordRoundText(id, rules, ROUND_MS))
-  await page.locator('.stage-host canvas').waitFor()
+  await page.locator('.stage-container canvas').waitFor()
   const startMs = performance.now()
   await page.keyboard.press('w')
   await page.locator('.what-if-stop').waitFor()

@@ -20,7 +20,7 @@ const mission = scenarios['election']
 if (mission === undefined) throw new Error('the mission election is gone')
 if (globalThis.gc === undefined) throw new Error('run this with --expose-gc')
 const text = encodeRecording(
-  recordRound(mission, { seed: SEED, nodes: 5, durationMs: ROUND_MS, rules: 'good', chaos: 'monkey' }),
+  recordRound(mission, { seed: SEED, nodes: 5, durationMs: ROUND_MS, rules: 'good', chaos: 'random' }),
 )
 const decoded = decodeRecording(
   text,

@@ -11,7 +11,7 @@ test.each(LEVELS)('solo practice at %s sends metrics at the end, and earlier onl
   const link = createLocalConnection(
     { mission, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice' },
     {
-      figures: () => {
+      metrics: () => {
         updates.push(link.sim.world.ended ? 'at the end' : 'before')
       },
     },

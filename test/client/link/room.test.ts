@@ -79,7 +79,7 @@ describe('join errors and close codes', () => {
   test.each([
     [CLOSE_CODES.replaced, 'replaced'],
     [CLOSE_CODES.removed, 'removed'],
-    [CLOSE_CODES.gaveWay, 'badToken'],
+    [CLOSE_CODES.evicted, 'badToken'],
     [CLOSE_CODES.ended, 'ended'],
     [CLOSE_CODES.flood, 'flood'],
     [JOIN_ERROR_CODES.replaced, 'replaced'],
@@ -225,7 +225,7 @@ describe('room connection', () => {
     for (let n = 0; n < 20; n++) room.refusals.push(new DialError('', 522))
     room.events?.closed(1006, '')
     await advance(60_000)
-    expect(link.refusal.value).toBe('This code has no class. Check the wall.')
+    expect(link.refusal.value).toBe('This code has no class. Check the projector.')
   })
 
   test('distinguishes blocked WebSockets from a network outage or a restart', async () => {
@@ -350,7 +350,7 @@ describe('room connection', () => {
     for (let n = 0; n < 12; n++) room.refusals.push(new DialError('nobody', null))
     await connectStudent(() => {
       atMs.push(performance.now())
-      return { role: 'host', secret: 's' }
+      return { role: 'instructor', secret: 's' }
     })
     while (atMs.length < 13) await advance(50)
     expect(Math.max(...atMs.slice(1).map((timeMs, index) => timeMs - (atMs[index] ?? 0)))).toBeLessThanOrEqual(1_550)

@@ -55,7 +55,7 @@ function stubServer(...responses: readonly { status: number; body?: unknown }[])
 }
 
 const text = encodeRecording(
-  recordRound(election, { seed: 7, nodes: 5, durationMs: 120_000, rules: 'eager', chaos: 'monkey' }),
+  recordRound(election, { seed: 7, nodes: 5, durationMs: 120_000, rules: 'eager', chaos: 'random' }),
 )
 const publicInfo = { viewer: 'anyone', clusters: [], seats: [] }
 

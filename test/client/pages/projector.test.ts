@@ -54,7 +54,7 @@ test('shows the p99 with enough responses, and the slowest response otherwise', 
 
 test('says that no client was answered when all requests timed out', () => {
   expect(rendered({ play: { onTimePercent: null, recentOutcomes: ['ran-out'] } })).toContain(
-    'No customer has been answered.',
+    'No client has been answered.',
   )
 })
 
@@ -71,7 +71,7 @@ test('lists each violated invariant and missed objective before repeated violati
     },
     scenarios['election']!,
   )
-  expect(rendered.map(({ kind }) => kind)).toEqual(['is-breach', 'is-breach', 'is-missed', 'is-breach'])
+  expect(rendered.map(({ kind }) => kind)).toEqual(['is-violation', 'is-violation', 'is-missed', 'is-violation'])
   expect(rendered[2]?.text).toBe('Without a leader: 85%, at most 80%')
 })
 

@@ -34,15 +34,15 @@ function contrast(a: string, b: string): number {
   return (bright + 0.05) / (dim + 0.05)
 }
 
-const SURFACES = ['ground', 'stage', 'panel', 'raised', 'lamp-wash', 'key'] as const
+const SURFACES = ['ground', 'stage', 'panel', 'raised', 'accent-wash', 'key'] as const
 /** Text colours and their backgrounds, which need 4.5:1. */
 const TEXT_PAIRS: readonly (readonly [string, readonly string[]])[] = [
   ['ink', SURFACES],
   ['ink-2', SURFACES],
   ['ink-3', SURFACES],
   ['fault', ['ground', 'stage', 'panel', 'fault-wash']],
-  ['lamp-ink', SURFACES],
-  ['on-lamp', ['lamp']],
+  ['accent-ink', SURFACES],
+  ['on-accent', ['accent']],
   ['on-fault', ['fault']],
   ['on-packet', ['beat', 'answer', 'order']],
   ['on-ask', ['ask']],
@@ -69,11 +69,11 @@ const DECORATIVE_TOKENS = [
   'fog-dot',
   'void',
   'packet-edge',
-  'lamp',
-  'lamp-side',
+  'accent',
+  'accent-side',
   'ask',
   'fault-wash',
-  'lamp-wash',
+  'accent-wash',
 ]
 
 function lowContrastPairs(theme: Theme, pairs: typeof TEXT_PAIRS, min: number): string[] {

@@ -33,13 +33,13 @@ test.each(['dark', 'light'])('%s: text and control borders have enough contrast 
     if (colour === undefined) throw new Error(`no --${token}`)
     return colour
   }
-  for (const surface of ['ground', 'stage', 'panel', 'raised', 'lamp-wash'].map(colourOf)) {
+  for (const surface of ['ground', 'stage', 'panel', 'raised', 'accent-wash'].map(colourOf)) {
     for (const ink of ['ink', 'ink-2', 'ink-3', 'fault', 'beat', 'answer', 'order'])
       expect(contrast(colourOf(ink), surface), `${ink} on ${surface}`).toBeGreaterThanOrEqual(4.5)
     expect(contrast(colourOf('edge'), surface), `edge on ${surface}`).toBeGreaterThanOrEqual(3)
   }
   for (const [ink, fill] of [
-    ['on-lamp', 'lamp'],
+    ['on-accent', 'accent'],
     ['on-packet', 'beat'],
     ['on-packet', 'answer'],
     ['on-packet', 'order'],

@@ -52,7 +52,7 @@ describe('the cards page', () => {
   test('is linked from the glossary during a round and from the debrief', async () => {
     const { url } = app.served
     const { code, secret } = await openClassAt(url)
-    const instructor = await joinAt(url, code, { role: 'host', secret, device: 'cards' })
+    const instructor = await joinAt(url, code, { role: 'instructor', secret, device: 'cards' })
     const student = await app.visit(`/play?code=${code}#name=Ada`)
     await student.getByText('You are A.').waitFor()
     await expectOk(

@@ -24,7 +24,7 @@ describe('the concept cards', () => {
       )
       holds?.setAttribute('y', bank?.getAttribute('y') ?? '')
       take?.replaceChildren('take eighty of them all')
-      take?.setAttribute('fill', 'var(--lamp)')
+      take?.setAttribute('fill', 'var(--accent)')
       document.querySelector('[data-card="tail"] .concept-ask')?.append(' And how many of them are fast?')
     })
     expect(await findVisualDefects(page)).toEqual([

@@ -39,7 +39,7 @@ export function findVisualDefects(page: Page): Promise<string[]> {
             report(`${quoted} lies on ${other.quoted}`)
       }
       const probe = document.createElement('i')
-      probe.style.color = 'var(--lamp)'
+      probe.style.color = 'var(--accent)'
       card.append(probe)
       const yellow = getComputedStyle(probe).color
       probe.remove()

@@ -55,7 +55,7 @@ const work: ClassWork = {
 }
 
 /** Path of the gradebook, for a page mocked by `mockTermApi`. */
-export const TERM_PATH = '/marks?class=ABCDEF&tab=term#key'
+export const TERM_PATH = '/grades?class=ABCDEF&tab=term#key'
 
 /**
  * Mocks the API for a term of `roundCount` rounds. Each mission is recorded twice, once with correct students and once

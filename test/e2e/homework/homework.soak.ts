@@ -81,7 +81,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     ana.on('request', request => /^(data|blob):|\/api\//.test(request.url()) || files.push(request.url()))
     await press(ana, 'Empezar la ronda')
     await press(ana, 'Saltar el resto')
-    const displayedScore = Number(await ana.locator('.reveal .result strong').innerText())
+    const displayedScore = Number(await ana.locator('.summary .result strong').innerText())
     await press(ana, 'Seguir con las hojas')
     for (const index of sheets.keys()) {
       await ana.getByRole('radio', { name: `Hoja ${index + 1}` }).click()

@@ -28,7 +28,7 @@ export async function createClassWithHomework(url: string, overrides: Partial<Ex
   const spec = { mission: 'heartbeat', level: 'L1', nodes: 5, minutes: 2, seed: 4711, sheets: ['reflection'] }
   const { id } = await send('POST', '', { ...spec, dueAtMs: Date.now() + 86_400_000, ...overrides })
   const exercise = await send('PUT', `/${id}`, { par: { total: 20, low: 18, high: 22 } })
-  return { code, exercise, path: exercisePath(code, exercise), tab: `/marks?class=${code}&tab=homework#${secret}` }
+  return { code, exercise, path: exercisePath(code, exercise), tab: `/grades?class=${code}&tab=homework#${secret}` }
 }
 
 /** Enters a name, starts a `heartbeat` round and suspects node B. */
@@ -46,7 +46,7 @@ export async function beginAndSuspect(page: Page, name: string): Promise<void> {
 /** Skips the rest of the round, waits for the debrief and writes on the worksheet. */
 export async function endAndWrite(page: Page, text: string): Promise<void> {
   await press(page, 'Skip the rest')
-  await page.locator('.reveal .result').waitFor()
+  await page.locator('.summary .result').waitFor()
   await press(page, 'Go on to the worksheets')
   await page.locator('.ws-form textarea').first().fill(text)
 }

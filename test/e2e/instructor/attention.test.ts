@@ -20,7 +20,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's attention bar", ()
       [1, 3],
     ])
     await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
-    const page = await app.visit(`/host?renderer=canvas#${code}.${secret}`)
+    const page = await app.visit(`/instructor?renderer=canvas#${code}.${secret}`)
     const attentionBar = page.locator('.attention')
     const names = [...instructor.lobby.clusters].map(({ name }) => name)
     await expect.poll(() => attentionBar.textContent()).toContain(`${names[2]}: nobody leads`)
@@ -65,7 +65,9 @@ describe.skipIf(isMissing('chromium'))("the instructor view's attention bar", ()
     await standInNotice.waitFor({ state: 'detached' })
     await expectOk(instructor.command({ kind: 'end' }))
     await page.getByText('Your cluster is near par.').waitFor()
-    await page.goto(`${app.served.url}/wall#${opened.code}.${(await instructor.first('hostWelcome')).links?.projector}`)
+    await page.goto(
+      `${app.served.url}/projector#${opened.code}.${(await instructor.first('instructorWelcome')).links?.projector}`,
+    )
     await page.locator('.par-cluster').first().waitFor()
     await page.getByRole('button', { name: 'The answer' }).click()
     await page.keyboard.press('ArrowRight')
@@ -76,7 +78,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's attention bar", ()
     const { opened, instructor } = await createTestClass(app.served.url, 1)
     await startRound(instructor, 7, false, { mission: 'heartbeat', level: 'L2' })
     await expectOk(instructor.command({ kind: 'speed', speed: 1 }))
-    const page = await app.visit(`/host?renderer=canvas#${opened.code}.${opened.secret}`)
+    const page = await app.visit(`/instructor?renderer=canvas#${opened.code}.${opened.secret}`)
     const bar = page.getByRole('group', { name: 'A message in your hand' })
     await expect
       .poll(async () => {

@@ -24,7 +24,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
 
   async function startRoundInBrowser(faultSource = 'Only you', students = 0): Promise<Page> {
     // Fix the renderer, since a switch in mid-test would change the screenshots.
-    const page = await app.visit('/host?renderer=canvas')
+    const page = await app.visit('/instructor?renderer=canvas')
     await page.getByRole('button', { name: 'Open the class' }).click()
     await page.getByLabel('Mission').selectOption('election')
     for (let n = 1; n <= students; n++)
@@ -70,7 +70,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await page.getByRole('button', { name: 'Pause all' }).click()
     await page.getByText('All clusters stand still.').waitFor()
     // Nothing moves while paused, so screenshots differ only by the highlights.
-    const stage = page.locator('.stage-host')
+    const stage = page.locator('.stage-container')
     const screenshot = (): Promise<PNG> => screenshotAfterFrames(page, () => stage.screenshot())
     const plain = await settled(screenshot)
     await faultButton(page, 'partition').click()
@@ -115,7 +115,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await page.getByText('All clusters stand still.').waitFor()
     await page.getByRole('button', { name: 'Draw a cut' }).click()
     await page.getByText('Press, draw a line').waitFor()
-    const box = await page.locator('.stage-host').boundingBox()
+    const box = await page.locator('.stage-container').boundingBox()
     if (box === null) throw new Error('no stage')
     // Capture only the nodes on the left, away from the line.
     const clip = { x: box.x, y: box.y + 60, width: box.width * 0.4, height: box.height * 0.5 }
@@ -255,7 +255,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await page.waitForTimeout(700)
     await page.getByRole('button', { name: 'A link to this plan' }).click()
     const link = await page.getByRole('dialog').getByRole('textbox').inputValue()
-    expect(link).toContain('/host#plan=')
+    expect(link).toContain('/instructor#plan=')
     const other = await app.visit(new URL(link).pathname + new URL(link).hash)
     await other.getByText('comes along').waitFor()
     expect(new URL(other.url()).hash).toBe('')
@@ -263,7 +263,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await other.getByLabel('Mission').selectOption('election')
     await other.getByRole('button', { name: /^Use "Distributed systems/ }).click()
     await other.getByText('4 faults come by the plan').waitFor()
-    const broken = await app.visit('/host#plan=AAAA')
+    const broken = await app.visit('/instructor#plan=AAAA')
     await broken.getByText('The link carries no plan').waitFor()
   })
 

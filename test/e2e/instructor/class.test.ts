@@ -39,7 +39,7 @@ describe.skipIf(isMissing('chromium'))('a full class session', () => {
   }
 
   test('reports a leader without a majority during a partition, and browser and CLI replays agree', async () => {
-    const instructor = await app.visit('/host')
+    const instructor = await app.visit('/instructor')
     await instructor.getByLabel('Name of the class').fill('Thursday group')
     await instructor.getByRole('button', { name: 'Open the class' }).click()
     await instructor.getByText('Thursday group').waitFor()
@@ -95,10 +95,10 @@ describe.skipIf(isMissing('chromium'))('a full class session', () => {
     // Two presses in quick succession count as one.
     await candidate.page.waitForTimeout(CONFIRM_MS_MIN)
     await lead.click()
-    await instructor.locator('.feed .breach', { hasText: 'quorum-to-lead' }).waitFor()
+    await instructor.locator('.feed .violation', { hasText: 'quorum-to-lead' }).waitFor()
     const sentence = `${candidate.node} led term 1 with 2 of 5 votes: ${candidate.node} and ${voter.node}. It takes 3.`
-    expect(await instructor.locator('.feed .breach').first().textContent()).toContain(sentence)
-    await instructor.locator('.lamp-broken', { hasText: 'quorum-to-lead' }).waitFor()
+    expect(await instructor.locator('.feed .violation').first().textContent()).toContain(sentence)
+    await instructor.locator('.invariant-status-broken', { hasText: 'quorum-to-lead' }).waitFor()
     // The students do not see the violation during the round.
     for (const { page } of players) expect(await page.getByText('It takes 3').count()).toBe(0)
 

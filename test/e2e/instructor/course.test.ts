@@ -14,7 +14,7 @@ describe.skipIf(isMissing('chromium'))('the course map', () => {
     const { opened, instructor } = await createTestClass(app.served.url, 0)
     await startRound(instructor, 5, false, { mission: 'quorum-store' })
     await expectOk(instructor.command({ kind: 'end' }))
-    const page = await app.visit(`/host#${opened.code}.${opened.secret}`)
+    const page = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
     const opener = page.getByRole('button', { name: 'Map of the course' })
     await opener.click({ trial: true })
     await opener.press('Enter')

@@ -10,14 +10,14 @@ import { setUpApp } from '../browser.ts'
 const STUDENTS = 40
 
 describe.skipIf(isMissing('chromium'))('grading a whole class', () => {
-  const app = setUpApp('marks-class')
+  const app = setUpApp('grades-class')
 
   test('grades forty sheets with forty key presses, each applied to the displayed sheet', async () => {
     routeFetchTo(() => app.served.url)
     const { instructor, students } = await createClassWithStudents(app.served.url, STUDENTS)
     for (const [n, student] of students.entries())
       await unwrap(createPieceWriter(student, ITEM, 0).submit(makeWorksheet(`Sheet ${n}.`)))
-    const page = await app.visit(`/marks?class=${instructor.code}#${instructor.key}`)
+    const page = await app.visit(`/grades?class=${instructor.code}#${instructor.key}`)
     await page.getByText('Sheet 0.').waitFor()
     const startedAtMs = performance.now()
     for (const n of students.keys()) {
@@ -38,7 +38,9 @@ describe.skipIf(isMissing('chromium'))('grading a whole class', () => {
     const { instructor, students } = await createClassWithStudents(app.served.url, 1)
     const { code } = instructor
     await unwrap(createPieceWriter(students[0]!, ITEM, 0).submit(makeWorksheet('My text')))
-    await (await joinAt(app.served.url, code, { role: 'host', secret: instructor.key })).command({ kind: 'close' })
+    await (
+      await joinAt(app.served.url, code, { role: 'instructor', secret: instructor.key })
+    ).command({ kind: 'close' })
     await unwrap(
       gradeSubmission(
         instructor,
@@ -46,7 +48,7 @@ describe.skipIf(isMissing('chromium'))('grading a whole class', () => {
         { of: 1, level: 'target', line: 'Well put' },
       ),
     )
-    const page = await app.visit(`/host#${code}.${instructor.key}`)
+    const page = await app.visit(`/instructor#${code}.${instructor.key}`)
     await page.getByText('The class is over').waitFor()
     await page.goto(app.served.url + (await page.getByRole('link', { name: 'Marks' }).getAttribute('href')))
     await page.getByRole('radio', { name: 'Students' }).click()
@@ -66,7 +68,7 @@ describe.skipIf(isMissing('chromium'))('grading a whole class', () => {
   test('removes a flood of fake names from the roster, from a given one onwards', async () => {
     routeFetchTo(() => app.served.url)
     const { instructor } = await createClassWithStudents(app.served.url, STUDENTS_MAX)
-    const page = await app.visit(`/marks?class=${instructor.code}&tab=students#${instructor.key}`)
+    const page = await app.visit(`/grades?class=${instructor.code}&tab=students#${instructor.key}`)
     await page.getByRole('checkbox', { name: 'Student 3', exact: true }).check()
     await page.getByRole('button', { name: 'Tick all who came later' }).click()
     await page.getByRole('button', { name: `Take ${STUDENTS_MAX - 2} off the list` }).click()

@@ -15,7 +15,7 @@ import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 const small = { width: 1024, height: 600 }
 
 describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools", () => {
-  const app = setUpApp('cockpit')
+  const app = setUpApp('instructorView')
 
   async function startRoundInBrowser({
     scenario: mission = 'election',
@@ -26,7 +26,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
     students: TestPage[]
   }> {
     const { code, secret } = await openClassAt(app.served.url)
-    const instructor = await joinAt(app.served.url, code, { role: 'host', secret, device: 'eyes' })
+    const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret, device: 'eyes' })
     const students: TestPage[] = []
     for (const name of ['Swift Lark', 'Quiet Fox', 'Calm Badger', 'Wry Heron', 'Brisk Otter', 'Daring Stoat'].slice(
       0,
@@ -36,7 +36,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
     await expectOk(instructor.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5 }))
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos }))
-    const page = await app.visit(`/host?renderer=canvas#${code}.${secret}`)
+    const page = await app.visit(`/instructor?renderer=canvas#${code}.${secret}`)
     await page.locator('.stage-label').nth(4).waitFor()
     return { page, students }
   }
@@ -95,7 +95,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
     await Promise.all(students.map(student => expectOk(student.act({ kind: 'stand' }))))
     await Promise.all(students.map(student => expectOk(student.act({ kind: 'lead' }))))
     const open = page
-      .locator('.breach', { hasText: 'election-safety' })
+      .locator('.violation', { hasText: 'election-safety' })
       .getByRole('button', { name: /^Show the witness/ })
     await open.focus()
     await page.keyboard.press('Enter')
@@ -115,7 +115,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
     await panel.waitFor({ state: 'detached' })
     await expect.poll(() => focused(page)).toContain('Show the witness')
     // Expanding an invariant's status shows its statement.
-    await page.locator('.lamp-row summary', { hasText: 'one-vote' }).press('Enter')
+    await page.locator('.invariant-status-row summary', { hasText: 'one-vote' }).press('Enter')
     await page.getByText('Every node votes for at most one candidate').waitFor()
   })
 
@@ -129,7 +129,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
       for (const size of [LAPTOP_VIEWPORT, SHORT_VIEWPORT, small]) {
         await page.setViewportSize(size)
         for (const _ of size.height < LAPTOP_VIEWPORT.height ? ['numbers', 'curves'] : ['both']) {
-          await page.locator('.charts, .figures').first().waitFor({ state: 'attached' })
+          await page.locator('.charts, .metrics').first().waitFor({ state: 'attached' })
           expect(await findLayoutProblems(page, true), `${language} at ${size.width}x${size.height}`).toEqual([])
           if (size.height < LAPTOP_VIEWPORT.height) await page.locator('.metrics-turn').click()
         }
@@ -189,14 +189,14 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
 
   test('opens the projector view from the lobby, times the session in every phase and follows the runbook', async () => {
     const { code, secret } = await openClassAt(app.served.url)
-    const instructor = await joinAt(app.served.url, code, { role: 'host', secret, device: 'lesson' })
+    const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret, device: 'lesson' })
     const student = await app.visit(`/?code=${code}`)
     await student.getByRole('button', { name: 'Join the class' }).click()
     await expectOk(instructor.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L3', clusterSize: 3 }))
-    const page = await app.visit(`/host?renderer=canvas#${code}.${secret}`)
+    const page = await app.visit(`/instructor?renderer=canvas#${code}.${secret}`)
     const [projector] = await Promise.all([
       page.context().waitForEvent('page'),
-      page.getByRole('link', { name: 'Open the wall' }).click(),
+      page.getByRole('link', { name: 'Open the projector' }).click(),
     ])
     await projector.getByText('of 3 here').waitFor()
     await page.getByRole('button', { name: 'Session', exact: true }).click()

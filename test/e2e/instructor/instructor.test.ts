@@ -9,11 +9,11 @@ import { findAxeViolations } from '../../shots/axe.ts'
 /** Tests the instructor view in a real browser against a real server. Students connect through the SDK. */
 
 describe.skipIf(isMissing('chromium'))('the instructor view', () => {
-  const app = setUpApp('host')
+  const app = setUpApp('instructor')
 
   /** Opens a class from the page and returns the page and the class code. */
   async function openClassInBrowser(): Promise<{ page: Page; code: string }> {
-    const page = await app.visit('/host')
+    const page = await app.visit('/instructor')
     await page.getByLabel('Name of the class').fill('Thursday group')
     await page.getByRole('button', { name: 'Open the class' }).click()
     await page.getByText('Thursday group').waitFor()
@@ -58,12 +58,12 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
 
   test('shows an error for a wrong key, a missing key and an unknown class code', async () => {
     const { code } = await openClassInBrowser()
-    const wrong = await app.visit(`/host#${code}.not-the-key`)
+    const wrong = await app.visit(`/instructor#${code}.not-the-key`)
     await wrong.getByText('This browser does not hold the key of the class').waitFor()
     expect(await findAxeViolations(wrong)).toEqual([])
-    const none = await app.visit(`/host#${code}`)
+    const none = await app.visit(`/instructor#${code}`)
     await none.getByText('This browser does not hold the key of the class').waitFor()
-    const nobody = await app.visit('/host#222222.some-key')
+    const nobody = await app.visit('/instructor#222222.some-key')
     await nobody.getByRole('button', { name: 'Open another class' }).waitFor({ timeout: 30_000 })
   })
 
@@ -156,15 +156,15 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     const { page, joined } = await startRoundInBrowser(5)
     const first = joined[0]
     if (first === undefined) throw new Error('nobody joined')
-    await page.getByText('Nothing has tried a claim yet.').waitFor()
+    await page.getByText('Nothing has tried an invariant yet.').waitFor()
     await expect.poll(async () => (await clock(page)) > '00:02', { timeout: WAIT_MS }).toBe(true)
     await first.act({ kind: 'stand' })
     await first.act({ kind: 'lead' })
-    await page.locator('.feed .breach', { hasText: 'quorum-to-lead' }).waitFor()
-    expect(await page.locator('.feed .breach').first().textContent()).toMatch(
+    await page.locator('.feed .violation', { hasText: 'quorum-to-lead' }).waitFor()
+    expect(await page.locator('.feed .violation').first().textContent()).toMatch(
       /[A-E] led term 1 with 1 of 5 votes: only its own\. It takes 3\./,
     )
-    await page.locator('.lamp-broken', { hasText: 'quorum-to-lead' }).waitFor()
+    await page.locator('.invariant-status-broken', { hasText: 'quorum-to-lead' }).waitFor()
     await page.getByRole('button', { name: /^Heron.*1 breach/ }).waitFor()
     // After the round, the debrief links to that moment in the replay.
     await page.getByRole('button', { name: 'End' }).click()

@@ -5,14 +5,14 @@ import { setUpApp } from '../browser.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 
 describe.skipIf(isMissing('chromium'))('the projector view', () => {
-  const app = setUpApp('wall')
+  const app = setUpApp('projector')
 
   test('does not cover an open question with the disconnection banner', async () => {
     const { opened, instructor } = await createTestClass(app.served.url, 2)
-    const { links } = await instructor.first('hostWelcome')
+    const { links } = await instructor.first('instructorWelcome')
     await startRound(instructor, 3)
     await expectOk(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
-    const page = await app.visit(`/wall#${opened.code}.${links?.projector}`)
+    const page = await app.visit(`/projector#${opened.code}.${links?.projector}`)
     const count = page.getByText('0 of 2 have answered')
     const bar = page.getByText('The server does not answer.')
     await count.waitFor()

@@ -30,7 +30,7 @@ describe('the term table', () => {
       ),
     )
 
-    const page = await app.visit(`/marks?class=${code}&tab=term#${secret}`)
+    const page = await app.visit(`/grades?class=${code}&tab=term#${secret}`)
     const press = (name: string): Promise<void> => page.getByRole('button', { name }).press('Enter')
     const rows = (): Promise<string[]> => page.locator('.term tbody tr').allInnerTexts()
     const sent: string[] = []

@@ -18,7 +18,7 @@ describe('the grading page', () => {
     }
     await submit(0, 'The first text')
     await submit(1, 'The second text')
-    const page = await app.visit(`/marks?class=${instructor.code}#${instructor.key}`)
+    const page = await app.visit(`/grades?class=${instructor.code}#${instructor.key}`)
     const press = async (key: string, shows: string): Promise<void> => {
       await page.keyboard.press(key)
       await page.getByText(shows).waitFor()

@@ -10,7 +10,7 @@ describe('an instructor', () => {
   async function startRound() {
     const opened = await openClass(app)
     const students = await setUpIdleRound(app, opened, 0)
-    const page = await app.visit(`/host#${opened.code}.${opened.secret}`)
+    const page = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
     await page.getByText('3 students here').waitFor()
     await page.getByRole('radio', { name: 'Only you' }).click()
     await page.getByRole('button', { name: 'Brief the class' }).click()
@@ -21,7 +21,7 @@ describe('an instructor', () => {
   }
 
   test('opens a class, and the key in a link is removed from the address bar', async () => {
-    const page = await app.visit('/host')
+    const page = await app.visit('/instructor')
     await page.getByLabel('Name of the class').fill('Thursday group')
     await page.getByRole('button', { name: 'Open the class' }).click()
     await page.getByText('Thursday group').waitFor()
@@ -32,7 +32,7 @@ describe('an instructor', () => {
     const storedClasses: unknown = JSON.parse(storedJson)
     expect(storedClasses).toMatchObject([{ code, title: 'Thursday group' }])
     const key = (storedClasses as { storedJson: string }[])[0]?.storedJson ?? ''
-    const other = await app.visit(`/host#${code}.${key}`)
+    const other = await app.visit(`/instructor#${code}.${key}`)
     await other.getByText('Thursday group').waitFor()
     expect(other.url()).not.toContain(key)
     await other.reload()
@@ -54,11 +54,11 @@ describe('an instructor', () => {
   test('sees the violation when a student leads without a majority, and opens it in the replay', async () => {
     const { page, students } = await startRound()
     const sentence = 'A led term 1 with 1 of 3 votes: only its own. It takes 2.'
-    await page.getByText('Nothing has tried a claim yet.').waitFor()
+    await page.getByText('Nothing has tried an invariant yet.').waitFor()
     await expectOk(students[0]!.act({ kind: 'stand' }))
     await expectOk(students[0]!.act({ kind: 'lead' }))
-    await page.locator('.feed .breach', { hasText: sentence }).waitFor()
-    await page.locator('.lamp-broken', { hasText: 'quorum-to-lead' }).waitFor()
+    await page.locator('.feed .violation', { hasText: sentence }).waitFor()
+    await page.locator('.invariant-status-broken', { hasText: 'quorum-to-lead' }).waitFor()
     await page.getByRole('button', { name: 'End' }).click()
     await page.getByRole('button', { name: 'Really end' }).click()
     const path = await page.getByRole('link', { name: 'Watch it happen' }).first().getAttribute('href')
@@ -92,8 +92,8 @@ describe('an instructor', () => {
   test('asks a question on the projector, which counts the answers and names nobody', async () => {
     const opened = await openClass(app)
     const [student] = await startIdleRound(app, opened)
-    const { links } = await opened.instructor.first('hostWelcome')
-    const projector = await app.visit(`/wall#${opened.code}.${links?.projector}`)
+    const { links } = await opened.instructor.first('instructorWelcome')
+    const projector = await app.visit(`/projector#${opened.code}.${links?.projector}`)
     await expectOk(opened.instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
     await projector.getByText('0 of 3 have answered').waitFor()
     const { question } = await student!.first('question', ({ question }) => question !== null)

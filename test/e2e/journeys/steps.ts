@@ -18,13 +18,13 @@ export interface OpenClass {
 /** Opens a class without a browser. */
 export async function openClass(app: TestApp): Promise<OpenClass> {
   const { code, secret } = await openClassAt(app.served.url, CLASS_TITLE)
-  return { code, secret, instructor: await joinAt(app.served.url, code, { role: 'host', secret }) }
+  return { code, secret, instructor: await joinAt(app.served.url, code, { role: 'instructor', secret }) }
 }
 
 /** Joins from the start page by keyboard, and waits for the lobby. */
 export async function joinFromStartPage(page: Page, url: string, code: string, name: string): Promise<Page> {
   await page.goto(url)
-  await page.getByLabel('Code on the wall').pressSequentially(code.toLowerCase())
+  await page.getByLabel('Code on the projector').pressSequentially(code.toLowerCase())
   await page.getByText(CLASS_TITLE).waitFor()
   await page.getByLabel('Your name for today').fill(name)
   await page.keyboard.press('Enter')

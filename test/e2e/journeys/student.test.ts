@@ -54,7 +54,7 @@ describe('a student', () => {
     await page.getByText(`${name}, meet your node`).waitFor()
     await other.locator('.mates').getByText(name).waitFor()
     await startIdleRound(app, opened, page, other)
-    await page.locator('.plate').getByText(name).waitFor()
+    await page.locator('.state-panel').getByText(name).waitFor()
     expect((await page.locator('#pwned').count()) + (await other.locator('#pwned').count())).toBe(0)
   })
 
@@ -74,7 +74,7 @@ describe('a student', () => {
     await page.getByText('The world stands still. Your instructor will set it going.').waitFor()
     await statePanelValue(page, 'Role').getByText('Candidate').waitFor()
     expect(Number(await statePanelValue(page, 'Term').textContent())).toBeGreaterThanOrEqual(1)
-    const reconnectedHost = await joinAt(app.served.url, code, { role: 'host', secret })
+    const reconnectedHost = await joinAt(app.served.url, code, { role: 'instructor', secret })
     const before = await page.locator('.own-clock time').textContent()
     await expectOk(reconnectedHost.command({ kind: 'resume' }))
     await page.waitForFunction(previous => document.querySelector('.own-clock time')?.textContent !== previous, before)
@@ -102,13 +102,15 @@ describe('a student', () => {
     const { code, instructor } = opened
     const wrong = await app.laptop()
     await wrong.goto(`${app.served.url}/?code=222222`)
-    await wrong.getByText('This code has no class. Check the wall.').waitFor()
+    await wrong.getByText('This code has no class. Check the projector.').waitFor()
     expect(await findAxeViolations(wrong)).toEqual([])
     await wrong.getByRole('button', { name: 'Join the class' }).click()
     expect(new URL(wrong.url()).pathname).toBe('/')
     // The error appears once, and the code field has the focus again.
     expect(await wrong.getByText('This code has no class.').count()).toBe(1)
-    expect(await wrong.getByLabel('Code on the wall').evaluate(field => field === document.activeElement)).toBe(true)
+    expect(await wrong.getByLabel('Code on the projector').evaluate(field => field === document.activeElement)).toBe(
+      true,
+    )
     const page = await joinFromStartPage(await wrong.context().newPage(), app.served.url, code, 'Brisk Otter')
     const other = await joinFromStartPage(await app.laptop(), app.served.url, code, 'Quiet Fox')
     const otter =

@@ -22,7 +22,7 @@ export interface PartitionedClass {
 /** Creates a class and plays `quorum-store` through a partition, at L3 and ten times the normal speed. */
 export async function playPartitionedRound(url: string): Promise<PartitionedClass> {
   const { code, secret } = await openClassAt(url)
-  const instructor = await joinAt(url, code, { role: 'host', secret })
+  const instructor = await joinAt(url, code, { role: 'instructor', secret })
   const ana = await joinAt(url, code, { role: 'student', name: 'Ana' })
   const { token } = await ana.first('welcome')
   await expectOk(instructor.command({ kind: 'plan', plan }))

@@ -8,7 +8,7 @@ describe.skipIf(isMissing('chromium'))('a session plan', () => {
 
   test('is edited, shared by link and run by keyboard on one screen, and an invalid file is rejected', async () => {
     const [mine, theirs] = [await openClassAt(app.served.url), await openClassAt(app.served.url)]
-    const page = await app.visit(`/host#${mine.code}.${mine.secret}`)
+    const page = await app.visit(`/instructor#${mine.code}.${mine.secret}`)
     await page.getByRole('button', { name: 'Session', exact: true }).click()
     await page
       .getByRole('dialog')
@@ -28,10 +28,10 @@ describe.skipIf(isMissing('chromium'))('a session plan', () => {
     await page.getByRole('button', { name: 'All plans' }).click()
     await page.getByRole('button', { name: 'Delete: Tuesday, 55 minutes' }).waitFor()
 
-    const other = await app.visit(`/host${hash}`)
+    const other = await app.visit(`/instructor${hash}`)
     await other.waitForURL(({ hash: now }) => now === '')
     await other.getByText('A session plan comes along').waitFor()
-    await other.goto(`${app.served.url}/host#${theirs.code}.${theirs.secret}`)
+    await other.goto(`${app.served.url}/instructor#${theirs.code}.${theirs.secret}`)
     await other.getByRole('button', { name: 'Start: Tuesday, 55 minutes' }).click()
     await other.getByText('Good morning.').waitFor()
     await other.locator('[data-card=illusions]').waitFor()

@@ -63,7 +63,7 @@ describe.skipIf(isMissing('chromium'))('worksheets offline and without a class',
   test('keeps the debrief on the played mission after the next is chosen, and fetches the work once', async () => {
     const { url } = app.served
     const played = await playPartitionedRound(url)
-    const instructor = await joinAt(url, played.code, { role: 'host', secret: played.secret })
+    const instructor = await joinAt(url, played.code, { role: 'instructor', secret: played.secret })
     const play = await app.visit('/sheet')
     const requestedUrls: string[] = []
     await expectOk(

@@ -52,10 +52,10 @@ describe.skipIf(isMissing('chromium'))('the 60-minute lesson', () => {
   test("runs with the space bar, and two students' worksheets are submitted, graded and in the gradebook", async () => {
     const { url } = app.served
     const { code, secret } = await openClassAt(url)
-    const instructorView = await app.visit(`/host?renderer=canvas#${code}.${secret}`)
+    const instructorView = await app.visit(`/instructor?renderer=canvas#${code}.${secret}`)
     await instructorView.getByRole('button', { name: 'The lesson, 60 minutes' }).click()
     const projector = await app.visit(
-      (await instructorView.getByRole('link', { name: 'Open the wall' }).last().getAttribute('href')) ?? '',
+      (await instructorView.getByRole('link', { name: 'Open the projector' }).last().getAttribute('href')) ?? '',
     )
     const students = [await app.visit(`/?code=${code}`), await app.visit(`/?code=${code}`)] as const
     const [ada, ben] = students
@@ -124,7 +124,7 @@ describe.skipIf(isMissing('chromium'))('the 60-minute lesson', () => {
     await shoot('code')
     await instructorView.keyboard.press('Space')
     // Ben joins late: the code is below the card in the projector view, and he then sees the card too.
-    await projector.locator('.wall-slide > p', { hasText: code.slice(0, 3) }).waitFor()
+    await projector.locator('.projector-slide > p', { hasText: code.slice(0, 3) }).waitFor()
     await ben.getByRole('button', { name: 'Join the class' }).click()
     await onScreens('[data-card="definition"]', [instructorView, projector, ...students])
     await shoot('definition')
@@ -151,7 +151,7 @@ describe.skipIf(isMissing('chromium'))('the 60-minute lesson', () => {
     await shoot('rules')
     await next('Start the round')
     await instructorView.getByRole('button', { name: /^\+1 min/ }).click()
-    await projector.locator('.wall-timer', { hasText: /^(5:00|4:[345]\d)$/ }).waitFor()
+    await projector.locator('.projector-timer', { hasText: /^(5:00|4:[345]\d)$/ }).waitFor()
     await instructorView.getByRole('radio', { name: '4x' }).click()
     await instructorView.getByText('1 fault active').waitFor()
     await instructorView.getByText('The round ends by itself. Then: The worst moment.').waitFor()
@@ -165,11 +165,11 @@ describe.skipIf(isMissing('chromium'))('the 60-minute lesson', () => {
       .locator('dl.session-moment')
       .waitFor()
       .then(() => instructorView.locator('.session-moment dd').allTextContents())
-    await projector.locator('.wall-foot b', { hasText: question ?? '' }).waitFor()
+    await projector.locator('.projector-foot b', { hasText: question ?? '' }).waitFor()
     await shoot('moment')
     await next('The answer')
     await projector.getByRole('button', { name: /^Each cluster/ }).waitFor()
-    expect(await projector.locator('.wall-foot b').textContent()).toBe(answer)
+    expect(await projector.locator('.projector-foot b').textContent()).toBe(answer)
     await shoot('answer')
     await next(sheetTitle('partition-table', 'en'))
     await projector.getByText('0 handed in').waitFor()
@@ -195,7 +195,7 @@ describe.skipIf(isMissing('chromium'))('the 60-minute lesson', () => {
     await waitForStep('Concepts 2')
     await cards('Concepts 2', 'vectors', 'failures', 'slow-or-dead')
     await cards('Discuss', 'cap', 'degrade')
-    await next('A blank wall')
+    await next('A blank projector')
     await onScreens('.slide-blank', [instructorView, projector])
     await shoot('pairs')
     await next('The five sentences')
@@ -231,7 +231,7 @@ describe.skipIf(isMissing('chromium'))('the 60-minute lesson', () => {
       .poll(fetchGrades)
       .toEqual(DELIVERABLES.flatMap(sheet => LEVELS.map(level => `${sheet} ${level}`)).toSorted())
 
-    await gradingPage.goto(`${url}/marks?class=${code}&tab=term`)
+    await gradingPage.goto(`${url}/grades?class=${code}&tab=term`)
     const table = gradingPage.getByRole('table', { name: 'Table of the term' }).first()
     for (const sheet of DELIVERABLES) await table.getByRole('columnheader', { name: sheetTitle(sheet, 'en') }).waitFor()
     expect(await table.locator('tbody tr').count()).toBe(students.length)

@@ -7,8 +7,8 @@ import type { TourContext } from '../../shots/tour-context.ts'
  */
 export async function tourSession({ url, capture, visit }: TourContext): Promise<void> {
   const { code, secret } = await openClassAt(url)
-  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
-  const instructorView = await visit(`/host?renderer=canvas#${code}.${secret}`)
+  const instructor = await joinAt(url, code, { role: 'instructor', secret, device: 'tour' })
+  const instructorView = await visit(`/instructor?renderer=canvas#${code}.${secret}`)
   const go = (step: number, cue: number): Promise<void> =>
     expectOk(instructor.command({ kind: 'session-go', step, cue }))
   await instructorView.getByRole('button', { name: 'Session', exact: true }).click()
@@ -18,7 +18,7 @@ export async function tourSession({ url, capture, visit }: TourContext): Promise
   await instructorView.getByRole('button', { name: 'All plans' }).click()
   await capture('session-plans', instructorView)
   await instructorView.getByRole('button', { name: 'Start: The lesson, 60 minutes' }).click()
-  await instructorView.getByText('On the wall now').waitFor()
+  await instructorView.getByText('On the projector now').waitFor()
   await go(6, 0)
   await instructorView.locator('[data-card=cap]').waitFor()
   await capture('session-card', instructorView, true)
@@ -26,16 +26,16 @@ export async function tourSession({ url, capture, visit }: TourContext): Promise
   await instructorView.getByRole('button', { name: 'Next Start the round' }).waitFor()
   await capture('session-briefing', instructorView)
   const projector = await visit(
-    (await instructorView.getByRole('link', { name: 'Open the wall' }).last().getAttribute('href')) ?? '',
+    (await instructorView.getByRole('link', { name: 'Open the projector' }).last().getAttribute('href')) ?? '',
   )
   await projector.getByText('Your mission').waitFor()
-  await capture('session-wall-rules', projector)
+  await capture('session-projector-rules', projector)
   await projector.close()
   await instructorView.keyboard.press('Space')
   await instructorView.getByRole('button', { name: /^\+1 min/ }).waitFor()
   await capture('session-round', instructorView)
   await expectOk(instructor.command({ kind: 'end' }))
-  await instructorView.goto(`${url}/host?renderer=canvas&lang=es#${code}`)
+  await instructorView.goto(`${url}/instructor?renderer=canvas&lang=es#${code}`)
   await instructorView.getByText('El peor momento').first().waitFor()
   await capture('session-debrief-es', instructorView)
   await expectOk(instructor.command({ kind: 'show', slide: { kind: 'demo', scenario: 'election' } }))

@@ -9,10 +9,10 @@ describe.skipIf(isMissing('chromium'))('a start position in a class', () => {
 
   test('explains Figure 8 in both debriefs after A commits by counting replicas', async () => {
     const { code, secret } = await openClassAt(app.served.url)
-    const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+    const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret })
     await expectOk(instructor.command({ kind: 'set-up', scenario: 'replicated-log', level: 'L2', clusterSize: 3 }))
     const [instructorView, ada] = await Promise.all([
-      app.visit(`/host#${code}.${secret}`),
+      app.visit(`/instructor#${code}.${secret}`),
       app.visit(`/play?code=${code}#name=Ada`),
     ])
     await instructorView.getByLabel('Start from').selectOption('figure-8')
@@ -35,7 +35,7 @@ describe.skipIf(isMissing('chromium'))('a start position in a class', () => {
       await page.getByRole('heading', { name: /Is it committed\?/ }).waitFor()
       await page.locator('.closing-round', { hasText: /committed too early.*A committed it at 0:/ }).waitFor()
     }
-    await ada.locator('.reveal:not(.is-lifting)').waitFor()
+    await ada.locator('.summary:not(.is-lifting)').waitFor()
     await expectLayoutFits(ada, [SHORT_VIEWPORT])
   })
 })

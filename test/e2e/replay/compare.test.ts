@@ -42,9 +42,9 @@ describe.skipIf(isMissing('chromium'))('comparing clusters', () => {
       expect.stringMatching(/^Otter, with the same luck/),
     ])
     const both = page.getByRole('region', { name: 'Heron and Otter' })
-    await both.getByRole('row', { name: /^Claims broken 0 [1-9]/ }).waitFor()
+    await both.getByRole('row', { name: /^Invariants broken 0 [1-9]/ }).waitFor()
     expect(await both.getByRole('columnheader').allTextContents()).toEqual(['Heron', 'Otter'])
-    await both.getByText('Heron breaks no claim.').waitFor()
+    await both.getByText('Heron breaks no invariant.').waitFor()
     const violation = both.getByRole('button', { name: /one-vote A voted for/ })
     const clock = await violation.locator('time').innerText()
     await violation.focus()

@@ -17,7 +17,7 @@ describe.skipIf(isMissing('chromium'))("a node's screen", () => {
   const read = async (page: Page, within = ''): Promise<Record<string, string[]>> =>
     Object.fromEntries(
       await Promise.all(
-        ['.plate', '.own-clock b, .own-clock time', '.side-list', '.answers', '.dock', '.stage-twin'].map(
+        ['.state-panel', '.own-clock b, .own-clock time', '.side-list', '.answers', '.dock', '.stage-twin'].map(
           async part =>
             [
               part,
@@ -60,7 +60,7 @@ describe.skipIf(isMissing('chromium'))("a node's screen", () => {
     // Timer rings and ages update only a few times a second.
     await ada.waitForTimeout(800)
     const liveTexts = await read(ada)
-    const node = (liveTexts['.plate']?.[0] ?? '').slice('You are'.length).trim()[0] ?? ''
+    const node = (liveTexts['.state-panel']?.[0] ?? '').slice('You are'.length).trim()[0] ?? ''
     await expectOk(instructor.command({ kind: 'end' }))
     const replay = ada
     await replay.goto(app.served.url + (await ada.getByRole('link', { name: /Watch/ }).getAttribute('href')))
@@ -69,11 +69,11 @@ describe.skipIf(isMissing('chromium'))("a node's screen", () => {
     await replay.getByRole('radio', { name: node, exact: true }).click()
     await replay.keyboard.press('v')
     await replay.keyboard.press('v')
-    await replay.locator('.eyes-screen .plate').waitFor()
+    await replay.locator('.eyes-screen .state-panel').waitFor()
     // A recording contains neither the student's name nor the instructor's pause.
     const withoutName = (texts: Record<string, string[]>): Record<string, string[]> => ({
       ...texts,
-      '.plate': (texts['.plate'] ?? []).map(text => text.replace('Ada', '')),
+      '.state-panel': (texts['.state-panel'] ?? []).map(text => text.replace('Ada', '')),
     })
     // The live page's clock ran until it learned of the pause, so ages may differ by the network latency.
     await expect
@@ -94,6 +94,8 @@ describe.skipIf(isMissing('chromium'))("a node's screen", () => {
     expect(await findAxeViolations(replay)).toEqual([])
     // At the start of the replay, the screen shows the earlier state.
     await replay.keyboard.press('Home')
-    await expect.poll(async () => (await read(replay, '.eyes-screen'))['.plate']).not.toEqual(liveTexts['.plate'])
+    await expect
+      .poll(async () => (await read(replay, '.eyes-screen'))['.state-panel'])
+      .not.toEqual(liveTexts['.state-panel'])
   })
 })

@@ -15,7 +15,7 @@ const chaos = makePlan([{ do: 'fault', atMs: 40_000, type: 'pause', params: { no
 
 /** Tests the replay in projector mode: large text, light theme and keyboard only. */
 describe.skipIf(isMissing('chromium'))('the replay in projector mode', () => {
-  const app = setUpApp('replay-wall')
+  const app = setUpApp('replay-projector')
   const wide = { width: 1920, height: 1080 }
   const small = { width: 1024, height: 600 }
 
@@ -27,9 +27,9 @@ describe.skipIf(isMissing('chromium'))('the replay in projector mode', () => {
       path,
       encodeRecording(recordRound(election, { seed: 25, nodes: 5, durationMs: 300_000, rules: 'eager', chaos })),
     )
-    const page = await app.visit('/replay?wall')
+    const page = await app.visit('/replay?projector')
     await page.locator('input[type="file"]').first().setInputFiles(path)
-    await page.locator('.replay.is-wall').waitFor()
+    await page.locator('.replay.is-projector').waitFor()
     return page
   }
   async function fits(page: Page): Promise<void> {
@@ -41,7 +41,7 @@ describe.skipIf(isMissing('chromium'))('the replay in projector mode', () => {
     const page = await openReplay()
     const { keyboard } = page
     expect(await page.evaluate(() => document.documentElement.dataset['theme'])).toBe('light')
-    const fact = page.locator('.wall-caption p')
+    const fact = page.locator('.projector-caption p')
     await keyboard.press('b')
     await expect.poll(() => fact.textContent()).toContain('B led term 2 with 2 of 5 votes')
     await keyboard.press('ArrowLeft')
@@ -66,18 +66,18 @@ describe.skipIf(isMissing('chromium'))('the replay in projector mode', () => {
     await keyboard.press('w')
     await page.locator('.what-if').waitFor()
     await keyboard.press('p')
-    await page.locator('.replay:not(.is-wall)').waitFor()
-    await expect.poll(() => new URL(page.url()).searchParams.has('wall')).toBe(false)
+    await page.locator('.replay:not(.is-projector)').waitFor()
+    await expect.poll(() => new URL(page.url()).searchParams.has('projector')).toBe(false)
     await expect.poll(() => page.evaluate(() => document.documentElement.dataset['theme'])).toBe('dark')
     await keyboard.press('p')
-    await page.locator('.replay.is-wall').waitFor()
-    await expect.poll(() => new URL(page.url()).searchParams.has('wall')).toBe(true)
+    await page.locator('.replay.is-projector').waitFor()
+    await expect.poll(() => new URL(page.url()).searchParams.has('projector')).toBe(true)
   })
 
   test('steps through a witness, changes speed and searches without triggering shortcuts', async () => {
     const page = await openReplay()
     const { keyboard } = page
-    const fact = page.locator('.wall-caption p')
+    const fact = page.locator('.projector-caption p')
     const field = page.locator('.diagram-search input')
     await keyboard.press('b')
     await expect.poll(() => fact.textContent()).toContain('B led term 2 with 2 of 5 votes')
@@ -109,7 +109,7 @@ describe.skipIf(isMissing('chromium'))('the replay in projector mode', () => {
     await expect.poll(() => fact.textContent()).toContain('leads term 2')
     await keyboard.press('Escape')
     await field.waitFor({ state: 'hidden' })
-    expect(await page.locator('.replay.is-wall .diagram').count()).toBe(1)
+    expect(await page.locator('.replay.is-projector .diagram').count()).toBe(1)
   })
 
   test("goes from a node's screen to a fork and its divergence by keyboard, listing the shortcuts", async () => {
@@ -120,7 +120,7 @@ describe.skipIf(isMissing('chromium'))('the replay in projector mode', () => {
     await keyboard.press('v')
     await keyboard.press('v')
     await page.locator('.eyes-screen').waitFor()
-    expect(await page.locator('.wall-caption p').textContent()).toContain('B led term 2 with 2 of 5 votes')
+    expect(await page.locator('.projector-caption p').textContent()).toContain('B led term 2 with 2 of 5 votes')
     await fits(page)
     await keyboard.press('w')
     await page.locator('.what-if').waitFor()

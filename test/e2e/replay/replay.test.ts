@@ -177,8 +177,8 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
   test('jumps to a selected violation, and describes and highlights its witness', async () => {
     const page = await app.visit('/replay/recording-0')
     const [violation] = replay(eager).violations
-    if (violation === undefined) throw new Error('this round has no breach')
-    await page.locator('.breach-mark').first().click()
+    if (violation === undefined) throw new Error('this round has no violation')
+    await page.locator('.violation-mark').first().click()
     await expect.poll(() => clock(page)).toBe(firstViolationTime())
     await expect.poll(() => page.locator('.scrub-fact').textContent()).toBe(`fact ${violation.n}`)
     const steps = page.locator('.walk-steps ol li')
@@ -197,7 +197,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
 
   test('opens at the violation named in the URL, and seeks on a click in the space-time diagram', async () => {
     const [violation] = replay(eager).violations
-    const page = await app.visit(`/replay/recording-0#breach=${violation?.n}`)
+    const page = await app.visit(`/replay/recording-0#violation=${violation?.n}`)
     const diagram = page.locator('.diagram-plot')
     await diagram.waitFor()
     await expect.poll(() => clock(page)).toBe(firstViolationTime())
@@ -244,7 +244,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     const page = await app.visit('/replay/recording-0')
     const { keyboard } = page
     const [violation] = replay(eager).violations
-    if (violation === undefined) throw new Error('this round has no breach')
+    if (violation === undefined) throw new Error('this round has no violation')
     const fact = page.locator('.scrub-fact')
     const current = page.locator('.walk-steps .is-current')
     await page.locator('.scrub').waitFor()
@@ -311,7 +311,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
 
   test('seeks on a timeline click and selects a node on the stage', async () => {
     const page = await app.visit('/replay/recording-0')
-    await page.locator('.stage-host canvas').waitFor()
+    await page.locator('.stage-container canvas').waitFor()
     const box = await page.locator('.timeline').boundingBox()
     if (box === null) throw new Error('no line of time')
     await page.mouse.click(box.x + box.width / 2, box.y + box.height - 30)
@@ -359,7 +359,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
 
   test('reports no violations for a correct round', async () => {
     const page = await app.visit('/replay/recording-1')
-    await page.getByText('No claim is broken.').waitFor()
+    await page.getByText('No invariant is broken.').waitFor()
   })
 
   test('explains an unknown recording id and offers to open a file', async () => {

@@ -63,19 +63,19 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
     expect(await page.locator('.report-glance').innerText()).toMatch(
       new RegExp(`Earned\\s+${total}\\s+par \\d+, by luck \\d+ to \\d+`),
     )
-    await page.getByText(`Earned: ${right} customers served right, less 30 for each of ${wrong}`).waitFor()
+    await page.getByText(`Earned: ${right} clients served right, less 30 for each of ${wrong}`).waitFor()
     expect(await line('99 of 100 within')).toBe(
       formatMetricValue({ value: heron.metrics.clients?.latencyMs['99'] ?? null, unit: 'ms' }),
     )
     expect(await page.locator('.report-table tr', { hasText: 'Without a leader' }).innerText()).toContain('met')
     expect(await page.locator('.report-strip i').count()).toBe(heron.metrics.clients?.answered)
     expect(
-      await page.getByRole('img', { name: 'How soon customers were answered.' }).getAttribute('aria-label'),
+      await page.getByRole('img', { name: 'How soon clients were answered.' }).getAttribute('aria-label'),
     ).toContain(`p50: ${formatMetricValue({ value: heron.metrics.clients?.latencyMs['50'] ?? null, unit: 'ms' })}`)
     const [violation] = heron.violations
     const link = page.getByRole('link', { name: `Watch it: ${violation?.invariant}` })
-    expect(await page.locator('.breach p').innerText()).toBe(violation?.sentence)
-    expect(await link.getAttribute('href')).toBe(`/replay/heron#breach=${violation?.fact}`)
+    expect(await page.locator('.violation p').innerText()).toBe(violation?.sentence)
+    expect(await link.getAttribute('href')).toBe(`/replay/heron#violation=${violation?.fact}`)
     expect(await names(page)).toEqual([ada, '', '', '', ''])
     expect(await findAxeViolations(page)).toEqual([])
     await page.getByRole('button', { name: 'Report on A' }).press('Enter')
@@ -86,7 +86,7 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
       `${quality?.soundCount} of your ${quality?.decisionCount} decisions were good`,
     )
     expect(await page.locator('.decisions li').allInnerTexts()).toHaveLength(quality?.mistakes.length ?? -1)
-    expect(await page.locator('.report-seat .breach').count()).toBe(1)
+    expect(await page.locator('.report-seat .violation').count()).toBe(1)
     expect(await findAxeViolations(page)).toEqual([])
     await page.getByRole('radio', { name: 'A', exact: true }).focus()
     await page.keyboard.press('ArrowRight')
@@ -213,7 +213,7 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
       opened: { code, secret },
       pages: [student],
     } = await startRoundWithStudents(app, ['Ada'], { scenario: 'election', level: 'L2', clusterSize: 5, minutes: 5 })
-    const instructor = await app.visit(`/host#${code}.${secret}`)
+    const instructor = await app.visit(`/instructor#${code}.${secret}`)
     const sizes = sampleCases([{ width: 1024, height: 600 }, LAPTOP_VIEWPORT, SHORT_VIEWPORT], 1)
     await instructor.locator('.stage canvas').waitFor()
     const fits = async (page: Page): Promise<void> => {
@@ -237,7 +237,7 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
     expect(seat).toBe('own')
     expect(
       await instructor
-        .locator('.debrief-figures')
+        .locator('.debrief-metrics')
         .getByRole('link', { name: 'Report on' })
         .first()
         .getAttribute('href'),

@@ -37,7 +37,7 @@ const long = recordRound(scenarios['quorum-store']!, {
   nodes: 5,
   durationMs: 1_800_000,
   rules: 'no-overlap',
-  chaos: 'monkey',
+  chaos: 'random',
 })
 
 /** Tests the replay's timeline: bookmarks, questions and the overview of a long round. */

@@ -162,7 +162,7 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
     const invariantCount = await violatingCount()
     await invariant.focus()
     await keyboard.type('any')
-    await expect.poll(selectedText).toBe(`any claim: ${await violatingCount()}%`)
+    await expect.poll(selectedText).toBe(`any invariant: ${await violatingCount()}%`)
     expect(await violatingCount()).toBeGreaterThanOrEqual(invariantCount)
     expect(await chosen(page).locator('b').innerText()).toBe(String(await violatingCount()))
     expect(
@@ -226,7 +226,7 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
     await expect.poll(() => chosen(page).locator('span').innerText()).toMatch(/^A: Set R and W \(1, 1\)/)
     await page.getByRole('button', { name: 'Show this history' }).focus()
     await keyboard.press('Enter')
-    const first = page.locator('.branch-breaches button').first()
+    const first = page.locator('.branch-violations button').first()
     const clock = await first.locator('time').innerText()
     await first.focus()
     await keyboard.press('Enter')

@@ -40,7 +40,7 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
     await playFullRound(playwrightDriver(page), proxy.url + proxy.path, { endsEarly: true })
     expect(await page.evaluate(() => ['Segmenter' in Intl, 'any' in AbortSignal])).toEqual([false, false])
     await page.goto(`${proxy.url}/course/`)
-    expect(await page.getByLabel('Code on the wall').inputValue()).toBe('')
+    expect(await page.getByLabel('Code on the projector').inputValue()).toBe('')
     expect([...proxy.requestsOutsidePath, ...withAuthorization]).toEqual([])
   })
 
@@ -93,7 +93,7 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
         return [...[...mismatches].map(item => item.className), `a fault: ${hasFaultChip}`]
       })
     await startRound(instructor)
-    await page.goto(`${app.served.url}/host#${opened.code}.${opened.secret}`)
+    await page.goto(`${app.served.url}/instructor#${opened.code}.${opened.secret}`)
     await expectOk(
       instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['B'] }, durationMs: null }),
     )
@@ -106,10 +106,10 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
   test('keeps an auto-translated round up to date and lets its rules be translated', async () => {
     // Run slowly, so that Ann becomes a candidate before any bot does.
     const { page, instructor } = await joinAnn('election', 0.25)
-    const visibleTexts = (): Promise<string[]> => page.locator('.plate, .dock .key, .side h2').allTextContents()
+    const visibleTexts = (): Promise<string[]> => page.locator('.state-panel, .dock .key, .side h2').allTextContents()
     await page.evaluate(simulateTranslator)
     await page.getByRole('button', { name: /Start an election|Stand/ }).click()
-    await page.locator('.plate').getByText('Candidate').waitFor()
+    await page.locator('.state-panel').getByText('Candidate').waitFor()
     // Step one message at a time, because her votes would be gone within seconds in a running simulation.
     await expectOk(instructor.command({ kind: 'pause' }))
     while (factsOf(instructor, 0).filter(({ kind, node }) => kind === 'delivered' && node === 'A').length < 2)
@@ -134,7 +134,7 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
     await page.getByRole('button', { name: 'Join the class' }).click()
     await page.evaluate(simulateTranslator)
     const sentence = await error.locator('font').innerText()
-    await page.getByLabel('Code on the wall').fill('A')
+    await page.getByLabel('Code on the projector').fill('A')
     await expect.poll(() => error.textContent()).toBe('')
     await page.keyboard.press('Enter')
     await expect.poll(() => error.locator('font').allTextContents()).toEqual([sentence])
@@ -143,7 +143,7 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
   test('accepts a code typed with a Japanese IME and warns about a Russian keyboard layout', async () => {
     const { code } = await openClassAt(app.served.url)
     const page = await app.visit('/')
-    const field = page.getByLabel('Code on the wall')
+    const field = page.getByLabel('Code on the projector')
     const keyboard = await page.context().newCDPSession(page)
     const fullWidthCode = code.toLowerCase().replace(/./g, item => String.fromCharCode(item.charCodeAt(0) + 0xfee0))
     await field.pressSequentially('ж')

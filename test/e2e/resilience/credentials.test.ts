@@ -39,7 +39,7 @@ describe.skipIf(isMissing('chromium'))('seat tokens and instructor keys in URLs'
 
   test('warns the instructor about blocked storage, and keeps class and seat across a reload', async () => {
     const page = await newIsolatedPage(app.browser, blockStorage)
-    await page.goto(`${app.served.url}/host`)
+    await page.goto(`${app.served.url}/instructor`)
     await page.getByText('This browser keeps nothing').waitFor()
     await press(page, 'Open the class')
     await waitForInstructorView(page)
@@ -58,15 +58,15 @@ describe.skipIf(isMissing('chromium'))('seat tokens and instructor keys in URLs'
       opened: { code, secret },
       instructor,
     } = await createTestClass(app.served.url, 0)
-    const page = await app.visit(`/host#${code}.${secret}`)
+    const page = await app.visit(`/instructor#${code}.${secret}`)
     await waitForInstructorView(page)
     for (const key of [
       'x'.repeat(secret.length),
       'x'.repeat(999),
-      (await instructor.first('hostWelcome')).links?.coInstructor,
+      (await instructor.first('instructorWelcome')).links?.coInstructor,
     ]) {
       await page.goto('about:blank')
-      await page.goto(`${app.served.url}/host#${code}.${key}`)
+      await page.goto(`${app.served.url}/instructor#${code}.${key}`)
       await waitForInstructorView(page)
       expect(await page.evaluate(() => localStorage.getItem('netsplit-host-classes'))).toContain(secret)
     }

@@ -38,11 +38,13 @@ describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies
       instructor,
     } = await createTestClass(app.served.url, 0)
     const student = await app.visit(`/play?code=${code}#name=Ana`)
-    const instructorView = await app.visit(`/host#${code}.${secret}`)
-    const projector = await app.visit(`/wall#${code}.${(await instructor.first('hostWelcome')).links?.projector}`)
+    const instructorView = await app.visit(`/instructor#${code}.${secret}`)
+    const projector = await app.visit(
+      `/projector#${code}.${(await instructor.first('instructorWelcome')).links?.projector}`,
+    )
     await student.waitForURL(/seat=/)
     await instructorView.locator('.join-code').waitFor()
-    await projector.locator('.wall-join').waitFor()
+    await projector.locator('.projector-join').waitFor()
     await app.served.stop()
     app.served = await startTestServer({
       folder: app.folder,
@@ -93,7 +95,7 @@ describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies
     const addresses = ['10.20.3.4']
     await startRound(instructor)
     await page.route('**/api/addresses', route => route.fulfill({ json: { addresses } }))
-    await page.goto(`${app.served.url}/host#${opened.code}.${opened.secret}`)
+    await page.goto(`${app.served.url}/instructor#${opened.code}.${opened.secret}`)
     await page.locator('.bar-code').click()
     const link = (): Promise<string> => page.getByRole('dialog').locator('input').first().inputValue()
     await expect.poll(link).toContain('//10.20.3.4:')

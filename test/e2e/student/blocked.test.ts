@@ -23,7 +23,7 @@ describe.skipIf(isMissing('chromium'))('a network that blocks WebSockets', () =>
     '%s: tells the student what to ask for, and joins once the block is lifted',
     async socketMode => {
       const { code, secret } = await openClassAt(app.served.url)
-      const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+      const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret })
       proxy = await BlockingProxy.start(app.served.url, socketMode)
       const page = await visit(app.browser, `${proxy.url}/play?code=${code}#name=Ada`)
       await page
@@ -53,7 +53,7 @@ describe.skipIf(isMissing('chromium'))('a network that blocks WebSockets', () =>
   test('is also reported in the instructor view', async () => {
     const { code, secret } = await openClassAt(app.served.url)
     proxy = await BlockingProxy.start(app.served.url, 'refused')
-    const page = await visit(app.browser, `${proxy.url}/host#${code}.${secret}`)
+    const page = await visit(app.browser, `${proxy.url}/instructor#${code}.${secret}`)
     await page.getByText('hand this on to whoever runs the network').waitFor({ timeout: REFUSED_NOTICE_MS_MAX })
     proxy.socketMode = 'open'
     await page.getByRole('button', { name: 'Close the class' }).waitFor()

@@ -10,7 +10,7 @@ import { playWithStudents } from '../../shared/debrief/students.ts'
 import { resumeSoloRound } from './resume-solo.ts'
 
 describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
-  const app = setUpApp('reveal', () => ({ newSeed: () => 1 }))
+  const app = setUpApp('summary', () => ({ newSeed: () => 1 }))
   const joinAnn = setUpFlakyStudent(app)
 
   test('in a class, settles a bet that survived a reload, and interrupts a retry for a question', async () => {
@@ -30,7 +30,7 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
     await expectOk(instructor.command({ kind: 'end' }))
     await page.getByRole('heading', { name: 'They were not gone. You were.' }).waitFor()
     expect(await page.locator('.settled-bets li').innerText()).toContain('“Cut off” was right.')
-    await page.locator('.reveal:not(.is-lifting)').waitFor()
+    await page.locator('.summary:not(.is-lifting)').waitFor()
     await expectLayoutFits(page, [SHORT_VIEWPORT, LAPTOP_VIEWPORT])
     expect(await findAxeViolations(page)).toEqual([])
     await page.keyboard.press('1')
@@ -49,10 +49,10 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
       120_000,
     )
     await page
-      .locator('.reveal:not(.is-lifting)')
+      .locator('.summary:not(.is-lifting)')
       .getByText(/\d+ of 100 tries/)
       .waitFor()
-    expect(await page.locator('.reveal .moment-list li').count()).toBe(3)
+    expect(await page.locator('.summary .moment-list li').count()).toBe(3)
     const earned = await page.locator('.result strong').innerText()
     const opened = page.context().waitForEvent('page')
     await page.keyboard.press('3')

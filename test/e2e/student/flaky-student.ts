@@ -28,7 +28,7 @@ export function setUpFlakyStudent(app: TestApp): (mission?: string, speed?: 0.25
   })
   return async (mission = 'election', speed) => {
     const { code, secret } = await openClassAt(app.served.url)
-    const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+    const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret })
     const proxy = await FlakyProxy.to(() => app.served.running.port)
     proxies.push(proxy)
     const page = await visit(app.browser, `${proxy.url}/play?code=${code}#name=Ann`)
@@ -40,7 +40,7 @@ export function setUpFlakyStudent(app: TestApp): (mission?: string, speed?: 0.25
     if (speed !== undefined) await expectOk(instructor.command({ kind: 'speed', speed }))
     await waitForRound(page)
     // Wait for the stage, because a page reloads itself if its stage bundle fails to load.
-    await page.locator('.stage-host canvas').waitFor()
+    await page.locator('.stage-container canvas').waitFor()
     return { page, proxy, instructor, code, secret }
   }
 }

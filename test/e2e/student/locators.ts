@@ -5,9 +5,9 @@ import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT } from '../browser.ts
 /** Locators and layout checks for a student's page, mainly at L3. */
 
 export const statePanelValue = (page: Page, label: string) =>
-  page.locator('.plate > div', { has: page.locator('dt', { hasText: label }) }).locator('dd b')
-export const metricRow = (page: Page, title: string) => page.locator('.policy-figures tr', { hasText: title })
-export const metricValue = (page: Page, title: string) => metricRow(page, title).locator('.figure-now')
+  page.locator('.state-panel > div', { has: page.locator('dt', { hasText: label }) }).locator('dd b')
+export const metricRow = (page: Page, title: string) => page.locator('.policy-metrics tr', { hasText: title })
+export const metricValue = (page: Page, title: string) => metricRow(page, title).locator('.metric-now')
 
 /** Asserts that nothing is clipped and that every slider is tall enough for touch. */
 export async function expectSlidersFit(page: Page): Promise<void> {

@@ -53,7 +53,7 @@ describe.skipIf(isMissing('chromium'))('a paused node', () => {
 
   test('restores a solo round, paused, after a reload', async () => {
     const page = await app.visit('/solo?mission=election&seed=1')
-    const role = page.locator('.plate').getByText('Candidate')
+    const role = page.locator('.state-panel').getByText('Candidate')
     await page.locator('button[type=submit]').click()
     await page.locator('.stage canvas').waitFor()
     await page.keyboard.press('5')
@@ -96,7 +96,7 @@ describe.skipIf(isMissing('chromium'))('a paused node', () => {
     // A fake clock cannot be uninstalled, so do not use a pooled page.
     const page = await visit(app.browser, 'about:blank')
     const overlay = page.locator('.asleep')
-    const heartbeatsSent = page.locator('.plate > div', { hasText: 'Beats sent' }).locator('dd b')
+    const heartbeatsSent = page.locator('.state-panel > div', { hasText: 'Beats sent' }).locator('dd b')
     onTestFinished(() => page.context().close())
     const fastForwardUntil = async (isPaused: boolean): Promise<void> => {
       while ((await overlay.isVisible()) !== isPaused) await page.clock.fastForward(3_000)

@@ -66,9 +66,9 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     await page.getByRole('button', { name: 'That is my answer' }).click()
     await page.locator('.solo-hunt blockquote').waitFor()
     await page.getByRole('button', { name: 'Lift the fog' }).click()
-    await page.locator('.reveal:not(.is-lifting)').waitFor()
+    await page.locator('.summary:not(.is-lifting)').waitFor()
     // She suspected B before a normal heartbeat interval had passed.
-    await page.locator('.reveal-details li', { hasText: 'You suspected B' }).first().waitFor()
+    await page.locator('.summary-details li', { hasText: 'You suspected B' }).first().waitFor()
     expect(requestedUrls).toEqual([])
     // The replay page needs the network, so the student stays here and is told what to do.
     await page.getByRole('button', { name: 'See it from above' }).click()
@@ -91,7 +91,7 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
 
   test('offers the tutorial in the lobby, and leaves it when the class moves on', async () => {
     const { code, secret } = await openClassAt(app.served.url, 'A class')
-    const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+    const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret })
     const page = await app.visit(`/?code=${code}`)
     await page.getByRole('button', { name: 'Join the class' }).click()
     await page.getByRole('button', { name: 'Play the 90 seconds' }).click()

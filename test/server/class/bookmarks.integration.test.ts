@@ -34,8 +34,8 @@ test('records a bookmark in every cluster without changing the digest, and sends
     ({ cluster, marks: bookmarks }) => cluster === 1 && bookmarks.length === 2,
   )
   // A page that joins later receives all bookmarks in its snapshot.
-  const second = await joinAt(server.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
-  expect((await second.first('cockpit')).clusters[1]?.bookmarks).toEqual(both.marks)
+  const second = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret, device: 'tablet' })
+  expect((await second.first('instructorView')).clusters[1]?.bookmarks).toEqual(both.marks)
   expect(students.flatMap(page => page.all('marks'))).toEqual([])
   await expectOk(instructor.command({ kind: 'end' }))
   const { recordings } = await instructor.first('recordings')

@@ -28,7 +28,7 @@ test('fault commands do not update the lobby, which would reveal them to student
     gone: () => {},
   }
   const page = quietPage()
-  const who = await session.join({ role: 'host', secret: 'secret' }, page)
+  const who = await session.join({ role: 'instructor', secret: 'secret' }, page)
   let seq = 0
   const countLobbyUpdates = async (command: InstructorCommand): Promise<number> => {
     const before = changes

@@ -16,7 +16,7 @@ const fetchProjectorView = async (
   code: string,
   key: string,
 ): Promise<{ status: number; body: ProjectorView & { error?: string }; text: string }> => {
-  const response = await fetch(`${server.url}/api/wall/${code}`, { headers: { authorization: `Bearer ${key}` } })
+  const response = await fetch(`${server.url}/api/projector/${code}`, { headers: { authorization: `Bearer ${key}` } })
   const text = await response.text()
   return { status: response.status, body: JSON.parse(text) as ProjectorView, text }
 }
@@ -24,8 +24,12 @@ const fetchProjectorView = async (
 describe('several instructor pages', () => {
   test('lets two devices run one class without replacing each other', async () => {
     const { opened, instructor, students } = await createTestClass(server.url, 2)
-    const tablet = await joinAt(server.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
-    expect((await instructor.first('hosts', ({ pages }) => pages === 2)).pages).toBe(2)
+    const tablet = await joinAt(server.url, opened.code, {
+      role: 'instructor',
+      secret: opened.secret,
+      device: 'tablet',
+    })
+    expect((await instructor.first('instructors', ({ pages }) => pages === 2)).pages).toBe(2)
     await startRound(instructor, 3)
     // Sequence numbers are per device, so both start at 1.
     await expectOk(
@@ -50,29 +54,31 @@ describe('several instructor pages', () => {
     await until('the second answer', () => tablet.all('ack').filter(({ seq }) => seq === 1).length === 2)
     expect(factsOf(instructor, 0).filter(fact => fact.kind === 'fault-started')).toHaveLength(2)
     await tablet.leave()
-    expect((await instructor.first('hosts', ({ pages }) => pages === 1)).pages).toBe(1)
+    expect((await instructor.first('instructors', ({ pages }) => pages === 1)).pages).toBe(1)
     expect(instructor.closed).toBeNull()
     // The same device replaces its earlier page and continues its sequence numbers.
-    const again = await joinAt(server.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
-    expect((await again.first('hostWelcome')).nextSeq).toBe(2)
-    const newer = await joinAt(server.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
+    const again = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret, device: 'tablet' })
+    expect((await again.first('instructorWelcome')).nextSeq).toBe(2)
+    const newer = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret, device: 'tablet' })
     await until('the older page to be closed', () => again.closed)
     expect(again.closed?.code).toBe(4100)
     expect(newer.closed).toBeNull()
-    expect(students.every(page => page.all('hosts').length === 0)).toBe(true)
+    expect(students.every(page => page.all('instructors').length === 0)).toBe(true)
   })
 
   test('lets a co-instructor do everything but close the class, and sends them no keys', async () => {
     const { opened, instructor } = await createTestClass(server.url, 1)
-    const { links } = await instructor.first('hostWelcome')
+    const { links } = await instructor.first('instructorWelcome')
     if (links === null) throw new Error('the host was told no keys')
-    const co = await joinAt(server.url, opened.code, { role: 'host', secret: links.coInstructor, device: 'co' })
-    expect((await co.first('hostWelcome')).links).toBeNull()
+    const co = await joinAt(server.url, opened.code, { role: 'instructor', secret: links.coInstructor, device: 'co' })
+    expect((await co.first('instructorWelcome')).links).toBeNull()
     await startRound(co, 3)
     await expectOk(co.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     expect(await co.command({ kind: 'close' })).toEqual({ ok: false, reason: 'Only the host can end the class.' })
-    await expect(joinAt(server.url, opened.code, { role: 'host', secret: links.projector })).rejects.toMatchObject({
+    await expect(
+      joinAt(server.url, opened.code, { role: 'instructor', secret: links.projector }),
+    ).rejects.toMatchObject({
       code: 403,
     })
     expect(new Set([opened.secret, links.coInstructor, links.projector]).size).toBe(3)
@@ -87,7 +93,11 @@ describe('several instructor pages', () => {
     } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
     await wait(700)
-    const { lobby } = await joinAt(server.url, opened.code, { role: 'host', secret: opened.secret, device: 'late' })
+    const { lobby } = await joinAt(server.url, opened.code, {
+      role: 'instructor',
+      secret: opened.secret,
+      device: 'late',
+    })
     const { elapsedMs } = lobby
     expect(elapsedMs).toBeGreaterThan(0)
     await until("the same time at the student's page", () => student?.lobby.elapsedMs === elapsedMs, 500)
@@ -98,7 +108,7 @@ describe('several instructor pages', () => {
 describe('the projector view', () => {
   test('never shows names, and hides safety and violations until the round ends', async () => {
     const { opened, instructor } = await createTestClass(server.url, 2)
-    const key = (await instructor.first('hostWelcome')).links?.projector ?? ''
+    const key = (await instructor.first('instructorWelcome')).links?.projector ?? ''
     const lobby = await fetchProjectorView(opened.code, key)
     expect(lobby).toMatchObject({
       status: 200,
@@ -124,7 +134,7 @@ describe('the projector view', () => {
     )
     // The arrival times of clients depend on the seed.
     await until(
-      'some customers',
+      'some clients',
       () => factsOf(instructor, 0).filter(fact => fact.kind === 'expired' || fact.kind === 'replied').length > 2,
       60_000,
     )
@@ -146,7 +156,7 @@ describe('the projector view', () => {
 
   test('accepts both instructor keys and refuses wrong keys', async () => {
     const { opened, instructor } = await createTestClass(server.url, 1)
-    const { links } = await instructor.first('hostWelcome')
+    const { links } = await instructor.first('instructorWelcome')
     expect((await fetchProjectorView(opened.code, opened.secret)).status).toBe(200)
     expect((await fetchProjectorView(opened.code, links?.coInstructor ?? '')).status).toBe(200)
     expect(await fetchProjectorView(opened.code, 'guess')).toMatchObject({

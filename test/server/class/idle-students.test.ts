@@ -91,7 +91,7 @@ describe('idle students', () => {
     await expectCommandOk({ kind: 'stand-in', afterS: 120 })
     const timeouts = (): number =>
       session.round?.clusters[0]?.facts.filter(({ kind }) => kind === 'expired').length ?? 0
-    await until('a customer who leaves', () => timeouts() > 0 && idle().length > 0)
+    await until('a client who leaves', () => timeouts() > 0 && idle().length > 0)
     const before = idle()[0]?.idleMs ?? 0
     await until('the next', () => (idle()[0]?.idleMs ?? 0) > before)
     await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })

@@ -148,9 +148,9 @@ describe('the class lifecycle', () => {
     await startRound(instructor, 3)
     expect((await second.first('self')).self.id).toBe('A')
     expect(instructor.lobby.clusters[0]!.seats[0]).toMatchObject({ name: 'Student 1', here: true })
-    const otherInstructor = await joinAt(server.url, opened.code, { role: 'host', secret: opened.secret })
-    expect(await until('the first cockpit', () => instructor.closed)).toMatchObject({ code: 4100 })
-    expect((await otherInstructor.first('cockpit')).clusters).toHaveLength(1)
+    const otherInstructor = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
+    expect(await until('the first instructor view', () => instructor.closed)).toMatchObject({ code: 4100 })
+    expect((await otherInstructor.first('instructorView')).clusters).toHaveLength(1)
     await expectOk(otherInstructor.command({ kind: 'end' }))
   })
 

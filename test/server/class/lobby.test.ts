@@ -22,7 +22,7 @@ test('updates the elapsed time every 10 s, and immediately on any other change o
     round.elapsedMs = elapsedMs
     writeLobby(
       lobby,
-      { id: 'K7QX2M', record, round, connectedIds, roundLoader: { readback: '' } } as unknown as ClassSession,
+      { id: 'K7QX2M', record, round, connectedIds, roundLoader: { loadState: '' } } as unknown as ClassSession,
       isRead,
     )
     return lobby.elapsedMs
@@ -101,7 +101,7 @@ test('announces the end of a round without waiting for its facts to be stored', 
     gone() {},
   }
   const page = { close() {}, send() {} }
-  const who = await session.join({ role: 'host', secret: 'secret' }, page)
+  const who = await session.join({ role: 'instructor', secret: 'secret' }, page)
   try {
     for (const [seq, kind] of (['brief', 'start', 'end'] as const).entries())
       await session.receive(who, page, {

@@ -219,7 +219,7 @@ const steps: readonly PlanStep[] = [
     type: 'pause',
     params: { nodes: ['all'] },
     durationMs: 5_000,
-    when: { kind: 'breach', claim: 'no-stale-serve' },
+    when: { kind: 'violation', claim: 'no-stale-serve' },
   },
   { do: 'fault', id: 'last', atMs: 90_000, type: 'hold', params: { from: ['all'], to: ['leader'] }, durationMs: 9_000 },
 ]
@@ -303,7 +303,7 @@ test('a step advances to the next event or planned input, skipping condition che
           type: 'pause',
           params: { nodes: ['any'] },
           durationMs: 1_000,
-          when: { kind: 'breach', claim: null },
+          when: { kind: 'violation', claim: null },
         },
         ...extraSteps,
       ],

@@ -28,7 +28,7 @@ const noLeaderStep = (forMs: number, id = 'lonely'): PlannedFault =>
 test("a custom plan survives SIGKILL and replaces the mission's plan until it is cleared", async () => {
   const first = await programs.serve()
   const opened = await openClassAt(first.url)
-  const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
+  const instructor = await joinAt(first.url, opened.code, { role: 'instructor', secret: opened.secret })
   // The plan arrives shortly after the join, so wait for it.
   expect((await instructor.first('plan')).plan).toBeNull()
   const own = makePlan([partitionStep(1_500, { id: 'early' }), { do: 'halt', atMs: 3_000 }, partitionStep(4_000)], {
@@ -40,7 +40,7 @@ test("a custom plan survives SIGKILL and replaces the mission's plan until it is
   first.child.kill('SIGKILL')
   await first.exited
   const second = await programs.serve()
-  const host2 = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
+  const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
   expect((await host2.first('plan')).plan).toEqual(own)
   const student = await joinAt(second.url, opened.code, { role: 'student', name: 'Ada' })
   await startRound(host2, 5, true)
@@ -67,7 +67,7 @@ test("a custom plan survives SIGKILL and replaces the mission's plan until it is
 test('a plan started mid-round resumes after SIGKILL with its pending condition, and a halt persists', async () => {
   const first = await programs.serve()
   const opened = await openClassAt(first.url)
-  const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
+  const instructor = await joinAt(first.url, opened.code, { role: 'instructor', secret: opened.secret })
   for (let n = 0; n < 6; n++) await joinAt(first.url, opened.code, { role: 'student', name: `Student ${n}` })
   await startRound(instructor, 5)
   await expectOk(
@@ -95,8 +95,8 @@ test('a plan started mid-round resumes after SIGKILL with its pending condition,
   await first.exited
 
   const second = await programs.serve()
-  const host2 = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
-  const { clusters } = await host2.first('cockpit')
+  const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
+  const { clusters } = await host2.first('instructorView')
   expect(startedFaults(host2).map(({ fault }) => fault)).toEqual(['p101.mark'])
   // A new page receives the running plans with their start times and steps.
   expect(clusters.map(({ plans }) => plans.map(({ name, fromMs, steps }) => [name, fromMs, steps.length]))).toEqual([

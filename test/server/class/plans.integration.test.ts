@@ -240,7 +240,7 @@ describe("the mission's plan", () => {
     const { instructor } = await createTestClass(server.url, 6)
     // There are nine random times, so two seeds agree on all of them once in thirty million rounds.
     await startRound(instructor, 3, true, { mission: 'heartbeat', level: 'L2', sameSeed })
-    const { clusters } = await instructor.first('cockpit')
+    const { clusters } = await instructor.first('instructorView')
     const times = clusters.map(({ plans }) => plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)))
     expect(times.map(({ length }) => length)).toEqual([0, 1].map(() => registry['heartbeat']!.chaos.length))
     expect(new Set(times.map(String)).size).toBe(sets)

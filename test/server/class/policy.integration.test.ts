@@ -31,7 +31,7 @@ describe('help level L3', () => {
 
   test.each(Object.keys(scenarios))('runs %s at speed 10 at L3, and refuses that speed at L2', async mission => {
     const { code, secret } = await openClassAt(server.url)
-    const instructor = await joinAt(server.url, code, { role: 'host', secret, device: 'policy' })
+    const instructor = await joinAt(server.url, code, { role: 'instructor', secret, device: 'policy' })
     const student = await joinAt(server.url, code, { role: 'student', name: 'Ada' })
     await expectOk(instructor.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5 }))
     await expectOk(instructor.command({ kind: 'brief' }))
@@ -62,19 +62,19 @@ describe('help level L3', () => {
       [...instructor.lobby.clusters].findIndex(({ seats }) => [...seats].some(seat => seat.name === name))
     await until(
       'answers in both clusters',
-      () => students.every(page => Number.isFinite(page.all('figures').at(-1)?.values['read-time'] ?? Number.NaN)),
+      () => students.every(page => Number.isFinite(page.all('metrics').at(-1)?.values['read-time'] ?? Number.NaN)),
       60_000,
     )
     const fromMs = performance.now()
-    const before = students[0]!.all('figures').length
-    await until('more of them', () => students[0]!.all('figures').length >= before + 4)
+    const before = students[0]!.all('metrics').length
+    await until('more of them', () => students[0]!.all('metrics').length >= before + 4)
     expect(performance.now() - fromMs).toBeGreaterThan(1_000)
     await expectOk(instructor.command({ kind: 'pause' }))
     await until('the last times', () => instructor.lobby.paused)
     await new Promise(resolve => {
       setTimeout(resolve, 300)
     })
-    const lastValues = students.map(page => page.all('figures').at(-1)?.values)
+    const lastValues = students.map(page => page.all('metrics').at(-1)?.values)
     expect(new Set(lastValues.map(values => JSON.stringify(values))).size).toBe(2)
     for (const [index, values] of lastValues.entries()) {
       const cluster = clusterOf(`Student ${index + 1}`)
@@ -96,7 +96,7 @@ describe('help level L3', () => {
     const ids = Object.keys(scenarios['heartbeat']?.metrics ?? {})
     for (const level of ['L0', 'L1', 'L2'] as const) {
       const from = framesOf(page.room.sessionId).length
-      const lastValues = page.all('figures').length
+      const lastValues = page.all('metrics').length
       await startRound(instructor, 3, false, { mission: 'heartbeat', level })
       const times = instructor.all('times').length
       await until('some time', () => instructor.all('times').length > times + 4)
@@ -105,23 +105,23 @@ describe('help level L3', () => {
       await until('an answer', () => page.all('self').length > selves)
       const sent = framesToText(framesOf(page.room.sessionId).slice(from))
       expect(sent).toContain('heartbeat')
-      for (const name of ['figures', ...ids]) expect([name, sent.includes(name)]).toEqual([name, false])
+      for (const name of ['metrics', ...ids]) expect([name, sent.includes(name)]).toEqual([name, false])
       await expectOk(instructor.command({ kind: 'end' }))
       // The same search now finds the metrics, which shows that the check above can fail.
-      expect(Object.keys((await until('the figures', () => page.all('figures')[lastValues])).values)).toEqual(ids)
+      expect(Object.keys((await until('the metrics', () => page.all('metrics')[lastValues])).values)).toEqual(ids)
       expect(framesToText(framesOf(page.room.sessionId).slice(from))).toContain('accuracy')
       await until('the debrief', () => instructor.lobby.phase === 'debrief')
     }
-    const before = page.all('figures').length
+    const before = page.all('metrics').length
     await startRound(instructor, 3, false, { mission: 'heartbeat', level: 'L3' })
     await until(
-      'figures while it runs',
-      () => page.all('figures').length > before && instructor.lobby.phase === 'round',
+      'metrics while it runs',
+      () => page.all('metrics').length > before && instructor.lobby.phase === 'round',
     )
     await expectOk(instructor.command({ kind: 'pause' }))
     await page.leave()
     const again = await joinAt(server.url, opened.code, { role: 'student', name: 'Student 1', token })
-    expect(Object.keys((await again.first('figures')).values)).toEqual(ids)
+    expect(Object.keys((await again.first('metrics')).values)).toEqual(ids)
     await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
   })

@@ -45,8 +45,8 @@ test('starts a round from a start position with students in its key seats, and r
   await first.exited
 
   const second = await programs.serve()
-  const again = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
-  await again.first('cockpit')
+  const again = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
+  await again.first('instructorView')
   expect(startedFaults(again).map(({ fault }) => fault)).toEqual(['a-is-gone', 'e-is-away', 'only-e'])
   expect(endedFaultIds(again)).not.toContain('a-is-gone')
   await expectOk(again.command({ kind: 'resume' }))

@@ -451,7 +451,7 @@ describe('a recording', () => {
     expect(await check('round.jsonl')).toMatchObject({
       status: 2,
       out: '',
-      err: 'netsplit: round.jsonl: the customers of the mission election use no object that a check knows; netsplit replay says which claims broke.\n',
+      err: 'netsplit: round.jsonl: the clients of the mission election use no object that a check knows; netsplit replay says which invariants broke.\n',
     })
   })
 
@@ -471,7 +471,7 @@ describe('a recording', () => {
       )
       expect(source).toMatchObject({
         ok: true,
-        notes: ['What the customers of a round of shop did.', 'Damaged, and judged up to there: Line 9 is damaged.'],
+        notes: ['What the clients of a round of shop did.', 'Damaged, and judged up to there: Line 9 is damaged.'],
       })
       return checkFile('round.jsonl', source, 'linearizable', linearizable, 10_000, () => 0).report
     })

@@ -51,7 +51,7 @@ describe('netsplit sim', () => {
     const { status, out, err } = await netsplit(['sim', '--seed', '7', '--minutes', '2'])
     expect(err).toBe('')
     expect(status).toBe(0)
-    expect(out).toContain('No claim broke.')
+    expect(out).toContain('No invariant broke.')
   })
 
   test('exits 1 for a misconception and prints the options, the violation and its witness', async () => {
@@ -63,10 +63,10 @@ describe('netsplit sim', () => {
   })
 
   test('exits 1 if a misconception misses an objective that correct rules meet', async () => {
-    const round = ['sim', '--seed', '4', '--chaos', 'monkey', '--no-out', '--rules']
+    const round = ['sim', '--seed', '4', '--chaos', 'random', '--no-out', '--rules']
     const { status, out } = await netsplit([...round, 'in-step'])
     expect(out).toContain(
-      'No claim broke.\nWithout a leader: good rules keep it at most 80% at this seed, these do not.',
+      'No invariant broke.\nWithout a leader: good rules keep it at most 80% at this seed, these do not.',
     )
     expect([status, (await netsplit([...round, 'good'])).status]).toEqual([1, 0])
   })
@@ -89,7 +89,7 @@ describe('netsplit sim', () => {
       '--rules',
       'double-voter',
       '--chaos',
-      'monkey',
+      'random',
       '--minutes',
       '3',
       '--json',
@@ -117,12 +117,12 @@ describe('netsplit sim', () => {
       '--minutes',
       '3',
       '--chaos',
-      'monkey',
+      'random',
       '--out',
       file,
     ])
     expect(status).toBe(0)
-    expect(out).toContain('No claim broke in any of 10 seeds.')
+    expect(out).toContain('No invariant broke in any of 10 seeds.')
     expect(out).toMatch(/From repair to leader +\S+ s/)
     expect(out).toMatch(
       /From repair to leader +60\.0 s +100\.0% +90% {2}met\n.* 110\.0 s .* 99% {2}met\n.* 240\.0 s .* 100% {2}met/,
@@ -132,8 +132,8 @@ describe('netsplit sim', () => {
 
   test.each([
     ['an unknown option', ['--sed', '7'], "Unknown option '--sed'"],
-    ['an unknown mission', ['--scenario', 'chess'], `--scenario must be one of ${Object.keys(scenarios).join(', ')}`],
-    ['a mission named like a part of every object', ['--scenario', 'constructor'], '--scenario must be one of'],
+    ['an unknown mission', ['--mission', 'chess'], `--mission must be one of ${Object.keys(scenarios).join(', ')}`],
+    ['a mission named like a part of every object', ['--mission', 'constructor'], '--mission must be one of'],
     ['an unknown belief', ['--rules', 'flat-earth'], '--rules must be one of good, eager'],
     ['an unknown chaos', ['--chaos', 'total'], '--chaos must be one of'],
     ['a seed that is no number', ['--seed', '7x'], '--seed must be a whole number'],
@@ -370,7 +370,7 @@ describe('netsplit', () => {
   test.skipIf(!existsSync('/dev/full'))('exits 2 with one line if stdout is a full disk', () => {
     const { status, stderr } = spawnSync(
       '/bin/sh',
-      ['-c', `"${process.execPath}" server/cli.ts plan --monkey 1 > /dev/full`],
+      ['-c', `"${process.execPath}" server/cli.ts plan --random 1 > /dev/full`],
       { encoding: 'utf8' },
     )
     expect([status, stderr]).toEqual([2, 'netsplit: Cannot write the output: the disk is full.\n'])
@@ -378,7 +378,7 @@ describe('netsplit', () => {
 
   test('tolerates a reader that closes the pipe early', async () => {
     const { err } = await runCliProcess(
-      ['sim', '--rules', 'double-voter', '--chaos', 'monkey', '--minutes', '60', '--json'],
+      ['sim', '--rules', 'double-voter', '--chaos', 'random', '--minutes', '60', '--json'],
       '',
       1,
     )

@@ -132,11 +132,11 @@ describe('netsplit export', () => {
     [['round.jsonl', '--format', 'csv', '--key', 'x'], '--key is for jepsen.'],
     [
       ['round.jsonl', '--format', 'jepsen', '--key', 'x'],
-      'round.jsonl: The customers of election act on no object, so there is no key to choose.',
+      'round.jsonl: The clients of election act on no object, so there is no key to choose.',
     ],
     [
       ['round.jsonl', '--format', 'elle'],
-      'round.jsonl: The customers of election act on no object, so Elle has nothing to judge.',
+      'round.jsonl: The clients of election act on no object, so Elle has nothing to judge.',
     ],
     [
       ['round.jsonl', '--format', 'csv', '--out', './round.jsonl'],

@@ -104,17 +104,17 @@ describe('netsplit plan', () => {
   })
 
   test("writes a seed's random plan, which gives the same run as random faults with that seed", async () => {
-    const written = await netsplit(['plan', '--monkey', '7'])
+    const written = await netsplit(['plan', '--random', '7'])
     expect(written.status).toBe(0)
     expect(parsePlan(written.out)).toMatchObject({
       ok: true,
       plan: { title: 'Monkey 7', scenario: 'election', seed: 7 },
     })
-    expect((await netsplit(['plan', '--monkey', '7', '--nodes', '3', '--minutes', '2'])).out).not.toBe(written.out)
+    expect((await netsplit(['plan', '--random', '7', '--nodes', '3', '--minutes', '2'])).out).not.toBe(written.out)
     const file = writeTempFile('monkey.json', written.out)
     const [byFile, byName] = await Promise.all([
       netsplit(['sim', '--chaos', file, '--seed', '7']),
-      netsplit(['sim', '--chaos', 'monkey', '--seed', '7']),
+      netsplit(['sim', '--chaos', 'random', '--seed', '7']),
     ])
     const digest = /digest [0-9a-f]{16}/
     expect(digest.exec(byFile.out)?.[0]).toBe(digest.exec(byName.out)?.[0])
@@ -139,15 +139,15 @@ describe('netsplit plan', () => {
     [
       'a file and what a monkey needs',
       () => ['plan', writeTempFile('whole.json', encodePlan(plan)), '--minutes', '3'],
-      "--minutes is for a monkey's plan: netsplit plan --monkey SEED --minutes 3",
+      "--minutes is for a monkey's plan: netsplit plan --random SEED --minutes 3",
     ],
-    ['a monkey and a file', () => ['plan', 'plan.json', '--monkey', '7'], 'no file is expected'],
+    ['a monkey and a file', () => ['plan', 'plan.json', '--random', '7'], 'no file is expected'],
     [
       "a monkey's plan that no class could be sent",
-      () => ['plan', '--monkey', '7', '--minutes', '60'],
+      () => ['plan', '--random', '7', '--minutes', '60'],
       'Take fewer minutes.',
     ],
-    ['a seed that is none', () => ['plan', '--monkey', 'x'], '--monkey must be a whole number'],
+    ['a seed that is none', () => ['plan', '--random', 'x'], '--random must be a whole number'],
     [
       'a plan that does not fit, in sim',
       () => [
@@ -180,5 +180,5 @@ test('--faults lists every fault with its parameters, and all node selectors', a
   }
   expect(out).toContain('extraMs      Extra, one way: a whole number from 1 to 40000 ms; usually 2500')
   expect(out).toContain('  leaders-minority  the leader with a minority')
-  expect((await netsplit(['plan', '--faults', '--monkey', '7'])).err).toBe('netsplit: --faults stands alone.\n')
+  expect((await netsplit(['plan', '--faults', '--random', '7'])).err).toBe('netsplit: --faults stands alone.\n')
 })

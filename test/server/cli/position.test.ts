@@ -6,7 +6,7 @@ import { commandFor, parseSimRequest } from '#server/cli/sim-request.ts'
 import { netsplit } from './run.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-'))
-const REPLICATED_LOG_ARGS = ['--scenario', 'replicated-log']
+const REPLICATED_LOG_ARGS = ['--mission', 'replicated-log']
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 test('shrinks a failure from a start position to a recording that replays and exports', async () => {

@@ -69,7 +69,7 @@ describe('netsplit report', () => {
       readCsv((await runReport('round.jsonl', '--format', 'csv', '--locale', 'en', ...table)).out).map(row => row[1])
     expect(await second()).toEqual(['Node', 'A', 'B', 'C', 'D', 'E'])
     expect(await second('--table', 'clusters')).toEqual(['Mission', 'Who leads?'])
-    expect(await second('--table', 'breaches')).toEqual(['Time', '04:20.2', '02:14.2', '00:14.5'])
+    expect(await second('--table', 'violations')).toEqual(['Time', '04:20.2', '02:14.2', '00:14.5'])
   })
 
   test('--output and --out write to a file, but never over the recording', async () => {
@@ -79,7 +79,7 @@ describe('netsplit report', () => {
       ['--output', 'json'],
     ] as const) {
       const { status, out } = await runReport('round.jsonl', '--format', format, option, `report.${format}`)
-      expect([status, out]).toEqual([0, `Report on 5 nodes and 3 breaches, as ${format}, to report.${format}\n`])
+      expect([status, out]).toEqual([0, `Report on 5 nodes and 3 violations, as ${format}, to report.${format}\n`])
       expect(readFileSync(join(folder, `report.${format}`), 'utf8')).toBe(
         (await runReport('round.jsonl', '--format', format)).out,
       )

@@ -64,7 +64,7 @@ afterEach(() => {
 
 /** Runs on one thread by default, because starting a thread takes longer than a few rounds. */
 const runSwarm = (...args: string[]): ReturnType<typeof netsplit> =>
-  netsplit(['sim', '--chaos', 'monkey', '--json', '--jobs', '1', ...args], folder)
+  netsplit(['sim', '--chaos', 'random', '--json', '--jobs', '1', ...args], folder)
 
 describe('multi-seed results', () => {
   test('are identical on one, two and three threads, including the recording', async () => {
@@ -115,14 +115,14 @@ const planOf = (rules: string, seed: number): HeadlessOptions => ({
   rules,
   nodes: election.nodes.defaultCount,
   durationMs: 300_000,
-  chaos: 'monkey',
+  chaos: 'random',
   level: 'L2',
 })
 
 describe('the first failure', () => {
   test('is shrunk to at most a third of its inputs, and the printed command reproduces the violation', async () => {
     const { status, out, err } = await netsplit(
-      ['sim', '--seeds', '1..40', '--chaos', 'monkey', '--rules', 'overconfident', '--jobs', '2', '--quiet'],
+      ['sim', '--seeds', '1..40', '--chaos', 'random', '--rules', 'overconfident', '--jobs', '2', '--quiet'],
       folder,
     )
     expect(status).toBe(1)
@@ -180,9 +180,9 @@ describe('the first failure', () => {
     const { status, out } = await runSwarm('--seeds', '1..20', '--rules', 'in-step', '--out', 'in-step.jsonl')
     expect(status).toBe(1)
     expect((await netsplit(['replay', 'in-step.jsonl'], folder)).out).toMatch(
-      /^No claim broke\.\nMissed: Without a leader \d+%, at most 80%\.$/m,
+      /^No invariant broke\.\nMissed: Without a leader \d+%, at most 80%\.$/m,
     )
-    expect(parsed(out).first).toMatchObject({ kind: 'figure', invariant: 'leaderless' })
+    expect(parsed(out).first).toMatchObject({ kind: 'metric', invariant: 'leaderless' })
     expect(parsed(out).exposedSeeds).toBeGreaterThan(0)
   })
 
@@ -196,7 +196,7 @@ describe('the first failure', () => {
 
 test('--rules all reports no failure for correct rules and the known failure of each misconception', async () => {
   const { status, out } = await netsplit(
-    ['sim', '--seeds', '1..40', '--chaos', 'monkey', '--rules', 'all', '--no-out'],
+    ['sim', '--seeds', '1..40', '--chaos', 'random', '--rules', 'all', '--no-out'],
     folder,
   )
   expect(status).toBe(0)
@@ -248,7 +248,7 @@ describe('Ctrl-C', () => {
         '--seeds',
         '1..1000000',
         '--chaos',
-        'monkey',
+        'random',
         '--rules',
         'double-voter',
         '--jobs',
@@ -285,7 +285,7 @@ describe('Ctrl-C', () => {
         '--nodes',
         '7',
         '--chaos',
-        'monkey',
+        'random',
         '--rules',
         'in-step',
         '--jobs',
@@ -329,11 +329,11 @@ describe('a seed whose simulation throws', () => {
     expect(totals.errors.length).toBeGreaterThan(0)
     expect(totals.errors.length).toBeLessThan(20)
     expect(totals.facts).toBeGreaterThan(0)
-    const request = parseSimRequest(['--seeds', '1..20', '--chaos', 'monkey'])
+    const request = parseSimRequest(['--seeds', '1..20', '--chaos', 'random'])
     if (request === null || first === undefined) throw new Error('there is a request and an error')
     const lines = formatSwarmReport(request, { totals, failureReport: null, elapsedMs: 1 })
     expect(lines).toContain(`  seed ${first.seed}: the stamp is broken`)
-    expect(lines.join('\n')).toContain(`sim --scenario election --seed ${first.seed} --rules good --chaos monkey`)
+    expect(lines.join('\n')).toContain(`sim --mission election --seed ${first.seed} --rules good --chaos random`)
     expect(parsed(swarmJson(request, [{ totals, failureReport: null, elapsedMs: 1 }])).errors[0]).toMatchObject({
       seed: first.seed,
       message: 'the stamp is broken',
@@ -362,7 +362,7 @@ describe('progress', () => {
     expect(progressLine(totals, 1_010, 500)).toMatch(
       new RegExp(`^eager: 10 of 1,010 seeds, 20 a second, .*quorum-to-lead ${violations}.*, 50 s left$`),
     )
-    expect(progressLine(new Totals(election, 'good'), 5, 0)).toBe('good: 0 of 5 seeds, 0 a second, no breach')
+    expect(progressLine(new Totals(election, 'good'), 5, 0)).toBe('good: 0 of 5 seeds, 0 a second, no violation')
   })
 
   test('redraws one line on a terminal, prints periodic lines elsewhere, and can be disabled', () => {

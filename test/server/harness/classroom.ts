@@ -126,7 +126,7 @@ export class TestPage {
 
 export async function joinAt(url: string, code: string, options: JoinOptions): Promise<TestPage> {
   const page = new TestPage(await new Client(url).joinById<Lobby>(code, options))
-  if (options.role === 'host') page.countFrom((await page.first('hostWelcome')).nextSeq)
+  if (options.role === 'instructor') page.countFrom((await page.first('instructorWelcome')).nextSeq)
   else page.countFrom((await page.first('welcome')).nextSeq)
   return page
 }
@@ -144,7 +144,7 @@ export async function openClassAt(url: string, title = 'Distributed systems'): P
 export const factsOf = (instructor: TestPage, cluster: number): Fact[] =>
   unpackFacts([
     ...(instructor
-      .all('cockpit')
+      .all('instructorView')
       .at(-1)
       ?.clusters.find(item => item.cluster === cluster)?.facts ?? []),
     ...instructor
@@ -196,7 +196,7 @@ export async function createTestClass(
   students: number,
 ): Promise<{ opened: CreatedClass; instructor: TestPage; students: TestPage[] }> {
   const opened = await openClassAt(url)
-  const instructor = await joinAt(url, opened.code, { role: 'host', secret: opened.secret })
+  const instructor = await joinAt(url, opened.code, { role: 'instructor', secret: opened.secret })
   const pages: TestPage[] = []
   for (let n = 0; n < students; n++)
     pages.push(await joinAt(url, opened.code, { role: 'student', name: `Student ${n + 1}` }))

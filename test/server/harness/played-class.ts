@@ -29,7 +29,7 @@ export async function playedClass(
   await during(instructor, students)
   await expectOk(instructor.command({ kind: 'end' }))
   const { recordings } = await instructor.first('recordings')
-  const { links } = await instructor.first('hostWelcome')
+  const { links } = await instructor.first('instructorWelcome')
   const tokens = await Promise.all(students.map(async page => (await page.first('welcome')).token))
   await until('the debrief', () => instructor.lobby.phase === 'debrief')
   return {

@@ -59,7 +59,7 @@ export class FakePage implements Page {
   }
   static async instructor(session: ClassSession): Promise<FakePage> {
     const page = new FakePage(session, '')
-    page.#who = await session.join({ role: 'host', secret: SECRET }, page)
+    page.#who = await session.join({ role: 'instructor', secret: SECRET }, page)
     return page
   }
 

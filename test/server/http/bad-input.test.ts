@@ -270,7 +270,7 @@ describe('invalid WebSocket messages', () => {
       eve.room.send('ping', { n })
       await until('an answer or the end', () => eve.all('pong').length > 0 || eve.closed !== null)
     }
-    const back = await joinAt(server.url, opened.code, { role: 'host', secret: opened.secret })
+    const back = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
     await expectStillWorking(back, students[0]!)
     await expectOk(back.command({ kind: 'end' }))
   })
@@ -350,7 +350,9 @@ describe('invalid WebSocket messages', () => {
         joinAt(server.url, item.opened.code, { role: 'student', name: 'Eve', token: bad }),
       ).rejects.toMatchObject({ code: 401 })
     for (const secret of [other.opened.secret, item.opened.code, item.opened.secret.toLowerCase()]) {
-      await expect(joinAt(server.url, item.opened.code, { role: 'host', secret })).rejects.toMatchObject({ code: 403 })
+      await expect(joinAt(server.url, item.opened.code, { role: 'instructor', secret })).rejects.toMatchObject({
+        code: 403,
+      })
     }
     expect(item.students[0]!.closed).toBeNull()
     expect(item.instructor.closed).toBeNull()
@@ -381,7 +383,7 @@ describe('the limit on failed attempts', () => {
     expect((await post('/matchmake/joinById/ZZZZZZ', { role: 'student', name: 'New' })).status).toBe(429)
     const again = await joinAt(server.url, opened.code, { role: 'student', name: '', token })
     expect(again.lobby.here).toBe(1)
-    await joinAt(server.url, opened.code, { role: 'host', secret: opened.secret })
+    await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
     // The network is now known to use this class, so a guesser in the room cannot lock others out. Other codes stay
     // blocked.
     expect((await rawRequest('GET', `/api/classes/${opened.code}`)).status).toBe(200)

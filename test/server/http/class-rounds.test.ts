@@ -127,7 +127,7 @@ describe('the rounds of a class', () => {
     await until('the line to end', () => otherClass.instructor.closed !== null)
     for (const key of [secret, otherClass.tokens[0]!])
       expect(roundLabels(await rounds(code, key))).toEqual(['2: Heron', '1: Heron'])
-    await store.updateBody(code, (await store.claim(code)).ownerEpoch, {})
+    await store.updateBody(code, (await store.acquire(code)).ownerEpoch, {})
     expect(roundLabels(await rounds(code, secret))).toEqual(['2: Heron', '1: Heron'])
     expect((await rounds(code, otherClass.tokens[0]!)).status).toBe(403)
   })

@@ -39,7 +39,7 @@ test('flags clusters with the same seed, and gives no name to a seat that is not
     header: { ...header, cluster: recordingId, seed },
   })
   const round = [stored, sibling('same', 1, header.seed), sibling('other', 2, header.seed + 1)]
-  const info = metadataFor({ stored, record: newClass('A class'), round }, { role: 'instructor', rank: 'host' })
+  const info = metadataFor({ stored, record: newClass('A class'), round }, { role: 'instructor', rank: 'primary' })
   expect(info.clusters).toEqual([
     { id: stored.recordingId, name: 'Heron', sameSeed: true },
     { id: 'same', name: 'same', sameSeed: true },
@@ -255,7 +255,7 @@ describe('recording metadata', () => {
       isOwn: true,
     })
     // Once personal data is erased, there are no names and a student's token is no longer valid.
-    const { ownerEpoch } = await store.claim(played.opened.code)
+    const { ownerEpoch } = await store.acquire(played.opened.code)
     for (const emptied of [null, {}, 'gone']) {
       await store.updateBody(played.opened.code, ownerEpoch, emptied)
       expect((await fetchRecordingInfo(server.url, played.recordings[0]!, played.opened.secret)).body).toMatchObject({

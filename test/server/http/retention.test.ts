@@ -126,7 +126,7 @@ test('the startup sweep deletes only classes that have been unused for too long'
     // This class stays open because its record is invalid, so it cannot be restored.
     if (id !== 'LEFT22') await store.closeClass(id, 1, now - days * DAY_MS)
   }
-  await store.keepClass('KEPT22', now + DAY_MS)
+  await store.setRetention('KEPT22', now + DAY_MS)
   const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
   const server = await startTestServer({ store })
   written.mockRestore()
@@ -179,7 +179,7 @@ test('the sweep marks a class with connections as used, and not an empty one', a
   hourly.mockRestore()
   const [stays, left] = [await createTestClass(server.url, 1), await createTestClass(server.url, 1)]
   for (const page of [left.instructor, ...left.students]) await page.leave()
-  const usedAtMs = async (code: string): Promise<number> => (await store.readKeeping(code))?.usedAtMs ?? 0
+  const usedAtMs = async (code: string): Promise<number> => (await store.readRetention(code))?.usedAtMs ?? 0
   const before = await usedAtMs(left.opened.code)
   const from = Date.now()
   await new Promise(resolve => {

@@ -230,7 +230,7 @@ describe('a share link', () => {
     await expectOk(played.instructor.command({ kind: 'close' }))
     expect((await fetchRecordingInfo(server.url, link.id)).body.viewer).toBe('link with names')
     expect((await createShareLink(server.url, played.recordings[0]!, played.co)).status).toBe(201)
-    await store.deleteClass(played.opened.code, (await store.claim(played.opened.code)).ownerEpoch)
+    await store.deleteClass(played.opened.code, (await store.acquire(played.opened.code)).ownerEpoch)
     for (const id of [link.id, played.recordings[0]!])
       expect((await fetchRecordingInfo(server.url, id)).status).toBe(404)
   })

@@ -16,8 +16,8 @@ test("logs a class's events with seats, but no key, token, recording id or name"
   const program = await programs.serve({ LOG_LEVEL: 'debug' })
   const { url } = program
   const { code, secret } = await openClassAt(url, 'Lamport and friends')
-  const instructor = await joinAt(url, code, { role: 'host', secret })
-  const { links } = await instructor.first('hostWelcome')
+  const instructor = await joinAt(url, code, { role: 'instructor', secret })
+  const { links } = await instructor.first('instructorWelcome')
   const ada = await joinAt(url, code, { role: 'student', name: 'Ada Lovelace' })
   const { token } = await ada.first('welcome')
   await startRound(instructor, 3)

@@ -10,7 +10,7 @@ test('the current slide and session progress survive a restart, and students nev
   const first = await startTestServer({ store: { ...store, close: () => Promise.resolve() } })
   const { opened, instructor, students } = await createTestClass(first.url, 1)
   const { code, secret } = opened
-  const co = (await instructor.first('hostWelcome')).links?.coInstructor ?? ''
+  const co = (await instructor.first('instructorWelcome')).links?.coInstructor ?? ''
   await expectOk(instructor.command({ kind: 'session', plan: presetPlans.lesson }))
   await expectOk(instructor.command({ kind: 'session-go', step: 2, cue: 0 }))
   await instructor.first('plan', ({ plan }) => plan?.steps.length === 1)
@@ -24,10 +24,10 @@ test('the current slide and session progress survive a restart, and students nev
   await first.stop()
 
   const second = await startTestServer({ store })
-  const coInstructor = await joinAt(second.url, code, { role: 'host', secret: co })
+  const coInstructor = await joinAt(second.url, code, { role: 'instructor', secret: co })
   expect((await coInstructor.first('session')).running).toEqual(running)
   expect(
-    (await httpRequest<ProjectorView>(second.url, `/api/wall/${code}`, { keys: [secret] })).body.activeSlide,
+    (await httpRequest<ProjectorView>(second.url, `/api/projector/${code}`, { keys: [secret] })).body.activeSlide,
   ).toMatchObject({
     slide: { kind: 'sheet', sheet: 'partition-table', minutes: 5 },
     submissionCount: 0,

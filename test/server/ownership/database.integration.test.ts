@@ -64,7 +64,7 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
     const second = await programs.serve(env)
     // Retry until the first server's lease has expired.
     const again = await retryUntilAdmitted('the host', () =>
-      joinAt(second.url, opened.code, { role: 'host', secret: opened.secret }),
+      joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret }),
     )
     const after = await until('the facts', () =>
       factsOf(again, 0).length >= factsBefore.length ? factsOf(again, 0) : undefined,

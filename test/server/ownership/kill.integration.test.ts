@@ -27,7 +27,7 @@ describe('a server killed in the middle of a round', () => {
   test('restarts paused, with all acknowledged inputs, all displayed facts and the same seats', async () => {
     const first = await programs.serve()
     const opened = await openClassAt(first.url)
-    const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
+    const instructor = await joinAt(first.url, opened.code, { role: 'instructor', secret: opened.secret })
     const students: TestPage[] = []
     for (let n = 0; n < 5; n++)
       students.push(await joinAt(first.url, opened.code, { role: 'student', name: `Student ${n}` }))
@@ -71,10 +71,10 @@ describe('a server killed in the middle of a round', () => {
 
     const second = await programs.serve()
     expect(second.out()).toContain('One class was brought back.')
-    const host2 = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
+    const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
     expect(host2.lobby).toMatchObject({ phase: 'round', paused: true, round: 1, speed: 4 })
     expect((await host2.first('notice')).text).toMatch(/restarted/)
-    expect(host2.lobby.whyPaused).toMatch(/restarted/)
+    expect(host2.lobby.pauseReason).toMatch(/restarted/)
     for (const [cluster, before] of factsBefore.entries()) {
       const after = await until('the facts', () =>
         factsOf(host2, cluster).length >= before.length ? factsOf(host2, cluster) : undefined,
@@ -133,7 +133,7 @@ describe('a server killed in the middle of a round', () => {
   test('closes a round of another version where its log ends, and notifies the instructor', async () => {
     const first = await programs.serve()
     const opened = await openClassAt(first.url)
-    const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
+    const instructor = await joinAt(first.url, opened.code, { role: 'instructor', secret: opened.secret })
     const student = await joinAt(first.url, opened.code, { role: 'student', name: 'Ada' })
     const { token } = await student.first('welcome')
     await startRound(instructor, 3)
@@ -144,7 +144,7 @@ describe('a server killed in the middle of a round', () => {
     db.exec(`UPDATE recordings SET header = replace(header, '"simVersion":${SIM_VERSION}', '"simVersion":0')`)
     db.close()
     const second = await programs.serve()
-    const host2 = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
+    const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
     expect((await host2.first('notice')).text).toMatch(
       /^Round 1 was made by another version of Netsplit\. It was closed at 00:0\d; its recording is kept\.$/,
     )
@@ -197,7 +197,7 @@ describe('starting and stopping', () => {
   test('persists everything and exits 0 on SIGTERM mid-round, and lets pages reconnect', async () => {
     const first = await programs.serve()
     const opened = await openClassAt(first.url)
-    const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
+    const instructor = await joinAt(first.url, opened.code, { role: 'instructor', secret: opened.secret })
     const student = await joinAt(first.url, opened.code, { role: 'student', name: 'Ada' })
     await startRound(instructor, 3)
     await expectOk(student.act({ kind: 'stand' }))
@@ -209,7 +209,7 @@ describe('starting and stopping', () => {
     expect((await until('the line to close', () => student.closed)).code).not.toBe(4103)
     expect(first.err()).toBe('')
     const second = await programs.serve()
-    const host2 = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
+    const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
     const after = await until('the facts', () =>
       factsOf(host2, 0).length >= factsBefore.length ? factsOf(host2, 0) : undefined,
     )

@@ -132,7 +132,7 @@ export async function runKillTest(
   const rejoinAll = async (url: string): Promise<TestPage> => {
     opened ??= await openClassAt(url)
     const { code, secret } = opened
-    const instructor = await joinAt(url, code, { role: 'host', secret })
+    const instructor = await joinAt(url, code, { role: 'instructor', secret })
     await Promise.all(students.map(student => student.join(url, code)))
     return instructor
   }

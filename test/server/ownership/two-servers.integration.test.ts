@@ -52,8 +52,8 @@ describe.skipIf(isMissing('postgres'))('two servers on one database', () => {
       (await fetch(`${other.url}/api/${path}`, { headers })).status
     expect(await statusOf(`classes/${code}`)).toBe(200)
     for (const header of ['authorization', KEYS_HEADER])
-      expect(await statusOf(`wall/${code}`, { [header]: `Bearer ${deriveKeys(secret).projector}` })).toBe(200)
-    expect(await statusOf(`wall/${code}`)).toBe(JOIN_ERROR_CODES.badSecret)
+      expect(await statusOf(`projector/${code}`, { [header]: `Bearer ${deriveKeys(secret).projector}` })).toBe(200)
+    expect(await statusOf(`projector/${code}`)).toBe(JOIN_ERROR_CODES.badSecret)
     const student = await joinAt(other.url, code, { role: 'student', name: 'Ana' })
     expect(student.all('welcome')).toHaveLength(1)
     await student.leave()

@@ -89,7 +89,7 @@ export async function runFailoverTest(
   const joinAll = async (room: Room): Promise<void> => {
     const { code, secret } = room.opened
     room.instructor = await retryUntilAdmitted(`the host of ${code}`, () =>
-      joinAt(balancer.url, code, { role: 'host', secret }),
+      joinAt(balancer.url, code, { role: 'instructor', secret }),
     )
     await Promise.all(
       room.students.map(student => retryUntilAdmitted(`a student of ${code}`, () => student.join(balancer.url, code))),

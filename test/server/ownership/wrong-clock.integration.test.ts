@@ -49,7 +49,7 @@ describe('a server that starts with a wrong date', () => {
   /** Creates one open and one closed class. */
   async function twoClasses(url: string): Promise<CreatedClass[]> {
     const opened = [await openClassAt(url), await openClassAt(url)] as const
-    const instructor = await joinAt(url, opened[1].code, { role: 'host', secret: opened[1].secret })
+    const instructor = await joinAt(url, opened[1].code, { role: 'instructor', secret: opened[1].secret })
     await expectOk(instructor.command({ kind: 'close' }))
     return [...opened]
   }
@@ -195,17 +195,17 @@ describe('an expired class', () => {
     await closedOn('USED22', 400)
     await closedOn('KEPT22', 0)
     await closedOn('EVER22', 0)
-    await store.keepClass('KEPT22', startMs + (400 + 365) * DAY_MS)
-    await store.keepClass('EVER22', 8_640_000_000_000_000)
+    await store.setRetention('KEPT22', startMs + (400 + 365) * DAY_MS)
+    await store.setRetention('EVER22', 8_640_000_000_000_000)
     for (const day of [0, 1, 2]) await sweepOn(day)
     const retentionDays = async (id: string): Promise<(number | undefined)[]> => {
-      const retention = await store.readKeeping(id)
+      const retention = await store.readRetention(id)
       return [retention?.usedAtMs, retention?.keepUntilMs].map(ms => Math.floor(((ms ?? startMs) - startMs) / DAY_MS))
     }
     expect([
       await retentionDays('USED22'),
       await retentionDays('KEPT22'),
-      (await store.readKeeping('EVER22'))?.keepUntilMs,
+      (await store.readRetention('EVER22'))?.keepUntilMs,
     ]).toEqual([[0, 0], [0, 765], 8_640_000_000_000_000])
   })
 
@@ -214,7 +214,7 @@ describe('an expired class', () => {
     await sweepOn(0)
     // The state that a server leaves if it stops mid-deletion with a clock that was ahead.
     await store.updateBody('MINE22', 1, null, 0)
-    await store.keepClass('MINE22', startMs + 400 * DAY_MS)
+    await store.setRetention('MINE22', startMs + 400 * DAY_MS)
     await sweepOn(-40)
     expect([clock.doubt === null, await locate('MINE22')]).toEqual([false, 'gone'])
   })
@@ -226,11 +226,11 @@ describe('an expired class', () => {
     await store.createRecording({ recordingId: 'R', classId: 'KEPT22', round: 1, cluster: 0, header: {} }, 1)
     await store.closeClass('KEPT22', 1, startMs)
     await store.createShare({ shareId: 'link', recordingId: 'R', names: true, untilMs: linkMs })
-    await store.keepClass('KEPT22', yearMs)
+    await store.setRetention('KEPT22', yearMs)
     for (const day of [0, -2_400, -2_399, -2_398, 1, 2, 3, 4, 40]) await sweepOn(day)
     expect([
       await locate('KEPT22'),
-      (await store.readKeeping('KEPT22'))?.keepUntilMs,
+      (await store.readRetention('KEPT22'))?.keepUntilMs,
       (await store.readShare('link'))?.untilMs,
     ]).toEqual(['found', yearMs, linkMs])
   })

@@ -16,7 +16,7 @@ test("restores a debrief's results after a restart, even if the next mission is 
   await startRound(instructor, 5, false, { level: 'L2' })
   await expectOk(ana.act({ kind: 'stand' }))
   await expectOk(ana.act({ kind: 'lead' }))
-  await until('the breach', () => factsOf(instructor, 0).some(({ kind }) => kind === 'breached'))
+  await until('the violation', () => factsOf(instructor, 0).some(({ kind }) => kind === 'breached'))
   await expectOk(instructor.command({ kind: 'end' }))
   const score = await ana.first('score')
   const { token } = await ana.first('welcome')
@@ -32,15 +32,17 @@ test("restores a debrief's results after a restart, even if the next mission is 
 
   server = await startTestServer({ store })
   const rejoined = await joinAt(server.url, code, { role: 'student', name: 'Ana', token })
-  const instructorView = await joinAt(server.url, code, { role: 'host', secret })
+  const instructorView = await joinAt(server.url, code, { role: 'instructor', secret })
   await until(
     'the end of the reading',
-    () => instructorView.lobby.phase === 'debrief' && instructorView.lobby.readback !== 'reading',
+    () => instructorView.lobby.phase === 'debrief' && instructorView.lobby.loadState !== 'reading',
   )
-  const response = await fetch(`${server.url}/api/wall/${code}`, { headers: { authorization: `Bearer ${secret}` } })
+  const response = await fetch(`${server.url}/api/projector/${code}`, {
+    headers: { authorization: `Bearer ${secret}` },
+  })
   const projector = (await response.json()) as ProjectorView
   expect(projector.clusters[0]?.violations.map(({ claim: invariant }) => invariant)).toContain('quorum-to-lead')
-  expect([projector.mission, (await instructorView.first('cockpit')).mission]).toEqual(['election', 'election'])
+  expect([projector.mission, (await instructorView.first('instructorView')).mission]).toEqual(['election', 'election'])
   expect(factsOf(instructorView, 0)).toEqual(factsOf(instructor, 0))
   expect(await rejoined.first('score')).toEqual(score)
   expect(await fetchRecording('identity')).toBe(text)

@@ -14,7 +14,7 @@ test('an unfinished round can be replayed once its class is closed for its age',
   await expectOk(students[0]!.act({ kind: 'stand' }))
   await server.stop()
   // Close the class as the sweep does, whether it is in memory or dormant.
-  await store.closeClass(opened.code, (await store.claim(opened.code)).ownerEpoch, Date.now())
+  await store.closeClass(opened.code, (await store.acquire(opened.code)).ownerEpoch, Date.now())
 
   server = await startTestServer({ store })
   const keys = [opened.secret]

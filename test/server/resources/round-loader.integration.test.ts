@@ -96,7 +96,7 @@ test('unloads a finished round, retains its scores, and reloads it for an instru
   expect(ana.received.score).toEqual([projector[0]!.score, projector[0]!.score])
   const instructorView = await FakePage.instructor(session)
   await session.roundLoader.loading
-  expect([factsIn(session), instructorView.received.cockpit?.length]).toEqual([facts, 1])
+  expect([factsIn(session), instructorView.received.instructorView?.length]).toEqual([facts, 1])
 })
 
 test('evicts from the network that uses the most memory: unused rounds first, then the largest', () => {

@@ -142,9 +142,9 @@ function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, d
   round.subscribeInstructor({
     close() {},
     send(type, body) {
-      if (type === 'cockpit') unpacker = new FactPacker()
+      if (type === 'instructorView') unpacker = new FactPacker()
       const packedFacts =
-        type === 'cockpit'
+        type === 'instructorView'
           ? (body as { clusters: { facts: PackedFact[] }[] }).clusters[0]!.facts
           : type === 'facts'
             ? (body as { facts: PackedFact[] }).facts

@@ -78,20 +78,20 @@ describe('when the disk fails', () => {
     expect((await students[0]!.first('notice')).text).toMatch(/cannot write to its disk/)
     await until(
       'the pause, and why',
-      () => instructor.lobby.paused && /cannot write to its disk/.test(instructor.lobby.whyPaused),
+      () => instructor.lobby.paused && /cannot write to its disk/.test(instructor.lobby.pauseReason),
     )
     failures = {}
     await instructor.first('notice', item => /works again/.test(item.text))
-    await until('the new reason', () => /works again/.test(students[0]!.lobby.whyPaused))
+    await until('the new reason', () => /works again/.test(students[0]!.lobby.pauseReason))
     expect(await reply).toEqual({
       ok: false,
       reason: 'The server could not write this down, so it was not done. Try again.',
     })
     await expectOk(instructor.command({ kind: 'resume' }))
-    await until('no reason', () => !instructor.lobby.paused && instructor.lobby.whyPaused === '')
+    await until('no reason', () => !instructor.lobby.paused && instructor.lobby.pauseReason === '')
     await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
     await expectOk(instructor.command({ kind: 'pause' }))
-    await until('a pause that needs none', () => instructor.lobby.paused && instructor.lobby.whyPaused === '')
+    await until('a pause that needs none', () => instructor.lobby.paused && instructor.lobby.pauseReason === '')
     await expectOk(instructor.command({ kind: 'end' }))
     const facts = await until('the end', () => {
       const all = instructor.all('facts').flatMap(item => item.facts)
@@ -111,7 +111,7 @@ describe('when the disk fails', () => {
     expect((await instructor.first('notice', item => item.kind === 'info')).text).toBe(
       'The disk of the server is full. Make room there, then press Go on.',
     )
-    await until('why it stands still', () => /is full/.test(instructor.lobby.whyPaused))
+    await until('why it stands still', () => /is full/.test(instructor.lobby.pauseReason))
     failures = {}
     await expectOk(instructor.command({ kind: 'end' }))
   })
@@ -153,7 +153,7 @@ describe('when the disk fails', () => {
     const item = await createTestClass(server.url, 1)
     const other = await createTestClass(server.url, 1)
     await startRound(item.instructor, 3)
-    await memory.claim(item.opened.code)
+    await memory.acquire(item.opened.code)
     await until('the line', () => item.students[0]!.closed)
     expect(printed.join('')).toMatch(
       new RegExp(`"class":"${item.opened.code}","msg":"The class is not served here any more`),

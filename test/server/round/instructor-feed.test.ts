@@ -14,7 +14,7 @@ test('sends at most one snapshot every 5 s, and none after the page has left', (
   const snapshotTimes: number[] = []
   const page = {
     send: (kind: string) => {
-      if (kind === 'cockpit') snapshotTimes.push(performance.now())
+      if (kind === 'instructorView') snapshotTimes.push(performance.now())
     },
   } as unknown as Page
   const beganMs = performance.now()

@@ -59,7 +59,7 @@ export async function runChurnTest(
   const draw = createRng()
   const { url, err } = await programs.serve({ LOG_LEVEL: 'warn' })
   const { code, secret } = await openClassAt(url)
-  const instructor = await joinAt(url, code, { role: 'host', secret })
+  const instructor = await joinAt(url, code, { role: 'instructor', secret })
   const laptops = await Laptops.join(url, code, STUDENTS, clickMs)
   try {
     await expectOk(

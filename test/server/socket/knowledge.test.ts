@@ -93,9 +93,9 @@ const FORBIDDEN = [
   'origins',
   'attempts',
   'badge',
-  'cockpit',
+  'instructorView',
   'times',
-  'figures',
+  'metrics',
   'quality',
   'secret',
 ]

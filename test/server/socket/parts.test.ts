@@ -223,7 +223,7 @@ describe('ClassLog', () => {
 
   test('stops permanently once its epoch is stale', async () => {
     const { log, memory, events } = await open()
-    await memory.claim('CLASS2')
+    await memory.acquire('CLASS2')
     await expect(log.append([record(1)])).rejects.toBeInstanceOf(NotStored)
     await expect(log.append([record(2)])).rejects.toBeInstanceOf(NotStored)
     expect(events).toEqual(['lost'])

@@ -75,7 +75,7 @@ describe('reconnecting', () => {
     students: number,
   ): Promise<{ instructor: TestPage; laptops: Laptops; code: string; secret: string }> {
     const { code, secret } = await openClassAt(server.url)
-    const instructor = await joinAt(server.url, code, { role: 'host', secret })
+    const instructor = await joinAt(server.url, code, { role: 'instructor', secret })
     laptops = await Laptops.join(server.url, code, students)
     await startRound(instructor, CLUSTER_SIZE)
     await expectOk(instructor.command({ kind: 'speed', speed: 1 }))
@@ -118,8 +118,8 @@ describe('reconnecting', () => {
     // Meanwhile, the instructor reloads the page.
     await instructor.leave()
     const reloadedMs = performance.now()
-    const again = await joinAt(server.url, code, { role: 'host', secret })
-    await again.first('cockpit')
+    const again = await joinAt(server.url, code, { role: 'instructor', secret })
+    await again.first('instructorView')
     expect(performance.now() - reloadedMs).toBeLessThan(INSTRUCTOR_REJOIN_MS_MAX * SLACK)
     await until('everybody in their seat', () => seatsOf(again.lobby).every(seat => seat.endsWith('here student')))
     let reports = await five.fetchReports()
@@ -163,7 +163,7 @@ describe('reconnecting after the server was killed', () => {
     const { code, secret } = await openClassAt(url)
     const link = (instructor = connect(
       code,
-      () => ({ role: 'host', secret, device: 'desk' }),
+      () => ({ role: 'instructor', secret, device: 'desk' }),
       {},
       createDialer(() => url),
     ))

@@ -11,7 +11,7 @@ const location = process.argv[2] ?? ''
 const store = await (location.startsWith('postgres:')
   ? openPostgresStore({ url: location })
   : openSqliteStore({ folder: location }))
-const { ownerEpoch } = await store.claim('C')
+const { ownerEpoch } = await store.acquire('C')
 const last = await store.lastSeq('C')
 process.stdout.write(`from ${last}\n`)
 const inFlight: Promise<void>[] = []

@@ -8,8 +8,8 @@ export function storeWithoutEpochs(): Store {
   const epochOf = (classId: string) => epochs.get(classId) ?? 1
   return {
     ...store,
-    async claim(classId, serverId) {
-      const acquired = await store.claim(classId, serverId)
+    async acquire(classId, serverId) {
+      const acquired = await store.acquire(classId, serverId)
       epochs.set(classId, acquired.ownerEpoch)
       return acquired
     },
@@ -26,7 +26,7 @@ export function storeWithoutEpochs(): Store {
 /** Returns a store that lets any server acquire a class, regardless of leases. */
 export function storeWithoutLeases(): Store {
   const store = memoryStore()
-  return { ...store, claim: classId => store.claim(classId) }
+  return { ...store, acquire: classId => store.acquire(classId) }
 }
 
 /** Returns a store that does not detect duplicate inputs. */
@@ -50,7 +50,7 @@ export function storeThatCountsWrites(): Store {
   return {
     ...store,
     updateBody: (classId, ownerEpoch, body, usedAtMs = 9_000) => store.updateBody(classId, ownerEpoch, body, usedAtMs),
-    keepClass: async classId => store.keepClass(classId, null),
+    setRetention: async classId => store.setRetention(classId, null),
   }
 }
 
@@ -61,11 +61,11 @@ export function storeWithoutBin(): Store {
     ...store,
     async binUnused(unused) {
       const classId = await store.binUnused(unused)
-      if (classId !== null) await store.deleteClass(classId, (await store.claim(classId)).ownerEpoch)
+      if (classId !== null) await store.deleteClass(classId, (await store.acquire(classId)).ownerEpoch)
       return classId
     },
     readDates: async () => null,
-    mendDates: async () => [],
+    repairDates: async () => [],
   }
 }
 

@@ -62,7 +62,7 @@ export function storeContract(
     contractTest('every write with an older epoch is refused after a claim', async () => {
       await store.createClass(aClass('C'))
       await store.append('C', 1, 1, [anInput(1)])
-      expect(await store.claim('C')).toEqual({ ownerEpoch: 2 })
+      expect(await store.acquire('C')).toEqual({ ownerEpoch: 2 })
       await expectRefusal(store.append('C', 1, 2, [anInput(2)]), 'stale-owner')
       await expectRefusal(store.updateBody('C', 1, {}), 'stale-owner')
       await expectRefusal(store.closeClass('C', 1, 5), 'stale-owner')
@@ -192,7 +192,7 @@ export function storeContract(
 
     contractTest('an unknown class is refused by name', async () => {
       for (const call of [
-        store.claim('X'),
+        store.acquire('X'),
         store.updateBody('X', 1, {}),
         store.closeClass('X', 1, 1),
         store.deleteClass('X', 1),
@@ -303,8 +303,8 @@ export function storeContract(
         expect(await store.renewLease(first, leaseMs)).toEqual([])
         await store.createClass(aClass('C'), 'first')
         await store.createClass(aClass('D'), 'first')
-        await expectRefusal(store.claim('C', 'second'), 'leased')
-        expect(await store.claim('C', 'first')).toEqual({ ownerEpoch: 2 })
+        await expectRefusal(store.acquire('C', 'second'), 'leased')
+        expect(await store.acquire('C', 'first')).toEqual({ ownerEpoch: 2 })
         expect(await store.renewLease(first, leaseMs)).toEqual([
           { classId: 'C', ownerEpoch: 2 },
           { classId: 'D', ownerEpoch: 1 },
@@ -313,13 +313,13 @@ export function storeContract(
           setTimeout(resolve, leaseMs + 50)
         })
         await store.renewLease({ serverId: 'second', address: 'http://10.0.0.2:2567' }, 60_000)
-        expect(await store.claim('C', 'second')).toEqual({ ownerEpoch: 3 })
+        expect(await store.acquire('C', 'second')).toEqual({ ownerEpoch: 3 })
         await expectRefusal(store.append('C', 2, 1, [anInput(1)]), 'stale-owner')
         // A class that no other server acquired still belongs to the first, and the new lease protects it.
         expect(await store.renewLease(first, 60_000)).toEqual([{ classId: 'D', ownerEpoch: 1 }])
-        await expectRefusal(store.claim('D', 'second'), 'leased')
+        await expectRefusal(store.acquire('D', 'second'), 'leased')
         await store.endLease('first')
-        expect(await store.claim('D', 'second')).toEqual({ ownerEpoch: 2 })
+        expect(await store.acquire('D', 'second')).toEqual({ ownerEpoch: 2 })
       },
     )
 
@@ -328,17 +328,17 @@ export function storeContract(
       await store.createClass(aClass('YOUNG2', 3_000), 'first')
       await store.createClass(aClass('OLDER2', 2_000), 'first')
       await store.createClass(aClass('NOBODY', 1_000))
-      expect([await store.homeOf('YOUNG2'), await store.homeOf('NOBODY'), await store.homeOf('NONE22')]).toEqual([
-        { address: 'http://10.0.0.1:2567' },
-        { address: null },
-        null,
-      ])
+      expect([
+        await store.findOwner('YOUNG2'),
+        await store.findOwner('NOBODY'),
+        await store.findOwner('NONE22'),
+      ]).toEqual([{ address: 'http://10.0.0.1:2567' }, { address: null }, null])
       expect(await store.freeClasses()).toEqual(['NOBODY'])
       await store.endLease('first')
-      expect(await store.homeOf('YOUNG2')).toEqual({ address: null })
+      expect(await store.findOwner('YOUNG2')).toEqual({ address: null })
       expect(await store.freeClasses()).toEqual(['NOBODY', 'OLDER2', 'YOUNG2'])
       await store.closeClass('OLDER2', 1, 5)
-      expect([await store.homeOf('OLDER2'), await store.freeClasses()]).toEqual([null, ['NOBODY', 'YOUNG2']])
+      expect([await store.findOwner('OLDER2'), await store.freeClasses()]).toEqual([null, ['NOBODY', 'YOUNG2']])
     })
 
     contractTest(
@@ -347,7 +347,7 @@ export function storeContract(
         await store.createClass(aClass('C'))
         await store.append('C', 1, 1, [anInput(1), anInput(2), aWatermark(250)])
         await store.closeClass('C', 1, 5)
-        await store.claim('C')
+        await store.acquire('C')
         await expectRefusal(store.rewrite('C', 1, null, [{ seq: 1, body: {} }]), 'stale-owner')
         await expectRefusal(store.rewrite('X', 1, null, []), 'unknown-class')
         expect([(await store.readClass('C'))?.body, (await store.read('C'))[0]?.body]).toEqual([

@@ -72,7 +72,7 @@ describe('a process killed in the middle of appends', () => {
     const store = await openSqliteStore({ folder })
     // The tear can cost up to two groups of four appends.
     await expectIntact(store, acknowledged - 8)
-    const { ownerEpoch } = await store.claim('C')
+    const { ownerEpoch } = await store.acquire('C')
     const next = (await store.lastSeq('C')) + 1
     const record = { ...anInput(next, 'host'), body: { seq: next, text: 'x'.repeat(next % 500) } }
     expect(await store.append('C', ownerEpoch, next, [record])).toEqual({ lastSeq: next })

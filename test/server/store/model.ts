@@ -46,7 +46,7 @@ const create = id.map((classId): Operation => ({
 const acquire = id.map((classId): Operation => ({
   text: `claim ${classId}`,
   classId,
-  run: (store, prefix) => store.claim(prefix + classId),
+  run: (store, prefix) => store.acquire(prefix + classId),
   expected(model) {
     const modelClass = model.get(classId)
     return modelClass === undefined ? 'unknown-class' : { ownerEpoch: ++modelClass.epoch }

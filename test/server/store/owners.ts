@@ -1,7 +1,7 @@
 import type { Store } from '#server/store/types.ts'
 
 /** One step of an owner: acquire the class, or append with the last epoch that it received. */
-export type OwnerStep = 'claim' | 'append'
+export type OwnerStep = 'acquire' | 'append'
 
 interface Acquisition {
   readonly epoch: number
@@ -35,9 +35,9 @@ export async function raceOwners(
       acknowledged.set(seq, body)
     }
     for (const step of script) {
-      if (step === 'claim') {
+      if (step === 'acquire') {
         // Issued together, so that no other write comes between the two calls.
-        const [acquired, lastSeq] = await Promise.all([store.claim(classId), store.lastSeq(classId)])
+        const [acquired, lastSeq] = await Promise.all([store.acquire(classId), store.lastSeq(classId)])
         epoch = acquired.ownerEpoch
         acquisitions.push({ epoch, lastSeq })
       } else {

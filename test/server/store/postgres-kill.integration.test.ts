@@ -86,7 +86,7 @@ describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners
     const disconnectedStore: Store = {
       ...store,
       append: async () => {
-        const { ownerEpoch } = await store.claim('C')
+        const { ownerEpoch } = await store.acquire('C')
         await store.append('C', ownerEpoch, 1, [anInput(1, 'next owner')])
         throw new StoreError('storage-failed', 'The line is cut.')
       },
@@ -103,7 +103,7 @@ describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners
   })
 
   test('a former owner never appends after another has acquired the class', async () => {
-    const script = fc.array(fc.constantFrom<OwnerStep[]>('claim', 'append', 'append', 'append'), {
+    const script = fc.array(fc.constantFrom<OwnerStep[]>('acquire', 'append', 'append', 'append'), {
       minLength: 3,
       maxLength: 12,
       size: 'max',
@@ -119,7 +119,7 @@ describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners
     await Promise.all(stores.map(store => store.close()))
     // The check can fail: it detects a store that ignores epochs.
     const broken = storeWithoutEpochs()
-    expect(await raceOwners([broken, broken], [['append', 'claim'], ['append']], 'C')).toContainEqual(
+    expect(await raceOwners([broken, broken], [['append', 'acquire'], ['append']], 'C')).toContainEqual(
       expect.stringMatching(/was written after the claim of 2$/),
     )
   })
@@ -138,7 +138,7 @@ describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners
           const owned = await store.renewLease(holder, leaseMs)
           const isOwner =
             owned.length > 0 ||
-            (await store.claim('C', holder.serverId).then(
+            (await store.acquire('C', holder.serverId).then(
               () => true,
               () => false,
             ))
@@ -187,7 +187,7 @@ describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners
           ).length > 0
       }
       const beganMs = performance.now()
-      const [{ ownerEpoch }, last] = await Promise.all([store.claim('C'), store.lastSeq('C')])
+      const [{ ownerEpoch }, last] = await Promise.all([store.acquire('C'), store.lastSeq('C')])
       expect(performance.now() - beganMs).toBeLessThan(TAKE_OVER_MS_MAX)
       child.kill('SIGCONT')
       expect(await ended).not.toEqual([0, null]) // its next call was refused

@@ -37,7 +37,7 @@ describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
     const second = await openPostgresStore({ url })
     await first.createClass(aClass('C'))
     await first.append('C', 1, 1, [anInput(1), aWatermark(250)])
-    expect(await second.claim('C')).toEqual({ ownerEpoch: 2 })
+    expect(await second.acquire('C')).toEqual({ ownerEpoch: 2 })
     await expectRefusal(first.append('C', 1, 3, [anInput(2)]), 'stale-owner')
     await expectRefusal(second.append('C', 2, 3, [anInput(1)]), 'duplicate-input')
     expect(await second.append('C', 2, 3, [anInput(2)])).toEqual({ lastSeq: 3 })

@@ -28,14 +28,14 @@ export function retentionContract(
         // A write without a time does not count as a use.
         await store.updateBody(id, 1, {})
       }
-      expect(await store.readKeeping('AGED')).toEqual({ usedAtMs: 3_000, keepUntilMs: null, binnedAtMs: null })
+      expect(await store.readRetention('AGED')).toEqual({ usedAtMs: 3_000, keepUntilMs: null, binnedAtMs: null })
       expect([
         await store.binUnused(cutoffs),
         await store.binUnused(cutoffs),
         await store.binUnused(cutoffs),
         await store.binUnused(cutoffs),
       ]).toEqual(['OLDER', 'LEFT', 'AGED', null])
-      expect(await store.readKeeping('AGED')).toEqual({ usedAtMs: 3_000, keepUntilMs: null, binnedAtMs: 10_000 })
+      expect(await store.readRetention('AGED')).toEqual({ usedAtMs: 3_000, keepUntilMs: null, binnedAtMs: 10_000 })
       // The previous owner's epoch is now stale.
       await expectRefusal(store.updateBody('LEFT', 1, {}, 9_999), 'stale-owner')
       for (const id of ['YOUNG', 'OPEN'])
@@ -59,7 +59,7 @@ export function retentionContract(
       expect([
         await store.readClass('C'),
         await store.readRecording('R-C'),
-        await store.homeOf('C'),
+        await store.findOwner('C'),
         (await store.openClasses()).map(({ classId }) => classId),
         await store.freeClasses(),
         await store.readBinned('D'),
@@ -70,7 +70,7 @@ export function retentionContract(
       await expectRefusal(store.unbin('D', 11_000), 'unknown-class')
       await store.unbin('C', 11_000)
       expect([await store.readClass('C'), await store.readBinned('C')]).toEqual([asItWas, null])
-      expect(await store.readKeeping('C')).toEqual({ usedAtMs: 11_000, keepUntilMs: null, binnedAtMs: null })
+      expect(await store.readRetention('C')).toEqual({ usedAtMs: 11_000, keepUntilMs: null, binnedAtMs: null })
       expect([(await store.readRecording('R-C'))?.classId, await store.readShare('S-C')]).toEqual([
         'C',
         aShare('S-C', 99_000, 'R-C'),
@@ -101,7 +101,7 @@ export function retentionContract(
       await expectRefusal(store.trimClass('OLD', 3), 'stale-owner')
       // The same holds for a deletion that the instructor began, regardless of the chosen retention.
       await store.createClass(aClass('MINE'))
-      await store.keepClass('MINE', 99_000)
+      await store.setRetention('MINE', 99_000)
       await store.updateBody('MINE', 1, null, 0)
       expect(await store.takeBinned({ nowMs: 1, binnedBeforeMs: 0 })).toEqual({ classId: 'MINE', ownerEpoch: 2 })
     },
@@ -111,8 +111,8 @@ export function retentionContract(
     const store = getStore()
     expect(await store.readDates()).toBeNull()
     const dates = { ranMs: 1_799_999_999_999, sureMs: 2, dayMs: 3, doubtedDays: 1 }
-    await store.noteDates({ ...dates, ranMs: 7, doubtedDays: 0 })
-    await store.noteDates(dates)
+    await store.writeDates({ ...dates, ranMs: 7, doubtedDays: 0 })
+    await store.writeDates(dates)
     expect(await store.readDates()).toEqual(dates)
   })
 
@@ -127,20 +127,20 @@ export function retentionContract(
       await store.createClass(aClass(id))
       await store.createRecording({ recordingId: `R-${id}`, classId: id, round: 1, cluster: 0, header: {} }, 1)
       await store.updateBody(id, 1, {}, usedAtMs)
-      await store.keepClass(id, keepUntilMs)
+      await store.setRetention(id, keepUntilMs)
     }
     await store.createShare(aShare('long', 99_000, 'R-AHEAD'))
     await store.createShare(aShare('short', 15_000, 'R-AHEAD'))
     await store.binUnused({ nowMs: 80_000, closedBeforeMs: 5_000, openBeforeMs: 5_000 })
-    expect(await store.mendDates(10_000)).toEqual(['BINNED'])
-    expect(await Promise.all(['BINNED', 'AHEAD', 'RIGHT', 'EVER'].map(id => store.readKeeping(id)))).toEqual([
+    expect(await store.repairDates(10_000)).toEqual(['BINNED'])
+    expect(await Promise.all(['BINNED', 'AHEAD', 'RIGHT', 'EVER'].map(id => store.readRetention(id)))).toEqual([
       { usedAtMs: 1_000, keepUntilMs: null, binnedAtMs: null },
       { usedAtMs: 10_000, keepUntilMs: 99_000, binnedAtMs: null },
       { usedAtMs: 9_000, keepUntilMs: 20_000, binnedAtMs: null },
       { usedAtMs: 9_000, keepUntilMs: 8_640_000_000_000_000, binnedAtMs: null },
     ])
     expect((await store.listShares('R-AHEAD')).map(({ untilMs }) => untilMs)).toEqual([15_000, 99_000])
-    expect(await store.mendDates(10_000)).toEqual([])
+    expect(await store.repairDates(10_000)).toEqual([])
   })
 
   contractTest(
@@ -151,17 +151,17 @@ export function retentionContract(
       await store.createClass(aClass('C'))
       await store.updateBody('C', 1, {}, 1_000)
       await store.closeClass('C', 1, 1_000)
-      await store.keepClass('C', 50_000)
-      expect(await store.readKeeping('C')).toEqual({ usedAtMs: 1_000, keepUntilMs: 50_000, binnedAtMs: null })
+      await store.setRetention('C', 50_000)
+      expect(await store.readRetention('C')).toEqual({ usedAtMs: 1_000, keepUntilMs: 50_000, binnedAtMs: null })
       expect(await store.binUnused(cutoffsAt(50_000))).toBeNull()
-      await store.keepClass('C', 8_640_000_000_000_000)
+      await store.setRetention('C', 8_640_000_000_000_000)
       expect(await store.binUnused(cutoffsAt(1_799_999_999_999))).toBeNull()
-      expect((await store.readKeeping('C'))?.keepUntilMs).toBe(8_640_000_000_000_000)
-      await store.keepClass('C', null)
+      expect((await store.readRetention('C'))?.keepUntilMs).toBe(8_640_000_000_000_000)
+      await store.setRetention('C', null)
       expect(await store.binUnused(cutoffsAt(2_000))).toBeNull()
       expect(await store.binUnused(cutoffsAt(2_001))).toBe('C')
-      await expectRefusal(store.keepClass('X', 1), 'unknown-class')
-      expect(await store.readKeeping('X')).toBeNull()
+      await expectRefusal(store.setRetention('X', 1), 'unknown-class')
+      expect(await store.readRetention('X')).toBeNull()
     },
   )
 
@@ -169,9 +169,9 @@ export function retentionContract(
     const store = getStore()
     await store.createClass(aClass('C'))
     await store.closeClass('C', 1, 5)
-    expect(await store.readKeeping('C')).toEqual({ usedAtMs: null, keepUntilMs: null, binnedAtMs: null })
+    expect(await store.readRetention('C')).toEqual({ usedAtMs: null, keepUntilMs: null, binnedAtMs: null })
     expect(await store.binUnused({ nowMs: 90_000, closedBeforeMs: 80_000, openBeforeMs: 70_000 })).toBeNull()
-    expect(await store.readKeeping('C')).toEqual({ usedAtMs: 90_000, keepUntilMs: null, binnedAtMs: null })
+    expect(await store.readRetention('C')).toEqual({ usedAtMs: 90_000, keepUntilMs: null, binnedAtMs: null })
     expect(await store.binUnused({ nowMs: 190_000, closedBeforeMs: 90_001, openBeforeMs: 70_000 })).toBe('C')
   })
 }

@@ -38,7 +38,7 @@ describe('the SQLite store', () => {
   test('preserves classes, epochs and input deduplication across a reopen', async () => {
     const first = await openSqliteStore({ folder })
     await first.createClass(aClass('C'))
-    await first.claim('C')
+    await first.acquire('C')
     await first.append('C', 2, 1, [anInput(1), aWatermark(250)])
     await first.close()
     const second = await openSqliteStore({ folder })

@@ -40,7 +40,7 @@ export function workContract(
       { bytes: 900, handedIn: 2 },
       { bytes: 0, handedIn: 0 },
     ])
-    expect((await store.readKeeping('C'))?.usedAtMs).toBe(5_000)
+    expect((await store.readRetention('C'))?.usedAtMs).toBe(5_000)
   })
 
   contractTest('of two writes on one version of a piece the second is refused', async () => {
@@ -51,12 +51,12 @@ export function workContract(
       await expectRefusal(store.putWork('C', 1, aPiece('ada', { version, draft: 'second' }), 2), 'work-changed')
     }
     expect(await store.readWork('C', 'ada', 'sheet.explain.r1')).toMatchObject({ version: 2, draft: 'first' })
-    expect((await store.readKeeping('C'))?.usedAtMs).toBe(1)
+    expect((await store.readRetention('C'))?.usedAtMs).toBe(1)
   })
 
   contractTest('an open class takes work from its owner alone, a closed one without an owner too', async () => {
     const store = await withClasses('C')
-    await store.claim('C')
+    await store.acquire('C')
     await expectRefusal(store.putWork('C', 1, aPiece('ada'), 1), 'stale-owner')
     await expectRefusal(store.putWork('C', null, aPiece('ada'), 1), 'stale-owner')
     await expectRefusal(store.putWork('NOBODY', 1, aPiece('ada'), 1), 'unknown-class')

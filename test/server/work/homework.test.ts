@@ -88,7 +88,7 @@ test('only an instructor creates, changes or withdraws homework, and only with v
 
 test("a typed name gives no access to another student's work, even after the class has closed", async () => {
   const { instructor, ada, ben, exercise } = await withHomework()
-  const instructorView = await joinAt(server.url, instructor.code, { role: 'host', secret: instructor.key })
+  const instructorView = await joinAt(server.url, instructor.code, { role: 'instructor', secret: instructor.key })
   await expectOk(instructorView.command({ kind: 'close' }))
   const other = await unwrap(api.createExercise(instructor, exerciseSpec))
   const { students } = await unwrap(fetchClassWork(instructor))

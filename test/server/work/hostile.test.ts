@@ -40,7 +40,9 @@ async function withHomework(state: 'open' | 'ended' = 'open') {
   const exercise = await unwrap(createExercise(instructor, exerciseSpec))
   if (state === 'ended')
     await expectOk(
-      (await joinAt(server.url, instructor.code, { role: 'host', secret: instructor.key })).command({ kind: 'close' }),
+      (await joinAt(server.url, instructor.code, { role: 'instructor', secret: instructor.key })).command({
+        kind: 'close',
+      }),
     )
   await expect.poll(async () => (await unwrap(api.fetchClassWork(instructor))).open).toBe(state === 'open')
   return { instructor, ada: students[0]!, eve: students[1]!, exercise }

@@ -46,7 +46,7 @@ async function withAda(students = 1) {
     page: api.createPieceWriter(ada, ITEM, 0),
     adasSubmission: { student: ada.id, item: ITEM },
     pieces: async () => (await unwrap(api.fetchClassWork(instructor))).pieces,
-    instructorView: () => joinAt(server.url, instructor.code, { role: 'host', secret: instructor.key }),
+    instructorView: () => joinAt(server.url, instructor.code, { role: 'instructor', secret: instructor.key }),
   }
 }
 

@@ -22,7 +22,7 @@ function factsOf(id: string, seed: number): Fact[] {
   const facts: Fact[] = []
   playRound(
     scenarios[id]!,
-    { seed, nodes: NODES, durationMs: 240_000, rules: 'good', chaos: 'monkey', level: 'L2' },
+    { seed, nodes: NODES, durationMs: 240_000, rules: 'good', chaos: 'random', level: 'L2' },
     fact => facts.push(fact),
   )
   return facts

@@ -117,7 +117,7 @@ describe('decision quality edge cases', () => {
         { extraInputs: [{ kind: 'act', atMs, seat: 0, action: { kind: 'suspect', peer: 'B' } }] },
         heartbeat,
       ).decisions.find(({ choice }) => choice === 'suspect')
-    expect(suspect(8_000)).toMatchObject({ isSound: false, about: 'alarm doubt-B' })
+    expect(suspect(8_000)).toMatchObject({ isSound: false, about: 'timer doubt-B' })
     const silent = playFirstSeat(
       {
         extraInputs: [

@@ -22,7 +22,7 @@ function factsOf(seed: number, minutes = 5): { facts: readonly Fact[]; nodes: re
     nodes: 5,
     durationMs: minutes * 60_000,
     rules: 'good',
-    chaos: 'monkey',
+    chaos: 'random',
   })
   return { facts: replay(recording).facts, nodes: recording.header.nodes }
 }
@@ -95,7 +95,7 @@ describe('time series metrics', () => {
 
   test.each([1, 2, 4, 5])('report the queue depth that each node actually has, seed %i', seed => {
     const replayed = replay(
-      recordRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'monkey' }),
+      recordRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'random' }),
     )
     const cursor = createCursor(replayed)
     const { nodes } = replayed.recording.header

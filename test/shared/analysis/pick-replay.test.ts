@@ -24,7 +24,7 @@ describe('pickReplay', () => {
         outcome(1, { violations: [{ n: 412, atMs: 151_000, severity: 'severe' }] }),
         outcome(2, { leaderless: { fromMs: 0, toMs: 290_000 } }),
       ]),
-    ).toEqual({ cluster: 1, atMs: 151_000, why: 'breach', n: 412 })
+    ).toEqual({ cluster: 1, atMs: 151_000, why: 'violation', n: 412 })
   })
 
   test('otherwise picks the start of the longest leaderless period', () => {

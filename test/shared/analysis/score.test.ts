@@ -216,7 +216,7 @@ test('over whole rounds, counts each request once and gives correct bots full sa
     let ends = 0
     playRound(
       scenarios['election'] as Mission,
-      { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'monkey' },
+      { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'random' },
       fact => {
         foldScore(state, fact, mission)
         if (fact.kind === 'replied' || fact.kind === 'unreached' || fact.kind === 'expired') {

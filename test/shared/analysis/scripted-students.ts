@@ -105,7 +105,7 @@ export function play(
     const request = fact.kind === 'requested' ? self.requests.findLast(({ n }) => n === fact.local) : undefined
     if (message !== undefined) pushEvent({ on: 'message', letter: message })
     if (request !== undefined) pushEvent({ on: 'request', request })
-    if (fact.kind === 'timer') pushEvent({ on: 'alarm', name: fact.name, dueMs: fact.dueMs })
+    if (fact.kind === 'timer') pushEvent({ on: 'timer', name: fact.name, dueMs: fact.dueMs })
     if (fact.kind === 'restarted') pushEvent({ on: 'start', restarted: true })
   }
   const faultPlan = new RunningPlan(chaos ? missionSteps(mission, seed, durationMs) : [], { seed: null })

@@ -131,7 +131,7 @@ const agreeing: typeof refusing = {
   lease: {
     // A worker that writes whenever it can, and holds the lock until it expires.
     write: { when: self => scenarios['lease']!.actions['write']!.isOffered(self, null) },
-    release: { on: ['alarm over'] },
+    release: { on: ['timer over'] },
     grant: wheneverOffered('lease', 'grant'),
     queue: never,
     accept: wheneverOffered('lease', 'accept'),
@@ -188,7 +188,7 @@ export function withStrategy(mission: Mission, strategy: string, level: 'L0' | '
 
 /** `chaos` fixes the kind of faults. `role` limits the strategy to one role. */
 interface StrategyOptions {
-  chaos?: 'default' | 'monkey'
+  chaos?: 'default' | 'random'
   role?: string | undefined
 }
 
@@ -196,7 +196,7 @@ function earnedBy(
   mission: Mission,
   strategy: string,
   seed: number,
-  { role, chaos = seed % 2 === 0 ? 'default' : 'monkey' }: StrategyOptions,
+  { role, chaos = seed % 2 === 0 ? 'default' : 'random' }: StrategyOptions,
 ): Earned {
   const variant = withStrategy(mission, strategy, 'L2', role)
   const earned = watchEarned(variant, roundStartOf({ seed, nodes: NODES }))

@@ -132,7 +132,7 @@ describe('generateRandomPlan', () => {
         const facts: Fact[] = []
         const { sim, inputs } = playRound(
           mission,
-          { seed, nodes: mission.nodes.defaultCount, durationMs: 240_000, rules: 'good', chaos: 'monkey' },
+          { seed, nodes: mission.nodes.defaultCount, durationMs: 240_000, rules: 'good', chaos: 'random' },
           fact => facts.push(fact),
         )
         const planned = inputs.flatMap(input => (input.kind === 'fault' ? [input.id] : []))

@@ -76,7 +76,7 @@ const arbitraryFaultStep = (index: number): fc.Arbitrary<PlannedFault> =>
       fc.record({ kind: fc.constant('leader' as const), forMs: fc.nat(60_000) }),
       fc.record({ kind: fc.constant('no-leader' as const), forMs: fc.nat(60_000) }),
       fc.record({
-        kind: fc.constant('breach' as const),
+        kind: fc.constant('violation' as const),
         claim: fc.constantFrom(null, ...Object.keys(election.invariants)),
       }),
       ...(index === 0
@@ -357,7 +357,7 @@ describe('plan errors name the offending path', () => {
     [
       'an unknown condition',
       condition({ kind: 'friday' }),
-      'steps[1].when.kind must be one of leader, no-leader, holder-at-work, after, breach, reached, not "friday".',
+      'steps[1].when.kind must be one of leader, no-leader, holder-at-work, after, violation, reached, not "friday".',
     ],
     ['a condition that is none', condition('leader'), 'steps[1].when must be an object, not "leader".'],
     [
@@ -401,8 +401,8 @@ describe('plan errors name the offending path', () => {
       'steps[2].when.fault: these steps wait for each other, so none begins: a > c > b > a.',
     ],
     [
-      'an unknown claim',
-      condition({ kind: 'breach', invariant: 'honesty' }),
+      'an unknown invariant',
+      condition({ kind: 'violation', invariant: 'honesty' }),
       /^steps\[1\]\.when\.claim must be one of .+, or null, not "honesty"\.$/,
     ],
     [
@@ -427,7 +427,7 @@ describe('plan errors name the offending path', () => {
 
   const more: typeof cases = [
     ['a type that is no name', step({ type: 7 }), ''],
-    ['a claim that is no name', condition({ kind: 'breach', invariant: 7 }), ''],
+    ['an invariant that is no name', condition({ kind: 'violation', invariant: 7 }), ''],
     ['a mission that is no name', { ...plan, scenario: 7 }, ''],
     [
       'a condition on nothing',
@@ -468,7 +468,7 @@ describe('plan errors name the offending path', () => {
 
   test('rejects a plan that does not fit the mission or the cluster size', () => {
     expect(errorTextOf(plan, { mission: { ...election, id: 'other' } })).toBe(
-      'scenario: this plan was made for election, not for other.',
+      'mission: this plan was made for election, not for other.',
     )
     const large = { ...plan, steps: [{ ...partitionStep, params: { side: ['G'] } }] }
     expect([errorTextOf(large), errorTextOf(large, { nodes: 7 })]).toEqual(['it was taken', 'it was taken'])
@@ -567,7 +567,7 @@ describe('parsing corrupted plans', () => {
           if (result.ok) return
           refused++
           const errorText = formatPlanError(result.error)
-          expect(errorText).toMatch(/^(format|title|scenario|seed|steps|[a-z]+x)\b.*\.$/s)
+          expect(errorText).toMatch(/^(format|title|mission|seed|steps|[a-z]+x)\b.*\.$/s)
           // The error names the mutated field, or a step that no longer fits it.
           const top = String(path[0])
           expect(errorText.startsWith(top) || errorText.startsWith('steps'), `${path.join('.')}: ${errorText}`).toBe(

@@ -147,7 +147,7 @@ describe('debrief', () => {
     const highlightOf = (mission: Mission, ...all: Recording[]) => runToCompletion(highlightSteps(mission, all))
     const calm = recorded(heartbeat, 30_000, isolateA)
     expect(highlightOf(heartbeat, calm, recorded(heartbeat, 30_000, suspectB(26_000)))).toMatchObject({
-      why: 'breach',
+      why: 'violation',
       map: { atMs: 26_000, blockedLinks: [] },
       arrows: [{ from: 'B', to: 'A' }],
     })

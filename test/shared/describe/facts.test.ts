@@ -16,7 +16,7 @@ function factsByKind(id: string): Map<string, Fact[]> {
     for (let seed = 1; seed <= sampleSize({ test: 2, soak: 6 }); seed++) {
       playRound(
         mission,
-        { seed, nodes: mission.nodes.defaultCount, durationMs: 300_000, rules, chaos: 'monkey' },
+        { seed, nodes: mission.nodes.defaultCount, durationMs: 300_000, rules, chaos: 'random' },
         fact => {
           const list = kinds.get(fact.kind) ?? []
           if (list.length < 400) list.push(fact)

@@ -51,7 +51,7 @@ describe('Elle export', () => {
       return result.ok ? 'written' : result.error
     }
     expect(refused(randomRound(election, 1))).toBe(
-      'The customers of election act on no object, so Elle has nothing to judge.',
+      'The clients of election act on no object, so Elle has nothing to judge.',
     )
     expect(refused(randomRound(shopWith({ operation: () => ({ kind: 'put', key: 'x', value: 4 }) }), 1))).toMatch(
       /^Elle tells writes apart by their values; c\d\/\d+ and c\d\/\d+ both write 4 to "x"\.$/,

@@ -446,7 +446,7 @@ describe('Jepsen export contents', () => {
     })
     expect(jepsen.write(randomRound(election, 1), { key: 'x' })).toEqual({
       ok: false,
-      error: 'The customers of election act on no object, so there is no key to choose.',
+      error: 'The clients of election act on no object, so there is no key to choose.',
     })
   })
 })

@@ -47,7 +47,7 @@ function checkedShop(mode: ServingMode, values: number | null): Mission {
   const rules: { [id: string]: Rule<Shop> } = {
     serve: {
       on: ['request'],
-      sort: 'judgement',
+      sort: 'decision',
       sentence: '',
       when: self => self.requests.length > 0,
       act: (self, _event, rng) =>
@@ -120,7 +120,7 @@ const playRun = (mode: ServingMode, values: number | null, seed: number): TestRu
   const facts: Fact[] = []
   const { settings } = playRound(
     mission,
-    { seed, nodes: 3, durationMs: 60_000, rules: 'good', chaos: 'monkey', level: 'L3' },
+    { seed, nodes: 3, durationMs: 60_000, rules: 'good', chaos: 'random', level: 'L3' },
     fact => facts.push(fact),
   )
   return {

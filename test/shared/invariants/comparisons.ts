@@ -68,7 +68,7 @@ function search<E>(
     const first = reported.length === 0 ? null : Math.min(...reported)
     const expected = firstViolation(spec, events)
     if (first !== expected)
-      return { error: `seed ${seed}: the claim breaks at ${first}, by definition at ${expected}`, violatingRuns }
+      return { error: `seed ${seed}: the invariant breaks at ${first}, by definition at ${expected}`, violatingRuns }
     const [contractError] = contractErrors(id, invariant, run)
     if (contractError !== undefined) return { error: `seed ${seed}: ${contractError}`, violatingRuns }
     if (first !== null) violatingRuns++

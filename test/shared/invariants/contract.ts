@@ -165,7 +165,7 @@ export function contractErrors(id: string, invariant: Invariant, run: RunFacts):
     ...[invariant.statement, invariant.prevention]
       .filter(text => !/^[A-Z].*\.$/.test(text))
       .map(text => `this is no sentence: ${text}`),
-    ...(matchesRun() ? [] : ['a fresh claim says something else of these facts']),
+    ...(matchesRun() ? [] : ['a fresh invariant says something else of these facts']),
     ...(matchesRun(cloneJson) ? [] : ['its state is no plain JSON: copied, it judges otherwise']),
     ...violations.flatMap(violation => violationErrors(invariant, run, violation)),
     ...violations

@@ -26,7 +26,7 @@ const planOf = (steps: readonly PlanStep[]): FaultPlan => ({
 })
 
 /** Returns the invariants that correct bots violate in the given number of rounds. */
-function violatedInvariants(mission: Mission, rounds: number, chaos: FaultPlan | 'monkey'): string[] {
+function violatedInvariants(mission: Mission, rounds: number, chaos: FaultPlan | 'random'): string[] {
   const invariants = new Set<string>()
   for (const seed of seedsUpTo(rounds))
     playRound(mission, { ...goodPlan(mission, seed), chaos }, fact => {
@@ -54,11 +54,11 @@ describe('with clocks that jump and drift', () => {
   })
 
   test.each(COLUMNS.slice(0, 3))('%s stays safe', id =>
-    expect(violatedInvariants(withClockFaults(id), ROUNDS, 'monkey')).toEqual([]),
+    expect(violatedInvariants(withClockFaults(id), ROUNDS, 'random')).toEqual([]),
   )
 
   test('a worker outlives its lease, but fencing tokens protect the file', () =>
-    expect(violatedInvariants(withClockFaults('lease'), 20, 'monkey')).toEqual(['lease-kept']))
+    expect(violatedInvariants(withClockFaults('lease'), 20, 'random')).toEqual(['lease-kept']))
 
   test('a partitioned leader whose clock is set back serves stale requests, but election safety holds', () => {
     const onLeader = { do: 'fault', atMs: 90_000, when: { kind: 'leader', forMs: 0 } } as const

@@ -41,7 +41,7 @@ const empty = { before: [], because: [] } as const
 /** A claim of a mission in a cluster of so many nodes. */
 export function court(mission: Mission, id: string, nodes = 5): Court {
   const invariant = mission.invariants[id] as Invariant<unknown> | undefined
-  if (invariant === undefined) throw new Error(`mission ${mission.id} has no claim ${id}`)
+  if (invariant === undefined) throw new Error(`mission ${mission.id} has no invariant ${id}`)
   const cluster: ClusterInfo = { nodes: nodeIds(nodes), timings: mission.timings('L2'), majority: (nodes >> 1) + 1 }
   const verdicts: Verdict[] = []
   const facts: Fact[] = []

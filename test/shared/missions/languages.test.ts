@@ -70,7 +70,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
 
   test('is the same mission: the same seed gives the same history to the digest', () => {
     for (let seed = 1; seed <= sampleSize({ test: 1, soak: 3 }); seed++) {
-      const plan = { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'monkey' } as const
+      const plan = { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'random' } as const
       const digestOf = (mission: Mission): string => playRound(mission, plan, () => undefined).sim.digest()
       expect(digestOf(spanish)).toBe(digestOf(english))
     }
@@ -82,7 +82,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
       nodes: 5,
       durationMs: 300_000,
       rules: 'good',
-      chaos: 'monkey',
+      chaos: 'random',
     })
     const sim = startSimulation({ mission: english, faults, sink: () => undefined }, header.seed, header.settings)
     const inputs = inputsOf({ entries })
@@ -109,7 +109,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
     expect([...same]).toEqual([])
   })
 
-  test('has every text of the lesson, the rules, the alarms and the figures', () => {
+  test('has every text of the lesson, the rules, the alarms and the metrics', () => {
     const inWords = (text: TimedText, mission: Mission): string => saidAt(text, mission, 'L0')
     const all = (mission: Mission): string[] => [
       mission.title,
@@ -137,7 +137,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
     expect(heads(spanish).filter(head => heads(english).includes(head))).toEqual([])
   })
 
-  test('says what each claim promises and what would have prevented its breach', () => {
+  test('says what each invariant promises and what would have prevented its violation', () => {
     expect(Object.keys(spanish.invariants)).toEqual(Object.keys(english.invariants))
     for (const [invariant, { statement, prevention, sentence }] of Object.entries(english.invariants)) {
       const there = spanish.invariants[invariant]!

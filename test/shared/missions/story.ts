@@ -14,7 +14,8 @@ export function storyOf(mission: Mission, facts: readonly Fact[]): string[] {
   const routine = new Map<NodeId, boolean>()
   const small = new Set<string>()
   for (const fact of facts) {
-    if (fact.kind === 'acted') routine.set(fact.node, fact.rule !== null && mission.rules[fact.rule]?.sort === 'chore')
+    if (fact.kind === 'acted')
+      routine.set(fact.node, fact.rule !== null && mission.rules[fact.rule]?.sort === 'routine')
     if (fact.kind === 'timer' || fact.kind === 'delivered') routine.delete(fact.node)
     if (fact.kind === 'sent' && routine.get(fact.node) === true) small.add(fact.message)
     const quiet =
@@ -78,9 +79,9 @@ function sentence(mission: Mission, fact: Fact): string {
     case 'timer':
       return `alarm: ${fact.name}`
     case 'replied':
-      return `answers customer ${fact.customer}: ${called(fact.reply)} (${fact.request})`
+      return `answers client ${fact.customer}: ${called(fact.reply)} (${fact.request})`
     case 'redirected':
-      return `sends customer ${fact.customer} on to ${fact.to} (${fact.request})`
+      return `sends client ${fact.customer} on to ${fact.to} (${fact.request})`
     case 'expired':
       return `customer ${fact.customer} waited too long (${fact.request})`
     case 'crashed':

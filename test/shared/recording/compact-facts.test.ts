@@ -8,7 +8,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 import { engineMissions } from '../../missions.ts'
 
-function factsOfRound(mission: Mission, minutes: number, chaos: 'none' | 'monkey'): Fact[] {
+function factsOfRound(mission: Mission, minutes: number, chaos: 'none' | 'random'): Fact[] {
   const facts: Fact[] = []
   playRound(mission, { seed: 5, nodes: 5, durationMs: minutes * 60_000, rules: 'good', chaos, level: 'L3' }, fact =>
     facts.push(fact),
@@ -19,7 +19,7 @@ function factsOfRound(mission: Mission, minutes: number, chaos: 'none' | 'monkey
 test.each(Object.entries(engineMissions))(
   'facts of %s round-trip through packing, in bulk or singly, and unpacked facts pass unchanged',
   (_id, mission) => {
-    const facts = factsOfRound(mission, 6, 'monkey')
+    const facts = factsOfRound(mission, 6, 'random')
     const sent = JSON.parse(JSON.stringify(packFacts(facts))) as PackedFact[]
     expect(unpackFacts(sent)).toEqual(facts)
     expect(unpackFacts(facts)).toEqual(facts)

@@ -12,7 +12,7 @@ import { propertyRuns } from '../../sample-sizes.ts'
 const election = scenarios['election']
 if (election === undefined) throw new Error('the mission election is gone')
 
-const recording = recordRound(election, { seed: 11, nodes: 5, durationMs: 600_000, rules: 'good', chaos: 'monkey' })
+const recording = recordRound(election, { seed: 11, nodes: 5, durationMs: 600_000, rules: 'good', chaos: 'random' })
 const text = encodeRecording(recording)
 const lines = text.trimEnd().split('\n')
 const intact = replay(recording)

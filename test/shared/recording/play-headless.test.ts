@@ -57,7 +57,7 @@ describe('settings', () => {
 describe('a headless round', () => {
   test('produces the same facts when its inputs are resubmitted', () => {
     const [first, again]: [string[], string[]] = [[], []]
-    const { inputs, settings, sim } = playRound(election, plan({ chaos: 'monkey' }), fact =>
+    const { inputs, settings, sim } = playRound(election, plan({ chaos: 'random' }), fact =>
       first.push(JSON.stringify(fact)),
     )
     const other = startSimulation(
@@ -109,7 +109,7 @@ describe('a headless round', () => {
 describe('the digest', () => {
   const round = (): Fact[] => {
     const facts: Fact[] = []
-    playRound(election, plan({ durationMs: 120_000, chaos: 'monkey' }), fact => facts.push(fact))
+    playRound(election, plan({ durationMs: 120_000, chaos: 'random' }), fact => facts.push(fact))
     return facts
   }
   const digestOf = (facts: readonly Fact[]): string => {

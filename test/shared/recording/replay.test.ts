@@ -18,7 +18,7 @@ const plan = (overrides: Partial<HeadlessOptions> = {}): HeadlessOptions => ({
   nodes: 5,
   durationMs: 120_000,
   rules: 'eager',
-  chaos: 'monkey',
+  chaos: 'random',
   ...overrides,
 })
 

@@ -27,19 +27,19 @@ import { engineMissions } from '../../missions.ts'
 
 const rounds = Object.keys(engineMissions).flatMap(id =>
   [
-    ['monkey', 4],
+    ['random', 4],
     ['default', 3],
-    ['monkey', 5],
+    ['random', 5],
   ]
     .slice(0, sampleSize({ test: 1, soak: 3 }))
-    .map(([chaos, seed]) => [id, chaos, seed] as [string, 'default' | 'monkey', number]),
+    .map(([chaos, seed]) => [id, chaos, seed] as [string, 'default' | 'random', number]),
 )
 /** Short, because the brute-force reference takes quadratic time. */
 const MINUTES = sampleSize({ test: 2, soak: 3 })
 
 function playAndReport(
   id: string,
-  chaos: 'default' | 'monkey',
+  chaos: 'default' | 'random',
   seed: number,
 ): { replayed: ReplayResult; report: Report } {
   const mission = scenarios[id]!
@@ -161,7 +161,7 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
 })
 
 test('the comparison detects a missing client timeout', () => {
-  const { replayed } = playAndReport('election', 'monkey', 4)
+  const { replayed } = playAndReport('election', 'random', 4)
   const lost = replayed.facts.findIndex(({ kind }) => kind === 'expired')
   const { errors } = buildReport(
     { ...replayed, facts: replayed.facts.toSpliced(lost, 1) },

@@ -212,11 +212,11 @@ test('every metric has either a value or a reason for its absence', () => {
   const heartbeat = botRound(1, 'heartbeat')
   const clocks = botRound(1, 'logical-clocks')
   expect(metricValuesOf([heartbeat])).toMatchObject({
-    asked: 'no customers in this mission',
-    p99: 'no customers in this mission',
-    timeout: 'no customers in this mission',
+    asked: 'no clients in this mission',
+    p99: 'no clients in this mission',
+    timeout: 'no clients in this mission',
     leaderless: 'nobody leads in this mission',
-    behindMost: 'this mission counts no lag',
+    behindMax: 'this mission counts no lag',
     quality: 'no student played',
   })
   expect(metricValuesOf([clocks])['missedBeats']).toBe('no heartbeats in this mission')
@@ -248,7 +248,7 @@ test('seat rows include latency percentiles, or say that the node served nobody'
       .slice(0, 1)
       .flatMap(item => seatMetricRows(item, heartbeat, reportText))
       .find(({ key }) => key === 'p99')?.missingReason,
-  ).toBe('no customers in this mission')
+  ).toBe('no clients in this mission')
 })
 
 test('formats values with units, and never rounds up to 100%', () => {
@@ -308,7 +308,7 @@ test('the JSON format is stable', () => {
     },
     factsOnly: 'boolean',
     damage: 'null',
-    figures: {
+    metrics: {
       customers: {
         asked: 'number',
         answered: 'number',
@@ -336,7 +336,7 @@ test('the JSON format is stable', () => {
         served: 'number',
         missed: 'number',
         excused: 'number',
-        breaches: 'number',
+        violations: 'number',
       },
       upShare: 'number',
       runningShare: 'number',
@@ -357,7 +357,7 @@ test('the JSON format is stable', () => {
       },
     ],
     promises: [{ claim: 'string', state: 'string', times: 'number' }],
-    breaches: [
+    violations: [
       {
         fact: 'number',
         atMs: 'number',
@@ -402,7 +402,7 @@ test('the JSON format is stable', () => {
         behind: spread,
         missedBeats: 'number',
         offsetMs: 'number',
-        breaches: [{ fact: 'number', did: ['number'] }],
+        violations: [{ fact: 'number', did: ['number'] }],
       },
     ],
   })

@@ -14,7 +14,7 @@ export function failuresOf(mission: Mission, rules: string): Failure[] {
   const { violates = [], missesObjective } = mission.misconceptions[rules] ?? {}
   return [
     ...violates.map((id): Failure => ({ kind: 'claim', id })),
-    ...(missesObjective === undefined ? [] : [{ kind: 'figure' as const, id: missesObjective }]),
+    ...(missesObjective === undefined ? [] : [{ kind: 'metric' as const, id: missesObjective }]),
   ]
 }
 
@@ -27,7 +27,7 @@ export function randomFaultRun(
 ): RunSpec {
   const { settings, inputs } = playRound(
     mission,
-    { seed, nodes, durationMs: 300_000, rules, chaos: 'monkey' },
+    { seed, nodes, durationMs: 300_000, rules, chaos: 'random' },
     () => {},
   )
   return { seed, settings, inputs }

@@ -114,7 +114,7 @@ describe.each(cases)('a run with random faults that exposes %s', (rules, failure
 
 test('shrinks runs of every cluster size and many seeds correctly', () => {
   for (const [rules, failure] of cases) {
-    if (failure.kind === 'figure') continue
+    if (failure.kind === 'metric') continue
     for (let nodes = election.nodes.min; nodes <= election.nodes.max; nodes++) {
       for (let seed = 100 * nodes; seed < 100 * nodes + sampleSize({ test: 1, soak: 4 }); seed++) {
         const round = randomFaultRun(election, rules, seed, nodes)
@@ -166,7 +166,7 @@ test('shrinks runs with random student actions, seat changes and level changes',
 test('returns null if the run does not show the failure', () => {
   const round = randomFaultRun(election, 'good', 1)
   expect(shrink(election, round, { kind: 'claim', id: 'one-vote' }, fullBudget)).toBeNull()
-  expect(shrink(election, round, { kind: 'figure', id: 'leaderless' }, fullBudget)).toBeNull()
+  expect(shrink(election, round, { kind: 'metric', id: 'leaderless' }, fullBudget)).toBeNull()
 })
 
 test('truncates a run exactly at its failure: one millisecond earlier, it does not fail', () => {

@@ -10,7 +10,7 @@ import { createHistoryChecker } from './history-checker.ts'
 
 /** Tests the history checker: a real round that was tampered with in one place must be rejected. */
 const mission = scenarios['election'] as Mission
-const plan: HeadlessOptions = { seed: 6, nodes: 5, durationMs: 400_000, rules: 'good', chaos: 'monkey' }
+const plan: HeadlessOptions = { seed: 6, nodes: 5, durationMs: 400_000, rules: 'good', chaos: 'random' }
 const settings = botSettings(mission, plan)
 const facts: Fact[] = []
 const { sim } = playRound(mission, plan, fact => facts.push(fact))

@@ -262,7 +262,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
     if (fact.kind === 'asked' || fact.kind === 'requested' || fact.kind === 'unreached') {
       const last = session.get(fact.customer)
       if (last !== undefined)
-        ensure(fact.before.includes(last), fact, `the customer's last fact, ${last}, is not among its causes`)
+        ensure(fact.before.includes(last), fact, `the client's last fact, ${last}, is not among its causes`)
       allowed.add(last)
     }
     if (fact.kind === 'expired' && fact.node === null) {

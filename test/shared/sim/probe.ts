@@ -46,12 +46,12 @@ const rules: { [id: string]: Rule<Probe> } = {
   },
   serve: {
     on: ['request'],
-    sort: 'judgement',
+    sort: 'decision',
     sentence: '',
     when: self => self.requests.length > 0,
     act: self => self.requests.map(item => ({ kind: 'serve', request: item.n })),
   },
-  mark: { on: ['alarm ring', 'start'], sort: 'chore', sentence: '', when: () => true, act: () => [{ kind: 'mark' }] },
+  mark: { on: ['timer ring', 'start'], sort: 'routine', sentence: '', when: () => true, act: () => [{ kind: 'mark' }] },
 }
 
 export const probe: Mission<Probe> = {

@@ -10,13 +10,13 @@ const SUBMISSION_COUNT = 11
 export async function tourGrading({ url, capture, visit }: TourContext): Promise<void> {
   const { opened, tokens, recordings } = await playedClass(url, STUDENTS)
   const { code, secret } = opened
-  const page = await visit(`/host#${code}.${secret}`)
+  const page = await visit(`/instructor#${code}.${secret}`)
   const gradingLink = page.getByRole('link', { name: 'Marks' })
   await gradingLink.waitFor()
-  await capture('marks-way', page)
+  await capture('grades-way', page)
   await page.goto(url + ((await gradingLink.getAttribute('href')) ?? ''))
   await page.getByText('No worksheet is handed in yet').waitFor()
-  await capture('marks-none', page)
+  await capture('grades-none', page)
   const sheet = sheetOf('partition-table')
   const content = {
     ...createSheetWork(sheet.id),
@@ -33,18 +33,18 @@ export async function tourGrading({ url, capture, visit }: TourContext): Promise
     await page.keyboard.press(key)
   }
   await page.getByText('The cluster earned').waitFor()
-  await capture('marks-sheet', page, true)
+  await capture('grades-sheet', page, true)
   await page.evaluate(() => localStorage.setItem('netsplit-theme', 'light'))
-  await page.goto(`${url}/marks?class=${code}&lang=es`)
+  await page.goto(`${url}/grades?class=${code}&lang=es`)
   await page.getByRole('button', { name: 'Atrás' }).click()
   await page.getByText('El grupo ganó').waitFor()
-  await capture('marks-sheet-light-es', page, true)
+  await capture('grades-sheet-light-es', page, true)
   await page.getByRole('radio', { name: 'Estudiantes' }).click()
   await page.getByRole('button', { name: 'Devolver el puesto' }).first().click()
   await page.getByRole('button', { name: 'Crear el enlace' }).click()
   await page.getByText('Se muestra una sola vez').waitFor()
-  await capture('marks-seat', page)
-  await page.goto(`${url}/host?lang=es#${code}`)
+  await capture('grades-seat', page)
+  await page.goto(`${url}/instructor?lang=es#${code}`)
   await page.getByRole('link', { name: 'Notas' }).waitFor()
-  await capture('marks-way-es', page)
+  await capture('grades-way-es', page)
 }

@@ -44,9 +44,11 @@ async function tourSoloPositions({ visit, capture }: TourContext): Promise<void>
 /** Three clusters at L3, which runs at ten times the normal speed. */
 async function tourFigure7InClass({ url, visit, capture }: TourContext): Promise<void> {
   const { code, secret } = await openClassAt(url, 'Raft')
-  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
-  const projector = await visit(`/wall#${code}.${(await instructor.first('hostWelcome')).links?.projector ?? ''}`)
-  const instructorView = await visit(`/host#${code}.${secret}`)
+  const instructor = await joinAt(url, code, { role: 'instructor', secret, device: 'tour' })
+  const projector = await visit(
+    `/projector#${code}.${(await instructor.first('instructorWelcome')).links?.projector ?? ''}`,
+  )
+  const instructorView = await visit(`/instructor#${code}.${secret}`)
   const student = await visit(`/play?code=${code}#name=Ada`)
   for (let n = 1; n < 16; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })
   await expectOk(
@@ -57,16 +59,16 @@ async function tourFigure7InClass({ url, visit, capture }: TourContext): Promise
   await expectOk(instructor.command({ kind: 'brief' }))
   await student.getByRole('heading', { name: /Figure 7/ }).waitFor()
   await capture('position-class-briefing', student, true)
-  await capture('position-class-wall-briefing', projector, true)
+  await capture('position-class-projector-briefing', projector, true)
   await student.close()
   await expectOk(instructor.command({ kind: 'start', chaos: true }))
   await until('a minute', () => instructor.all('times').some(({ nowMs }) => (nowMs[0] ?? 0) > 60_000))
   await expectOk(instructor.command({ kind: 'end' }))
   await projector.locator('.position-picture').waitFor()
-  await capture('position-class-wall-question', projector, true)
+  await capture('position-class-projector-question', projector, true)
   await projector.keyboard.press('Space')
   for (const page of [projector, instructorView]) await page.locator('.closing-round').waitFor()
-  await capture('position-class-wall-answer', projector, true)
+  await capture('position-class-projector-answer', projector, true)
   await capture('position-class-debrief', instructorView)
   await expectOk(instructor.command({ kind: 'close' }))
 }
@@ -74,11 +76,11 @@ async function tourFigure7InClass({ url, visit, capture }: TourContext): Promise
 /** Figure 8 with two clusters in one language: the logs while the plan waits, all debriefs and a projected card. */
 async function tourFigure8InClass({ url, visit, capture }: TourContext, lang: string): Promise<void> {
   const { code, secret } = await openClassAt(url, 'Raft')
-  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
+  const instructor = await joinAt(url, code, { role: 'instructor', secret, device: 'tour' })
   const projector = await visit(
-    `/wall?lang=${lang}#${code}.${(await instructor.first('hostWelcome')).links?.projector ?? ''}`,
+    `/projector?lang=${lang}#${code}.${(await instructor.first('instructorWelcome')).links?.projector ?? ''}`,
   )
-  const instructorView = await visit(`/host?lang=${lang}#${code}.${secret}`)
+  const instructorView = await visit(`/instructor?lang=${lang}#${code}.${secret}`)
   const student = await visit(`/play?code=${code}&lang=${lang}#name=Ada`)
   const name = `position-eight-${lang}`
   const waitUntilMs = (ms: number) =>
@@ -92,25 +94,25 @@ async function tourFigure8InClass({ url, visit, capture }: TourContext, lang: st
   )
   await expectOk(instructor.command({ kind: 'brief' }))
   await projector.locator('.position-picture').waitFor()
-  await capture(`${name}-wall-briefing`, projector, true)
+  await capture(`${name}-projector-briefing`, projector, true)
   await expectOk(instructor.command({ kind: 'start', chaos: true }))
   await waitUntilMs(14_000)
   await expectOk(instructor.command({ kind: 'pause' }))
   await instructorView.locator('.held .is-final').first().waitFor()
-  await capture(`${name}-cockpit`, instructorView, true)
+  await capture(`${name}-instructor-view`, instructorView, true)
   await expectOk(instructor.command({ kind: 'resume' }))
   await waitUntilMs(60_000)
   await expectOk(instructor.command({ kind: 'end' }))
-  await projector.locator('.wall-closing').waitFor()
+  await projector.locator('.projector-closing').waitFor()
   await projector.keyboard.press('Space')
   for (const page of [projector, instructorView, student]) await page.locator('.closing-round').waitFor()
-  await capture(`${name}-wall-answer`, projector, true)
+  await capture(`${name}-projector-answer`, projector, true)
   await capture(`${name}-student`, student)
   await capture(`${name}-debrief`, instructorView)
   await instructorView.locator('.card-links button').nth(cardsOfMission(mission.id).indexOf('compared')).click()
-  await projector.locator('.wall-closing').waitFor({ state: 'detached' })
+  await projector.locator('.projector-closing').waitFor({ state: 'detached' })
   await projector.getByText('FLP').first().waitFor()
-  await capture(`${name}-wall-card`, projector, true)
+  await capture(`${name}-projector-card`, projector, true)
   const replay = await visit(`/replay/${(await instructor.first('recordings')).recordings[0]?.id}?lang=${lang}#above`)
   await replay.locator('.held .is-final').first().waitFor()
   await capture(`${name}-replay`, replay, true)

@@ -46,7 +46,7 @@ export function SheetsTab({ access, work, refresh }: TabProps) {
     piles.at(-1)
   if (pile === undefined)
     return (
-      <div class="marks-plain">
+      <div class="grades-plain">
         <h2>{texts.none.title}</h2>
         <p>{texts.none.description}</p>
       </div>

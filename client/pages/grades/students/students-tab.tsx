@@ -62,10 +62,10 @@ export function StudentsTab({ access, work, refresh }: TabProps) {
     setTicked(selectedIds.includes(id) ? selectedIds.filter(item => item !== id) : [...selectedIds, id])
   useEffect(startPollingOrigins, [])
   return (
-    <div class="marks-plain">
+    <div class="grades-plain">
       <h2>{texts.title(work.students.length)}</h2>
       <p class="quiet">{texts.description}</p>
-      <ul class="marks-students">
+      <ul class="grades-students">
         {work.students
           .toSorted((a, b) => a.name.localeCompare(b.name, language, { numeric: true }))
           .map(student => (
@@ -84,7 +84,7 @@ export function StudentsTab({ access, work, refresh }: TabProps) {
           ))}
       </ul>
       {selectedIds.length > 0 && (
-        <p class="marks-students-chosen">
+        <p class="grades-students-chosen">
           <Button onClick={() => setRemoving(true)}>{texts.takeOff(selectedIds.length)}</Button>
           <Button onClick={() => setTicked(ids.slice(ids.findIndex(id => selectedIds.includes(id))))}>
             {texts.tickLater}

@@ -21,8 +21,8 @@ export function SurveyTab({ access }: TabProps) {
   const results = computeSurveyResults(surveys)
   const { before, after } = surveys
   return (
-    <div class="marks-plain marks-survey">
-      <div class="survey-figures">
+    <div class="grades-plain grades-survey">
+      <div class="survey-metrics">
         {SURVEY_TIMES.map(time => {
           const correctShare = results?.correct[time] ?? null
           return (

@@ -35,7 +35,7 @@ export function computeTermResults(
   signal: AbortSignal,
 ): void {
   const jobs: Job[] = [
-    ...ids.filter(id => !results.metrics.has(id)).map(id => ({ id, want: 'figures' as const })),
+    ...ids.filter(id => !results.metrics.has(id)).map(id => ({ id, want: 'metrics' as const })),
     ...ids.filter(id => !results.pars.has(id)).map(id => ({ id, want: 'par' as const })),
   ]
   const runWorker = async (): Promise<void> => {

@@ -22,7 +22,7 @@ export interface GradingScale {
  * its metrics are computed once and remain valid when an update changes the mission.
  */
 export interface StoredTerm extends GradingScale {
-  figures: { readonly [recording: string]: RoundMetrics }
+  metrics: { readonly [recording: string]: RoundMetrics }
   pars: { readonly [recording: string]: ScoreRange }
   choices: ManualMatches
 }
@@ -39,7 +39,7 @@ const seatSchema = z.object({
  * Each field falls back independently, so that outdated metrics are recomputed while the instructor's choices survive.
  */
 const storedTermSchema = z.object({
-  figures: z
+  metrics: z
     .record(z.string(), z.object({ level: z.enum(LEVELS), earned: z.number(), seats: z.array(seatSchema) }))
     .catch({}),
   pars: z.record(z.string(), z.object({ total: z.number(), low: z.number(), high: z.number() })).catch({}),

@@ -34,7 +34,7 @@ export function TermTab({ access, work }: TabProps) {
   const isEmpty = rounds.length + work.pieces.length === 0
   if (!isEmpty && work.students.length > 0) return <TermTable code={access.code} work={work} rounds={rounds} />
   return (
-    <div class="marks-plain">
+    <div class="grades-plain">
       <h2>{texts.title}</h2>
       <p>{isEmpty ? texts.empty : texts.noStudents}</p>
     </div>
@@ -46,7 +46,7 @@ function progressOf(
   ids: readonly string[],
   results: ComputedRounds,
 ): { stage: keyof ComputedRounds; done: number } | null {
-  for (const stage of ['figures', 'pars'] as const) {
+  for (const stage of ['metrics', 'pars'] as const) {
     const done = ids.filter(id => results[stage].has(id)).length
     if (done < ids.length) return { stage, done }
   }
@@ -103,8 +103,8 @@ function TermTable({ code, work, rounds }: Pick<TabProps, 'work'> & { code: stri
   const note = `${hasRounds ? texts.explained[measure] : texts.points.rule} ${texts.absentIsNoZero}`
   const progress = progressOf(ids, results)
   const progressText = progress === null ? null : texts.progress[progress.stage](progress.done, ids.length)
-  const roundsPendingText = progress?.stage === 'figures' ? progressText : null
-  const unreadableCount = ids.filter(id => results.figures.get(id) === null).length
+  const roundsPendingText = progress?.stage === 'metrics' ? progressText : null
+  const unreadableCount = ids.filter(id => results.metrics.get(id) === null).length
   return (
     <>
       <div class="term">

@@ -26,10 +26,10 @@ const withoutNulls = <T>(entries: ReadonlyMap<string, T | null>): { [id: string]
 /** Returns the results of these recordings: cached ones immediately, and the others as they are computed. */
 export function useTermResults(code: string, ids: readonly string[]): ComputedRounds {
   const results = useMemo((): MutableTermResults => {
-    const { figures: metrics, pars } = loadStoredTerm(code)
+    const { metrics, pars } = loadStoredTerm(code)
     return { metrics: new Map(Object.entries(metrics)), pars: new Map(Object.entries(pars)) }
   }, [code])
-  const takeSnapshot = (): ComputedRounds => ({ figures: new Map(results.metrics), pars: new Map(results.pars) })
+  const takeSnapshot = (): ComputedRounds => ({ metrics: new Map(results.metrics), pars: new Map(results.pars) })
   const [snapshot, setSnapshot] = useState(takeSnapshot)
   useEffect(() => {
     const controller = new AbortController()
@@ -37,7 +37,7 @@ export function useTermResults(code: string, ids: readonly string[]): ComputedRo
     const flush = (): void => {
       timer = undefined
       setSnapshot(takeSnapshot())
-      storeTerm(code, { figures: withoutNulls(results.metrics), pars: withoutNulls(results.pars) })
+      storeTerm(code, { metrics: withoutNulls(results.metrics), pars: withoutNulls(results.pars) })
     }
     computeTermResults(ids, results, () => (timer ??= window.setTimeout(flush, FLUSH_INTERVAL_MS)), controller.signal)
     return () => controller.abort()

@@ -33,7 +33,7 @@ const VIOLATIONS_MAX = 60
 /** The debrief page: violations, metrics, replay links, discussion questions, and the setup of the next round. */
 export function Debrief({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   // While the server is reloading the round, the facts that this page holds may be incomplete.
-  const classView = lobby.readback === '' ? session.classView.value : null
+  const classView = lobby.loadState === '' ? session.classView.value : null
   subscribeToFacts(session)
   const recordingIdOf = (cluster: number): string | null =>
     session.recordings.value?.recordings.find(item => item.cluster === cluster)?.id ?? null
@@ -49,7 +49,7 @@ export function Debrief({ session, lobby }: { session: InstructorSession; lobby:
   const questions = mission?.lesson.questions ?? []
   const question = session.question.value
   return (
-    <div class="host-debrief">
+    <div class="instructor-debrief">
       <InstructorBar session={session} lobby={lobby} />
       <main>
         <section class="debrief-main" aria-label={t.what}>
@@ -58,7 +58,7 @@ export function Debrief({ session, lobby }: { session: InstructorSession; lobby:
             ? ids.length > 0 && <LazyPositionSummary mission={playedMission} position={position} ids={ids} />
             : mission !== null && ids.length > 0 && <LazyProjectorCaption lobby={lobby} mission={mission} ids={ids} />}
           {classView === null ? (
-            <p role="status">{common.readback[lobby.readback || 'reading']}</p>
+            <p role="status">{common.loadState[lobby.loadState || 'reading']}</p>
           ) : (
             <>
               <SuggestedReplay session={session} recordingIdOf={recordingIdOf} pars={pars} />
@@ -190,7 +190,7 @@ function ViolationList({ session, recordingIdOf }: Omit<ResultProps, 'pars'>) {
         {feed.map(item => {
           const id = recordingIdOf(item.cluster)
           return (
-            <div key={`${item.cluster} ${item.n}`} class="debrief-breach">
+            <div key={`${item.cluster} ${item.n}`} class="debrief-violation">
               <ViolationItem
                 invariant={item.invariant}
                 severity={texts.checker.severities[item.severity]}
@@ -200,7 +200,7 @@ function ViolationList({ session, recordingIdOf }: Omit<ResultProps, 'pars'>) {
               <p class="quiet">
                 {item.prevention}{' '}
                 {id !== null && (
-                  <a href={pathTo(`/replay/${id}#breach=${item.n}`)} target="_blank" rel="noreferrer">
+                  <a href={pathTo(`/replay/${id}#violation=${item.n}`)} target="_blank" rel="noreferrer">
                     {t.watchIt}
                   </a>
                 )}
@@ -238,9 +238,9 @@ function SuggestedReplay({ session, recordingIdOf, pars }: ResultProps) {
   const { atMs } = cause ?? highlight
   const violation =
     cause?.violation ??
-    (highlight.why === 'breach' ? cluster.observer.violations.find(({ n }) => n === highlight.n) : undefined)
+    (highlight.why === 'violation' ? cluster.observer.violations.find(({ n }) => n === highlight.n) : undefined)
   const reason =
-    highlight.why === 'breach'
+    highlight.why === 'violation'
       ? (session.mission()?.invariants[violation?.invariant ?? '']?.sentence(violation?.values ?? {}) ?? '')
       : highlight.why === 'leaderless'
         ? t.noLeader(formatSecondsWithUnit(highlight.forMs, 'running'))
@@ -250,7 +250,7 @@ function SuggestedReplay({ session, recordingIdOf, pars }: ResultProps) {
       <a
         class="button"
         href={pathTo(
-          `/replay/${id}#${highlight.why === 'breach' && cause === null ? `breach=${highlight.n}` : `t=${atMs}`}`,
+          `/replay/${id}#${highlight.why === 'violation' && cause === null ? `violation=${highlight.n}` : `t=${atMs}`}`,
         )}
         target="_blank"
         rel="noreferrer"
@@ -267,7 +267,7 @@ function MetricsTable({ session, recordingIdOf, pars }: ResultProps) {
   const hasRequests = clusters.some(cluster => cluster.hasClients)
   const metricColumns = clusters[0]?.missionMetrics(clusters[0].clock.at(performance.now())) ?? []
   return (
-    <table class="debrief-figures">
+    <table class="debrief-metrics">
       <thead>
         <tr>
           {[t.cluster, t.earned, t.safety, ...(hasRequests ? [t.inTime, t.p99] : [])].map(title => (

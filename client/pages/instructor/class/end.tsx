@@ -50,7 +50,7 @@ export function CloseClassSheet({ session }: { session: InstructorSession }) {
   return (
     <Dialog title={texts.bar.close} closeLabel={directTexts.close} onClose={cancel}>
       <p>{texts.bar.closeDescription}</p>
-      <div class="host-row">
+      <div class="instructor-row">
         <Button
           kind="primary"
           onClick={() => {

@@ -27,7 +27,12 @@ export function JoinPanel({ session }: { session: InstructorSession }) {
       </p>
       <QrCode text={joinUrl(code)} sizePx={216} label={texts.join.camera} />
       {projectorKey !== undefined && (
-        <a class="button button-plain" href={pathTo(`/wall#${code}.${projectorKey}`)} target="_blank" rel="noreferrer">
+        <a
+          class="button button-plain"
+          href={pathTo(`/projector#${code}.${projectorKey}`)}
+          target="_blank"
+          rel="noreferrer"
+        >
           <Icon name="expand" />
           <span>{directTexts.share.openProjector}</span>
         </a>

@@ -104,7 +104,7 @@ export function InstructorBar({ session, lobby }: { session: InstructorSession; 
 /** Page for the lobby and briefing phases: join code, roster, and the setup or briefing of the next round. */
 export function LobbyPage({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   return (
-    <div class="host-lobby">
+    <div class="instructor-lobby">
       <InstructorBar session={session} lobby={lobby} />
       <main>
         <JoinPanel session={session} />

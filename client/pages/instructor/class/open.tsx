@@ -34,10 +34,10 @@ export function OpenClass() {
     setBusy(false)
   }
   return (
-    <div class="host-open">
+    <div class="instructor-open">
       <TopBar />
       <FogPanel>
-        <main class="host-card">
+        <main class="instructor-card">
           <h1>{texts.open.title}</h1>
           <p class="quiet">{texts.open.description}</p>
           <form
@@ -99,10 +99,10 @@ export function NoSecret({ code }: { code: string }) {
     location.hash = `${parsed.code}.${parsed.secret}`
   }
   return (
-    <div class="host-open">
+    <div class="instructor-open">
       <TopBar />
       <FogPanel>
-        <main class="host-card">
+        <main class="instructor-card">
           <h1>{texts.noSecret.title}</h1>
           <p>
             {classLabel} <b class="mono">{formattedCode}</b>. {texts.noSecret.description}
@@ -132,7 +132,7 @@ export function NoSecret({ code }: { code: string }) {
           </form>
           {isInvalid && <Notice kind="error">{texts.noSecret.wrong}</Notice>}
           <p>
-            <a href={pathTo('/host')}>{texts.noSecret.another}</a>
+            <a href={pathTo('/instructor')}>{texts.noSecret.another}</a>
           </p>
         </main>
       </FogPanel>

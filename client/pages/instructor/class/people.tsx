@@ -191,7 +191,7 @@ function StudentDetails({
           ))}
         </select>
       </label>
-      <div class="host-row">
+      <div class="instructor-row">
         {lobby.phase === 'round' && seat.here && (
           <Button
             icon="bot"

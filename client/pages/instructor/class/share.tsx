@@ -30,21 +30,21 @@ export function ShareSheet({ session, lobby }: { session: InstructorSession; lob
         <p class="quiet">{t.onlyInstructor}</p>
       ) : (
         <>
-          <CopyLink label={t.projector} url={`${origin}/wall#${code}.${keys.projector}`}>
+          <CopyLink label={t.projector} url={`${origin}/projector#${code}.${keys.projector}`}>
             <a
               class="button button-plain"
-              href={pathTo(`/wall#${code}.${keys.projector}`)}
+              href={pathTo(`/projector#${code}.${keys.projector}`)}
               target="_blank"
               rel="noreferrer"
             >
               <span>{t.openProjector}</span>
             </a>
           </CopyLink>
-          <CopyLink label={t.co} url={`${origin}/host#${code}.${keys.coInstructor}`} />
+          <CopyLink label={t.co} url={`${origin}/instructor#${code}.${keys.coInstructor}`} />
           {isOwnLinkVisible ? (
             <div class="share-row">
-              <CopyLink label={t.own} url={`${origin}/host#${code}.${session.secret}`} />
-              <QrCode text={`${origin}/host#${code}.${session.secret}`} sizePx={92} label={t.own} />
+              <CopyLink label={t.own} url={`${origin}/instructor#${code}.${session.secret}`} />
+              <QrCode text={`${origin}/instructor#${code}.${session.secret}`} sizePx={92} label={t.own} />
             </div>
           ) : (
             <p class="share-own">

@@ -93,7 +93,7 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
       loadedPlan.value = { plan: null, error: plan.steps.length === 0 ? texts.plans.nothing : texts.plans.tooLong }
       return
     }
-    setLink(`${getPublicUrl()}/host${fragment}`)
+    setLink(`${getPublicUrl()}/instructor${fragment}`)
   }
   const isShortWindow = innerHeight <= SHORT_WINDOW_PX
   const intervalMs = tickIntervalMs(lobby.durationMs)
@@ -273,7 +273,7 @@ export function describeCondition(when: PlanCondition): string {
       return waits.after(formatSeconds(when.ms), when.fault)
     case 'reached':
       return waits.reached(when.milestone)
-    case 'breach':
+    case 'violation':
       return waits.violation(when.claim)
   }
 }

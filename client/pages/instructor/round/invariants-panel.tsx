@@ -42,10 +42,12 @@ export function InvariantsPanel({ session, lobby, cluster }: SessionProps & { cl
   const close = (): void => {
     const key = openItem === null ? '' : keyOf(openItem)
     setOpenItem(null)
-    requestAnimationFrame(() => panelRef.current?.querySelector<HTMLElement>(`[data-breach="${key}"] button`)?.focus())
+    requestAnimationFrame(() =>
+      panelRef.current?.querySelector<HTMLElement>(`[data-violation="${key}"] button`)?.focus(),
+    )
   }
   return (
-    <section class="cockpit-judge" aria-label={texts.label} ref={panelRef}>
+    <section class="instructor-view-judge" aria-label={texts.label} ref={panelRef}>
       <div class="judge-behind" inert={openItem !== null}>
         <h2 class="panel-head">
           {texts.on(cluster?.name ?? '')}
@@ -96,7 +98,7 @@ function InvariantList({ session, cluster }: { session: InstructorSession; clust
   subscribeToFacts(session)
   const nowMs = cluster.clock.at(performance.now())
   return (
-    <div class="lamps">
+    <div class="invariant-list">
       {cluster.invariantStatuses(nowMs).map(status => (
         <InvariantRow
           key={status.invariant}
@@ -115,7 +117,7 @@ function InvariantList({ session, cluster }: { session: InstructorSession; clust
 /** Shows an invariant's status. Expands to a plain-language description. */
 function InvariantRow({ status, note }: { status: InvariantStatusSeen; note: string }) {
   return (
-    <details class="lamp-row">
+    <details class="invariant-status-row">
       <summary title={status.description}>
         <InvariantStatus state={status.status.state} invariant={status.invariant} note={note} />
       </summary>

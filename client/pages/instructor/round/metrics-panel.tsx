@@ -62,12 +62,12 @@ function MetricValues({ session, cluster }: { session: InstructorSession; cluste
     })),
   ]
   return (
-    <dl class="figures">
+    <dl class="metrics">
       {rows.map(({ label, value, note, verdict }) => (
         <div key={label} title={note === null ? label : `${label}: ${note}`}>
           <dt>{label}</dt>
           <dd>
-            <b class={value === all.none || value === formatSafety(null) ? 'figure-none' : undefined}>{value}</b>{' '}
+            <b class={value === all.none || value === formatSafety(null) ? 'metric-none' : undefined}>{value}</b>{' '}
             {verdict}
           </dd>
         </div>

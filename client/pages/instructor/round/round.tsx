@@ -82,14 +82,14 @@ export function RoundView({ session, lobby }: SessionProps) {
     },
   })
   return (
-    <div class="cockpit">
+    <div class="instructor-view">
       <RoundBar session={session} lobby={lobby} />
-      <section class="cockpit-chaos" aria-label={texts.faults.label}>
+      <section class="instructor-view-chaos" aria-label={texts.faults.label}>
         <FaultPalette session={session} cluster={cluster} />
         <ActiveFaults session={session} />
       </section>
       <AttentionBar session={session} lobby={lobby} onSelect={select} />
-      <main class="cockpit-middle">
+      <main class="instructor-view-middle">
         <ClusterTiles session={session} lobby={lobby} onSelect={select} />
         {cluster === null ? (
           <div class="stage-box" />

@@ -74,7 +74,7 @@ export function StepGuide({ session, running }: RunningSessionProps) {
   const { students, talkingPoints } = currentGuidance(running)
   return (
     <dl class="session-guide">
-      <div class="session-wall">
+      <div class="session-projector">
         <dt>{texts.guide.projector}</dt>
         <dd>
           {cueName(plan, cue)} <CueLink session={session} running={running} />
@@ -136,7 +136,7 @@ function CueLink({
   return recording === undefined
     ? null
     : link(
-        `/replay/${recording.id}${worst === undefined ? '' : `#breach=${worst.n}`}`,
+        `/replay/${recording.id}${worst === undefined ? '' : `#violation=${worst.n}`}`,
         texts.presenter.openReplay(recording.name),
       )
 }

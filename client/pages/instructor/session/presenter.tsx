@@ -36,7 +36,7 @@ export function Presenter({ session, lobby, activeSlide, slide }: PresenterProps
     <div class="presenter">
       <PresenterBar session={session} lobby={lobby} />
       <main>
-        <section class="presenter-wall" aria-label={t.now}>
+        <section class="presenter-projector" aria-label={t.now}>
           <p role="status">{activeSlide.isBlanked ? t.isBlanked : t.now}</p>
           <SlideBox>
             <SlideView
@@ -119,7 +119,7 @@ function LivePoll({ session }: { session: InstructorSession }) {
   return (
     <div class="presenter-vote">
       <VoteStatus question={question} />
-      <div class="host-row">
+      <div class="instructor-row">
         {question.firstVote === null && question.disclosure !== 'answer' && (
           <Button icon="again" onClick={() => void session.command({ kind: 'vote-again' })}>
             {voteTexts.again}
@@ -145,7 +145,7 @@ function ProjectorSetupHint({ session }: { session: InstructorSession }) {
     <p>
       {t.oneScreenHint}{' '}
       {key !== undefined && (
-        <a class="link" href={pathTo(`/wall#${session.code}.${key}`)} target="_blank" rel="noreferrer">
+        <a class="link" href={pathTo(`/projector#${session.code}.${key}`)} target="_blank" rel="noreferrer">
           {t.openProjector}
         </a>
       )}

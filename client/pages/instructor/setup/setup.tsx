@@ -81,7 +81,7 @@ export function SetupForm({ session, lobby }: { session: InstructorSession; lobb
     // A random plan names specific nodes, so regenerate it for a new size or mission.
     if (
       nextMission !== null &&
-      faultSourceOf(session) === 'monkey' &&
+      faultSourceOf(session) === 'random' &&
       (size !== lobby.clusterSize || missionId !== lobby.missionId)
     )
       void session.command({ kind: 'plan', plan: createRandomPlan(nextMission, size) })
@@ -183,12 +183,12 @@ export function SetupForm({ session, lobby }: { session: InstructorSession; lobb
   )
 }
 
-type FaultSource = 'mission' | 'none' | 'monkey' | 'file'
+type FaultSource = 'mission' | 'none' | 'random' | 'file'
 
 function faultSourceOf(session: InstructorSession): FaultSource {
   const plan = session.plan.value
   if (!autoRunPlan.value) return 'none'
-  return plan === null ? 'mission' : isRandomPlan(plan) ? 'monkey' : 'file'
+  return plan === null ? 'mission' : isRandomPlan(plan) ? 'random' : 'file'
 }
 
 /**
@@ -204,7 +204,7 @@ function FaultSourceField({ session, lobby }: { session: InstructorSession; lobb
     setError(null)
     if (source === 'none') setAutoRunPlan(false)
     else if (source === 'mission') void applyPlan(null)
-    else if (source === 'monkey' && mission !== null) void applyPlan(createRandomPlan(mission, lobby.clusterSize))
+    else if (source === 'random' && mission !== null) void applyPlan(createRandomPlan(mission, lobby.clusterSize))
   }
   const load = async (file: File): Promise<void> => {
     const result = await readPlanFile(file, {
@@ -227,7 +227,7 @@ function FaultSourceField({ session, lobby }: { session: InstructorSession; lobb
         options={[
           { value: 'mission', label: t.who.mission },
           { value: 'none', label: t.who.none },
-          { value: 'monkey', label: t.who.random },
+          { value: 'random', label: t.who.random },
           ...(source === 'file' ? [{ value: 'file' as const, label: t.who.file }] : []),
         ]}
       />
@@ -241,12 +241,12 @@ function FaultSourceField({ session, lobby }: { session: InstructorSession; lobb
             void load(file)
           }}
         />
-        {source === 'monkey' && (
-          <Button kind="quiet" icon="again" onClick={() => choose('monkey')}>
+        {source === 'random' && (
+          <Button kind="quiet" icon="again" onClick={() => choose('random')}>
             {t.another}
           </Button>
         )}
-        {(source === 'monkey' || source === 'file') && session.plan.value !== null && (
+        {(source === 'random' || source === 'file') && session.plan.value !== null && (
           <Button
             kind="quiet"
             icon="save"
@@ -311,7 +311,7 @@ export function describeFaultPlan(session: InstructorSession, lobby: LobbyView):
       return t.ofNobody
     case 'mission':
       return t.ofMission(faultsText)
-    case 'monkey':
+    case 'random':
       return t.ofRandom(faultsText, title)
     case 'file':
       return t.ofFile(faultsText, title)

@@ -41,7 +41,7 @@ export interface InstructorSession {
   /** State of the pre- and post-course surveys. */
   readonly surveys: ReadonlySignal<ToClient['sittings']>
   /** Secrets of the projector and co-instructor links. Null for a co-instructor, and until the server has sent them. */
-  readonly links: ReadonlySignal<ToClient['hostWelcome']['links']>
+  readonly links: ReadonlySignal<ToClient['instructorWelcome']['links']>
   /** How many names joined from the same address as the student last queried. */
   readonly sameAddressCounts: Signal<ToClient['alike'] | null>
   /** Students who are leaving messages or requests unhandled. */
@@ -79,7 +79,7 @@ export function openSession(code: string, secret: string): InstructorSession {
   const notice = signal<string | null>(null)
   const question = signal<QuestionView | null>(null)
   const surveys = signal<ToClient['sittings']>({ before: null, after: null })
-  const links = signal<ToClient['hostWelcome']['links']>(null)
+  const links = signal<ToClient['instructorWelcome']['links']>(null)
   const instructorCount = signal(1)
   const idle = signal<readonly IdleSeat[]>([])
   const sameAddressCounts = signal<ToClient['alike'] | null>(null)
@@ -96,7 +96,7 @@ export function openSession(code: string, secret: string): InstructorSession {
     link.resync()
   }
   const handlers: { [K in keyof ToClient]?: (message: ToClient[K]) => void } = {
-    cockpit: rebuildView,
+    instructorView: rebuildView,
     facts: message => {
       if (classView.value === null || classView.value.applyFacts(message, performance.now()) === 'gap') resync()
     },
@@ -125,7 +125,7 @@ export function openSession(code: string, secret: string): InstructorSession {
       clockOffsetMs = message.nowMs - Date.now()
       runningPlan.value = message.running
     },
-    hostWelcome: message => {
+    instructorWelcome: message => {
       links.value = message.links
       if (message.links !== null) storeSecret({ code, secret, title: message.title })
     },
@@ -136,7 +136,7 @@ export function openSession(code: string, secret: string): InstructorSession {
     idle: message => {
       idle.value = message.seats
     },
-    hosts: message => {
+    instructors: message => {
       instructorCount.value = message.pages
     },
     notice: message => showNotice(translateServerText(message.text)),
@@ -146,13 +146,13 @@ export function openSession(code: string, secret: string): InstructorSession {
     code,
     secret,
     orderHandlers(handlers, (name, message) =>
-      name === 'cockpit' ? waitForMission((message as ToClient['cockpit']).mission) : null,
+      name === 'instructorView' ? waitForMission((message as ToClient['instructorView']).mission) : null,
     ),
   )
   const mission = (): Mission | null => getMissionIfLoaded(link.lobby.value?.missionId ?? '')
 
   /** Uses the mission in the message, because during a debrief the lobby may already name the next one. */
-  function rebuildView(message: ToClient['cockpit']): void {
+  function rebuildView(message: ToClient['instructorView']): void {
     const mission = getMissionIfLoaded(message.mission)
     if (mission === null) return
     const next = createInstructorModel(mission, message.level)
@@ -197,7 +197,7 @@ export function openSession(code: string, secret: string): InstructorSession {
     sheet,
     runningPlan,
     serverMs: () => Date.now() + clockOffsetMs,
-    classView: classView,
+    classView,
     recordings,
     plan,
     selected,

@@ -31,7 +31,7 @@ export function ScoreSummary({
   const t = texts.number
   const scoredMetric = mission.metrics[mission.pay.metric ?? '']
   const ownCost = moments
-    .filter(moment => moment.kind !== 'breach' || mission.pay.payer?.(moment.violation) === node)
+    .filter(moment => moment.kind !== 'violation' || mission.pay.payer?.(moment.violation) === node)
     .reduce((sum, { cost }) => sum + cost, 0)
   const missedObjectives = Object.entries(mission.metrics).flatMap(([id, metric]) =>
     meetsObjective(metric, metrics?.[id] ?? null) === false

@@ -118,7 +118,7 @@ export const useDebrief = (
 
 /** Placeholder displayed while the debrief is computed. */
 export const SummaryPlaceholder = () => (
-  <section class="reveal reveal-waiting" role="status">
+  <section class="summary summary-waiting" role="status">
     <h2>{texts.lifting}</h2>
   </section>
 )
@@ -190,13 +190,13 @@ export function RoundSummary({ mission, recording, debrief, par, metrics, previo
   useShortcutKeys(event => (isLifting ? setLifting(false) : press((digitOf(event) ?? 0) - 1)))
   return (
     <>
-      <section class={isLifting ? 'reveal is-lifting' : 'reveal'} aria-label={texts.lifting}>
+      <section class={isLifting ? 'summary is-lifting' : 'summary'} aria-label={texts.lifting}>
         {position === undefined ? (
           <BeliefMap debrief={debrief} />
         ) : (
           <OwnClosing mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
         )}
-        <div class="reveal-story">
+        <div class="summary-story">
           <ScoreTimeline debrief={debrief} par={par} moments={moments} />
           <h3 class="sr-only">{texts.moment.title}</h3>
           {moments.length === 0 ? (
@@ -205,7 +205,7 @@ export function RoundSummary({ mission, recording, debrief, par, metrics, previo
             <MomentList moments={moments} mission={mission} onReplay={onReplay} isNumbered />
           )}
           <Counterfactual mission={mission} recordings={recordings} />
-          <div class="reveal-ways">
+          <div class="summary-ways">
             {nextSteps.map(({ label, note }, index) => (
               <ShortcutButton
                 key={index}
@@ -220,7 +220,7 @@ export function RoundSummary({ mission, recording, debrief, par, metrics, previo
         </div>
         <ScoreSummary mission={mission} debrief={debrief} par={par} previousScore={previousScore} metrics={metrics} />
       </section>
-      <div class="reveal-details" ref={detailsRef} tabIndex={-1}>
+      <div class="summary-details" ref={detailsRef} tabIndex={-1}>
         <DebriefDetails debrief={debrief} mission={mission} onReplay={onReplay} />
       </div>
     </>

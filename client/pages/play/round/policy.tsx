@@ -159,7 +159,7 @@ interface MissionMetricsProps {
 export function MissionMetrics({ mission, values, before = null, isFinal = false }: MissionMetricsProps) {
   const emptyText = isFinal ? texts.noneAtAll : texts.none
   return (
-    <table class="policy-figures" aria-label={texts.clusterMetrics}>
+    <table class="policy-metrics" aria-label={texts.clusterMetrics}>
       <tbody>
         {Object.entries(mission.metrics).map(([id, metric]) => {
           const value = values?.[id] ?? null
@@ -168,12 +168,12 @@ export function MissionMetrics({ mission, values, before = null, isFinal = false
           return (
             <tr key={id}>
               <th scope="row">{metric.title}</th>
-              <td class={value === null ? undefined : 'figure-now'}>
+              <td class={value === null ? undefined : 'metric-now'}>
                 {formatMetric({ unit: metric.unit, value }, emptyText)}
               </td>
               <td class={met === false ? 'is-missed' : undefined}>
                 {metric.objective !== null && (
-                  <span class="figure-objective">
+                  <span class="metric-objective">
                     <Verdict objective={metric.objective} value={value} /> {formatObjective(metric)}
                   </span>
                 )}

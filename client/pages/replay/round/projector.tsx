@@ -8,7 +8,7 @@ import { replaceUrl } from '../../../link/page/history-entry.ts'
 
 const texts = all.projector
 /** The query parameter that enables projector mode. */
-const PROJECTOR_PARAM = 'wall'
+const PROJECTOR_PARAM = 'projector'
 
 type KeyList = readonly (readonly [string | null, keyof typeof texts.does])[]
 /** The shortcuts to list for each bottom panel. Null stands for a key label that is computed or translated. */
@@ -17,7 +17,7 @@ const SHORTCUTS = {
     [null, 'play'],
     ['< >', 'speed'],
     ['← →', 'step'],
-    ['B', 'breach'],
+    ['B', 'violation'],
     [', .', 'walk'],
     ['V', 'view'],
     ['W', 'whatIf'],
@@ -73,7 +73,7 @@ export function ProjectorCaption({
   const nodes = Math.min(9, round.replayed.recording.header.nodes.length)
   const keys: KeyList = SHORTCUTS[panel]
   return (
-    <footer class="wall-caption">
+    <footer class="projector-caption">
       {panel === 'facts' && (
         <p>
           {fact === undefined ? (

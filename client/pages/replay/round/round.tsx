@@ -44,7 +44,7 @@ export function RoundPage({
   const { branch } = branches
   const warningTexts = replayWarnings(round.replayed)
   return (
-    <div class={`replay ${branch === null && view === 'eyes' ? 'is-eyes' : ''} ${isProjector ? 'is-wall' : ''}`}>
+    <div class={`replay ${branch === null && view === 'eyes' ? 'is-eyes' : ''} ${isProjector ? 'is-projector' : ''}`}>
       <RoundTopBar page={page} id={id} onSheet={setSheet} onFile={onFile} />
       <Scrubber
         round={round}

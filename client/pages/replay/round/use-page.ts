@@ -42,7 +42,7 @@ export function usePage(round: ReplayRound) {
   // The URL's hash may select a violation by its fact number, a time in ms (`#t=61500`), or a time with the what-if
   // panel open (`#what-if=61500`).
   useEffect(() => {
-    const linkedFact = /^#breach=(\d{1,9})$/.exec(location.hash)?.[1]
+    const linkedFact = /^#violation=(\d{1,9})$/.exec(location.hash)?.[1]
     const atMs = /^#(?:t|what-if)=(\d{1,9})$/.exec(location.hash)?.[1]
     if (atMs !== undefined) seek(Number(atMs))
     if (location.hash.startsWith('#what-if=')) setBottomTab('whatIf')

@@ -90,7 +90,7 @@ export function Overview({
         />
       ))}
       {round.violations.map(({ n, atMs }) => (
-        <i key={n} class="overview-breach" style={{ left: percent(atMs) }} />
+        <i key={n} class="overview-violation" style={{ left: percent(atMs) }} />
       ))}
       {markerTimes.map(ms => (
         <i key={ms} class="overview-mark" style={{ left: percent(ms) }} />

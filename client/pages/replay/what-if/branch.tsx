@@ -139,7 +139,7 @@ export function FirstViolations({
 }) {
   const first = firstViolations(round)
   return (
-    <section class="branch-breaches">
+    <section class="branch-violations">
       <h3>{first.length === 0 ? texts.breaksNone(name) : texts.breaks(name)}</h3>
       <ul>
         {first.map(({ n, atMs, invariant, sentence }) => (

@@ -84,7 +84,7 @@ function MetricsTable({
       </p>
     )
   return (
-    <table class="compared-figures">
+    <table class="compared-metrics">
       <thead>
         <tr>
           <td />

@@ -41,10 +41,10 @@ export async function readHistorySource(file: string, options: ReadOptions): Pro
  */
 export function validateMission({ id, history: spec }: Mission, options: ReadOptions): string | null {
   if (spec === undefined)
-    return `the customers of the mission ${id} use no object that a check knows; netsplit replay says which claims broke.`
+    return `the clients of the mission ${id} use no object that a check knows; netsplit replay says which invariants broke.`
   return options.model === null || options.model === spec.model
     ? null
-    : `the customers of the mission ${id} use an object of the model ${spec.model}, not ${options.model}.`
+    : `the clients of the mission ${id} use an object of the model ${spec.model}, not ${options.model}.`
 }
 
 /** Builds the history of a round's client operations. The mission must have passed `validateMission`. */
@@ -53,7 +53,7 @@ export function buildClientHistory(
   { id, history: spec }: Mission,
   options: ReadOptions,
 ): HistorySource {
-  assert(spec !== undefined, `the mission ${id} says how its customers' operations read`)
+  assert(spec !== undefined, `the mission ${id} says how its clients' operations read`)
   if (round.divergedAtFact !== null)
     return {
       ok: false,
@@ -70,7 +70,7 @@ export function buildClientHistory(
       error: `the state at the start does not fit the model ${spec.model}: ${initError}.`,
     }
   const notes = [
-    `What the customers of a round of ${id} did.`,
+    `What the clients of a round of ${id} did.`,
     ...(round.damage === null ? [] : [`Damaged, and judged up to there: ${round.damage}`]),
   ]
   return { ok: true, history: { ...history, model: { type: spec.model, init } }, lineOf: () => null, notes }

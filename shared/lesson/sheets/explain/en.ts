@@ -4,7 +4,7 @@ import type { Answers, CriterionCode } from './schema.ts'
 
 const common: SheetText<Answers, CriterionCode> = {
   task: 'Explain the difference with a product that you know. Use at most 200 words.',
-  prefillDescription: 'From your round it takes what copies or shards did for the customers.',
+  prefillDescription: 'From your round it takes what copies or shards did for the clients.',
   rubric: {
     minimum: 'Both terms are right.',
     target: 'Says what each one gives, and what each one costs, in this product.',
@@ -36,7 +36,7 @@ export const text = {
   shards: (nodes: number, ranges: number) => `${nodes} nodes shared ${ranges} ranges of keys, without copies.`,
   unserved: (ranges: readonly string[]) =>
     ranges.length === 0
-      ? 'No customer waited in vain.'
+      ? 'No client waited in vain.'
       : `Customers waited in vain for ${ranges.length === 1 ? 'range' : 'ranges'} ${formatList(ranges)}.`,
 }
 export type ExplainText = typeof text

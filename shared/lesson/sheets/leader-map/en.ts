@@ -57,7 +57,7 @@ const invariants: { [invariant in InvariantId]: string } = {
   'term-monotonic': 'The term of a node went back.',
   'quorum-to-lead': 'A node led without a majority of the votes.',
   'steps-down': 'A leader heard of a higher term, and went on.',
-  'no-stale-serve': 'An old leader answered a customer after the new one had.',
+  'no-stale-serve': 'An old leader answered a client after the new one had.',
   'leader-returns': 'The network was whole again, and for too long nobody could serve.',
 }
 
@@ -69,7 +69,7 @@ export const text = {
   paused: ({ node, term }: Leadership) => `${node} led term ${term}, and stood still without knowing it.`,
   crashed: ({ node, term }: Leadership) => `${node} led term ${term}, and crashed.`,
   expired: (times: number) =>
-    times === 1 ? 'A customer waited in vain.' : `A customer waited in vain. That happened ${times} times.`,
+    times === 1 ? 'A client waited in vain.' : `A client waited in vain. That happened ${times} times.`,
   violated: (invariant: string) =>
     Object.entries(invariants).find(([id]) => id === invariant)?.[1] ?? 'A guarantee broke.',
   noMoment: 'Think of a way that did not happen here.',
@@ -86,7 +86,7 @@ export const text = {
   sign: 'Sign',
   signHint: 'What could a machine measure? One sentence.',
   seenBy: 'Seen by',
-  watchers: { peer: 'a peer', leader: 'the leader', customer: 'a customer', operator: 'an operator' },
+  watchers: { peer: 'a peer', leader: 'the leader', customer: 'a client', operator: 'an operator' },
   ofRow: (field: string, row: number) => `${field}, row ${row}`,
 }
 export type LeaderMapText = typeof text

@@ -31,8 +31,7 @@ const common: SheetText<Answers, CriterionCode> = {
       {
         state: '',
         verdict: 'safe',
-        explanation:
-          'Every read meets 2, so the copies need nothing. The customer must read y before they write again.',
+        explanation: 'Every read meets 2, so the copies need nothing. The client must read y before they write again.',
       },
       {
         state: '',
@@ -51,10 +50,8 @@ function describeState(state: ReplicaState, own: string | null): string {
   const { subject, other, isRefused } = state
   const { have, lack } = holdersOf(state)
   const [value, otherValue] = [subject.value, other?.value].map(rawValue => `*${rawValue ?? 'nothing'}*`)
-  const stored = `${name(subject.coordinator)} told the customer: *stored*.`
-  const unserved = isRefused
-    ? `${name(subject.coordinator)} told the customer: *failed*.`
-    : 'the customer got *no answer*.'
+  const stored = `${name(subject.coordinator)} told the client: *stored*.`
+  const unserved = isRefused ? `${name(subject.coordinator)} told the client: *failed*.` : 'the client got *no answer*.'
   const only = `only ${names(have)} had ${value}.`
   const sentences: { [kind in StateKind]: string[] } = {
     behind: [`${names(have)} had ${value}; ${names(lack)} did not yet.`, stored],
@@ -69,7 +66,7 @@ function describeState(state: ReplicaState, own: string | null): string {
       'neither write knew of the other.',
     ],
     'done-untold': [`${names(have)} had ${value}.`, unserved],
-    'under-way': [`so far ${only}`, 'the customer was still waiting.'],
+    'under-way': [`so far ${only}`, 'the client was still waiting.'],
     nowhere: [`${name(subject.coordinator)} had to write ${value}, but no disk took it.`, unserved],
     healed: ['the cut had just ended.', `${names(have)} had ${value}; ${names(lack)} still did not.`],
   }
@@ -85,9 +82,9 @@ const modelAnswers: { [kind in StateKind]: string } = {
   'half-done':
     'Repair: some reads see it and others do not. A read that meets it writes it to W nodes before it answers.',
   rivals: 'Repair: after the cut all nodes keep the higher version, and one write is lost. Or keep both, and merge.',
-  'done-untold': 'The copies are safe. The customer does not know it, and must read before they write again.',
+  'done-untold': 'The copies are safe. The client does not know it, and must read before they write again.',
   'under-way': 'Safe for now: nothing was promised. The coordinator goes on sending until W disks have it.',
-  nowhere: 'Safe: no copy changed, and nothing was promised. The customer tries again.',
+  nowhere: 'Safe: no copy changed, and nothing was promised. The client tries again.',
   healed: 'Safe for reads if R + W > N. A holder should now send it to the rest, before a disk is lost.',
 }
 
@@ -109,7 +106,7 @@ export const text = {
   newest: 'the newest',
   add: 'Add a state of your own',
   state: 'Your state',
-  stateHint: 'Who has what, and what did the customer hear?',
+  stateHint: 'Who has what, and what did the client hear?',
   remove: 'remove this row',
 }
 export type PartitionText = typeof text

@@ -13,7 +13,7 @@ export const TEXT_CHARS_MAX = 1_800
 export const prefillSchema = z.strictObject({
   atMs: timeMs,
   incident: z.discriminatedUnion('kind', [
-    z.strictObject({ kind: z.literal('breach'), mission: boundedText(64), invariant: boundedText(64) }),
+    z.strictObject({ kind: z.literal('violation'), mission: boundedText(64), invariant: boundedText(64) }),
     /** A client timed out at node `at`. */
     z.strictObject({ kind: z.literal('left'), at: nodeId }),
   ]),

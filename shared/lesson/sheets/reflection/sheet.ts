@@ -52,7 +52,7 @@ export function prefillFromRound(round: OwnRound): Prefill | null {
   const { header, node } = round
   const incident: Prefill['incident'] =
     fact.kind === 'breached'
-      ? { kind: 'breach', mission: header.scenario, invariant: fact.claim }
+      ? { kind: 'violation', mission: header.scenario, invariant: fact.claim }
       : { kind: 'left', at: fact.node ?? node }
   return { atMs: fact.atMs, incident, node, ...nodeKnowledgeAt(round, fact) }
 }

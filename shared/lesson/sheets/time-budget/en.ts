@@ -4,7 +4,7 @@ import type { Answers, CriterionCode, RequestPhase } from './schema.ts'
 
 const common: SheetText<Answers, CriterionCode> = {
   task: 'Plan the time of a real request: its steps, a limit for each, and how often each is late. Then improve the worst step.',
-  prefillDescription: "From your round it takes your node's slowest answer to a customer.",
+  prefillDescription: "From your round it takes your node's slowest answer to a client.",
   rubric: {
     minimum: 'Three steps with limits, and one change.',
     target: 'The limits fit the objective, at most 1 of 100 requests is late, and the change acts on the worst step.',

@@ -77,5 +77,5 @@ export const sameLists: Invariant<Healing & { stored: { [node: NodeId]: Counts }
     pendingUntilMs: dueMs,
   }),
   sentence: v =>
-    `${v['maker']} served a customer at ${formatSeconds(v['madeMs'])}, and all was healed at ${formatSeconds(v['healedMs'])}. Some node still did not know of it ${formatSeconds(RECONCILED_WITHIN_MS)} later.`,
+    `${v['maker']} served a client at ${formatSeconds(v['madeMs'])}, and all was healed at ${formatSeconds(v['healedMs'])}. Some node still did not know of it ${formatSeconds(RECONCILED_WITHIN_MS)} later.`,
 }

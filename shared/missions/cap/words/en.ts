@@ -138,8 +138,8 @@ const keys = {
 }
 
 const refusals: MissionRefusalFormatters<Refusal> = {
-  'wants-another-thing': () => 'This customer wants something else.',
-  'has-enough': () => 'You need no loan for this customer.',
+  'wants-another-thing': () => 'This client wants something else.',
+  'has-enough': () => 'You need no loan for this client.',
 }
 
 export const english = {
@@ -160,7 +160,7 @@ export const english = {
     'lends-and-keeps': 'What I lend is still mine, so I can still pay it out.',
     'all-sure': 'I have a copy of every list, so I know the balance.',
     'shows-all': 'Whatever has arrived can be shown.',
-    'keeps-to-itself': 'My customers have their answers. The others need not know.',
+    'keeps-to-itself': 'My clients have their answers. The others need not know.',
     'refuses-all': 'A post that the others do not have yet is too risky to take.',
   },
   rules: {

@@ -7,7 +7,7 @@ export type FactWords = Words<Action, Message>
 
 const does: { readonly [K in Exclude<Action['kind'], 'borrow' | 'set-policy'>]: string } = {
   pay: 'pays',
-  refuse: 'refuses its customer',
+  refuse: 'refuses its client',
   deposit: 'takes a deposit',
   'ask-all': 'asks all for their lists',
   'say-sure': 'tells the balance as sure',

@@ -18,7 +18,7 @@ export const debrief = {
       `You said “${balance}, sure” with ${missing === 0 ? 'all answers' : `${missing} ${missing === 1 ? 'answer' : 'answers'} missing`}.`,
     soFar: (balance: number): string => `You said “${balance}, so far”.`,
     noBalance: 'You refused to tell the balance.',
-    turnAway: 'You turned a customer away.',
+    turnAway: 'You turned a client away.',
     'hold-back': 'You held a reply back.',
     'show-all': 'You showed a reply without its post.',
     lendAndKeep: 'You lent money, and kept it in your part.',
@@ -57,7 +57,7 @@ export const debrief = {
     'lend-and-keep': 'A peer asks for a loan. I lend, and my part stays as it is.',
     'hold-back': 'A reply is here before its post. I show the rest.',
     'show-all': 'A reply is here before its post. I show what I have.',
-    noPost: 'A customer brings a post. I refuse it.',
+    noPost: 'A client brings a post. I refuse it.',
     mute: 'My lists are on my disk. I send them to nobody.',
   },
 }

@@ -180,6 +180,6 @@ export const stepsDown: Invariant<State> = {
   },
   sentence: v =>
     v['served'] === true
-      ? `${v['node']} had heard of term ${v['heard']} from ${v['from']}, and still answered a customer as leader of term ${v['term']}.`
+      ? `${v['node']} had heard of term ${v['heard']} from ${v['from']}, and still answered a client as leader of term ${v['term']}.`
       : `${v['node']} had heard of term ${v['heard']} from ${v['from']}, and still led term ${v['term']} 10 s later.`,
 }

@@ -131,7 +131,7 @@ const staleNodesTry = defineCoverage<Asking>({
 
 /** No customer is answered in the name of a term after another was answered in a later one. Constant time a fact. */
 export const noStaleServe: Invariant<Served> = {
-  statement: 'Nobody answers a customer as leader of a term after somebody answered as leader of a later one.',
+  statement: 'Nobody answers a client as leader of a term after somebody answered as leader of a later one.',
   severity: 'severe',
   concept: 'lease',
   prevention:
@@ -154,5 +154,5 @@ export const noStaleServe: Invariant<Served> = {
   },
   coverage: staleNodesTry,
   sentence: v =>
-    `${v['node']} answered a customer as leader of term ${v['term']}, after ${v['leader']} had answered as leader of term ${v['later']}.`,
+    `${v['node']} answered a client as leader of term ${v['term']}, after ${v['leader']} had answered as leader of term ${v['later']}.`,
 }

@@ -17,7 +17,7 @@ import { formatProgress } from '../../../i18n/format.ts'
 
 const lesson: Lesson = {
   brief:
-    'Your cluster needs one leader, and only one. Customers bring parcels that the leader must stamp. Nobody sees the whole network: you know what reached you, and when. If the leader falls silent, it may be dead, slow or cut off. Choose a new one with votes, and make sure that the old one stops.',
+    'Your cluster needs one leader, and only one. Clients bring parcels that the leader must stamp. Nobody sees the whole network: you know what reached you, and when. If the leader falls silent, it may be dead, slow or cut off. Choose a new one with votes, and make sure that the old one stops.',
   ruleCard: {
     title: 'Rules of an election',
     rules: [
@@ -39,7 +39,7 @@ const lesson: Lesson = {
       cue: 'Cut the leader off, with a minority.',
       faultType: 'partition',
       question: 'The leader hears no majority any more. What tells it to stop stamping?',
-      answers: ['Nothing does', 'Its lease runs out', 'A customer tells it', 'It hears a higher term'],
+      answers: ['Nothing does', 'Its lease runs out', 'A client tells it', 'It hears a higher term'],
     },
     {
       atMs: 80_000,
@@ -53,7 +53,7 @@ const lesson: Lesson = {
       cue: 'Pause the leader for 30 seconds.',
       faultType: 'pause',
       question: 'It will wake up sure that it leads. What stops it from stamping?',
-      answers: ['Nothing', 'Its lease on its own clock', 'The other nodes', 'The customer'],
+      answers: ['Nothing', 'Its lease on its own clock', 'The other nodes', 'The client'],
     },
     {
       atMs: 195_000,
@@ -222,8 +222,8 @@ export const english = {
     stand:
       'No leader heard for your timeout: start an election for the next term. Draw the next timeout afresh, unless it was set by hand, or the same nodes will be candidates together again.',
     serve: (time: DurationFormatter) =>
-      `Answer a customer only as a leader under lease: a majority has answered a heartbeat that you sent in the last ${time('leaseMs')}.`,
-    redirect: 'Not the leader: send the customer to the one you last heard.',
+      `Answer a client only as a leader under lease: a majority has answered a heartbeat that you sent in the last ${time('leaseMs')}.`,
+    redirect: 'Not the leader: send the client to the one you last heard.',
   },
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,

@@ -37,7 +37,7 @@ export const english: FactWords = {
       case 'serve':
         return `${node} stamps the parcel.`
       case 'redirect':
-        return `${node} redirects the customer to ${action.to}.`
+        return `${node} redirects the client to ${action.to}.`
     }
   },
   sent(from, to, message) {

@@ -13,12 +13,12 @@ export const debrief = {
   },
   did: {
     redirectBlind: (node: string): string =>
-      `You knew no other leader. You sent a customer to ${node} instead of waiting.`,
+      `You knew no other leader. You sent a client to ${node} instead of waiting.`,
     timeout: (time: string): string => `You set your timeout to ${time}.`,
     stampLeased: (time: string): string => `You stamped with ${time} of your lease left.`,
     stampUnleased: 'You stamped without a lease.',
     stampFollower: 'You stamped, but you were not the leader.',
-    redirect: (node: string): string => `You sent a customer to ${node}.`,
+    redirect: (node: string): string => `You sent a client to ${node}.`,
     standEarly: (time: string): string => `You started an election only ${time} after you heard a leader.`,
     stand: (term: number, time: string): string => `You started term ${term} after waiting ${time}.`,
     lead: (term: number, votes: number, nodes: number): string =>
@@ -56,7 +56,7 @@ export const debrief = {
     voteAgain: (node: string, term: number, before: string): string =>
       `I voted for ${before} in term ${term}. Now ${node} gets my vote too.`,
     stamp: (isLeased: boolean): string => `${isLeased ? 'My lease runs' : 'I have no lease'}. I stamp a parcel.`,
-    redirect: (node: string): string => `I do not lead. I send a customer to ${node}.`,
+    redirect: (node: string): string => `I do not lead. I send a client to ${node}.`,
     deaf: (heard: number, term: number): string => `I heard of term ${heard}. I lead term ${term}.`,
   },
 }

@@ -15,7 +15,7 @@ export const english: InvariantsWords = {
       }`,
   },
   'no-lost-payment': {
-    statement: 'If a customer is told "paid", the payment is on the disk of the bank.',
+    statement: 'If a client is told "paid", the payment is on the disk of the bank.',
     prevention: 'A till says "paid" only after "booked". The bank says "booked" only of a key in its book.',
     sentence: v =>
       `${v['till']} said "paid" at ${formatSeconds(v['atMs'])}, but ${v['purchase']} was not booked.${
@@ -23,7 +23,7 @@ export const english: InvariantsWords = {
       }`,
   },
   'no-hidden-charge': {
-    statement: 'If a customer is told "not charged", no money moves for that purchase.',
+    statement: 'If a client is told "not charged", no money moves for that purchase.',
     prevention: 'Silence does not mean no. Try again with the same key until the bank answers.',
     sentence: v =>
       `${v['payer']} said "not charged" at ${formatSeconds(v['deniedMs'])}. ${v['bank']} booked ${v['purchase']} at ${formatSeconds(v['bookedMs'])}.`,

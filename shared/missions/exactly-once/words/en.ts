@@ -46,14 +46,14 @@ const screen = {
   handled: {
     title: 'Your last letters',
     head: ['Key', 'Till', 'What you did'],
-    none: 'Nobody comes to the bank. The tills are your customers.',
+    none: 'Nobody comes to the bank. The tills are your clients.',
     how: { book: 'booked', repeat: 'said again', busy: 'busy' },
   },
 }
 
 /** The drawing of a till. */
 const till = {
-  noClient: 'No customer. Nothing is on its way.',
+  noClient: 'No client. Nothing is on its way.',
   unsent: (purchase: string): string => `You have sent nothing for ${purchase}.`,
   sent: (purchase: string): string => `Your charge for ${purchase} has left.`,
   silence: (time: string): string => `You charged ${time} ago and heard nothing. Three stories fit.`,
@@ -70,7 +70,7 @@ const till = {
     booked: { title: 'The answer came', book: 'booked', moral: 'the money has moved' },
     otherLost: { title: 'The other key got lost', book: 'booked', moral: 'the money has moved once' },
     otherBooked: { title: 'The other key arrives', book: 'twice', moral: 'the money moves twice' },
-    twice: { title: 'A new key is a new payment', book: 'twice', moral: 'the customer has paid twice' },
+    twice: { title: 'A new key is a new payment', book: 'twice', moral: 'the client has paid twice' },
     busy: { title: 'This try was turned away', book: 'its book', moral: 'another try may have got through' },
     unsent: { title: 'You and the bank', book: 'its book', moral: 'you cannot see what it has booked' },
   },
@@ -85,7 +85,7 @@ const bank = {
   deskTakes: (time: string): string => `${time} a letter`,
   book: 'Your book',
   onDisk: (entries: number): string => `${entries} on disk`,
-  looksLike: 'Same customer, same amount. The same key?',
+  looksLike: 'Same client, same amount. The same key?',
   summary: (key: string | null, twin: string | null): string =>
     key === null ? 'Your desk is free.' : screen.atDesk(key, twin),
 }
@@ -119,7 +119,7 @@ const keys = {
 
 /** Why an action cannot be done. */
 const refusals: MissionRefusalFormatters<Refusal> = {
-  'charged-already': () => 'You have charged for this customer already.',
+  'charged-already': () => 'You have charged for this client already.',
   'charge-first': () => 'Charge first.',
   'answered-already': () => 'You have dealt with this letter already.',
   'desk-empty': () => 'No letter is at your desk.',
@@ -143,11 +143,11 @@ export const english = {
     'silence-means-yes': 'No complaint, so the payment went through.',
     impatient: 'The more often I ask, the sooner I get an answer.',
     'list-in-memory': 'I remember the keys that I have booked. Why look at the disk?',
-    'same-amount': 'The same customer and the same amount: that is the same payment.',
+    'same-amount': 'The same client and the same amount: that is the same payment.',
     'endless-line': 'A longer line loses nobody.',
   },
   rules: {
-    charge: 'When a customer asks, send a charge with the purchase as its key.',
+    charge: 'When a client asks, send a charge with the purchase as its key.',
     paid: 'When the bank has said “booked”, say “paid”.',
     again: (time: DurationFormatter) =>
       `After ${time('firstWaitMs')} of silence, try again with the same key. Double the wait each time.`,

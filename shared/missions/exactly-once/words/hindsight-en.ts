@@ -10,7 +10,7 @@ export const debrief = {
     fates: { nowhere: 'Not at the bank', inLine: 'In its line', booked: 'In its book' },
     line: 'How many letters are at the bank now, in its line and at its desk?',
     unheard: 'Does a till still wait for a payment that you have booked?',
-    clients: 'How many customers wait at the tills now?',
+    clients: 'How many clients wait at the tills now?',
     howMany: ['None', 'One or two', 'More'],
     noYes: ['No', 'Yes'],
   },
@@ -37,7 +37,7 @@ export const debrief = {
     inBook: 'Its key was in your book.',
     otherKey: 'You had booked that purchase under another key.',
     messages: (count: number): string => `The bank had ${count} ${count === 1 ? 'letter' : 'letters'} to do.`,
-    clients: (count: number): string => `${count} ${count === 1 ? 'customer was' : 'customers were'} waiting.`,
+    clients: (count: number): string => `${count} ${count === 1 ? 'client was' : 'clients were'} waiting.`,
     allHeard: 'No till did.',
     unheard: (till: string): string => `${till} did.`,
     hadBooked: (key: string): string => `It had booked ${key}.`,
@@ -45,10 +45,10 @@ export const debrief = {
   },
   /** What was believed, and what was. */
   headlines: {
-    newKey: (purchase: string) => [`You gave ${purchase} a new key.`, 'The customer paid twice.'],
+    newKey: (purchase: string) => [`You gave ${purchase} a new key.`, 'The client paid twice.'],
     paid: (purchase: string) => [`You said “paid” for ${purchase}.`, 'The bank had not booked it.'],
     misled: (purchase: string) => [`The bank said “booked” for ${purchase}.`, 'It had moved no money.'],
-    unpaid: (purchase: string) => [`You said “not charged” for ${purchase}.`, 'The customer paid for it.'],
+    unpaid: (purchase: string) => [`You said “not charged” for ${purchase}.`, 'The client paid for it.'],
     impatient: (copies: number) => ['You tried again and again.', `${copies} copies stood in the line.`],
     moved: (purchase: string) => [`You heard nothing of ${purchase}.`, 'The money had moved.'],
     bookedTwice: (key: string) => [`You booked ${key} as new.`, 'It was in your book already.'],
@@ -58,7 +58,7 @@ export const debrief = {
     unheard: (purchase: string, till: string) => [`For you ${purchase} was done.`, `${till} was still waiting.`],
   },
   botLog: {
-    comes: (purchase: string): string => `A customer comes with ${purchase}.`,
+    comes: (purchase: string): string => `A client comes with ${purchase}.`,
     waited: (purchase: string, time: string): string => `I have waited ${time} for ${purchase}.`,
     heard: (purchase: string): string => `The bank has booked ${purchase}.`,
     does: {

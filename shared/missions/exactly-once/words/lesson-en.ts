@@ -2,7 +2,7 @@ import type { Lesson } from '../../../sim/model/view/screen.ts'
 
 export const lesson: Lesson = {
   brief:
-    'One of you is the bank, the others are tills. A customer wants to pay, and a till sends the charge to the bank. Often the till hears nothing. Was the charge lost, or the answer? Every purchase must be paid exactly once. And every new try makes the line at the bank longer.',
+    'One of you is the bank, the others are tills. A client wants to pay, and a till sends the charge to the bank. Often the till hears nothing. Was the charge lost, or the answer? Every purchase must be paid exactly once. And every new try makes the line at the bank longer.',
   ruleCard: {
     title: 'Rules of the shop',
     rules: [
@@ -37,7 +37,7 @@ export const lesson: Lesson = {
       ruleCard: {
         title: 'Rules of the bank',
         rules: [
-          { strong: 'A new key? Book it,', rest: 'even if customer and amount are the same.' },
+          { strong: 'A new key? Book it,', rest: 'even if client and amount are the same.' },
           { strong: 'A key from your book?', rest: 'Only say “booked” again.' },
           { strong: 'Backpressure:', rest: 'six letters may wait. Say “busy” to more, or to a key that waits.' },
           { strong: time => `The desk takes ${time('deskMs')}`, rest: 'for each letter, repeated ones too.' },
@@ -92,9 +92,9 @@ export const lesson: Lesson = {
       answers: ['At most once', 'At least once', 'Exactly once'],
     },
     {
-      question: 'A customer comes back to another till. Which key keeps them from paying twice?',
+      question: 'A client comes back to another till. Which key keeps them from paying twice?',
       facts: 'no-double-charge',
-      answers: ['One for each try', 'One for each till', 'One for each purchase', 'Customer and amount'],
+      answers: ['One for each try', 'One for each till', 'One for each purchase', 'Client and amount'],
     },
     {
       question:
@@ -112,7 +112,7 @@ export const lesson: Lesson = {
       question:
         'Dynamo keeps both versions of a cart and merges them, so “add the hat” may come twice. Why does a bank need keys?',
       facts: 'no-double-charge',
-      answers: ['Its network is worse', 'To pay 40 twice is not like paying once', 'It has more customers'],
+      answers: ['Its network is worse', 'To pay 40 twice is not like paying once', 'It has more clients'],
     },
   ],
   glossary: {

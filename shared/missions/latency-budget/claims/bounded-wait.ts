@@ -19,10 +19,10 @@ function excuse(state: State, nodes: readonly NodeId[]): void {
  * A node that crashed, stood still or was slow meanwhile could not keep its deadline, and is excused.
  */
 export const boundedWait: Invariant<State> = {
-  statement: 'No customer leaves a running node without an answer.',
+  statement: 'No client leaves a running node without an answer.',
   severity: 'severe',
   concept: 'bounded waits',
-  prevention: 'Give every wait an end. Before the customer leaves, answer with what you have.',
+  prevention: 'Give every wait an end. Before the client leaves, answer with what you have.',
   init: () => ({ asked: {}, slow: {} }),
   folds: {
     requested(state, { customer: client, n, request, node, operation }) {
@@ -46,5 +46,5 @@ export const boundedWait: Invariant<State> = {
     },
   },
   coverage: exercisedByEach({ replied: ({ node }) => node, expired: ({ node }) => node }),
-  sentence: v => `${v['node']} was running, and let the customer of page ${v['page']} leave without any answer.`,
+  sentence: v => `${v['node']} was running, and let the client of page ${v['page']} leave without any answer.`,
 }

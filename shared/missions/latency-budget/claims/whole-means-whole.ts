@@ -41,5 +41,5 @@ export const wholeMeansWhole: Invariant<State> = {
     },
   },
   coverage: exercisedByEach({ replied: ({ node }) => node }),
-  sentence: v => `${v['node']} told a customer that page ${v['page']} was whole. It had ${v['had']} of the 3 parts.`,
+  sentence: v => `${v['node']} told a client that page ${v['page']} was whole. It had ${v['had']} of the 3 parts.`,
 }

@@ -22,7 +22,7 @@ const screen = {
     `desk ${isClosed ? 'closed' : 'open'}, line ${count}/${places}`,
   owes: (count: number): string => `owes ${count} ${count === 1 ? 'part' : 'parts'}`,
   command: (page: number): string => `page ${page}`,
-  another: 'A new customer.',
+  another: 'A new client.',
   budgetLeft: (page: number, seconds: string): string => `Page ${page} has ${seconds} s of its budget left.`,
   lineWaits: 'Your desk is closed. Your line has to wait.',
   lineMoves: 'Your desk is working on your line.',
@@ -31,7 +31,7 @@ const screen = {
     missing.length === 0 ? 'All three parts are here.' : `Missing: ${formatList(missing)}.`,
   isWhole: (page: number): string => `Page ${page} has all its parts.`,
   isLate: (page: number, parts: readonly Part[]): string => `Late for page ${page}: ${formatList(parts)}.`,
-  leavesSoon: (page: number): string => `The customer of page ${page} leaves soon.`,
+  leavesSoon: (page: number): string => `The client of page ${page} leaves soon.`,
   asks: (peer: string, part: Part): string => `${peer} wants ${theParts([part])}`,
   inLine: (count: number, places: number): string => `In your line: ${count}. Places: ${places}.`,
   sends: (peer: string, part: Part, page: number): string => `${peer} sends ${part}, page ${page}`,
@@ -134,8 +134,8 @@ export const english = {
     'both-at-once': 'If two have it, I ask both. That can only be quicker.',
   },
   rules: {
-    degrade: (time: DurationFormatter) => `When a customer has waited ${time('giveUpMs')}, answer in part.`,
-    ask: 'When a customer asks, ask one peer for each part.',
+    degrade: (time: DurationFormatter) => `When a client has waited ${time('giveUpMs')}, answer in part.`,
+    ask: 'When a client asks, ask one peer for each part.',
     whole: 'When all three parts are here, say that the page is whole.',
     hedge: (time: DurationFormatter) =>
       `When a part has not come after ${time('hedgeMs')}, ask the other peer that has it.`,

@@ -62,6 +62,6 @@ export const facts: FactWords = {
       ? `The desk of ${node} has a part ready.`
       : timer === 'hedge'
         ? `At ${node} a part is late.`
-        : `At ${node} a customer has waited long enough.`,
+        : `At ${node} a client has waited long enough.`,
   follows: (node, by) => `${node} goes by what ${by} has set.`,
 }

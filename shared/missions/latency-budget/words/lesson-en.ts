@@ -3,7 +3,7 @@ import { TRADE } from '../figures/trade.ts'
 
 export const lesson: Lesson = {
   brief:
-    'A customer wants a page. It has three parts, and two of your peers have each part. Desks close now and then, and a page is as slow as its slowest part. Each whole page earns one; quick ones bring customers back sooner. Your budget: 30 s a page. Every way to be quicker has a price.',
+    'A client wants a page. It has three parts, and two of your peers have each part. Desks close now and then, and a page is as slow as its slowest part. Each whole page earns one; quick ones bring clients back sooner. Your budget: 30 s a page. Every way to be quicker has a price.',
   ruleCard: {
     title: 'Rules of the page',
     rules: [
@@ -25,13 +25,13 @@ export const lesson: Lesson = {
       question: 'Each desk is closed an eighth of the time. How many pages meet a closed desk?',
       answers: ['One in 24', 'One in 8', 'About one in 3', 'Nearly all'],
     },
-    { atMs: 10_000, cue: 'Make one node slow. Whose customers feel it?', faultType: 'slow-node' },
+    { atMs: 10_000, cue: 'Make one node slow. Whose clients feel it?', faultType: 'slow-node' },
     {
       atMs: 100_000,
       cue: 'Make a few messages very late. The p50 hardly moves. Let each cluster change one number at a time.',
       faultType: 'latency',
       question: 'When should you ask the other peer?',
-      answers: ['At once', 'When the part is later than most', 'Just before the customer leaves', 'Never'],
+      answers: ['At once', 'When the part is later than most', 'Just before the client leaves', 'Never'],
     },
     { atMs: 200_000, cue: 'Lose a few messages. To whoever waits, lost and slow look the same.', faultType: 'loss' },
     {
@@ -64,7 +64,7 @@ export const lesson: Lesson = {
       answers: ['The wait of the first page', 'The wait of the pages after it', 'Nothing'],
     },
     {
-      question: 'Which part could a shop leave out, and what must the customer be told?',
+      question: 'Which part could a shop leave out, and what must the client be told?',
       facts: 'whole-means-whole',
       answers: ['Any part, and nothing', 'The picture, and that it is missing', 'The prices, and nothing', 'None'],
     },

@@ -7,10 +7,10 @@ export type InvariantsWords = {
 
 export const english: InvariantsWords = {
   'no-lost-update': {
-    statement: 'No two customers are told the same count.',
+    statement: 'No two clients are told the same count.',
     prevention: 'The file refuses every token below the highest that it has seen, in a read or in a write.',
     sentence: v =>
-      `${v['first']} told a customer the count ${v['count']} at ${formatSeconds(v['firstMs'])}. ${v['second']} told another the same at ${formatSeconds(v['atMs'])}: one add is lost.`,
+      `${v['first']} told a client the count ${v['count']} at ${formatSeconds(v['firstMs'])}. ${v['second']} told another the same at ${formatSeconds(v['atMs'])}: one add is lost.`,
   },
   'fencing-monotonic': {
     statement: 'The file accepts no token below the highest that it has seen.',

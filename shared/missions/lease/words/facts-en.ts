@@ -33,7 +33,7 @@ const starts = {
 }
 const timers: { readonly [name: string]: string } = {
   free: 'sees that no lease runs',
-  idle: 'has a customer and no lock',
+  idle: 'has a client and no lock',
   ready: 'has the lock and no work in its hands',
   done: 'looks up from its work',
   over: 'sees that its lease is over',

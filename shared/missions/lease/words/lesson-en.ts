@@ -2,7 +2,7 @@ import type { Lesson } from '../../../sim/model/view/screen.ts'
 
 export const lesson: Lesson = {
   brief:
-    'One of you keeps a lock, one keeps a file, and the others work. Customers want one more on the count in the file. A worker gets the lock, reads, works and writes. The lock is a lease: it ends by itself. But a worker may fall asleep, wake up, and still believe that the lock is its own.',
+    'One of you keeps a lock, one keeps a file, and the others work. Clients want one more on the count in the file. A worker gets the lock, reads, works and writes. The lock is a lease: it ends by itself. But a worker may fall asleep, wake up, and still believe that the lock is its own.',
   ruleCard: {
     title: 'Rules of the lease',
     rules: [
@@ -26,7 +26,7 @@ export const lesson: Lesson = {
             strong: time => `Work takes ${time('workMs')}.`,
             rest: time => `Begin with ${time('marginMs')} left, or ask again.`,
           },
-          { strong: 'No customer waits?', rest: 'Give the lock back: others wait.' },
+          { strong: 'No client waits?', rest: 'Give the lock back: others wait.' },
           { strong: 'A write can arrive late.', rest: 'Its token, the number of your lease, stops it.' },
         ],
       },

@@ -16,7 +16,7 @@ import { debrief } from './hindsight-en.ts'
 
 const lesson: Lesson = {
   brief:
-    'You keep an order book together: create, pay, ship, cancel. Every node gets some operations from its customers and the rest from its peers, in any order. Your wall clocks disagree. Use a counter instead: add 1 for every event. Never apply an operation before the operations that it depends on.',
+    'You keep an order book together: create, pay, ship, cancel. Every node gets some operations from its clients and the rest from its peers, in any order. Your wall clocks disagree. Use a counter instead: add 1 for every event. Never apply an operation before the operations that it depends on.',
   ruleCard: {
     title: 'Rules of the clocks',
     rules: [
@@ -159,8 +159,8 @@ const keys = {
 
 /** Why an action cannot be done. */
 const refusals: MissionRefusalFormatters<Refusal> = {
-  'asks-which-first': () => 'This customer asks which came first.',
-  'places-order': () => 'This customer places an order.',
+  'asks-which-first': () => 'This client asks which came first.',
+  'places-order': () => 'This client places an order.',
   'not-in-book': ({ name }) => `It builds on ${name}, which is not in your book yet.`,
   'in-book': () => 'It is in your book already.',
   'too-few-operations': () => 'Two operations of two nodes are needed.',

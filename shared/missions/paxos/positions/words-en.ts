@@ -10,11 +10,11 @@ export const english = {
     told: {
       title: 'Two gates are reported',
       brief:
-        'Others have tried to choose the gate of flight 1 already. Nobody knows how far they got. Now a customer asks A, and A cannot reach everybody. If you are A: get promises from a majority, read what they report, and propose a gate. Everybody else: promise and accept by the rules. A flight must never have two gates.',
+        'Others have tried to choose the gate of flight 1 already. Nobody knows how far they got. Now a client asks A, and A cannot reach everybody. If you are A: get promises from a majority, read what they report, and propose a gate. Everybody else: promise and accept by the rules. A flight must never have two gates.',
       runbook: [
         {
           atMs: 0,
-          cue: 'A hears south twice and west once. Its customer wants north. Do not help: each choice teaches.',
+          cue: 'A hears south twice and west once. Its client wants north. Do not help: each choice teaches.',
         },
         { atMs: 45_000, cue: 'D and E are back. Ask what their disks held all the time.' },
       ] as Line[],
@@ -30,7 +30,7 @@ export const english = {
     told: {
       title: 'A crash between two rivals',
       brief:
-        'D and E both have a customer for flight 1. They cannot hear each other, and each needs A for a majority. If you are A: answer their letters by the rules. Letters may be late, and you may crash. A crash empties your memory, but not your disk. A flight must never have two gates.',
+        'D and E both have a client for flight 1. They cannot hear each other, and each needs A for a majority. If you are A: answer their letters by the rules. Letters may be late, and you may crash. A crash empties your memory, but not your disk. A flight must never have two gates.',
       runbook: [
         { atMs: 0, cue: 'A promises 14 to D, then 15 to E. The proposal of D is held back.' },
         { atMs: 20_000, cue: 'A crashes. When it is back, the old proposal arrives. Ask what A still knows.' },

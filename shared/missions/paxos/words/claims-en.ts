@@ -14,10 +14,10 @@ export const english: InvariantsWords = {
       `Flight ${v['flight']} has two gates. ${formatList(v['firstNodes'] as string[])} accepted ${v['first']} #${v['firstNumber']}. Then ${formatList(v['secondNodes'] as string[])} accepted ${v['second']} #${v['secondNumber']}.`,
   },
   'chosen-before-said': {
-    statement: 'A customer is told a gate only after a majority had it on disk, with the same number.',
+    statement: 'A client is told a gate only after a majority had it on disk, with the same number.',
     prevention: 'Wait until a majority has said "accepted". Say "accepted" only when it is on your disk.',
     sentence: v =>
-      `${v['node']} told a customer ${v['gate']} for flight ${v['flight']} at ${formatSeconds(v['atMs'])}. No majority had written that gate to disk with the same number.`,
+      `${v['node']} told a client ${v['gate']} for flight ${v['flight']} at ${formatSeconds(v['atMs'])}. No majority had written that gate to disk with the same number.`,
   },
   'promise-kept': {
     statement: 'No node accepts a number below its promise, crashes included.',
@@ -36,9 +36,9 @@ export const english: InvariantsWords = {
       }`,
   },
   validity: {
-    statement: 'A chosen gate is one that a customer wanted for that flight.',
-    prevention: 'If no promise reports a gate, propose the one that your customer wants.',
+    statement: 'A chosen gate is one that a client wanted for that flight.',
+    prevention: 'If no promise reports a gate, propose the one that your client wants.',
     sentence: v =>
-      `${v['node']} proposed ${v['gate']} #${v['number']} for flight ${v['flight']}, and it came to be chosen. No customer had wanted that gate.`,
+      `${v['node']} proposed ${v['gate']} #${v['number']} for flight ${v['flight']}, and it came to be chosen. No client had wanted that gate.`,
   },
 }

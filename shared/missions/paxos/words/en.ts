@@ -43,15 +43,15 @@ const screen = {
     promised === 0 ? 'You have promised nothing.' : `You promised ${promised}, and accepted ${proposal(accepted)}.`,
   reported: (report: Report): string => `It had accepted ${proposal(report)}.`,
   hasPromised: (number: number): string => `Its promise is ${number}.`,
-  wants: (wish: Gate): string => `The customer wants ${wish}.`,
+  wants: (wish: Gate): string => `The client wants ${wish}.`,
   promised: (count: number, of: number, number: number): string => `${count} of ${of} promised ${number}.`,
   waitFor: (majority: number): string => `Wait for ${majority}.`,
   beaten: (promised: number, number: number): string => `${promised} beat your ${number}.`,
   rest: 'Rest, so that your rival can finish.',
-  restAnyway: 'Rest, even if this customer leaves: a new number would stop your rival too.',
+  restAnyway: 'Rest, even if this client leaves: a new number would stop your rival too.',
   askAgain: 'Ask again.',
   proven: (one: Proposal): string => `A majority reported ${proposal(one)}: it is chosen.`,
-  leavesIn: (flight: number, time: string): string => `Your customer for flight ${flight} leaves in ${time}.`,
+  leavesIn: (flight: number, time: string): string => `Your client for flight ${flight} leaves in ${time}.`,
   accepted: (count: number, of: number, one: Proposal): string => `${count} of ${of} accepted ${proposal(one)}.`,
   toldChosen: (one: Proposal): string => `A peer says that a majority accepted ${proposal(one)}.`,
   promisedNow: (count: number, of: number, number: number, reports: number): string =>
@@ -117,7 +117,7 @@ const keys = {
   gate: 'Gate',
   gates: { north: 'Propose north', south: 'Propose south', west: 'Propose west' },
   fewPromises: 'No majority has promised yet. Press again to propose anyway.',
-  answer: 'Tell the customer',
+  answer: 'Tell the client',
   forEver: (gate: string): string => `${gate}, for ever`,
   fewAccepted: 'No majority has accepted your number yet. Press again to say it anyway.',
   again: 'Ask again',
@@ -151,7 +151,7 @@ export const english = {
   refusals,
   /** The misconceptions, as somebody who holds them would say them. */
   ideas: {
-    'my-value': 'A majority promised me, so I may propose what my customer wants.',
+    'my-value': 'A majority promised me, so I may propose what my client wants.',
     'one-is-enough': 'Somebody has accepted my gate. The others will too.',
     'ack-before-disk': 'I answer at once. The disk can wait.',
     'last-letter-wins': 'The letter that came last is the newest, so I accept it.',
@@ -164,11 +164,11 @@ export const english = {
     promise: 'Promise a number that is not below your promise.',
     accept: 'Accept a gate whose number is not below your promise, whatever you accepted before.',
     no: 'Say no to a number below your promise.',
-    prepare: 'When a customer asks, ask all for promises, with a number above all that you have seen.',
+    prepare: 'When a client asks, ask all for promises, with a number above all that you have seen.',
     propose:
-      'When a majority has promised, propose the reported gate with the highest number. If there is none, your customer’s.',
+      'When a majority has promised, propose the reported gate with the highest number. If there is none, your client’s.',
     tell: 'When your gate is chosen, tell those who tried for the same flight.',
-    answer: 'When a majority has accepted a gate with the same number, tell the customer.',
+    answer: 'When a majority has accepted a gate with the same number, tell the client.',
     again: (time: DurationFormatter) =>
       `No majority when your ring ends (usually ${time('restMs')} to ${time('restMsMax')})? Ask again, with a higher number.`,
   },
@@ -176,7 +176,7 @@ export const english = {
   facts,
   debrief,
   positions,
-  metrics: { 'in-time': 'Answers in time', tries: 'Tries per customer', recovery: 'Time to recover' },
+  metrics: { 'in-time': 'Answers in time', tries: 'Tries per client', recovery: 'Time to recover' },
 }
 
 /** The words of the mission in any language. */

@@ -11,7 +11,7 @@ const does = {
   no: 'says no',
   prepare: 'takes a number and asks for promises',
   again: 'asks for promises again, with a higher number',
-  answer: 'tells its customer the gate',
+  answer: 'tells its client the gate',
   tell: 'tells its rivals what is chosen',
 }
 

@@ -20,7 +20,7 @@ function did(deed: Deed): string {
     case 'propose':
       return `You proposed ${deed.gate} for ${flight}. ${
         deed.highest === null
-          ? `No gate was reported${deed.gate === deed.wish ? '' : `, and your customer wanted ${deed.wish}`}.`
+          ? `No gate was reported${deed.gate === deed.wish ? '' : `, and your client wanted ${deed.wish}`}.`
           : `The highest report was ${deed.highest.gate}.`
       }`
     case 'answer':
@@ -35,7 +35,7 @@ function note(deed: Deed): string {
     case 'propose':
       return `I have ${deed.promises} promises. ${
         deed.highest === null ? 'None reports a gate.' : `The highest reports ${deed.highest.gate}.`
-      } My customer wants ${deed.wish}. I propose ${deed.gate}.`
+      } My client wants ${deed.wish}. I propose ${deed.gate}.`
     case 'answer':
       return `${deed.isTold ? 'A peer told me what is chosen' : `${deed.accepted} accepted`}. I say ${deed.gate}.`
     case 'again':
@@ -54,7 +54,7 @@ export const debrief = {
     howMany: ['None', 'A minority', 'A majority'],
     higher: (flight: number, promised: number): string =>
       `Your promise for flight ${flight} is ${promised}. Has anybody promised more?`,
-    clients: 'Does a customer wait at another node now?',
+    clients: 'Does a client wait at another node now?',
     noYes: ['No', 'Yes'],
   },
   did,
@@ -67,7 +67,7 @@ export const debrief = {
     promised: (number: number): string => (number === 0 ? 'You had promised nothing.' : `Your promise was ${number}.`),
     onlyLower: 'Say no only to a lower number.',
     lower: 'A lower number gets a no.',
-    clientsAt: (nodes: readonly string[]): string => `${who(nodes)} had a customer.`,
+    clientsAt: (nodes: readonly string[]): string => `${who(nodes)} had a client.`,
     tryTakes: 'A try needs two trips there and back, with no higher number between them.',
     peer: ({ flight, accepted }: Slot): string =>
       `Flight ${flight}: ${accepted === null ? 'no gate' : named(accepted)}.`,
@@ -88,11 +88,8 @@ export const debrief = {
     twoGates: (flight: number): string => `Now flight ${flight} has two gates.`,
     tooSoon: (gate: Gate, promises: number) => [`You proposed ${gate}.`, `Only ${promises} had promised.`],
     broken: (promised: number, number: number) => [`You promised ${promised}.`, `Then you accepted ${number}.`],
-    guessed: (gate: Gate) => [`You told a customer ${gate}.`, 'You had heard no majority.'],
-    tooLate: (wish: Gate, chosen: Gate) => [
-      `Your customer wanted ${wish}.`,
-      `${capitalize(chosen)} was chosen already.`,
-    ],
+    guessed: (gate: Gate) => [`You told a client ${gate}.`, 'You had heard no majority.'],
+    tooLate: (wish: Gate, chosen: Gate) => [`Your client wanted ${wish}.`, `${capitalize(chosen)} was chosen already.`],
   },
   botLog: { note, inMemory: 'I keep it in memory.' },
 }

@@ -8,7 +8,7 @@ export const lesson: Lesson = {
     rules: [
       { strong: 'Below your promise? Say no.', rest: 'Else promise, or accept.' },
       { strong: 'Get promises from a majority', rest: 'before you propose. You count too.' },
-      { strong: 'Did any report a gate?', rest: 'Propose that of the highest number. Else your customer’s.' },
+      { strong: 'Did any report a gate?', rest: 'Propose that of the highest number. Else your client’s.' },
       { strong: 'Chosen', rest: 'is what a majority accepted with the same number.' },
       { strong: 'No majority? Rest', rest: 'until your ring ends, then ask again.' },
     ],
@@ -16,7 +16,7 @@ export const lesson: Lesson = {
   runbook: [
     {
       atMs: 0,
-      cue: 'Nobody leads. Who has a customer proposes, and all accept. Customers of one flight want different gates.',
+      cue: 'Nobody leads. Who has a client proposes, and all accept. Clients of one flight want different gates.',
     },
     {
       atMs: 25_000,
@@ -30,7 +30,7 @@ export const lesson: Lesson = {
       cue: 'Cut off a minority. It can ask, but it cannot choose. Afterwards it learns the gate from the promises.',
       faultType: 'partition',
       question: 'Three of five promise. They report nothing, south #14, and west #22. What do you propose?',
-      answers: ['My customer’s gate', 'South', 'West'],
+      answers: ['My client’s gate', 'South', 'West'],
     },
     {
       atMs: 175_000,
@@ -60,7 +60,7 @@ export const lesson: Lesson = {
       question:
         'North is chosen with number 12. Later a proposal with number 35 is accepted too. Which gate does it have?',
       facts: 'agreement',
-      answers: ['North', 'The gate that its customer wants', 'Nobody can know'],
+      answers: ['North', 'The gate that its client wants', 'Nobody can know'],
     },
     {
       question: 'Real systems elect one proposer. What happens if two believe that they are the one?',

@@ -55,7 +55,7 @@ const powerCutsTry = defineCoverage<Cuts>({
  * a customer was told of, or a newer one. Looked at a few seconds into each calm.
  */
 export const noLostWrite: Invariant<State> = {
-  statement: 'If a customer was told "stored", the value is still there after all faults are over.',
+  statement: 'If a client was told "stored", the value is still there after all faults are over.',
   severity: 'severe',
   concept: 'durability',
   prevention: 'Acknowledge a write only when it is on your disk, and answer only when enough disks have it.',
@@ -85,5 +85,5 @@ export const noLostWrite: Invariant<State> = {
     }
   },
   sentence: v =>
-    `${v['node']} told a customer that ${v['key']} was stored as version ${v['version']}. When everything was healed, no node had it any more.`,
+    `${v['node']} told a client that ${v['key']} was stored as version ${v['version']}. When everything was healed, no node had it any more.`,
 }

@@ -64,5 +64,5 @@ export const quorumBeforeAck: Invariant<State> = {
     },
   }),
   sentence: v =>
-    `${v['node']} told a customer that version ${v['version']} of ${v['key']} was stored, when ${v['count']} of ${v['nodes']} disks had it. W was ${v['wanted']}.`,
+    `${v['node']} told a client that version ${v['version']} of ${v['key']} was stored, when ${v['count']} of ${v['nodes']} disks had it. W was ${v['wanted']}.`,
 }

@@ -18,7 +18,7 @@ import { formatProgress } from '../../../i18n/format.ts'
 
 const lesson: Lesson = {
   brief:
-    'Every node keeps a copy of x and y. A customer asks one of you to read or write. You ask the others: R copies before you answer, W disks before you say it is stored. Some copies are old, some nodes are silent. Nobody may read anything older than what was finished before their read began.',
+    'Every node keeps a copy of x and y. A client asks one of you to read or write. You ask the others: R copies before you answer, W disks before you say it is stored. Some copies are old, some nodes are silent. Nobody may read anything older than what was finished before their read began.',
   ruleCard: {
     title: 'Rules of the quorum',
     rules: [
@@ -96,7 +96,7 @@ const lesson: Lesson = {
     quorum: 'Enough copies that every read and every write have at least one in common.',
     replica: 'A copy of the data, on a node of its own.',
     version: 'A number that grows with every write, and the name of the request that made it.',
-    coordinator: 'The node that a customer asked, and that asks the others for it.',
+    coordinator: 'The node that a client asked, and that asks the others for it.',
     'write back': 'To store what you have read on enough copies, before you answer.',
     linearizable:
       'As if there were one copy, and each operation happened at one moment between its call and its answer.',
@@ -181,8 +181,8 @@ const refusals: MissionRefusalFormatters<Refusal> = {
   'copies-first': () => 'Ask for copies first.',
   'store-first': () => 'Store it first.',
   'asked-already': () => 'The copies were asked for already.',
-  'wants-to-read': () => 'This customer wants to read.',
-  'wants-to-write': () => 'This customer wants to write.',
+  'wants-to-read': () => 'This client wants to read.',
+  'wants-to-write': () => 'This client wants to write.',
   'only-copies': ({ count }) => `There are only ${count} copies.`,
 }
 
@@ -203,7 +203,7 @@ export const english = {
     'ack-volatile': 'It is in memory. The disk will have it any moment.',
   },
   rules: {
-    query: 'When a customer asks, ask all nodes for their copies.',
+    query: 'When a client asks, ask all nodes for their copies.',
     count: 'Count every answer once.',
     store: 'To write: when R copies have answered, store the next version everywhere.',
     'write-back': 'To read: when R copies have answered and fewer than W hold the newest, write it back.',

@@ -9,7 +9,7 @@ import { command } from './names-en.ts'
 function told(value: Json | undefined, rival: Json | undefined): string {
   const one = value as Command
   if (one === null) return command(one)
-  const whose = command(one) === command(rival as Command) ? ` (request ${one.number} of customer ${one.customer})` : ''
+  const whose = command(one) === command(rival as Command) ? ` (request ${one.number} of client ${one.customer})` : ''
   return `“${command(one)}”${whose}`
 }
 

@@ -33,8 +33,7 @@ const screen = {
   oldTerm: (index: number, term: number): string =>
     `Entry ${index} is of an older term: its copies prove nothing. Wait until a majority has an entry of term ${term}.`,
   commitGone: (index: number): string => `For you entry ${index} was committed. It is gone.`,
-  answerGone: (operation: Operation): string =>
-    `You told a customer that “${command(operation)}” was done. It is gone.`,
+  answerGone: (operation: Operation): string => `You told a client that “${command(operation)}” was done. It is gone.`,
   over: (term: number): string => `Term ${term} is over.`,
   asksVote: (node: string, term: number): string => `${node} asks for your vote in term ${term}`,
   logs: (node: string, theirs: Spot, own: Spot): string => `Log of ${node}: ${end(theirs)}. Yours: ${end(own)}.`,
@@ -162,8 +161,8 @@ export const english = {
     append: 'As leader, append each request to your log once, reads too.',
     commit: 'Commit an entry of your own term when a majority has it. All entries before it are committed with it.',
     apply: 'Apply what is committed, in the order of the log.',
-    answer: 'Answer a customer when its entry is applied.',
-    redirect: 'If you do not lead, send the customer to the leader, unless its request is in your log.',
+    answer: 'Answer a client when its entry is applied.',
+    redirect: 'If you do not lead, send the client to the leader, unless its request is in your log.',
     beat: (time: DurationFormatter) => `A leader sends a heartbeat every ${time('beatMs')}. New entries go with it.`,
     'ask-again': (time: DurationFormatter) => `A candidate asks again every ${time('beatMs')}: messages get lost.`,
     stand: (time: DurationFormatter) =>

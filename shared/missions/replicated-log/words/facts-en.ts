@@ -35,7 +35,7 @@ const plain = {
   refuse: 'says no to the letter',
   'catch-up': 'sends what the follower lacks',
   append: 'appends the request to its log',
-  answer: 'answers the customer',
+  answer: 'answers the client',
 }
 
 export const english: FactWords = {
@@ -50,7 +50,7 @@ export const english: FactWords = {
           ? `${node} has nothing to apply.`
           : `${node} applies ${entries(action.after + 1, action.after + action.commands.length)}.`
       case 'redirect':
-        return `${node} redirects the customer to ${action.to}.`
+        return `${node} redirects the client to ${action.to}.`
       case 'set-timing':
         return `${node} will wait at least ${formatSecondsWithUnit(action.timeoutMs)} for a leader, and beat every ${formatSecondsWithUnit(action.beatMs)}.`
       default:

@@ -51,7 +51,7 @@ export const lesson: Lesson = {
   ],
   questions: [
     {
-      question: 'Entries were cut off in this round. With good play, what had their customers been told?',
+      question: 'Entries were cut off in this round. With good play, what had their clients been told?',
       facts: 'cut-off',
       answers: ['That it was done', 'That it had failed', 'Nothing yet'],
     },

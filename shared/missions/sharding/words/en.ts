@@ -33,7 +33,7 @@ const screen = {
   nothingCame: (peer: string): string => `You offered help to ${peer}. No range has come yet.`,
   helpWhom: 'Offer help to whom? Who seems busiest?',
   onItsWay: (range: number, to: string): string => `Range ${range} is on its way to ${to}. One move at a time.`,
-  hot: (range: number, asked: number, all: number): string => `Range ${range} is hot: ${asked} of ${all} customers.`,
+  hot: (range: number, asked: number, all: number): string => `Range ${range} is hot: ${asked} of ${all} clients.`,
   crowded: 'Your desk does not keep up.',
   wasCrowded: 'Your line was long a moment ago.',
   offers: (peer: string): string => `${peer} offers help.`,
@@ -58,7 +58,7 @@ const screen = {
 
 const drawing = {
   title: 'Keys 00 to 99, ten ranges',
-  legend: (ms: number): string => `stacks: customers in ${formatSecondsWithUnit(ms)}`,
+  legend: (ms: number): string => `stacks: clients in ${formatSecondsWithUnit(ms)}`,
   yours: 'yours',
   whither: 'to ?',
   left: 'sent',
@@ -156,11 +156,11 @@ export const english = {
     confirm: 'To an epoch that you had already, only say “have”.',
     forget: 'Throw your copy away when the new owner has the range.',
     serve: (time: DurationFormatter) => `Serve the first in line, one in ${time('deskMs')}.`,
-    redirect: 'Send customers on to the owner of their range.',
+    redirect: 'Send clients on to the owner of their range.',
     pick: 'If your line is long, or a peer with much less offers help, give a cool range away. If nobody waits for that range, it helps only later.',
     give: 'Give it to a peer that offered help, or else to the one that has least to do.',
     volunteer: (time: DurationFormatter) => `If nobody had to wait at your desk for ${time('calmMs')}, offer help.`,
-    offer: 'Help the peer that owns most, and to which you send most customers.',
+    offer: 'Help the peer that owns most, and to which you send most clients.',
     repeat: (time: DurationFormatter) => `Send a range again every ${time('repeatMs')}, until its new owner has it.`,
     tell: (time: DurationFormatter) => `Send your map to all every ${time('tellMs')}.`,
   },
@@ -170,7 +170,7 @@ export const english = {
   metrics: {
     p95: 'Wait of the slowest 5% (p95)',
     busiest: 'Busiest desk',
-    hops: 'Hops a customer',
+    hops: 'Hops a client',
     recovery: 'Until all ranges answer',
   },
 }

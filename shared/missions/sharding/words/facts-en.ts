@@ -21,7 +21,7 @@ export const english: FactWords = {
   decided(node, action) {
     switch (action.kind) {
       case 'serve':
-        return `${node} serves a customer.`
+        return `${node} serves a client.`
       case 'redirect':
         return `${node} looks the owner up in its map.`
       case 'pick':

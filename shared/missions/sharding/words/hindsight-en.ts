@@ -9,7 +9,7 @@ export const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
     arrived: (peer: string, range: number): string => `Has ${peer} taken range ${range} over yet?`,
-    line: (peer: string): string => `How many customers wait at the desk of ${peer}?`,
+    line: (peer: string): string => `How many clients wait at the desk of ${peer}?`,
     howMany: ['None', '1 or 2', 'More'],
     map: 'Is your map right about all ten ranges?',
   },
@@ -39,7 +39,7 @@ export const debrief = {
     hotSpot: (to: string): string => `It was your only range: the line only moved to ${to}.`,
     hot: (to: string): string => `It was hot, and took its line to ${to}. Give a cool one.`,
     later: (to: string): string =>
-      `Nobody waited for that range, so your line stayed. ${to} had room for later customers.`,
+      `Nobody waited for that range, so your line stayed. ${to} had room for later clients.`,
     neededMore: 'It needed a copy or a split.',
     line: (node: string, count: number): string => `At ${node}, ${waited(count)}.`,
     free: (node: string): string => `The desk of ${node} was free.`,

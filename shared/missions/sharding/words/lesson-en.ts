@@ -2,7 +2,7 @@ import type { Lesson } from '../../../sim/model/view/screen.ts'
 
 export const lesson: Lesson = {
   brief:
-    'The keys 00 to 99 are split into ten ranges. Each range has one owner, and its desk serves one customer at a time. Some nodes own too much, and one range turns hot. Is your line long? Give a range away. Is your desk free? Offer help. But a range that moves is served by nobody.',
+    'The keys 00 to 99 are split into ten ranges. Each range has one owner, and its desk serves one client at a time. Some nodes own too much, and one range turns hot. Is your line long? Give a range away. Is your desk free? Offer help. But a range that moves is served by nobody.',
   ruleCard: {
     title: 'Rules of the ranges',
     rules: [
@@ -50,7 +50,7 @@ export const lesson: Lesson = {
     {
       question: 'Who paid for a move, and with what?',
       facts: 'p95',
-      answers: ['Its customers, who waited', 'All customers alike', 'Nobody: the old owner serves on'],
+      answers: ['Its clients, who waited', 'All clients alike', 'Nobody: the old owner serves on'],
     },
     {
       question:

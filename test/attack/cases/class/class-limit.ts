@@ -18,7 +18,7 @@ export const classLimit: Attack = {
       for (let n = 0; n < CLASSES; n++) await openClassFrom(url, `127.0.0.${network}`)
     const late = await openClassFrom(url, '127.0.0.91')
     assertBlocked(late !== null, 'a teacher could open none')
-    const instructor = await joinAt(url, prepared.code, { role: 'host', secret: prepared.secret })
+    const instructor = await joinAt(url, prepared.code, { role: 'instructor', secret: prepared.secret })
     assertBlocked(instructor.closed === null, 'a class that a teacher had prepared was gone')
     return `${NETWORKS * CLASSES} were opened; a teacher opened one more, and another found the class of the evening before`
   },

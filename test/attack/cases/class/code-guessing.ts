@@ -29,7 +29,7 @@ export const codeGuessing: Attack = {
   async run({ startServer }) {
     const first = await startServer()
     const { code, secret } = await openClassAt(first.url)
-    const instructor = await joinAt(first.url, code, { role: 'host', secret })
+    const instructor = await joinAt(first.url, code, { role: 'instructor', secret })
     const guesses = await guessUntilLimited(first.url)
     const pages = await Promise.allSettled(
       Array.from({ length: STUDENTS }, (_, n) =>
@@ -57,7 +57,7 @@ export const codeGuessing: Attack = {
       return `${lookup.status} ${await lookup.text()} ${joining.status} ${await joining.text()}`
     }
     assertBlocked((await probe(code)) === (await probe('ZZZZZZ')), 'a right code is told from a wrong one')
-    await joinAt(second.url, code, { role: 'host', secret })
+    await joinAt(second.url, code, { role: 'instructor', secret })
     return `told to wait after ${guesses}, and logged; ${STUDENTS} students of the class there still joined at once`
   },
 }

@@ -31,7 +31,7 @@ export const fakeNames: Attack = {
     let rejected = 0
     for (const staysConnected of [false, true]) {
       const { code, secret } = await openClassAt(url)
-      const instructor = await joinAt(url, code, { role: 'host', secret })
+      const instructor = await joinAt(url, code, { role: 'instructor', secret })
       const sockets: RawSocket[] = []
       for (let n = 1; n <= NAMES; n++) {
         const socket = await RawSocket.join(

@@ -9,16 +9,16 @@ export const otherRoom: Attack = {
   description: "another room's facts are asked for, while it plays and after",
   async run({ target: { url } }) {
     const own = await openClassAt(url, 'My own class')
-    const ownInstructor = await joinAt(url, own.code, { role: 'host', secret: own.secret })
+    const ownInstructor = await joinAt(url, own.code, { role: 'instructor', secret: own.secret })
     const eve = await RawSocket.join(url, own.code, { role: 'student', name: 'Eve' })
     const { opened, instructor, students } = await createTestClass(url, 2)
     await startRound(ownInstructor, 3)
     await startRound(instructor, 3)
-    const keys = [own.secret, (await ownInstructor.first('hostWelcome')).links?.projector ?? '']
+    const keys = [own.secret, (await ownInstructor.first('instructorWelcome')).links?.projector ?? '']
     for (const key of keys)
       assertBlocked(
-        (await httpRequest(url, `/api/wall/${opened.code}`, { keys: [key] })).status === 403,
-        'a key of one class opened the wall of another',
+        (await httpRequest(url, `/api/projector/${opened.code}`, { keys: [key] })).status === 403,
+        'a key of one class opened the projector of another',
       )
     eve.send('look', { cluster: 0, seat: 0 })
     eve.send('resync', {})

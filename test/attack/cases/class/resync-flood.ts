@@ -12,7 +12,8 @@ const RESYNCS = 36
 const RESYNC_INTERVAL_MS = 55
 
 export const resyncFlood: Attack = {
-  description: 'somebody opens a large class of their own, and all its cockpits ask for everything again and again',
+  description:
+    'somebody opens a large class of their own, and all its instructor views ask for everything again and again',
   async run({ target }) {
     const {
       instructor,
@@ -34,7 +35,8 @@ export const resyncFlood: Attack = {
     await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
     await sleep(WARM_UP_MS)
     const instructorViews: RawSocket[] = []
-    for (let n = 0; n < PAGES; n++) instructorViews.push(await join({ role: 'host', secret, device: `cockpit${n}` }))
+    for (let n = 0; n < PAGES; n++)
+      instructorViews.push(await join({ role: 'instructor', secret, device: `cockpit${n}` }))
     for (let n = 0; n < RESYNCS; n++) {
       for (const socket of instructorViews) socket.send('resync', {})
       for (const { received } of sockets) received.length = 0
@@ -44,6 +46,6 @@ export const resyncFlood: Attack = {
     await target.health()
     await expectOk(instructor.command({ kind: 'end' }))
     for (const socket of sockets) socket.end()
-    return `${PAGES * RESYNCS} times; each cockpit is shown everything once in five seconds`
+    return `${PAGES * RESYNCS} times; each instructor view is shown everything once in five seconds`
   },
 }

@@ -17,8 +17,8 @@ export const secrets: Attack = {
   async run({ target }) {
     const { url } = target
     const { code, secret } = await openClassAt(url)
-    const instructor = await joinAt(url, code, { role: 'host', secret })
-    const { links } = await instructor.first('hostWelcome')
+    const instructor = await joinAt(url, code, { role: 'instructor', secret })
+    const { links } = await instructor.first('instructorWelcome')
     const ada = await joinAt(url, code, { role: 'student', name: 'Ada' })
     const { token } = await ada.first('welcome')
     const eve = await RawSocket.join(url, code, { role: 'student', name: 'Eve' })
@@ -41,7 +41,7 @@ export const secrets: Attack = {
     const keys = {
       "the host's secret": secret,
       "the co-instructor's key": links?.coInstructor ?? '',
-      "the wall's key": links?.projector ?? '',
+      "the projector's key": links?.projector ?? '',
       "another student's token": token,
     }
     const files = readdirSync(target.folder, { recursive: true, withFileTypes: true }).filter(entry => entry.isFile())

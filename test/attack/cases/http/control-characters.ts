@@ -13,7 +13,7 @@ export const controlCharacters: Attack = {
   description: 'control characters and reversed writing in every text field',
   async run({ target: { url } }) {
     const { code, secret } = await openClassAt(url, `T ${INVISIBLE}`)
-    const instructor = await joinAt(url, code, { role: 'host', secret })
+    const instructor = await joinAt(url, code, { role: 'instructor', secret })
     const eve = await joinAt(url, code, { role: 'student', name: INVISIBLE })
     const { student } = await eve.first('welcome')
     const names = [

@@ -26,7 +26,7 @@ export const formulas: Attack = {
   description: "formulas as names and titles, for the instructor's spreadsheet",
   async run({ target: { url } }) {
     const { code, secret } = await openClassAt(url, '=1+1')
-    const instructor = await joinAt(url, code, { role: 'host', secret })
+    const instructor = await joinAt(url, code, { role: 'instructor', secret })
     for (const name of NAMES) await joinAt(url, code, { role: 'student', name })
     await startRound(instructor, 7)
     await expectOk(instructor.command({ kind: 'end' }))

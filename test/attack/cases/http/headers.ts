@@ -5,8 +5,8 @@ import type { Attack } from '../../attack.ts'
 const PAGES = [
   '/',
   '/play',
-  '/host',
-  '/wall',
+  '/instructor',
+  '/projector',
   '/solo',
   '/lab',
   '/preflight',
@@ -43,7 +43,7 @@ export const headers: Attack = {
   description: 'an answer without our headers, or with a loose policy',
   async run({ target: { url } }) {
     const { code, secret } = await openClassAt(url)
-    const instructor = await joinAt(url, code, { role: 'host', secret })
+    const instructor = await joinAt(url, code, { role: 'instructor', secret })
     await startRound(instructor, 3)
     await expectOk(instructor.command({ kind: 'end' }))
     const {
@@ -70,7 +70,7 @@ export const headers: Attack = {
       ['/api/addresses'],
       ['/api/classes/ZZZZZZ'],
       [`/api/classes/${code}`],
-      [`/api/wall/${code}`],
+      [`/api/projector/${code}`],
       ['/favicon.ico'],
       ['/nowhere'],
       ['/%'],

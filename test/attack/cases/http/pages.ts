@@ -28,7 +28,7 @@ export const pages: Attack = {
   needsBrowser: true,
   async run({ target: { url } }) {
     const { code, secret } = await openClassAt(url, TEXT)
-    const instructor = await joinAt(url, code, { role: 'host', secret })
+    const instructor = await joinAt(url, code, { role: 'instructor', secret })
     await joinAt(url, code, { role: 'student', name: NAME })
     const browser = await launch()
     const foreignRequests = new Set<string>()
@@ -55,11 +55,11 @@ export const pages: Attack = {
       await student.getByLabel('Your name').fill(`${NAME}2`)
       await student.getByRole('button', { name: 'Join' }).click()
       await student.locator('.meet-node').waitFor()
-      const { links } = await instructor.first('hostWelcome')
+      const { links } = await instructor.first('instructorWelcome')
       const open: [string, Page][] = [
         ['/play', student],
-        ['/host', await visit(`/host#${code}.${secret}`)],
-        ['/wall', await visit(`/wall#${code}.${links?.projector}`)],
+        ['/instructor', await visit(`/instructor#${code}.${secret}`)],
+        ['/projector', await visit(`/projector#${code}.${links?.projector}`)],
       ]
       await startRound(instructor, 3)
       await expectOk(instructor.command({ kind: 'message', student: null, text: TEXT }))

@@ -39,7 +39,7 @@ export const wrongTarget: Attack = {
       'a token opened a seat of another class',
     )
     assertBlocked(
-      await isRefused(joinAt(url, other.opened.code, { role: 'host', secret: opened.secret })),
+      await isRefused(joinAt(url, other.opened.code, { role: 'instructor', secret: opened.secret })),
       'a secret opened another class',
     )
     // Use a reservation for one class to connect to the other.

@@ -17,17 +17,18 @@ export const nextRound: Attack = {
         opened: { code },
         students: [eve],
       } = await createTestClass(url, 1)
-      const projectorKey = (await instructor.first('hostWelcome')).links?.projector ?? ''
+      const projectorKey = (await instructor.first('instructorWelcome')).links?.projector ?? ''
       const seeds: number[] = []
       const times = new Set<string>()
       for (let round = 1; round <= ROUNDS; round++) {
         await startRound(instructor, 5, true, { mission, level: 'L2', sameSeed: true })
-        const { seed, plans } = (await instructor.first('cockpit', message => message.round === round)).clusters[0]!
+        const { seed, plans } = (await instructor.first('instructorView', message => message.round === round))
+          .clusters[0]!
         seeds.push(seed)
         times.add(plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)).join())
         const responses = [
           await httpRequest(url, `/api/classes/${code}`),
-          await httpRequest(url, `/api/wall/${code}`, { keys: [projectorKey] }),
+          await httpRequest(url, `/api/projector/${code}`, { keys: [projectorKey] }),
         ]
         const visibleData = JSON.stringify([eve!.received, eve!.lobby, responses])
         await expectOk(instructor.command({ kind: 'end' }))
@@ -41,6 +42,6 @@ export const nextRound: Attack = {
         `one seed leads to the next: ${seeds.join(', ')}`,
       )
     }
-    return 'every mission draws its times anew, from a seed that neither a student nor the wall is told'
+    return 'every mission draws its times anew, from a seed that neither a student nor the projector is told'
   },
 }

@@ -32,7 +32,7 @@ export const fullReplay: Attack = {
       isThrottled = responses.some(response => !response.ok && response.reason.startsWith('The replay is nearly full'))
     }
     await expectOk(ada!.act({ kind: 'stand' }))
-    const rejoined = await joinAt(url, code, { role: 'host', secret })
+    const rejoined = await joinAt(url, code, { role: 'instructor', secret })
     await expectOk(rejoined.command({ kind: 'end' }))
     const { recordings } = await ada!.first('recordings')
     const recording = parseReplayable((await httpRequest(url, `/api/recordings/${recordings[0]?.id}`)).text)

@@ -29,7 +29,7 @@ export const joinedOnce: Attack = {
       )
       assertBlocked((await fetch(`${url}/api/classes/${opened.code}`)).ok, 'the code of a prepared class was unknown')
       await Promise.all([
-        joinAt(url, opened.code, { role: 'host', secret: opened.secret }),
+        joinAt(url, opened.code, { role: 'instructor', secret: opened.secret }),
         joinAt(url, opened.code, { role: 'student', name: 'Ana' }),
         joinAt(url, codes.at(-1) ?? '', { role: 'student', name: 'Ben' }),
       ])

@@ -47,15 +47,15 @@ export const leftRunning: Attack = {
 
     const second = await startServer(first.folder, HEAP_MB)
     const instructors = await Promise.all(
-      abandoned.map(({ code, secret }) => joinAt(second.url, code, { role: 'host', secret })),
+      abandoned.map(({ code, secret }) => joinAt(second.url, code, { role: 'instructor', secret })),
     )
-    const teacher = await joinAt(second.url, lesson.opened.code, { role: 'host', secret: lesson.opened.secret })
+    const teacher = await joinAt(second.url, lesson.opened.code, { role: 'instructor', secret: lesson.opened.secret })
     await until('each round, or why not', () =>
-      instructors.every(({ lobby }) => lobby.readback === 'no-room' || Boolean(lobby.whyPaused)),
+      instructors.every(({ lobby }) => lobby.loadState === 'no-room' || Boolean(lobby.pauseReason)),
     )
-    await until('the lesson', () => Boolean(teacher.lobby.whyPaused))
+    await until('the lesson', () => Boolean(teacher.lobby.pauseReason))
     await expectOk(teacher.command({ kind: 'resume' }))
-    const deferredCount = instructors.filter(({ lobby }) => lobby.readback === 'no-room').length
+    const deferredCount = instructors.filter(({ lobby }) => lobby.loadState === 'no-room').length
     return `the server held ${peakMb.toFixed(0)} MB at most, and kept ${retainedMb.toFixed(0)} MB for them; a lesson went on, after a restart too, and ${deferredCount} of ${CLASSES} were told to wait`
   },
 }

@@ -13,7 +13,7 @@ const P99_MS_MAX = 150
 /** Pads a class's first round to the size that half an hour of clicking would produce. */
 async function lengthen(folder: string, code: string): Promise<void> {
   const store = await openSqliteStore({ folder })
-  const { ownerEpoch } = await store.claim(code)
+  const { ownerEpoch } = await store.acquire(code)
   const records = Array.from({ length: ENTRIES }, (_, atMs) => ({
     round: 1,
     cluster: 0,

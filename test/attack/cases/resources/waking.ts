@@ -19,13 +19,13 @@ export const waking: Attack = {
       codes.push((await openClassFrom(url, `127.0.0.${1 + (n % NETWORKS)}`))?.code ?? '')
     const opened = await openClassFrom(url, '127.0.0.90')
     assertBlocked(opened !== null, 'a teacher could open no class')
-    const reservation = await reserveSeat(url, opened.code, { role: 'host', secret: opened.secret })
-    for (const code of codes) await (await fetch(`${url}/api/wall/${code}`)).text()
+    const reservation = await reserveSeat(url, opened.code, { role: 'instructor', secret: opened.secret })
+    for (const code of codes) await (await fetch(`${url}/api/projector/${code}`)).text()
     const socket = await RawSocket.open(url, reservation)
     await until('an answer', () => socket.received.length > 0 || socket.ended)
     assertBlocked(
       socket.received[0]?.payload[0] === Protocol.JOIN_ROOM,
-      "the teacher's class was dormant again before its cockpit came in",
+      "the teacher's class was dormant again before its instructor view came in",
     )
     socket.end()
     return `${codes.length} were woken, and the teacher came in`

@@ -15,10 +15,10 @@ export const coInstructor: Attack = {
   async run({ target: { url } }) {
     for (const named of [{}, { device: 'desk' }]) {
       const { code, secret } = await openClassAt(url)
-      const instructor = await joinAt(url, code, { role: 'host', secret, ...named })
-      const { links } = await instructor.first('hostWelcome')
-      const co = await joinAt(url, code, { role: 'host', secret: links?.coInstructor ?? '', ...named })
-      assertBlocked((await co.first('hosts')).pages === 2, "the host's page was put out")
+      const instructor = await joinAt(url, code, { role: 'instructor', secret, ...named })
+      const { links } = await instructor.first('instructorWelcome')
+      const co = await joinAt(url, code, { role: 'instructor', secret: links?.coInstructor ?? '', ...named })
+      assertBlocked((await co.first('instructors')).pages === 2, "the host's page was put out")
       await startRound(instructor, 3)
       for (const page of [co, instructor]) await expectOk(page.command(runPlan, 100))
       const { plans } = await instructor.first('plans', message => message.plans.length === 2)

@@ -31,7 +31,7 @@ export const frames: Attack = {
     let answered = 0
     for (let classIndex = 0; classIndex < CLASSES && performance.now() < endMs; classIndex++) {
       const opened = await openClassAt(victim.url)
-      const instructor = await joinAt(victim.url, opened.code, { role: 'host', secret: opened.secret })
+      const instructor = await joinAt(victim.url, opened.code, { role: 'instructor', secret: opened.secret })
       await expectOk(
         instructor.command({
           kind: 'set-up',
@@ -57,7 +57,7 @@ export const frames: Attack = {
       }
       await instructor.leave()
       // An open class may retain memory. A closed one must retain none.
-      await endClass(await joinAt(victim.url, opened.code, { role: 'host', secret: opened.secret }))
+      await endClass(await joinAt(victim.url, opened.code, { role: 'instructor', secret: opened.secret }))
       heaps.push((await victim.health()).heapMb)
     }
     // Skip the first class, which also fills one-time caches.
@@ -103,7 +103,7 @@ async function flood(
   const key = `${code} ${index}`
   const token = tokens.get(key)
   const options =
-    index === 0 ? ({ role: 'host', secret, device: 'fuzz' } as const) : studentJoinOptions(`Fuzz ${index}`, token)
+    index === 0 ? ({ role: 'instructor', secret, device: 'fuzz' } as const) : studentJoinOptions(`Fuzz ${index}`, token)
   const socket = await RawSocket.join(victim.url, code, options)
   // Send the frame that may close the connection last.
   socket.write(
@@ -111,7 +111,7 @@ async function flood(
       Array.from({ length: FRAMES_PER_CONNECTION }, (_, n) =>
         n === FRAMES_PER_CONNECTION - 1
           ? fuzzBytes(seed)
-          : fuzzMessage(seed * FRAMES_PER_CONNECTION + n, index === 0 ? 'host' : 'student'),
+          : fuzzMessage(seed * FRAMES_PER_CONNECTION + n, index === 0 ? 'instructor' : 'student'),
       ),
     ),
   )

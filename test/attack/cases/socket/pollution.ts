@@ -37,7 +37,7 @@ export const pollution: Attack = {
           (await fetch(`${url}/api/recordings/${key}`)).status === 404,
         `${key} is a name of something`,
       )
-    const socket = await RawSocket.join(url, code, { role: 'host', secret, device: 'evil' })
+    const socket = await RawSocket.join(url, code, { role: 'instructor', secret, device: 'evil' })
     const commands = [
       { kind: 'fault', cluster: null, type: 'loss', params: evil(''), durationMs: 1_000 },
       { kind: 'fault', cluster: null, type: '__proto__', params: {}, durationMs: 1_000 },

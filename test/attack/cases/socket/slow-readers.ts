@@ -27,7 +27,7 @@ export const slowReaders: Attack = {
     for (let n = 0; n < READERS; n++) {
       const options =
         n % 4 === 0
-          ? ({ role: 'host', secret, device: `slow${n}` } as const)
+          ? ({ role: 'instructor', secret, device: `slow${n}` } as const)
           : ({ role: 'student', name: `Slow ${n}` } as const)
       // Every third page never acknowledges its join, so the server would queue its messages.
       const socket =

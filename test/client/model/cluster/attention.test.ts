@@ -53,7 +53,7 @@ describe('findAttentionItems', () => {
       '3 stuck',
       '2 idle',
       '1 leaders',
-      '0 breach',
+      '0 violation',
     ])
   })
 
@@ -72,7 +72,7 @@ describe('findAttentionItems', () => {
   })
 
   test('reports a violation for 30 s and ignores ended clusters', () => {
-    expect(kinds([fakeCluster(0, ['A'], 0, [70_001])], [], 100_000)).toEqual(['0 breach'])
+    expect(kinds([fakeCluster(0, ['A'], 0, [70_001])], [], 100_000)).toEqual(['0 violation'])
     expect(kinds([fakeCluster(0, ['A'], 0, [70_000])], [], 100_000)).toEqual([])
     expect(kinds([{ ...fakeCluster(0, [], 0), ended: true }], [], 100_000)).toEqual([])
   })
@@ -82,7 +82,7 @@ test('ranks students covered by bots last', () => {
   const botCoveredSeats = [0, 1].map(seat => ({ ...idleAt(0, seat, 200_000), hasStandIn: true }))
   expect(kinds([fakeCluster(0, ['A', 'B'], 0)], botCoveredSeats, 100_000)).toEqual(['0 leaders'])
   expect(kinds([fakeCluster(0, ['A'], 0), fakeCluster(1, ['A'], 0, [95_000])], botCoveredSeats, 100_000)).toEqual([
-    '1 breach',
+    '1 violation',
     '0 stood-in',
   ])
   expect(kinds([fakeCluster(0, ['A'], 0)], botCoveredSeats.slice(1), 100_000)).toEqual([])

@@ -71,7 +71,7 @@ function roundWithViolation(): Fact[] {
     const facts = simulate(seed, 'eager')
     if (facts.some(fact => fact.kind === 'breached')) return facts
   }
-  throw new Error('no seed below 60 breaks a claim')
+  throw new Error('no seed below 60 breaks an invariant')
 }
 
 describe('InstructorModel', () => {
@@ -115,7 +115,7 @@ describe('InstructorModel', () => {
     const facts = roundWithViolation()
     const model = openModel(facts)
     const violation = facts.find(fact => fact.kind === 'breached')
-    if (violation?.kind !== 'breached') throw new Error('no breach')
+    if (violation?.kind !== 'breached') throw new Error('no violation')
     const invariantStatus = model.clusters[0]
       ?.invariantStatuses(300_000)
       .find(item => item.invariant === violation.claim)

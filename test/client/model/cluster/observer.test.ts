@@ -13,7 +13,7 @@ const ids = ['A', 'B', 'C', 'D', 'E']
 const badges: Badge[] = ids.map(() => ({ fill: 'empty', isLeader: false, tab: 'T1', summary: 'follows' }))
 const options: SceneOptions = {}
 
-function simulate(seed: number, chaos: 'default' | 'monkey', rules = 'good'): Fact[] {
+function simulate(seed: number, chaos: 'default' | 'random', rules = 'good'): Fact[] {
   const facts: Fact[] = []
   playRound(election, { seed, nodes: 5, durationMs: 300_000, rules, chaos }, fact => facts.push(fact))
   return facts
@@ -75,7 +75,7 @@ function naiveLegs(
 describe('ClusterObserver', () => {
   const seeds = [1, 2, 3, 5, 34, 48]
   test.each(seeds)('matches a naive scan of the facts at any time, seeking backwards: seed %i', seed => {
-    const facts = simulate(seed, 'monkey')
+    const facts = simulate(seed, 'random')
     const legs = naiveLegs(facts)
     const observer = createClusterObserver(ids, election)
     observer.add(facts)
@@ -102,13 +102,13 @@ describe('ClusterObserver', () => {
   })
 
   test('the test seeds hold messages at both ends of a link', () => {
-    expect(new Set(seeds.flatMap(seed => naiveLegs(simulate(seed, 'monkey')).map(leg => leg.where)))).toEqual(
+    expect(new Set(seeds.flatMap(seed => naiveLegs(simulate(seed, 'random')).map(leg => leg.where)))).toEqual(
       new Set(['flies', 'near', 'far']),
     )
   })
 
   test('gives the same scenes for facts added at once or one by one', () => {
-    const facts = simulate(4, 'monkey')
+    const facts = simulate(4, 'random')
     const once = createClusterObserver(ids, election)
     const piecewise = createClusterObserver(ids, election)
     once.add(facts)

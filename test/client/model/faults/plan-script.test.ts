@@ -18,7 +18,7 @@ const ids = ['A', 'B', 'C', 'D', 'E']
 const endMs = 300_000
 
 function simulate(
-  chaos: 'monkey' | 'default' | FaultPlan,
+  chaos: 'random' | 'default' | FaultPlan,
   seed = 4,
 ): { facts: Fact[]; observer: ReturnType<typeof createClusterObserver> } {
   const facts: Fact[] = []
@@ -34,7 +34,7 @@ const faultStarts = (facts: readonly Fact[]) =>
 
 describe('exportPlan', () => {
   test.each([4, 10, 34])('reproduces the same faults, nodes and durations after saving and loading: seed %i', seed => {
-    const { facts, observer } = simulate('monkey', seed)
+    const { facts, observer } = simulate('random', seed)
     const saved = exportPlan('Monday', 'election', observer.faults, [], endMs, endMs)
     const parsed = parsePlan(encodePlan(saved), { mission: election, nodes: 5 })
     expect(parsed).toEqual({ ok: true, plan: saved })

@@ -23,7 +23,7 @@ const createRound = (id: string, seed: number): ReplayRound =>
           nodes: 5,
           durationMs: 180_000,
           rules: 'good',
-          chaos: 'monkey',
+          chaos: 'random',
           level: 'L2',
         }),
       ),

@@ -33,7 +33,7 @@ function createRound(plan: Partial<HeadlessOptions> = {}): ReplayRound {
           nodes: 5,
           durationMs: 300_000,
           rules: 'double-voter',
-          chaos: 'monkey',
+          chaos: 'random',
           ...plan,
         }),
       ),

@@ -19,7 +19,7 @@ const registry: FaultRegistry = faults
 const ids = ['A', 'B', 'C', 'D', 'E']
 
 const replayed = replay(
-  recordRound(election, { seed: 3, nodes: 5, durationMs: 180_000, rules: 'good', chaos: 'monkey' }),
+  recordRound(election, { seed: 3, nodes: 5, durationMs: 180_000, rules: 'good', chaos: 'random' }),
 )
 const { facts } = replayed
 

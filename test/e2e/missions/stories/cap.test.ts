@@ -33,7 +33,7 @@ describe.skipIf(isMissing('chromium'))('cap', () => {
 
   test("shows the class's costs on the buttons during a partition and charges them in the debrief", async () => {
     const { code, secret } = await openClassAt(app.served.url)
-    const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+    const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret })
     const ann = await app.visit(`/play?code=${code}#name=Ann`)
     await until('Ann', () => instructor.lobby.here === 1)
     const bo = await app.visit(`/play?code=${code}#name=Bo`)

@@ -10,7 +10,7 @@ describe.skipIf(isMissing('chromium'))('exactly-once in a class', () => {
 
   test('charges twice when a till retries with a new idempotency key, and swaps roles in the next round', async () => {
     const { code, secret } = await openClassAt(app.served.url)
-    const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+    const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret })
     const command = (hostCommand: Parameters<typeof instructor.command>[0]) => expectOk(instructor.command(hostCommand))
     const bank = await app.visit(`/play?code=${code}#name=Ada`)
     await until('Ada', () => instructor.lobby.here === 1)
@@ -41,7 +41,7 @@ describe.skipIf(isMissing('chromium'))('exactly-once in a class', () => {
     await bank.keyboard.press('3')
     await bank.getByRole('rowheader', { name: /k\d+B2/ }).waitFor()
     await command({ kind: 'end' })
-    await till.getByRole('heading', { name: /a new key\. The customer paid twice\./ }).waitFor()
+    await till.getByRole('heading', { name: /a new key\. The client paid twice\./ }).waitFor()
     await bank.getByRole('heading', { name: 'You saw two keys. It was one purchase.' }).waitFor()
 
     await command({ kind: 'brief' })

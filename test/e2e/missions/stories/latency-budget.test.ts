@@ -71,7 +71,7 @@ describe.skipIf(isMissing('chromium'))('latency-budget in a class', () => {
     for (const page of [ada, bo])
       await page.locator('.answers li', { hasText: /page \d+, whole/ }).waitFor({ state: 'attached' })
     await expectOk(instructor.command({ kind: 'end' }))
-    for (const page of [ada, bo]) await page.locator('.reveal-story').waitFor()
+    for (const page of [ada, bo]) await page.locator('.summary-story').waitFor()
   })
 
   test("at L3, both students see the cluster's histogram, which resets when one moves a slider", async () => {

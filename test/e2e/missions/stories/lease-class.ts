@@ -15,7 +15,7 @@ export async function press(page: Page, key: string): Promise<void> {
  */
 export async function playUntilLeaseGranted(app: ReturnType<typeof setUpApp>) {
   const { code, secret } = await openClassAt(app.served.url)
-  const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+  const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret })
   const command = (hostCommand: Parameters<typeof instructor.command>[0]) => expectOk(instructor.command(hostCommand))
   const [first, second] = await Promise.all([
     app.visit(`/play?code=${code}#name=Ada`),

@@ -13,7 +13,7 @@ export async function beginMission(
   nodes?: number,
   minutes?: number,
 ): Promise<{ instructor: Page; students: Page[] }> {
-  const instructor = await app.visit('/host')
+  const instructor = await app.visit('/instructor')
   await instructor.getByLabel('Name of the class').fill(mission)
   await instructor.getByRole('button', { name: 'Open the class' }).click()
   await instructor.getByText(mission).first().waitFor()

@@ -34,7 +34,7 @@ describe.skipIf(isMissing('chromium'))('quorum sizes at L3', () => {
       .getByText(/was \d/)
       .waitFor()
     // Compare all metrics, since a single one may round to the same value for the rest of the round.
-    const metrics = (): Promise<string> => ada.locator('.policy-figures').innerText()
+    const metrics = (): Promise<string> => ada.locator('.policy-metrics').innerText()
     const previous = await metrics()
     await expect.poll(metrics, { timeout: CLIENT_MS }).not.toBe(previous)
     await expect.poll(() => metricValue(bo, 'A write takes').count()).toBe(1)
@@ -57,7 +57,7 @@ describe.skipIf(isMissing('chromium'))('quorum sizes at L3', () => {
         .poll(async () => {
           const [table, column] = [
             await instructor.locator('.runbook-table').boundingBox(),
-            await instructor.locator('.cockpit-judge').boundingBox(),
+            await instructor.locator('.instructor-view-judge').boundingBox(),
           ]
           return (
             table !== null &&

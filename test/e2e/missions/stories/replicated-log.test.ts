@@ -10,7 +10,7 @@ describe.skipIf(isMissing('chromium'))('replicated-log in a class', () => {
 
   test("commits the elected student's entry only after the other has replicated it", async () => {
     const { code, secret } = await openClassAt(app.served.url)
-    const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+    const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret })
     const command = (hostCommand: Parameters<typeof instructor.command>[0]) => expectOk(instructor.command(hostCommand))
     const leader = await app.visit(`/play?code=${code}#name=Ada`)
     await until('Ada', () => instructor.lobby.here === 1)

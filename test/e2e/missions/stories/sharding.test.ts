@@ -19,7 +19,7 @@ describe.skipIf(isMissing('chromium'))('sharding in a class', () => {
 
   test('moves a shard from B to A, and the debrief shows what replication would have changed', async () => {
     const { code, secret } = await openClassAt(app.served.url)
-    const instructor = await joinAt(app.served.url, code, { role: 'host', secret })
+    const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret })
     const pages = [await app.visit(`/play?code=${code}#name=Ada`), await app.visit(`/play?code=${code}#name=Bo`)]
     await until('both students', () => instructor.lobby.here === 2)
     await expectOk(
@@ -45,7 +45,7 @@ describe.skipIf(isMissing('chromium'))('sharding in a class', () => {
       await page
         .locator('.counterfactual', { hasText: /As played: \d+ served right.*copy.*: \d+ served right/ })
         .waitFor()
-    await a.locator('.reveal:not(.is-lifting)').waitFor()
+    await a.locator('.summary:not(.is-lifting)').waitFor()
     await expectLayoutFits(a, [SHORT_VIEWPORT])
   })
 })

@@ -31,7 +31,7 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
     if (ada === undefined || bo === undefined) throw new Error('two students')
     await instructor.getByRole('radio', { name: '4x' }).click()
     await expect.poll(() => ada.locator('.waits li').count()).toBe(4)
-    expect(await ada.getByText('Customers ask you').count()).toBe(0)
+    expect(await ada.getByText('Clients ask you').count()).toBe(0)
     await ada.locator('.slip', { hasText: 'beats' }).first().waitFor()
     // Select C explicitly. Otherwise the button retargets with each heartbeat and warns again.
     await ada.locator('[data-node="C"]').press('Enter')
@@ -53,12 +53,12 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
         async () => {
           await ada.waitForTimeout(CONFIRM_MS_MIN)
           await suspect.click()
-          return instructor.locator('.feed .breach', { hasText: 'suspicion-earned' }).count()
+          return instructor.locator('.feed .violation', { hasText: 'suspicion-earned' }).count()
         },
         { timeout: 60_000 },
       )
       .toBeGreaterThan(0)
-    await instructor.locator('.lamp-broken', { hasText: 'suspicion-earned' }).waitFor()
+    await instructor.locator('.invariant-status-broken', { hasText: 'suspicion-earned' }).waitFor()
     // She may also have suspected peers that she had never heard from, which gives no warning.
     await expect
       .poll(
@@ -69,14 +69,14 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
               .first()
               .click({ timeout: 2_000 })
               .catch(() => null)
-          return ada.locator('.plate').innerText()
+          return ada.locator('.state-panel').innerText()
         },
         { timeout: 60_000, interval: 200 },
       )
       .toContain('nobody')
     const replay = await end(instructor, ada)
     // This mission has no clients, so the debrief shows its own metrics.
-    await ada.locator('.debrief .policy-figures tr', { hasText: 'False alarms a minute' }).waitFor()
+    await ada.locator('.debrief .policy-metrics tr', { hasText: 'False alarms a minute' }).waitFor()
     await replay
       .getByText(/suspected .* after it had heard its heartbeat/)
       .first()
@@ -169,7 +169,7 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
         return page.locator('.answers li').first().innerText()
       }
       const countViolations = (): Promise<number> =>
-        instructor.locator('.feed .breach', { hasText: 'right-answer' }).count()
+        instructor.locator('.feed .violation', { hasText: 'right-answer' }).count()
       const slow = (): Promise<void> => instructor.getByRole('radio', { name: '0.5x' }).click()
 
       let coordinator = await playUntilOrderQuery()
@@ -179,14 +179,14 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
       expect(await answer(coordinator, true)).toMatch(/is (before|after)|are concurrent/)
       await instructor.waitForTimeout(500)
       expect(await countViolations()).toBe(0)
-      await instructor.locator('.lamp-kept', { hasText: 'right-answer' }).waitFor()
+      await instructor.locator('.invariant-status-kept', { hasText: 'right-answer' }).waitFor()
 
       await instructor.getByRole('radio', { name: '4x' }).click()
       coordinator = await playUntilOrderQuery()
       await slow()
       await coordinator.waitForTimeout(SHORTCUT_GUARD_MS)
       expect(await answer(coordinator, false)).toMatch(/is (before|after)|are concurrent/)
-      await instructor.locator('.lamp-broken', { hasText: 'right-answer' }).waitFor()
+      await instructor.locator('.invariant-status-broken', { hasText: 'right-answer' }).waitFor()
       expect(await countViolations()).toBe(1)
       const replay = await end(instructor, ada)
       expect(await replay.locator('body').innerText()).not.toContain('undefined')

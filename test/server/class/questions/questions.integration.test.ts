@@ -178,7 +178,7 @@ describe('class questions after SIGKILL', () => {
   test('restores the question and its answers, which can still be changed', async () => {
     const first = await programs.serve()
     const opened = await openClassAt(first.url)
-    const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
+    const instructor = await joinAt(first.url, opened.code, { role: 'instructor', secret: opened.secret })
     const student = await joinAt(first.url, opened.code, { role: 'student', name: 'Ann' })
     await startRound(instructor, 3)
     await expectOk(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }))
@@ -187,7 +187,7 @@ describe('class questions after SIGKILL', () => {
     first.child.kill('SIGKILL')
     await first.exited
     const second = await programs.serve()
-    const host2 = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
+    const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
     const { token } = await student.first('welcome')
     const rejoined = await joinAt(second.url, opened.code, { role: 'student', name: '', token })
     expect((await rejoined.first('question')).question).toMatchObject({
@@ -206,7 +206,7 @@ describe('class questions after SIGKILL', () => {
   test('restores a question and its answers from the debrief', async () => {
     const first = await programs.serve()
     const opened = await openClassAt(first.url)
-    const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
+    const instructor = await joinAt(first.url, opened.code, { role: 'instructor', secret: opened.secret })
     const student = await joinAt(first.url, opened.code, { role: 'student', name: 'Ann' })
     await startRound(instructor, 3)
     await expectOk(instructor.command({ kind: 'end' }))
@@ -217,7 +217,7 @@ describe('class questions after SIGKILL', () => {
     first.child.kill('SIGKILL')
     await first.exited
     const second = await programs.serve()
-    const host2 = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
+    const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
     expect((await host2.first('question')).question).toMatchObject({
       open: true,
       answerCount: 1,

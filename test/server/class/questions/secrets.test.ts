@@ -29,7 +29,7 @@ async function restart({ code, secret }: CreatedClass, student: TestPage): Promi
   await server.stop()
   server = await startTestServer({ folder })
   return [
-    await joinAt(server.url, code, { role: 'host', secret }),
+    await joinAt(server.url, code, { role: 'instructor', secret }),
     await joinAt(server.url, code, { role: 'student', name: '', token }),
   ]
 }
@@ -51,7 +51,7 @@ test.each(['lobby', 'round'])(
     const [ann, bob] = students as [TestPage, TestPage]
     if (phase === 'round') await startRound(instructor, 3)
     const projectorText = async () =>
-      (await httpRequest(server.url, `/api/wall/${opened.code}`, { keys: [opened.secret] })).text
+      (await httpRequest(server.url, `/api/projector/${opened.code}`, { keys: [opened.secret] })).text
     const visibleText = async (page: TestPage) => framesToText(framesOf(page.room.sessionId)) + (await projectorText())
     await expectOk(
       instructor.command({

@@ -478,7 +478,7 @@ describe('violation explanations', () => {
         { client: client => `customer c${client}` },
       ).sentence,
     ).toBe(
-      "Customer c3 read 1 from x (at 02:14), but customer c2's write of 2 was over by then (at 01:03), and 1 had last been written before it, by customer c1.",
+      "Customer c3 read 1 from x (at 02:14), but client c2's write of 2 was over by then (at 01:03), and 1 had last been written before it, by client c1.",
     )
   })
 

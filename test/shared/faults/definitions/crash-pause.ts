@@ -180,7 +180,7 @@ function checkDeferredTimers(registry: FaultRegistry): void {
     const harness = createHarness({ registry, seed: inMs })
     harness.act(1_000, 1, { kind: 'wind', inMs })
     harness.fault(2_000, 'f', 'pause', { nodes: ['B'] }, 3_000)
-    sendMessages(harness, 1, 3_000, [0, 0], 'alarm')
+    sendMessages(harness, 1, 3_000, [0, 0], 'timer')
     harness.sim.runUntil(10_000)
     const dueMs = 1_000 + inMs
     const firedAtMs = harness.factsOfKind('timer').map(fact => fact.atMs)

@@ -20,7 +20,7 @@ const nodesFor = (seed: number): number => 3 + (seed % 5)
 const botRun = (rules: string, seed: number, scenario = mission): RunFacts =>
   runMission(
     scenario,
-    withStartPosition(scenario, { seed, nodes: nodesFor(seed), rules, chaos: 'monkey', durationMs: 300_000 }),
+    withStartPosition(scenario, { seed, nodes: nodesFor(seed), rules, chaos: 'random', durationMs: 300_000 }),
   )
 
 /** The mission accepts a commit index up to a million, so a random one would never name an entry. */

@@ -47,7 +47,7 @@ export const causal = [
   ),
   example(
     'causal-delivery',
-    'a node applies its own operation before the one that its customer knew',
+    'a node applies its own operation before the one that its client knew',
     causalDelivery(noteExtractor('delivery')),
     replaceStep(session, 1, { atMs: 2_000, node: 'B', note: created('B', 'cancel', ['create'], false) }),
     session,

@@ -69,14 +69,14 @@ export const clocks = [
   ),
   example(
     'vector-exactness',
-    'a node claims to know more than it was told',
+    'a node invariants to know more than it was told',
     vectorExactness(noteExtractor('vectored')),
     replaceStep(vectors, 3, { atMs: 4_000, node: 'B', note: vectorEvent('B', 'apply create', ['create'], [2, 1, 0]) }),
     vectors,
   ),
   example(
     'vector-exactness',
-    'a node claims to know what is made only later',
+    'a node invariants to know what is made only later',
     vectorExactness(noteExtractor('vectored')),
     [
       ...replaceStep(vectors, 3, {

@@ -29,7 +29,7 @@ const stale: Step[] = [
 export const linearizability = [
   example(
     'linearizable',
-    'a customer reads what was there before a write that was answered',
+    'a client reads what was there before a write that was answered',
     linearizable(register),
     stale,
     replaceStep(stale, 2, { atMs: 3_000, answer: 'c1/2', payload: 1 }),

@@ -42,14 +42,14 @@ const readThenWrite = [
 export const sessions = [
   example(
     'read-your-writes',
-    'a customer asks a copy that its write has not reached',
+    'a client asks a copy that its write has not reached',
     readYourWrites(steps),
     [...writesAndReads, session(4_000, 'B', 'c0', 'read', [1, 'A'])],
     [...writesAndReads, session(4_000, 'B', 'c0', 'read', [2, 'A'])],
   ),
   example(
     'monotonic-reads',
-    'a customer goes from a fresh copy to one that knows nothing',
+    'a client goes from a fresh copy to one that knows nothing',
     monotonicReads(steps),
     [...reads, session(4_000, 'B', 'c1', 'read', [])],
     [...reads, session(4_000, 'B', 'c1', 'read', [1, 'A'])],

@@ -99,32 +99,32 @@ describe.each(['monotonic-writes', 'writes-follow-reads'] as const)('%s, across 
 describe.each(Object.keys(invariants) as Id[])('%s', id => {
   const [first, then] = kinds[id]
   const steps = [
-    step('customer c1', first, [3, 'c1/1']),
-    step('customer c2', first, [9, 'c2/1']),
-    step('customer c1', first, [8, 'c1/2'], 'y'),
-    step('customer c1', then, [2, 'c9/1']),
+    step('client c1', first, [3, 'c1/1']),
+    step('client c2', first, [9, 'c2/1']),
+    step('client c1', first, [8, 'c1/2'], 'y'),
+    step('client c1', then, [2, 'c9/1']),
   ]
 
   test('is violated when a session goes back, with a minimal witness of two facts', () => {
     const round = runSteps(id, steps)
     const violated = round.facts.filter(fact => fact.kind === 'breached')
-    expect(violated.map(({ key, because }) => [key, because])).toEqual([['customer c1 x 2-c9/1 after 3-c1/1', [0, 3]]])
+    expect(violated.map(({ key, because }) => [key, because])).toEqual([['client c1 x 2-c9/1 after 3-c1/1', [0, 3]]])
     expect(contractErrors(id, invariantOf(id), round)).toEqual([])
     expect(
       runInvariant(invariantOf(id), round.cluster, [round.facts[0]!, round.facts[3]!], 9_000)[0]?.sentence,
     ).toMatch(
-      /^Customer c1 (wrote|read) version 3-c1\/1 of x at 1 s and then (wrote|read) the older version 2-c9\/1 at 4 s\.$/,
+      /^Client c1 (wrote|read) version 3-c1\/1 of x at 1 s and then (wrote|read) the older version 2-c9\/1 at 4 s\.$/,
     )
   })
 
   test('holds when another session, or another object of the same session, is ahead', () => {
-    expect(violations(id, [...steps.slice(1, 3), step('customer c1', then, [2, 'c9/1'])])).toEqual([])
-    expect(violations(id, steps.with(3, step('customer c1', then, [3, 'c1/2'])))).toEqual([])
-    expect(violations(id, steps.with(3, step('customer c1', then, [10, 'a'])))).toEqual([])
+    expect(violations(id, [...steps.slice(1, 3), step('client c1', then, [2, 'c9/1'])])).toEqual([])
+    expect(violations(id, steps.with(3, step('client c1', then, [3, 'c1/2'])))).toEqual([])
+    expect(violations(id, steps.with(3, step('client c1', then, [10, 'a'])))).toEqual([])
   })
 
   test('allows a version to be read again, but not written again', () => {
-    expect(violations(id, steps.with(3, step('customer c1', then, [3, 'c1/1'])))).toHaveLength(then === 'wrote' ? 1 : 0)
+    expect(violations(id, steps.with(3, step('client c1', then, [3, 'c1/1'])))).toHaveLength(then === 'wrote' ? 1 : 0)
   })
 
   test('uses the first of equal versions as the witness, despite an older one in between', () => {

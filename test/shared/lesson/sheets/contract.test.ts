@@ -71,7 +71,7 @@ const rounds = (): OwnRound[] =>
   (cachedRounds ??= Object.entries(scenarios).flatMap(([id, { nodes }]) =>
     Array.from({ length: sampleSize({ test: 1, soak: 20 }) }, (_, index) => [
       botsRound(id, { seed: index + 1 }),
-      botsRound(id, { seed: index + 1, chaos: 'monkey', nodes: nodes.max, durationMs: 40_000 }),
+      botsRound(id, { seed: index + 1, chaos: 'random', nodes: nodes.max, durationMs: 40_000 }),
     ]).flat(),
   ))
 
@@ -174,6 +174,8 @@ describe('all worksheets', () => {
   test('rejects path traversal in the recording id', () => {
     const from = { mission: 'cap', cluster: 'Heron', round: 1, node: 'A' }
     expect(parseSheetWork({ ...createSheetWork('explain'), from: { ...from, recording: 'abc' } }).ok).toBe(true)
-    expect(parseSheetWork({ ...createSheetWork('explain'), from: { ...from, recording: '../host#x' } }).ok).toBe(false)
+    expect(parseSheetWork({ ...createSheetWork('explain'), from: { ...from, recording: '../instructor#x' } }).ok).toBe(
+      false,
+    )
   })
 })

@@ -46,7 +46,7 @@ describe('essay worksheets', () => {
     const violation = played.facts.find(fact => fact.kind === 'breached' && fact.severity === 'severe')
     const node = violation?.because.flatMap(n => played.facts[n]?.node ?? [])[0] ?? ''
     const prefill = reflection.prefill({ ...played, node })
-    expect(prefill).toMatchObject({ atMs: violation?.atMs, incident: { kind: 'breach' }, node })
+    expect(prefill).toMatchObject({ atMs: violation?.atMs, incident: { kind: 'violation' }, node })
     expect(prefill?.lastHeard).toHaveLength(4)
     for (const { peer, agoMs } of prefill?.lastHeard ?? []) {
       const last = played.facts.findLast(

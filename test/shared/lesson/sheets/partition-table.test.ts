@@ -91,9 +91,9 @@ function isRowAccurate(state: ReplicaState, facts: readonly Fact[], nodes: reado
       (who, value, rest) => holdersOf(value) === nodeIdsIn(who) && nodeIdsIn(who + rest).length === nodes.length,
     ],
     [/^([A-G ,and]+) had (\d+)$/, (who, value) => holdersOf(value) === nodeIdsIn(who)],
-    [/^(.) told the customer: (\w+)$/, (who, what) => outcomeOf(about) === `${who} ${what}`],
-    [/^The customer got no answer$/, () => outcomeOf(about) === 'expired'],
-    [/^The customer was still waiting$/, () => outcomeOf(about) === undefined],
+    [/^(.) told the client: (\w+)$/, (who, what) => outcomeOf(about) === `${who} ${what}`],
+    [/^The client got no answer$/, () => outcomeOf(about) === 'expired'],
+    [/^The client was still waiting$/, () => outcomeOf(about) === undefined],
     [
       /^(.) had to write (\d+), but no disk took it$/,
       (who, value) => requestOf(value)?.node === who && !stored.map(valueIn).includes(value),

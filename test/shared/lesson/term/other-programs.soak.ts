@@ -120,7 +120,7 @@ describe.skipIf(isMissing('soffice'))('tables in LibreOffice (needs soffice)', (
     for (const [table, text] of Object.entries(filesFor('en', context))) {
       // The time of a violation is correctly detected as a time.
       const rows = expectedCells(text).map((row, index) =>
-        table === 'breaches' && index > 0 ? row.with(1, { type: 'time' }) : row,
+        table === 'violations' && index > 0 ? row.with(1, { type: 'time' }) : row,
       )
       expect([table, actual[table]]).toEqual([table, rows])
     }

@@ -87,7 +87,7 @@ const roundMetrics = (earned: number, ...seats: [number, number, number][]): Rou
 })
 
 export const computedRounds: ComputedRounds = {
-  figures: new Map([
+  metrics: new Map([
     ['r1', roundMetrics(-12, [100, 1, 2], [100, 0, 4], [0, 0, 0])],
     ['r2', roundMetrics(30, [20, 1, 1], [100, 18, 18], [70, 2, 3])],
   ]),

@@ -94,7 +94,7 @@ describe('the term table', () => {
     const unseated = { round: 3, mission: 'cap', clusters: [{ id: 'r3', name: 'Heron', seats: [] }] }
     const [row] = buildTermTable(work, [...rounds, unseated], {
       ...computedRounds,
-      figures: new Map([['r1', null]]),
+      metrics: new Map([['r1', null]]),
     }).rows
     expect(row?.participations.map(({ status }) => status)).toEqual(['unknown', 'pending', 'unknown'])
     expect(summaryOf(row!, POINTS).rounds).toBeNull()

@@ -19,7 +19,7 @@ describe('the bank', () => {
     expect([ownPart(a.self), balanceOf(a.self.disk.lists), stepOf(a.self, request)]).toEqual([25, 60, 'pay'])
   })
 
-  test('a lender keeps what its own customer can be paid', () => {
+  test('a lender keeps what its own client can be paid', () => {
     const [a, b] = [branch('A'), branch('B')]
     b.isAsked({ kind: 'withdraw', amount: 15 })
     a.does({ kind: 'borrow', request: a.isAsked({ kind: 'withdraw', amount: 35 }).n, from: 'B' })

@@ -92,7 +92,7 @@ test('a reply that was held is seen below its post, though a newer thread comes 
   })
 })
 
-test('a customer who left is told before slow answers where that cost points, though no key was due', () => {
+test('a client who left is told before slow answers where that cost points, though no key was due', () => {
   const slow = ['Pay', 'Borrow', 'Refuse'].map((buttonLabel, at): Moment => ({
     kind: 'passed',
     atMs: at * 20_000,
@@ -119,7 +119,7 @@ test('a customer who left is told before slow answers where that cost points, th
   expect([isTold(3), isTold(0)]).toEqual([true, false])
 })
 
-test('the wish of a customer is written inside the drawing, however much of the bar the own part takes', () => {
+test('the wish of a client is written inside the drawing, however much of the bar the own part takes', () => {
   const missions = [cap, inSpanish['cap'] as unknown as Mission<Cap>]
   const [a, ...lenders] = [branch('A'), branch('B'), branch('C')]
   for (let loans = 0; loans < 8; loans++) {

@@ -11,7 +11,7 @@ test.each(Object.values(searchedMissions))(
   mission => clickAtRandom(mission, 1, ROUNDS),
 )
 
-test('election, seed 2129: a stale answer that waited for the disk has tried its claim', () =>
+test('election, seed 2129: a stale answer that waited for the disk has tried its invariant', () =>
   clickAtRandom(scenarios['election']!, 2129, 2129))
 
 test('sharding, seed 7290: the alarm of an old offer does not go off a second time', () =>

@@ -30,7 +30,7 @@ function misfitsOf(mission: Mission, seed: number): string[] {
     },
   })
   for (const nodes of [mission.nodes.min, mission.nodes.max]) {
-    const { sim } = playRound(mission, { seed, nodes, durationMs: 90_000, rules: 'good', chaos: 'monkey' }, () => {})
+    const { sim } = playRound(mission, { seed, nodes, durationMs: 90_000, rules: 'good', chaos: 'random' }, () => {})
     for (const [seat, { isUp }] of sim.world.nodes.entries()) if (isUp) look(sim.self(seat))
   }
   return [...found].slice(0, 10)

@@ -8,10 +8,10 @@ import { searchedMissions } from '../../../missions.ts'
 const ROUNDS = sampleSize({ test: 12, soak: 10_000 })
 
 describe.each(Object.entries(searchedMissions))('%s', (id, { misconceptions }) => {
-  test(`bots that play well breach nothing in ${ROUNDS} rounds of random chaos, and return in time`, () =>
+  test(`bots that play well violation nothing in ${ROUNDS} rounds of random chaos, and return in time`, () =>
     playGood(id, 1, ROUNDS))
 
-  test('in as many rounds somebody is found out who believes what breaks a claim', () => {
+  test('in as many rounds somebody is found out who believes what breaks an invariant', () => {
     const isFoundOut = (rules: string): boolean => {
       try {
         playGood(id, 1, ROUNDS, rules)

@@ -90,7 +90,7 @@ describe.each(Object.values(scenarios))('rounds of the misconceptions of $id', m
   let known: Seen | null = null
   const seen = (): Seen => (known ??= look(mission, inSpanish[mission.id]!))
 
-  test('every breach keeps the contract of claims', () => {
+  test('every violation keeps the contract of invariants', () => {
     expect(seen().invariants).toEqual([])
     expect([...seen().broken]).toEqual(
       expect.arrayContaining(Object.values(mission.misconceptions).flatMap(({ violates }) => violates)),
@@ -99,7 +99,7 @@ describe.each(Object.values(scenarios))('rounds of the misconceptions of $id', m
 
   test('an invariant is exercised before it is violated', () => expect(seen().unexercised).toEqual([]))
 
-  test('every fact, and every breach, is told in Spanish with the same names and numbers', () => {
+  test('every fact, and every violation, is told in Spanish with the same names and numbers', () => {
     expect([...seen().words]).toEqual([])
     expect(seen().kinds.size).toBeGreaterThan(possible(mission, ['requested', 'replied']).length === 0 ? 14 : 20)
     expect(seen().broken.size).toBeGreaterThan(2)
@@ -109,7 +109,7 @@ describe.each(Object.values(scenarios))('rounds of the misconceptions of $id', m
 describe('in as many rounds is found', () => {
   const election = scenarios['election']!
 
-  test('a claim that forgets the first fact of its witnesses', () => {
+  test('an invariant that forgets the first fact of its witnesses', () => {
     const forgetful = (invariant: Invariant): Invariant => ({
       ...invariant,
       folds: Object.fromEntries(
@@ -136,7 +136,7 @@ describe('in as many rounds is found', () => {
     expect(plansOf(wrong).some(plan => invariantsAgainst(wrong, runMission(wrong, plan), false).length > 0)).toBe(true)
   })
 
-  test('a mission whose breaches have no Spanish', () => {
+  test('a mission whose violations have no Spanish', () => {
     const half = { ...inSpanish['election']!, invariants: election.invariants }
     const isFound = (plan: HeadlessOptions): boolean =>
       runMission(election, plan).facts.some(fact => untranslated(fact, election, half) !== null)

@@ -17,7 +17,7 @@ export function wrongPlan(mission: Mission, rules: string, seed: Seed): Headless
     rules,
     nodes: nodesFor(mission, seed),
     durationMs: DURATION_MS,
-    chaos: seed % 2 === 0 ? 'default' : 'monkey',
+    chaos: seed % 2 === 0 ? 'default' : 'random',
   })
 }
 
@@ -45,7 +45,7 @@ export function firstViolation(
 export function missed(mission: Mission, plan: HeadlessOptions, id: string): { value: number; missed: boolean } {
   const metric = mission.metrics[id]
   if (metric === undefined || metric.objective === null)
-    throw new Error(`mission ${mission.id} has no objective for a figure ${id}`)
+    throw new Error(`mission ${mission.id} has no objective for a metric ${id}`)
   const { state } = createMetricFold(mission, id, metric, roundStartOf(plan))
   playRound(mission, plan, fact => metric.fold(state, fact))
   const value = metric.value(state, plan.durationMs)

@@ -15,7 +15,7 @@ const good = (seed: number, nodes: number, change: Partial<HeadlessOptions> = {}
   nodes,
   durationMs: 600_000,
   rules: 'good',
-  chaos: 'monkey',
+  chaos: 'random',
   ...change,
 })
 

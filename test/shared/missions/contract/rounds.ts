@@ -19,7 +19,7 @@ export function missionOf(id: string): Mission {
 /** The one command that plays this very round again. */
 export function repeat(id: string, plan: HeadlessOptions): string {
   const level = plan.level === undefined || plan.level === 'L2' ? '' : ` --level ${plan.level}`
-  return `npm run -s netsplit -- sim --scenario ${id} --seed ${plan.seed} --rules ${plan.rules} --chaos ${typeof plan.chaos === 'string' ? plan.chaos : 'a plan'} --minutes ${plan.durationMs / 60_000} --nodes ${plan.nodes}${level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
+  return `npm run -s netsplit -- sim --mission ${id} --seed ${plan.seed} --rules ${plan.rules} --chaos ${typeof plan.chaos === 'string' ? plan.chaos : 'a plan'} --minutes ${plan.durationMs / 60_000} --nodes ${plan.nodes}${level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
 }
 
 /** A cluster of every size the mission allows, in turn. */
@@ -38,7 +38,7 @@ export function goodPlan(mission: Mission, seed: Seed): HeadlessOptions {
     nodes: nodesFor(mission, seed),
     durationMs: 600_000,
     rules: 'good',
-    chaos: 'monkey',
+    chaos: 'random',
     level: seed % 10 === 0 ? 'L0' : 'L2',
   }
 }

@@ -61,14 +61,14 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
     expect(Object.keys(glossary).length).toBeGreaterThanOrEqual(3)
   })
 
-  test('tells its claims, rules and misconceptions in sentences, and every breach how it would have been prevented', () => {
+  test('tells its invariants, rules and misconceptions in sentences, and every violation how it would have been prevented', () => {
     for (const invariant of Object.values(mission.invariants))
       for (const text of [invariant.statement, invariant.prevention]) expect(text).toMatch(isSentence)
     for (const rule of Object.values(mission.rules)) expect(saidAt(rule.sentence, mission, 'L2')).toMatch(isSentence)
     for (const one of Object.values(mission.misconceptions)) expect(one.statement).toMatch(isSentence)
   })
 
-  test('names nothing that is not there: rules of levels, replaced rules, broken claims, missed figures, triggers, letters', () => {
+  test('names nothing that is not there: rules of levels, replaced rules, broken invariants, missed metrics, triggers, letters', () => {
     const kinds = Object.keys(mission.messages)
     for (const level of LEVELS) for (const rule of mission.levels[level]) expect(mission.rules).toHaveProperty([rule])
     for (const one of Object.values(mission.misconceptions)) {
@@ -80,7 +80,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
         expect(
           trigger === 'request' ||
             trigger === 'start' ||
-            trigger.startsWith('alarm ') ||
+            trigger.startsWith('timer ') ||
             kinds.includes(trigger.replace('message ', '')),
         ).toBe(true)
     }
@@ -99,8 +99,8 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
     ] as const)
       expect(mission.levels[high]).toEqual(expect.arrayContaining([...mission.levels[low]]))
     expect([...mission.levels.L3].toSorted()).toEqual(Object.keys(mission.rules).toSorted())
-    for (const rule of mission.levels.L1) expect(mission.rules[rule]?.sort).toBe('chore')
-    for (const rule of mission.levels.L2) expect(mission.rules[rule]?.sort).not.toBe('judgement')
+    for (const rule of mission.levels.L1) expect(mission.rules[rule]?.sort).toBe('routine')
+    for (const rule of mission.levels.L2) expect(mission.rules[rule]?.sort).not.toBe('decision')
   })
 
   test('marks its packets with one letter each, never that of a node', () => {
@@ -169,7 +169,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
   test('what a bot that plays well decides is always a choice that a node which plays well could make', () => {
     let judged = 0
     const watched = (rule: Rule<MissionTypes>): Rule<MissionTypes> =>
-      rule.sort !== 'judgement'
+      rule.sort !== 'decision'
         ? rule
         : {
             ...rule,
@@ -193,7 +193,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
     for (let seed = 1; seed <= rounds; seed++)
       playRound(
         under,
-        { seed, nodes: mission.nodes.defaultCount, durationMs: 300_000, rules: 'good', chaos: 'monkey' },
+        { seed, nodes: mission.nodes.defaultCount, durationMs: 300_000, rules: 'good', chaos: 'random' },
         () => {},
       )
     expect(judged).toBeGreaterThan(16 * rounds)

@@ -19,7 +19,7 @@ const both = Object.keys(scenarios).flatMap(id => [
 ])
 
 describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
-  test('rules name durations of the round that is played, never a figure of their own', () => {
+  test('rules name durations of the round that is played, never a metric of their own', () => {
     const texts = textsOf(mission)
     expect(
       texts
@@ -29,7 +29,7 @@ describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
     for (const level of LEVELS) for (const text of texts) expect(saidAt(text, mission, level)).not.toBe('')
   })
 
-  test('claims, which are read beside rounds of every level, say both where they differ', () => {
+  test('invariants, which are read beside rounds of every level, say both where they differ', () => {
     const usual = mission.timings('L2')
     const slow = mission.timings('L0')
     const inS = (ms: number | undefined): string => `${(ms ?? 0) / 1_000} s`

@@ -57,7 +57,7 @@ const needsKeys = ({ id }: Mission, invariant: string, level: 'L0' | 'L2'): bool
 const keptAsleep = (mission: Mission): string[] =>
   (['L0', 'L2'] as const).flatMap(level =>
     seedsUpTo(NIGHTS).flatMap(seed => {
-      const chaos = (['default', 'monkey', 'none'] as const)[seed % 3] ?? 'none'
+      const chaos = (['default', 'random', 'none'] as const)[seed % 3] ?? 'none'
       const plan: HeadlessOptions = {
         seed,
         nodes: nodesFor(mission, seed),
@@ -140,12 +140,12 @@ describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) 
 })
 
 describe('in as many nights is found', () => {
-  test('a claim of which nobody says what tries it', () => {
+  test('an invariant of which nobody says what tries it', () => {
     const silent = withInvariant(election, 'quorum-to-lead', { coverage: exercisedByEach({}) })
     expect(brokeUntried(silent).join()).toContain('quorum-to-lead: eager')
     expect(neverTried(silent)).toEqual(['quorum-to-lead'])
   })
-  test('a claim that customers try who get no answer, and one that time tries', () => {
+  test('an invariant that clients try who get no answer, and one that time tries', () => {
     const asking = withInvariant(election, 'no-stale-serve', {
       coverage: exercisedByEach({ requested: ({ node }) => node }),
     })
@@ -153,7 +153,7 @@ describe('in as many nights is found', () => {
     const ageing = withInvariant(election, 'one-vote', { coverage: exercisedByEach({ timer: ({ node }) => node }) })
     expect(keptAsleep(ageing).join()).toContain('one-vote: L2')
   })
-  test('a claim that tells its trials as facts', () => {
+  test('an invariant that tells its trials as facts', () => {
     const telling = withInvariant(election, 'one-vote', {
       folds: { sent: (_state, fact, judge) => judge.reportViolation(String(fact.n), [fact.n], {}) },
     })

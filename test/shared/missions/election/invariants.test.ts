@@ -168,7 +168,7 @@ describe('term-monotonic', () => {
     ])
   })
 
-  test('breaks when a node answers a customer in a lower term than it spoke of', () => {
+  test('breaks when a node answers a client in a lower term than it spoke of', () => {
     const one = court('term-monotonic')
     const high = one.says(1_000, 'A', 'C', vote(5))
     const low = one.answers(2_000, 'A', stamped(4))
@@ -198,7 +198,7 @@ describe('no-stale-serve', () => {
     expect(one.verdicts).toMatchObject([
       {
         witness: [later, stale],
-        sentence: 'A answered a customer as leader of term 3, after B had answered as leader of term 4.',
+        sentence: 'A answered a client as leader of term 3, after B had answered as leader of term 4.',
       },
     ])
   })

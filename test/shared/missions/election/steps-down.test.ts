@@ -26,7 +26,7 @@ describe('steps-down', () => {
     ])
   })
 
-  test('breaks at once when it answers a customer meanwhile', () => {
+  test('breaks at once when it answers a client meanwhile', () => {
     const one = court('steps-down')
     const led = one.says(1_000, 'A', 'C', beat(3))
     const heard = one.hears(2_000, 'A', 'B', beat(4))
@@ -34,7 +34,7 @@ describe('steps-down', () => {
     expect(one.verdicts).toMatchObject([
       {
         witness: [led, heard, served],
-        sentence: 'A had heard of term 4 from B, and still answered a customer as leader of term 3.',
+        sentence: 'A had heard of term 4 from B, and still answered a client as leader of term 3.',
       },
     ])
   })

@@ -30,7 +30,7 @@ describe('no-double-charge', () => {
     expect(said(one)).toEqual([])
   })
 
-  test('one key twice is the bank’s doing, and every further booking is one more breach', () => {
+  test('one key twice is the bank’s doing, and every further booking is one more violation', () => {
     const one = before('no-double-charge')
     const same = charge('c1-1')
     const [first, second, third] = [1, 2, 3].map(count => stores(one, 1_000 * count, Array<Charge>(count).fill(same)))
@@ -111,7 +111,7 @@ describe('short-line', () => {
   const takes = (one: Court, count: number): number[] =>
     Array.from({ length: count }, () => one.does(0, 'A', { kind: 'take' }))
 
-  test('six may wait behind the desk; the seventh breaks it, and the eighth is the same breach', () => {
+  test('six may wait behind the desk; the seventh breaks it, and the eighth is the same violation', () => {
     const one = before('short-line')
     const taken = takes(one, 7)
     expect(said(one)).toEqual([])

@@ -60,7 +60,7 @@ function shop({ byHand = false, scenario = mission, beliefs = {}, customers: cli
 const unheard = { from: ['A'], to: ['B', 'C'] }
 
 describe('a till', () => {
-  test('waits twice as long each time, and the next till sends the same key for a customer who left', () => {
+  test('waits twice as long each time, and the next till sends the same key for a client who left', () => {
     const { sim, fault, sent, bank, facts } = shop()
     fault(0, 'one-way', unheard, 60_000)
     sim.runUntil(69_000)
@@ -196,10 +196,10 @@ describe('each role', () => {
 })
 
 test.each([
-  ['new-key', 'till', 'The customer paid twice.'],
+  ['new-key', 'till', 'The client paid twice.'],
   ['new-key', 'bank', 'It was one purchase.'],
   ['silence-means-yes', 'till', 'The bank had not booked it.'],
-  ['silence-means-no', 'till', 'The customer paid for it.'],
+  ['silence-means-no', 'till', 'The client paid for it.'],
   ['impatient', 'till', 'copies stood in the line.'],
   ['list-in-memory', 'bank', 'It was in your book already.'],
   ['same-amount', 'bank', 'Nobody had paid for it.'],
@@ -234,7 +234,7 @@ function headlinesOf(rules: string): string[] {
   return [...found]
 }
 
-test('the keys go to the customer whose time has come, unless the student has taken another', () => {
+test('the keys go to the client whose time has come, unless the student has taken another', () => {
   const { sim, fault } = shop({ customers: 3 })
   fault(0, 'one-way', unheard, 60_000)
   sim.runUntil(2_000)

@@ -57,7 +57,7 @@ test('a till that has sent two keys is shown two stories, and then the double ch
   expect(at(12_000).drawn).toContain('c1-1 is booked twice: as c1-1 and as k1B2.')
 })
 
-test('a double charge is shown after its customer has left too', () => {
+test('a double charge is shown after its client has left too', () => {
   const { press, at } = till()
   press(2_000, 'new-key')
   press(10_500, 'paid')

@@ -55,7 +55,7 @@ describe('whole-means-whole', () => {
     ['a part that reached another node', 'D', message('prices')],
   ])('%s does not make a page whole', (_what, node, body) => {
     expect(after('whole', [node, body]).verdicts).toMatchObject([
-      { witness: [0, 1, 2, 4], sentence: 'A told a customer that page 41 was whole. It had 2 of the 3 parts.' },
+      { witness: [0, 1, 2, 4], sentence: 'A told a client that page 41 was whole. It had 2 of the 3 parts.' },
     ])
   })
 })
@@ -89,14 +89,14 @@ describe('bounded-wait', () => {
     expect(violations(nothing, one => [slows(one, 9_000, 'B'), one.pauses(9_000, 'C')])).toBe(1)
   })
 
-  test('a node is excused that stood still, was slow or crashed while the customer waited', () => {
+  test('a node is excused that stood still, was slow or crashed while the client waited', () => {
     expect(violations(nothing, one => [one.pauses(9_000, 'A'), one.wakes(12_000, 'A', 3_000)])).toBe(0)
     expect(violations(nothing, one => [slows(one, 9_000, 'A'), one.faultEnds(12_000, 'slow')])).toBe(0)
     expect(violations(one => slows(one, 0, 'A'), nothing)).toBe(0)
     expect(violations(nothing, one => one.crashes(9_000, 'A'), null)).toBe(0)
   })
 
-  test('what was over before the customer came excuses nothing', () => {
+  test('what was over before the client came excuses nothing', () => {
     expect(violations(one => [slows(one, 0, 'A'), one.faultEnds(1_000, 'slow')], nothing)).toBe(1)
     expect(violations(one => [one.pauses(0, 'A'), one.wakes(1_000, 'A', 1_000)], nothing)).toBe(1)
   })

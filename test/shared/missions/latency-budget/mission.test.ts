@@ -125,7 +125,7 @@ describe('a page', () => {
     expect(does({ kind: 'hedge', request: 1 })).toEqual(['get prices E'])
   })
 
-  test('leaves the keys to other customers until a part is late', () => {
+  test('leaves the keys to other clients until a part is late', () => {
     const { self, does } = nodeAt(0)
     const isEarlyAt = (clockMs: number) => mission.describeRequest({ ...self, clockMs }, self.requests[0]!).isEarly
     expect(isEarlyAt(0)).toBe(false)
@@ -192,13 +192,13 @@ describe('the screen', () => {
     expect(lineOf({ ...self, requests: [], inbox: [] })).toEqual(['Your desk is closed. Your line has to wait.'])
   })
 
-  test('tells a page that was just answered from the same page for the next customer', () => {
+  test('tells a page that was just answered from the same page for the next client', () => {
     const { self, does } = nodeAt(0)
     const holdOf = (): string => mission.describeRequest(self, self.requests[0]!).waitReason
     expect(holdOf()).toBe('Nobody was asked yet.')
     does({ kind: 'degrade', request: 1 })
     self.requests[0] = { ...self.requests[0]!, n: 2 }
-    expect(holdOf()).toBe('A new customer. Nobody was asked yet.')
+    expect(holdOf()).toBe('A new client. Nobody was asked yet.')
   })
 
   test('in hindsight says where a right answer fell behind par', () => {
@@ -222,7 +222,7 @@ describe('wrong ideas', () => {
     (rules, { violates }) => {
       const broken = new Set<string>()
       for (const seed of seedsUpTo(6))
-        playRound(mission, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'monkey' }, fact => {
+        playRound(mission, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'random' }, fact => {
           if (fact.kind === 'breached') broken.add(fact.claim)
         })
       expect([...broken]).toEqual(violates)

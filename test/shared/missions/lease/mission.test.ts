@@ -157,7 +157,7 @@ describe('a write without an answer', () => {
   test.each([
     ['its answer', { from: ['C'], to: ['B'] }],
     ['the write', { from: ['B'], to: ['C'] }],
-  ])('adds once for each customer where %s is lost', (_what, way) => {
+  ])('adds once for each client where %s is lost', (_what, way) => {
     const at = office(['B', 'D'])
     at.press('B', 'ask')
     at.until(() => (at.self('B').memory.held?.job ?? null) !== null)

@@ -130,7 +130,7 @@ export function playByHand(seed: Seed, mission = scenarios['logical-clocks'] as 
       nodes,
       durationMs: DURATION_MS,
       rules: 'good',
-      chaos: (['none', 'default', 'monkey'] as const)[chance(0, 2)] ?? 'none',
+      chaos: (['none', 'default', 'random'] as const)[chance(0, 2)] ?? 'none',
     }),
     { seed: null },
   )

@@ -124,7 +124,7 @@ test('until all books agree: the last of two faults that overlap is the heal, an
   ]).toEqual([null, null])
 })
 
-test('messages an operation: operations sent, acknowledgements not, for each that a customer placed', () => {
+test('messages an operation: operations sent, acknowledgements not, for each that a client placed', () => {
   const operation = { kind: 'op', entry: entry('A1', [1, 1, 0, 0]) }
   expect(valueOf(metrics.messages, [[1_000, says(operation)]], 60_000)).toBeNull()
   expect(

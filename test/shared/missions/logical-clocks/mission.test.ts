@@ -19,7 +19,7 @@ describe('the next stamp', () => {
     expect(filled(node({ stamp: [6, 3, 2, 4] }), 'apply', lower)).toEqual({ stamp: [7, 4, 2, 4] })
   })
 
-  test('counts what the customer brings along as told, also where an earlier slip left the node below it', () => {
+  test('counts what the client brings along as told, also where an earlier slip left the node below it', () => {
     expect(
       filled(node({ stamp: [3, 2, 0, 0], log: [B1] }), 'stamp', place(1, { name: 'B1', stamp: B1.stamp })),
     ).toEqual({ stamp: [5, 3, 4, 0] })
@@ -31,7 +31,7 @@ describe('stamp', () => {
   const filing = (): ReturnType<typeof node> =>
     node({ stamp: [5, 2, 4, 0], log: [entry('A1', [1, 1, 0, 0]), B1], requests: [place(3)] })
 
-  test('is on disk before anybody hears of it: the write first, then the peers, then the customer', () => {
+  test('is on disk before anybody hears of it: the write first, then the peers, then the client', () => {
     const self = filing()
     const made = entry('A3', [8, 3, 4, 0], { nth: 2, verb: 'pay', order: 2, rests: [1, 1, 0] })
     expect(perform(self, { kind: 'stamp', request: 3, stamp: typed })).toEqual<Done[]>([
@@ -65,7 +65,7 @@ describe('stamp', () => {
     expect([alone.memory.sentAtMs, behind.memory.sentAtMs]).toEqual([100_000, 99_000])
   })
 
-  test('is refused while what the customer builds on is not in the book; once it is, it is not', () => {
+  test('is refused while what the client builds on is not in the book; once it is, it is not', () => {
     const waits = node({ requests: [place(1, { name: 'B1', stamp: B1.stamp })] })
     expect(refusal(waits, { kind: 'stamp', request: 1, stamp: [1, 1, 0, 0] })).toEqual({
       code: 'not-in-book',

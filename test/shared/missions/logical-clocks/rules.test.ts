@@ -13,7 +13,7 @@ import { compare, decides, entry, got, node, op, perform, place } from './laid.t
 type Event = NodeEvent<LogicalClocks>
 const came = (message: InboxMessage<Message>): Event => ({ on: 'message', letter: message })
 const asked = (request: PendingRequest<Operation>): Event => ({ on: 'request', request })
-const rang = (name: string): Event => ({ on: 'alarm', name, dueMs: 100_000 })
+const rang = (name: string): Event => ({ on: 'timer', name, dueMs: 100_000 })
 
 const A1 = entry('A1', [1, 1, 0, 0])
 const B1 = entry('B1', [4, 0, 4, 0])
@@ -40,7 +40,7 @@ describe('a bot', () => {
     expect(decides(node(), 'ack', came(op(1, 'B', B1)))).toBeNull()
   })
 
-  test('lets a customer wait for what it builds on, and files it then with a stamp above what it brought', () => {
+  test('lets a client wait for what it builds on, and files it then with a stamp above what it brought', () => {
     const self = node({ requests: [place(1, before), place(2)] })
     const [waits, free] = self.requests as [PendingRequest<Operation>, PendingRequest<Operation>]
     expect(decides(self, 'stamp', asked(waits))).toBeNull()
@@ -154,7 +154,7 @@ describe('a decision', () => {
   })
 })
 
-test('a customer brings along the operation that it placed last, with its stamp, over whatever was asked since', () => {
+test('a client brings along the operation that it placed last, with its stamp, over whatever was asked since', () => {
   const last = new Map<number, object>()
   const seen = { nothing: 0, carried: 0, questions: 0 }
   for (let seed = 1; seed <= 10; seed++) {

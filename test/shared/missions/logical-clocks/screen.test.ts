@@ -51,7 +51,7 @@ describe('the page', () => {
     expect(rows[0]?.cells).toEqual(['A10', 'create 1', '10 [10 0 0]'])
   })
 
-  test('has room on one line for the stamps of seven nodes with clocks of two figures', () => {
+  test('has room on one line for the stamps of seven nodes with clocks of two metrics', () => {
     const log = [entry('A19', [99, 57, 47, 58, 56, 61, 60, 59], { verb: 'cancel', order: 3 })]
     const panel = logicalClocks.view(node({ log })).panels?.find(({ kind }) => kind === 'table')
     const cells = panel?.kind === 'table' ? (panel.rows[0]?.cells ?? []) : []
@@ -108,7 +108,7 @@ describe('a card', () => {
 
 describe('a request', () => {
   const told = (self: Self, of: ReturnType<typeof place>): object => logicalClocks.describeRequest(self, of)
-  test('has the stamp that its customer brings along, or says that it is not known here', () => {
+  test('has the stamp that its client brings along, or says that it is not known here', () => {
     expect(told(node(), place(1))).toEqual({ command: 'pay order 2', hold: 'It depends on nothing before it.' })
     expect(told(node({ log: [B1] }), place(1, before))).toEqual({
       command: 'pay order 2',
@@ -171,7 +171,7 @@ describe('the keys', () => {
     expect(key(node({ log: [B1], inbox: [op(1, 'C', C1)] }), 'L1', 'apply')?.warning).toBeNull()
   })
 
-  test('are refused where a customer builds on what is not in the book', () => {
+  test('are refused where a client builds on what is not in the book', () => {
     expect(key(node({ requests: [place(1, before)] }), 'L1', 'stamp')?.refusal).toBe(
       'It builds on B1, which is not in your book yet.',
     )

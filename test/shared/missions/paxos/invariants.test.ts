@@ -59,7 +59,7 @@ describe('chosen-before-said', () => {
     accept('BC', 22, 'north')
     accept('B', 11, 'north')
     tells('north')
-    expect(said()).toEqual([expect.stringContaining('A told a customer north for flight 7')])
+    expect(said()).toEqual([expect.stringContaining('A told a client north for flight 7')])
   })
 
   test.each([
@@ -165,7 +165,7 @@ test('validity: a wish at any node will do, one for another flight will not', ()
   expect(said()).toEqual([])
   accept('E', 24, 'west')
   expect(said()).toEqual([
-    'D proposed west #24 for flight 7, and it came to be chosen. No customer had wanted that gate.',
+    'D proposed west #24 for flight 7, and it came to be chosen. No client had wanted that gate.',
   ])
 })
 
@@ -175,7 +175,7 @@ test('validity names who made a gate up, and not who had to adopt it', () => {
   accept('C', 11, 'west')
   accept('CDE', 24, 'west')
   expect(said()).toEqual([
-    'A proposed west #11 for flight 7, and it came to be chosen. No customer had wanted that gate.',
+    'A proposed west #11 for flight 7, and it came to be chosen. No client had wanted that gate.',
   ])
 })
 

@@ -99,7 +99,7 @@ test.each([
 
 const ticketOf = (self: Self) => paxos.describeRequest(self, self.requests[0]!)
 
-test('a ticket says to wait, then who beat it, and whether its customer outlasts the rest', () => {
+test('a ticket says to wait, then who beat it, and whether its client outlasts the rest', () => {
   const { self, gets } = proposer()
   const no = (from: string) => gets(from, { kind: 'no', to: 'prepare', flight, number: 13, promised: 25 })
   for (const from of 'AB') no(from)
@@ -109,10 +109,10 @@ test('a ticket says to wait, then who beat it, and whether its customer outlasts
   expect(ticketOf(self).waitReason).toBe('25 beat your 13. Rest, so that your rival can finish.')
   expect(paxos.view(self).countdown?.label).toBe('your rest for flight 7 ends')
   self.requests[0]!.deadlineAtMs = 16_000
-  expect(ticketOf(self).waitReason).toContain('even if this customer leaves')
+  expect(ticketOf(self).waitReason).toContain('even if this client leaves')
 })
 
-test('the drawing is of the letter in hand, unless a customer has something to decide', () => {
+test('the drawing is of the letter in hand, unless a client has something to decide', () => {
   const { self, gets } = proposer()
   for (const other of [3, 2]) gets('D', { kind: 'accept', flight: other, number: 14, gate: 'west' })
   const drawn = () => paxos.drawing?.(self, CANVASES[0], self.requests[0]!, self.inbox[0]).summary
@@ -198,7 +198,7 @@ test('no number is used twice, though the power fails everywhere again and again
   expect(Math.max(...numbers)).toBeGreaterThan(20)
 })
 
-test('proposers who do not rest duel: that costs customers, and breaks nothing', () => {
+test('proposers who do not rest duel: that costs clients, and breaks nothing', () => {
   const [good, hasty] = ['good', 'no-rest'].map(rules => {
     const kinds: string[] = []
     playRound(mission, { seed: 1, nodes: 5, durationMs: 200_000, rules, chaos: 'none' }, fact => kinds.push(fact.kind))
@@ -227,7 +227,7 @@ test('a student finds another gate reported, and a number below the promise, sev
   expect(met.below / rounds / seats.length).toBeGreaterThan(4)
 })
 
-test('recovery does not count time in which no customer waits', () => {
+test('recovery does not count time in which no client waits', () => {
   const { init, fold, value } = mission.metrics['recovery']!
   const state = init({ nodes: [], timings: {}, majority: 3 })
   for (const fact of [

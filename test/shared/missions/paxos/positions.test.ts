@@ -24,7 +24,7 @@ describe.each(Object.entries(mission.positions!))('%s', (id, position) => {
 
   test('from it, bots that play well break nothing under random faults', () => {
     for (const seed of SEEDS) {
-      const plan = { seed, nodes: 5, durationMs: 200_000, rules: 'good', chaos: 'monkey', position: id } as const
+      const plan = { seed, nodes: 5, durationMs: 200_000, rules: 'good', chaos: 'random', position: id } as const
       expect(playWatched(mission.id, plan).violations).toEqual([])
     }
   })

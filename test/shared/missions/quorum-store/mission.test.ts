@@ -37,12 +37,12 @@ describe('quorums', () => {
   })
 
   test('R + W above N without write-back: a read of something new, and after it one of something old, is the witness', () => {
-    const shown = violationsOf('no-write-back', 'monkey', 70).filter(
+    const shown = violationsOf('no-write-back', 'random', 70).filter(
       ({ claim: invariant, values }) => invariant === 'linearizable' && values['shape'] === 'new-old-inversion',
     )
     expect(shown.length).toBeGreaterThan(0)
     expect(store.invariants['linearizable']?.sentence(shown[0]?.values ?? {})).toMatch(
-      /^Customer \d read "\d+" from ([xy]) .* and after that customer \d read "\d+" from \1/,
+      /^Client \d read "\d+" from ([xy]) .* and after that client \d read "\d+" from \1/,
     )
   })
 
@@ -70,7 +70,7 @@ describe('quorums', () => {
     })
     const one = found.find(({ claim: invariant }) => invariant === 'quorum-before-ack')
     expect(store.invariants['quorum-before-ack']?.sentence(one?.values ?? {})).toMatch(
-      /^[A-E] told a customer that version \d+ of [xy] was stored, when [012] of 5 disks had it\. W was 3\.$/,
+      /^[A-E] told a client that version \d+ of [xy] was stored, when [012] of 5 disks had it\. W was 3\.$/,
     )
   })
 })

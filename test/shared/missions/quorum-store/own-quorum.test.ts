@@ -87,7 +87,7 @@ const blames = ({ facts }: Round): string[] =>
   )
 
 describe('quorum-before-ack', () => {
-  test('does not blame who answered by the W with which the customer asked, though a higher one is set before the answer has left', () => {
+  test('does not blame who answered by the W with which the client asked, though a higher one is set before the answer has left', () => {
     const { round, request } = written(BEFORE)
     const { sim, facts } = round
     click(round, { kind: 'reply-ok', request })
@@ -112,7 +112,7 @@ function changing(seed: number, own: { first: [number, number]; then: [number, n
   const facts: Fact[] = []
   const { sim, inputs } = playRound(
     store,
-    { seed, nodes: 5, durationMs: 240_000, rules: 'good', chaos: 'monkey', level: 'L3' },
+    { seed, nodes: 5, durationMs: 240_000, rules: 'good', chaos: 'random', level: 'L3' },
     () => {},
   )
   const settings: Settings = { ...sim.world.settings, chosen: { read: own.first[0], write: own.first[1] } }
@@ -130,7 +130,7 @@ function changing(seed: number, own: { first: [number, number]; then: [number, n
 }
 
 describe('one R and W for the whole cluster', () => {
-  test('what one node sets holds for all at once, and customers ask for keys that nobody has written yet', () => {
+  test('what one node sets holds for all at once, and clients ask for keys that nobody has written yet', () => {
     const facts = changing(3, { first: [3, 3], then: [1, 5] })
     const at = facts.findIndex(({ kind }) => kind === 'chosen')
     const asked = (some: readonly Fact[]) =>

@@ -4,7 +4,7 @@ import type { ClusterInfo } from '#shared/sim/model/invariant.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { mission, node } from './node.ts'
 
-test('recovery counts from the heal, and only while a customer waits', () => {
+test('recovery counts from the heal, and only while a client waits', () => {
   const recovery = mission.metrics['recovery']!
   const state = recovery.init({} as ClusterInfo)
   for (const fact of [

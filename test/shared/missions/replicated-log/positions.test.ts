@@ -66,7 +66,7 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
 
   test('from it, bots that play well break nothing under random faults', () => {
     for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 300 })))
-      expect(playWatched(mission.id, planOf(id, { seed, chaos: 'monkey', durationMs: 300_000 })).violations).toEqual([])
+      expect(playWatched(mission.id, planOf(id, { seed, chaos: 'random', durationMs: 300_000 })).violations).toEqual([])
   })
 })
 
@@ -136,7 +136,7 @@ describe('figure 8', () => {
       }
   })
 
-  test('who waits is praised for it and loses no customer; who commits, however late, is not praised', () => {
+  test('who waits is praised for it and loses no client; who commits, however late, is not praised', () => {
     const momentsOf = (who: Mission) => {
       const { recording } = playWithStudents(who, {
         seed: 1,

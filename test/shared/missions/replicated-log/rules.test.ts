@@ -103,7 +103,7 @@ describe('a leader', () => {
   })
 })
 
-test('under the mission’s plan entries are cut off, the figure counts them, and none is in a log twice', () => {
+test('under the mission’s plan entries are cut off, the metric counts them, and none is in a log twice', () => {
   const metric = metrics['cut-off']
   const state = metric.init({ nodes: [], timings: {}, majority: 3 })
   const logs = new Map<string, Disk['log']>()

@@ -97,7 +97,7 @@ describe('the desk', () => {
     expect(a.desk().view).toMatchObject(
       cutAt === 2
         ? {
-            prompt: 'You told a customer that “put x=59” was done. It is gone.',
+            prompt: 'You told a client that “put x=59” was done. It is gone.',
             incorrectReplies: ['put x=59: ok, entry 2'],
           }
         : { prompt: null, incorrectReplies: [] },

@@ -40,7 +40,7 @@ describe('two presses make a sentence', () => {
 })
 
 describe('the key of a range', () => {
-  test('stays while customers come and go, and when another range has gone', () => {
+  test('stays while clients come and go, and when another range has gone', () => {
     const { keys, give, wait, answer } = students()
     const first = keys(B)
     for (let looks = 0; looks < 10; looks++) {
@@ -127,7 +127,7 @@ describe('a desk', () => {
   const atOnce = { ...sharding.rules['serve']!, when: (self: unknown) => lineOf(self as Self).length > 0 }
   const hasty = { ...sharding, rules: { ...sharding.rules, serve: atOnce } }
 
-  test('serves one customer in 3 s, whatever a rule wants', () => {
+  test('serves one client in 3 s, whatever a rule wants', () => {
     expect([quickestMs(sharding), quickestMs(hasty)]).toEqual([3_000, 3_000])
   })
 

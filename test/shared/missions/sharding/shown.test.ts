@@ -42,7 +42,7 @@ test('of an only range that is hot, screen, hint and end say that no move helps'
   expect(screenOf(cluster, A).hints).toEqual([expect.stringMatching(/^Go back/)])
   for (const to of self(A).peers) {
     const give = { kind: 'give', to }
-    expect(sharding.allows(self(A), { on: 'alarm', name: 'picked', dueMs: 0 }, give)).toBe(false)
+    expect(sharding.allows(self(A), { on: 'timer', name: 'picked', dueMs: 0 }, give)).toBe(false)
     expect(sharding.debrief!.review(self(A), give, groundTruthOf(sim))).toMatchObject({
       actual: `It was your only range: the line only moved to ${to}.`,
       suitedActual: false,

@@ -14,7 +14,7 @@ const PLAN = /^plan: seed (\d+), (\d+) nodes, chaos (default|monkey|none), (\d+)
 export function planIn(text: string, rules: string): HeadlessOptions {
   const found = PLAN.exec(text)
   if (found === null) throw new Error('the transcript has no line that starts with "plan:"')
-  const chaos = found[3] === 'default' || found[3] === 'none' ? found[3] : 'monkey'
+  const chaos = found[3] === 'default' || found[3] === 'none' ? found[3] : 'random'
   return {
     rules,
     seed: Number(found[1]),

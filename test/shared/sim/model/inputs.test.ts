@@ -47,7 +47,7 @@ describe('time', () => {
     const { sim, facts } = createHarness({ customers: true, player: 'bot' })
     for (let n = 0; n < 50; n++) {
       const atMs = sim.nextAtMs()
-      if (atMs === null) throw new Error('customers never stop')
+      if (atMs === null) throw new Error('clients never stop')
       const before = facts.length
       if (atMs > sim.world.nowMs) sim.runUntil(atMs - 1)
       expect(facts).toHaveLength(before)

@@ -80,7 +80,7 @@ function compareWithoutOneFault(
       nodes: mission.nodes.defaultCount,
       durationMs: 240_000,
       rules: 'good',
-      chaos: 'monkey',
+      chaos: 'random',
     }
     const { inputs } = playRound(mission, plan, () => {})
     const removed = inputs.find((input, n) => input.kind === 'fault' && n >= 2)

@@ -19,7 +19,7 @@ export function SurveyPanel({ session }: { session: InstructorSession }) {
       ))}
       <a
         class="link"
-        href={pathTo(`/marks?class=${session.code}&tab=survey#${session.secret}`)}
+        href={pathTo(`/grades?class=${session.code}&tab=survey#${session.secret}`)}
         target="_blank"
         rel="noopener"
       >

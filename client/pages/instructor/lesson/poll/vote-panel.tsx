@@ -33,7 +33,7 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
       <p class="ask-text">{question.text}</p>
       <VoteStatus question={question} />
       <SyncedCorrectAnswer session={session} question={question} />
-      <div class="host-row ask-keys">
+      <div class="instructor-row ask-keys">
         {open && (
           <Button
             kind={buttonKind(advice?.next === 'explain')}

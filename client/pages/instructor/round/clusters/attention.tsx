@@ -81,7 +81,7 @@ function formatHeadline(alert: AttentionItem): string {
       return texts.away(alert.name, alert.count)
     case 'leaders':
       return texts.leaders(alert.name, alert.leaders.length)
-    case 'breach':
+    case 'violation':
       return texts.violation(alert.name)
   }
 }
@@ -105,7 +105,7 @@ function formatAdvice(alert: AttentionItem, mission: Mission, { level, clusters 
   if (alert.kind === 'away') return texts.awayAdvice
   if (alert.kind === 'stood-in') return texts.stoodIn(idleNames)
   if (alert.kind === 'leaders') return texts.leadersAdvice(formatList(alert.leaders))
-  if (alert.kind === 'breach')
+  if (alert.kind === 'violation')
     return mission.invariants[alert.violation.invariant]?.sentence(alert.violation.values) ?? ''
   const rule = mission.rules[idle.find(item => item.rule !== null)?.rule ?? '']
   const sentence = rule === undefined ? null : saidAt(rule.sentence, mission, level)

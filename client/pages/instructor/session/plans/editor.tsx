@@ -72,7 +72,7 @@ export function PlanEditor({ initialPlan, onStart, onBack }: PlanEditorProps) {
   }
   const share = async (valid: SessionPlan): Promise<void> => {
     const fragment = await encodeSessionFragment(valid)
-    setFeedback(fragment === null ? { text: t.tooLong } : { link: `${getPublicUrl()}/host${fragment}` })
+    setFeedback(fragment === null ? { text: t.tooLong } : { link: `${getPublicUrl()}/instructor${fragment}` })
   }
   return (
     <div class="plan-editor">
@@ -120,7 +120,7 @@ export function PlanEditor({ initialPlan, onStart, onBack }: PlanEditorProps) {
         <StepFields plan={plan} step={step} onChange={next => change({ steps: replaceItem(steps, index, next) })} />
       )}
       {refusal !== null && <Notice kind="error">{refusal}</Notice>}
-      <div class="host-row">
+      <div class="instructor-row">
         <Button kind="primary" icon="play" disabledReason={refusal} onClick={withPlan(onStart)}>
           {texts.choose.begin}
         </Button>

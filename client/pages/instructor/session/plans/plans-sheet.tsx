@@ -78,7 +78,7 @@ export function PlansSheet({ session, lobby }: SessionProps) {
             </>
           )}
           {running !== null && (
-            <div class="host-row">
+            <div class="instructor-row">
               <b>{t.running(planNameAndLength(running.plan))}</b>
               <Button onClick={() => setEdited(running.plan)}>{t.change}</Button>
               <Button icon="again" onClick={() => start(running.plan)}>

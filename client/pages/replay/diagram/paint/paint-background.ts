@@ -86,7 +86,7 @@ export function paintHorizon(
   const { left, right, lanePx, x, y } = geometry
   const { horizon } = picture
   if (horizon === null) return
-  context.strokeStyle = palette['lamp-ink']
+  context.strokeStyle = palette['accent-ink']
   context.lineWidth = 2
   context.setLineDash([8, 5])
   context.beginPath()

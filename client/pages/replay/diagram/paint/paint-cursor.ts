@@ -44,7 +44,7 @@ export function paintCausalPath(
   context.rect(left - 8, top - 22, right - left + 16, bottom - top + 34)
   context.clip()
   context.lineCap = 'round'
-  context.strokeStyle = palette['lamp-ink']
+  context.strokeStyle = palette['accent-ink']
   context.lineWidth = PATH_WIDTH_PX
   context.stroke(path)
   // Erase the inside of the band, leaving its outline.
@@ -53,7 +53,7 @@ export function paintCausalPath(
   context.stroke(path)
   context.globalCompositeOperation = 'source-over'
   context.globalAlpha = PATH_ALPHA
-  context.strokeStyle = palette.lamp
+  context.strokeStyle = palette.accent
   context.stroke(path)
   context.restore()
 }
@@ -88,7 +88,7 @@ export function paintCursor(
   paintCausalPath(context, path, { lines, chart }, geometry, palette)
   const cursorX = x(position)
   if (cursorX >= left - 1 && cursorX <= right + 1) {
-    context.strokeStyle = context.fillStyle = palette['lamp-ink']
+    context.strokeStyle = context.fillStyle = palette['accent-ink']
     context.lineWidth = 2
     context.beginPath()
     context.moveTo(cursorX, top - 4)
@@ -120,8 +120,8 @@ export function paintCursor(
     ).length
     context.save()
     context.translate(marker.at - laterCount * (MARKER_PX + 2), y(marker.lane) + Math.min(20, lanePx * 0.46))
-    context.fillStyle = marker.isCurrent ? palette.lamp : palette.ground
-    context.strokeStyle = marker.isCurrent ? palette.lamp : palette.ink
+    context.fillStyle = marker.isCurrent ? palette.accent : palette.ground
+    context.strokeStyle = marker.isCurrent ? palette.accent : palette.ink
     context.lineWidth = 1.5
     context.fillRect(-MARKER_PX / 2, -MARKER_PX / 2, MARKER_PX, MARKER_PX)
     context.strokeRect(-MARKER_PX / 2, -MARKER_PX / 2, MARKER_PX, MARKER_PX)
@@ -131,7 +131,7 @@ export function paintCursor(
       0,
       0,
       12.5,
-      marker.isCurrent ? palette['on-lamp'] : palette.ink,
+      marker.isCurrent ? palette['on-accent'] : palette.ink,
       palette.font,
     )
     context.restore()

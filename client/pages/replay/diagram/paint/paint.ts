@@ -146,7 +146,7 @@ function paintMatches(
     const node = fact === undefined ? null : (fact.node ?? ('from' in fact ? fact.from : 'to' in fact ? fact.to : null))
     return node !== null && at >= view.from && at <= view.to ? [{ at: x(at), y: y(chart.nodes.indexOf(node)) }] : []
   })
-  context.strokeStyle = palette['lamp-ink']
+  context.strokeStyle = palette['accent-ink']
   context.lineWidth = 2
   context.beginPath()
   for (const point of visible) {

@@ -20,7 +20,7 @@ export const english = {
     ],
     sources: { 'lamport-1978': 'opening section' },
     summary:
-      'Five nodes in fog, each in a small clearing. C has crashed and E is paused. Two packets are on their way, and a customer waits at A.',
+      'Five nodes in fog, each in a small clearing. C has crashed and E is paused. Two packets are on their way, and a client waits at A.',
     labels: { buy: 'buy a book', customer: 'customer', crashed: 'crashed', paused: 'paused' },
   },
   illusions: {

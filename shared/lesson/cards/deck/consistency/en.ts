@@ -16,7 +16,7 @@ export const english = {
     ],
     sources: { 'gilbert-2002': '', 'brewer-2012': 'the cash machine' },
     summary:
-      'A cut between A and B. A bank holds 100, and on both sides a customer says take 80: A says ok, B says not now. In a chat both sides get a message, and both say sent.',
+      'A cut between A and B. A bank holds 100, and on both sides a client says take 80: A says ok, B says not now. In a chat both sides get a message, and both say sent.',
     labels: {
       bank: 'Bank',
       holds: 'holds 100',
@@ -33,13 +33,13 @@ export const english = {
     idea: ['In a cut, decide for each kind of request:', 'go on, wait, or go on and repair later.'],
     speakerNotes: 'Decide this before the cut. During it nobody has time to ask the product owner.',
     question: 'The cut heals. Both sides changed one cart. Which cart is right?',
-    answer: 'Neither alone. Merge them: keep what either side added, and ask the customer where the two disagree.',
+    answer: 'Neither alone. Merge them: keep what either side added, and ask the client where the two disagree.',
     vote: { options: ['The newer one', 'The one of the larger side', 'Neither alone'], correctOption: 2 },
     commonResponses: [
       { response: 'The newest cart wins.', reply: 'By whose clock? And the other change is lost without a word.' },
       {
         response: 'Then stop everything in a cut.',
-        reply: 'A price list that is an hour old harms few customers. Stop only what can break a promise.',
+        reply: 'A price list that is an hour old harms few clients. Stop only what can break a promise.',
       },
     ],
     sources: { 'brewer-2012': '', 'decandia-2007': 'the cart' },

@@ -71,7 +71,7 @@ export const english = {
     ],
     sources: { 'gray-1989': '' },
     summary:
-      'The leader A, with a third of its lease left, is alone inside a closed cut. Outside are four nodes, and a customer who asks: who has the lock?',
+      'The leader A, with a third of its lease left, is alone inside a closed cut. Outside are four nodes, and a client who asks: who has the lock?',
     labels: { left: '1/3 of its lease', who: 'Who has the lock?' },
   },
   fencing: {
@@ -105,13 +105,13 @@ export const english = {
     ],
     sources: { 'rfc-9110': 'section 9.2.2' },
     summary:
-      'A customer tells a till to pay 20. The order with the key k7 reaches the bank. The answer is lost. A second order leaves, with the same key k7.',
+      'A client tells a till to pay 20. The order with the key k7 reaches the bank. The answer is lost. A second order leaves, with the same key k7.',
     labels: { till: 'till', bank: 'bank', pay: 'pay 20', order: 'pay 20, key k7', lost: 'answer lost' },
   },
   backpressure: {
     idea: ['Work that comes too late helps nobody.', 'Say “busy” early, so that senders slow down.'],
     speakerNotes: 'Turning work away is load shedding. Making the sender slow down is backpressure. You need both.',
-    question: 'One request takes 3 s. Customers leave after 30 s. How long a line?',
+    question: 'One request takes 3 s. Clients leave after 30 s. How long a line?',
     answer:
       'Ten at most, the one at the desk included: the eleventh would be done after 33 s. Fewer is better, since messages need time too.',
     vote: { options: ['3 at most', '10 at most', '30 at most', 'As long as memory allows'], correctOption: 1 },
@@ -124,14 +124,14 @@ export const english = {
     ],
     sources: { 'beyer-2016': 'chapters 21 and 22' },
     summary:
-      'A line of customers before node A. Each shows the seconds until it leaves, fewer towards the front. A new one arrives with 30 seconds.',
-    labels: { left: 'Seconds until the customer leaves', each: '3 s each', arrives: 'new' },
+      'A line of clients before node A. Each shows the seconds until it leaves, fewer towards the front. A new one arrives with 30 seconds.',
+    labels: { left: 'Seconds until the client leaves', each: '3 s each', arrives: 'new' },
   },
   'circuit-breaker': {
     idea: ['After many failures, stop calling for a while.', 'Then let one call through as a test.'],
     speakerNotes:
-      'This helps two sides. Your customers do not wait for nothing, and the sick service gets time to recover.',
-    question: 'You have stopped calling. What do your customers get now?',
+      'This helps two sides. Your clients do not wait for nothing, and the sick service gets time to recover.',
+    question: 'You have stopped calling. What do your clients get now?',
     answer:
       'Something at once: an older value, the page without that part, or “not now”. Choose it before the failure.',
     vote: null,

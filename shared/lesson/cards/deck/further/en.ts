@@ -99,7 +99,7 @@ export const english = {
     ],
     sources: { 'decandia-2007': 'sections 4.4 to 4.6', cassandra: '', 'elhemali-2022': '' },
     summary:
-      'A customer asks for a cart and gets two answers. From A: book and lamp, with the vector 2 1. From B: lamp and pen, with the vector 1 2.',
+      'A client asks for a cart and gets two answers. From A: book and lamp, with the vector 2 1. From B: lamp and pen, with the vector 1 2.',
     labels: { cart: 'my cart?', first: 'book, lamp', second: 'lamp, pen', vector: 'vector' },
   },
 } satisfies DeckPartText

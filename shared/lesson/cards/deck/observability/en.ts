@@ -9,7 +9,7 @@ export const english = {
       '63 in 100, if the slow ones do not come together: 0.99 to the power of 100 is 0.37, and only those pages are fast.',
     vote: { options: ['1 in 100', 'About 10 in 100', 'About 63 in 100', 'All of them'], correctOption: 2 },
     commonResponses: [
-      { response: 'One in 100 is rare.', reply: 'After 69 requests, half of your customers have met one.' },
+      { response: 'One in 100 is rare.', reply: 'After 69 requests, half of your clients have met one.' },
       {
         response: 'Ask two nodes, take the first answer.',
         reply: 'Good, but ask the second only when the first is late. Else you double the work.',
@@ -20,7 +20,7 @@ export const english = {
     labels: { page: 'one page', slow: 'slow' },
   },
   'measure-first': {
-    idea: ['First measure what customers get.', 'Then measure what can explain it.'],
+    idea: ['First measure what clients get.', 'Then measure what can explain it.'],
     speakerNotes:
       'What explains it: errors by cause, how far copies are behind, waiting requests, missed heartbeats, clocks that differ.',
     question: 'You may measure one thing on the first day. Which one?',
@@ -38,7 +38,7 @@ export const english = {
     commonResponses: [
       {
         response: 'The load of the processors.',
-        reply: 'Customers do not feel it, and idle nodes can still answer nobody.',
+        reply: 'Clients do not feel it, and idle nodes can still answer nobody.',
       },
       { response: 'The average time.', reply: 'One very slow answer in 100 hardly moves it.' },
     ],

@@ -12,7 +12,7 @@ const ROUNDS = sampleSize({ test: 10, soak: 10_000 })
 const SEEDS = seedsUpTo(ROUNDS, [62, 74, 27, 34])
 
 test.each(Object.keys(searchedMissions))(
-  `%s: bots that play well breach nothing in ${ROUNDS} rounds against an adversary who sees everything`,
+  `%s: bots that play well violation nothing in ${ROUNDS} rounds against an adversary who sees everything`,
   id => huntAll(id, SEEDS),
 )
 

@@ -8,7 +8,7 @@ const workerPool = workerPoolOfFile(1)
 
 for (const [id, mission] of Object.entries(scenarios)) {
   test.each(Object.keys(mission.misconceptions))(
-    `${id}: %s is known for a claim that it breaks or a figure that it misses`,
+    `${id}: %s is known for an invariant that it breaks or a metric that it misses`,
     rules => expect(failuresOf(mission, rules)).not.toEqual([]),
   )
 }

@@ -26,7 +26,7 @@ const planOf = (id: string, rules: string): HeadlessOptions =>
     rules,
     nodes: missionOf(id).nodes.defaultCount,
     durationMs: DURATION_MS,
-    chaos: 'monkey',
+    chaos: 'random',
     level: 'L2',
   })
 
