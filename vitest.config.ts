@@ -29,7 +29,7 @@ const timed = find(
   'test/server/socket/{back,churn,pulse}.integration.test.ts',
 )
 /** Every `.soak.ts` file, and the tests that take their number of random cases from test/sample-sizes.ts. */
-const soak = [...find('test/**/*.soak.ts'), ...containing(tests, /\b(draws|firstOf|runs)\(/)]
+const soak = [...find('test/**/*.soak.ts'), ...containing(tests, /\b(sampleSize|sampleCases|propertyRuns)\(/)]
 
 /** Server and browser tests spend much of their time waiting, so even two cores can serve three workers. */
 const WORKERS = Math.min(Math.max(3, availableParallelism() - 1), 8)

@@ -1,12 +1,12 @@
 // Which missions a test covers in each tier, and the exceptions that single missions need.
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { missionsOfSlice } from './tools/soak-slice.ts'
 
 type Missions = { readonly [id: string]: Mission }
 
 const only = (ids: readonly string[]): Missions =>
-  Object.fromEntries(Object.entries(scenarios).filter(([id]) => ids.includes(id)))
+  Object.fromEntries(Object.entries(missions).filter(([id]) => ids.includes(id)))
 
 /**
  * The missions for tests of code that all missions share, such as forks, reports or exports. The fast tier uses three,
@@ -14,11 +14,11 @@ const only = (ids: readonly string[]): Missions =>
  * runs them again in the integration tier with every mission.
  */
 export const engineMissions: Missions =
-  import.meta.env.MODE === 'test' ? only(['election', 'lease', 'replicated-log']) : scenarios
+  import.meta.env.MODE === 'test' ? only(['election', 'lease', 'replicated-log']) : missions
 
 /** The missions for the long searches of the soak: all of them, or only one when `SOAK_SLICE` is set. */
 export const searchedMissions: Missions =
-  import.meta.env.MODE === 'soak' ? only(missionsOfSlice(Object.keys(scenarios))) : scenarios
+  import.meta.env.MODE === 'soak' ? only(missionsOfSlice(Object.keys(missions))) : missions
 
 /** A value that a check uses for every mission, and the missions that need another one. */
 interface Threshold<T> {

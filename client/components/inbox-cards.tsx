@@ -5,7 +5,7 @@ import type { PacketFamily } from './stage/glyphs.tsx'
 import { texts } from '../texts/common.ts'
 
 export interface InboxCardProps {
-  packet: { family: PacketFamily; letter: string; hollow?: boolean }
+  packet: { family: PacketFamily; glyph: string; hollow?: boolean }
   /** The message as a sentence: "D asks for your vote in term 3." */
   sentence: ComponentChildren
   explanation?: ComponentChildren

@@ -128,7 +128,7 @@ export const tutorialMission: Mission<Hello> = {
   timings: () => ({ patienceMs: SUSPECT_AFTER_MS }),
   speed: () => 1,
   latency: { shape: 'log-normal', medianMs: 1_600, leastMs: 1_200, mostMs: 2_500 },
-  state: (_id, peers) => ({
+  initialState: (_id, peers) => ({
     disk: {},
     memory: {
       of: Object.fromEntries(
@@ -140,12 +140,12 @@ export const tutorialMission: Mission<Hello> = {
     },
   }),
   messages: {
-    hello: { letter: 'H', family: 'ask', name: 'HELLO', subject: () => 'hello' },
-    reply: { letter: 'Y', family: 'answer', name: 'HELLO_BACK', subject: () => 'hello' },
+    hello: { glyph: 'H', family: 'ask', name: 'HELLO', subject: () => 'hello' },
+    reply: { glyph: 'Y', family: 'answer', name: 'HELLO_BACK', subject: () => 'hello' },
   },
   refusals: {},
-  bentClocks: false,
-  arrive(self, from, message) {
+  allowsClockFaults: false,
+  onDelivery(self, from, message) {
     const peerState = self.memory.of[from]
     if (peerState === undefined) return
     peerState.lastHeardAtMs = self.clockMs
@@ -211,7 +211,7 @@ export const tutorialMission: Mission<Hello> = {
       sort: 'handler',
       sentence: t.answerRule,
       when: () => true,
-      act: (_self, event) => (event.on === 'message' ? [{ kind: 'answer', letter: event.letter.n }] : []),
+      act: (_self, event) => (event.on === 'message' ? [{ kind: 'answer', letter: event.message.n }] : []),
     },
   },
   levels: { L0: [], L1: [], L2: [], L3: [] },
@@ -219,8 +219,8 @@ export const tutorialMission: Mission<Hello> = {
   pay: { wrongCosts: 0 },
   invariants: {},
   metrics: {},
-  chaos: [],
-  chaosLimits: {},
+  faultPlan: [],
+  randomFaultLimits: {},
   workload: {
     clientCount: () => 0,
     thinkTimeMs: () => [8_000, 16_000],

@@ -6,7 +6,7 @@ import type { Palette } from './palette.ts'
 /** Paints a packet centred on the origin. The shape is rotated by `angle`, and the character stays upright. */
 export function paintPacket(
   context: CanvasRenderingContext2D,
-  packet: Pick<StagePacket, 'family' | 'letter' | 'hollow'>,
+  packet: Pick<StagePacket, 'family' | 'glyph' | 'hollow'>,
   angle: number,
   sizePx: number,
   palette: Palette,
@@ -31,5 +31,5 @@ export function paintPacket(
       : packet.family === 'customer'
         ? palette.stage
         : palette['on-packet']
-  paintText(context, packet.letter, 0, 0, sizePx * 0.64, textColour, palette.font)
+  paintText(context, packet.glyph, 0, 0, sizePx * 0.64, textColour, palette.font)
 }

@@ -34,7 +34,7 @@ export interface StagePacket {
   from: string
   to: string
   family: 'beat' | 'ask' | 'answer' | 'order' | 'customer'
-  letter: string
+  glyph: string
   /** A hollow packet is a rejection. */
   hollow: boolean
   /** Both times are on the scene's time axis. */

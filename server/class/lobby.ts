@@ -7,7 +7,7 @@ import type { Lobby } from '#shared/wire/lobby.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Roles } from '#shared/sim/model/types.ts'
 import { nextSoloRoleSeat } from '#shared/classroom/seatings.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { ClassContext } from './context.ts'
 import type { RoundLoader } from './resources/round-loader.ts'
@@ -102,7 +102,7 @@ export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = fals
 function upcomingRoles(record: ClassRecord, seats: SeatedCluster['seats']): Roles {
   const { scenario: mission } = record.setUp
   if (record.phase !== 'briefing') return {}
-  return scenarios[mission]?.cast?.(nodeIds(seats.length), nextSoloRoleSeat(record, mission, seats)) ?? {}
+  return missions[mission]?.assignRoles?.(nodeIds(seats.length), nextSoloRoleSeat(record, mission, seats)) ?? {}
 }
 
 /** Returns the clusters or, before the first briefing, a preview of how the connected students would be seated. */

@@ -1,7 +1,7 @@
 import { startDebrief } from '#shared/classroom/class-phases.ts'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { logger } from '../infra/logger.ts'
 import { runInSlices } from '../infra/time-slices.ts'
 import type { Replayer } from '../round/cluster/cluster.ts'
@@ -79,7 +79,7 @@ export class RoundLifecycle {
       failed: (cluster, error) => this.#class.failures.reportBug(`Cluster ${cluster}`, error),
     }
     const { scenario: mission, level } = playing.setUp
-    const round = new Round(logged, scenarios[mission]?.speed(level) ?? 1, initialPlanOf(playing), ports, replayer)
+    const round = new Round(logged, missions[mission]?.speed(level) ?? 1, initialPlanOf(playing), ports, replayer)
     return round
   }
 

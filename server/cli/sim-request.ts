@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os'
 import { recordRound, withStartPosition } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
@@ -23,7 +23,7 @@ export const simHelp = `netsplit sim [options]
 
 Plays a mission with bots only, without a clock, and says which invariants broke.
 
-  --mission ID    the mission: ${Object.keys(scenarios).join(', ')} (election)
+  --mission ID    the mission: ${Object.keys(missions).join(', ')} (election)
   --seed N         the seed of the round, or of the first one (1)
   --seeds N        plays N seeds, counted up from --seed, and prints shares instead of one round (1)
   --seeds A..B     plays the seeds A to B
@@ -80,7 +80,7 @@ export interface SimRequest {
 
 /** Returns the mission with this id. Throws `UsageError` if there is none. */
 export function findMission(id = 'election'): Mission {
-  const mission = scenarios[parseChoice('mission', id, Object.keys(scenarios))]
+  const mission = missions[parseChoice('mission', id, Object.keys(missions))]
   assert(mission !== undefined, `mission ${id} is registered`)
   return mission
 }
@@ -152,7 +152,7 @@ export function parseSimRequest(args: readonly string[]): SimRequest | null {
       nodes,
       ...(position === undefined ? {} : { position }),
       rules: rules[0] ?? 'good',
-      chaos: parseChaosOption(values.chaos, { mission: mission, nodes, position: values.position ?? null }),
+      chaos: parseChaosOption(values.chaos, { mission, nodes, position: values.position ?? null }),
     },
   }
 }

@@ -6,7 +6,7 @@ import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import { packFacts } from '#shared/recording/compact-facts.ts'
 import type { Header } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { logger } from '../infra/logger.ts'
 import { StoreError } from '../store/types.ts'
@@ -25,7 +25,7 @@ export interface OwnedClass {
 /** Returns the header of each cluster's recording. The headers depend only on the class record. */
 export function headersOf(playing: RoundRecord): Header[] {
   const { scenario: id, level, clusterSize, chosen, position } = playing.setUp
-  const mission = scenarios[id]
+  const mission = missions[id]
   assert(mission !== undefined, `there is no mission ${id}`)
   return playing.clusters.map(({ seed, name, playedBy, turn }) =>
     createHeader(

@@ -10,7 +10,7 @@ import type { Exercise, ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { checkCodeSteps, verifiedResultOf } from '#shared/lesson/homework/check.ts'
 import type { VerifiedResult } from '#shared/lesson/homework/result.ts'
 import { canPrefillFrom, isSheetId } from '#shared/lesson/sheets/ids.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
@@ -30,7 +30,7 @@ export const newExerciseId = (): string => randomBytes(5).toString('hex')
 export const derivePass = ({ tokenHash }: Student, { id }: Exercise): HomeworkPass =>
   createHmac('sha256', tokenHash).update(`netsplit homework ${id}`).digest().readUInt32BE()
 
-const findMission = (id: string): Mission | undefined => (Object.hasOwn(scenarios, id) ? scenarios[id] : undefined)
+const findMission = (id: string): Mission | undefined => (Object.hasOwn(missions, id) ? missions[id] : undefined)
 
 /** Adds an exercise to the record, or refuses if its settings are not valid for the mission. */
 export function withExercise(record: ClassRecord, id: string, wanted: ExerciseSpec): ClassChange {

@@ -31,7 +31,7 @@ export interface LoadState {
 }
 
 /** The parts of a mission that load metrics need. */
-export type MeasuredMission = Pick<Mission, 'messages' | 'behind' | 'outcome'>
+export type MeasuredMission = Pick<Mission, 'messages' | 'replicationProgress' | 'outcome'>
 
 export function newLoad(nodes: readonly NodeId[]): LoadState {
   const zeros = (): { [node: NodeId]: number } => Object.fromEntries(nodes.map(id => [id, 0]))
@@ -106,7 +106,8 @@ export function foldLoad(
       ])
       return null
     case 'stored':
-      if (mission.behind !== undefined) state.progress[fact.node] = mission.behind.of(fact.disk)
+      if (mission.replicationProgress !== undefined)
+        state.progress[fact.node] = mission.replicationProgress.of(fact.disk)
       return null
     default:
       return null

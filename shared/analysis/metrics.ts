@@ -99,7 +99,9 @@ export function metricsOf(state: MetricsState, mission: MeasuredMission): Metric
     queueNow: { ...load.queueDepth },
     missedHeartbeats: usesHeartbeats(mission) ? { ...load.missedHeartbeats } : null,
     replicationLag:
-      mission.behind === undefined ? null : { unit: mission.behind.unit, byNode: replicationLag(load, nodes) },
+      mission.replicationProgress === undefined
+        ? null
+        : { unit: mission.replicationProgress.unit, byNode: replicationLag(load, nodes) },
   }
 }
 

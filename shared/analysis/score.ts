@@ -83,7 +83,7 @@ export const isServed = ({ outcome }: Pick<Mission, 'outcome'>, { reply }: FactO
   outcome === undefined || outcome(reply) === 'served'
 
 /** Folds in the next fact. */
-export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Mission, 'outcome' | 'needs'>): void {
+export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Mission, 'outcome' | 'dependencies'>): void {
   switch (fact.kind) {
     case 'asked':
       trackRequest(state, fact, fact.to, mission)
@@ -154,13 +154,13 @@ function trackRequest(
   state: ScoreState,
   { request, customer: client, operation, atMs, deadlineAtMs }: FactOf<'asked' | 'requested'>,
   node: NodeId,
-  mission: Pick<Mission, 'needs'>,
+  mission: Pick<Mission, 'dependencies'>,
 ): void {
   const before = state.waiting[client]
   if (before?.request === request) return
   // The client gave up after a redirect loop. Its next request is the only sign of that.
   if (before !== undefined) countUnserved(state, before, atMs)
-  const needs = mission.needs?.(operation) ?? 'majority'
+  const needs = mission.dependencies?.(operation) ?? 'majority'
   state.waiting[client] = {
     request,
     node,

@@ -10,7 +10,7 @@ export interface LeaderlessInterval {
 }
 
 /** Tracks the longest interval without a leader, as a topic for class discussion. */
-export function watchLeaderless(mission: Pick<Mission, 'leading'>): {
+export function watchLeaderless(mission: Pick<Mission, 'leaderTracker'>): {
   /** Must be called with every fact of the run, in order. */
   observe(fact: Fact): void
   /**
@@ -35,6 +35,6 @@ export function watchLeaderless(mission: Pick<Mission, 'leading'>): {
         sinceMs = null
       } else if (!hasLeader) sinceMs ??= fact.atMs
     },
-    longest: nowMs => (mission.leading === undefined ? null : longestUpTo(nowMs)),
+    longest: nowMs => (mission.leaderTracker === undefined ? null : longestUpTo(nowMs)),
   }
 }

@@ -14,27 +14,30 @@ export interface LeaderWatcher {
   onFact(fact: Fact): void
   /** Returns the current leaders. If there are several, the first counts as "the leader". */
   current(): readonly NodeId[]
-  /** Returns the last node to acquire the lock, or null if there is none or the mission has no `locking`. */
+  /** Returns the last node to acquire the lock, or null if there is none or the mission has no `lockTracker`. */
   holder(): LockHolder | null
 }
 
 /**
  * Tracks the leaders and the lock holder with the mission's own folds over the facts. Always use this to find the
- * leader: a node's on-screen label is display text and depends on the locale. A mission without `leading` never has a
+ * leader: a node's on-screen label is display text and depends on the locale. A mission without `leaderTracker` never has a
  * leader.
  */
-export function watchLeaders({ leading, locking }: Pick<Mission, 'leading' | 'locking'>): LeaderWatcher {
-  const leaderState = leading?.init() ?? {}
-  const lockState = locking?.init() ?? {}
+export function watchLeaders({
+  leaderTracker,
+  lockTracker,
+}: Pick<Mission, 'leaderTracker' | 'lockTracker'>): LeaderWatcher {
+  const leaderState = leaderTracker?.init() ?? {}
+  const lockState = lockTracker?.init() ?? {}
   return {
     onFact(fact) {
-      leading?.fold(leaderState, fact)
-      locking?.fold(lockState, fact)
+      leaderTracker?.fold(leaderState, fact)
+      lockTracker?.fold(lockState, fact)
     },
-    current: () => leading?.leaders(leaderState) ?? [],
+    current: () => leaderTracker?.leaders(leaderState) ?? [],
     holder() {
-      const node = locking?.holder(lockState) ?? null
-      return node === null ? null : { node, isInCriticalSection: locking?.isInCriticalSection(lockState) === true }
+      const node = lockTracker?.holder(lockState) ?? null
+      return node === null ? null : { node, isInCriticalSection: lockTracker?.isInCriticalSection(lockState) === true }
     },
   }
 }

@@ -13,15 +13,15 @@ const REACTION_MS = 20_000
 /** Returns whether the round leaves enough time to react to a step at `atMs`. A step at time 0 always fits. */
 export const fitsRound = (atMs: SimMs, durationMs: SimMs): boolean => atMs === 0 || atMs + REACTION_MS <= durationMs
 
-type HasFaultPlan = Pick<Mission, 'chaos' | 'positions'>
+type HasFaultPlan = Pick<Mission, 'faultPlan' | 'positions'>
 
 /**
  * Returns the steps for a round of this length, each at its earliest time. A start position's own plan is returned
  * unchanged and does not repeat.
  */
 export const fitStepsToRound = (mission: HasFaultPlan, durationMs: SimMs, position?: string): readonly MissionStep[] =>
-  findPosition(mission, position)?.chaos ??
-  repeatPerLap(durationMs, () => mission.chaos).filter(({ atMs }) => fitsRound(atMs, durationMs))
+  findPosition(mission, position)?.faultPlan ??
+  repeatPerLap(durationMs, () => mission.faultPlan).filter(({ atMs }) => fitsRound(atMs, durationMs))
 
 /**
  * Delays each step by a random whole number of seconds, up to its `jitterMs`, so that a class cannot predict a round

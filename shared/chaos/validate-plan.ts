@@ -10,7 +10,7 @@ import { PLAN_FORMAT } from './plan.ts'
 import type { FaultPlan } from './plan.ts'
 import type { ActualValue, PlanError, PlanExpectedValue } from './plan-errors.ts'
 import { decodeExpected, PLAN_CHARS_MAX, planSchema } from './plan-schema.ts'
-import { scenarios } from '../missions/index.ts'
+import { missions } from '../missions/index.ts'
 import { nodeIds } from '../sim/create.ts'
 import type { Fault, FaultParams } from '../sim/model/fault.ts'
 import { NODES_MAX } from '../sim/model/limits.ts'
@@ -124,9 +124,9 @@ function parseJson(text: string): { ok: true; value: unknown } | { ok: false; er
 /** Validates a plan that matches the schema against its intended use. Returns the first error, or null. */
 export function validatePlan(plan: FaultPlan, target: PlanTarget = {}): PlanError | null {
   const { scenario: missionId, steps } = plan
-  const planMission = missionId === null ? undefined : Object.hasOwn(scenarios, missionId) ? scenarios[missionId] : null
+  const planMission = missionId === null ? undefined : Object.hasOwn(missions, missionId) ? missions[missionId] : null
   if (planMission === null)
-    return mustBeError(['scenario'], { code: 'one-of-or-null', options: Object.keys(scenarios) }, missionId)
+    return mustBeError(['scenario'], { code: 'one-of-or-null', options: Object.keys(missions) }, missionId)
   if (planMission !== undefined && target.mission !== undefined && planMission.id !== target.mission.id)
     return { code: 'other-mission', planMission: planMission.id, mission: target.mission.id }
   const chars = JSON.stringify(plan).length
@@ -264,7 +264,7 @@ function validateCondition(
     case 'no-leader':
       return null
     case 'holder-at-work':
-      return mission === undefined || mission.locking !== undefined
+      return mission === undefined || mission.lockTracker !== undefined
         ? null
         : mustBeError([...path, 'kind'], { code: 'no-lock' }, when.kind)
     case 'after': {
@@ -276,7 +276,7 @@ function validateCondition(
         : mustBeError([...path, 'fault'], { code: 'other-step', names: others }, when.fault)
     }
     case 'reached': {
-      const milestones = (mission === undefined ? Object.values(scenarios) : [mission])
+      const milestones = (mission === undefined ? Object.values(missions) : [mission])
         .flatMap(item => Object.values(item.positions ?? {}))
         .flatMap(item => Object.keys(item.milestones ?? {}))
       if (!milestones.includes(when.milestone))
@@ -290,7 +290,7 @@ function validateCondition(
         : mustBeError([...path, 'milestone'], { code: 'own-milestone', position: owner }, when.milestone)
     }
     case 'violation': {
-      const invariants = (mission === undefined ? Object.values(scenarios) : [mission]).flatMap(item =>
+      const invariants = (mission === undefined ? Object.values(missions) : [mission]).flatMap(item =>
         Object.keys(item.invariants),
       )
       return when.claim === null || invariants.includes(when.claim)

@@ -1,5 +1,5 @@
 import type { FaultPlan } from '../chaos/plan.ts'
-import { scenarios } from '../missions/index.ts'
+import { missions } from '../missions/index.ts'
 import { validateParameters } from '../sim/create.ts'
 import type { Seed } from '../sim/model/types.ts'
 import { rejectChange, acceptChange } from './class-record.ts'
@@ -19,7 +19,7 @@ import { findPosition, validatePosition } from '../sim/model/view/position.ts'
 export function configureRound(record: ClassRecord, setup: RoundSetup): ClassChange {
   if (record.phase === 'round' || record.phase === 'closed')
     return rejectChange('The mission can be chosen between rounds.')
-  const mission = Object.hasOwn(scenarios, setup.scenario) ? scenarios[setup.scenario] : undefined
+  const mission = Object.hasOwn(missions, setup.scenario) ? missions[setup.scenario] : undefined
   if (mission === undefined) return rejectChange('There is no such mission.')
   const min = Math.max(CLUSTER_SIZE_MIN, mission.nodes.min)
   const max = Math.min(CLUSTER_SIZE_MAX, mission.nodes.max)
@@ -57,7 +57,7 @@ export function startBriefing(record: ClassRecord, connected: readonly string[])
       `${connected.length} students do not fit into ${CLUSTERS_MAX} clusters of ${clusterSize}. Choose larger clusters.`,
     )
   const { question: _question, shown: _slide, ...rest } = record
-  const preferredNodes = findPosition(scenarios[missionId], position)?.seats ?? []
+  const preferredNodes = findPosition(missions[missionId], position)?.seats ?? []
   return acceptChange({
     ...rest,
     phase: 'briefing',
@@ -78,10 +78,10 @@ export function startRound(
   if (record.phase !== 'briefing') return rejectChange('A round starts from the briefing.')
   const round = record.round + 1
   const { scenario: id, level, minutes = ROUND_MINUTES_DEFAULT } = record.setUp
-  const mission = scenarios[id]
+  const mission = missions[id]
   if (mission === undefined) return rejectChange('There is no such mission.')
   const turns =
-    mission.cast === undefined
+    mission.assignRoles === undefined
       ? undefined
       : { scenario: id, seats: record.clusters.map(({ seats }) => nextSoloRoleSeat(record, id, seats)) }
   const playing: RoundRecord = {

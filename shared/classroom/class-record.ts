@@ -1,7 +1,7 @@
 import type { FaultPlan } from '../chaos/plan.ts'
 import type { Exercise } from './exercises.ts'
 import type { PackedSeatings, Seating } from './seatings.ts'
-import { FIRST_MISSION, scenarios } from '../missions/index.ts'
+import { FIRST_MISSION, missions } from '../missions/index.ts'
 import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
 import { CLUSTER_SIZE_MIN } from './limits.ts'
 import type { RunningSession } from './session/plan.ts'
@@ -118,7 +118,7 @@ export const rejectChange = (reason: string): ClassChange => ({ ok: false, reaso
 export const acceptChange = (record: ClassRecord): ClassChange => ({ ok: true, record })
 
 export function newClass(title: string, keys?: ClassRecord['keys']): ClassRecord {
-  const first = scenarios[FIRST_MISSION]
+  const first = missions[FIRST_MISSION]
   return {
     version: 1,
     title,

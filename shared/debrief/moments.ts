@@ -270,7 +270,7 @@ function promptOf(
   return {
     subject:
       event.on === 'message'
-        ? mission.describeMessage(self, event.letter).text
+        ? mission.describeMessage(self, event.message).text
         : (mission.view(self).prompt ?? buttonLabel),
     buttonLabel,
   }

@@ -109,9 +109,9 @@ export interface FactDescriber {
 const messageName = (mission: Mission, body: { readonly kind: string }): string =>
   (mission.messages as { readonly [kind: string]: { name: string } | undefined })[body.kind]?.name ?? body.kind
 /** Formats cluster-wide parameters as a list of labels and values. */
-const formatParameters = (values: FactOf<'chosen'>['values'], { choices }: Mission): string =>
+const formatParameters = (values: FactOf<'chosen'>['values'], { parameters }: Mission): string =>
   Object.entries(values)
-    .map(([name, value]) => `${choices?.[name]?.label ?? name} ${value}`)
+    .map(([name, value]) => `${parameters?.[name]?.label ?? name} ${value}`)
     .join(', ')
 const describeOperation = (mission: Mission, operation: FactOf<'requested'>['operation']): string =>
   mission.describeOperation?.(operation as never) ?? formatBody(operation)

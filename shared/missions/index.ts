@@ -2,7 +2,7 @@ import type { Mission } from '../sim/model/mission.ts'
 import { missionRegistry, courseStops } from './registry.ts'
 
 /** All missions, loaded, in the order of the registry. */
-export const scenarios: { readonly [id: string]: Mission } = Object.fromEntries(
+export const missions: { readonly [id: string]: Mission } = Object.fromEntries(
   await Promise.all(Object.entries(missionRegistry).map(async ([id, mission]) => [id, await mission.en()])),
 )
 

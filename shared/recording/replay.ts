@@ -6,7 +6,7 @@ import { faults } from '../faults/index.ts'
 import { decodeRecording, recordingEndMs, RECORDING_CHARS_MAX, plannedDurationMs } from './format.ts'
 import type { Entry, Header, Recording } from './format.ts'
 import { createEntryValidator, validateHeader } from './validate.ts'
-import { scenarios } from '../missions/index.ts'
+import { missions } from '../missions/index.ts'
 import { assert, AssertionFailed } from '../sim/model/assert.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
@@ -90,7 +90,7 @@ export function parseRecording(text: string): ParseRecordingResult {
 
 /** Returns the mission of a validated header. Throws if the mission is unknown. */
 export function missionOf(header: Pick<Header, 'scenario'>): Mission {
-  const mission = Object.hasOwn(scenarios, header.scenario) ? scenarios[header.scenario] : undefined
+  const mission = Object.hasOwn(missions, header.scenario) ? missions[header.scenario] : undefined
   assert(mission !== undefined, `there is no mission ${header.scenario}`)
   return mission
 }

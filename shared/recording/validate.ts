@@ -7,7 +7,7 @@ import { decodeExpected, flatRecordSchema, planSchemas } from '../chaos/plan-sch
 import { formatExpectation } from '../describe/plan-errors.ts'
 import { RECORDING_FORMAT, TEXT_LENGTH_MAX } from './format.ts'
 import type { Header } from './format.ts'
-import { scenarios } from '../missions/index.ts'
+import { missions } from '../missions/index.ts'
 import { nodeIds, validateSettings } from '../sim/create.ts'
 import { INTERCEPT_MODES } from '../sim/model/inputs.ts'
 import { NODES_MAX, TIME_MS_MAX, LATENCY_MS_MAX } from '../sim/model/limits.ts'
@@ -169,9 +169,9 @@ export function validateHeader(value: unknown): string | null {
   const parsed = header.safeParse(value)
   if (!parsed.success) return `the header is wrong (${formatFirstIssue(parsed.error)}).`
   const { mission: id, seed, settings: headerSettings, nodes } = parsed.data
-  const mission = Object.hasOwn(scenarios, id) ? scenarios[id] : undefined
+  const mission = Object.hasOwn(missions, id) ? missions[id] : undefined
   if (mission === undefined)
-    return `there is no mission ${JSON.stringify(id)} here; there is ${Object.keys(scenarios).join(', ')}.`
+    return `there is no mission ${JSON.stringify(id)} here; there is ${Object.keys(missions).join(', ')}.`
   const { latency: shape } = headerSettings
   if ('leastMs' in shape && shape.leastMs > shape.mostMs) return 'the shortest latency is longer than the longest.'
   const error = validateSettings(mission, seed, headerSettings satisfies Settings)
@@ -190,7 +190,7 @@ export function createEntryValidator(
   context: Pick<Header, 'settings' | 'scenario'>,
 ): (value: unknown) => string | null {
   const { nodes } = context.settings
-  const { misconceptions } = scenarios[context.scenario] ?? { misconceptions: {} }
+  const { misconceptions } = missions[context.scenario] ?? { misconceptions: {} }
   // An action that was being persisted when the round ended follows the `end` input and has no effect.
   let inputMs = 0
   let endMs: number | null = null

@@ -72,7 +72,7 @@ export function* reportSteps(
       met: meetsObjective(metric, value),
     }
   })
-  const leaderlessFold = folds.find(({ id }) => id === mission.leading?.leaderlessMetric)
+  const leaderlessFold = folds.find(({ id }) => id === mission.leaderTracker?.leaderlessMetric)
   const leaderlessMs = leaderlessFold?.metric.totals?.at(leaderlessFold.state, endMs)['withoutMs'] ?? null
   return {
     format: REPORT_FORMAT,

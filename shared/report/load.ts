@@ -16,7 +16,7 @@ interface LoadMetrics {
  */
 export function watchLoad(nodes: readonly NodeId[], mission: MeasuredMission): ReportFold<LoadMetrics> {
   const load = newLoad(nodes)
-  const { behind } = mission
+  const { replicationProgress } = mission
   const errors: { [C in ErrorCause]: number } = Object.fromEntries(ERROR_CAUSES.map(cause => [cause, 0])) as {
     [C in ErrorCause]: number
   }
@@ -31,7 +31,7 @@ export function watchLoad(nodes: readonly NodeId[], mission: MeasuredMission): R
     onFact(fact) {
       const error = foldLoad(load, fact, mission, Infinity)
       if (error !== null) errors[error]++
-      const lags = behind !== undefined && fact.kind === 'stored' ? replicationLag(load, nodes) : null
+      const lags = replicationProgress !== undefined && fact.kind === 'stored' ? replicationLag(load, nodes) : null
       for (const tracker of trackers) {
         tracker.queue.set(load.queueDepth[tracker.node] ?? 0, fact.atMs)
         if (lags !== null) tracker.lag.set(lags[tracker.node] ?? 0, fact.atMs)
@@ -47,14 +47,14 @@ export function watchLoad(nodes: readonly NodeId[], mission: MeasuredMission): R
         ),
         missedHeartbeats: hasHeartbeats ? Math.max(...trackers.map(({ missed }) => missed)) : null,
         replicationLag:
-          behind === undefined
+          replicationProgress === undefined
             ? null
             : {
                 ...combineGauges(
                   trackers.map(({ lag }) => lag),
                   endMs,
                 ),
-                unit: behind.unit,
+                unit: replicationProgress.unit,
               },
       },
       byNode: Object.fromEntries(
@@ -62,7 +62,7 @@ export function watchLoad(nodes: readonly NodeId[], mission: MeasuredMission): R
           node,
           {
             queue: queue.maxAndMean(endMs),
-            replicationLag: behind === undefined ? null : lag.maxAndMean(endMs),
+            replicationLag: replicationProgress === undefined ? null : lag.maxAndMean(endMs),
             missedHeartbeats: hasHeartbeats ? missed : null,
           },
         ]),

@@ -11,7 +11,10 @@ interface UptimeMetrics {
 }
 
 /** Measures how long nodes were crashed or paused and, if the mission has leaders, how long no leader was running. */
-export function watchUptime(nodes: readonly NodeId[], mission: Pick<Mission, 'leading'>): ReportFold<UptimeMetrics> {
+export function watchUptime(
+  nodes: readonly NodeId[],
+  mission: Pick<Mission, 'leaderTracker'>,
+): ReportFold<UptimeMetrics> {
   const states = new Map(
     nodes.map(id => [
       id,
@@ -61,7 +64,9 @@ export function watchUptime(nodes: readonly NodeId[], mission: Pick<Mission, 'le
           upShare: meanShare(({ upMs }) => upMs),
           runningShare: meanShare(({ runningMs }) => runningMs),
           leaderless:
-            mission.leading === undefined ? null : { ms: leaderlessMs, share: endMs === 0 ? 0 : leaderlessMs / endMs },
+            mission.leaderTracker === undefined
+              ? null
+              : { ms: leaderlessMs, share: endMs === 0 ? 0 : leaderlessMs / endMs },
         },
         byNode: Object.fromEntries(
           [...states].map(([node, { upMs, runningMs }]) => [

@@ -175,7 +175,7 @@ export class SeatView {
     }
     return {
       ...self,
-      disk: snapshotDisk(self.disk as Disk, (sentState?.disk ?? {}) as Disk, this.#cluster.mission.settled),
+      disk: snapshotDisk(self.disk as Disk, (sentState?.disk ?? {}) as Disk, this.#cluster.mission.immutableLists),
       memory: snapshotDisk(self.memory as Disk, (sentState?.memory ?? {}) as Disk),
       inbox: copyList(self.inbox.map(copyMessage), sentState?.inbox),
       requests: copyList(self.requests, sentState?.requests),
@@ -192,7 +192,14 @@ export class SeatView {
     const self = this.#snapshotSelf(node.self, before)
     if (node.isUp) return self
     // Use a constant generator, so that the page does not learn the draws that the restarted node will make.
-    const { memory } = this.#cluster.mission.state(self.id, self.peers, self.clockMs, self.timings, true, MIN_RNG)
+    const { memory } = this.#cluster.mission.initialState(
+      self.id,
+      self.peers,
+      self.clockMs,
+      self.timings,
+      true,
+      MIN_RNG,
+    )
     return { ...self, memory: cloneJson(memory) }
   }
 

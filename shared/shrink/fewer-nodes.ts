@@ -36,7 +36,7 @@ export function withoutSeats(
       nodes: remaining.length,
       clockOffsetsMs: settings.clockOffsetsMs.filter(remains),
       playedBy: settings.playedBy.filter(remains),
-      ...(mission.cast === undefined
+      ...(mission.assignRoles === undefined
         ? {}
         : { turn: Math.max(0, remaining.indexOf(specialSeatOf({ seed, settings }))) }),
       beliefs: Object.fromEntries(

@@ -28,12 +28,12 @@ export function nodeIds(nodes: number): NodeId[] {
  * Returns the timings at the start of a round, including the cluster-wide parameters. `parameters` overrides defaults.
  */
 export function initialTimings(
-  { timings, choices = {} }: Pick<Mission, 'timings' | 'choices'>,
+  { timings, parameters: declared = {} }: Pick<Mission, 'timings' | 'parameters'>,
   level: Level,
   nodes: number,
   parameters: Settings['chosen'] = {},
 ): Timings {
-  const entries = Object.entries(choices)
+  const entries = Object.entries(declared)
   return entries.length === 0
     ? timings(level)
     : {
@@ -55,7 +55,7 @@ export const specialSeatOf = ({ seed, settings: { nodes, turn: specialSeat } }: 
 export function clusterInfoOf(mission: Mission, round: RoundStart): ClusterInfo {
   const { nodes, level, chosen: parameters } = round.settings
   const ids = nodeIds(nodes)
-  const roles = mission.cast?.(ids, specialSeatOf(round))
+  const roles = mission.assignRoles?.(ids, specialSeatOf(round))
   return {
     nodes: ids,
     timings: initialTimings(mission, level, nodes, parameters),
@@ -75,7 +75,7 @@ export function validateParameters(
   parameters: Settings['chosen'] = {},
 ): string | null {
   for (const [name, value] of Object.entries(parameters)) {
-    const choice = Object.hasOwn(mission.choices ?? {}, name) ? mission.choices?.[name] : undefined
+    const choice = Object.hasOwn(mission.parameters ?? {}, name) ? mission.parameters?.[name] : undefined
     const [min, max] = name === WRONG_COSTS ? [0, WRONG_COSTS_MAX] : [choice?.min ?? 1, choice?.max(nodes) ?? 0]
     if (max < min) return `${mission.id} has no ${name} to choose.`
     if (!Number.isInteger(value) || value < min || value > max)
@@ -143,8 +143,8 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
     const peers = ids.filter(other => other !== id)
     const clockMs = clockAt(clock, 0)
     const rng = createRng(seed, id)
-    const initial = mission.state(id, peers, clockMs, timings, false, rng)
-    const startState = position?.state(id, { ...initial, clockMs, timings }) ?? initial
+    const initial = mission.initialState(id, peers, clockMs, timings, false, rng)
+    const startState = position?.initialState(id, { ...initial, clockMs, timings }) ?? initial
     const disk = cloneJson(startState.disk)
     const memory = position === undefined ? initial.memory : cloneJson(startState.memory)
     const role = roles?.[id]

@@ -1,4 +1,4 @@
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { RawBytes } from './msgpack.ts'
 import { encodeFrame, encodeMessage, OPCODE } from './raw-socket.ts'
 
@@ -73,7 +73,7 @@ const EXTENSION_VALUES: readonly RawBytes[] = [
 
 const actions = [
   ...new Set(
-    Object.values(scenarios).flatMap(mission =>
+    Object.values(missions).flatMap(mission =>
       Object.entries(mission.actions).map(([kind, { fields }]) =>
         JSON.stringify({ kind, ...Object.fromEntries(Object.keys(fields).map(name => [name, 1])) }),
       ),

@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { encodeLine, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import type { Entry } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { TIME_MS_MAX } from '#shared/sim/model/limits.ts'
 
@@ -11,7 +11,7 @@ import { TIME_MS_MAX } from '#shared/sim/model/limits.ts'
  * a small file.
  */
 
-const mission = scenarios['election']
+const mission = missions['election']
 if (mission === undefined) throw new Error('there is no election')
 const NODES = 7
 const seats = Array.from({ length: NODES }, (_, seat) => seat)

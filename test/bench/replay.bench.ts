@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os'
 import { ensureBuilt } from '#server/tools/build.mjs'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { launchBrowser } from './page/browser.ts'
 import { measureDiagram } from './page/diagram.ts'
 import type { GestureCost } from './page/diagram.ts'
@@ -43,7 +43,7 @@ async function measure(json: boolean): Promise<void> {
     const reference = timed(() => hashLoop(HASH_ITERATIONS)).ms
     const longRounds = []
     const futureCosts = []
-    for (const id of Object.keys(scenarios)) {
+    for (const id of Object.keys(missions)) {
       longRounds.push(await measureLongRound(browser, url, id))
       futureCosts.push(await measureFutures(browser, url, id, RULES[id] ?? 'good'))
     }

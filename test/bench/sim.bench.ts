@@ -1,7 +1,7 @@
 import { playRound, recordRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { assessMemory, memoryLines, playHour, RSS_MB_MAX } from './sim/memory.ts'
 import { hashLoop, runInterleaved, parseJsonFlag, printReport, rateOf, formatCompact } from './measure.ts'
 
@@ -23,7 +23,7 @@ const TIMES_REAL_MIN = 100_000
 const PROCESSOR_SHARE_MIN = 0.85
 
 const json = parseJsonFlag(process.argv.slice(2))
-const { election } = scenarios
+const { election } = missions
 if (election === undefined) throw new Error('the mission election is gone')
 const mission = election
 const plan = (seed: number, chaos: HeadlessOptions['chaos']): HeadlessOptions => ({

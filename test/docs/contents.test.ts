@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import manifest from '../../package.json' with { type: 'json' }
 import { faultRegistry } from '#shared/faults/index.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { readFiles } from '../tidy/sources.ts'
 import { documentAt, documents, tableRows } from './documents.ts'
 
@@ -17,18 +17,15 @@ describe('README.md', () => {
   test('lists every mission with its title', () => {
     const rows = tableRows(readme).filter(([id]) => isId(id))
     expect(Object.fromEntries(rows.map(([id, title]) => [id, title]))).toEqual(
-      Object.fromEntries(Object.values(scenarios).map(({ id, title }) => [`\`${id}\``, title])),
+      Object.fromEntries(Object.values(missions).map(({ id, title }) => [`\`${id}\``, title])),
     )
   })
 })
 
-test.each(Object.values(scenarios))(
-  'docs/instructors/missions.md explains every invariant of $id',
-  ({ invariants }) => {
-    const missions = documentAt('docs/instructors/missions.md')
-    expect(Object.keys(invariants).filter(id => !missions.includes(`\`${id}\``))).toEqual([])
-  },
-)
+test.each(Object.values(missions))('docs/instructors/missions.md explains every invariant of $id', ({ invariants }) => {
+  const testedMissions = documentAt('docs/instructors/missions.md')
+  expect(Object.keys(invariants).filter(id => !testedMissions.includes(`\`${id}\``))).toEqual([])
+})
 
 test('docs/instructors/faults.md lists every fault with its title and presets, in the order of the registry', () => {
   const rows = tableRows(documentAt('docs/instructors/faults.md')).filter(([, id]) => isId(id))

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../needs.ts'
 import { createTestClass, expectOk, startRound, until } from '../server/harness/classroom.ts'
 import { setUpApp } from './browser.ts'
@@ -97,7 +97,7 @@ describe.skipIf(isMissing('chromium'))('page latency', () => {
   })
 
   test('replays a long round without blocking the main thread', async () => {
-    const long = recordRound(scenarios['election']!, {
+    const long = recordRound(missions['election']!, {
       seed: 7,
       nodes: 7,
       durationMs: 1_800_000,

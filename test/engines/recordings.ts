@@ -2,7 +2,7 @@ import { recordRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
@@ -31,10 +31,10 @@ export interface TestRound {
 
 /** Cycles through all options, so that each mission gets every value however many missions there are. */
 function roundOf(seed: Seed): TestRound {
-  const missions = Object.values(scenarios)
+  const missionList = Object.values(missions)
   const cycle = <T>(values: readonly T[], turn: number): T => values[turn % values.length]!
-  const mission = cycle(missions, seed)
-  const turn = Math.floor(seed / missions.length)
+  const mission = cycle(missionList, seed)
+  const turn = Math.floor(seed / missionList.length)
   const { min, max } = mission.nodes
   // Lists of equal length would advance in lockstep, so shift by one on each lap.
   const staggered = <T>(values: readonly T[]): T => cycle(values, turn + Math.floor(turn / values.length))

@@ -1,4 +1,4 @@
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { TourContext } from './tour-context.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
@@ -12,7 +12,7 @@ const MISTAKE_KEYS: { readonly [mission: string]: string } = { election: '5577',
 
 /** Tours, for each mission, a bet, a paused node and the debrief on the student page and the projector. */
 export async function tourDebriefs(walk: TourContext): Promise<void> {
-  for (const mission of Object.values(scenarios)) {
+  for (const mission of Object.values(missions)) {
     if (['bet', 'summary'].some(stop => walk.wants(`${stop}-${mission.id}`))) await tourSoloDebrief(walk, mission)
     if (['asleep', 'summary-class', 'projector-summary'].some(stop => walk.wants(`${stop}-${mission.id}`)))
       await tourClassDebrief(walk, mission)

@@ -1,4 +1,4 @@
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { clusterInfoOf } from '#shared/sim/create.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level, SimMs } from '#shared/sim/model/types.ts'
@@ -14,7 +14,7 @@ const FROM_MS = { L1: 70_000, L2: 70_000, L3: 280_000 } as const
 
 /** Tours the student's screen for each mission, role and level, at a moment that needs a decision. */
 export async function tourMissions({ visit, capture, wants }: TourContext): Promise<void> {
-  for (const mission of Object.values(scenarios))
+  for (const mission of Object.values(missions))
     for (const level of ['L1', 'L2', 'L3'] as const) {
       if (!wants(`mission-${mission.id}-${level}`)) continue
       for (const [role, { recording, atMs }] of findDecisionPoints(mission, level)) {
@@ -34,7 +34,7 @@ function findDecisionPoints(
   level: Level & keyof typeof FROM_MS,
 ): Map<string | undefined, DecisionPoint> {
   const pointsByRole = new Map<string | undefined, DecisionPoint>()
-  for (let seed = 1; seed <= (mission.cast === undefined ? 1 : SEEDS); seed++) {
+  for (let seed = 1; seed <= (mission.assignRoles === undefined ? 1 : SEEDS); seed++) {
     const role = clusterInfoOf(mission, { seed, settings: { nodes: 5, level } }).roles?.['A']
     if (pointsByRole.has(role)) continue
     const { recording, events } = playWithStudents(mission, {

@@ -87,7 +87,7 @@ export function PictureShape({ mark }: { mark: CardShape }) {
     case 'packet':
       return (
         <g transform={`translate(${mark.at[0] - mark.size * 0.75} ${mark.at[1] - mark.size * 0.75})`}>
-          <PacketGlyph family={mark.family} letter={mark.letter} sizePx={mark.size} />
+          <PacketGlyph family={mark.family} glyph={mark.glyph} sizePx={mark.size} />
         </g>
       )
     case 'slip':
@@ -124,13 +124,13 @@ export function PictureShape({ mark }: { mark: CardShape }) {
 const GLYPH = { size: 102, radius: 28, ringRadius: 36, center: [51, 54] } as const
 const SMALL_GLYPH_SIZE = 22
 
-function NodeShape({ at, letter: message, radius = GLYPH.radius, state, isLeader, ring }: ShapeOfKind<'node'>) {
+function NodeShape({ at, glyph: message, radius = GLYPH.radius, state, isLeader, ring }: ShapeOfKind<'node'>) {
   if (message === '') {
     // The small form of the instructor view's rows, where the ring fills the glyph.
     const size = radius * 2.2
     return (
       <g transform={`translate(${at[0] - size / 2} ${at[1] - size / 2}) scale(${size / SMALL_GLYPH_SIZE})`}>
-        <NodeGlyph letter="" state={state ?? 'ok'} sizePx={SMALL_GLYPH_SIZE} />
+        <NodeGlyph glyph="" state={state ?? 'ok'} sizePx={SMALL_GLYPH_SIZE} />
       </g>
     )
   }
@@ -139,7 +139,7 @@ function NodeShape({ at, letter: message, radius = GLYPH.radius, state, isLeader
       {ring !== undefined && <circle r={GLYPH.ringRadius} fill="none" stroke="var(--line)" stroke-width="4" />}
       <g transform={`translate(${-GLYPH.center[0]} ${-GLYPH.center[1]})`}>
         <NodeGlyph
-          letter={message}
+          glyph={message}
           state={state ?? 'ok'}
           fill={isLeader ? 'full' : 'empty'}
           isLeader={isLeader === true}

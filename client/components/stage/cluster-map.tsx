@@ -110,7 +110,7 @@ export function ClusterMapPicture({
             <g key={id} class={id === ownNode ? undefined : 'true-peer'}>
               <NodeAt
                 position={position}
-                letter={id}
+                glyph={id}
                 fill={fill}
                 isLeader={isLeader}
                 badge={tab.length > 4 || ownNode !== undefined ? null : tab}

@@ -8,7 +8,7 @@ export type PacketFamily = StagePacket['family']
 
 export interface PacketGlyphProps {
   family: PacketFamily
-  letter: string
+  glyph: string
   hollow?: boolean
   sizePx?: number
   dim?: boolean
@@ -22,7 +22,7 @@ export const packetTextColour = (family: PacketFamily, hollow: boolean): string 
 /** Draws a message. The shape shows its family, the character its type, and a hollow shape a rejection. */
 export function PacketGlyph({
   family,
-  letter: char,
+  glyph: char,
   hollow = false,
   sizePx = 24,
   dim = false,
@@ -60,7 +60,7 @@ export function PacketGlyph({
 }
 
 export interface NodeGlyphProps {
-  letter: string
+  glyph: string
   shape?: StageNode['shape']
   fill?: StageNode['fill']
   state?: StageNode['state']
@@ -75,7 +75,7 @@ export interface NodeGlyphProps {
 
 /** Draws a node as SVG, for panels and tiles. `sizePx` is the width of the whole drawing. */
 export function NodeGlyph(props: NodeGlyphProps) {
-  const { letter: char, shape = 'circle', fill = 'empty', state = 'ok', isOwn = false, sizePx = 64 } = props
+  const { glyph: char, shape = 'circle', fill = 'empty', state = 'ok', isOwn = false, sizePx = 64 } = props
   const dotted = isDotted({ state })
   const colour = isOwn
     ? 'var(--accent-ink)'
@@ -212,7 +212,7 @@ export function MiniTopology({ nodes, partitionIndex = null }: MiniTopologyProps
       {nodes.map((node, index) => (
         <>
           <NodeGlyph
-            letter={node.id}
+            glyph={node.id}
             shape={node.shape}
             fill={node.fill}
             state={node.state}

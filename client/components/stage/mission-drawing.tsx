@@ -22,13 +22,13 @@ interface Props {
   /** The selected client request. */
   request: PendingRequest | null
   /** The selected inbox message. */
-  letter: InboxMessage | undefined
+  message: InboxMessage | undefined
   /** Data for the mission's chart, if the viewer may see it. The chart replaces the node's own drawing. */
   chartData?: Json | undefined
 }
 
 /** Renders the mission's drawing on top of the stage, between the nodes. */
-export function MissionDrawing({ mission, self, request, letter: message, chartData }: Props) {
+export function MissionDrawing({ mission, self, request, message: message, chartData }: Props) {
   const ref = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(ref)
   const area = computeFrame(width, height).drawing
@@ -86,7 +86,7 @@ function MissionShape({ mark, mission }: { mark: Exclude<Mark, { kind: 'tie' }>;
   const spec = mission.messages[mark.message]
   return spec === undefined ? null : (
     <g transform={`translate(${x - 18} ${y - 18})`}>
-      <PacketGlyph family={spec.family} letter={spec.letter} hollow={mark.hollow === true} dim={mark.dim === true} />
+      <PacketGlyph family={spec.family} glyph={spec.glyph} hollow={mark.hollow === true} dim={mark.dim === true} />
     </g>
   )
 }

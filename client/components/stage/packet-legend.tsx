@@ -16,7 +16,7 @@ export function PacketLegend({ mission }: { mission: Pick<Mission, 'messages'> |
       {mission !== null &&
         familiesOf(mission).map(family => (
           <span key={family}>
-            <PacketGlyph family={family} letter="" sizePx={14} />
+            <PacketGlyph family={family} glyph="" sizePx={14} />
             {texts.packets[family]}
           </span>
         ))}

@@ -232,7 +232,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
     bookmarks: start.bookmarks,
     ended: false,
     hasClients: missionHasClients(mission, nodes.length),
-    hasLeaderRole: mission.leading !== undefined,
+    hasLeaderRole: mission.leaderTracker !== undefined,
     leaders: () => leaders.current(),
     leaderless: nowMs => leaderless.longest(nowMs),
     leadersSinceMs: 0,

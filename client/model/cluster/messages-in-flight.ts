@@ -105,13 +105,13 @@ export function createPacketTracker(mission: Mission): PacketTracker {
   }
   /** Creates the next leg of the same copy, without the previous leg's state. */
   const nextLeg = (
-    { from, to, family, letter: glyph, hollow, key }: StagePacket,
+    { from, to, family, glyph: glyph, hollow, key }: StagePacket,
     departMs: SimMs,
     arriveMs: SimMs,
     fate: StagePacket['fate'],
   ): StagePacket => {
     const [name = '', leg = '0'] = key.split('/')
-    return { key: `${name}/${Number(leg) + 1}`, from, to, family, letter: glyph, hollow, departMs, arriveMs, fate }
+    return { key: `${name}/${Number(leg) + 1}`, from, to, family, glyph: glyph, hollow, departMs, arriveMs, fate }
   }
 
   return {
@@ -122,7 +122,7 @@ export function createPacketTracker(mission: Mission): PacketTracker {
         from: fact.node,
         to: fact.to,
         family: spec.family,
-        letter: spec.letter,
+        glyph: spec.glyph,
         hollow: spec.isHollow?.(fact.body as never) ?? false,
         departMs: fact.atMs,
       }

@@ -45,7 +45,7 @@ export interface InputController {
    * Returns whether the button was pressed while the node is paused. It then stays down and cannot be pressed again.
    */
   isHeldDown(button: ActionButton): boolean
-  select(column: 'letter' | 'request', n: number): void
+  select(column: 'message' | 'request', n: number): void
   togglePeer(peer: NodeId): void
   /** `isDoubleClick` marks the second click of two, which may hit a button that the first moved under the pointer. */
   press(button: ActionButton, isDoubleClick?: boolean): void
@@ -97,7 +97,7 @@ export interface ActionButton {
 
 /** An inbox card. `repeatCount`: how many times the sender has sent this same message. */
 export interface MessageCard {
-  letter: InboxMessage
+  message: InboxMessage
   repeatCount: number
   description: MessageCardText
   state: 'hot' | 'new' | 'done' | 'old'
@@ -121,12 +121,12 @@ export interface RequestTicket {
  * `lastColumn` was touched last, and retains its buttons if not all fit.
  */
 export interface PanelSelection {
-  letter: number | null
+  message: number | null
   request: number | null
   pinnedMessage: number | null
   /** A request that was selected by hand. It stays active even if it is early. */
   pinnedRequest?: number | undefined
-  lastColumn: 'letter' | 'request' | null
+  lastColumn: 'message' | 'request' | null
 }
 
 export interface ActionPanel {

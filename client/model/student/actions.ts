@@ -165,11 +165,11 @@ export function buildActionPanel(
       .filter(([, spec]) => spec.isOffered(self, subject))
       .flatMap(item => buildButtons(mission, item, self, level, subject, targetPeer))
 
-  const messages = dedupeInbox(mission, self).map(({ letter: message, repeatCount }) => {
+  const messages = dedupeInbox(mission, self).map(({ message: message, repeatCount }) => {
     const buttons = offeredButtons('letter', message)
     const description = describeCard(mission, self, message, buttons)
     return {
-      letter: message,
+      message: message,
       repeatCount,
       description,
       buttons,
@@ -191,9 +191,9 @@ export function buildActionPanel(
 
   const stillSelected = messages.find(
     item =>
-      item.letter.n === previous.letter &&
+      item.message.n === previous.message &&
       item.buttons.length > 0 &&
-      (item.isPending || item.letter.n === previous.pinnedMessage),
+      (item.isPending || item.message.n === previous.pinnedMessage),
   )
   const activeMessage = stillSelected ?? messages.find(item => item.isPending) ?? null
   const due = requests.filter(({ isEarly, request }) => isEarly !== true || request.n === previous.pinnedRequest)
@@ -209,11 +209,11 @@ export function buildActionPanel(
 
   const cards = messages.map(({ isPending, ...rest }): MessageCard => {
     const state =
-      isMessageActive && rest.letter === activeMessage.letter
+      isMessageActive && rest.message === activeMessage.message
         ? 'hot'
         : isPending
           ? 'new'
-          : rest.description.stale || self.clockMs - rest.letter.atMs > CARD_FRESH_MS
+          : rest.description.stale || self.clockMs - rest.message.atMs > CARD_FRESH_MS
             ? 'old'
             : 'done'
     return { ...rest, state }
@@ -243,7 +243,7 @@ export function buildActionPanel(
     due: visibleDock.filter(({ id }) => routines.includes(id)),
     sliders: isTuningOnly ? buildSliders(mission, self, target) : [],
     selection: {
-      letter: isMessageActive ? activeMessage.letter.n : null,
+      message: isMessageActive ? activeMessage.message.n : null,
       request: isRequestActive ? activeRequest.request.n : null,
       pinnedMessage: previous.pinnedMessage,
       pinnedRequest: previous.pinnedRequest,
@@ -281,18 +281,18 @@ export function emptyActionPanel(view: StudentView): ActionPanel {
     dock: [],
     due: [],
     sliders: [],
-    selection: { letter: null, request: null, pinnedMessage: null, lastColumn: null },
+    selection: { message: null, request: null, pinnedMessage: null, lastColumn: null },
   }
 }
 
 /** Returns the inbox, newest first, with retransmissions collapsed into their latest copy. */
-function dedupeInbox(mission: Mission, self: Self): { letter: InboxMessage; repeatCount: number }[] {
-  const byContent = new Map<string, { letter: InboxMessage; repeatCount: number }>()
+function dedupeInbox(mission: Mission, self: Self): { message: InboxMessage; repeatCount: number }[] {
+  const byContent = new Map<string, { message: InboxMessage; repeatCount: number }>()
   for (const message of [...self.inbox].reverse()) {
     const about = mission.messages[message.body.kind]?.subject(message.body) ?? String(message.n)
     const key = `${message.from} ${message.body.kind} ${about}`
     const same = byContent.get(key)
-    if (same === undefined) byContent.set(key, { letter: message, repeatCount: 1 })
+    if (same === undefined) byContent.set(key, { message: message, repeatCount: 1 })
     else same.repeatCount++
   }
   return [...byContent.values()]
@@ -301,7 +301,7 @@ function dedupeInbox(mission: Mission, self: Self): { letter: InboxMessage; repe
 /** Sorts in place: the active card, then pending ones, then the rest, each newest first. */
 function sortCards(cards: MessageCard[]): MessageCard[] {
   const rank = { hot: 0, new: 1, done: 2, old: 2 }
-  return cards.sort((a, b) => rank[a.state] - rank[b.state] || b.letter.n - a.letter.n)
+  return cards.sort((a, b) => rank[a.state] - rank[b.state] || b.message.n - a.message.n)
 }
 
 /** Returns the button with this number key, or null. */

@@ -13,7 +13,7 @@ function currentEvents(mission: Mission, self: Self, panel: ActionPanel): NodeEv
   const card = panel.cards.find(({ state }) => state === 'hot')
   const ticket = panel.tickets.find(({ isActive }) => isActive)
   return [
-    ...(card === undefined ? [] : [{ on: 'message' as const, letter: card.letter }]),
+    ...(card === undefined ? [] : [{ on: 'message' as const, message: card.message }]),
     ...(ticket === undefined ? [] : [{ on: 'request' as const, request: ticket.request }]),
     ...dueTimers(mission, self),
   ]

@@ -25,7 +25,7 @@ export function createPacketAnimations(): PacketAnimations {
         from: isOutgoing ? self.id : item.from,
         to: isOutgoing ? item.to : self.id,
         family: spec.family,
-        letter: spec.letter,
+        glyph: spec.glyph,
         hollow: spec.isHollow?.(item.body) ?? false,
         departMs: atMs,
         arriveMs: isOutgoing ? atMs + DEPART_ANIMATION_MS : atMs,

@@ -37,7 +37,7 @@ const includesFields = (action: Action, part: Action): boolean =>
   Object.entries(part).every(([name, value]) => JSON.stringify(action[name]) === JSON.stringify(value))
 
 export function createInputController({ now, isLive, isPaused, act, warn }: InputDependencies): InputController {
-  const selection = signal<PanelSelection>({ letter: null, request: null, pinnedMessage: null, lastColumn: null })
+  const selection = signal<PanelSelection>({ message: null, request: null, pinnedMessage: null, lastColumn: null })
   const target = signal<NodeId | null>(null)
   const confirmingId = signal<string | null>(null)
   const editingId = signal<string | null>(null)
@@ -117,7 +117,7 @@ export function createInputController({ now, isLive, isPaused, act, warn }: Inpu
         ...selection.value,
         [column]: n,
         lastColumn: column,
-        ...(column === 'letter' ? { pinnedMessage: n } : { pinnedRequest: n }),
+        ...(column === 'message' ? { pinnedMessage: n } : { pinnedRequest: n }),
       }
     },
     togglePeer(peer) {
@@ -147,8 +147,8 @@ export function createInputController({ now, isLive, isPaused, act, warn }: Inpu
           entry => sending.value.has(entry.id) && !known.some(({ action }) => includesFields(action, entry.action)),
         )
         // After a reload, reselect the card and ticket whose buttons are held down.
-        for (const { letter: message = selection.value.letter, request = selection.value.request } of outcome.waiting)
-          selection.value = { ...selection.value, letter: message, request }
+        for (const { letter: message = selection.value.message, request = selection.value.request } of outcome.waiting)
+          selection.value = { ...selection.value, message: message, request }
         return setQueue([...known, ...resent])
       }
       const index =
@@ -166,10 +166,10 @@ export function createInputController({ now, isLive, isPaused, act, warn }: Inpu
     observe(panel, question = null) {
       const previous = selection.value
       // Store only the displayed selection. The other column chooses again when it becomes active.
-      const message = panel.selection.letter ?? previous.letter
+      const message = panel.selection.message ?? previous.message
       const request = panel.selection.request ?? previous.request
-      if (message !== previous.letter || request !== previous.request)
-        selection.value = { ...previous, letter: message, request }
+      if (message !== previous.message || request !== previous.request)
+        selection.value = { ...previous, message: message, request }
       for (let number = 1; number <= SHORTCUT_MAX; number++) {
         const button = buttonForShortcut(panel, number)
         // A button released on resume counts as changed, or a student still pressing it would act twice.

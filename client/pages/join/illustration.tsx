@@ -16,8 +16,8 @@ const clearings = [
   { x: 0.84, y: 0.39, radius: 0.13 },
 ]
 const packets = [
-  { family: 'answer', letter: 'K', x: 0.33, y: 0.4 },
-  { family: 'beat', letter: 'H', x: 0.66, y: 0.465 },
+  { family: 'answer', glyph: 'K', x: 0.33, y: 0.4 },
+  { family: 'beat', glyph: 'H', x: 0.66, y: 0.465 },
 ] as const
 const percent = (fraction: number): string => `${fraction * 100}%`
 
@@ -39,7 +39,7 @@ export function Illustration() {
         </svg>
         {peers.map(({ id, x, y, ring, ...node }) => (
           <span class="art-at" style={{ left: percent(x), top: percent(y) }}>
-            <NodeGlyph letter={id} sizePx={112} ring={ring === null ? null : { fraction: ring }} {...node} />
+            <NodeGlyph glyph={id} sizePx={112} ring={ring === null ? null : { fraction: ring }} {...node} />
           </span>
         ))}
         {packets.map(({ x, y, ...packet }) => (
@@ -48,7 +48,7 @@ export function Illustration() {
           </span>
         ))}
         <span class="art-at" style={{ left: percent(ownPosition.x), top: percent(ownPosition.y) }}>
-          <NodeGlyph letter="C" isOwn ring={{ fraction: 0.83 }} sizePx={290} />
+          <NodeGlyph glyph="C" isOwn ring={{ fraction: 0.83 }} sizePx={290} />
         </span>
       </FogPanel>
     </div>

@@ -64,7 +64,7 @@ export function Briefing({ game, lobby }: { game: StudentSession; lobby: LobbyVi
           {mission && <Prices mission={mission} lobby={lobby} />}
           {place !== null && (
             <div class="briefing-you">
-              <NodeGlyph letter={place.node} isOwn sizePx={96} />
+              <NodeGlyph glyph={place.node} isOwn sizePx={96} />
               <p>
                 <b>{texts.youAre(place.node)}</b>
                 {role && <strong translate>{role.description}</strong>}

@@ -25,7 +25,7 @@ export function ClusterRoster({
               return (
                 <li>
                   <NodeGlyph
-                    letter={seat.node}
+                    glyph={seat.node}
                     isOwn={isOwn}
                     shape={seat.playedBy === 'bot' ? 'square' : 'circle'}
                     state={isFree ? 'silent' : 'ok'}

@@ -79,7 +79,7 @@ export function Debrief({ game, lobby }: { game: StudentSession; lobby: LobbyVie
             <p class="debrief-lead">{texts.debriefLead}</p>
             {place !== null && (
               <div class="debrief-you">
-                <NodeGlyph letter={place.node} isOwn sizePx={96} />
+                <NodeGlyph glyph={place.node} isOwn sizePx={96} />
                 <b>{texts.youWere(place.node, place.cluster)}</b>
               </div>
             )}

@@ -51,24 +51,24 @@ const pictures = [
   () => (
     <FogPanel clearings={lostMessageClearings}>
       <div class="three-row">
-        <NodeGlyph letter="C" isOwn sizePx={76} />
-        <PacketGlyph family="ask" letter="R" sizePx={24} />
+        <NodeGlyph glyph="C" isOwn sizePx={76} />
+        <PacketGlyph family="ask" glyph="R" sizePx={24} />
       </div>
     </FogPanel>
   ),
   () => (
     <FogPanel clearings={timeoutClearings}>
       <div class="three-row">
-        <NodeGlyph letter="A" ring={{ fraction: 0.3 }} sizePx={92} />
+        <NodeGlyph glyph="A" ring={{ fraction: 0.3 }} sizePx={92} />
       </div>
     </FogPanel>
   ),
   () => (
     <FogPanel clearings={partitionClearings}>
       <div class="three-row">
-        <NodeGlyph letter="A" fill="full" isLeader sizePx={76} />
+        <NodeGlyph glyph="A" fill="full" isLeader sizePx={76} />
         <PartitionGlyph heightPx={110} />
-        <NodeGlyph letter="D" fill="full" isLeader sizePx={76} />
+        <NodeGlyph glyph="D" fill="full" isLeader sizePx={76} />
       </div>
     </FogPanel>
   ),
@@ -174,7 +174,7 @@ export function Lobby({ game, lobby }: { game: StudentSession; lobby: LobbyView 
             </h1>
             <div class="meet-node">
               <NodeGlyph
-                letter={place?.node ?? '?'}
+                glyph={place?.node ?? '?'}
                 isOwn
                 ring={{ fraction: 0.75 }}
                 sizePx={300}

@@ -122,7 +122,7 @@ export function ClusterCard({
         '--size': cellScale(cell),
         '--name': `${fontSizePx('name', cell)}px`,
         '--metric': `${fontSizePx('metric', cell)}px`,
-        '--letter': `${arc.radiusPx}px`,
+        '--glyph-size': `${arc.radiusPx}px`,
         '--text': `${fontSizePx('text', cell)}px`,
       }}
     >

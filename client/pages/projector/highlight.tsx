@@ -95,7 +95,7 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
                 <g transform={`translate(${x - 30} ${y - 30})`}>
                   <PacketGlyph
                     family={spec.family}
-                    letter={spec.letter}
+                    glyph={spec.glyph}
                     hollow={spec.isHollow?.(body) ?? false}
                     sizePx={40}
                   />

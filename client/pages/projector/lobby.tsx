@@ -59,7 +59,7 @@ function SeatRing({ name, seats, cell }: { name: string; seats: ProjectorCluster
       <h2 style={{ top: `${nameY}px`, fontSize: `${Math.max(15, 0.8 * radiusPx)}px` }}>{name}</h2>
       {seats.map(({ node, connected }, index) => (
         <span style={{ left: `${points[index]?.x ?? 0}px`, top: `${points[index]?.y ?? 0}px` }}>
-          <NodeGlyph letter={node} state={connected ? 'ok' : 'silent'} sizePx={radiusPx * GLYPH_WIDTH_PER_RADIUS} />
+          <NodeGlyph glyph={node} state={connected ? 'ok' : 'silent'} sizePx={radiusPx * GLYPH_WIDTH_PER_RADIUS} />
         </span>
       ))}
     </section>

@@ -25,7 +25,7 @@ export function SeatReportView({ loaded, own: { seat, name } }: { loaded: Loaded
       <header class="report-head">
         <p>{mission.title}</p>
         <h1>
-          <NodeGlyph letter={node} state="ok" sizePx={56} /> {name ?? texts.seatHead(node, report.cluster)}
+          <NodeGlyph glyph={node} state="ok" sizePx={56} /> {name ?? texts.seatHead(node, report.cluster)}
         </h1>
         <p class="quiet">
           {name !== null && `${node}, `}

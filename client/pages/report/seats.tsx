@@ -55,7 +55,7 @@ export function SeatTable({
               {showsCluster && <td>{report.cluster}</td>}
               <th scope="row">
                 <span class="report-node">
-                  <NodeGlyph letter={seat.node} state="ok" sizePx={30} isOwn={isOwn} />
+                  <NodeGlyph glyph={seat.node} state="ok" sizePx={30} isOwn={isOwn} />
                   {isOwn && <small>{texts.own}</small>}
                 </span>
               </th>

@@ -20,7 +20,7 @@ export function CardSamples() {
         <h3>Inbox</h3>
         <InboxCard
           state="hot"
-          packet={{ family: 'ask', letter: 'R' }}
+          packet={{ family: 'ask', glyph: 'R' }}
           sentence="D asks for your vote in term 3"
           explanation="You are in term 2. You have not voted in term 3."
           kind="REQUEST_VOTE"
@@ -31,14 +31,14 @@ export function CardSamples() {
         </InboxCard>
         <InboxCard
           state="new"
-          packet={{ family: 'beat', letter: 'H' }}
+          packet={{ family: 'beat', glyph: 'H' }}
           sentence="A says it leads term 2"
           kind="HEARTBEAT"
           age="1.1 s ago"
         />
         <InboxCard
           state="done"
-          packet={{ family: 'answer', letter: 'Y' }}
+          packet={{ family: 'answer', glyph: 'Y' }}
           sentence="D votes for you in term 1"
           explanation="Term 1 is over."
           kind="VOTE"
@@ -46,7 +46,7 @@ export function CardSamples() {
         />
         <InboxCard
           state="old"
-          packet={{ family: 'beat', letter: 'H' }}
+          packet={{ family: 'beat', glyph: 'H' }}
           sentence="A says it leads term 2"
           kind="HEARTBEAT"
           age="7.2 s ago"

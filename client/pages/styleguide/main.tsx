@@ -174,28 +174,28 @@ export function StageSamples({ theme }: { theme: 'dark' | 'light' }) {
 }
 
 const NODE_SAMPLES: readonly (NodeGlyphProps & { name: string })[] = [
-  { name: 'follower', letter: 'C', badge: 'T2' },
-  { name: 'candidate', letter: 'C', fill: 'third', badge: 'T3' },
-  { name: 'leader', letter: 'C', fill: 'full', isLeader: true, badge: 'T3' },
-  { name: 'you', letter: 'C', isOwn: true, ring: { fraction: 0.66 } },
-  { name: 'bot', letter: 'C', shape: 'square', badge: 'T2' },
-  { name: 'paused', letter: 'C', state: 'paused', badge: 'T3' },
-  { name: 'crashed', letter: 'C', state: 'crashed', badge: 'T3' },
-  { name: 'selected', letter: 'C', selected: true },
-  { name: 'heard', letter: 'C', ring: { fraction: 0.7 } },
-  { name: 'suspected', letter: 'C', state: 'suspected' },
-  { name: 'never heard', letter: 'C', state: 'silent' },
-  { name: 'you lead', letter: 'C', isOwn: true, fill: 'full', isLeader: true, badge: 'T3' },
+  { name: 'follower', glyph: 'C', badge: 'T2' },
+  { name: 'candidate', glyph: 'C', fill: 'third', badge: 'T3' },
+  { name: 'leader', glyph: 'C', fill: 'full', isLeader: true, badge: 'T3' },
+  { name: 'you', glyph: 'C', isOwn: true, ring: { fraction: 0.66 } },
+  { name: 'bot', glyph: 'C', shape: 'square', badge: 'T2' },
+  { name: 'paused', glyph: 'C', state: 'paused', badge: 'T3' },
+  { name: 'crashed', glyph: 'C', state: 'crashed', badge: 'T3' },
+  { name: 'selected', glyph: 'C', selected: true },
+  { name: 'heard', glyph: 'C', ring: { fraction: 0.7 } },
+  { name: 'suspected', glyph: 'C', state: 'suspected' },
+  { name: 'never heard', glyph: 'C', state: 'silent' },
+  { name: 'you lead', glyph: 'C', isOwn: true, fill: 'full', isLeader: true, badge: 'T3' },
 ]
 
 const PACKET_SAMPLES = [
-  { name: 'beat', family: 'beat', letter: 'H' },
-  { name: 'ask', family: 'ask', letter: 'R' },
-  { name: 'answer, yes', family: 'answer', letter: 'Y' },
-  { name: 'answer, no', family: 'answer', letter: 'N', hollow: true },
-  { name: 'order', family: 'order', letter: 'S' },
-  { name: 'customer', family: 'customer', letter: 'P' },
-  { name: 'old', family: 'beat', letter: 'H', dim: true },
+  { name: 'beat', family: 'beat', glyph: 'H' },
+  { name: 'ask', family: 'ask', glyph: 'R' },
+  { name: 'answer, yes', family: 'answer', glyph: 'Y' },
+  { name: 'answer, no', family: 'answer', glyph: 'N', hollow: true },
+  { name: 'order', family: 'order', glyph: 'S' },
+  { name: 'customer', family: 'customer', glyph: 'P' },
+  { name: 'old', family: 'beat', glyph: 'H', dim: true },
 ] as const
 
 /** Samples of node, packet and invariant status symbols. */

@@ -43,7 +43,7 @@ export function drawPackets(
     if (queueIndex !== null) offsetInQueue(packet, queueIndex, pose)
     if (packet.unknown === true) pose.alpha *= unknownAlpha
     const rotationStep = packet.family === 'answer' ? Math.round((pose.angle / (Math.PI * 2)) * ROTATION_STEPS) : 0
-    const key = `packet ${packet.family} ${packet.letter} ${packet.hollow} ${rotationStep} ${packetPx}`
+    const key = `packet ${packet.family} ${packet.glyph} ${packet.hollow} ${rotationStep} ${packetPx}`
     const image = showSprite(surface, images[visibleCount], { key, sizePx: packetPx * 1.6, depth: 6 }, context =>
       paintPacket(context, packet, (rotationStep / ROTATION_STEPS) * Math.PI * 2, packetPx, palette),
     )

@@ -1,7 +1,7 @@
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
 import { NO_PLAN } from '../../round/cluster/cluster-plans.ts'
 import type { InitialPlan } from '../../round/cluster/cluster-plans.ts'
@@ -26,7 +26,7 @@ const PLANS_MAX = 16
  * on the class record, so a restored round runs the same plan.
  */
 export function initialPlanOf({ chaos, plan, setUp, durationMs }: RoundRecord): InitialPlan {
-  const mission = scenarios[setUp.scenario]
+  const mission = missions[setUp.scenario]
   if (!chaos || mission === undefined) return NO_PLAN
   return plan === undefined
     ? { steps: fitStepsToRound(mission, durationMs, setUp.position), name: '', seed: null }
@@ -42,7 +42,7 @@ export function initialPlanOf({ chaos, plan, setUp, durationMs }: RoundRecord): 
  * none.
  */
 export function validateCustomPlan({ plan, setUp }: ClassRecord): Rejection | null {
-  const mission = scenarios[setUp.scenario]
+  const mission = missions[setUp.scenario]
   const problem =
     plan === undefined || mission === undefined
       ? null
@@ -64,7 +64,7 @@ export async function runPlan(
     return `At most ${PLANS_MAX} plans run in a cluster at a time. Wait for one to end, or halt all chaos.`
   for (const { mission, sim, header } of clusters) {
     const problem = validatePlan(plan, {
-      mission: mission,
+      mission,
       nodes: sim.ids.length,
       position: header.settings.position ?? null,
     })

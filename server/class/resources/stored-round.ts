@@ -4,7 +4,7 @@ import { startDebrief } from '#shared/classroom/class-phases.ts'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import { recordingEndMs, inputsOf } from '#shared/recording/format.ts'
 import type { Entry, Header } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { SIM_VERSION } from '#shared/sim/simulation.ts'
 import { NotStored } from '../../round/class-log.ts'
@@ -28,7 +28,7 @@ export async function readStoredHeaders(owned: OwnedClass, playing: RoundRecord)
 }
 
 export const isCurrentVersion = ({ simVersion, scenario: mission, scenarioVersion: missionVersion }: Header): boolean =>
-  simVersion === SIM_VERSION && missionVersion === scenarios[mission]?.version
+  simVersion === SIM_VERSION && missionVersion === missions[mission]?.version
 
 /** Reads the log records of a round in order, in batches. */
 export const readRoundBatches = ({ id, store }: OwnedClass, { round }: RoundRecord): AsyncIterable<StoredRecord[]> =>

@@ -6,7 +6,7 @@ import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { describeCondition, describeStep } from '#shared/describe/plans.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { formatFaultCatalogue } from '../fault-catalogue.ts'
 import { readPlanFile } from '../chaos.ts'
@@ -25,7 +25,7 @@ The first checks a chaos plan and tells it as a timeline. The second writes the 
   FILE             a plan, as this command or the instructor view saves it
   --json           the plan itself instead of the timeline, in one order of its fields
   --random SEED    the seed of a random plan: faults until three fifths of the round, then all is healed
-  --mission ID    the mission whose limits it keeps: ${Object.keys(scenarios).join(', ')} (election)
+  --mission ID    the mission whose limits it keeps: ${Object.keys(missions).join(', ')} (election)
   --nodes N        nodes of the cluster (the mission's usual number)
   --minutes N      simulated length of the round, 1 to ${MINUTES_MAX} (5)
 

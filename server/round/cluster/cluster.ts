@@ -6,7 +6,7 @@ import { watchQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import type { QualityWatcher } from '#shared/analysis/decisions/decision-quality.ts'
 import { inputsOf, plannedDurationMs } from '#shared/recording/format.ts'
 import type { Entry, Header } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -105,7 +105,7 @@ export class Cluster {
     events: ClusterEvents,
     replayer: Replayer = runToCompletion,
   ) {
-    const mission = scenarios[header.scenario]
+    const mission = missions[header.scenario]
     assert(mission !== undefined, `there is no mission ${header.scenario}`)
     this.index = index
     this.header = header

@@ -25,7 +25,7 @@ export function backlogOf(mission: Mission, level: Level, self: Self): Backlog {
   const backlog: Backlog = { letters: 0, requests: 0, rule: null }
   const events: NodeEvent[] = [
     ...dueTimers(mission, self),
-    ...self.inbox.flatMap((message): NodeEvent[] => (message.handled ? [] : [{ on: 'message', letter: message }])),
+    ...self.inbox.flatMap((message): NodeEvent[] => (message.handled ? [] : [{ on: 'message', message: message }])),
     ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
   ]
   for (const event of events) {

@@ -69,7 +69,7 @@ export function evaluateAction(
   })
   if (offer !== undefined) {
     const { event, trigger, applicableRules, isDecision } = offer
-    const isSound = isAllowed(event.on === 'message' ? { ...event, letter: unanswered(event.letter) } : event)
+    const isSound = isAllowed(event.on === 'message' ? { ...event, message: unanswered(event.message) } : event)
     return isDecision || !isSound ? toDecision(trigger, isSound, applicableRules) : null
   }
   const events = candidateEventsFor(mission, self, action)

@@ -46,7 +46,7 @@ export function nodeEventOf(self: Self, fact: Fact): NodeEvent | null {
   switch (fact.kind) {
     case 'delivered': {
       const message = self.inbox.findLast(({ n }) => n === fact.letter)
-      return message === undefined ? null : { on: 'message', letter: message }
+      return message === undefined ? null : { on: 'message', message: message }
     }
     case 'requested': {
       const request = self.requests.findLast(({ n }) => n === fact.local)
@@ -67,14 +67,14 @@ export const messageOfferKey = (mission: Mission, { from, body }: InboxMessage):
 function offerKeyOf(mission: Mission, event: NodeEvent, ruleActions: readonly Action[]): string {
   const about = ruleActions.find(item => item.letter === undefined && item.request !== undefined)?.request
   if (about !== undefined) return `${ruleActions.map(({ kind }) => kind).join(' ')} ${about}`
-  if (event.on === 'message') return messageOfferKey(mission, event.letter)
+  if (event.on === 'message') return messageOfferKey(mission, event.message)
   return event.on === 'request' ? `request ${event.request.n}` : triggerOf(event)
 }
 
 /** Returns the actions that the buttons on a message or request would perform. */
 function availableActions(mission: Mission, self: Self, event: NodeEvent): Action[] {
   const target: InboxMessage | PendingRequest | null =
-    event.on === 'message' ? event.letter : event.on === 'request' ? event.request : null
+    event.on === 'message' ? event.message : event.on === 'request' ? event.request : null
   if (target === null) return []
   const type = event.on === 'message' ? 'letter' : 'request'
   const specs: { readonly [kind: string]: ActionSpec<MissionTypes, Action> } = mission.actions
@@ -85,7 +85,7 @@ function availableActions(mission: Mission, self: Self, event: NodeEvent): Actio
       field.type === 'letter' &&
       event.on === 'message' &&
       field.kinds.length > 0 &&
-      !field.kinds.includes(event.letter.body.kind)
+      !field.kinds.includes(event.message.body.kind)
     if (isForOtherKinds || !spec.isOffered(self, target)) return []
     return [{ kind, [name]: target.n, ...spec.autofill?.(self, target) } as Action]
   })
@@ -128,7 +128,7 @@ export function offerOf(
 
 /** Returns true if the action answers the offer, fully or in part. */
 export const answersOffer = (action: Action, { event, ruleActions }: Offer): boolean =>
-  (event.on === 'message' && action.letter === event.letter.n) ||
+  (event.on === 'message' && action.letter === event.message.n) ||
   (event.on === 'request' && action.request === event.request.n) ||
   ruleActions.some(
     item =>
@@ -153,7 +153,7 @@ export function findAnsweredOffer(
   if (message === undefined) return undefined
   const offerKey = messageOfferKey(mission, message)
   const duplicate = open.find(({ key }) => key === offerKey)
-  return duplicate === undefined ? undefined : { ...duplicate, event: { on: 'message', letter: message } }
+  return duplicate === undefined ? undefined : { ...duplicate, event: { on: 'message', message: message } }
 }
 
 /**
@@ -163,7 +163,7 @@ export function findAnsweredOffer(
 export function candidateEventsFor(mission: Mission, self: Self, action: Action): NodeEvent[] {
   const message = self.inbox.find(({ n }) => n === action.letter)
   const request = self.requests.find(({ n }) => n === action.request)
-  if (message !== undefined) return [{ on: 'message', letter: message }]
+  if (message !== undefined) return [{ on: 'message', message: message }]
   if (request !== undefined) return [{ on: 'request', request }]
   const timers = mission.timers(self)
   return (mission.rules[action.kind]?.on ?? []).flatMap((trigger): NodeEvent[] => {
@@ -173,6 +173,6 @@ export function candidateEventsFor(mission: Mission, self: Self, action: Action)
       return dueMs === undefined ? [] : [{ on: 'timer', name, dueMs: dueMs ?? self.clockMs }]
     }
     const latest = on === 'message' ? self.inbox.findLast(({ body }) => body.kind === name) : undefined
-    return latest === undefined ? [] : [{ on: 'message', letter: latest }]
+    return latest === undefined ? [] : [{ on: 'message', message: latest }]
   })
 }

@@ -29,7 +29,7 @@ export function pendingTasks(mission: Mission, level: Level, self: Self): Pendin
   const tasks = new Map<string, PendingTask>()
   const events = [
     ...dueTimers(mission, self),
-    ...self.inbox.map((message): NodeEvent => ({ on: 'message', letter: message })),
+    ...self.inbox.map((message): NodeEvent => ({ on: 'message', message: message })),
     ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
   ]
   for (const { n } of self.requests.filter(request => hasManualActionFor(mission, level, self, request)))

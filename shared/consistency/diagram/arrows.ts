@@ -15,7 +15,7 @@ const LINE_CLEARANCE = 13
 export interface Arrows {
   lines: string[]
   labels: string[]
-  reasons: { letter: string; text: string }[]
+  reasons: { label: string; text: string }[]
 }
 
 /**
@@ -42,14 +42,14 @@ export function drawArrows(
     countByPair.set(pairOf(edge), nth + 1)
     return [
       {
-        letter: GLYPHS.charAt(n),
+        label: GLYPHS.charAt(n),
         text: `${a.number ?? '?'} before ${b.number ?? '?'}: ${edge.why}`,
         route: router.route(a, b, nth, edges.filter(item => pairOf(item) === pairOf(edge)).length),
       },
     ]
   })
   const usedSpots: Point[] = []
-  const labels = routed.map(({ letter: glyph, route: { points } }) => {
+  const labels = routed.map(({ label: glyph, route: { points } }) => {
     const near = (item: Point, other: Point, distance: number): boolean =>
       Math.max(Math.abs(item.x - other.x), Math.abs(item.y - other.y)) <= distance
     const isApart = (spot: Point): boolean => !usedSpots.some(item => near(item, spot, LABEL_CLEARANCE))
@@ -84,7 +84,7 @@ export function drawArrows(
         `<path d="${route.path}" fill="none" stroke="${colour.order}" stroke-width="2" marker-end="url(#netsplit-arrow)"/>`,
     ),
     labels,
-    reasons: routed.map(({ letter: glyph, text }) => ({ letter: glyph, text })),
+    reasons: routed.map(({ label: glyph, text }) => ({ label: glyph, text })),
   }
 }
 

@@ -110,7 +110,7 @@ export function drawWitness(witness: Witness, history: History, captions: Diagra
       ? 2
       : 1
   const inColumn = Math.ceil(reasons.length / columns)
-  reasons.forEach(({ letter: glyph, text: reason }, n) => {
+  reasons.forEach(({ label: glyph, text: reason }, n) => {
     const x = MARGIN + Math.floor(n / inColumn) * half
     const lineY = y + 24 * ((n % inColumn) + 1)
     parts.push(drawGlyph(glyph, x + 9, lineY - 5))

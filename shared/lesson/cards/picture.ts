@@ -40,8 +40,8 @@ export interface Clearing {
 /** `at` is the centre of a node, packet, event or icon, and the top left corner of fog or hatching. */
 export type CardShape =
   | PlainMark
-  | ({ kind: 'node'; at: Point; letter: string } & NodeStyle)
-  | { kind: 'packet'; at: Point; family: MessageFamily; letter: string; size: number }
+  | ({ kind: 'node'; at: Point; glyph: string } & NodeStyle)
+  | { kind: 'packet'; at: Point; family: MessageFamily; glyph: string; size: number }
   /** A packet that is wide enough for a caption. */
   | ({ kind: 'slip'; at: Point; family: MessageFamily; caption: string; width: number; height: number } & PacketStyle)
   /** A fan-out with too many links to draw as arrows. */
@@ -56,7 +56,7 @@ export type CardShape =
 export const node = (at: Point, glyph: string, style: NodeStyle = {}): CardShape => ({
   kind: 'node',
   at,
-  letter: glyph,
+  glyph: glyph,
   ...style,
 })
 
@@ -64,7 +64,7 @@ export const packet = (at: Point, family: MessageFamily, glyph: string, size = 3
   kind: 'packet',
   at,
   family,
-  letter: glyph,
+  glyph: glyph,
   size,
 })
 

@@ -11,7 +11,7 @@ import type { Cue, CuePosition, RunningSession, SessionFaults, SessionPlan } fro
 import { SUMMARY_SENTENCE_COUNT } from '../../classroom/session/slides.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
 import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
-import { scenarios } from '../../missions/index.ts'
+import { missions } from '../../missions/index.ts'
 import { findPosition } from '../../sim/model/view/position.ts'
 import type { PlannedFault } from '../../sim/model/plan.ts'
 import {
@@ -97,7 +97,7 @@ export function beginSession(record: ClassRecord, plan: SessionPlan | null, cont
 
 /** Returns the cluster size for a round: that of its start position, or else the class's current size. */
 const clusterSizeFor = (record: ClassRecord, missionId: string, position: string | undefined): number =>
-  findPosition(scenarios[missionId], position)?.nodes ?? record.setUp.clusterSize
+  findPosition(missions[missionId], position)?.nodes ?? record.setUp.clusterSize
 
 /**
  * Returns why a round of the plan cannot be played, or null, so that the error appears before the lesson and not during
@@ -110,7 +110,7 @@ function validateRounds(record: ClassRecord, { mission: { faults, ...mission }, 
     const configured = configureRound({ ...record, phase: 'lobby' }, { ...mission, clusterSize, minutes, position })
     if (!configured.ok) return configured.reason
   }
-  return faults === 'leader-paused' && scenarios[mission.scenario]?.leading === undefined
+  return faults === 'leader-paused' && missions[mission.scenario]?.leaderTracker === undefined
     ? 'Nobody leads in this mission. Choose other faults for the session plan.'
     : null
 }

@@ -47,16 +47,16 @@ const base: Omit<
   nodes: { min: 3, defaultCount: 5, max: 7 },
   timings,
   ...usualPace,
-  state,
-  settled: ['posts'],
+  initialState: state,
+  immutableLists: ['posts'],
   messages: {
-    news: { letter: 'L', family: 'beat', name: 'NEWS', subject: () => '' },
-    'ask-lists': { letter: 'Q', family: 'ask', name: 'ASK_LISTS', subject: aboutRequest },
-    lists: { letter: 'V', family: 'answer', name: 'LISTS', subject: aboutRequest },
-    'ask-loan': { letter: 'R', family: 'ask', name: 'ASK_LOAN', subject: aboutRequest },
-    loan: { letter: 'Y', family: 'answer', name: 'LOAN', subject: aboutRequest },
+    news: { glyph: 'L', family: 'beat', name: 'NEWS', subject: () => '' },
+    'ask-lists': { glyph: 'Q', family: 'ask', name: 'ASK_LISTS', subject: aboutRequest },
+    lists: { glyph: 'V', family: 'answer', name: 'LISTS', subject: aboutRequest },
+    'ask-loan': { glyph: 'R', family: 'ask', name: 'ASK_LOAN', subject: aboutRequest },
+    loan: { glyph: 'Y', family: 'answer', name: 'LOAN', subject: aboutRequest },
   },
-  arrive,
+  onDelivery: arrive,
   timers(self) {
     const waits = self.requests.flatMap(request => waitsUntilMs(self, request) ?? [])
     return { news: self.memory.toldAtMs + timeOf(self, 'newsMs'), wait: waits.length === 0 ? null : Math.min(...waits) }
@@ -65,7 +65,7 @@ const base: Omit<
   levels,
   misconceptions,
   workload,
-  needs: () => 'itself',
+  dependencies: () => 'itself',
   outcome: ({ kind }) => (kind === 'refused' ? 'refused' : 'served'),
   pay: {
     wrongCosts: USUAL_PRICES.wrongCosts,
@@ -74,9 +74,9 @@ const base: Omit<
   },
   invariants,
   metrics,
-  bentClocks: false,
-  chaos,
-  chaosLimits,
+  allowsClockFaults: false,
+  faultPlan: chaos,
+  randomFaultLimits: chaosLimits,
   allows,
 }
 
@@ -95,12 +95,15 @@ export function capIn(words: CapWords): Mission<Cap> {
     lesson: words.lesson,
     actions: actionsIn(words.keys),
     refusals: words.refusals,
-    choices: {
+    parameters: {
       refusedCosts: price('refusedCosts', PRICE_MAX),
       markedCosts: price('markedCosts', PRICE_MAX),
       [WRONG_COSTS]: price(WRONG_COSTS, WRONG_COSTS_MAX),
     },
-    behind: { unit: words.behind, of: ({ lists }) => Object.values(countsOf(lists)).reduce((a, b) => a + b, 0) },
+    replicationProgress: {
+      unit: words.behind,
+      of: ({ lists }) => Object.values(countsOf(lists)).reduce((a, b) => a + b, 0),
+    },
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
     botLog: botLogIn(words.debrief),

@@ -52,13 +52,13 @@ function onStep(step: Step, sort: CapRule['sort'], on: readonly Trigger[]): CapR
 export const withMessage =
   (kind: ForMessage): CapRule['act'] =>
   (_self, event) =>
-    event.on === 'message' ? [{ kind, letter: event.letter.n }] : []
+    event.on === 'message' ? [{ kind, letter: event.message.n }] : []
 
 const onMessage = (kind: 'merge' | 'tell' | 'lend', sort: CapRule['sort'], on: readonly Trigger[]): CapRule => ({
   on,
   sort,
   sentence: english.rules[kind],
-  when: (_self, event) => event.on === 'message' && !event.letter.handled,
+  when: (_self, event) => event.on === 'message' && !event.message.handled,
   act: withMessage(kind),
 })
 

@@ -127,7 +127,7 @@ function allowsFor(self: Self, request: Request, action: Action): boolean {
 /** What a node that plays well could have done, with what it knew and at the prices of its round. */
 export function allows(self: Self, event: NodeEvent<Cap>, action: Action | 'nothing'): boolean {
   if (action === 'nothing') {
-    const isAsked = event.on === 'message' && ['ask-loan', 'ask-lists'].includes(event.letter.body.kind)
+    const isAsked = event.on === 'message' && ['ask-loan', 'ask-lists'].includes(event.message.body.kind)
     return !isAsked && concernedBy(self, event).every(request => mayWait(self, request))
   }
   if (action.kind === 'set-policy') return action.credit === 0

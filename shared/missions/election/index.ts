@@ -39,13 +39,13 @@ const base: Omit<
   nodes: { min: 3, defaultCount: 5, max: 7 },
   timings,
   ...usualPace,
-  state,
+  initialState: state,
   messages: {
     ...ballotMessages,
-    beat: { letter: 'H', family: 'beat', name: 'HEARTBEAT', subject: message => `${message.term}.${message.beat}` },
-    'beat-ack': { letter: 'K', family: 'answer', name: 'ACK', subject: message => `${message.term}.${message.beat}` },
+    beat: { glyph: 'H', family: 'beat', name: 'HEARTBEAT', subject: message => `${message.term}.${message.beat}` },
+    'beat-ack': { glyph: 'K', family: 'answer', name: 'ACK', subject: message => `${message.term}.${message.beat}` },
   },
-  arrive,
+  onDelivery: arrive,
   timers(self) {
     const { memory } = self
     return {
@@ -74,10 +74,10 @@ const base: Omit<
   pay: { wrongCosts: 30 },
   invariants,
   metrics,
-  leading,
-  bentClocks: false,
-  chaos,
-  chaosLimits,
+  leaderTracker: leading,
+  allowsClockFaults: false,
+  faultPlan: chaos,
+  randomFaultLimits: chaosLimits,
   allows,
 }
 
@@ -90,7 +90,7 @@ export function electionIn(words: ElectionWords): Mission<Election> {
     actions: actionsIn(words.keys),
     refusals: words.refusals,
     timerNames: words.timers,
-    behind: { unit: words.behind, of: disk => disk.term },
+    replicationProgress: { unit: words.behind, of: disk => disk.term },
     ...wordedIn(base, words),
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
@@ -110,10 +110,10 @@ function allows(self: Self, event: Parameters<Mission<Election>['allows']>[1], a
   if (kind === 'lead') return self.memory.role === 'candidate' && self.memory.votes.length >= majority(self)
   if (kind === 'stand') return !mustWait(self)
   if (kind === 'draw-timeout') return true
-  if (kind === 'adopt-term') return event.on === 'message' && event.letter.body.term > self.disk.term
+  if (kind === 'adopt-term') return event.on === 'message' && event.message.body.term > self.disk.term
   switch (event.on) {
     case 'message':
-      if (event.letter.body.kind === 'ask-vote')
+      if (event.message.body.kind === 'ask-vote')
         return kind === 'grant'
           ? mayGrant(self, event)
           : (kind === 'deny' || kind === 'nothing') && !mayGrant(self, event)

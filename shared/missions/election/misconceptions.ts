@@ -35,7 +35,7 @@ export const misconceptions: { readonly [id: string]: Misconception<Election> } 
     replaces: {
       grant: changed(rules.grant, {
         act: (_self, event) => [
-          { kind: 'grant', letter: event.on === 'message' ? event.letter.n : -1, durable: false },
+          { kind: 'grant', letter: event.on === 'message' ? event.message.n : -1, durable: false },
         ],
       }),
       stand: changed(rules.stand, {
@@ -44,7 +44,7 @@ export const misconceptions: { readonly [id: string]: Misconception<Election> } 
       }),
       'adopt-term': changed(rules['adopt-term'], {
         act: (_self, event) => [
-          { kind: 'adopt-term', letter: event.on === 'message' ? event.letter.n : -1, durable: false },
+          { kind: 'adopt-term', letter: event.on === 'message' ? event.message.n : -1, durable: false },
         ],
       }),
     },

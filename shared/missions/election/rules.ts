@@ -10,16 +10,16 @@ type ElectionRule = Rule<Election>
 
 /** The message an event brings. Rules on messages are only ever told of messages. */
 export function messageOf(event: Event): Message | null {
-  return event.on === 'message' ? event.letter.body : null
+  return event.on === 'message' ? event.message.body : null
 }
-const letterOf = (event: Event): number => (event.on === 'message' ? event.letter.n : -1)
-const isNew = (event: Event): boolean => event.on === 'message' && !event.letter.handled
+const letterOf = (event: Event): number => (event.on === 'message' ? event.message.n : -1)
+const isNew = (event: Event): boolean => event.on === 'message' && !event.message.handled
 const termOf = (event: Event): number => messageOf(event)?.term ?? -1
 
 /** Whether the vote that the event asks for may be given. */
 export function mayGrant(self: Self, event: Event): boolean {
   const { term, votedFor } = self.disk
-  const from = event.on === 'message' ? event.letter.from : null
+  const from = event.on === 'message' ? event.message.from : null
   const free = termOf(event) > term || (termOf(event) === term && (votedFor === null || votedFor === from))
   return free && self.memory.role === 'follower' && !mustWait(self)
 }
@@ -75,7 +75,7 @@ export const rules = {
     when: (self, event) =>
       event.on === 'message' &&
       !mayGrant(self, event) &&
-      !(self.disk.term === event.letter.body.term && self.disk.votedFor === event.letter.from),
+      !(self.disk.term === event.message.body.term && self.disk.votedFor === event.message.from),
     act: (_self, event) => [{ kind: 'deny', letter: letterOf(event) }],
   },
   'count-vote': {

@@ -51,7 +51,7 @@ export function isSound(self: Self, action: Action): boolean {
  */
 export function allows(self: Self, event: NodeEvent<ExactlyOnce>, action: Action | 'nothing'): boolean {
   if (action !== 'nothing') return isSound(self, action)
-  if (isBank(self) && event.on === 'message' && isSound(self, { kind: 'busy', letter: event.letter.n })) return true
+  if (isBank(self) && event.on === 'message' && isSound(self, { kind: 'busy', letter: event.message.n })) return true
   return !Object.values<OnceRule>(rules).some(
     ({ on, when }) => on.some(trigger => trigger.startsWith(event.on)) && when(self, event),
   )

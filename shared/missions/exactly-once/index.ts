@@ -42,16 +42,16 @@ const base: Omit<
   version: 1,
   nodes: { min: 3, defaultCount: 5, max: 7 },
   timings,
-  cast: (nodes, turn) => Object.fromEntries(nodes.map((id, seat) => [id, seat === turn ? 'bank' : 'till'])),
+  assignRoles: (nodes, turn) => Object.fromEntries(nodes.map((id, seat) => [id, seat === turn ? 'bank' : 'till'])),
   ...usualPace,
-  state,
-  settled: ['book'],
+  initialState: state,
+  immutableLists: ['book'],
   messages: {
-    charge: { letter: 'S', family: 'order', name: 'CHARGE', subject: ({ key }) => key },
-    booked: { letter: 'K', family: 'answer', name: 'BOOKED', subject: ({ key }) => key },
-    busy: { letter: 'N', family: 'answer', name: 'BUSY', subject: ({ key }) => key, isHollow: () => true },
+    charge: { glyph: 'S', family: 'order', name: 'CHARGE', subject: ({ key }) => key },
+    booked: { glyph: 'K', family: 'answer', name: 'BOOKED', subject: ({ key }) => key },
+    busy: { glyph: 'N', family: 'answer', name: 'BUSY', subject: ({ key }) => key, isHollow: () => true },
   },
-  arrive(self, from, message) {
+  onDelivery(self, from, message) {
     self.memory.heardAtMs[from] = self.clockMs
     hear(self, message)
   },
@@ -66,15 +66,15 @@ const base: Omit<
   levels,
   misconceptions,
   workload,
-  needs: ({ bank }) => ({ nodes: [bank] }),
+  dependencies: ({ bank }) => ({ nodes: [bank] }),
   outcome: ({ kind }) => (kind === 'paid' ? 'served' : 'refused'),
   // No wrong idea serves more customers than good play, so any price will do. At 3 a guess must be right 3 times in 4.
   pay: { wrongCosts: 3, payer: ({ values }) => String(values['payer']), partners: ['bank'] },
   invariants,
   metrics,
-  bentClocks: false,
-  chaos,
-  chaosLimits,
+  allowsClockFaults: false,
+  faultPlan: chaos,
+  randomFaultLimits: chaosLimits,
   allows,
 }
 

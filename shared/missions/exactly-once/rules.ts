@@ -16,7 +16,7 @@ const LAST_PLACES = 1
 const isAbout = (event: Event, { request, tries }: Payment): boolean =>
   event.on === 'request'
     ? event.request.n === request.n
-    : event.on !== 'message' || tries.keys.includes(event.letter.body.key)
+    : event.on !== 'message' || tries.keys.includes(event.message.body.key)
 
 /** Payments of an event that have waited for as long as the till's backoff says. */
 const overdue = (self: Self, event: Event): Payment[] =>
@@ -48,8 +48,8 @@ const atDoor = (kind: 'take' | 'busy', named: Named, holds: (self: Self) => bool
   ...named,
   on: ['message charge'],
   role: 'bank',
-  when: (self, event) => event.on === 'message' && isAtDoor(self, event.letter) && holds(self),
-  act: (_self, event) => (event.on === 'message' ? [{ kind, letter: event.letter.n }] : []),
+  when: (self, event) => event.on === 'message' && isAtDoor(self, event.message) && holds(self),
+  act: (_self, event) => (event.on === 'message' ? [{ kind, letter: event.message.n }] : []),
 })
 
 const atDesk = (kind: 'book' | 'repeat', named: Named, holds: (self: Self, charge: Charge) => boolean): OnceRule => ({

@@ -38,9 +38,9 @@ const base: Omit<
   nodes: { min: 3, defaultCount: 5, max: 7 },
   timings,
   ...usualPace,
-  state,
-  messages: { beat: { letter: 'H', family: 'beat', name: 'HEARTBEAT', subject: message => `${message.beat}` } },
-  arrive,
+  initialState: state,
+  messages: { beat: { glyph: 'H', family: 'beat', name: 'HEARTBEAT', subject: message => `${message.beat}` } },
+  onDelivery: arrive,
   timers(self) {
     const { memory } = self
     const timers: { [name: string]: ClockMs | null } = {
@@ -62,9 +62,9 @@ const base: Omit<
   pay: { wrongCosts: 10, metric: 'accuracy', payer: ({ values }) => String(values['node']) },
   invariants,
   metrics,
-  bentClocks: false,
-  chaos,
-  chaosLimits,
+  allowsClockFaults: false,
+  faultPlan: chaos,
+  randomFaultLimits: chaosLimits,
   allows,
 }
 

@@ -9,8 +9,8 @@ type Event = NodeEvent<Heartbeat>
 type HeartbeatRule = Rule<Heartbeat>
 
 const doubts: readonly Trigger[] = NODE_IDS.map((peer): Trigger => `timer ${doubtName(peer)}`)
-export const senderOf = (event: Event): NodeId | null => (event.on === 'message' ? event.letter.from : null)
-const messageOf = (event: Event): number => (event.on === 'message' ? event.letter.n : -1)
+export const senderOf = (event: Event): NodeId | null => (event.on === 'message' ? event.message.from : null)
+const messageOf = (event: Event): number => (event.on === 'message' ? event.message.n : -1)
 const inDoubt = (event: Event): NodeId | null => (event.on === 'timer' ? doubted(event.name) : null)
 
 /** Whether the timeout of the peer that an alarm names has run out, and it is still believed alive. */
@@ -33,7 +33,7 @@ export const rules = {
     on: ['message beat'],
     sort: 'decision',
     sentence: english.rules.trust,
-    when: (self, event) => event.on === 'message' && clears(self, event.letter),
+    when: (self, event) => event.on === 'message' && clears(self, event.message),
     act: (_self, event) => [{ kind: 'trust', letter: messageOf(event) }],
   },
   tune: {

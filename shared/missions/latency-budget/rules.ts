@@ -19,7 +19,7 @@ const HEDGE_SLACK_MS = 4_000
 /** The requests that an event may be about. */
 function concerned(self: Self, event: Event): readonly Request[] {
   if (event.on === 'request') return self.requests.filter(({ n }) => n === event.request.n)
-  if (event.on === 'message') return self.requests.filter(({ n }) => n === event.letter.body.request)
+  if (event.on === 'message') return self.requests.filter(({ n }) => n === event.message.body.request)
   return self.requests
 }
 
@@ -37,8 +37,8 @@ export const forMessage = (
   kind: Extract<Action, { letter: number }>['kind'],
   holds: Holds<InboxMessage<Message>>,
 ): Deed => ({
-  when: (self, event) => event.on === 'message' && !event.letter.handled && holds(self, event.letter),
-  act: (_self, event) => (event.on === 'message' ? [{ kind, letter: event.letter.n }] : []),
+  when: (self, event) => event.on === 'message' && !event.message.handled && holds(self, event.message),
+  act: (_self, event) => (event.on === 'message' ? [{ kind, letter: event.message.n }] : []),
 })
 
 export const isUnasked: Holds<Request> = (self, request) => pageOf(self, request) === undefined
@@ -111,7 +111,7 @@ export const timers = (self: Self): { readonly [name: string]: ClockMs | null } 
 
 /** Whether good rules would act on an event now. */
 function asksForSomething(self: Self, event: Event): boolean {
-  const about = event.on === 'message' ? ` ${event.letter.body.kind}` : event.on === 'timer' ? ` ${event.name}` : ''
+  const about = event.on === 'message' ? ` ${event.message.body.kind}` : event.on === 'timer' ? ` ${event.name}` : ''
   return Object.values<LatencyRule>(rules).some(
     rule => rule.on.some(trigger => trigger === event.on + about) && rule.when(self, event),
   )

@@ -87,7 +87,7 @@ export function isSound(self: Self, action: Action): boolean {
  */
 export function allows(self: Self, event: NodeEvent<Lease>, action: Action | 'nothing'): boolean {
   if (action !== 'nothing') return isSound(self, action)
-  if (self.role === 'file' && event.on === 'message' && !isCurrent(self, event.letter.n)) return true
+  if (self.role === 'file' && event.on === 'message' && !isCurrent(self, event.message.n)) return true
   return !Object.values<LeaseRule>(rules).some(
     ({ on, when }) => on.some(trigger => trigger.startsWith(event.on)) && when(self, event),
   )

@@ -56,15 +56,15 @@ export const answering = (
   sentence: english.rules[sentence],
   when: (self, event) =>
     event.on === 'message' &&
-    actions[kind].isOffered(self, event.letter) &&
-    holds(self, 'token' in event.letter.body ? event.letter.body.token : 0),
-  act: (_self, event) => (event.on === 'message' && kind !== 'take' ? [{ kind, letter: event.letter.n }] : []),
+    actions[kind].isOffered(self, event.message) &&
+    holds(self, 'token' in event.message.body ? event.message.body.token : 0),
+  act: (_self, event) => (event.on === 'message' && kind !== 'take' ? [{ kind, letter: event.message.n }] : []),
 })
 
 /** Takes a grant, and counts its lease from `start`. */
 export const taking = (start: Start): LeaseRule => ({
   ...answering('take', 'handler', 'granted'),
-  act: (_self, event) => (event.on === 'message' ? [{ kind: 'take', letter: event.letter.n, start }] : []),
+  act: (_self, event) => (event.on === 'message' ? [{ kind: 'take', letter: event.message.n, start }] : []),
 })
 
 const hasTime = (self: Self): boolean => leftMs(self) > 0 && leftMs(self) >= self.disk.marginMs

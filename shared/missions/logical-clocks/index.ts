@@ -41,13 +41,13 @@ const base: Omit<
   nodes: { min: 3, defaultCount: 5, max: 7 },
   timings,
   ...usualPace,
-  state,
-  settled: ['log'],
+  initialState: state,
+  immutableLists: ['log'],
   messages: {
-    op: { letter: 'P', family: 'order', name: 'OPERATION', subject: message => message.entry.name },
-    got: { letter: 'K', family: 'answer', name: 'GOT', subject: message => message.name },
+    op: { glyph: 'P', family: 'order', name: 'OPERATION', subject: message => message.entry.name },
+    got: { glyph: 'K', family: 'answer', name: 'GOT', subject: message => message.name },
   },
-  arrive(self, from) {
+  onDelivery(self, from) {
     self.memory.heardAtMs[from] = self.clockMs
   },
   timers: self => ({
@@ -73,13 +73,13 @@ const base: Omit<
     },
   },
   // Whoever has an order stamped or compared needs nobody else.
-  needs: () => 'itself',
+  dependencies: () => 'itself',
   pay: { wrongCosts: 10 },
   invariants,
   metrics,
-  bentClocks: true,
-  chaos,
-  chaosLimits,
+  allowsClockFaults: true,
+  faultPlan: chaos,
+  randomFaultLimits: chaosLimits,
   allows,
 }
 
@@ -93,7 +93,7 @@ export function logicalClocksIn(words: ClockWords): Mission<LogicalClocks> {
     actions: actionsIn(words.keys),
     refusals: words.refusals,
     timerNames: words.timers,
-    behind: { unit: words.behind, of: disk => disk.log.length },
+    replicationProgress: { unit: words.behind, of: disk => disk.log.length },
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
     botLog: botLogIn(words.debrief),
@@ -113,7 +113,7 @@ function allows(self: Self, event: NodeEvent<LogicalClocks>, action: Action | 'n
   if (action === 'nothing') {
     switch (event.on) {
       case 'message': {
-        const entry = opIn(event.letter)
+        const entry = opIn(event.message)
         return entry === null || !isReady(self, entry)
       }
       // A customer may be let wait for what it builds on.

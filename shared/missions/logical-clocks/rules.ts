@@ -90,17 +90,17 @@ export const rules = {
     sort: 'routine',
     sentence: english.rules.ack,
     when: (self, event) => {
-      const entry = event.on === 'message' ? opIn(event.letter) : null
+      const entry = event.on === 'message' ? opIn(event.message) : null
       return entry !== null && entryOf(self, entry.name) !== undefined
     },
-    act: (_self, event) => [{ kind: 'ack', letter: event.on === 'message' ? event.letter.n : -1 }],
+    act: (_self, event) => [{ kind: 'ack', letter: event.on === 'message' ? event.message.n : -1 }],
   },
   note: {
     on: ['message got'],
     sort: 'routine',
     sentence: english.rules.note,
     when: () => true,
-    act: (_self, event) => [{ kind: 'note', letter: event.on === 'message' ? event.letter.n : -1 }],
+    act: (_self, event) => [{ kind: 'note', letter: event.on === 'message' ? event.message.n : -1 }],
   },
   stamp: stampRule(english.rules.stamp, nextStamp),
   answer: answerRule(english.rules.answer, rightAnswer),

@@ -43,7 +43,7 @@ export const misconceptions: { readonly [id: string]: Misconception<Paxos> } = {
     replaces: {
       accept: {
         ...rules.accept,
-        when: (_self, event) => event.on === 'message' && openAsk(event.letter) !== undefined,
+        when: (_self, event) => event.on === 'message' && openAsk(event.message) !== undefined,
       },
     },
     violates: ['promise-kept'],

@@ -12,7 +12,7 @@ type Named = Pick<PaxosRule, 'sort' | 'sentence'>
 const concerned = ({ requests }: Self, event: NodeEvent<Paxos>): PendingRequest<Operation>[] =>
   requests.filter(({ n, operation }) =>
     event.on === 'message'
-      ? operation.flight === event.letter.body.flight
+      ? operation.flight === event.message.body.flight
       : event.on === 'request' && n === event.request.n,
   )
 
@@ -26,13 +26,13 @@ const answering = (
   on:
     kind === 'no' ? ['message prepare', 'message accept'] : [kind === 'promise' ? 'message prepare' : 'message accept'],
   when(self, event) {
-    const ask = event.on === 'message' ? openAsk(event.letter) : undefined
+    const ask = event.on === 'message' ? openAsk(event.message) : undefined
     return ask !== undefined && holds(self, ask)
   },
   act: (_self, event) =>
     event.on !== 'message'
       ? []
-      : [kind === 'no' ? { kind, letter: event.letter.n } : { kind, letter: event.letter.n, durable: true }],
+      : [kind === 'no' ? { kind, letter: event.message.n } : { kind, letter: event.message.n, durable: true }],
 })
 
 /** Proposes once a majority has promised. `pick`: the gate, from the highest report and the customer's wish. */
@@ -99,8 +99,8 @@ export const rules = {
     on: ['message accepted'],
     sort: 'routine',
     sentence: english.rules.tell,
-    when: (self, event) => event.on === 'message' && !event.letter.handled && isNewsForRivals(self, event.letter),
-    act: (_self, event) => (event.on === 'message' ? [{ kind: 'tell', letter: event.letter.n }] : []),
+    when: (self, event) => event.on === 'message' && !event.message.handled && isNewsForRivals(self, event.message),
+    act: (_self, event) => (event.on === 'message' ? [{ kind: 'tell', letter: event.message.n }] : []),
   },
   answer: saying((self, flight) => phaseOf(self, flight) === 'chosen'),
   again: {

@@ -53,20 +53,20 @@ const base: Omit<
   nodes: { min: 3, defaultCount: 5, max: 7 },
   timings,
   ...usualPace,
-  state,
+  initialState: state,
   messages: {
-    query: { letter: 'Q', family: 'ask', name: 'QUERY', subject: message => message.op },
+    query: { glyph: 'Q', family: 'ask', name: 'QUERY', subject: message => message.op },
     value: {
-      letter: 'V',
+      glyph: 'V',
       family: 'answer',
       name: 'VALUE',
       subject: message => message.op,
       isHollow: message => message.copy.value === null,
     },
-    store: { letter: 'S', family: 'order', name: 'STORE', subject: message => message.op },
-    stored: { letter: 'K', family: 'answer', name: 'STORED', subject: message => message.op },
+    store: { glyph: 'S', family: 'order', name: 'STORE', subject: message => message.op },
+    stored: { glyph: 'K', family: 'answer', name: 'STORED', subject: message => message.op },
   },
-  arrive(self, from) {
+  onDelivery(self, from) {
     self.memory.heardAtMs[from] = self.clockMs
   },
   timers(self) {
@@ -96,9 +96,9 @@ const base: Omit<
   pay: { wrongCosts: 100 },
   invariants,
   metrics,
-  bentClocks: true,
-  chaos,
-  chaosLimits,
+  allowsClockFaults: true,
+  faultPlan: chaos,
+  randomFaultLimits: chaosLimits,
   allows,
 }
 
@@ -111,12 +111,12 @@ export function quorumStoreIn(words: QuorumWords): Mission<QuorumStore> {
     lesson: words.lesson,
     actions: actionsIn(words.keys),
     refusals: words.refusals,
-    choices: {
+    parameters: {
       read: { label: words.keys.read, min: 1, max: nodes => nodes, defaultValue: majorityOf },
       write: { label: words.keys.write, min: 1, max: nodes => nodes, defaultValue: majorityOf },
     },
     timerNames: words.timers,
-    behind: { unit: words.behind, of: versionsOf },
+    replicationProgress: { unit: words.behind, of: versionsOf },
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
     botLog: botLogIn(words.debrief),
@@ -154,7 +154,7 @@ function allows(self: Self, event: NodeEvent<QuorumStore>, action: Action | 'not
     case 'request':
       return kind === 'nothing' ? false : kind === 'query'
     case 'message': {
-      const { body } = event.letter
+      const { body } = event.message
       if (body.kind === 'query') return kind === 'answer'
       // To store what is older changes nothing, but its sender waits to hear of it.
       if (body.kind === 'store') return kind === 'ack'

@@ -74,12 +74,12 @@ export const misconceptions: { readonly [id: string]: Misconception<QuorumStore>
       answer: {
         ...rules.answer,
         act: (_self, event) => [
-          { kind: 'answer', letter: event.on === 'message' ? event.letter.n : -1, durable: false },
+          { kind: 'answer', letter: event.on === 'message' ? event.message.n : -1, durable: false },
         ],
       },
       ack: {
         ...rules.ack,
-        act: (_self, event) => [{ kind: 'ack', letter: event.on === 'message' ? event.letter.n : -1, durable: false }],
+        act: (_self, event) => [{ kind: 'ack', letter: event.on === 'message' ? event.message.n : -1, durable: false }],
       },
     },
     violates: ['no-lost-write'],

@@ -7,7 +7,7 @@ import { english } from './words/en.ts'
 
 type Event = NodeEvent<QuorumStore>
 export type QuorumRule = Rule<QuorumStore>
-const messageOf = (event: Event): number => (event.on === 'message' ? event.letter.n : -1)
+const messageOf = (event: Event): number => (event.on === 'message' ? event.message.n : -1)
 
 /** Goes on with whatever an event made ready. `act`: with which request. */
 export function whenReady(
@@ -39,7 +39,7 @@ export const rules = {
     on: ['message value', 'message stored'],
     sort: 'routine',
     sentence: english.rules.count,
-    when: (self, event) => event.on === 'message' && under(self).some(({ one }) => one.op === event.letter.body.op),
+    when: (self, event) => event.on === 'message' && under(self).some(({ one }) => one.op === event.message.body.op),
     act: (_self, event) => [{ kind: 'count', letter: messageOf(event) }],
   },
   store: whenReady('store', english.rules.store, request => ({ kind: 'store', request, durable: true })),

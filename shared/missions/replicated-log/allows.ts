@@ -65,7 +65,7 @@ export function isSound(self: Self, action: Action): boolean {
 
 /** A vote that is not to be had and entries that are here already need no answer: silence does no harm. */
 function mayPass(self: Self, event: NodeEvent<ReplicatedLog>): boolean {
-  const message = event.on === 'message' ? event.letter : null
+  const message = event.on === 'message' ? event.message : null
   if (isMessage(message, 'ask-vote')) return !mayGrant(self, message)
   return (
     isMessage(message, 'append') &&

@@ -14,7 +14,7 @@ type Named = Pick<LogRule, 'sort' | 'sentence'>
 type Event = NodeEvent<ReplicatedLog>
 
 const named = (id: keyof typeof english.rules, sort: LogRule['sort']): Named => ({ sort, sentence: english.rules[id] })
-const openMessage = (event: Event) => (event.on === 'message' && !event.letter.handled ? event.letter : null)
+const openMessage = (event: Event) => (event.on === 'message' && !event.message.handled ? event.message : null)
 
 /** Answers a request for a vote of which something holds. */
 export const onAsk = (
@@ -28,7 +28,7 @@ export const onAsk = (
     const message = openMessage(event)
     return isMessage(message, 'ask-vote') && holds(self, message)
   },
-  act: (_self, event) => (event.on === 'message' ? [{ kind, letter: event.letter.n }] : []),
+  act: (_self, event) => (event.on === 'message' ? [{ kind, letter: event.message.n }] : []),
 })
 
 /** Answers a leader's letter of which something holds. */
@@ -47,7 +47,7 @@ export const onAppend = (
   act: (_self, event) =>
     event.on !== 'message'
       ? []
-      : [kind === 'refuse' ? { kind, letter: event.letter.n } : { kind, letter: event.letter.n, durable }],
+      : [kind === 'refuse' ? { kind, letter: event.message.n } : { kind, letter: event.message.n, durable }],
 })
 
 /** A heartbeat that fits, or a letter with just the entries in which the log ends: to say ok changes no entry. */
@@ -100,7 +100,7 @@ export const rules = {
     ...named('catch-up', 'routine'),
     on: ['message ok', 'message no'],
     when: (self, event) => callsForMore(self, openMessage(event)),
-    act: (_self, event) => (event.on === 'message' ? [{ kind: 'catch-up', letter: event.letter.n }] : []),
+    act: (_self, event) => (event.on === 'message' ? [{ kind: 'catch-up', letter: event.message.n }] : []),
   },
   append: {
     ...named('append', 'handler'),

@@ -124,10 +124,10 @@ const rule = (on: Rule<Copying>['on'], act: (self: Self, event: NodeEvent<Copyin
 
 const rules = {
   apply: rule(['message replica'], (_self, event) =>
-    event.on === 'message' ? [{ kind: 'apply', letter: event.letter.n }] : [],
+    event.on === 'message' ? [{ kind: 'apply', letter: event.message.n }] : [],
   ),
   note: rule(['message applied'], (_self, event) =>
-    event.on === 'message' ? [{ kind: 'note', letter: event.letter.n }] : [],
+    event.on === 'message' ? [{ kind: 'note', letter: event.message.n }] : [],
   ),
   divert: rule(['request'], (self, event) =>
     event.on === 'request' && lineOf(self).length > 1 && followerFor(self, event.request) !== null
@@ -162,14 +162,14 @@ export function withCopies(sharding: Mission<Sharding>): Mission {
   ])
   const copying: Mission<Copying> = {
     ...base,
-    state(...given) {
-      const { disk, memory } = base.state(...given)
+    initialState(...given) {
+      const { disk, memory } = base.initialState(...given)
       return { disk: { ...disk, followers: {}, replicas: {} }, memory }
     },
     messages: {
       ...base.messages,
-      replica: { letter: 'R', family: 'order', name: 'REPLICA', subject: one => `${one.shard.range} ${one.version}` },
-      applied: { letter: 'P', family: 'answer', name: 'APPLIED', subject: one => `${one.range} ${one.version}` },
+      replica: { glyph: 'R', family: 'order', name: 'REPLICA', subject: one => `${one.shard.range} ${one.version}` },
+      applied: { glyph: 'P', family: 'answer', name: 'APPLIED', subject: one => `${one.range} ${one.version}` },
     },
     actions: { ...base.actions, ...Object.fromEntries(keyless) },
     timers: self => ({ ...base.timers(self), desk: waiting(self).length === 0 ? null : self.memory.deskFreeAtMs }),

@@ -11,7 +11,7 @@ import { english } from './words/en.ts'
 
 export type ShardingRule = Rule<Sharding>
 type Event = NodeEvent<Sharding>
-const messageIn = (event: Event): InboxMessage<Message> | null => (event.on === 'message' ? event.letter : null)
+const messageIn = (event: Event): InboxMessage<Message> | null => (event.on === 'message' ? event.message : null)
 
 /** Whether a node could give a range away and keep one. */
 export const canGive = ({ disk }: Node): boolean => disk.leaving === null && disk.held.length > 1
@@ -75,7 +75,7 @@ export function copyRules(takes: (self: Node, shard: Shard) => boolean): { take:
 
 /** A copy that waits is answered before a sentence is begun: its sender can do nothing until then. */
 const mayBegin = (self: Self): boolean =>
-  isHandFree(self) && self.inbox.every(message => copyAsked(self, { on: 'message', letter: message }) === null)
+  isHandFree(self) && self.inbox.every(message => copyAsked(self, { on: 'message', message: message }) === null)
 
 const astray = (self: Node): Self['requests'] =>
   self.requests.filter(({ operation }) => nextHop(self, rangeOf(operation)) !== null)

@@ -12,9 +12,9 @@ export type AskVote = { kind: 'ask-vote'; term: number }
 export type Vote = { kind: 'vote'; term: number; granted: boolean }
 
 export const ballotMessages: { 'ask-vote': MessageSpec<AskVote>; vote: MessageSpec<Vote> } = {
-  'ask-vote': { letter: 'R', family: 'ask', name: 'REQUEST_VOTE', subject: message => `${message.term}` },
+  'ask-vote': { glyph: 'R', family: 'ask', name: 'REQUEST_VOTE', subject: message => `${message.term}` },
   vote: {
-    letter: 'V',
+    glyph: 'V',
     family: 'answer',
     name: 'VOTE',
     subject: message => `${message.term}`,

@@ -18,7 +18,7 @@ function toCachedSet(reservedIds: readonly string[]): ReadonlySet<string> {
 export function isReserved(node: NodeWorld, event: NodeEvent): boolean {
   const id =
     event.on === 'message'
-      ? toGlobalMessageId(node, event.letter.n)
+      ? toGlobalMessageId(node, event.message.n)
       : event.on === 'request'
         ? node.requestIds[event.request.n]
         : undefined

@@ -169,7 +169,7 @@ export interface Misconception<S extends MissionTypes> {
 /** The appearance and identity of one kind of message. */
 export interface MessageSpec<M> {
   /** The letter drawn on the packet. Never A to G, which are node names. */
-  letter: string
+  glyph: string
   family: 'beat' | 'ask' | 'answer' | 'order'
   /** The name on the inbox card, in monospace, e.g. `REQUEST_VOTE`. */
   name: string
@@ -302,9 +302,9 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
   lesson: Lesson
   nodes: { min: number; defaultCount: number; max: number }
   /** Leader tracking. Absent in a mission without leaders, whose screens then never mention one. */
-  leading?: LeaderTracker
+  leaderTracker?: LeaderTracker
   /** Lock holder tracking. Absent in a mission without a lock. */
-  locking?: LockTracker
+  lockTracker?: LockTracker
   /** Returns the named durations. The engine itself reads only `clockErrorMs`, the bound on initial clock offsets. */
   timings(level: Level): Timings
   /**
@@ -316,7 +316,7 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
    * Assigns the roles that `lesson.roles` describes. `turn` is the seat that gets the role that only one node has.
    * Absent in a mission without roles.
    */
-  cast?(nodes: readonly NodeId[], turn: number): Roles
+  assignRoles?(nodes: readonly NodeId[], turn: number): Roles
   /** Start positions, by id. */
   positions?: { readonly [id: string]: StartPosition<S> }
   /** The default help level. L2 if absent. */
@@ -324,14 +324,14 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
   /** The seat with the most decisions, which a student plays in solo practice. Default: the first. */
   practiceSeat?: number
   /** Cluster-wide parameters, by their names in the timings. */
-  choices?: { readonly [name: string]: ClusterParameter }
+  parameters?: { readonly [name: string]: ClusterParameter }
   /** Returns whether correct rules satisfy the invariants with the chosen parameters. Absent if they always do. */
   isSafeWith?(cluster: ClusterInfo): boolean
   /** Returns the simulation speed at the start of a round. */
   speed(level: Level): number
   latency: LatencyDistribution
   /** Returns a node's initial state. After a crash (`restarted`), only `memory` is used: the node keeps its disk. */
-  state(
+  initialState(
     id: NodeId,
     peers: readonly NodeId[],
     clockMs: ClockMs,
@@ -343,17 +343,17 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
    * The keys of `disk` that hold lists of immutable entries, such as a log. Snapshots share those entries, so a write
    * need not copy them.
    */
-  settled?: readonly string[]
+  immutableLists?: readonly string[]
   messages: { readonly [K in S['message']['kind']]: MessageSpec<Extract<S['message'], { kind: K }>> }
   /**
    * Returns a corrupted version of a message, for corruption that no checksum detects. If absent, the mission allows no
    * such fault, and corrupted messages are always discarded.
    */
-  garble?(message: S['message'], rng: Rng): S['message']
+  corrupt?(message: S['message'], rng: Rng): S['message']
   /** Whether clock faults are allowed during a round. False if the mission's safety depends on accurate clocks. */
-  bentClocks: boolean
+  allowsClockFaults: boolean
   /** Runs on each delivery, before any rule. Bookkeeping only: decisions belong in rules. */
-  arrive(self: Self<S>, from: NodeId, message: S['message']): void
+  onDelivery(self: Self<S>, from: NodeId, message: S['message']): void
   actions: { readonly [K in S['action']['kind']]: ActionSpec<S, Extract<S['action'], { kind: K }>> }
   /** The text for each reason why an action can be refused. */
   refusals: MissionRefusalFormatters<S['refusal']>
@@ -388,14 +388,14 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
    * Returns what an operation needs to be served. Default: a majority. A node is not blamed for a request that it could
    * not have served.
    */
-  needs?(operation: S['operation']): Dependency
+  dependencies?(operation: S['operation']): Dependency
   /** Classifies a reply. If absent, every reply counts as served. */
   outcome?(reply: S['reply']): Outcome
   /**
    * A measure of replication progress, read from a replica's disk in `unit`s such as terms or entries. Used to show how
    * far a replica lags. Absent if nothing is replicated.
    */
-  behind?: { unit: string; of(disk: S['disk']): number }
+  replicationProgress?: { unit: string; of(disk: S['disk']): number }
   /** Absent if no consistency checker models the clients' operations. */
   history?: HistorySpec<S>
   invariants: { readonly [id: string]: Invariant }
@@ -411,7 +411,7 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
   botLog?(self: Self<S>, action: S['action'] | null): BotLogLine | null
   view(self: Self<S>): StudentView
   /**
-   * Returns a diagram of the node's beliefs, shown instead of the state panel. `request` and `letter` are the request
+   * Returns a diagram of the node's beliefs, shown instead of the state panel. `request` and `glyph` are the request
    * and the message that the student is handling.
    */
   drawing?(
@@ -433,11 +433,11 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
   describeFact?(fact: Fact, violation?: FactOf<'breached'>): string | null
   badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): Badge
   /**
-   * The default fault plan. `chaosLimits` bounds random plans; if it omits `power-cut`, power failures are not allowed
+   * The default fault plan. `randomFaultLimits` bounds random plans; if it omits `power-cut`, power failures are not allowed
    * in this mission at all.
    */
-  chaos: readonly MissionStep[]
-  chaosLimits: RandomFaultLimits
+  faultPlan: readonly MissionStep[]
+  randomFaultLimits: RandomFaultLimits
   /** Returns whether a correct node could have responded to `event` with `action`. `nothing` means ignoring it. */
   allows(self: Self<S>, event: NodeEvent<S>, action: S['action'] | 'nothing'): boolean
 }

@@ -86,7 +86,7 @@ export type Timings = { readonly [name: string]: number }
 
 /** An event that a node's rules can react to. A rule selects events with a `Trigger`. */
 export type NodeEvent<S extends MissionTypes = MissionTypes> =
-  | { on: 'message'; letter: InboxMessage<S['message']> }
+  | { on: 'message'; message: InboxMessage<S['message']> }
   | { on: 'request'; request: PendingRequest<S['operation']> }
   | { on: 'timer'; name: string; dueMs: ClockMs }
   | { on: 'start'; restarted: boolean }
@@ -96,7 +96,11 @@ export type Trigger = `message ${string}` | `timer ${string}` | 'request' | 'sta
 
 /** Returns the trigger that matches an event. */
 export const triggerOf = (event: NodeEvent): Trigger =>
-  event.on === 'message' ? `message ${event.letter.body.kind}` : event.on === 'timer' ? `timer ${event.name}` : event.on
+  event.on === 'message'
+    ? `message ${event.message.body.kind}`
+    : event.on === 'timer'
+      ? `timer ${event.name}`
+      : event.on
 
 /** A distribution of one-way latency, in integer ms. */
 export type LatencyDistribution =

@@ -132,10 +132,10 @@ function corruptBody(
   body: MissionTypes['message'],
   copyKey: number,
 ): MissionTypes['message'] {
-  const { garble } = run.mission
+  const { corrupt } = run.mission
   const rng = run.nodeRngs[seat]
-  assert(garble !== undefined && rng !== undefined, `mission ${run.mission.id} allows no lies`)
-  return garble.call(run.mission, cloneJson(body) as never, {
+  assert(corrupt !== undefined && rng !== undefined, `mission ${run.mission.id} allows no lies`)
+  return corrupt.call(run.mission, cloneJson(body) as never, {
     between: (purpose, key, min, max) => rng.between(`garble ${purpose}`, `${message} ${copyKey} ${key}`, min, max),
   })
 }

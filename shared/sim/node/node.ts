@@ -73,7 +73,7 @@ export function rulesAt(run: Run, seat: number): RuleIndex {
 export function rulesTriggeredBy(index: RuleIndex, event: NodeEvent): readonly RuleEntry[] | undefined {
   switch (event.on) {
     case 'message':
-      return index.message.get(event.letter.body.kind)
+      return index.message.get(event.message.body.kind)
     case 'timer':
       return index.timer.get(event.name)
     case 'request':
@@ -194,8 +194,8 @@ export function deliver(run: Run, packet: Packet): void {
     before: predecessorsOf(node, packet.sentFact),
     because: packet.corrupted === undefined ? [] : [packet.corrupted.because],
   })
-  run.mission.arrive(self, from, packet.body)
-  handleEvent(run, packet.to, { on: 'message', letter: message })
+  run.mission.onDelivery(self, from, packet.body)
+  handleEvent(run, packet.to, { on: 'message', message: message })
 }
 
 /** Completes the oldest pending fsync and sends the output that was waiting for it. */
@@ -282,7 +282,7 @@ export function runRulesOnPending(run: Run, seat: number, newRules: ReadonlySet<
   const node = nodeAt(run, seat)
   updateClockReading(run, node)
   for (const message of [...node.self.inbox])
-    if (!message.handled) runRules(run, seat, { on: 'message', letter: message }, newRules)
+    if (!message.handled) runRules(run, seat, { on: 'message', message: message }, newRules)
   for (const request of [...node.self.requests]) {
     if (node.self.requests.includes(request)) runRules(run, seat, { on: 'request', request }, newRules)
   }

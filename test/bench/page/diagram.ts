@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-core'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { median } from '../measure.ts'
 import { measureFrameRate, openPage } from './browser.ts'
 import { openFile } from './replaying.ts'
@@ -90,7 +90,7 @@ async function scrub(page: Page): Promise<void> {
 
 /** Runs the diagram benchmark in a new page. */
 export async function measureDiagram(browser: Browser, url: string): Promise<DiagramCost> {
-  const mission = scenarios['quorum-store']
+  const mission = missions['quorum-store']
   if (mission === undefined) throw new Error('there is no mission quorum-store')
   const { page, context } = await openPage(browser, null)
   await page.goto(`${url}/replay`)

@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-core'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { median } from '../measure.ts'
 import { measureFrameRate, heapMb, openPage } from './browser.ts'
 
@@ -37,7 +37,7 @@ export interface FuturesCost {
 }
 
 const recordRoundText = (id: string, rules: string, durationMs: number): string => {
-  const mission = scenarios[id]
+  const mission = missions[id]
   if (mission === undefined) throw new Error(`there is no mission ${id}`)
   return encodeRecording(recordRound(mission, { seed: 3, nodes: 5, durationMs, rules, chaos: 'random', level: 'L2' }))
 }

@@ -1,7 +1,7 @@
 import { faults } from '#shared/faults/index.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { decodeRecording, encodeRecording, inputsOf } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Sample } from './memory.ts'
 
@@ -16,7 +16,7 @@ const SEED = 7
 /** Random faults end after three fifths of a round, so this length has faults throughout the first hour. */
 const ROUND_MS = (HOUR_MS / 3) * 5
 
-const mission = scenarios['election']
+const mission = missions['election']
 if (mission === undefined) throw new Error('the mission election is gone')
 if (globalThis.gc === undefined) throw new Error('run this with --expose-gc')
 const text = encodeRecording(

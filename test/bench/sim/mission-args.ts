@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
 /**
@@ -7,7 +7,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
  * with status 2 on any other argument.
  */
 export function parseMissionArgs(defaultRounds: number): { json: boolean; missions: Mission[]; rounds: number } {
-  const ids = Object.keys(scenarios)
+  const ids = Object.keys(missions)
   const exitWithUsage = (): never => {
     process.stderr.write(`Usage: npm run bench -- NAME [--mission ${ids.join('|')}] [--rounds N] [--json]\n`)
     process.exit(2)
@@ -19,7 +19,7 @@ export function parseMissionArgs(defaultRounds: number): { json: boolean; missio
     const rounds = Number(values.rounds ?? defaultRounds)
     return {
       json: values.json === true,
-      missions: (values.mission ?? ids).map(id => (ids.includes(id) ? scenarios[id]! : exitWithUsage())),
+      missions: (values.mission ?? ids).map(id => (ids.includes(id) ? missions[id]! : exitWithUsage())),
       rounds: Number.isInteger(rounds) && rounds > 0 ? rounds : exitWithUsage(),
     }
   } catch {

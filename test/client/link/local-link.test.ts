@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { createLocalConnection } from '#client/link/room/local-connection.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 
 test.each(LEVELS)('solo practice at %s sends metrics at the end, and earlier only at L3', async level => {
-  const mission = scenarios['election']!
+  const mission = missions['election']!
   const settings = createSettings(mission, 7, 3, 6_000_000, level, ['student', 'bot', 'bot'])
   const updates: string[] = []
   const link = createLocalConnection(

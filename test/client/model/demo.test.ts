@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { createDemoPlayer } from '#client/model/cluster/demo.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 
 test('the demo elects a leader, loops, and shows the same scene on a late-joining projector', () => {
   const [instructorView, projector] = [createDemoPlayer(election), createDemoPlayer(election)]

@@ -3,7 +3,7 @@ import { initialView } from '#client/pages/report/document.tsx'
 import { ClusterCard, ProblemList, listProblems } from '#client/pages/projector/cluster-card.tsx'
 import { Scores } from '#client/pages/play/round/scores.tsx'
 import type { NamedSeat } from '#shared/report/names.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
 
 const place = { x: 300, y: 200, width: 600, height: 400 }
@@ -69,7 +69,7 @@ test('lists each violated invariant and missed objective before repeated violati
       violations: [violation('one-vote', 90), violation('one-vote', 80), violation('election-safety', 70)],
       metrics: { leaderless: 85, 'split-votes': 9 },
     },
-    scenarios['election']!,
+    missions['election']!,
   )
   expect(rendered.map(({ kind }) => kind)).toEqual(['is-violation', 'is-violation', 'is-missed', 'is-violation'])
   expect(rendered[2]?.text).toBe('Without a leader: 85%, at most 80%')

@@ -6,7 +6,7 @@ import { ActionButtons } from '#client/pages/play/round/action-buttons.tsx'
 import { RequestsPanel } from '#client/pages/play/round/requests.tsx'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { debriefSteps } from '#shared/debrief/debrief.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { playWithStudents } from '../../shared/debrief/students.ts'
 
 const descendants = (children: ComponentChildren): VNode<{ hot?: () => boolean }>[] =>
@@ -29,7 +29,7 @@ test.each([
   ['L2', 'Your screen said'],
   ['L3', 'Your node’s last note'],
 ] as const)('the debrief describes a client timeout at %s with: %s', (level, expectedText) => {
-  const mission = scenarios['paxos']!
+  const mission = missions['paxos']!
   const shortDeadlineMission = { ...mission, workload: { ...mission.workload, deadlineMs: 5_000 } }
   const { recording } = playWithStudents(shortDeadlineMission, { seed: 1, level, seats: [0], durationMs: 60_000 })
   const timeoutMoment = runToCompletion(debriefSteps(shortDeadlineMission, recording, 0)).moments.find(

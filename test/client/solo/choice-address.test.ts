@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { parseSoloChoice, formatSoloChoice } from '#client/solo/choice-url.ts'
 import type { SoloChoice } from '#client/solo/solo-game.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 
-test.each(Object.values(scenarios).map(mission => [mission.id, mission] as const))(
+test.each(Object.values(missions).map(mission => [mission.id, mission] as const))(
   "%s: a practice round's settings round-trip through the URL",
   (_, mission) => {
     const choice: SoloChoice = {
@@ -15,19 +15,19 @@ test.each(Object.values(scenarios).map(mission => [mission.id, mission] as const
       chaos: false,
       hidden: true,
     }
-    expect(parseSoloChoice(formatSoloChoice(choice), scenarios)).toEqual(choice)
+    expect(parseSoloChoice(formatSoloChoice(choice), missions)).toEqual(choice)
   },
 )
 
 test('omits missing and invalid parameters', () => {
-  expect(parseSoloChoice('?mission=heartbeat&seed=7', scenarios)).toEqual({ mission: scenarios['heartbeat'], seed: 7 })
-  expect(parseSoloChoice('?mission=none&level=L9&nodes=5&minutes=999&seed=0', scenarios)).toEqual({})
-  expect(parseSoloChoice('?mission=heartbeat&nodes=99', scenarios)).toEqual({ mission: scenarios['heartbeat'] })
+  expect(parseSoloChoice('?mission=heartbeat&seed=7', missions)).toEqual({ mission: missions['heartbeat'], seed: 7 })
+  expect(parseSoloChoice('?mission=none&level=L9&nodes=5&minutes=999&seed=0', missions)).toEqual({})
+  expect(parseSoloChoice('?mission=heartbeat&nodes=99', missions)).toEqual({ mission: missions['heartbeat'] })
 })
 
 test('takes the size and duration from a start position, and ignores an unknown one', () => {
   const choiceFor = (position: string) =>
-    parseSoloChoice(`?mission=replicated-log&nodes=3&hidden=yes&position=${position}`, scenarios)
+    parseSoloChoice(`?mission=replicated-log&nodes=3&hidden=yes&position=${position}`, missions)
   expect(choiceFor('figure-7')).toMatchObject({ position: 'figure-7', nodes: 7, minutes: 3, hidden: false })
-  expect(choiceFor('toString')).toEqual({ mission: scenarios['replicated-log'], nodes: 3, hidden: true })
+  expect(choiceFor('toString')).toEqual({ mission: missions['replicated-log'], nodes: 3, hidden: true })
 })

@@ -4,7 +4,7 @@ import { formatSoloChoice } from '#client/solo/choice-url.ts'
 import { saveRound, resumeRound } from '#client/solo/saved-round.ts'
 import { startSolo } from '#client/solo/solo-game.ts'
 import type { SoloGame, SoloChoice } from '#client/solo/solo-game.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { sampleCases } from '../../sample-sizes.ts'
 import { engineMissions } from '../../missions.ts'
 
@@ -20,12 +20,12 @@ afterEach(() => {
 })
 
 /** Missions that are played with a hidden misconception, which each reload has to search for again. */
-const HIDDEN_MISCONCEPTION_MISSIONS = sampleCases(Object.keys(scenarios), 2)
+const HIDDEN_MISCONCEPTION_MISSIONS = sampleCases(Object.keys(missions), 2)
 /** The turns, out of ten, after which the page reloads. */
 const RELOAD_TURNS = sampleCases([2, 8, 0, 1, 3, 4, 5, 6, 7, 9], 2)
 
 const choiceOf = (id: string, seed: number): SoloChoice => ({
-  mission: scenarios[id]!,
+  mission: missions[id]!,
   level: 'L2',
   nodes: 5,
   minutes: 5,
@@ -38,7 +38,7 @@ async function reload(solo: SoloGame): Promise<SoloGame> {
   solo.link.pause(true)
   saveRound(solo)
   solo.game.close()
-  const next = resumeRound(formatSoloChoice(solo.choice), scenarios)!
+  const next = resumeRound(formatSoloChoice(solo.choice), missions)!
   await vi.advanceTimersByTimeAsync(0)
   next.link.pause(false)
   return next
@@ -94,14 +94,14 @@ test('does not resume for another URL, another version or damaged data', () => {
   const solo = startSolo(choice)
   solo.game.close()
   saveRound(solo)
-  expect(resumeRound(formatSoloChoice({ ...choice, seed: 2 }), scenarios)).toBeNull()
+  expect(resumeRound(formatSoloChoice({ ...choice, seed: 2 }), missions)).toBeNull()
   stored = stored.slice(0, -20)
-  expect(resumeRound(formatSoloChoice(choice), scenarios)).toBeNull()
+  expect(resumeRound(formatSoloChoice(choice), missions)).toBeNull()
   saveRound({
     ...solo,
     partialRecording: () => ({ entries: [], header: { ...solo.partialRecording().header, scenarioVersion: 1 } }),
   })
-  expect(resumeRound(formatSoloChoice(choice), scenarios)).toBeNull()
+  expect(resumeRound(formatSoloChoice(choice), missions)).toBeNull()
 })
 
 test.each(['bank', 'till'])('practice as the %s assigns that role for any seed, also after a reload', async role => {

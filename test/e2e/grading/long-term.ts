@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import type { ClassWork, WorkItem } from '#shared/wire/work.ts'
@@ -64,7 +64,7 @@ export const TERM_PATH = '/grades?class=ABCDEF&tab=term#key'
  */
 export async function mockTermApi(page: Page, roundCount: number, minutes: number): Promise<string[]> {
   const recordings = MISSIONS.map(id => {
-    const mission = scenarios[id]!
+    const mission = missions[id]!
     return ['good', Object.keys(mission.misconceptions)[0] ?? 'idle'].map((strategy, seed) =>
       encodeRecording(play(mission, { seed, level: 'L1', strategy, allStudents: true, minutes }).recording),
     )

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { playWithStudents } from '../../shared/debrief/students.ts'
 import { expectLayoutFits, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 import { resumeSoloRound } from '../student/resume-solo.ts'
@@ -15,7 +15,7 @@ const UNFORMATTED_VALUE = /undefined|NaN|\[object/
 describe('the mission', () => {
   const app = setUpApp('every-mission')
 
-  test.each(Object.values(scenarios))('$id is drawn, fits a low screen, and shows its debrief', async mission => {
+  test.each(Object.values(missions))('$id is drawn, fits a low screen, and shows its debrief', async mission => {
     const page = await app.visit('/healthz')
     const { recording } = playWithStudents(mission, { seed: 1, seats: [0], durationMs: ROUND_MS })
     await page.setViewportSize(SHORT_VIEWPORT)

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../../needs.ts'
 import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
 import { play } from '../../shared/analysis/scripted-students.ts'
@@ -17,10 +17,10 @@ describe.skipIf(isMissing('chromium'))('comparing clusters', () => {
   test('compares two recordings by keyboard, finds where they diverge and rejects another mission', async () => {
     const page = await app.visit('/replay')
     const { keyboard } = page
-    const election = scenarios['election']!
+    const election = missions['election']!
     const file = (name: string, mission: string, strategy: string, cluster = 'Heron'): string => {
       const path = join(app.folder, name)
-      const { header, entries } = play(scenarios[mission] ?? election, { seed: 1, level: 'L1', strategy }).recording
+      const { header, entries } = play(missions[mission] ?? election, { seed: 1, level: 'L1', strategy }).recording
       writeFileSync(path, encodeRecording({ header: { ...header, cluster }, entries }))
       return path
     }

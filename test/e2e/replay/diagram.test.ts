@@ -10,7 +10,7 @@ import { violationIndicesBySeverity, buildReplayRound } from '#client/model/repl
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { isMissing } from '../../needs.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
@@ -20,7 +20,7 @@ import { setUpApp } from '../browser.ts'
 const round = runToCompletion(
   buildReplayRound(
     replay(
-      recordRound(scenarios['quorum-store']!, {
+      recordRound(missions['quorum-store']!, {
         seed: 5,
         nodes: 5,
         durationMs: 300_000,
@@ -188,7 +188,7 @@ describe.skipIf(isMissing('chromium'))('the space-time diagram', () => {
 
   test('fits at every size and collapses its toolbar on a small page', async () => {
     const page = await openReplay(
-      recordRound(scenarios['election']!, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
+      recordRound(missions['election']!, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
     )
     await page.getByRole('radio', { name: 'C', exact: true }).click()
     for (const [width, height] of [

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../../needs.ts'
 import { makePlan } from '../../server/harness/chaos.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
@@ -20,7 +20,7 @@ describe.skipIf(isMissing('chromium'))('the replay in projector mode', () => {
   const small = { width: 1024, height: 600 }
 
   async function openReplay(): Promise<Page> {
-    const { election } = scenarios
+    const { election } = missions
     if (election === undefined) throw new Error('the mission election is gone')
     const path = join(app.folder, 'broken.jsonl')
     writeFileSync(

@@ -12,7 +12,7 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { isMissing } from '../../needs.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
@@ -37,7 +37,7 @@ const replayReportSchema = z.object({
   ),
 })
 
-const { election } = scenarios
+const { election } = missions
 if (election === undefined) throw new Error('the mission election is gone')
 const record = (plan: Partial<HeadlessOptions>): Recording =>
   recordRound(election, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default', ...plan })

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { RecordingViewer, RecordingInfo } from '#shared/wire/recording-info.ts'
 import { play } from '../../shared/analysis/scripted-students.ts'
 
@@ -18,7 +18,7 @@ export const NAMES: { readonly [cluster: string]: string } = {
 
 /** Returns the encoded recordings by id. */
 export function encodeClassRecordings(): { readonly [id: string]: string } {
-  const mission = scenarios['election']
+  const mission = missions['election']
   if (mission === undefined) throw new Error('there is no election')
   return Object.fromEntries(
     CLUSTERS.map(([id, cluster, strategy, seed]) => {

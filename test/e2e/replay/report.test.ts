@@ -7,7 +7,7 @@ import { aggregateMetrics } from '#shared/report/class-metrics.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { Report } from '#shared/report/report.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { RecordingViewer } from '#shared/wire/recording-info.ts'
 import { readCsv } from '../../shared/export/csv-reader.ts'
 import { isMissing } from '../../needs.ts'
@@ -21,7 +21,7 @@ const texts = encodeClassRecordings()
 function reportOn(id: string): Report {
   const read = parseRecording(texts[id] ?? '')
   if (!read.ok) throw new Error(read.error)
-  return buildReport(replay(read.recording), scenarios['election']!)
+  return buildReport(replay(read.recording), missions['election']!)
 }
 const heron = reportOn('heron')
 const ada = NAMES['heron'] ?? ''

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { isMissing } from '../../needs.ts'
 import { play } from '../../shared/analysis/scripted-students.ts'
@@ -21,7 +21,7 @@ const prediction = (seat: number, answer: string, confidence: number): Input => 
   answer,
   confidence,
 })
-const short = play(scenarios['election']!, {
+const short = play(missions['election']!, {
   seed: 3,
   level: 'L2',
   strategy: 'good',
@@ -32,7 +32,7 @@ const short = play(scenarios['election']!, {
     { kind: 'bookmark', atMs: 33_000, text: 'The first leader' },
   ],
 }).recording
-const long = recordRound(scenarios['quorum-store']!, {
+const long = recordRound(missions['quorum-store']!, {
   seed: 3,
   nodes: 5,
   durationMs: 1_800_000,

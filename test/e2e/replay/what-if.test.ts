@@ -8,14 +8,14 @@ import { forkOriginOf, forkToRecording, runFork } from '#shared/fork/run.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../../needs.ts'
 import { play } from '../../shared/analysis/scripted-students.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 import { sampleCases } from '../../sample-sizes.ts'
 
-const election = scenarios['election']!
+const election = missions['election']!
 /**
  * Replays a round in which the student at A votes twice in a term. Keep it short, because what-if simulates thousands
  * of futures to the end.
@@ -187,7 +187,7 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
     writeFileSync(
       path,
       encodeRecording(
-        play(scenarios['quorum-store']!, { seed: 5, level: 'L3', strategy: 'idle', extraInputs: [sets] }).recording,
+        play(missions['quorum-store']!, { seed: 5, level: 'L3', strategy: 'idle', extraInputs: [sets] }).recording,
       ),
     )
     await page.locator('input[type="file"]').first().setInputFiles(path)

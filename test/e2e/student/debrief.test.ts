@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { expectOk } from '../../server/harness/classroom.ts'
 import { isMissing } from '../../needs.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
@@ -40,7 +40,7 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
   })
 
   test('in solo play, opens what-if at the mistake and compares a retry with the first attempt', async () => {
-    const mission = scenarios['heartbeat']!
+    const mission = missions['heartbeat']!
     const page = await app.visit('/solo')
     await resumeSoloRound(
       page,

@@ -6,7 +6,7 @@ import { writeLobby } from '#server/class/lobby.ts'
 import { ClassLog } from '#server/round/class-log.ts'
 import { Round } from '#server/round/round.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
 import { createTestSession } from '../harness/session.ts'
@@ -53,7 +53,7 @@ async function createRound(
     instructorSecretHash: '',
     body: {},
   })
-  const mission = scenarios['election']!
+  const mission = missions['election']!
   const settings = createSettings(mission, 1, 3, 60_000, 'L2', [playedBy, playedBy, playedBy])
   const beganMs = performance.now()
   return new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, NO_PLAN, {

@@ -5,7 +5,7 @@ import { initialPlanOf } from '#server/class/commands/plan-commands.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -17,7 +17,7 @@ import type { MissionStep, PlanStep } from '#shared/sim/model/plan.ts'
  * any time.
  */
 
-const mission = scenarios['election'] as Mission
+const mission = missions['election'] as Mission
 const header = (seed: number, durationMs: number) =>
   createHeader(
     mission,
@@ -38,7 +38,7 @@ class ClusterRun {
   constructor(
     seed: number,
     log: readonly Entry[],
-    initialPlan: InitialPlan = { steps: mission.chaos, name: '', seed: null },
+    initialPlan: InitialPlan = { steps: mission.faultPlan, name: '', seed: null },
     durationMs = 300_000,
   ) {
     this.log = [...log]
@@ -102,7 +102,7 @@ const startsOf = (facts: readonly Fact[]): number[] =>
   facts.flatMap(fact => (fact.kind === 'fault-started' ? [fact.atMs] : []))
 
 test('a restored cluster starts its faults at the same random times', () => {
-  const chaos = [10_000, 40_000, 70_000].map((atMs): MissionStep => ({
+  const faultPlan = [10_000, 40_000, 70_000].map((atMs): MissionStep => ({
     do: 'fault',
     atMs,
     jitterMs: 20_000,
@@ -112,14 +112,14 @@ test('a restored cluster starts its faults at the same random times', () => {
   }))
   for (const seed of [1, 2, 3]) {
     const runUntil = (log: readonly Entry[], untilMs: number): ClusterRun => {
-      const run = new ClusterRun(seed, log, { steps: chaos, name: '', seed: null })
+      const run = new ClusterRun(seed, log, { steps: faultPlan, name: '', seed: null })
       while (run.cluster.nowMs < untilMs) {
         run.sync()
         run.advance(400)
       }
       return run
     }
-    const drawn = missionSteps({ chaos }, seed, 300_000).map(({ atMs }) => atMs)
+    const drawn = missionSteps({ faultPlan }, seed, 300_000).map(({ atMs }) => atMs)
     expect(startsOf(runUntil([], 100_000).facts)).toEqual(drawn)
     expect(startsOf(runUntil(runUntil([], 35_000).log, 100_000).facts)).toEqual(drawn)
   }
@@ -129,7 +129,7 @@ test("a cluster killed at any point of the mission's plan keeps its facts and ru
   for (let seed = 1; seed <= 60; seed++) {
     const draw = (what: string, n: number, min: number, max: number): number => drawBetween(seed, what, n, 0, min, max)
     // With even seeds, the cluster is killed within 40 ms of a planned fault, while the disk is slow.
-    const planned = plannedFaultTimes(seed)[(seed >> 1) % mission.chaos.length] ?? 0
+    const planned = plannedFaultTimes(seed)[(seed >> 1) % mission.faultPlan.length] ?? 0
     const killedMs = seed % 2 === 0 ? planned + draw('near', 0, -40, 40) : draw('kill', 0, 1_000, 290_000)
     const before = new ClusterRun(seed, [])
     for (let n = 0; before.wallMs < killedMs; n++) {

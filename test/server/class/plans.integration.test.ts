@@ -1,17 +1,17 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startedFaults, partitionStep, endedFaultIds, waitForSimTime, makePlan, refusedWith } from '../harness/chaos.ts'
 import { createTestClass, expectOk, factsOf, startTestServer, startRound, until } from '../harness/classroom.ts'
 import type { Reply, TestServer } from '../harness/classroom.ts'
 
-const registry = scenarios as { [id: string]: Mission }
+const registry = missions as { [id: string]: Mission }
 let server: TestServer
 beforeAll(async () => {
-  registry['bendable'] = { ...registry['election']!, id: 'bendable', bentClocks: true }
+  registry['bendable'] = { ...registry['election']!, id: 'bendable', allowsClockFaults: true }
   server = await startTestServer()
 })
 afterAll(async () => {
@@ -242,7 +242,7 @@ describe("the mission's plan", () => {
     await startRound(instructor, 3, true, { mission: 'heartbeat', level: 'L2', sameSeed })
     const { clusters } = await instructor.first('instructorView')
     const times = clusters.map(({ plans }) => plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)))
-    expect(times.map(({ length }) => length)).toEqual([0, 1].map(() => registry['heartbeat']!.chaos.length))
+    expect(times.map(({ length }) => length)).toEqual([0, 1].map(() => registry['heartbeat']!.faultPlan.length))
     expect(new Set(times.map(String)).size).toBe(sets)
     await expectOk(instructor.command({ kind: 'end' }))
   })

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createMetricFolds } from '#shared/analysis/mission-metrics.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import {
   createTestClass,
@@ -29,7 +29,7 @@ describe('help level L3', () => {
   })
   afterAll(() => server.stop())
 
-  test.each(Object.keys(scenarios))('runs %s at speed 10 at L3, and refuses that speed at L2', async mission => {
+  test.each(Object.keys(missions))('runs %s at speed 10 at L3, and refuses that speed at L2', async mission => {
     const { code, secret } = await openClassAt(server.url)
     const instructor = await joinAt(server.url, code, { role: 'instructor', secret, device: 'policy' })
     const student = await joinAt(server.url, code, { role: 'student', name: 'Ada' })
@@ -54,7 +54,7 @@ describe('help level L3', () => {
   })
   test("sends each student their cluster's metrics about twice a second, and final values on a pause", async () => {
     const { instructor, students } = await createTestClass(server.url, 4)
-    const mission = scenarios['quorum-store'] as Mission
+    const mission = missions['quorum-store'] as Mission
     await startRound(instructor, 3, true, { mission: mission.id, level: 'L3' })
     await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
     expect(instructor.lobby.clusters.length).toBe(2)
@@ -93,7 +93,7 @@ describe('help level L3', () => {
     const { opened, instructor, students } = await createTestClass(server.url, 1)
     const page = students[0]!
     const { token } = await page.first('welcome')
-    const ids = Object.keys(scenarios['heartbeat']?.metrics ?? {})
+    const ids = Object.keys(missions['heartbeat']?.metrics ?? {})
     for (const level of ['L0', 'L1', 'L2'] as const) {
       const from = framesOf(page.room.sessionId).length
       const lastValues = page.all('metrics').length

@@ -11,7 +11,7 @@ import { buildClientHistory, validateMission } from '#server/cli/commands/check/
 import { escapeXml } from '#shared/consistency/diagram/text.ts'
 import { checks } from '#shared/consistency/index.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { shop, randomRound } from '../../shared/export/shop.ts'
 import { netsplit } from './run.ts'
 
@@ -445,9 +445,9 @@ describe('unusual files', () => {
 describe('a recording', () => {
   test('exits 2 if the mission has no history model', async () => {
     await netsplit(['sim', '--minutes', '1', '--out', 'round.jsonl'], folder)
-    const without = Object.values(scenarios).find(({ history }) => history === undefined)
+    const without = Object.values(missions).find(({ history }) => history === undefined)
     expect(without).toBeDefined()
-    expect(scenarios['election']?.history).toBeUndefined()
+    expect(missions['election']?.history).toBeUndefined()
     expect(await check('round.jsonl')).toMatchObject({
       status: 2,
       out: '',

@@ -1,4 +1,4 @@
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -132,7 +132,7 @@ describe('netsplit sim', () => {
 
   test.each([
     ['an unknown option', ['--sed', '7'], "Unknown option '--sed'"],
-    ['an unknown mission', ['--mission', 'chess'], `--mission must be one of ${Object.keys(scenarios).join(', ')}`],
+    ['an unknown mission', ['--mission', 'chess'], `--mission must be one of ${Object.keys(missions).join(', ')}`],
     ['a mission named like a part of every object', ['--mission', 'constructor'], '--mission must be one of'],
     ['an unknown belief', ['--rules', 'flat-earth'], '--rules must be one of good, eager'],
     ['an unknown chaos', ['--chaos', 'total'], '--chaos must be one of'],

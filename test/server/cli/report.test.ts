@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { buildReport } from '#shared/report/index.ts'
 import type { Report } from '#shared/report/report.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { readCsv } from '../../shared/export/csv-reader.ts'
 import { netsplit } from './run.ts'
 
@@ -27,7 +27,7 @@ const runReport = (...args: string[]): ReturnType<typeof netsplit> => netsplit([
 function expectedReport(): Report {
   const read = parseRecording(text)
   if (!read.ok) throw new Error(read.error)
-  return buildReport(replay(read.recording), scenarios['election']!)
+  return buildReport(replay(read.recording), missions['election']!)
 }
 
 describe('netsplit report', () => {

@@ -12,12 +12,12 @@ import { swarmJson, formatSwarmReport } from '#server/cli/swarm/swarm-report.ts'
 import { runAndSummarize, Totals } from '#server/cli/swarm/tally.ts'
 import { UsageError } from '#server/cli/usage.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startCli, netsplit } from './run.ts'
 import type { RunningCli } from './run.ts'
 
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const size = z.object({ inputs: z.number(), nodes: z.number(), ms: z.number(), facts: z.number() })
 const report = z.object({
   rules: z.string(),

@@ -7,7 +7,7 @@ import { Round } from '#server/round/round.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { election } from '#shared/missions/election/index.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -21,8 +21,8 @@ type SentMessage = { [K in keyof ToClient]: { type: K; body: ToClient[K] } }[key
  * updates are sent.
  */
 function createQuietCluster(): { submit(input: Input): SentMessage[]; sent: SentMessage[]; cluster: Cluster } {
-  const registry = scenarios as { [id: string]: Mission }
-  const bendable = { ...election, id: 'bendable', bentClocks: true } as unknown as Mission
+  const registry = missions as { [id: string]: Mission }
+  const bendable = { ...election, id: 'bendable', allowsClockFaults: true } as unknown as Mission
   registry['bendable'] = bendable
   const settings = {
     ...createSettings(bendable, 3, 3, 300_000, 'L0', ['student', 'student', 'student']),
@@ -146,8 +146,8 @@ test('sends a paused node no clock changes, and the current clock when it resume
 })
 
 test('timestamps past facts with the clock at that time when a round is restored', () => {
-  const registry = scenarios as { [id: string]: Mission }
-  const bendable = { ...election, id: 'bendable', bentClocks: true } as unknown as Mission
+  const registry = missions as { [id: string]: Mission }
+  const bendable = { ...election, id: 'bendable', allowsClockFaults: true } as unknown as Mission
   registry['bendable'] = bendable
   try {
     const header = createHeader(

@@ -6,7 +6,7 @@ import type { NewRecord, Store, StoredRecord } from '#server/store/types.ts'
 import { entriesOf } from '#server/class/resources/stored-round.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { FactPacker } from '#shared/recording/compact-facts.ts'
 import type { PackedFact } from '#shared/recording/compact-facts.ts'
 import { isDeepEqual } from '#shared/sim/engine/disk.ts'
@@ -101,9 +101,9 @@ interface KilledRun {
 /** Rounds with even seeds are short enough to end. The others are long enough to reach the mission's fault plan. */
 const header = (seed: number) =>
   createHeader(
-    scenarios['election']!,
+    missions['election']!,
     seed,
-    createSettings(scenarios['election']!, seed, 5, seed % 2 === 0 ? 40_000 : 300_000, 'L1', [
+    createSettings(missions['election']!, seed, 5, seed % 2 === 0 ? 40_000 : 300_000, 'L1', [
       'student',
       'student',
       'bot',
@@ -124,7 +124,7 @@ function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, d
   const round = new Round(
     [{ header: header(seed), entries: entriesOf(stored, 1, 0) }],
     1,
-    { steps: scenarios['election']?.chaos ?? [], name: '', seed: null },
+    { steps: missions['election']?.faultPlan ?? [], name: '', seed: null },
     {
       log,
       now: () => performance.now(),
@@ -365,7 +365,7 @@ describe('durability of a round', () => {
     const requestId: Promise<unknown>[] = [round.run(null), round.changeSpeed(4, null)]
     await vi.advanceTimersByTimeAsync(36_000)
     const started = () => displayed.flatMap(fact => (fact.kind === 'fault-started' ? [[fact.fault, fact.atMs]] : []))
-    const chaos = missionSteps(scenarios['election']!, seed, 300_000)
+    const chaos = missionSteps(missions['election']!, seed, 300_000)
     expect(started()).toEqual(chaos.slice(0, 2).map((item, n) => [`plan${n}`, item.atMs]))
     requestId.push(round.halt(round.clusters, null))
     await vi.advanceTimersByTimeAsync(40_000)

@@ -13,13 +13,13 @@ import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { parseRecording, replay, REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
 import { parRounds } from '#shared/report/par.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { until } from '../harness/classroom.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
 
-const mission = scenarios['quorum-store'] as Mission
+const mission = missions['quorum-store'] as Mission
 const settings = createSettings(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
 const EXTENDED: Input = { kind: 'extend', atMs: 50_000, toMs: 120_000 }
 

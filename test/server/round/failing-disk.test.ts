@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
 import { StoreError } from '#server/store/types.ts'
 import type { Store, StoreErrorCode } from '#server/store/types.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import {
   createTestClass,
@@ -37,7 +37,7 @@ const store: Store = {
   },
 }
 
-const registry = scenarios as { [id: string]: Mission }
+const registry = missions as { [id: string]: Mission }
 let server: TestServer
 const printed: string[] = []
 beforeAll(async () => {

@@ -7,7 +7,7 @@ import { StoreError } from '#server/store/types.ts'
 import type { Store } from '#server/store/types.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { Entry } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { memoryStore } from '../store/memory.ts'
 
@@ -15,7 +15,7 @@ import { memoryStore } from '../store/memory.ts'
  * Tests planned inputs that fall due while the store refuses writes. The server must retry them, because no user will.
  */
 
-const mission = scenarios['election'] as Mission
+const mission = missions['election'] as Mission
 const ID = 'K7QX2M'
 const initialPlan: InitialPlan = {
   steps: [{ do: 'fault', id: 'cut', atMs: 100, type: 'partition', params: { side: ['A'] }, durationMs: null }],

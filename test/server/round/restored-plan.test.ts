@@ -3,7 +3,7 @@ import { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_PLAN } from '#server/round/cluster/cluster-plans.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -12,7 +12,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 const WATERMARK: Entry = { t: 'watermark', toMs: 10_000 }
 const PLAN_START_MS = 500
 
-const mission = scenarios['election'] as Mission
+const mission = missions['election'] as Mission
 const settings = createSettings(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student'])
 const partitionStep = (step: Partial<PlannedFault>): PlannedFault => ({
   do: 'fault',

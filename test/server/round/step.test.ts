@@ -7,13 +7,13 @@ import type { Page } from '#server/round/page.ts'
 import { Round } from '#server/round/round.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { Entry } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
 import { memoryStore } from '../store/memory.ts'
 
-const mission = scenarios['election'] as Mission
+const mission = missions['election'] as Mission
 const ID = 'K7QX2M'
 /** A plan whose condition, that there is no leader, becomes true in the middle of the first step. */
 const initialPlan: InitialPlan = {

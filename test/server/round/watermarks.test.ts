@@ -2,12 +2,12 @@ import { expect, test } from 'vitest'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_PLAN } from '#server/round/cluster/cluster-plans.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
-const mission = scenarios['election'] as Mission
+const mission = missions['election'] as Mission
 const SECONDS = 240
 const STALL_EVERY = 40
 

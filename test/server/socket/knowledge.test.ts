@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { unpackFacts } from '#shared/recording/compact-facts.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { ActionSpec, Effects, Mission } from '#shared/sim/model/mission.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
@@ -37,16 +37,16 @@ function withMarkers(mission: Mission): Mission {
   return {
     ...mission,
     id: 'planted',
-    bentClocks: true,
+    allowsClockFaults: true,
     actions: actions as Mission['actions'],
-    state: (id, ...rest) => {
-      const { disk, memory } = mission.state(id, ...rest)
+    initialState: (id, ...rest) => {
+      const { disk, memory } = mission.initialState(id, ...rest)
       return { disk: { ...disk, word: `zq-disk-${id}.` }, memory: { ...memory, word: `zq-memory-${id}.` } }
     },
   }
 }
 
-const registry = scenarios as { [id: string]: Mission }
+const registry = missions as { [id: string]: Mission }
 let server: TestServer
 beforeAll(async () => {
   registry['planted'] = withMarkers(registry['election']!)

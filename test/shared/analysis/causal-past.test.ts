@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
@@ -21,7 +21,7 @@ const ids = nodeIds(NODES)
 function factsOf(id: string, seed: number): Fact[] {
   const facts: Fact[] = []
   playRound(
-    scenarios[id]!,
+    missions[id]!,
     { seed, nodes: NODES, durationMs: 240_000, rules: 'good', chaos: 'random', level: 'L2' },
     fact => facts.push(fact),
   )

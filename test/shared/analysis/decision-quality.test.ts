@@ -4,7 +4,7 @@ import type { SeatQuality } from '#shared/analysis/decisions/decision-quality.ts
 import type { Decision } from '#shared/analysis/decisions/evaluate-decision.ts'
 import { DECIDE_MS } from '#shared/analysis/decisions/offers.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { play } from './scripted-students.ts'
@@ -13,7 +13,7 @@ import { sampleCases } from '../../sample-sizes.ts'
 import { engineMissions } from '../../missions.ts'
 
 const SEEDS = sampleCases([1, 2, 3, 4, 5, 6], 2)
-const missions = Object.entries(engineMissions)
+const testedMissions = Object.entries(engineMissions)
 const levels: readonly Level[] = ['L0', 'L1', 'L2']
 
 /** Collects a student's decisions over several rounds. */
@@ -29,10 +29,10 @@ function collectDecisions(
   }
 }
 const formatDecision = ({ atMs, about, choice }: Decision): string => `${atMs} ${about}: ${choice}`
-const election = scenarios['election'] as Mission
-const heartbeat = scenarios['heartbeat'] as Mission
+const election = missions['election'] as Mission
+const heartbeat = missions['heartbeat'] as Mission
 
-describe.each(missions)('decision quality in %s', (_id, mission) => {
+describe.each(testedMissions)('decision quality in %s', (_id, mission) => {
   test.each(levels)('a student who follows the rules at %s makes no unsound action', level => {
     const { decisions, decisionCount, soundCount } = collectDecisions(mission, { level, strategy: 'good' })
     expect(decisions.filter(item => !item.isSound && item.choice !== 'nothing').map(formatDecision)).toEqual([])
@@ -62,7 +62,7 @@ test.each<[string, string, Level, string]>([
   ['quorum-store', 'last-clock-wins', 'L2', 'store-by-clock'],
   ['quorum-store', 'no-write-back', 'L2', 'reply-value'],
 ])('%s: misconception %s at %s makes only its %s decisions unsound', (id, strategy, level, choice) => {
-  const { decisions } = collectDecisions(scenarios[id] as Mission, { level, strategy })
+  const { decisions } = collectDecisions(missions[id] as Mission, { level, strategy })
   const wrong = decisions.filter(({ isSound }) => !isSound)
   expect([...new Set(wrong.map(item => item.choice))]).toEqual([choice])
   expect(
@@ -75,7 +75,7 @@ describe('decision quality edge cases', () => {
     play(mission, { seed: 3, level: 'L2', strategy: 'idle', chaos: false, ...options }).quality as SeatQuality
 
   test('gives the same result live and from the recording, without changing any fact', () => {
-    for (const [, mission] of missions) {
+    for (const [, mission] of testedMissions) {
       const { recording, quality, digest } = play(mission, { seed: 9, level: 'L1', strategy: 'good' })
       expect(computeQuality(recording, mission)).toEqual([quality])
       expect(computeQuality(recording, mission)).toEqual(computeQuality(recording, mission))
@@ -155,14 +155,14 @@ describe('decision quality edge cases', () => {
     const numbers = (...times: readonly (readonly [number, number])[]) =>
       playFirstSeat(
         { extraInputs: times.map(([atMs, write]) => set(atMs, write)), level: 'L3' },
-        scenarios['quorum-store'],
+        missions['quorum-store'],
       ).decisions.map(({ choice, isSound }) => `${choice} ${isSound}`)
     expect(numbers([1_000, 1], [2_000, 2], [3_000, 3])).toEqual(['set-quorum true'])
     expect(numbers([1_000, 3], [12_000, 1])).toEqual(['set-quorum true', 'set-quorum false'])
   })
 
   test('summarises the total counts and the first twelve mistakes', () => {
-    const all = playFirstSeat({ strategy: 'idle', minutes: 20, chaos: true }, scenarios['quorum-store'])
+    const all = playFirstSeat({ strategy: 'idle', minutes: 20, chaos: true }, missions['quorum-store'])
     const summary = qualitySummaryAt({ onFact: () => undefined, result: () => [all] }, all.seat)
     expect(all.offered - all.agreed).toBeGreaterThan(12)
     expect(qualitySummaryAt({ onFact: () => undefined, result: () => [all] }, all.seat + 1)).toBeNull()

@@ -5,7 +5,7 @@ import { forkOriginOf } from '#shared/fork/run.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { recordInputs, recordRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { sampleSize, seedsUpTo } from '../../sample-sizes.ts'
@@ -14,10 +14,10 @@ import { play } from './scripted-students.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { engineMissions } from '../../missions.ts'
 
-const missions = Object.values(engineMissions) as Mission[]
+const testedMissions = Object.values(engineMissions) as Mission[]
 const ROUNDS = sampleSize({ test: 4, soak: 500 })
 
-describe.each(missions.map(item => [item.id, item] as const))('%s', (_id, mission) => {
+describe.each(testedMissions.map(item => [item.id, item] as const))('%s', (_id, mission) => {
   const good = meanScoreOf(mission, 'good', ROUNDS).total
 
   test.each(['idle', 'refusing'])('a cluster that is %s scores less than one that plays correctly', strategy => {
@@ -34,7 +34,7 @@ describe.each(missions.map(item => [item.id, item] as const))('%s', (_id, missio
 })
 
 test('rewards a served client and penalises a wrong answer', () => {
-  const store = scenarios['quorum-store'] as Mission
+  const store = missions['quorum-store'] as Mission
   const watch = watchEarned(store, { seed: 1, settings: { nodes: 3, level: 'L2', chosen: { wrongCosts: 7 } } })
   const facts = [
     { kind: 'replied', node: 'A', reply: { kind: 'value' } },
@@ -48,7 +48,7 @@ test('rewards a served client and penalises a wrong answer', () => {
 })
 
 test('penalises a cascade of violations once, and never rewards a wrong answer', () => {
-  const log = scenarios['replicated-log'] as Mission
+  const log = missions['replicated-log'] as Mission
   const watch = watchEarned(log, { seed: 1, settings: { nodes: 3, level: 'L2' } })
   const { cascadeMs = 0 } = log.pay
   const violation = { kind: 'breached', severity: 'severe' }
@@ -63,7 +63,7 @@ test('penalises a cascade of violations once, and never rewards a wrong answer',
 })
 
 test('the reference score is a deterministic median close to what bots scored', () => {
-  const election = scenarios['election'] as Mission
+  const election = missions['election'] as Mission
   const recording = recordRound(election, { seed: 3, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' })
   const replayed = replay(recording)
   const round = parRounds(forkOriginOf(election, replayed, 0))
@@ -85,7 +85,7 @@ test('the reference score is a deterministic median close to what bots scored', 
 })
 
 test('computes the reference score from text, but not for a damaged or foreign recording', () => {
-  const recording = recordRound(scenarios['election'] as Mission, {
+  const recording = recordRound(missions['election'] as Mission, {
     seed: 3,
     nodes: 3,
     durationMs: 60_000,
@@ -103,7 +103,7 @@ test('computes the reference score from text, but not for a damaged or foreign r
 })
 
 test('penalises a stale read once even if it violates two invariants', () => {
-  const watch = watchEarned(scenarios['quorum-store'] as Mission, roundStartOf({ seed: 1, nodes: 3 }))
+  const watch = watchEarned(missions['quorum-store'] as Mission, roundStartOf({ seed: 1, nodes: 3 }))
   const facts = [
     { kind: 'replied', node: 'A', reply: { kind: 'stored' } },
     { kind: 'replied', node: 'B', reply: { kind: 'value' } },
@@ -116,7 +116,7 @@ test('penalises a stale read once even if it violates two invariants', () => {
 })
 
 test('without clients, scores a seat by its share of correct beliefs minus its violations', () => {
-  const watch = watchEarned(scenarios['heartbeat'] as Mission, roundStartOf({ seed: 1, nodes: 3 }))
+  const watch = watchEarned(missions['heartbeat'] as Mission, roundStartOf({ seed: 1, nodes: 3 }))
   // C is down for the second half of the round. A suspects it at once, and B never does.
   const facts = [
     { kind: 'crashed', node: 'C' },
@@ -129,7 +129,7 @@ test('without clients, scores a seat by its share of correct beliefs minus its v
 })
 
 test('correct bots match the reference score when faults target the leader', () => {
-  const election = scenarios['election'] as Mission
+  const election = missions['election'] as Mission
   const overPar = seedsUpTo(12).map(seed => {
     const replayed = replay(
       recordRound(election, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
@@ -146,7 +146,7 @@ test('correct bots match the reference score when faults target the leader', () 
 })
 
 test('in heartbeat, never suspecting a peer loses a round with a long partition', () => {
-  const heartbeat = scenarios['heartbeat'] as Mission
+  const heartbeat = missions['heartbeat'] as Mission
   const extraInputs = [
     { kind: 'fault', atMs: 20_000, id: 'cut', type: 'partition', params: { side: ['A', 'B'] }, durationMs: 90_000 },
   ] as const
@@ -168,7 +168,7 @@ test('in heartbeat, never suspecting a peer loses a round with a long partition'
 })
 
 test('reference bots fix non-overlapping quorums, so doing nothing cannot beat them', () => {
-  const store = scenarios['quorum-store'] as Mission
+  const store = missions['quorum-store'] as Mission
   const replayed = seedsUpTo(12)
     .map(seed => {
       const settings = createSettings(store, seed, 3, 300_000, 'L2', ['bot', 'bot', 'bot'], {}, { read: 1, write: 1 })

@@ -7,14 +7,14 @@ import { BUCKET_MS, BUCKETS_MAX, foldMetrics, metricsOf, newMetrics, WINDOW_BUCK
 import type { MetricsState } from '#shared/analysis/metrics.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { createCursor } from '#shared/recording/cursor.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { STEP_MS } from '#shared/missions/percentiles.ts'
 
-const mission = scenarios['election']!
+const mission = missions['election']!
 
 function factsOf(seed: number, minutes = 5): { facts: readonly Fact[]; nodes: readonly string[] } {
   const recording = recordRound(mission, {
@@ -123,7 +123,7 @@ describe('time series metrics', () => {
   test.each(['quorum-store', 'logical-clocks'])(
     'in %s, show a partitioned node lagging and catching up, and no missed heartbeats',
     id => {
-      const mission = scenarios[id] as Mission
+      const mission = missions[id] as Mission
       const settings = createSettings(mission, 2, 5, 600_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
       const state = newMetrics(nodeIds(5))
       const sim = startSimulation({ mission, faults, sink: fact => foldMetrics(state, fact, mission) }, 2, settings)

@@ -4,7 +4,7 @@ import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { pickReplay } from '#shared/analysis/worst-first.ts'
 import type { ClusterOutcome } from '#shared/analysis/worst-first.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 
 const outcome = (cluster: number, rest: Partial<ClusterOutcome> = {}): ClusterOutcome => ({
@@ -48,7 +48,7 @@ describe('pickReplay', () => {
 })
 
 test('the longest leaderless period matches sampling every 100 ms', () => {
-  const election = scenarios['election']!
+  const election = missions['election']!
   const endMs = 300_000
   for (let seed = 1; seed <= 8; seed++) {
     const facts: Fact[] = []
@@ -69,5 +69,5 @@ test('the longest leaderless period matches sampling every 100 ms', () => {
     const longest = watch.longest(endMs)
     expect(Math.abs((longest?.toMs ?? 0) - (longest?.fromMs ?? 0) - max)).toBeLessThanOrEqual(200)
   }
-  expect(watchLeaderless(scenarios['quorum-store']!).longest(endMs)).toBeNull()
+  expect(watchLeaderless(missions['quorum-store']!).longest(endMs)).toBeNull()
 })

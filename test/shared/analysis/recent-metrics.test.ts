@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { RECENT_MS, watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 
 const WARM_UP_MS = 20 * 60_000
 
 /** Starts a fault-free round with three students at L3. `after` advances to a time after the warm-up. */
 function startLongRound(id: string) {
-  const mission = scenarios[id]!
+  const mission = missions[id]!
   const settings = createSettings(mission, 7, 3, 2 * WARM_UP_MS, 'L3', ['student', 'student', 'student'])
   const watch = watchMetrics(mission, { seed: 7, settings })
   const sim = startSimulation({ mission, faults, sink: fact => watch.onFact(fact) }, 7, settings)

@@ -3,7 +3,7 @@ import { playRound } from '#shared/recording/play-headless.ts'
 import { foldScore, newScore, publicScoreOf, SAFETY_COST, scoreOf } from '#shared/analysis/score.ts'
 import type { FactDraft, Fact, Severity } from '#shared/sim/model/facts.ts'
 import type { Dependency, Mission } from '#shared/sim/model/mission.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { STEP_MS } from '#shared/missions/percentiles.ts'
 
 const ids = ['A', 'B', 'C', 'D', 'E']
@@ -48,7 +48,7 @@ const healed = (atMs: number, fault = 'f') => factAt(atMs, 'fault-ended', { faul
 const violation = (severity: Severity) => factAt(1, 'breached', { invariant: 'c', key: 'k', severity, values: {} })
 
 /** A mission in which some replies are failures. */
-const mission: Pick<Mission, 'outcome' | 'needs'> = {
+const mission: Pick<Mission, 'outcome' | 'dependencies'> = {
   outcome: ({ kind }) => (kind === 'sorry' ? 'refused' : kind === 'perhaps' ? 'unknown' : 'served'),
 }
 
@@ -62,7 +62,7 @@ test('excuses a request to a partitioned node unless the nodes that it needs are
   const missedWhenPartitioned = (needs: Dependency) => {
     const state = newScore(ids)
     for (const fact of [partition(0, ['A', 'B']), requested(1_000, 'A'), expired(1_000 + deadlineMs)])
-      foldScore(state, fact, { needs: () => needs })
+      foldScore(state, fact, { dependencies: () => needs })
     return scoreOf(state, true).missed
   }
   expect([
@@ -215,7 +215,7 @@ test('over whole rounds, counts each request once and gives correct bots full sa
     const ended = new Set<string>()
     let ends = 0
     playRound(
-      scenarios['election'] as Mission,
+      missions['election'] as Mission,
       { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'random' },
       fact => {
         foldScore(state, fact, mission)
@@ -236,7 +236,7 @@ test('over whole rounds, counts each request once and gives correct bots full sa
 })
 
 test('a cluster that fails every request serves nobody', () => {
-  const store = scenarios['quorum-store'] as Mission
+  const store = missions['quorum-store'] as Mission
   const state = newScore(ids)
   const refusers: Mission = {
     ...store,

@@ -1,7 +1,7 @@
 import { watchEarned } from '#shared/analysis/earned.ts'
 import type { Earned } from '#shared/analysis/earned.ts'
 import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { proposing } from '#shared/missions/paxos/rules.ts'
 import type { Rule, Mission } from '#shared/sim/model/mission.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
@@ -22,9 +22,10 @@ type RuleOverride = Partial<Rule<MissionTypes>>
 const never: RuleOverride = { when: () => false }
 /** Fires a rule for every message that offers its action. */
 const wheneverOffered = (missionId: string, kind: string): RuleOverride => ({
-  when: (self, event) => event.on === 'message' && scenarios[missionId]!.actions[kind]!.isOffered(self, event.letter),
+  when: (self, event) => event.on === 'message' && missions[missionId]!.actions[kind]!.isOffered(self, event.message),
 })
-const isUnhandledMessage: Rule<MissionTypes>['when'] = (_self, event) => event.on === 'message' && !event.letter.handled
+const isUnhandledMessage: Rule<MissionTypes>['when'] = (_self, event) =>
+  event.on === 'message' && !event.message.handled
 /** Rules for `cap` that answer every withdrawal and every balance query at once with a fixed action. */
 const bankRules = (withdraw: string, balance: string): { readonly [rule: string]: RuleOverride } => ({
   ...Object.fromEntries(['borrow', 'say-sure', 'say-so-far', 'refuse'].map(id => [id, { when: () => false }])),
@@ -42,7 +43,7 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: RuleOve
     suspect: {
       on: ['message beat'],
       when: () => true,
-      act: (_self, event) => (event.on === 'message' ? [{ kind: 'suspect', peer: event.letter.from }] : []),
+      act: (_self, event) => (event.on === 'message' ? [{ kind: 'suspect', peer: event.message.from }] : []),
     },
     trust: { when: () => false },
   },
@@ -69,7 +70,7 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: RuleOve
   'replicated-log': {
     take: { when: () => false },
     cut: { when: () => false },
-    refuse: { when: (_self, event) => event.on === 'message' && !event.letter.handled },
+    refuse: { when: (_self, event) => event.on === 'message' && !event.message.handled },
   },
   'latency-budget': { degrade: { on: ['request'], when: () => true, ...replyAtOnce('degrade') } },
 }
@@ -81,7 +82,7 @@ const agreeing: typeof refusing = {
     apply: {
       act: (self, event) =>
         event.on === 'message'
-          ? [{ kind: 'apply', letter: event.letter.n, stamp: [0, ...self.peers.map(() => 0), 0] }]
+          ? [{ kind: 'apply', letter: event.message.n, stamp: [0, ...self.peers.map(() => 0), 0] }]
           : [],
       when: (_self, event) => event.on === 'message',
     },
@@ -130,7 +131,7 @@ const agreeing: typeof refusing = {
   },
   lease: {
     // A worker that writes whenever it can, and holds the lock until it expires.
-    write: { when: self => scenarios['lease']!.actions['write']!.isOffered(self, null) },
+    write: { when: self => missions['lease']!.actions['write']!.isOffered(self, null) },
     release: { on: ['timer over'] },
     grant: wheneverOffered('lease', 'grant'),
     queue: never,
@@ -144,8 +145,8 @@ const agreeing: typeof refusing = {
     repeat: { act: () => [{ kind: 'book' }] },
   },
   'replicated-log': {
-    grant: { when: (_self, event) => event.on === 'message' && !event.letter.handled },
-    take: { when: (_self, event) => event.on === 'message' && !event.letter.handled },
+    grant: { when: (_self, event) => event.on === 'message' && !event.message.handled },
+    take: { when: (_self, event) => event.on === 'message' && !event.message.handled },
   },
   'latency-budget': { whole: { on: ['request'], when: () => true, ...replyAtOnce('whole') } },
 }

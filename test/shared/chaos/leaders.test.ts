@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Badge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
 
-const english = scenarios['election'] as Mission
+const english = missions['election'] as Mission
 const spanish = inSpanish['election'] as Mission
 
 const faultAt = (atMs: number, type: string, params: PlannedFault['params'], durationMs: number): PlanStep => ({

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { jitterSteps, fitStepsToRound, missionSteps } from '#shared/chaos/mission-plan.ts'
 import { LAP_MS } from '#shared/chaos/repeat-plan.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
 
 const seeds = Array.from({ length: 200 }, (_, n) => n + 1)
@@ -14,7 +14,7 @@ const crashAt = (atMs: number): MissionStep => ({
   durationMs: 5_000,
 })
 
-describe.each(Object.entries(scenarios))('default fault plan of %s', (_, mission) => {
+describe.each(Object.entries(missions))('default fault plan of %s', (_, mission) => {
   const planOf = (seed: number, durationMs = LAP_MS) => missionSteps(mission, seed, durationMs)
 
   test('has times that are determined by the seed and vary between seeds', () => {
@@ -25,7 +25,7 @@ describe.each(Object.entries(scenarios))('default fault plan of %s', (_, mission
 
   test('delays each step by every whole second up to `jitterMs` and changes nothing else', () => {
     const plans = seeds.map(seed => planOf(seed))
-    for (const [index, { jitterMs = 0, ...step }] of mission.chaos.entries()) {
+    for (const [index, { jitterMs = 0, ...step }] of mission.faultPlan.entries()) {
       const allowed = Array.from({ length: jitterMs / 1_000 + 1 }, (_, second) => step.atMs + 1_000 * second)
       expect(new Set(plans.map(plan => plan[index]?.atMs))).toEqual(new Set(allowed))
       expect({ ...plans[0]?.[index], atMs: step.atMs }).toEqual(step)
@@ -35,8 +35,8 @@ describe.each(Object.entries(scenarios))('default fault plan of %s', (_, mission
   test('draws new delays in each lap', () => {
     const repeats = seeds.filter(seed => {
       const times = timesOf(planOf(seed, 2 * LAP_MS)).map(atMs => atMs % LAP_MS)
-      expect(times).toHaveLength(2 * mission.chaos.length)
-      return times.slice(0, mission.chaos.length).join() === times.slice(mission.chaos.length).join()
+      expect(times).toHaveLength(2 * mission.faultPlan.length)
+      return times.slice(0, mission.faultPlan.length).join() === times.slice(mission.faultPlan.length).join()
     })
     expect(repeats.length).toBeLessThan(3)
   })
@@ -52,9 +52,9 @@ describe.each(Object.entries(scenarios))('default fault plan of %s', (_, mission
 })
 
 test('keeps a step only if it is at time 0 or at least 20 s before the end', () => {
-  const chaos = [0, 40_000, 40_001].map(crashAt)
-  expect(timesOf(fitStepsToRound({ chaos }, 60_000))).toEqual([0, 40_000])
-  expect(timesOf(fitStepsToRound({ chaos }, 5_000))).toEqual([0])
+  const faultPlan = [0, 40_000, 40_001].map(crashAt)
+  expect(timesOf(fitStepsToRound({ faultPlan }, 60_000))).toEqual([0, 40_000])
+  expect(timesOf(fitStepsToRound({ faultPlan }, 5_000))).toEqual([0])
 })
 
 test('does not delay steps without `jitterMs`', () => {

@@ -5,7 +5,7 @@ import type { PlanInput, PlanContext } from '#shared/chaos/plan-runner.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { planContextOf } from '#shared/chaos/run-plan.ts'
 import { botSettings } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -218,7 +218,7 @@ describe('RunningPlan', () => {
   })
 })
 
-const mission = scenarios['election'] as Mission
+const mission = missions['election'] as Mission
 const DURATION_MS = 200_000
 const STEPS: readonly PlanStep[] = [
   partitionAt(20_000, { id: 'cut', when: { kind: 'leader', forMs: 6_000 }, durationMs: 25_000 }),
@@ -252,7 +252,7 @@ const STEPS: readonly PlanStep[] = [
 function playCluster(seed: number, persisted: readonly Input[] = [], killedMs = 0, replaysPolls = true): Input[] {
   const settings = botSettings(mission, { seed, nodes: 5, durationMs: DURATION_MS, rules: 'good', chaos: 'none' })
   const leaders = watchLeaders(mission)
-  const sim = startSimulation({ mission: mission, faults, sink: fact => leaders.onFact(fact) }, seed, settings)
+  const sim = startSimulation({ mission, faults, sink: fact => leaders.onFact(fact) }, seed, settings)
   const plan = new RunningPlan(STEPS)
   const inputs: Input[] = []
   const submit = (input: Input): void => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { generateRandomPlan } from '#shared/chaos/random-plan.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
@@ -61,8 +61,8 @@ function limitViolations(
   return problems
 }
 
-const missions = Object.values(engineMissions)
-const sizes = missions.flatMap(mission =>
+const testedMissions = Object.values(engineMissions)
+const sizes = testedMissions.flatMap(mission =>
   Array.from(
     { length: mission.nodes.max - mission.nodes.min + 1 },
     (_, index) => [mission.id, mission.nodes.min + index] as const,
@@ -73,23 +73,23 @@ describe('generateRandomPlan', () => {
   test.each(sizes)(
     '%s with %i nodes: stays within the limits, ends with a halt and uses every allowed fault',
     (id, nodes) => {
-      const mission = scenarios[id] as Mission
+      const mission = missions[id] as Mission
       const ids = nodeIds(nodes)
       const usedTypes = new Set<string>()
       for (let seed = 1; seed <= SEEDS; seed++) {
-        const plan = generateRandomPlan(seed, mission.chaosLimits, ids, FROM_MS, UNTIL_MS)
-        expect(limitViolations(plan, mission.chaosLimits, mission, ids), `seed ${seed}`).toEqual([])
+        const plan = generateRandomPlan(seed, mission.randomFaultLimits, ids, FROM_MS, UNTIL_MS)
+        expect(limitViolations(plan, mission.randomFaultLimits, mission, ids), `seed ${seed}`).toEqual([])
         for (const step of plan) if (step.do === 'fault') usedTypes.add(step.type)
       }
       // A ring of majorities needs at least four nodes.
-      const possible = Object.keys(mission.chaosLimits).filter(type => type !== 'ring' || nodes > 3)
+      const possible = Object.keys(mission.randomFaultLimits).filter(type => type !== 'ring' || nodes > 3)
       expect([...usedTypes].toSorted()).toEqual(possible.toSorted())
     },
   )
 
   test('the limit check used by these tests detects steps that exceed the limits', () => {
-    const mission = scenarios['election'] as Mission
-    const good = generateRandomPlan(4, mission.chaosLimits, nodeIds(5), FROM_MS, UNTIL_MS)
+    const mission = missions['election'] as Mission
+    const good = generateRandomPlan(4, mission.randomFaultLimits, nodeIds(5), FROM_MS, UNTIL_MS)
     const fault = (type: string, params: FaultParams, durationMs: number | null, atMs = 10_000): PlanStep => ({
       do: 'fault',
       atMs,
@@ -107,14 +107,16 @@ describe('generateRandomPlan', () => {
       [{ do: 'halt', atMs: 9_000 }, /in the middle/],
     ]
     for (const [step, pattern] of bad)
-      expect(limitViolations([step, ...good], mission.chaosLimits, mission, nodeIds(5)).join()).toMatch(pattern)
-    expect(limitViolations(good.slice(0, -1), mission.chaosLimits, mission, nodeIds(5)).join()).toMatch(/does not end/)
+      expect(limitViolations([step, ...good], mission.randomFaultLimits, mission, nodeIds(5)).join()).toMatch(pattern)
+    expect(limitViolations(good.slice(0, -1), mission.randomFaultLimits, mission, nodeIds(5)).join()).toMatch(
+      /does not end/,
+    )
   })
 
   test('gives the same plan for the same seed, and different plans for different seeds', () => {
-    const mission = scenarios['election'] as Mission
+    const mission = missions['election'] as Mission
     const text = (seed: number): string =>
-      JSON.stringify(generateRandomPlan(seed, mission.chaosLimits, nodeIds(5), FROM_MS, UNTIL_MS))
+      JSON.stringify(generateRandomPlan(seed, mission.randomFaultLimits, nodeIds(5), FROM_MS, UNTIL_MS))
     const seeds = Array.from({ length: 100 }, (_, n) => n)
     expect(seeds.map(text)).toEqual(seeds.map(text))
     expect(new Set(seeds.map(text)).size).toBe(100)
@@ -126,8 +128,8 @@ describe('generateRandomPlan', () => {
   })
 
   test('starts every planned fault without refusal, and leaves none active after the halt', () => {
-    for (const { id } of missions) {
-      const mission = scenarios[id] as Mission
+    for (const { id } of testedMissions) {
+      const mission = missions[id] as Mission
       for (let seed = 1; seed <= 10; seed++) {
         const facts: Fact[] = []
         const { sim, inputs } = playRound(

@@ -3,7 +3,7 @@ import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
@@ -11,7 +11,7 @@ test('rejects a plan with a condition that can never hold in its round', () => {
   const errorFor = (when: PlanCondition, id: string, position: string | null = null): string | null => {
     const steps: PlanStep[] = [{ do: 'halt', atMs: 0, when }]
     const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Waits', scenario: null, seed: 1, steps }
-    const error = validatePlan(plan, { mission: scenarios[id] as Mission, position })
+    const error = validatePlan(plan, { mission: missions[id] as Mission, position })
     return error && formatPlanError(error)
   }
   const repaired = { kind: 'reached', milestone: 'logs-mended' } as const

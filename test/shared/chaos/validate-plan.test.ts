@@ -10,7 +10,7 @@ import type { PlanError } from '#shared/chaos/plan-errors.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import { formatPlanError as inSpanish } from '#shared/describe/plan-errors-es.ts'
 import { PLAN_CHARS_MAX, PLAN_STEPS_MAX } from '#shared/chaos/plan-schema.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { FaultField } from '#shared/sim/model/fault.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
@@ -18,8 +18,8 @@ import type { Json } from '#shared/sim/model/types.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
 
-const election = scenarios['election'] as Mission
-const lenient: Mission = { ...election, bentClocks: true, garble: message => message }
+const election = missions['election'] as Mission
+const lenient: Mission = { ...election, allowsClockFaults: true, corrupt: message => message }
 
 const partitionStep: PlannedFault = {
   do: 'fault',
@@ -154,9 +154,9 @@ describe('plan files', () => {
   })
 
   test('accept the default and random plans of every mission', () => {
-    for (const [id, mission] of Object.entries(scenarios)) {
+    for (const [id, mission] of Object.entries(missions)) {
       for (let nodes = mission.nodes.min; nodes <= mission.nodes.max; nodes++) {
-        expect(validatePlan({ ...plan, scenario: id, steps: mission.chaos }, { mission, nodes })).toBeNull()
+        expect(validatePlan({ ...plan, scenario: id, steps: mission.faultPlan }, { mission, nodes })).toBeNull()
         for (let seed = 1; seed <= 40; seed++)
           expect(
             errorTextOf(
@@ -192,7 +192,7 @@ describe('plan errors name the offending path', () => {
     [
       'an unknown mission',
       { ...plan, scenario: 'chess' },
-      `scenario must be one of ${Object.keys(scenarios).join(', ')}, or null, not "chess".`,
+      `scenario must be one of ${Object.keys(missions).join(', ')}, or null, not "chess".`,
     ],
     ['a seed that is none', { ...plan, seed: 1.5 }, /^seed must be a whole number from 0 to \d+, or null, not 1.5\.$/],
     ['an unknown field', { ...plan, author: 'me' }, 'author: there is no such field.'],

@@ -15,7 +15,7 @@ import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts
 import { answerOutsideRound, openQuestion, closeQuestion } from '#shared/classroom/questions/questions.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
@@ -149,7 +149,7 @@ describe('ClassRecord', () => {
   })
 
   test("converts a round's wall-clock minutes at the speed of its help level", () => {
-    for (const [missionId, mission] of Object.entries(scenarios)) {
+    for (const [missionId, mission] of Object.entries(missions)) {
       for (const level of LEVELS) {
         for (const minutes of [undefined, 3, 10]) {
           const record = unwrap(

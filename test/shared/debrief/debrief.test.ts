@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import type { Input, PlacedBet } from '#shared/sim/model/inputs.ts'
 import type { Json } from '#shared/sim/model/json.ts'
@@ -26,8 +26,8 @@ import { findSlumps } from '#shared/debrief/slump.ts'
 import { sampleCases } from '../../sample-sizes.ts'
 import { engineMissions, thresholds } from '../../missions.ts'
 
-const heartbeat = scenarios['heartbeat']!
-const election = scenarios['election']!
+const heartbeat = missions['heartbeat']!
+const election = missions['election']!
 
 /** Records a round with a student at A, four bots and the given inputs. */
 const recorded = (mission: Mission, endMs: number, ...inputs: Input[]): Recording =>

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { inputsOf } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { debriefSteps } from '#shared/debrief/debrief.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { playWithStudents } from './students.ts'
 
-const election = scenarios['election']!
+const election = missions['election']!
 
 test('never offers a bet that cannot be settled before the round ends', () => {
   const leftMs = Array.from({ length: 12 }, (_, seed) =>
@@ -38,7 +38,7 @@ test("a follower suspects only the leader, and a leader's timer never shows an e
 })
 
 test('the debrief uses on-screen button labels, including those of choices', () => {
-  const clocks = scenarios['logical-clocks']!
+  const clocks = missions['logical-clocks']!
   const labels = [1, 2, 3].flatMap(seed =>
     runToCompletion(
       debriefSteps(clocks, playWithStudents(clocks, { seed, seats: [0], mistakePercent: 'idle' }).recording, 0),

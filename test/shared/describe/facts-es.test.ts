@@ -4,7 +4,7 @@ import { describeFact as enEspanol } from '#shared/describe/facts-es.ts'
 import { botSettings, recordInputs } from '#shared/recording/play-headless.ts'
 import { createCursor } from '#shared/recording/cursor.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
 import { FACT_KINDS } from '#shared/sim/model/facts.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
@@ -18,7 +18,7 @@ function withGenericText(mission: Mission): Mission {
   const { describeFact: _describeFact, describeOperation: _describeOperation, ...rest } = mission
   return { ...rest, describeReply: () => 'x 7' }
 }
-const english = withGenericText(scenarios['election']!)
+const english = withGenericText(missions['election']!)
 const spanish = withGenericText(inSpanish['election']!)
 
 type OwnFields<K extends FactKind> = K extends FactKind
@@ -122,7 +122,7 @@ test.each(facts.map((fact): [string, Fact] => [describeFact(fact, english), fact
 )
 
 test('describing a recording in Spanish changes neither the recording nor its facts and digest', () => {
-  const mission = scenarios['election']!
+  const mission = missions['election']!
   const own = inSpanish['election']!
   const settings = botSettings(mission, { seed: 3, nodes: 5, durationMs: 60_000, rules: 'good', chaos: 'none' })
   const recording = recordInputs(mission, 3, settings, [

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { formatBody, describeFact } from '#shared/describe/facts.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { possible } from '../missions/kinds.ts'
@@ -9,7 +9,7 @@ import { sampleSize } from '../../sample-sizes.ts'
 
 /** Returns facts from runs with random faults, grouped by kind. */
 function factsByKind(id: string): Map<string, Fact[]> {
-  const mission = scenarios[id]
+  const mission = missions[id]
   if (mission === undefined) throw new Error(`no mission ${id}`)
   const kinds = new Map<string, Fact[]>()
   for (const rules of ['good', ...Object.keys(mission.misconceptions)]) {
@@ -28,9 +28,9 @@ function factsByKind(id: string): Map<string, Fact[]> {
   return kinds
 }
 
-describe.each(Object.keys(scenarios))('mission %s', id => {
+describe.each(Object.keys(missions))('mission %s', id => {
   const kinds = factsByKind(id)
-  const mission = scenarios[id]
+  const mission = missions[id]
   if (mission === undefined) throw new Error(`no mission ${id}`)
 
   test('runs with random faults produce facts of nearly every kind', () => {
@@ -76,7 +76,7 @@ describe.each(Object.keys(scenarios))('mission %s', id => {
 })
 
 test('describes direct, redirected, queued and dequeued requests with their node and operation', () => {
-  const election = scenarios['election'] as Mission
+  const election = missions['election'] as Mission
   const fact = (kind: 'asked' | 'requested', because: number[], hop = 0): Fact =>
     ({
       n: 9,

@@ -4,7 +4,7 @@ import type { RefusalDescriber } from '#shared/describe/refusals.ts'
 import * as spanish from '#shared/describe/refusals-es.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { spanishFaults as faultsInSpanish } from '#shared/faults/spanish.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
@@ -12,7 +12,7 @@ import { inSpanish } from '../missions/in-spanish.ts'
 import { actionRefusalSamples, faultRefusalSamples } from './refusal-samples.ts'
 
 /** Every mission-specific refusal, with all the values that any of their texts needs. */
-const missionRefusals = Object.entries(scenarios).flatMap(([id, mission]) =>
+const missionRefusals = Object.entries(missions).flatMap(([id, mission]) =>
   Object.keys(mission.refusals).map((code): [string, string, Refusal] => [
     id,
     code,
@@ -46,7 +46,7 @@ describe('every refusal is a complete sentence in both languages', () => {
   )
   test.each(missionRefusals)('of the mission %s: %s', (id, _code, refusal) =>
     expectSentences(
-      english.describeRefusal(refusal, scenarios[id] as Mission),
+      english.describeRefusal(refusal, missions[id] as Mission),
       spanish.describeRefusal(refusal, inSpanish[id] as Mission),
     ),
   )
@@ -65,12 +65,12 @@ test('validation error keys are unique across faults', () => {
 test.each([english, spanish] as readonly RefusalDescriber[])(
   'returns legacy refusal text unchanged, and names an unknown code',
   ({ describeRefusal, describeFaultRefusal }) => {
-    expect(describeRefusal('No te presentas.', scenarios['election']!)).toBe('No te presentas.')
+    expect(describeRefusal('No te presentas.', missions['election']!)).toBe('No te presentas.')
     expect(describeFaultRefusal('The bridge stands on neither side.', faultRegistry)).toBe(
       'The bridge stands on neither side.',
     )
     for (const code of ['gone-with-version-7', 'constructor', '__proto__'])
-      expect(describeRefusal({ code }, scenarios['election']!)).toContain(`(${code})`)
+      expect(describeRefusal({ code }, missions['election']!)).toContain(`(${code})`)
     expect(describeFaultRefusal({ code: 'invalid', why: 'toString' }, faultRegistry)).toContain('(toString)')
   },
 )

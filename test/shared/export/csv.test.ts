@@ -4,14 +4,14 @@ import { formats } from '#shared/export/index.ts'
 import { csvDialectFor, formatRow } from '#shared/export/csv-dialect.ts'
 import { toChunks, safeJson } from '#shared/export/format.ts'
 import { toEdn } from '#shared/export/edn.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { readCsv } from './csv-reader.ts'
 import { readEdn } from './edn-reader.ts'
 import { shop, exportText, randomRound } from './shop.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
 
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 
 describe('CSV export', () => {
   test.each([

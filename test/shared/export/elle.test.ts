@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { formats } from '#shared/export/index.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { historyErrors, transactionErrors } from './jepsen-validators.ts'
 import { shop, shopWith, exportText, randomRound } from './shop.ts'
 
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const all = { key: null }
 const { elle } = formats
 

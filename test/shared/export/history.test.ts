@@ -6,11 +6,11 @@ import { historyOf } from '#shared/export/history.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { HistorySpec, Mission } from '#shared/sim/model/mission.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { shop, exportText, randomRound } from './shop.ts'
 
 const spec = shop.history as HistorySpec<MissionTypes>
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const json = (round: Parameters<typeof formats.json.write>[0]): string =>
   exportText(formats.json.write(round, { key: null }))
 

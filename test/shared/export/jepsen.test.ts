@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { historyOf } from '#shared/export/history.ts'
 import { formats } from '#shared/export/index.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { HistorySpec, Mission } from '#shared/sim/model/mission.ts'
 import type { Json, MissionTypes } from '#shared/sim/model/types.ts'
@@ -10,7 +10,7 @@ import { Keyword, readEdn, ednToText as ednText } from './edn-reader.ts'
 import type { Edn } from './edn-reader.ts'
 import { shop, shopWith, exportText, randomRound } from './shop.ts'
 
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const all = { key: null }
 const { jepsen } = formats
 

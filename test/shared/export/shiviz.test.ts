@@ -3,7 +3,7 @@ import { formats } from '#shared/export/index.ts'
 import type { ExportRound } from '#shared/export/format.ts'
 import { SHIVIZ_PARSER } from '#shared/export/shiviz.ts'
 import { VectorClocks } from '#shared/analysis/causality/vector-clocks.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { forkOriginOf, forkToRecording, runFork } from '#shared/fork/run.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
@@ -15,7 +15,7 @@ import type { LogEvent } from './shiviz-reader.ts'
 import { shop, exportText, randomRound } from './shop.ts'
 import { engineMissions } from '../../missions.ts'
 
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const textFor = (round: ExportRound): string => exportText(formats.shiviz.write(round, { key: null }))
 const factOf = ({ text }: LogEvent): number => Number(/Fact (\d+)\.$/.exec(text)?.[1] ?? NaN)
 
@@ -83,9 +83,9 @@ describe('ShiViz export', () => {
     "of a recording, %s, parses with ShiViz's default expression and obeys its rules for clocks",
     (_name, recorded) => {
       const { facts, recording, endMs, damage } = replay(recorded())
-      const mission = scenarios[recording.header.scenario] as Mission
+      const mission = missions[recording.header.scenario] as Mission
       const events = readPasted(
-        textFor({ facts, mission: mission, header: recording.header, endMs, damage }),
+        textFor({ facts, mission, header: recording.header, endMs, damage }),
         String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`,
       )
       expect(events.map(factOf)).toEqual(facts.filter(({ node }) => node !== null).map(({ n }) => n))

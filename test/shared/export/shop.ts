@@ -86,9 +86,9 @@ const defaultOperation: Workload<Shop>['operation'] = (client, n, rng) => {
 
 const overrides: Pick<
   Mission<Shop>,
-  'state' | 'actions' | 'refusals' | 'rules' | 'levels' | 'workload' | 'history' | 'misconceptions'
+  'initialState' | 'actions' | 'refusals' | 'rules' | 'levels' | 'workload' | 'history' | 'misconceptions'
 > = {
-  state: () => ({ disk: { value: 0, registers: {} }, memory: { notes: [], ringAtMs: null, started: 0 } }),
+  initialState: () => ({ disk: { value: 0, registers: {} }, memory: { notes: [], ringAtMs: null, started: 0 } }),
   refusals: {},
   actions: {
     serve: {
@@ -174,7 +174,7 @@ export const shop = {
   id: 'shop',
   title: 'Shop',
   timers: () => ({}),
-  arrive: () => {},
+  onDelivery: () => {},
 } as Mission
 
 /** Returns a variant of the shop with other operations, another model, or another initial value of each register. */
@@ -187,13 +187,13 @@ export function shopWith(change: {
   if (history === undefined) throw new Error('the shop has lost its history')
   const operation = (change.operation ?? defaultOperation) as unknown as Mission['workload']['operation']
   const registers = change.init === undefined ? {} : { x: change.init, y: change.init }
-  const state = (): { disk: Shop['disk']; memory: Shop['memory'] } => ({
+  const initialState = (): { disk: Shop['disk']; memory: Shop['memory'] } => ({
     disk: { value: 0, registers: { ...registers } },
     memory: { notes: [], ringAtMs: null, started: 0 },
   })
   return {
     ...shop,
-    state,
+    initialState,
     workload: { ...shop.workload, operation },
     history: { ...history, init: change.init ?? history.init, model: change.model ?? history.model },
   }

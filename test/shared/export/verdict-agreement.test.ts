@@ -101,7 +101,7 @@ function checkedShop(mode: ServingMode, values: number | null): Mission {
     invariants: { linearizable: linearizable(spec) as never },
     actions: { ...actions, serve: { ...serve, perform: careful }, skip: { ...serve, perform: skip } } as never,
     workload: { ...shop.workload, clientCount: () => 3, operation },
-    chaosLimits: {
+    randomFaultLimits: {
       pause: { durationMs: [500, 6_000] },
       'slow-node': { durationMs: [2_000, 10_000], params: { workMs: [100, 1_500] } },
       crash: { durationMs: [500, 5_000] },

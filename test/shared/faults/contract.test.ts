@@ -60,8 +60,8 @@ test('a mission without corruption, clock faults or power failures refuses exact
     .filter(
       ([id, fault]) =>
         checkFaultAllowed(fault, definitions[id as keyof typeof definitions].sample, {
-          bentClocks: false,
-          chaosLimits: {},
+          allowsClockFaults: false,
+          randomFaultLimits: {},
         }) !== null,
     )
     .map(([id]) => id)
@@ -71,7 +71,7 @@ test('a mission without corruption, clock faults or power failures refuses exact
     checkFaultAllowed(
       corrupt,
       { ...definitions.corrupt.sample, damage: 'caught by a checksum' },
-      { bentClocks: false, chaosLimits: {} },
+      { allowsClockFaults: false, randomFaultLimits: {} },
     ),
   ).toBe(null)
 })

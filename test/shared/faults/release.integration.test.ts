@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { forkSimulation, startSimulation } from '#shared/sim/simulation.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -13,12 +13,12 @@ const TRIES = 3
 const UNTIL_MS = 290_000
 
 test('releases thousands of held messages quickly, in the order in which they were held', () => {
-  const mission = scenarios['election'] as Mission
+  const mission = missions['election'] as Mission
   const allNodes = ['A', 'B', 'C', 'D', 'E', 'F', 'G']
   const links = { from: allNodes, to: allNodes }
   const facts: Fact[] = []
   const deps = {
-    mission: mission,
+    mission,
     faults,
     sink: (fact: Fact) => {
       facts.push(fact)

@@ -8,7 +8,7 @@ import { forkOriginOf, forkToRecording, runFork } from '#shared/fork/run.ts'
 import type { ForkResult } from '#shared/fork/run.ts'
 import { faults } from '#shared/faults/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { resumeSimulation } from '#shared/sim/simulation.ts'
@@ -49,7 +49,7 @@ const rounds = new Map<string, ReplayResult>()
 /** Returns a cached round in which a student at A plays by `rules` under the mission's default faults. */
 function replayedRound(id: string, rules: string, seed: number): ReplayResult {
   const key = `${id} ${rules} ${seed}`
-  const cached = rounds.get(key) ?? replay(play(scenarios[id]!, { seed, level: 'L1', strategy: rules }).recording)
+  const cached = rounds.get(key) ?? replay(play(missions[id]!, { seed, level: 'L1', strategy: rules }).recording)
   rounds.set(key, cached)
   return cached
 }
@@ -62,7 +62,7 @@ const ROUNDS = sampleSize({ test: 1, soak: 3 })
 const FUTURES = sampleSize({ test: 1, soak: 20 })
 
 describe.each(ids)('a fork of %s', id => {
-  const mission = scenarios[id]!
+  const mission = missions[id]!
 
   test(`without changes reproduces the round, at ${FORKS_PER_ROUND} fork times`, () => {
     for (let seed = 1; seed <= ROUNDS; seed++) {
@@ -234,7 +234,7 @@ describe.each(ids)('a fork of %s', id => {
 })
 
 test('a bot leaves reserved messages alone, even with rules that scan the whole inbox', () => {
-  const mission = scenarios['logical-clocks']!
+  const mission = missions['logical-clocks']!
   const SEEDS = sampleSize({ test: 3, soak: 12 })
   let checked = 0
   for (let seed = 1; seed <= SEEDS; seed++) {
@@ -261,7 +261,7 @@ test('a bot leaves reserved messages alone, even with rules that scan the whole 
 })
 
 test('a misconception introduced at the fork violates the invariant that it names', () => {
-  const mission = scenarios['election']!
+  const mission = missions['election']!
   const violated = new Set<string>()
   for (let seed = 1; seed <= 20 && !violated.has('one-vote'); seed++) {
     const round = replayedRound('election', 'good', seed)
@@ -275,7 +275,7 @@ test('a misconception introduced at the fork violates the invariant that it name
 })
 
 test('a replaced decision is performed by the student at the original time', () => {
-  const mission = scenarios['election']!
+  const mission = missions['election']!
   const round = replayedRound('election', 'good', 3)
   const inputs = inputsOf(round.recording)
   const inputIndex = inputs.findIndex(input => input.kind === 'act' && input.action.kind === 'grant')
@@ -301,7 +301,7 @@ test('a replaced decision is performed by the student at the original time', () 
 })
 
 test('validateFork explains why a fork is invalid', () => {
-  const mission = scenarios['election']!
+  const mission = missions['election']!
   const round = replayedRound('election', 'good', 3)
   const inputs = inputsOf(round.recording)
   const act = inputs.findIndex(input => input.kind === 'act')

@@ -11,19 +11,19 @@ import { forkOriginOf, runFork } from '#shared/fork/run.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { play } from '../analysis/scripted-students.ts'
 import { sampleSize, sampleCases } from '../../sample-sizes.ts'
 import { engineMissions } from '../../missions.ts'
 
 const round = (id: string, rules: string, seed: number): ReplayResult =>
-  replay(recordRound(scenarios[id]!, { seed, nodes: 5, durationMs: 240_000, rules, chaos: 'default', level: 'L2' }))
+  replay(recordRound(missions[id]!, { seed, nodes: 5, durationMs: 240_000, rules, chaos: 'default', level: 'L2' }))
 const FUTURES = sampleSize({ test: 18, soak: 60 })
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1)
 
 describe.each(Object.keys(engineMissions))('futures of %s', id => {
-  const mission = scenarios[id]!
+  const mission = missions[id]!
 
   test('future n is the same from any checkpoint, prepared or not, with or without a digest', () => {
     const replayed = replay(play(mission, { seed: 5, level: 'L1', strategy: 'good' }).recording)
@@ -62,7 +62,7 @@ describe.each(Object.keys(engineMissions))('futures of %s', id => {
 })
 
 test('a violation before the fork persists in all futures, and an earlier fix prevents it', () => {
-  const mission = scenarios['quorum-store']!
+  const mission = missions['quorum-store']!
   const replayed = round('quorum-store', 'last-clock-wins', 36)
   const first = replayed.violations.find(({ claim: invariant }) => invariant === 'linearizable')!
   const countsAt = (atMs: number, withMisconceptions: boolean, total = FUTURES) =>

@@ -104,11 +104,11 @@ function scriptedMission(
     timings: () => timings,
     speed: () => 1,
     latency: { shape: 'constant', ms: latencyMs },
-    state: () => ({ disk: { page: null }, memory: {} }),
+    initialState: () => ({ disk: { page: null }, memory: {} }),
     messages: {
-      told: { letter: 'T', family: 'order', name: 'TOLD', subject: message => JSON.stringify(message.payload) },
+      told: { glyph: 'T', family: 'order', name: 'TOLD', subject: message => JSON.stringify(message.payload) },
     },
-    arrive() {},
+    onDelivery() {},
     actions: {
       note: { fields: { text }, label: () => 'Note', isOffered: () => true, perform() {} },
       tell: {
@@ -173,9 +173,9 @@ function scriptedMission(
     describeRequest: () => ({ command: '', waitReason: '' }),
     describeReply: () => '',
     badge: () => ({ fill: 'empty', isLeader: false, tab: '', summary: '' }),
-    bentClocks: true,
-    chaos: [],
-    chaosLimits: {},
+    allowsClockFaults: true,
+    faultPlan: [],
+    randomFaultLimits: {},
     allows: () => true,
   }
   return mission as unknown as Mission

@@ -44,8 +44,8 @@ test('the columns are named as on the course map, and the card lists those missi
 describe('with clocks that jump and drift', () => {
   const withClockFaults = (id: string): Mission => ({
     ...missionOf(id),
-    bentClocks: true,
-    chaosLimits: {
+    allowsClockFaults: true,
+    randomFaultLimits: {
       partition: usualLimits.partition,
       latency: usualLimits.latency,
       'clock-bump': { params: { byMs: [-60_000, 60_000] } },

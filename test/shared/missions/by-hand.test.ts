@@ -4,7 +4,7 @@ import type { Slider } from '#client/model/student/action-panel.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createMetricFolds, metricValues, foldMissionMetrics } from '#shared/analysis/mission-metrics.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
@@ -14,7 +14,7 @@ import type { MissionTypes } from '#shared/sim/model/types.ts'
 import { roundStartOf } from '#shared/recording/play-headless.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 
-const missionOf = (id: string): Mission => scenarios[id] as Mission
+const missionOf = (id: string): Mission => missions[id] as Mission
 const MINUTE_MS = 60_000
 
 /** The smallest cluster of students at L3, where every rule runs and their numbers are all that they have. */
@@ -48,7 +48,7 @@ const valueOf = (mission: Mission, sim: Simulation, { name, action }: Slider): n
   return specs[action.kind]?.currentValues?.(sim.self(SEAT), 'B')[name]
 }
 
-describe.each(Object.keys(scenarios))('numbers of %s', id => {
+describe.each(Object.keys(missions))('numbers of %s', id => {
   const mission = missionOf(id)
 
   test('there are some, and each stays where a student put it: for minutes in which every rule runs, through a crash and a power cut', () => {

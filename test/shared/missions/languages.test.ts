@@ -5,7 +5,7 @@ import * as refusingInSpanish from '#shared/describe/refusals-es.ts'
 import { faults } from '#shared/faults/index.ts'
 import { playRound, recordRound } from '#shared/recording/play-headless.ts'
 import { inputsOf } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 import { inSpanish } from './in-spanish.ts'
@@ -64,8 +64,8 @@ function said(mission: Mission, self: Self, { describeRefusal }: RefusalDescribe
 /** How often all screens are read. */
 const LOOK_MS = sampleSize({ test: 5_000, soak: 500 })
 
-describe.each(Object.keys(scenarios))('%s in two languages', id => {
-  const english = scenarios[id]!
+describe.each(Object.keys(missions))('%s in two languages', id => {
+  const english = missions[id]!
   const spanish = inSpanish[id]!
 
   test('is the same mission: the same seed gives the same history to the digest', () => {

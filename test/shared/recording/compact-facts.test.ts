@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { FactPacker, packFacts, unpackFacts } from '#shared/recording/compact-facts.ts'
 import type { PackedFact } from '#shared/recording/compact-facts.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { sampleSize } from '../../sample-sizes.ts'
@@ -30,7 +30,7 @@ test.each(Object.entries(engineMissions))(
 )
 
 test('the packed size of a fact stays constant while a log grows', () => {
-  const facts = factsOfRound(scenarios['logical-clocks'] as Mission, sampleSize({ test: 20, soak: 50 }), 'none')
+  const facts = factsOfRound(missions['logical-clocks'] as Mission, sampleSize({ test: 20, soak: 50 }), 'none')
   const third = Math.floor(facts.length / 3)
   const bytes = (slice: readonly PackedFact[]): number => JSON.stringify(slice).length / slice.length
   const packed = packFacts(facts)

@@ -5,11 +5,11 @@ import { encodeLine, encodeRecording } from '#shared/recording/format.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { LatencyDistribution } from '#shared/sim/model/types.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
 
-const election = scenarios['election']
+const election = missions['election']
 if (election === undefined) throw new Error('the mission election is gone')
 
 const recording = recordRound(election, { seed: 11, nodes: 5, durationMs: 600_000, rules: 'good', chaos: 'random' })

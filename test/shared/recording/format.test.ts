@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { decodeRecording, encodeLine, encodeRecording, recordingEndMs } from '#shared/recording/format.ts'
 import type { DecodeResult } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
-const recording = recordRound(scenarios['election'] as Mission, {
+const recording = recordRound(missions['election'] as Mission, {
   seed: 11,
   nodes: 3,
   durationMs: 600_000,

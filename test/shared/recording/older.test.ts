@@ -11,7 +11,7 @@ import { replayFromCache, parseCachedFacts } from '#shared/recording/cached-fact
 import { isVerified, missionOf, parseRecording, replay } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
 import { eager, cachedFactsInSpanish, refusedInSpanish } from './simulation-5/index.ts'
@@ -33,26 +33,26 @@ const refusalsIn = ({ facts, recording: { header } }: Pick<ReplayResult, 'facts'
     .map(fact => [describeFact(fact, missionOf(header)), enEspanol(fact, inSpanish[header.scenario]!)])
 
 /** The mission as it was then, so that only the simulation differs: other clients, and no short first timeout. */
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const electionVersion5: Mission = {
   ...election,
   workload: { ...election.workload, clientCount: nodes => nodes >> 1, stickyPercent: 50 },
-  state(...args) {
-    const { disk, memory } = election.state(...args)
+  initialState(...args) {
+    const { disk, memory } = election.initialState(...args)
     return { disk, memory: { ...memory, firstTimeoutMs: null } }
   },
 }
 
 beforeEach(() => {
-  Object.assign(scenarios, { election: electionVersion5 })
+  Object.assign(missions, { election: electionVersion5 })
 })
 afterEach(() => {
-  Object.assign(scenarios, { election })
+  Object.assign(missions, { election })
   vi.unstubAllGlobals()
 })
 
 test('an old recording is not verified if its mission has changed since', () => {
-  Object.assign(scenarios, { election })
+  Object.assign(missions, { election })
   expect(isVerified(replay(parseVersion5(eager)))).toBe(false)
 })
 

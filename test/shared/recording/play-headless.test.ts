@@ -4,7 +4,7 @@ import { createSettings } from '#shared/recording/header.ts'
 import { botSettings, playRound, recordRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { FACTS_PER_DIGEST } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { validateSettings } from '#shared/sim/create.ts'
 import { FactsDigest } from '#shared/sim/engine/digest.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -12,7 +12,7 @@ import { CLOCK_OFFSET_MS_MAX } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const plan = (change: Partial<HeadlessOptions> = {}): HeadlessOptions => ({
   seed: 4,
   nodes: 5,
@@ -74,7 +74,7 @@ describe('a headless round', () => {
     const facts: Fact[] = []
     const { inputs } = playRound(election, plan(), fact => facts.push(fact))
     expect(facts.at(-1)).toMatchObject({ kind: 'ended', atMs: 240_000 })
-    expect(inputs.map(input => input.kind)).toEqual([...election.chaos.map(() => 'fault'), 'end'])
+    expect(inputs.map(input => input.kind)).toEqual([...election.faultPlan.map(() => 'fault'), 'end'])
     const partition = facts.find(fact => fact.kind === 'fault-started')
     const heartbeats = facts.filter(fact => fact.kind === 'sent' && fact.body.kind === 'beat' && fact.n < partition!.n)
     expect(partition).toHaveProperty('params.side.length', 2)

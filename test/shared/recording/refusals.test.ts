@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { botSettings, recordInputs } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
@@ -27,7 +27,7 @@ function playRecklessly(mission: Mission): { inputs: Input[]; refused: FactOf<'r
   const sink = (fact: { kind: string }): void => {
     if (fact.kind === 'refused') refused.push(fact as FactOf<'refused'>)
   }
-  const sim = startSimulation({ mission: mission, faults, sink }, SEED, settingsOf(mission))
+  const sim = startSimulation({ mission, faults, sink }, SEED, settingsOf(mission))
   const submit = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
@@ -93,7 +93,7 @@ test.each(Object.entries(engineMissions))(
 )
 
 test('rewording a refusal changes no digest, unless the refusal value contains the text', () => {
-  const mission = scenarios['election'] as Mission
+  const mission = missions['election'] as Mission
   const { inputs } = playRecklessly(mission)
   const before = recorded(mission, inputs)
   const withRefusalText = (text: string): Mission => ({ ...mission, refusals: { 'not-standing': () => text } })

@@ -6,11 +6,11 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import type { Entry, Recording } from '#shared/recording/format.ts'
 import { createCursor } from '#shared/recording/cursor.ts'
 import { missionOf, parseRecording, replay, replaySteps } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 
-const election = scenarios['election']
+const election = missions['election']
 if (election === undefined) throw new Error('the mission election is gone')
 
 const plan = (overrides: Partial<HeadlessOptions> = {}): HeadlessOptions => ({

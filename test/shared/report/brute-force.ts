@@ -106,11 +106,11 @@ export function queueDepthAt(node: string, factsSoFar: readonly Fact[]): number 
 
 /** Returns how far a node's disk is behind the most advanced one, or -1 if the mission does not measure lag. */
 export function lagAt(node: string, { recording: { header } }: ReplayResult, factsSoFar: readonly Fact[]): number {
-  const { behind } = missionOf(header)
-  if (behind === undefined) return -1
+  const { replicationProgress } = missionOf(header)
+  if (replicationProgress === undefined) return -1
   const progressOf = (item: string): number => {
     const stored = factsOfKind(factsSoFar, 'stored').findLast(fact => fact.node === item)
-    return stored === undefined ? 0 : behind.of(stored.disk)
+    return stored === undefined ? 0 : replicationProgress.of(stored.disk)
   }
   return Math.max(...header.nodes.map(progressOf)) - progressOf(node)
 }

@@ -9,13 +9,13 @@ import { classReportJson, visibleSeats, visibleNameOf, reportJson } from '#share
 import type { NamedReport } from '#shared/report/names.ts'
 import { reportText as spanish } from '#shared/report/text-es.ts'
 import { reportText as english } from '#shared/report/text.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Decision } from '#shared/analysis/decisions/evaluate-decision.ts'
 import type { RecordingViewer, RecordingInfo } from '#shared/wire/recording-info.ts'
 import { readCsv } from '../export/csv-reader.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
 
-const mission = scenarios['election']!
+const mission = missions['election']!
 const report = buildReport(
   replay(recordRound(mission, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })),
   mission,
@@ -169,7 +169,7 @@ describe('name visibility in a report', () => {
     const own = { report: withQuality, recordingInfo: recordingInfo('student', NAMES) }
     const instructor = { report: withQuality, recordingInfo: recordingInfo('instructor', NAMES) }
     const elsewhere = { report: withQuality, recordingInfo: recordingInfo('student', NAMES, -1) }
-    expect(visibleSeats(own).map(({ seat, isOwn: isOwn }) => [seat.node, isOwn])).toEqual([['B', true]])
+    expect(visibleSeats(own).map(({ seat, isOwn }) => [seat.node, isOwn])).toEqual([['B', true]])
     expect(visibleSeats(instructor).map(({ seat }) => seat.node)).toEqual(['A', 'B', 'C', 'D', 'E'])
     const all = reportJson(instructor)
     const visible = reportJson(own)

@@ -10,7 +10,7 @@ import { buildReport } from '#shared/report/index.ts'
 import type { Report } from '#shared/report/report.ts'
 import { nearestRank } from '#shared/report/watch.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import {
   lagAt,
   countOutcomes,
@@ -42,7 +42,7 @@ function playAndReport(
   chaos: 'default' | 'random',
   seed: number,
 ): { replayed: ReplayResult; report: Report } {
-  const mission = scenarios[id]!
+  const mission = missions[id]!
   const replayed = replay(recordRound(mission, { seed, nodes: 5, durationMs: MINUTES * 60_000, rules: 'good', chaos }))
   return { replayed, report: buildReport(replayed, mission) }
 }
@@ -101,7 +101,7 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     }
     expect(metrics.queue.max).toBe(Math.max(...queues.map(({ max }) => max)))
     expect(metrics.queue.mean).toBeCloseTo(mean(queues), 9)
-    const counted = scenarios[id]?.behind !== undefined
+    const counted = missions[id]?.replicationProgress !== undefined
     const lags = counted
       ? header.nodes.map(node => overTime(facts, endMs, factsSoFar => lagAt(node, replayed, factsSoFar)))
       : []
@@ -115,7 +115,7 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
   })
 
   test('missed heartbeats and uptime', () => {
-    const hasHeartbeats = Object.values(scenarios[id]!.messages).some(({ family }) => family === 'beat')
+    const hasHeartbeats = Object.values(missions[id]!.messages).some(({ family }) => family === 'beat')
     expect(seats.map(({ missedHeartbeats }) => missedHeartbeats)).toEqual(
       header.nodes.map(node => (hasHeartbeats ? longestMissed(node, replayed) : null)),
     )
@@ -141,14 +141,14 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     expect(Math.abs(metrics.skewMs - sampled.skewMs)).toBeLessThanOrEqual(1)
     for (const [seat, offset] of sampled.offsets.entries())
       expect(Math.abs((seats[seat]?.offsetMs ?? 0) - offset)).toBeLessThanOrEqual(1)
-    const { leading, ...mission } = scenarios[id]!
+    const { leaderTracker, ...mission } = missions[id]!
     const counted = { ms: sampled.leaderlessMs, share: sampled.leaderlessMs / endMs }
-    const { leaderlessMetric, ...plain } = leading ?? {}
+    const { leaderlessMetric, ...plain } = leaderTracker ?? {}
     const fallbackReport = buildReport(
       replayed,
-      leading === undefined ? mission : { ...mission, leading: plain as typeof leading },
+      leaderTracker === undefined ? mission : { ...mission, leaderTracker: plain as typeof leaderTracker },
     )
-    expect(fallbackReport.metrics.leaderless).toEqual(leading === undefined ? null : counted)
+    expect(fallbackReport.metrics.leaderless).toEqual(leaderTracker === undefined ? null : counted)
     // If the mission has its own leaderless metric, the report must agree with it. Otherwise it uses the generic
     // measure.
     const percentOf = (time: { share: number } | null) => (time === null ? undefined : Math.round(100 * time.share))
@@ -165,13 +165,13 @@ test('the comparison detects a missing client timeout', () => {
   const lost = replayed.facts.findIndex(({ kind }) => kind === 'expired')
   const { errors } = buildReport(
     { ...replayed, facts: replayed.facts.toSpliced(lost, 1) },
-    scenarios['election']!,
+    missions['election']!,
   ).metrics
   expect(errors.timeout).not.toBe(countOutcomes(replayed.facts).timeout)
 })
 
 test('counts a wrong answer for each violation that cites a reply, however old', () => {
-  const fullMission = scenarios['quorum-store']!
+  const fullMission = missions['quorum-store']!
   const replayed = replay(
     recordRound(fullMission, { seed: 5, nodes: 5, durationMs: 600_000, rules: 'ack-volatile', chaos: 'default' }),
   )
@@ -214,7 +214,7 @@ test('counts a wrong answer for each violation that cites a reply, however old',
 
 describe('rare fault combinations', () => {
   const playWithPlan = (id: string, steps: FaultPlan['steps']): { replayed: ReplayResult; report: Report } => {
-    const fullMission = scenarios[id]!
+    const fullMission = missions[id]!
     const replayed = replay(
       recordRound(fullMission, {
         seed: 1,

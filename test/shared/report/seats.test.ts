@@ -8,12 +8,12 @@ import { buildReport } from '#shared/report/index.ts'
 import { metricGroups, totalQuality, seatMetricRows, formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { Report } from '#shared/report/report.ts'
 import { reportText } from '#shared/report/text.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../analysis/scripted-students.ts'
 import { percentile } from './brute-force.ts'
 
-const mission = scenarios['election']!
+const mission = missions['election']!
 const standInInputs: Input[] = [
   { kind: 'seat', atMs: 40_000, seat: 0, playedBy: 'bot' },
   { kind: 'seat', atMs: 70_000, seat: 0, playedBy: 'student' },
@@ -27,9 +27,9 @@ const metricValuesOf = (reports: readonly Report[]): { [key: string]: number | s
 const botRound = (seed: number, id = 'election', minutes = 3): Report =>
   buildReport(
     replay(
-      recordRound(scenarios[id]!, { seed, nodes: 5, durationMs: minutes * 60_000, rules: 'good', chaos: 'default' }),
+      recordRound(missions[id]!, { seed, nodes: 5, durationMs: minutes * 60_000, rules: 'good', chaos: 'default' }),
     ),
-    scenarios[id]!,
+    missions[id]!,
   )
 
 describe('seat reports', () => {
@@ -114,7 +114,7 @@ describe('seat reports', () => {
     // A crash or a delivered heartbeat is not a node's action.
     const missed = buildReport(
       replay(
-        recordRound(scenarios['heartbeat']!, {
+        recordRound(missions['heartbeat']!, {
           seed: 5,
           nodes: 5,
           durationMs: 300_000,
@@ -122,7 +122,7 @@ describe('seat reports', () => {
           chaos: 'default',
         }),
       ),
-      scenarios['heartbeat']!,
+      missions['heartbeat']!,
     )
     expect([
       missed.violations.map(({ invariant }) => invariant),

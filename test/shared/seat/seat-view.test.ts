@@ -2,7 +2,7 @@ import { deepStrictEqual } from 'node:assert/strict'
 import { applyPatch } from 'fast-json-patch'
 import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import type { SeatPage } from '#shared/seat/seat-view.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -30,7 +30,7 @@ class FakePage implements SeatPage {
 
   constructor(sim: Simulation, seat: number) {
     this.view = new SeatView(
-      { header: { round: 1, scenario: sim.world.missionId }, mission: scenarios[sim.world.missionId]!, sim },
+      { header: { round: 1, scenario: sim.world.missionId }, mission: missions[sim.world.missionId]!, sim },
       seat,
     )
   }
@@ -63,7 +63,7 @@ for (const [id, mission] of Object.entries(engineMissions)) {
       const rng = createRandomInt(seed, 'pages')
       const sim = startSimulation(
         {
-          mission: mission,
+          mission,
           faults,
           sink: fact => {
             for (const { view } of seats) view.observe(fact)

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { clockAt, createClock } from '#shared/sim/engine/clock.ts'
 import type { Fact, FactKind } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -67,7 +67,7 @@ function visibilityError(fact: Fact, node: NodeId, visible: VisibleFact | null):
     : `${node} sees ${actualKeys} of ${JSON.stringify(fact)}`
 }
 
-describe.each(Object.entries(scenarios))('%s', (_id, mission) => {
+describe.each(Object.entries(missions))('%s', (_id, mission) => {
   test("a student sees only their own node's facts, on its clock, with only the allowed fields", () => {
     const kindsCovered = new Set<FactKind>()
     const errors: string[] = []
@@ -142,7 +142,7 @@ describe.each(Object.entries(scenarios))('%s', (_id, mission) => {
             'memory',
             'peers',
             'requests',
-            ...(mission.cast === undefined ? [] : ['role', 'roles']),
+            ...(mission.assignRoles === undefined ? [] : ['role', 'roles']),
             'timings',
           ])
           for (const message of self.inbox)
@@ -214,7 +214,7 @@ function traceNode(
 }
 
 test('events elsewhere change nothing for a student until their effects reach the node', () => {
-  const mission = scenarios['election'] as Mission
+  const mission = missions['election'] as Mission
   const elsewhere: ((atMs: number) => Input)[] = [
     atMs => ({ kind: 'act', atMs, seat: 1, action: { kind: 'stand' } }),
     atMs => ({ kind: 'fault', atMs, id: 'e', type: 'one-way', params: { from: ['B'], to: ['C'] }, durationMs: null }),
@@ -269,7 +269,7 @@ test('events elsewhere change nothing for a student until their effects reach th
 })
 
 test('a clock offset shifts all times that a student sees, so true time stays hidden', () => {
-  const mission = scenarios['election'] as Mission
+  const mission = missions['election'] as Mission
   const inputs: Input[] = [
     { kind: 'act', atMs: 5_000, seat: 0, action: { kind: 'set-timeout', timeoutMs: 30_000 } },
     { kind: 'act', atMs: 9_000, seat: 0, action: { kind: 'stand' } },

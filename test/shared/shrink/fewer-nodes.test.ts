@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 import { withoutSeats } from '#shared/shrink/fewer-nodes.ts'
 import type { RunSpec } from '#shared/shrink/failure.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const fault = (type: string, params: Extract<Input, { kind: 'fault' }>['params']): Input => ({
   kind: 'fault',
   atMs: 1,

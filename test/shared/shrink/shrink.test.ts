@@ -3,7 +3,7 @@ import { truncateAt, findFailure } from '#shared/shrink/failure.ts'
 import type { Failure, RunSpec } from '#shared/shrink/failure.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { validateSettings } from '#shared/sim/create.ts'
 import { DURATION_MS_MIN } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -14,7 +14,7 @@ import { playFuzzed } from '../sim/fuzz.ts'
 import { failuresOf, firstFailing, randomFaultRun, shrinkErrors } from './failing-runs.ts'
 import { sampleSize, sampleCases, seedsUpTo } from '../../sample-sizes.ts'
 
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const fullBudget = { runsMax: SHRINK_RUNS_MAX }
 
 function shrunkOf(round: RunSpec, failure: Failure, options: Parameters<typeof shrink>[3] = fullBudget): ShrinkResult {

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { botSettings, playRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { createWorld } from '#shared/sim/create.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { createHistoryChecker } from './history-checker.ts'
 
 /** Tests the history checker: a real round that was tampered with in one place must be rejected. */
-const mission = scenarios['election'] as Mission
+const mission = missions['election'] as Mission
 const plan: HeadlessOptions = { seed: 6, nodes: 5, durationMs: 400_000, rules: 'good', chaos: 'random' }
 const settings = botSettings(mission, plan)
 const facts: Fact[] = []

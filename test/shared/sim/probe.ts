@@ -41,8 +41,9 @@ const rules: { [id: string]: Rule<Probe> } = {
     on: ['message note'],
     sort: 'handler',
     sentence: '',
-    when: (_self, event) => event.on === 'message' && !event.letter.handled && !event.letter.body.text.startsWith('re'),
-    act: (_self, event) => (event.on === 'message' ? [{ kind: 'answer', letter: event.letter.n }] : []),
+    when: (_self, event) =>
+      event.on === 'message' && !event.message.handled && !event.message.body.text.startsWith('re'),
+    act: (_self, event) => (event.on === 'message' ? [{ kind: 'answer', letter: event.message.n }] : []),
   },
   serve: {
     on: ['request'],
@@ -64,9 +65,9 @@ export const probe: Mission<Probe> = {
   timings: () => ({}),
   speed: () => 1,
   latency: { shape: 'constant', ms: 100 },
-  state: () => ({ disk: { value: 0 }, memory: { notes: [], ringAtMs: null, started: 0 } }),
-  messages: { note: { letter: 'N', family: 'ask', name: 'NOTE', subject: message => message.text } },
-  arrive(self, from, message) {
+  initialState: () => ({ disk: { value: 0 }, memory: { notes: [], ringAtMs: null, started: 0 } }),
+  messages: { note: { glyph: 'N', family: 'ask', name: 'NOTE', subject: message => message.text } },
+  onDelivery(self, from, message) {
     self.memory.notes.push(`${from}:${message.text}`)
   },
   actions: {
@@ -159,10 +160,10 @@ export const probe: Mission<Probe> = {
   describeRequest: () => ({ command: '', waitReason: '' }),
   describeReply: () => '',
   badge: () => ({ fill: 'empty', isLeader: false, tab: '', summary: '' }),
-  bentClocks: true,
-  garble: message => ({ ...message, text: `not ${message.text}` }),
-  chaos: [],
-  chaosLimits: {},
+  allowsClockFaults: true,
+  corrupt: message => ({ ...message, text: `not ${message.text}` }),
+  faultPlan: [],
+  randomFaultLimits: {},
   allows: () => true,
 }
 

@@ -41,7 +41,7 @@ function RoundSummary(props: { problem: Prefill; t: ExplainText }) {
     <>
       <div class="ws-nodes">
         {NODE_IDS.slice(0, props.problem.nodes).map(node => (
-          <NodeGlyph key={node} letter={node} isOwn={node === ownNode} sizePx={52} />
+          <NodeGlyph key={node} glyph={node} isOwn={node === ownNode} sizePx={52} />
         ))}
       </div>
       <RoundMetrics {...props} />

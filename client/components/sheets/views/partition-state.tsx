@@ -18,7 +18,7 @@ export function PartitionState({ state, t }: { state: ReplicaState; t: Partition
         role="img"
         aria-label={t.replica(replica.node, replica.value) + (isNewest(replica.value) ? `, ${t.newest}` : '')}
       >
-        <NodeGlyph letter={replica.node} isOwn={replica.node === ownNode} sizePx={58} />
+        <NodeGlyph glyph={replica.node} isOwn={replica.node === ownNode} sizePx={58} />
         <span class={isNewest(replica.value) ? 'mono is-newest' : 'mono'}>{replica.value ?? '–'}</span>
       </span>
     ))

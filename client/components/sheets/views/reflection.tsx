@@ -35,7 +35,7 @@ function Moment({
       <ul class="ws-heard">
         {lastHeard.map(({ peer, agoMs }) => (
           <li key={peer}>
-            <NodeGlyph letter={peer} label={peer} sizePx={48} />
+            <NodeGlyph glyph={peer} label={peer} sizePx={48} />
             <small>{t.ago(agoMs)}</small>
           </li>
         ))}

@@ -95,7 +95,7 @@ export function PeopleSheet({
               <li key={seat.student}>
                 <button type="button" class="seat" onClick={() => setSelectedId(seat.student)}>
                   <NodeGlyph
-                    letter={seat.node}
+                    glyph={seat.node}
                     shape={seat.playedBy === 'student' ? 'circle' : 'square'}
                     state={seat.here ? 'ok' : 'silent'}
                     sizePx={26}

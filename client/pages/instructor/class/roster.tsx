@@ -60,7 +60,7 @@ export function Roster({
 function SeatRow({ seat, chosen, onChoose }: { seat: Seat; chosen: boolean; onChoose: () => void }) {
   const glyph = (
     <NodeGlyph
-      letter={seat.node}
+      glyph={seat.node}
       shape={seat.playedBy === 'student' ? 'circle' : 'square'}
       state={seat.student !== '' && !seat.here ? 'silent' : 'ok'}
       sizePx={22}

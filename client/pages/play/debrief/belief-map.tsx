@@ -72,7 +72,7 @@ export function BeliefMap({ debrief }: { debrief: Debrief }) {
                   <NodeAt
                     key={id}
                     position={positions[id]}
-                    letter={id}
+                    glyph={id}
                     fill={fill}
                     isLeader={isLeader}
                     state={belief === 'alive' ? 'ok' : belief}

@@ -57,7 +57,7 @@ export function ClassDebrief({
   if (recording === null || mission === null || debrief === null) return <SummaryPlaceholder />
   const { seed, settings } = recording.header
   // Reuse a start position's own fault plan: its steps wait for node behaviour, so their times differ between attempts.
-  const steps = findPosition(mission, settings.position)?.chaos ?? debrief.faults
+  const steps = findPosition(mission, settings.position)?.faultPlan ?? debrief.faults
   const retry = (): void =>
     onAgain({
       mission: mission,

@@ -23,24 +23,24 @@ function InboxCardView({
   clockMs: ClockMs
   controls: ActionPanel
 }) {
-  const spec = mission.messages[card.letter.body.kind]
+  const spec = mission.messages[card.message.body.kind]
   if (spec === undefined) return null
-  const answered = card.letter.handled ? game.student.answerLabels.get(card.letter.n) : undefined
+  const answered = card.message.handled ? game.student.answerLabels.get(card.message.n) : undefined
   const isSelectable = card.buttons.length > 0 && card.state !== 'hot'
   const { glossary } = mission.lesson
   const explanation = answered === undefined ? card.description.why : texts.youDid(answered)
   return (
     <InboxCard
-      packet={{ family: spec.family, letter: spec.letter, hollow: spec.isHollow?.(card.letter.body) ?? false }}
+      packet={{ family: spec.family, glyph: spec.glyph, hollow: spec.isHollow?.(card.message.body) ?? false }}
       sentence={<GlossaryText text={card.description.text} glossary={glossary} />}
       explanation={explanation && <GlossaryText text={explanation} glossary={glossary} />}
       kind={card.repeatCount > 1 ? texts.times(spec.name, card.repeatCount) : spec.name}
-      age={texts.ago(formatSecondsWithUnit(clockMs - card.letter.atMs, 'running'))}
+      age={texts.ago(formatSecondsWithUnit(clockMs - card.message.atMs, 'running'))}
       state={card.state}
       {...(isSelectable
         ? {
             onPick: () => {
-              game.controller.select('letter', card.letter.n)
+              game.controller.select('message', card.message.n)
               focusFirstButton('.slip-hot')
             },
           }
@@ -88,7 +88,7 @@ export function Inbox({
         )}
         {controls.cards.map(card => (
           <InboxCardView
-            key={card.letter.n}
+            key={card.message.n}
             game={game}
             card={card}
             mission={mission}

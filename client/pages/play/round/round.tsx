@@ -51,8 +51,8 @@ export function useSounds(
   isEnabled: boolean,
 ): void {
   const { student } = game
-  const last = useRef({ letter: 0, lastOutcomeKey: 0, warnedRequests: new Set<number>(), questionId: 0 })
-  const lastMessageId = Math.max(0, ...controls.cards.map(card => card.letter.n))
+  const last = useRef({ lastMessageId: 0, lastOutcomeKey: 0, warnedRequests: new Set<number>(), questionId: 0 })
+  const lastMessageId = Math.max(0, ...controls.cards.map(card => card.message.n))
   const lastOutcomeKey = student.outcomes.value[0]?.key ?? 0
   const questionId = student.question.value?.n ?? 0
   const urgentRequests = controls.tickets
@@ -63,7 +63,7 @@ export function useSounds(
     const previous = last.current
     const newlyUrgent = urgentRequests.filter(n => !previous.warnedRequests.has(n))
     if (!student.isPaused.value && level !== 'L3') {
-      if (lastMessageId > previous.letter && previous.letter > 0) playSound('tick')
+      if (lastMessageId > previous.lastMessageId && previous.lastMessageId > 0) playSound('tick')
       if (
         lastOutcomeKey !== previous.lastOutcomeKey &&
         student.outcomes.value[0]?.kind !== 'expired' &&
@@ -74,7 +74,7 @@ export function useSounds(
     }
     if (questionId !== 0 && questionId !== previous.questionId) playSound('freeze')
     last.current = {
-      letter: Math.max(lastMessageId, previous.letter),
+      lastMessageId: Math.max(lastMessageId, previous.lastMessageId),
       lastOutcomeKey,
       warnedRequests: new Set(urgentRequests),
       questionId,
@@ -336,7 +336,7 @@ export function RoundScreen({ game, lobby, seat, tools = null, coach = null, asi
                 mission={seat.mission}
                 self={self}
                 request={controls.tickets.find(({ isActive }) => isActive)?.request ?? null}
-                letter={controls.cards.find(({ state }) => state === 'hot')?.letter}
+                message={controls.cards.find(({ state }) => state === 'hot')?.message}
                 chartData={seat.level === 'L3' ? student.chart.value : undefined}
               />
             )}

@@ -118,7 +118,7 @@ function ToolbarControls({
               title={texts.only(spec.name)}
               onClick={() => onFilter({ ...filter, kinds: toggled(filter.kinds, kind) })}
             >
-              <PacketGlyph family={spec.family} letter={spec.letter} sizePx={15} />
+              <PacketGlyph family={spec.family} glyph={spec.glyph} sizePx={15} />
             </button>
           ))}
         </div>

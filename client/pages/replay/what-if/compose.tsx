@@ -163,7 +163,7 @@ function FaultPart({
           field={field}
           value={values[name] ?? ''}
           nodes={nodes}
-          isLeaderless={round.mission.leading === undefined}
+          isLeaderless={round.mission.leaderTracker === undefined}
           resolved={[params[name] ?? []].flat().filter(item => typeof item === 'string')}
           onChange={value => setValues({ ...values, [name]: value })}
         />

@@ -18,7 +18,7 @@ const stepSchema = z.strictObject({
   ms: timeMs,
   node: nodeId,
   /** How the message of a `question` or `answer` is drawn. */
-  packet: z.strictObject({ family: z.enum(['beat', 'ask', 'answer', 'order']), letter: boundedText(1) }).optional(),
+  packet: z.strictObject({ family: z.enum(['beat', 'ask', 'answer', 'order']), glyph: boundedText(1) }).optional(),
 })
 export type RequestPhase = z.infer<typeof stepSchema>
 

@@ -58,14 +58,14 @@ export const lateMessageIn = ({ lateMessage: say, ending }: PositionWords): Star
   nodes: 5,
   minutes: 2,
   seats: ['A'],
-  state: (id, { disk, memory }) => ({ disk: id === 'D' ? { ...disk, restMs: D_RESTS_MS } : disk, memory }),
+  initialState: (id, { disk, memory }) => ({ disk: id === 'D' ? { ...disk, restMs: D_RESTS_MS } : disk, memory }),
   firstRequests: [
     { atMs: 1_000, node: 'D', operation: { kind: 'gate', flight: FLIGHT, wish: 'north' } },
     { atMs: 10_000, node: 'E', operation: { kind: 'gate', flight: FLIGHT, wish: 'west' } },
     { atMs: OVER_MS, node: 'A', operation: { kind: 'gate', flight: FLIGHT, wish: 'south' } },
     { atMs: OVER_MS + 15_000, node: 'B', operation: { kind: 'gate', flight: FLIGHT, wish: 'north' } },
   ],
-  chaos,
+  faultPlan: chaos,
   milestones: {
     'a-has-promised': { isReached: disks => (slotAt(disks, 0)?.promised ?? 0) > 0 },
     'e-has-proposed': { isReached: disks => (slotAt(disks, 4)?.accepted ?? null) !== null },

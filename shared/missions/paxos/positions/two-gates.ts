@@ -20,7 +20,7 @@ export const twoGatesIn = ({ twoGates: say, ending }: PositionWords): StartPosit
   nodes: 5,
   minutes: 2,
   seats: ['A'],
-  state(id, { disk, memory }) {
+  initialState(id, { disk, memory }) {
     const slot = SLOTS[id]
     return { disk: { ...disk, slots: slot === undefined ? [] : [{ flight: FLIGHT, ...slot }] }, memory }
   },
@@ -32,6 +32,6 @@ export const twoGatesIn = ({ twoGates: say, ending }: PositionWords): StartPosit
       operation: { kind: 'gate', flight: FLIGHT, wish: 'south' } as const,
     })),
   ],
-  chaos: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['D', 'E'] }, durationMs: AWAY_MS }],
+  faultPlan: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['D', 'E'] }, durationMs: AWAY_MS }],
   closing: closingOf(SLOTS, ({ kind }) => kind === 'accept', ending, say.closing),
 })

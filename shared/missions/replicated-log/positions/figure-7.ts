@@ -28,7 +28,7 @@ const COMMON = LOGS['B'] ?? []
 /** For so long two who cannot win have waited already, in ms. They ask first, so every voter has logs to compare. */
 const WAITED_MS: { readonly [node: NodeId]: number } = { G: 14_000, F: 5_000 }
 
-const state: StartPosition<ReplicatedLog>['state'] = (id, { memory, clockMs }) => {
+const state: StartPosition<ReplicatedLog>['initialState'] = (id, { memory, clockMs }) => {
   const waitedMs = WAITED_MS[id]
   return {
     disk: diskWith(LOGS[id] ?? [], TERM, null),
@@ -83,9 +83,9 @@ export const figure7In = ({ figure7: say, picture }: PositionWords): StartPositi
   nodes: 7,
   minutes: 3,
   seats: ['F', 'G', 'A', 'E', 'C'],
-  state,
+  initialState: state,
   // Once the logs are mended, a second election shows that other nodes can win now.
-  chaos: [
+  faultPlan: [
     {
       do: 'fault',
       atMs: 90_000,

@@ -67,7 +67,7 @@ const clientsOf = (node: NodeId): NonNullable<StartPosition<ReplicatedLog>['firs
  * E stands as it comes back, and then waits a minute for votes. B, C and D wait two minutes: with the usual timeouts,
  * voters who take 20 s for a key would stand themselves before E has won, again and again.
  */
-const state: StartPosition<ReplicatedLog>['state'] = (id, { memory, clockMs, timings }) => {
+const state: StartPosition<ReplicatedLog>['initialState'] = (id, { memory, clockMs, timings }) => {
   const disk = diskWith(LOGS[id] ?? [], TERM, id === 'E' ? null : 'A')
   const known = { ...memory, commit: 1, applied: 1 }
   const patient = (timeoutMs: number): Disk => ({ ...disk, timing: { timeoutMs, beatMs: (timings as Timing).beatMs } })
@@ -150,9 +150,9 @@ export const figure8In = ({ figure8: say, picture }: PositionWords): StartPositi
   nodes: 5,
   minutes: 5,
   seats: ['A', 'E', 'B', 'C'],
-  state,
+  initialState: state,
   firstRequests: clientsOf('E'),
-  chaos,
+  faultPlan: chaos,
   milestones: {
     'new-term-on-majority': {
       isReached: disks => disks.filter(({ log }) => lastOf(log).term > TERM).length >= MAJORITY,
@@ -171,7 +171,7 @@ export function figure8eIn(words: PositionWords): StartPosition<ReplicatedLog> {
     minutes: 3,
     seats: ['A', 'B', 'C', 'D'],
     firstRequests: clientsOf('A'),
-    chaos: chaosOfE,
+    faultPlan: chaosOfE,
     milestones: {
       'own-term-on-majority': {
         isReached: disks => disks.filter(({ log }) => lastOf(log).term >= TERM).length >= MAJORITY,

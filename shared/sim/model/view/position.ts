@@ -46,11 +46,14 @@ export interface StartPosition<S extends MissionTypes = MissionTypes> {
   /** The most interesting nodes for students, best first. Solo practice uses the first. */
   seats: readonly NodeId[]
   /** Returns a node's state at time 0. `initial` is the mission's normal initial state. */
-  state(id: NodeId, initial: Pick<Self<S>, 'disk' | 'memory' | 'clockMs' | 'timings'>): Pick<Self<S>, 'disk' | 'memory'>
+  initialState(
+    id: NodeId,
+    initial: Pick<Self<S>, 'disk' | 'memory' | 'clockMs' | 'timings'>,
+  ): Pick<Self<S>, 'disk' | 'memory'>
   /** The first request of each client, by client number. Later requests and further clients follow the workload. */
   firstRequests?: readonly { atMs: SimMs; node: NodeId; operation: S['operation'] }[]
   /** The position's fault plan, which runs once. */
-  chaos: readonly PlanStep[]
+  faultPlan: readonly PlanStep[]
   /** Conditions that plan steps can wait for. Each is evaluated on the disks of all nodes, indexed by seat. */
   milestones?: { readonly [name: string]: { isReached(disks: readonly S['disk'][]): boolean } }
   closing: ClosingQuestion

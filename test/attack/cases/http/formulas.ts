@@ -1,6 +1,6 @@
 import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { reportText } from '#shared/report/text.ts'
@@ -35,7 +35,7 @@ export const formulas: Attack = {
     } = await instructor.first('recordings')
     const id = first?.id ?? ''
     const parsed = parseRecording((await httpRequest(url, `/api/recordings/${id}`)).text)
-    const mission = scenarios['election']
+    const mission = missions['election']
     if (!parsed.ok || mission === undefined) throw new Error('the recording cannot be read')
     const named = {
       report: buildReport(replay(parsed.recording), mission),

@@ -1,4 +1,4 @@
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { createTestClass, expectOk, startRound } from '../../../server/harness/classroom.ts'
 import { httpRequest } from '../../../server/harness/played-class.ts'
 import { assertBlocked } from '../../attack.ts'
@@ -11,7 +11,7 @@ const BRUTE_FORCE_RANGE = 2 ** 32
 export const nextRound: Attack = {
   description: 'a student who saw one replay foretells the faults of the next round, or looks for its seed',
   async run({ target: { url } }) {
-    for (const mission of Object.keys(scenarios)) {
+    for (const mission of Object.keys(missions)) {
       const {
         instructor,
         opened: { code },

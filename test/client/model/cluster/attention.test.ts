@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { findAttentionItems } from '#client/model/cluster/attention.ts'
 import type { ObservedCluster } from '#client/model/cluster/instructor-model.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 
-const election = scenarios['election']!
+const election = missions['election']!
 
 /** Returns a cluster with these leaders since `sinceMs`, and violations at the given times. */
 function fakeCluster(

@@ -6,7 +6,7 @@ import { describeFaultStats, describeFaultState } from '#client/model/cluster/fa
 import { packetPoseAt, offsetInQueue } from '#client/stage/flight.ts'
 import { layoutNodes, computeTears } from '#client/stage/layout.ts'
 import { linkEffectOf } from '#shared/faults/effects.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { offsetAt } from '#shared/sim/engine/clock.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -14,7 +14,7 @@ import { createSettings } from '#shared/recording/header.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
 const base = { before: [], because: [] }
 const body = { kind: 'beat', term: 1, beat: 1 }
@@ -199,7 +199,7 @@ describe('held message', () => {
       from: 'A',
       to: 'B',
       family: 'beat',
-      letter: 'H',
+      glyph: 'H',
       hollow: false,
       departMs: 0,
       arriveMs: Infinity,
@@ -356,7 +356,7 @@ describe('fault statistics on a chip', () => {
 describe('clock offsets', () => {
   test('match the simulation at every second under bumps, drift and a reset', () => {
     // A variant of the mission that allows clock faults.
-    const mission: Mission = { ...election, bentClocks: true }
+    const mission: Mission = { ...election, allowsClockFaults: true }
     const settings = createSettings(
       mission,
       7,
@@ -367,7 +367,7 @@ describe('clock offsets', () => {
     )
     const facts: Fact[] = []
     const truth: number[][] = []
-    const sim = startSimulation({ mission: mission, faults, sink: fact => facts.push(fact) }, 7, settings)
+    const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, 7, settings)
     sim.submit({
       kind: 'fault',
       atMs: 10_000,

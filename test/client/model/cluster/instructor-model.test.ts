@@ -19,7 +19,7 @@ import { parseInstructorHash } from '#client/link/room/instructor-connection.ts'
 import { faults, faultRegistry } from '#shared/faults/index.ts'
 import { spanishFaults } from '#shared/faults/spanish.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fault, FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { validateFaultDuration, validateFaultParams } from '#shared/sim/validate-fault.ts'
@@ -27,7 +27,7 @@ import type { Json } from '#shared/sim/model/types.ts'
 import type { Badge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
 const badge: Badge = { fill: 'empty', isLeader: false, tab: 'T0', summary: 'follows' }
 const leaderBadge: Badge = { fill: 'full', isLeader: true, tab: 'T2', summary: 'leads term 2' }
@@ -265,7 +265,7 @@ describe('fault form', () => {
     return fault
   }
   /** A mission that allows every fault, so that only invalid parameters are refused. */
-  const open: Mission = { ...election, bentClocks: true, garble: message => message }
+  const open: Mission = { ...election, allowsClockFaults: true, corrupt: message => message }
   const sizes = (fault: Fault): number[] => [3, 5, 7].filter(size => fault !== faults.ring || size >= 4)
 
   test.each(all)(

@@ -10,7 +10,7 @@ import { findFirstCause } from '#shared/analysis/worst-first.ts'
 import { awaitedMilestone } from '#shared/chaos/awaited-milestone.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
 import type { StartPosition } from '#shared/sim/model/view/position.ts'
 import type { Badge } from '#shared/sim/model/view/screen.ts'
@@ -24,8 +24,8 @@ test('reports a plan that waits for a milestone, ranking clusters with idle stud
       cluster,
       leaders: () => ['A'],
       observer: { violations: [] },
-      awaitedMilestone: ({ chaos }: StartPosition, nowMs: number) =>
-        awaitedMilestone([{ fromMs: 0, steps: chaos }], nowMs, () => isReached),
+      awaitedMilestone: ({ faultPlan }: StartPosition, nowMs: number) =>
+        awaitedMilestone([{ fromMs: 0, steps: faultPlan }], nowMs, () => isReached),
     }) as unknown as ObservedCluster
   const clusters = [fakeCluster(0, false), fakeCluster(1, true), fakeCluster(2, false)]
   const idle = [{ cluster: 2, seat: 4, idleMs: 10_000, letters: 0, requests: 0, rule: 'stand', hasStandIn: false }]
@@ -38,7 +38,7 @@ test('reports a plan that waits for a milestone, ranking clusters with idle stud
 })
 
 test('has a text for every milestone', () => {
-  const milestones = Object.values(scenarios)
+  const milestones = Object.values(missions)
     .flatMap(({ positions = {} }) => Object.values(positions))
     .flatMap(position => Object.keys(position.milestones ?? {}))
   expect(Object.keys(texts.attention.milestones)).toEqual(expect.arrayContaining(milestones))

@@ -9,13 +9,13 @@ import { targetsAllClusters } from '#client/pages/instructor/faults/fault-comman
 import { SkewedClocksNotice } from '#client/pages/instructor/faults/active-faults.tsx'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 
 /** A variant of the mission that allows clock faults. */
-const skewableMission: Mission = { ...(scenarios['election'] as Mission), bentClocks: true }
+const skewableMission: Mission = { ...(missions['election'] as Mission), allowsClockFaults: true }
 const nodes = ['A', 'B', 'C', 'D', 'E']
 const bump = {
   do: 'fault',

@@ -30,12 +30,12 @@ import { recordRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 
 function createRound(id: string, plan: Partial<HeadlessOptions> = {}): ReplayRound {
-  const mission = scenarios[id]
+  const mission = missions[id]
   if (mission === undefined) throw new Error(`the mission ${id} is gone`)
   return runToCompletion(
     buildReplayRound(

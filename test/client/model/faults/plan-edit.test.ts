@@ -16,13 +16,13 @@ import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { ObservedFault } from '#client/model/cluster/fault-effects.ts'
 
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const endMs = 600_000
 const partitionStep = (atMs: number, overrides: Partial<PlannedFault> = {}): PlannedFault => ({
   do: 'fault',
@@ -76,10 +76,10 @@ describe('editing pending steps', () => {
     ])
   })
   test('the visible steps always fit in one valid plan, even for a long round or random faults', () => {
-    for (const mission of Object.values(scenarios)) {
+    for (const mission of Object.values(missions)) {
       const nodes = mission.nodes.max
       for (const steps of [
-        jitterSteps(mission.chaos, 1),
+        jitterSteps(mission.faultPlan, 1),
         ...[1, 2, 3, 4, 5].map(seed => randomStepsForLap(mission, seed, nodes)),
       ]) {
         const all = [activePlan(repeatPerLap(ROUND_MS_MAX, () => steps))]

@@ -7,13 +7,13 @@ import { playRound } from '#shared/recording/play-headless.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
 
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
 const endMs = 300_000
 
@@ -124,7 +124,7 @@ describe('exportPlan', () => {
   })
   test("lists the mission's steps as upcoming until each has started", () => {
     const { observer } = simulate('default')
-    const started = [{ name: '', steps: election.chaos, seed: null, fromMs: 0 }]
+    const started = [{ name: '', steps: election.faultPlan, seed: null, fromMs: 0 }]
     const pendingCounts = [0, 100_000, 200_000, endMs].map(
       nowMs =>
         upcomingSteps(
@@ -134,7 +134,7 @@ describe('exportPlan', () => {
           endMs,
         ).length,
     )
-    expect(pendingCounts[0]).toBe(election.chaos.length)
+    expect(pendingCounts[0]).toBe(election.faultPlan.length)
     expect(pendingCounts).toEqual(pendingCounts.toSorted((a, b) => b - a))
     expect(pendingCounts[3]).toBe(0)
   })

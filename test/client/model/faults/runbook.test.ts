@@ -9,11 +9,11 @@ import {
 import type { ScheduledEntry, RunbookEntry } from '#client/model/faults/runbook.ts'
 import { familiesOf } from '#client/components/stage/packet-legend.tsx'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 
-const heartbeat = scenarios['heartbeat'] as Mission
+const heartbeat = missions['heartbeat'] as Mission
 const { runbook } = heartbeat.lesson
 const entryAt = (atMs: number) => runbook.find(entry => entry.atMs === atMs)!
 const crash = runbook.find(({ faultType }) => faultType === 'crash')!
@@ -26,28 +26,26 @@ const startedFault = (type: string, startedMs: number, endedMs: number | null, i
 })
 
 describe('runbook status', () => {
-  test.each(Object.entries(scenarios))(
-    "%s: matches every fault entry to a step of the mission's plan",
-    (_, mission) => {
-      const own = mission.lesson.runbook.filter(({ faultType }) => faultType !== undefined)
-      expect(own.length).toBeGreaterThan(0)
-      for (const entry of own) {
-        expect(
-          runbookEntryStatus(mission.lesson.runbook, entry, [], planned(mission.chaos), 0)?.state,
-          `at ${entry.atMs}`,
-        ).toBe('comes')
-        expect(runbookEntryStatus(mission.lesson.runbook, entry, [], [], entry.atMs)).toBeNull()
-      }
-      // A plan step at the exact time of an entry without a fault would make the instructor inject it a second time.
-      const same = mission.lesson.runbook.filter(
-        ({ atMs, faultType }) => atMs > 0 && faultType === undefined && mission.chaos.some(step => step.atMs === atMs),
-      )
-      expect(same).toEqual([])
-    },
-  )
+  test.each(Object.entries(missions))("%s: matches every fault entry to a step of the mission's plan", (_, mission) => {
+    const own = mission.lesson.runbook.filter(({ faultType }) => faultType !== undefined)
+    expect(own.length).toBeGreaterThan(0)
+    for (const entry of own) {
+      expect(
+        runbookEntryStatus(mission.lesson.runbook, entry, [], planned(mission.faultPlan), 0)?.state,
+        `at ${entry.atMs}`,
+      ).toBe('comes')
+      expect(runbookEntryStatus(mission.lesson.runbook, entry, [], [], entry.atMs)).toBeNull()
+    }
+    // A plan step at the exact time of an entry without a fault would make the instructor inject it a second time.
+    const same = mission.lesson.runbook.filter(
+      ({ atMs, faultType }) =>
+        atMs > 0 && faultType === undefined && mission.faultPlan.some(step => step.atMs === atMs),
+    )
+    expect(same).toEqual([])
+  })
 
   test('goes from upcoming to active to done, is done at once if manual, and is null without a plan', () => {
-    const plan = planned(heartbeat.chaos)
+    const plan = planned(heartbeat.faultPlan)
     expect(runbookEntryStatus(runbook, crash, [], plan, 60_000)).toEqual({ state: 'comes', atMs: crash.atMs })
     expect(runbookEntryStatus(runbook, crash, [startedFault('crash', 70_000, null)], [], 71_000)).toEqual({
       state: 'now',
@@ -82,41 +80,41 @@ describe('runbook status', () => {
       ),
     ).toBeNull()
     expect(
-      runbookEntryStatus(runbook, entryAt(0), [startedFault('latency', 0, null)], planned(heartbeat.chaos), 0),
+      runbookEntryStatus(runbook, entryAt(0), [startedFault('latency', 0, null)], planned(heartbeat.faultPlan), 0),
     ).toBeNull()
   })
 
   test('delays entries while the plan waits for a leader', () => {
-    const { lesson, chaos } = scenarios['election'] as Mission
+    const { lesson, faultPlan } = missions['election'] as Mission
     const times = (
       ...args: [Parameters<typeof runbookEntryStatus>[2], Parameters<typeof runbookEntryStatus>[3], number]
     ) => scheduleRunbook(lesson.runbook, 300_000, ...args).map(({ atMs }) => atMs)
-    expect(times([], planned(chaos), 0)).toEqual([0, 40_000, 80_000, 100_000, 146_000, 195_000, 230_000])
+    expect(times([], planned(faultPlan), 0)).toEqual([0, 40_000, 80_000, 100_000, 146_000, 195_000, 230_000])
     // There is still no leader at 1:30, so neither the partition nor its end is scheduled.
-    expect(times([], planned(chaos), 90_000).slice(0, 3)).toEqual([0, null, null])
-    expect(runbookEntryStatus(lesson.runbook, lesson.runbook[1]!, [], planned(chaos), 90_000)).toMatchObject({
+    expect(times([], planned(faultPlan), 90_000).slice(0, 3)).toEqual([0, null, null])
+    expect(runbookEntryStatus(lesson.runbook, lesson.runbook[1]!, [], planned(faultPlan), 90_000)).toMatchObject({
       state: 'waits',
       when: { kind: 'leader' },
     })
     const late = [startedFault('partition', 92_000, 132_000, 'plan0')]
-    expect(times(late, planned(chaos.slice(1)), 93_000)).toEqual([
+    expect(times(late, planned(faultPlan.slice(1)), 93_000)).toEqual([
       0, 92_000, 132_000, 132_000, 146_000, 195_000, 230_000,
     ])
-    expect(runbookEntryStatus(lesson.runbook, lesson.runbook[1]!, late, planned(chaos.slice(1)), 93_000)?.state).toBe(
-      'now',
-    )
+    expect(
+      runbookEntryStatus(lesson.runbook, lesson.runbook[1]!, late, planned(faultPlan.slice(1)), 93_000)?.state,
+    ).toBe('now')
   })
 
   test('schedules nothing after the end of a three-minute round', () => {
-    for (const { lesson, chaos } of Object.values(scenarios)) {
-      const scheduled = scheduleRunbook(lesson.runbook, 180_000, [], planned(chaos), 0)
+    for (const { lesson, faultPlan } of Object.values(missions)) {
+      const scheduled = scheduleRunbook(lesson.runbook, 180_000, [], planned(faultPlan), 0)
       expect(scheduled.length).toBeGreaterThan(1)
       expect(scheduled.every(({ atMs }) => atMs !== null && atMs < 180_000)).toBe(true)
     }
   })
 
   test('extracts the first whole sentence', () => {
-    for (const { lesson } of Object.values(scenarios))
+    for (const { lesson } of Object.values(missions))
       for (const { cue } of lesson.runbook) {
         expect(cue.startsWith(firstSentence(cue))).toBe(true)
         expect(firstSentence(cue)).toMatch(/^[^.?!]+[.?!]$/)
@@ -187,7 +185,7 @@ describe('runbook with jittered times and repeated fault types', () => {
     expect(timesOf(scheduled)).toEqual([50_000, 90_000, 195_000, 230_000])
   })
 
-  test.each(Object.entries(scenarios))(
+  test.each(Object.entries(missions))(
     "%s: schedules each entry at its fault's jittered time throughout the round",
     (_, mission) => {
       const entries = mission.lesson.runbook
@@ -195,7 +193,7 @@ describe('runbook with jittered times and repeated fault types', () => {
         const steps = missionSteps(mission, seed, 300_000).filter(step => step.do === 'fault')
         const jitteredTimes = entries
           .filter(({ faultType }) => faultType !== undefined)
-          .map(entry => steps[mission.chaos.findIndex(({ atMs }) => atMs === entry.atMs)]?.atMs)
+          .map(entry => steps[mission.faultPlan.findIndex(({ atMs }) => atMs === entry.atMs)]?.atMs)
         for (let nowMs = 0; nowMs < 300_000; nowMs += 5_000) {
           const faults = steps
             .filter(({ atMs }) => atMs <= nowMs)
@@ -228,7 +226,7 @@ describe('runbook with jittered times and repeated fault types', () => {
 })
 
 test("a legend lists only its mission's message families", () => {
-  const families = Object.fromEntries(Object.entries(scenarios).map(([id, mission]) => [id, familiesOf(mission)]))
+  const families = Object.fromEntries(Object.entries(missions).map(([id, mission]) => [id, familiesOf(mission)]))
   expect(families).toMatchObject({
     heartbeat: ['beat'],
     election: ['beat', 'ask', 'answer'],

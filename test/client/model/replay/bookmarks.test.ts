@@ -17,7 +17,7 @@ import type { Bookmark, BookmarkStorage } from '#client/model/replay/bookmarks.t
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
 
@@ -31,7 +31,7 @@ const prediction = (atMs: number, seat: number, n: number, answer: string, confi
   confidence,
 })
 const recordWith = (inputs: readonly Input[]): Recording =>
-  play(scenarios['heartbeat']!, {
+  play(missions['heartbeat']!, {
     seed: 2,
     level: 'L2',
     strategy: 'idle',

@@ -6,7 +6,7 @@ import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { causalPast } from '../../../shared/sim/causal-past.ts'
@@ -17,7 +17,7 @@ describe.each([
 ] as const)('traceAwareness in a round of %s', (mission, rules, seed) => {
   const round = runToCompletion(
     buildReplayRound(
-      replay(recordRound(scenarios[mission]!, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'default' })),
+      replay(recordRound(missions[mission]!, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'default' })),
     ),
   )
   const {

@@ -3,12 +3,12 @@ import { createInstructorModel } from '#client/model/cluster/instructor-model.ts
 import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
 import { describeEvidence, LISTED_CLUSTERS_MAX } from '#client/model/replay/evidence.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { withStrategy } from '../../../shared/analysis/strategies.ts'
 
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const openModels: InstructorModel[] = []
 afterEach(() => {
   for (const model of openModels.splice(0)) model.close()

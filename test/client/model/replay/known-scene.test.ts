@@ -6,7 +6,7 @@ import { recordRound } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { createCursor } from '#shared/recording/cursor.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -18,7 +18,7 @@ const createRound = (id: string, seed: number): ReplayRound =>
   runToCompletion(
     buildReplayRound(
       replay(
-        recordRound(scenarios[id]!, {
+        recordRound(missions[id]!, {
           seed,
           nodes: 5,
           durationMs: 180_000,

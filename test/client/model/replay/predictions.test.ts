@@ -6,13 +6,13 @@ import { createSettings } from '#shared/recording/header.ts'
 import { CRASH_QUESTIONS_FROM } from '#shared/seat/prediction.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { createCursor } from '#shared/recording/cursor.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { inSpanish } from '../../../shared/missions/in-spanish.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
 
-const election = scenarios['election']!
+const election = missions['election']!
 const crash: Input = {
   kind: 'fault',
   atMs: 20_000,

@@ -16,12 +16,12 @@ import { describeDigest, replayWarnings } from '#client/model/replay/replay-text
 import { recordRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { replay, REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 
-const { election } = scenarios
+const { election } = missions
 if (election === undefined) throw new Error('the mission election is gone')
 
 function createRound(plan: Partial<HeadlessOptions> = {}): ReplayRound {

@@ -10,11 +10,11 @@ import { replay } from '#shared/recording/replay.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { Report } from '#shared/report/report.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
 
-const election = scenarios['election']!
+const election = missions['election']!
 const createRound = (recording: Recording, cluster: string): ReplayRound =>
   runToCompletion(buildReplayRound(replay({ ...recording, header: { ...recording.header, cluster } })))
 const heron = createRound(play(election, { seed: 7, level: 'L1', strategy: 'good' }).recording, 'Heron')
@@ -60,7 +60,7 @@ describe('comparing two clusters', () => {
     ).toBe('Otter, with other luck')
     const plan = { seed: 5, durationMs: 30_000, rules: 'good', chaos: 'none' } as const
     expect(
-      compareRounds(heron, createRound(recordRound(scenarios['heartbeat']!, { ...plan, nodes: 5 }), 'Otter')),
+      compareRounds(heron, createRound(recordRound(missions['heartbeat']!, { ...plan, nodes: 5 }), 'Otter')),
     ).toMatchObject({ ok: false, error: expect.stringMatching(/another mission/) })
     expect(compareRounds(heron, createRound(recordRound(election, { ...plan, nodes: 3 }), 'Otter'))).toMatchObject({
       ok: false,

@@ -8,7 +8,7 @@ import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { SeatReplay } from '#shared/recording/seat-replay.ts'
 import type { TimedPage } from '#shared/recording/seat-replay.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
@@ -201,7 +201,7 @@ describe('replayed student screen', () => {
   }
 
   test('the comparison detects injected bugs', () => {
-    const mission = scenarios['logical-clocks']!
+    const mission = missions['logical-clocks']!
     const { recording } = play(mission, {
       seed: 8,
       level: 'L2',

@@ -9,12 +9,12 @@ import { faults } from '#shared/faults/index.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { createCursor } from '#shared/recording/cursor.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { clockAt, createClock } from '#shared/sim/engine/clock.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 
-const election = scenarios['election']!
+const election = missions['election']!
 const registry: FaultRegistry = faults
 const ids = ['A', 'B', 'C', 'D', 'E']
 
@@ -52,7 +52,7 @@ describe('packetsVisibleTo', () => {
       from: 'A',
       to: 'B',
       family: 'beat',
-      letter: 'H',
+      glyph: 'H',
       hollow: false,
       departMs: 1_000,
       arriveMs: 3_000,

@@ -16,7 +16,7 @@ import { buildStudentScene } from '#client/model/student/scene.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { parseFields } from '#shared/sim/model/fields.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -27,13 +27,13 @@ import type { Level, Self } from '#shared/sim/model/types.ts'
 import type { RequestResult } from '#client/link/room/requests.ts'
 import { computeHints } from '#client/model/student/hint.ts'
 
-const mission = scenarios['election'] as Mission
-const NO_SELECTION: PanelSelection = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
+const mission = missions['election'] as Mission
+const NO_SELECTION: PanelSelection = { message: null, request: null, pinnedMessage: null, lastColumn: null }
 
 /** Starts a round with a student at A and bots elsewhere. */
 function startRound(n: number, level: Level, sink: (fact: Fact) => void = () => {}): Simulation {
   const settings = createSettings(mission, n, 5, 180_000, level, ['student', 'bot', 'bot', 'bot', 'bot'])
-  return startSimulation({ mission: mission, faults, sink }, n, settings)
+  return startSimulation({ mission, faults, sink }, n, settings)
 }
 
 /** Builds node A's state with the given inbox. */
@@ -43,7 +43,7 @@ function selfWith(
   term = 1,
 ): Self {
   const rng = { between: (_purpose: string, _key: string, min: number) => min }
-  const { disk, memory } = election.state('A', ['B', 'C', 'D', 'E'], 10_000, election.timings('L2'), false, rng)
+  const { disk, memory } = election.initialState('A', ['B', 'C', 'D', 'E'], 10_000, election.timings('L2'), false, rng)
   return {
     id: 'A',
     peers: ['B', 'C', 'D', 'E'],
@@ -76,7 +76,7 @@ const withRequests = (self: Self, count: number): Self => ({
   })),
 })
 const activeMessageId = (panel: ActionPanel): number | null =>
-  panel.cards.find(card => card.state === 'hot')?.letter.n ?? null
+  panel.cards.find(card => card.state === 'hot')?.message.n ?? null
 const allButtons = (panel: ActionPanel): ActionButton[] => [
   ...panel.cards.flatMap(card => card.buttons),
   ...panel.tickets.flatMap(ticket => ticket.buttons),
@@ -178,7 +178,7 @@ describe('buildActionPanel', () => {
       NO_SELECTION,
       null,
     )
-    expect(panel.cards.map(card => [card.letter.n, card.repeatCount])).toEqual([[3, 3]])
+    expect(panel.cards.map(card => [card.message.n, card.repeatCount])).toEqual([[3, 3]])
   })
 
   test('makes a message pending again when it is resent after an answer', () => {
@@ -205,7 +205,7 @@ describe('buildActionPanel', () => {
           mission,
           self,
           'L2',
-          { letter: 1, request: null, pinnedMessage: 1, lastColumn: 'letter' },
+          { message: 1, request: null, pinnedMessage: 1, lastColumn: 'message' },
           null,
         ),
       ),
@@ -215,7 +215,7 @@ describe('buildActionPanel', () => {
   test('does not activate a stale message, and warns about its old term except at L0', () => {
     const self = selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 59_000 }], 60_000, 5)
     expect(buildActionPanel(mission, self, 'L2', NO_SELECTION, null).cards[0]?.state).toBe('old')
-    const pinnedSelection: PanelSelection = { letter: 1, request: null, pinnedMessage: 1, lastColumn: 'letter' }
+    const pinnedSelection: PanelSelection = { message: 1, request: null, pinnedMessage: 1, lastColumn: 'message' }
     expect(buildActionPanel(mission, self, 'L2', pinnedSelection, null).cards[0]?.buttons[0]?.warning).toContain(
       'Term 2 is over',
     )
@@ -253,7 +253,7 @@ describe('buildActionPanel', () => {
       mission,
       candidate,
       'L0',
-      { letter: null, request: 1, pinnedMessage: null, lastColumn: 'request' },
+      { message: null, request: 1, pinnedMessage: null, lastColumn: 'request' },
       null,
     )
     expect([activeMessageId(right), right.tickets.find(ticket => ticket.isActive)?.request.n]).toEqual([null, 1])

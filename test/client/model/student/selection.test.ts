@@ -5,7 +5,7 @@ import { buildStatusLine } from '#client/model/student/status-line.ts'
 import { SHORTCUT_GUARD_MS, CONFIRM_MS_MIN, createInputController } from '#client/model/student/selection.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -91,7 +91,7 @@ describe.each(Object.entries(engineMissions))('%s', (_, mission) => {
   })
 })
 
-const heartbeat = scenarios['heartbeat']!
+const heartbeat = missions['heartbeat']!
 const dockButton = (panel: ActionPanel, verb: string): ActionButton => panel.dock.find(button => button.id === verb)!
 
 test('confirming a warning about B does not apply to C', () => {
@@ -140,7 +140,7 @@ test('highlights Suspect only for the named peer, and a double click suspects on
 })
 
 test('pressing a key repeatedly during and just after a pause acts once', async () => {
-  const { sim, controller, sent, render } = startStudent(scenarios['election']!, 'L2', 1)
+  const { sim, controller, sent, render } = startStudent(missions['election']!, 'L2', 1)
   sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'pause', params: { nodes: ['A'] }, durationMs: 3_000 })
   for (let atMs = 1_000; atMs < 3_000 + SHORTCUT_GUARD_MS; atMs += 100) {
     controller.pressNumber(render(atMs), 5)

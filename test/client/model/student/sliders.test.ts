@@ -12,14 +12,14 @@ import { createInputController } from '#client/model/student/selection.ts'
 import type { ActionOutcome } from '#client/model/student/student-types.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Level, Self } from '#shared/sim/model/types.ts'
 import { engineMissions } from '../../../missions.ts'
 
-const NO_SELECTION: PanelSelection = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
-const missionById = (id: string): Mission => scenarios[id] as Mission
+const NO_SELECTION: PanelSelection = { message: null, request: null, pinnedMessage: null, lastColumn: null }
+const missionById = (id: string): Mission => missions[id] as Mission
 
 /** Returns A's action panel at a time in a round with bots at the other nodes. */
 function panelAt(
@@ -99,7 +99,7 @@ describe('sliders at L3', () => {
   })
 
   test('report what each mission can tune, and format values with units', () => {
-    expect(Object.fromEntries(Object.keys(scenarios).map(id => [id, tunableScope(missionById(id))]))).toMatchObject({
+    expect(Object.fromEntries(Object.keys(missions).map(id => [id, tunableScope(missionById(id))]))).toMatchObject({
       heartbeat: 'peers too',
       'quorum-store': 'numbers',
       election: 'numbers',

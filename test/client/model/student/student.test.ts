@@ -11,7 +11,7 @@ import type { SelfSnapshot } from '#shared/seat/messages.ts'
 
 const rng = { between: (_purpose: string, _key: string, min: number) => min }
 function self(clockMs: number): Self {
-  const { disk, memory } = election.state('A', ['B', 'C'], 10_000, election.timings('L2'), false, rng)
+  const { disk, memory } = election.initialState('A', ['B', 'C'], 10_000, election.timings('L2'), false, rng)
   return { id: 'A', peers: ['B', 'C'], clockMs, disk, memory, inbox: [], requests: [], timings: election.timings('L2') }
 }
 const snapshot = (rest: Partial<SelfSnapshot> = {}): SelfSnapshot => ({
@@ -162,7 +162,7 @@ describe('StudentModel', () => {
       { kind: 'sent', atMs: 20_100, to: 'B', body: { kind: 'beat' } },
       { kind: 'delivered', atMs: 20_100, letter: 1, from: 'C', body: { kind: 'ask-vote' } },
     ])
-    expect(student.packets().map(item => [item.from, item.to, item.letter, item.fate])).toEqual([
+    expect(student.packets().map(item => [item.from, item.to, item.glyph, item.fate])).toEqual([
       ['A', 'B', 'H', 'fades'],
       ['C', 'A', 'R', 'arrives'],
     ])

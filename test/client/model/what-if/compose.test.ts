@@ -18,13 +18,13 @@ import { simulationBeforeInput, forkOriginOf, toSavedFork } from '#shared/fork/r
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import { createCursor } from '#shared/recording/cursor.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
 
-const election = scenarios['election']!
+const election = missions['election']!
 const replayed = replay(play(election, { seed: 5, level: 'L1', strategy: 'good' }).recording)
 const round: ReplayRound = runToCompletion(buildReplayRound(replayed))
 const cursor = createCursor(replayed)
@@ -163,7 +163,7 @@ describe('composed what-if', () => {
 
 /** Plays a round in which the student at A performs only this action. */
 function roundWithDecision(mission: string, action: RecordedAction, level: Level = 'L3') {
-  const scenario = scenarios[mission]!
+  const scenario = missions[mission]!
   const atMs = 90_000
   const played = replay(
     play(scenario, {

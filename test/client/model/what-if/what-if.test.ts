@@ -21,12 +21,12 @@ import { forkOriginOf } from '#shared/fork/run.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { createCursor } from '#shared/recording/cursor.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
 
-const election = scenarios['election']!
+const election = missions['election']!
 /** The student at A votes twice, which violates `one-vote`. */
 const replayed = replay(play(election, { seed: 1, level: 'L1', strategy: 'double-voter' }).recording)
 

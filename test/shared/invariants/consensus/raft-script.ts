@@ -44,8 +44,8 @@ const figure7 = replicatedLog.positions!['figure-7']!
  */
 const figure7WithLeader: StartPosition<ReplicatedLog> = {
   ...figure7,
-  state(id, fresh) {
-    const { disk, memory } = figure7.state(id, fresh)
+  initialState(id, fresh) {
+    const { disk, memory } = figure7.initialState(id, fresh)
     if (id !== 'D') return { disk, memory }
     return { disk: { ...disk, term: 6 }, memory: { ...memory, role: 'leader', match: { A: 10, B: 9, E: 10 } } }
   },
@@ -161,7 +161,7 @@ export class RaftScript {
     for (const voter of voters) {
       const request = this.#received(voter, candidate, 'ask-vote')
       const self = this.self(voter)
-      const event = { on: 'message', letter: self.inbox.find(({ n }) => n === request.letter) }
+      const event = { on: 'message', message: self.inbox.find(({ n }) => n === request.letter) }
       const grants = this.#rules['grant']!.when(self, event as NodeEvent<ReplicatedLog>)
       this.act(voter, { kind: grants ? 'grant' : 'deny', letter: request.message })
     }

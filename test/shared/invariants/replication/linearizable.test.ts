@@ -348,7 +348,7 @@ function replicatedRegister(primary: boolean): Partial<Mission> {
   const base = probe as unknown as Mission
   return {
     invariants: { linearizable: linearizable(history) as unknown as Invariant },
-    arrive(self, _from, message) {
+    onDelivery(self, _from, message) {
       ;(self.disk as { value: number }).value = Number((message as unknown as { text: string }).text)
     },
     actions: {

@@ -11,7 +11,7 @@ import { MOVES_MAX, playSteps } from '#shared/lesson/homework/play.ts'
 import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import { recordingEndMs, inputsOf } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Level } from '#shared/sim/model/types.ts'
@@ -19,7 +19,7 @@ import { sampleSize } from '../../../sample-sizes.ts'
 import { check, DUE_AT_MS, solve, taskOf } from './solved.ts'
 
 const rounds: [string, Level][] = [
-  ...Object.keys(scenarios).map((id): [string, Level] => [id, 'L2']),
+  ...Object.keys(missions).map((id): [string, Level] => [id, 'L2']),
   // These cover typed timestamps and parameter changes.
   ['logical-clocks', 'L0'],
   ['exactly-once', 'L3'],
@@ -121,7 +121,7 @@ describe('homework code verification', () => {
   })
 
   test("rejects a round played without the exercise's faults", () => {
-    const faultFree = solve({ ...task, mission: { ...task.mission, chaos: [] } }).solution
+    const faultFree = solve({ ...task, mission: { ...task.mission, faultPlan: [] } }).solution
     expect(rejectionOf(encodeSolution(task, faultFree))).toMatchObject({
       code: expect.stringMatching(/impossible|does-not-follow/),
     })

@@ -12,7 +12,7 @@ import { adviseAfterVote } from '#shared/lesson/questions/advice.ts'
 import { answers as english } from '#shared/lesson/questions/answers-en.ts'
 import { answers as spanish } from '#shared/lesson/questions/answers-es.ts'
 import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { EXPLANATION_LENGTH_MAX } from '#shared/wire/question.ts'
 
 function unwrap(change: ClassChange): ClassRecord {
@@ -70,7 +70,7 @@ describe('a question with a correct answer', () => {
 })
 
 test.each(Object.keys(english))('%s has matching correct answers for its questions in both languages', id => {
-  const mission = scenarios[id]!
+  const mission = missions[id]!
   const questions = missionQuestions(mission, english)
   expect(english[id]).toHaveLength(questions.length)
   expect(spanish[id]!.map(answer => answer?.option)).toEqual(english[id]!.map(answer => answer?.option))

@@ -17,7 +17,7 @@ import {
 import { classNumberOf, coursePlans, presetPlans } from '#shared/lesson/sessions/presets.ts'
 import { appliesAtCue } from '#shared/lesson/sessions/script-cues.ts'
 import { canPrefillFrom, isSheetId } from '#shared/lesson/sheets/ids.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { courseStops } from '#shared/missions/registry.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
@@ -133,7 +133,7 @@ test('unblanking restores the slide, and unknown slides and cues are rejected', 
 
 test('every preset runs to its end, has the right length, and can prefill its worksheets', () => {
   for (const plan of [lesson, game, ...coursePlans]) {
-    const mission = scenarios[plan.mission.scenario] as Mission
+    const mission = missions[plan.mission.scenario] as Mission
     let record = begun(plan)
     for (const position of cuePositionsOf(plan)) {
       const cue = cueAt(plan, position)

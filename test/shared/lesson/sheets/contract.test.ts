@@ -14,7 +14,7 @@ import {
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { atLeast } from '#shared/lesson/sheets/worksheet.ts'
 import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { botsRound } from './bots-round.ts'
 
@@ -68,7 +68,7 @@ const HOSTILE_MUTATIONS: readonly ((part: unknown) => unknown)[] = [
 let cachedRounds: OwnRound[] | undefined
 /** For each mission, rounds with its default faults, and with random faults in its largest cluster. */
 const rounds = (): OwnRound[] =>
-  (cachedRounds ??= Object.entries(scenarios).flatMap(([id, { nodes }]) =>
+  (cachedRounds ??= Object.entries(missions).flatMap(([id, { nodes }]) =>
     Array.from({ length: sampleSize({ test: 1, soak: 20 }) }, (_, index) => [
       botsRound(id, { seed: index + 1 }),
       botsRound(id, { seed: index + 1, chaos: 'random', nodes: nodes.max, durationMs: 40_000 }),
@@ -149,9 +149,9 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('worksheet %s', (
         },
       ),
     )
-    const missions = missionsOfSheet(id)
+    const testedMissions = missionsOfSheet(id)
     expect(fromRounds.filter(mission => !canPrefillFrom(id, mission))).toEqual([])
-    expect(new Set(fromRounds).size).toBeGreaterThanOrEqual(missions === 'any' ? 3 : missions.length)
+    expect(new Set(fromRounds).size).toBeGreaterThanOrEqual(testedMissions === 'any' ? 3 : testedMissions.length)
   })
 })
 

@@ -6,7 +6,7 @@ import { replayWithObservers } from '#shared/debrief/observed-replay.ts'
 import { groundTruthOf } from '#shared/debrief/truth.ts'
 import { suspects } from '#shared/missions/heartbeat/state.ts'
 import type { Self } from '#shared/missions/heartbeat/types.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playedRound } from './played-round.ts'
@@ -37,7 +37,7 @@ describe('belief and truth timelines', () => {
         )
       }
     }
-    Array.from(replayWithObservers(scenarios['heartbeat']!, recording, [{ onSample }]))
+    Array.from(replayWithObservers(missions['heartbeat']!, recording, [{ onSample }]))
     expect(drawn).toEqual(real)
     for (const pattern of [/suspected/, /crashed|paused|cut|held/]) expect(real.join()).toMatch(pattern)
   })

@@ -4,7 +4,7 @@ import { leaderMap } from '#shared/lesson/sheets/leader-map/sheet.ts'
 import { replayWithObservers } from '#shared/debrief/observed-replay.ts'
 import { groundTruthOf } from '#shared/debrief/truth.ts'
 import type { Self } from '#shared/missions/election/types.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playedRound } from './played-round.ts'
@@ -40,7 +40,7 @@ describe('leader moments', () => {
         )
       }
       Array.from(
-        replayWithObservers(scenarios['election']!, recording, [{ onSample, extraSampleTimesMs: sampleTimesMs }]),
+        replayWithObservers(missions['election']!, recording, [{ onSample, extraSampleTimesMs: sampleTimesMs }]),
       )
       expect(observed).toEqual(leaderMoments)
       expect(leaderMoments.length).toBeGreaterThan(1)

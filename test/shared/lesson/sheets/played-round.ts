@@ -1,6 +1,6 @@
 import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 import type { StudentSetup } from '../../debrief/students.ts'
@@ -13,7 +13,7 @@ export function playedRound(
   missionId: string,
   options: Partial<StudentSetup> = {},
 ): { recording: Recording; facts: Fact[]; rounds: OwnRound[] } {
-  const mission = scenarios[missionId]!
+  const mission = missions[missionId]!
   const facts: Fact[] = []
   const { recording } = playWithStudents(mission, {
     seed: 1,

@@ -4,7 +4,7 @@ import { text } from '#shared/lesson/sheets/time-budget/en.ts'
 import { EMPTY_STEP } from '#shared/lesson/sheets/time-budget/schema.ts'
 import type { Answers, BudgetStep } from '#shared/lesson/sheets/time-budget/schema.ts'
 import { timeBudget } from '#shared/lesson/sheets/time-budget/sheet.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playedRound } from './played-round.ts'
@@ -65,7 +65,7 @@ describe('the slowest request of a round', () => {
 
   test.each(rounds)('%s, seed %i: its phases add up, and each flight is a message about it', (missionId, seed) => {
     const { facts, rounds: own } = playedRound(missionId, { seed, level: 'L1', seats: [0, 1, 2], durationMs: 120_000 })
-    const { messages } = scenarios[missionId]!
+    const { messages } = missions[missionId]!
     const sentFactOf = (fact: Fact) => facts[fact.before.at(-1)!] as FactOf<'sent'>
     let flights = 0
     for (const round of own) {

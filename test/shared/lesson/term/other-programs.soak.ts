@@ -13,7 +13,7 @@ import { replay } from '#shared/recording/replay.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { reportText } from '#shared/report/text.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../../../needs.ts'
 import { readCsv } from '../../export/csv-reader.ts'
 import { gradebookFor, labelContext, POINTS, term } from './small-term.ts'
@@ -76,7 +76,7 @@ function openInLibreOffice(
 }
 
 describe.skipIf(isMissing('soffice'))('tables in LibreOffice (needs soffice)', () => {
-  const mission = scenarios['election']!
+  const mission = missions['election']!
   const round = recordRound(mission, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })
   const named = [{ report: buildReport(replay(round), mission), recordingInfo: null }]
   const filesFor = (locale: string, context: typeof labelContext): { [name: string]: string } =>

@@ -11,7 +11,7 @@ import { packFacts } from '#shared/recording/compact-facts.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { buildReport } from '#shared/report/index.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { play } from '../../analysis/scripted-students.ts'
@@ -19,7 +19,7 @@ import { readCsv } from '../../export/csv-reader.ts'
 import { homework, labelContext, piece, POINTS, computedRounds, rounds, sheet, term, work } from './small-term.ts'
 
 describe('computeRoundMetrics', () => {
-  const mission = scenarios['election']!
+  const mission = missions['election']!
   const played = (...extraInputs: Input[]) =>
     play(mission, { seed: 4, level: 'L0', strategy: 'eager', minutes: 1, extraInputs }).recording
   const recording = played({ kind: 'seat', atMs: 45_000, seat: 0, playedBy: 'bot', reason: 'absent' })

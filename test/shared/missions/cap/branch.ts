@@ -19,7 +19,7 @@ export interface Branch {
 export function branch(id: NodeId, chosen: Settings['chosen'] = {}): Branch {
   const peers = ['A', 'B', 'C'].filter(one => one !== id)
   const timings = initialTimings(cap, 'L2', 3, chosen)
-  const state = cap.state(id, peers, 0, timings, false, { between: () => 0 })
+  const state = cap.initialState(id, peers, 0, timings, false, { between: () => 0 })
   const self: Self = { id, peers, clockMs: 0, inbox: [], requests: [], timings, ...state }
   const sent: Branch['sent'] = []
   const replies: Reply[] = []
@@ -49,7 +49,7 @@ export function branch(id: NodeId, chosen: Settings['chosen'] = {}): Branch {
     },
     hears(peer) {
       const { message } = peer.sent.findLast(({ to }) => to === id)!
-      cap.arrive(self, peer.self.id, message)
+      cap.onDelivery(self, peer.self.id, message)
       return self.inbox.push({
         n: self.inbox.length + 1,
         from: peer.self.id,

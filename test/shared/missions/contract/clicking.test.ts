@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { clickAtRandom } from './clicking.ts'
 import { searchedMissions } from '../../../missions.ts'
@@ -12,13 +12,13 @@ test.each(Object.values(searchedMissions))(
 )
 
 test('election, seed 2129: a stale answer that waited for the disk has tried its invariant', () =>
-  clickAtRandom(scenarios['election']!, 2129, 2129))
+  clickAtRandom(missions['election']!, 2129, 2129))
 
 test('sharding, seed 7290: the alarm of an old offer does not go off a second time', () =>
-  clickAtRandom(scenarios['sharding']!, 7290, 7290))
+  clickAtRandom(missions['sharding']!, 7290, 7290))
 
 test('in as many rounds a screen is found that cannot be drawn once a node in term 3 has two requests', () => {
-  const election = scenarios['election']!
+  const election = missions['election']!
   const blank: typeof election = {
     ...election,
     view(self) {

@@ -51,7 +51,7 @@ export function clickAtRandom(mission: Mission, from: Seed, to: Seed): void {
               throw new Error(`no sentence for ${JSON.stringify(fact)}`)
             if (fact.kind === 'stored')
               freezeSettled(
-                (mission.settled ?? []).map(part => (fact.disk as { readonly [part: string]: unknown })[part]),
+                (mission.immutableLists ?? []).map(part => (fact.disk as { readonly [part: string]: unknown })[part]),
               )
             if (fact.kind !== 'acted') return
             const { self, isUp } = sim.world.nodes[sim.ids.indexOf(fact.node)] ?? { self: null, isUp: false }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { box, text } from '#shared/missions/marks.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
@@ -36,11 +36,11 @@ function misfitsOf(mission: Mission, seed: number): string[] {
   return [...found].slice(0, 10)
 }
 
-for (const { id, drawing } of Object.values(scenarios)) {
+for (const { id, drawing } of Object.values(missions)) {
   if (drawing === undefined) continue
   test(`${id}: the drawing fits both canvases in both languages, and no words lie on others`, () => {
     for (let seed = 1; seed <= ROUNDS; seed++)
-      for (const mission of [scenarios[id]!, inSpanish[id]!]) expect(misfitsOf(mission, seed)).toEqual([])
+      for (const mission of [missions[id]!, inSpanish[id]!]) expect(misfitsOf(mission, seed)).toEqual([])
   })
 }
 

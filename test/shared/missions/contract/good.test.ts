@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playGood } from './good.ts'
 import { goodPlan, playWatched } from './rounds.ts'
@@ -28,7 +28,7 @@ describe.each(Object.entries(searchedMissions))('%s', (id, { misconceptions }) =
 
 describe('the recovery of sharding', () => {
   const recoveryMs = (seed: number, rules: string) =>
-    playWatched('sharding', { ...goodPlan(scenarios['sharding']!, seed), rules }).metrics['recovery']
+    playWatched('sharding', { ...goodPlan(missions['sharding']!, seed), rules }).metrics['recovery']
 
   test('seed 610: two minutes in which nobody asks for a range do not count', () =>
     expect(recoveryMs(610, 'good')).toBeLessThan(30_000))

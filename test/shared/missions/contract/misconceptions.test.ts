@@ -5,7 +5,7 @@ import { describeFact as enEspanol } from '#shared/describe/facts-es.ts'
 import { roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { exercisedByEach } from '#shared/invariants/common/coverage.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -86,7 +86,7 @@ function look(mission: Mission, spanish: Mission): Seen {
   return seen
 }
 
-describe.each(Object.values(scenarios))('rounds of the misconceptions of $id', mission => {
+describe.each(Object.values(missions))('rounds of the misconceptions of $id', mission => {
   let known: Seen | null = null
   const seen = (): Seen => (known ??= look(mission, inSpanish[mission.id]!))
 
@@ -107,7 +107,7 @@ describe.each(Object.values(scenarios))('rounds of the misconceptions of $id', m
 })
 
 describe('in as many rounds is found', () => {
-  const election = scenarios['election']!
+  const election = missions['election']!
 
   test('an invariant that forgets the first fact of its witnesses', () => {
     const forgetful = (invariant: Invariant): Invariant => ({
@@ -145,7 +145,7 @@ describe('in as many rounds is found', () => {
 })
 
 test('stories made by hand are held to it too: a court throws when a witness alone shows nothing', () => {
-  const [first] = Object.values(scenarios)
+  const [first] = Object.values(missions)
   const forgetful: Invariant<{ seen: number }> = {
     statement: 'No node crashes twice.',
     severity: 'minor',

@@ -1,7 +1,7 @@
 import { faults } from '#shared/faults/index.ts'
 import { botSettings, playRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { createWorld, nodeIds } from '#shared/sim/create.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
@@ -11,7 +11,7 @@ import { createHistoryChecker } from '../../sim/history-checker.ts'
 
 /** The mission of the registry with this id. */
 export function missionOf(id: string): Mission {
-  const mission = scenarios[id]
+  const mission = missions[id]
   if (mission === undefined) throw new Error(`no mission ${id}`)
   return mission
 }

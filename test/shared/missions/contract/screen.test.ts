@@ -4,7 +4,7 @@ import { buildStudentScene } from '#client/model/student/scene.ts'
 import { texts } from '#client/texts/play.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Self } from '#shared/sim/model/types.ts'
@@ -15,7 +15,7 @@ import { thresholds } from '../../../missions.ts'
 const NODES = 5
 const ROUND_MS = 240_000
 const LOOK_MS = 1_000
-const none = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
+const none = { message: null, request: null, pinnedMessage: null, lastColumn: null }
 
 /** One node at one moment. `boots` identifies the node and how often it has restarted. */
 interface Snapshot {
@@ -33,7 +33,7 @@ function playSnapshots(mission: Mission): Snapshot[] {
   const snapshots: Snapshot[] = []
   const playedBy = ['student', 'bot', 'bot', 'bot', 'bot'] as const
   const sim = startSimulation(
-    { mission: mission, faults, sink: () => undefined },
+    { mission, faults, sink: () => undefined },
     11,
     createSettings(mission, 11, NODES, ROUND_MS, 'L1', playedBy),
   )
@@ -53,7 +53,7 @@ function playSnapshots(mission: Mission): Snapshot[] {
   return snapshots
 }
 
-describe.each(Object.entries(scenarios))('%s', (_, mission) => {
+describe.each(Object.entries(missions))('%s', (_, mission) => {
   let snapshots: Snapshot[] = []
   beforeAll(() => {
     snapshots = playSnapshots(mission)
@@ -92,7 +92,7 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
   test('a card that was dealt with says the same for ever, or that it is over', () => {
     const said = new Map<string, Set<string>>()
     for (const { desk, boots } of snapshots) {
-      for (const { letter: message, description, buttons } of desk.cards) {
+      for (const { message, description, buttons } of desk.cards) {
         if (!message.handled || buttons.length > 0) continue
         const name = `${boots} ${message.n}`
         said.set(

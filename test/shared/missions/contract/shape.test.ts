@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { toFaultInput } from '#shared/chaos/plan-runner.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
@@ -18,7 +18,7 @@ import { sampleSize } from '../../../sample-sizes.ts'
 const words = (text: string): number => text.split(/\s+/).filter(word => word !== '').length
 const isSentence = /^["A-Z].*[.!?]"?$/
 
-describe.each(Object.entries(scenarios))('%s', (id, mission) => {
+describe.each(Object.entries(missions))('%s', (id, mission) => {
   const actions = Object.entries(
     mission.actions as { [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> },
   )
@@ -104,22 +104,24 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
   })
 
   test('marks its packets with one letter each, never that of a node', () => {
-    const messages = Object.values(mission.messages as { [kind: string]: { letter: string } }).map(spec => spec.letter)
+    const messages = Object.values(mission.messages as { [kind: string]: { glyph: string } }).map(spec => spec.glyph)
     expect(new Set(messages).size).toBe(messages.length)
     for (const one of messages) expect(one).toMatch(/^[H-Z]$/)
   })
 
   test('where somebody leads, a planned fault that aims at the leader waits until there is one', () => {
-    if (mission.leading === undefined) return
+    if (mission.leaderTracker === undefined) return
     const aims = (step: PlanStep): boolean => step.do === 'fault' && /leader|other/.test(JSON.stringify(step.params))
-    expect(mission.chaos.filter(step => aims(step) && !('when' in step && step.when?.kind === 'leader'))).toEqual([])
+    expect(mission.faultPlan.filter(step => aims(step) && !('when' in step && step.when?.kind === 'leader'))).toEqual(
+      [],
+    )
   })
 
   test('its plan and its limits are faults that physics allows, for every size', () => {
-    for (const type of Object.keys(mission.chaosLimits)) expect(faultRegistry).toHaveProperty([type])
+    for (const type of Object.keys(mission.randomFaultLimits)) expect(faultRegistry).toHaveProperty([type])
     for (let nodes = mission.nodes.min; nodes <= mission.nodes.max; nodes++) {
       const ids = nodeIds(nodes)
-      for (const planned of mission.chaos) {
+      for (const planned of mission.faultPlan) {
         if (planned.do === 'halt') continue
         const input = toFaultInput(planned, 'plan', {
           world: { nowMs: planned.atMs, faults: [], violations: {}, seed: 1 },
@@ -131,7 +133,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
         expect(validateFaultParams(fault, input.params, ids)).toBeNull()
         expect(validateFaultDuration(fault, input.durationMs)).toBeNull()
         expect(checkFaultAllowed(fault, input.params as FaultParams, mission)).toBeNull()
-        expect(Object.keys(mission.chaosLimits)).toContain(planned.type)
+        expect(Object.keys(mission.randomFaultLimits)).toContain(planned.type)
       }
     }
   })

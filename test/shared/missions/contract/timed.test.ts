@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { rulesAt, saidAt } from '#shared/missions/said-at.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { TimedText } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
@@ -13,8 +13,8 @@ const textsOf = ({ lesson, rules }: Mission): TimedText[] => [
   ...Object.values(rules).map(({ sentence }) => sentence),
 ]
 
-const both = Object.keys(scenarios).flatMap(id => [
-  [id, 'English', scenarios[id]!, 'at L0'] as const,
+const both = Object.keys(missions).flatMap(id => [
+  [id, 'English', missions[id]!, 'at L0'] as const,
   [id, 'Spanish', inSpanish[id]!, 'en L0'] as const,
 ])
 
@@ -52,11 +52,11 @@ describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
 test('who does all by hand reads the doubled times of their round', () => {
   const read = (id: string, rule: string): string[] =>
     (['L0', 'L2'] as const).map(
-      level => saidAt(scenarios[id]!.rules[rule]!.sentence, scenarios[id]!, level).match(written)?.join() ?? '',
+      level => saidAt(missions[id]!.rules[rule]!.sentence, missions[id]!, level).match(written)?.join() ?? '',
     )
   expect(read('election', 'grant')).toEqual(['36 s', '18 s'])
   expect(read('election', 'serve')).toEqual(['28 s', '14 s'])
   expect(read('election', 'beat')).toEqual(['12 s', '6 s'])
   expect(read('quorum-store', 'repeat')).toEqual(['16 s', '8 s'])
-  expect(rulesAt(scenarios['heartbeat']!, 'L0')[0]!.strong).toBe('A heartbeat every 12 s')
+  expect(rulesAt(missions['heartbeat']!, 'L0')[0]!.strong).toBe('A heartbeat every 12 s')
 })

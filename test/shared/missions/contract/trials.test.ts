@@ -4,7 +4,7 @@ import type { CoverageWatcher } from '#shared/analysis/invariant-coverage.ts'
 import { exercisedByEach } from '#shared/invariants/common/coverage.ts'
 import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -20,8 +20,8 @@ const NIGHTS = sampleSize({ test: 8, soak: 500 })
 const WRONG_NIGHTS = sampleSize({ test: 1, soak: 500 })
 const NIGHT_MS = 300_000
 
-const missions = Object.values(scenarios) as Mission[]
-const election = scenarios['election'] as Mission
+const testedMissions = Object.values(missions) as Mission[]
+const election = missions['election'] as Mission
 
 /** Plays a night under the eyes of a watch, which is asked before it learns of a breach. */
 function watched(
@@ -113,7 +113,7 @@ const withInvariant = (mission: Mission, id: string, change: Partial<Invariant>)
   invariants: { ...mission.invariants, [id]: { ...(mission.invariants[id] as Invariant), ...change } },
 })
 
-describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) => {
+describe.each(testedMissions.map(one => [one.id, one] as const))('%s', (_id, mission) => {
   if (WRONG_NIGHTS > 1)
     test('an invariant is exercised before a misconception violates it', () =>
       expect(brokeUntried(mission)).toEqual([]))

@@ -4,12 +4,12 @@ import { createSettings } from '#shared/recording/header.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { timeoutOf } from '#shared/missions/election/state.ts'
 import type { Self } from '#shared/missions/election/types.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 
-const mission = scenarios['election'] as Mission
+const mission = missions['election'] as Mission
 
 /** Node A in a hundred rounds of three students, after what `happens`. */
 const nodesAfter = (happens: (sim: Simulation) => void): Self[] =>

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { court as courtOf } from '../court.ts'
 import type { Court } from '../court.ts'
 import { ack, ask, beat, stamped, vote } from './said.ts'
 
 /** For each claim, the smallest history that breaks it, with its witness, and near misses that must not. */
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const court = (id: string, nodes = 5): Court => courtOf(election, id, nodes)
 
 describe('one-vote', () => {

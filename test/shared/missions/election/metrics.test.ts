@@ -4,7 +4,7 @@ import { playRound } from '#shared/recording/play-headless.ts'
 import { metrics } from '#shared/missions/election/figures.ts'
 import { holdsLease } from '#shared/missions/election/state.ts'
 import type { Self } from '#shared/missions/election/types.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { ClusterInfo } from '#shared/sim/model/invariant.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
@@ -13,7 +13,7 @@ import type { Metric } from '#shared/sim/model/metric.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { faults } from '#shared/faults/index.ts'
 
-const election = scenarios['election'] as Mission
+const election = missions['election'] as Mission
 const clusterOf = (nodes: number): ClusterInfo => ({
   nodes: nodeIds(nodes),
   timings: election.timings('L2'),

@@ -6,7 +6,7 @@ import { election } from '#shared/missions/election/index.ts'
 import { majority } from '#shared/missions/voting/ballots.ts'
 import { holdsLease, leaseEndsAtMs, mustWait } from '#shared/missions/election/state.ts'
 import type { Action, Message, Self, Election } from '#shared/missions/election/types.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -15,7 +15,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { NodeEvent } from '#shared/sim/model/types.ts'
 
-const mission = scenarios['election'] as Mission
+const mission = missions['election'] as Mission
 
 /** A node A as it is at the start, with whatever else is said of it. */
 function nodeA(
@@ -24,7 +24,7 @@ function nodeA(
 ): Self {
   const peers = nodeIds(nodes).filter(id => id !== 'A')
   const timings = election.timings('L2')
-  const { disk, memory } = election.state('A', peers, 10_000, timings, false, MIN_RNG)
+  const { disk, memory } = election.initialState('A', peers, 10_000, timings, false, MIN_RNG)
   return {
     id: 'A',
     peers,
@@ -38,7 +38,7 @@ function nodeA(
 }
 const messageEvent = (from: string, body: Message): NodeEvent<Election> => ({
   on: 'message',
-  letter: { n: 1, from, body, atMs: 100_000, handled: false },
+  message: { n: 1, from, body, atMs: 100_000, handled: false },
 })
 
 describe('the lease', () => {
@@ -183,7 +183,7 @@ describe('by hand', () => {
       customers: false,
       latency: { shape: 'constant' as const, ms: 2_000 },
     }
-    const sim = startSimulation({ mission: mission, faults, sink: fact => facts.push(fact) }, 1, settings)
+    const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, 1, settings)
     return {
       sim,
       facts,
@@ -299,7 +299,7 @@ describe('rules that take over from a hand', () => {
       customers: false,
       latency: { shape: 'constant' as const, ms: 2_000 },
     }
-    const sim = startSimulation({ mission: mission, faults, sink: fact => facts.push(fact) }, 1, settings)
+    const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, 1, settings)
     const led = (fromMs: number): string[] => [
       ...new Set(
         facts.flatMap(fact =>

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Charge, Message, Reply } from '#shared/missions/exactly-once/types.ts'
 import { court } from '../court.ts'
 import type { Court } from '../court.ts'
 
 /** A is the bank. */
-const before = (invariant: string): Court => court(scenarios['exactly-once']!, invariant)
+const before = (invariant: string): Court => court(missions['exactly-once']!, invariant)
 const charge = (purchase: string, key = purchase, till = 'B'): Charge => ({
   key,
   till,

@@ -10,7 +10,7 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { groundTruthOf } from '#shared/debrief/truth.ts'
 import { exactlyOnce } from '#shared/missions/exactly-once/index.ts'
 import type { Message, Self } from '#shared/missions/exactly-once/types.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import { specialSeatOf } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -20,7 +20,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { withStrategy } from '../../analysis/strategies.ts'
 
-const mission = scenarios['exactly-once']!
+const mission = missions['exactly-once']!
 const ROUND_MS = 300_000
 
 /** A is the bank, B and C are tills; every message takes 2 s. Customers rest for 1 s. */
@@ -221,7 +221,7 @@ function headlinesOf(rules: string): string[] {
     { seed: 1, nodes: 5, durationMs: ROUND_MS, rules, chaos: 'default' },
     () => {},
   )
-  const sim = startSimulation({ mission: mission, faults, sink: () => {} }, 1, settings)
+  const sim = startSimulation({ mission, faults, sink: () => {} }, 1, settings)
   const found = new Set<string>()
   for (let atMs = 0; atMs < ROUND_MS; atMs += 3_000) {
     while (inputs[0]!.atMs <= atMs) sim.submit(inputs.shift()!)
@@ -244,7 +244,7 @@ test('the keys go to the client whose time has come, unless the student has take
       mission,
       self,
       'L2',
-      { letter: null, request: 1, pinnedMessage: null, pinnedRequest, lastColumn: null },
+      { message: null, request: 1, pinnedMessage: null, pinnedRequest, lastColumn: null },
       null,
     ).selection.request
   expect(hot()).toBe(1)

@@ -5,13 +5,13 @@ import { playRound } from '#shared/recording/play-headless.ts'
 import { isSound } from '#shared/missions/exactly-once/allows.ts'
 import { exactlyOnce } from '#shared/missions/exactly-once/index.ts'
 import type { Self } from '#shared/missions/exactly-once/types.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 
-const mission = scenarios['exactly-once']!
+const mission = missions['exactly-once']!
 const CANVAS = { width: 700, height: 260, isCompact: false }
 
 /** A is the bank. A student's till charges for the one customer at 1 s and hears “booked” at 8 s. */

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { court as courtOf } from '../court.ts'
 import type { Court } from '../court.ts'
 
 /** For each claim, the smallest history that breaks it, with its witness, and near misses that must not. */
-const heartbeat = scenarios['heartbeat'] as Mission
+const heartbeat = missions['heartbeat'] as Mission
 const court = (id: string, nodes = 2): Court => courtOf(heartbeat, id, nodes)
 const beat = (n = 1): { kind: 'beat'; beat: number } => ({ kind: 'beat', beat: n })
 const suspect = (peer: string): { kind: 'suspect'; peer: string } => ({ kind: 'suspect', peer })

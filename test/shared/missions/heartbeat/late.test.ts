@@ -4,7 +4,7 @@ import { createSettings } from '#shared/recording/header.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -12,7 +12,7 @@ import { court } from '../court.ts'
 import type { Court } from '../court.ts'
 
 /** Whoever is paused or slow is late through no fault of its own, and is not blamed for it. */
-const heartbeat = scenarios['heartbeat'] as Mission
+const heartbeat = missions['heartbeat'] as Mission
 const suspect = (peer: string): { kind: 'suspect'; peer: string } => ({ kind: 'suspect', peer })
 const beat: { kind: 'beat'; beat: number } = { kind: 'beat', beat: 1 }
 const empty = { before: [], because: [], node: null } as const

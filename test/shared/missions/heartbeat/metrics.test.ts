@@ -3,13 +3,13 @@ import { recordRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { metrics } from '#shared/missions/heartbeat/figures.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
 
-const heartbeat = scenarios['heartbeat'] as Mission
+const heartbeat = missions['heartbeat'] as Mission
 const cluster = { nodes: nodeIds(3), timings: heartbeat.timings('L2'), majority: 2 }
 
 /** The value of a figure at a time, from facts made by hand, in a cluster of three. */

@@ -4,12 +4,12 @@ import { botSettings } from '#shared/recording/play-headless.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { tunedMs } from '#shared/missions/heartbeat/state.ts'
 import type { Self } from '#shared/missions/heartbeat/types.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { buildActionPanel } from '#client/model/student/actions.ts'
 
-const heartbeat = scenarios['heartbeat'] as Mission
+const heartbeat = missions['heartbeat'] as Mission
 
 /** A cluster of three that nothing disturbs, after so long. */
 function calm(untilMs: number): { self: Self } {
@@ -53,7 +53,7 @@ test('the keys aim at whom the silence is longest for, or whom the student picke
       heartbeat,
       made as never,
       'L1',
-      { letter: null, request: null, pinnedMessage: null, lastColumn: null },
+      { message: null, request: null, pinnedMessage: null, lastColumn: null },
       target,
     ).dock.map(({ consequence }) => consequence)
   expect(labels(null)[0]).toMatch(/^C, silent for 4\d s$/)
@@ -67,7 +67,7 @@ test('a suspicion within 12 s of a heartbeat is warned of at L1, and can be made
     heartbeat,
     self as never,
     'L1',
-    { letter: null, request: null, pinnedMessage: null, lastColumn: null },
+    { message: null, request: null, pinnedMessage: null, lastColumn: null },
     'B',
   ).dock.find(({ action }) => action.kind === 'suspect')
   expect(suspect).toMatchObject({ refusal: null, action: { kind: 'suspect', peer: 'B' } })
@@ -86,10 +86,10 @@ test('what was heard before a suspicion says nothing against it; the next heartb
       heartbeat,
       sim.self(0),
       'L1',
-      { letter: null, request: null, pinnedMessage: null, lastColumn: null },
+      { message: null, request: null, pinnedMessage: null, lastColumn: null },
       null,
     )
-      .cards.filter(({ letter: message }) => message.from === 'B')
+      .cards.filter(({ message }) => message.from === 'B')
       .flatMap(({ buttons, description }) => [
         ...buttons.map(({ action }) => action.kind),
         ...(description.why === null ? [] : ['?']),

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { faults } from '#shared/faults/index.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 
 /** In how many of twenty rounds it shows that one node never suspects a peer, where another crashes for so long. */
 function shown(durationMs: number): number {
   const broken = new Set<number>()
   for (let seed = 1; seed <= 20; seed++)
     playRound(
-      scenarios['heartbeat']!,
+      missions['heartbeat']!,
       {
         seed,
         nodes: 5,

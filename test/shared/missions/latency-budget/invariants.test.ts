@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Message, Part } from '#shared/missions/latency-budget/types.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { court } from '../court.ts'
 import type { Court } from '../court.ts'
 
-const mission = scenarios['latency-budget']!
+const mission = missions['latency-budget']!
 const causeless = { before: [], because: [] }
 const request = { request: 'c0/1', customer: 0, local: 1 }
 const sentences = ({ verdicts }: Court): string[] => verdicts.map(({ sentence }) => sentence)

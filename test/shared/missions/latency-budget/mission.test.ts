@@ -4,7 +4,7 @@ import { buildStatusLine } from '#client/model/student/status-line.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { debriefSteps } from '#shared/debrief/debrief.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { closedForMs } from '#shared/missions/latency-budget/desk.ts'
 import { latencyBudget } from '#shared/missions/latency-budget/index.ts'
 import { ASKS_MAX, arrive, holdersOf, state } from '#shared/missions/latency-budget/pages.ts'
@@ -17,7 +17,7 @@ import type { NodeId, MissionTypes } from '#shared/sim/model/types.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { play } from '../../analysis/scripted-students.ts'
 
-const mission = scenarios['latency-budget']!
+const mission = missions['latency-budget']!
 
 const selfOf = (id: NodeId, clockMs: number, nodes = 5): Self => ({
   id,
@@ -96,10 +96,10 @@ describe('a desk', () => {
       mission,
       self,
       level,
-      { letter: null, request: null, pinnedMessage: null, lastColumn: null },
+      { message: null, request: null, pinnedMessage: null, lastColumn: null },
       null,
     ).cards
-    expect([card?.state, card?.letter.from]).toEqual(['hot', 'E'])
+    expect([card?.state, card?.message.from]).toEqual(['hot', 'E'])
     expect(card?.buttons.map(({ action, warning }) => [action.kind, warning !== null])).toEqual([
       ['take', true],
       ['busy', false],
@@ -171,7 +171,7 @@ describe('the screen', () => {
         mission,
         self,
         'L2',
-        { letter: null, request: null, pinnedMessage: null, lastColumn: null },
+        { message: null, request: null, pinnedMessage: null, lastColumn: null },
         null,
       ),
       self.clockMs,

@@ -12,7 +12,7 @@ import { replay } from '#shared/recording/replay.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { parRounds } from '#shared/report/par.ts'
 import { debriefSteps } from '#shared/debrief/debrief.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { PAGES_MAX } from '#shared/missions/latency-budget/figures/tail.ts'
 import type { Tail } from '#shared/missions/latency-budget/figures/tail.ts'
 import { TRADE } from '#shared/missions/latency-budget/figures/trade.ts'
@@ -26,7 +26,7 @@ import { play } from '../../analysis/scripted-students.ts'
 import { inSpanish } from '../in-spanish.ts'
 import { misfitsIn } from '../misfits.ts'
 
-const mission = scenarios['latency-budget']!
+const mission = missions['latency-budget']!
 const MINUTE_MS = 60_000
 const planOf = (minutes: number): HeadlessOptions => ({
   seed: 1,
@@ -41,7 +41,7 @@ const planOf = (minutes: number): HeadlessOptions => ({
 function cluster() {
   const settings = createSettings(mission, 1, 5, 120 * MINUTE_MS, 'L3', Array(5).fill('student'))
   const watch = watchMetrics(mission, { seed: 1, settings })
-  const sim = startSimulation({ mission: mission, faults, sink: fact => watch.onFact(fact) }, 1, settings)
+  const sim = startSimulation({ mission, faults, sink: fact => watch.onFact(fact) }, 1, settings)
   return {
     sim,
     p99Ms: () => watch.valuesAt(sim.world.nowMs).values['p99'],

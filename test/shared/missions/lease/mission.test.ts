@@ -5,7 +5,7 @@ import { watchEarned } from '#shared/analysis/earned.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { groundTruthOf } from '#shared/debrief/truth.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { COUNT_START, cast } from '#shared/missions/lease/state.ts'
 import type { Message, Self } from '#shared/missions/lease/types.ts'
 import { parseAction } from '#shared/seat/action.ts'
@@ -18,8 +18,8 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 
-const mission = scenarios['lease']!
-const none = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
+const mission = missions['lease']!
+const none = { message: null, request: null, pinnedMessage: null, lastColumn: null }
 const IDS = nodeIds(4)
 
 /** A is the lock, C the file, B and D work. Every message takes 1 s, and no clock shows what another does. */
@@ -258,11 +258,7 @@ describe('the lock', () => {
     const ask = lock.disk.grant!.ask + byMs
     const isAllowed = (from: string): boolean => {
       const message = { n: 9, from, body: { kind: 'ask', ask, askedMs: ask }, atMs: lock.clockMs, handled: false }
-      return mission.allows(
-        { ...lock, inbox: [message] },
-        { on: 'message', letter: message },
-        { kind: 'grant', letter: 9 },
-      )
+      return mission.allows({ ...lock, inbox: [message] }, { on: 'message', message }, { kind: 'grant', letter: 9 })
     }
     expect([isAllowed('B'), isAllowed('D')]).toEqual([may, false])
   })

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { clockCondition } from '#shared/invariants/causality/clock-condition.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { playAllByHand, playByHand } from './by-hand.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 
-const mission = scenarios['logical-clocks'] as Mission
+const mission = missions['logical-clocks'] as Mission
 const ROUNDS = sampleSize({ test: 40, soak: 10_000 })
 
 test(`in ${ROUNDS} rounds of stamps typed by hand each right one is the true one and blames nobody, and each wrong one is named as soon as a pair shows it, by that pair`, () => {

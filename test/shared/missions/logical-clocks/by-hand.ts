@@ -6,7 +6,7 @@ import { createSettings } from '#shared/recording/header.ts'
 import { faultStepsOf } from '#shared/recording/play-headless.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import type { Self, Stamp } from '#shared/missions/logical-clocks/types.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
@@ -88,7 +88,7 @@ function nextMove(
  * stamp is a slip. Every event and every breach is compared with the oracle. `mission`: with other claims, to see that
  * they are found out.
  */
-export function playByHand(seed: Seed, mission = scenarios['logical-clocks'] as Mission): ByHand {
+export function playByHand(seed: Seed, mission = missions['logical-clocks'] as Mission): ByHand {
   const chance = createRandomInt(seed, 'by hand')
   const nodes = chance(3, 6)
   const seat = chance(0, nodes - 1)

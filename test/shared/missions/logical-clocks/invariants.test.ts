@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { answerRule } from '#shared/missions/logical-clocks/rules.ts'
 import type { Relation, Stamp } from '#shared/missions/logical-clocks/types.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
@@ -12,7 +12,7 @@ import type { Court } from '../court.ts'
 import { entry } from './laid.ts'
 
 /** For each claim, the smallest history that breaks it, with its witness, and near misses that must not. */
-const mission = scenarios['logical-clocks'] as Mission
+const mission = missions['logical-clocks'] as Mission
 const court = (id: string): Court => courtOf(mission, id, 3)
 const stamps = (one: Court, atMs: number, node: string, request: number, stamp: Stamp): FactNo =>
   one.does(atMs, node, { kind: 'stamp', request, stamp } as { kind: 'stamp' })

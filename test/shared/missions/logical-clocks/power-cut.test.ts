@@ -6,13 +6,13 @@ import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { checkFaultAllowed, validateFaultStart } from '#shared/sim/validate-fault.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 
 /** A disk that forgets a stamp makes a clock go back, and whoever plays well would be accused. */
-const mission = scenarios['logical-clocks'] as Mission
+const mission = missions['logical-clocks'] as Mission
 const all = { nodes: ['A', 'B', 'C', 'D', 'E'] }
 const steps = Array.from({ length: 40 }, (_, n): PlanStep => ({
   do: 'fault',
@@ -41,7 +41,7 @@ test('power cuts make bots that play well break clock-condition, so neither a pe
   for (const type of ['crash', 'restart'] as const)
     expect(validateFaultStart(faults[type], all, 2_000, all.nodes, mission)).toBeNull()
   expect(
-    Object.keys(scenarios).filter(id => checkFaultAllowed(faults['power-cut'], all, scenarios[id] as Mission) !== null),
+    Object.keys(missions).filter(id => checkFaultAllowed(faults['power-cut'], all, missions[id] as Mission) !== null),
   ).toEqual(['logical-clocks'])
 })
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 
 test('"which came first?" keeps its two operations while the book grows', () => {
-  const mission = scenarios['logical-clocks']!
+  const mission = missions['logical-clocks']!
   const asked = new Map<number, { commands: Set<string>; books: Set<string> }>()
   playWithStudents(mission, {
     seed: 1,

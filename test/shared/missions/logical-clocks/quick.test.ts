@@ -3,15 +3,15 @@ import { buildActionPanel } from '#client/model/student/actions.ts'
 import { createInputController } from '#client/model/student/selection.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 
-const mission = scenarios['logical-clocks']!
+const mission = missions['logical-clocks']!
 /** With more customers than L1 has, so that several keys wait at once. */
 const scenario = { ...mission, workload: { ...mission.workload, clientCount: () => 4 } }
-const nothing = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
+const nothing = { message: null, request: null, pinnedMessage: null, lastColumn: null }
 
 test.each([0, 4_000])(
   'whoever presses all keys at once, at a node that takes %i ms for each, breaks nothing by it',

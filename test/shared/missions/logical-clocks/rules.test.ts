@@ -3,7 +3,7 @@ import { playRound } from '#shared/recording/play-headless.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import { nextAtMs } from '#shared/missions/logical-clocks/rules.ts'
 import type { Action, LogicalClocks, Message, Operation, Reply, Self } from '#shared/missions/logical-clocks/types.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { InboxMessage, NodeEvent, PendingRequest } from '#shared/sim/model/types.ts'
@@ -11,7 +11,7 @@ import { compare, decides, entry, got, node, op, perform, place } from './laid.t
 
 /** When a node that plays well acts, what it chooses, and which choices the judge of decisions lets pass. */
 type Event = NodeEvent<LogicalClocks>
-const came = (message: InboxMessage<Message>): Event => ({ on: 'message', letter: message })
+const came = (message: InboxMessage<Message>): Event => ({ on: 'message', message })
 const asked = (request: PendingRequest<Operation>): Event => ({ on: 'request', request })
 const rang = (name: string): Event => ({ on: 'timer', name, dueMs: 100_000 })
 
@@ -70,7 +70,9 @@ describe('a bot', () => {
       ['L0', 16_000],
       ['L2', 8_000],
     ] as const)
-      expect(logicalClocks.state('A', ['B', 'C'], 0, logicalClocks.timings(level), false, MIN_RNG).disk).toMatchObject({
+      expect(
+        logicalClocks.initialState('A', ['B', 'C'], 0, logicalClocks.timings(level), false, MIN_RNG).disk,
+      ).toMatchObject({
         repeatMs,
       })
     expect(perform(waiting, { kind: 'set-repeat', repeatMs: 3_000 })).toEqual(['sync'])
@@ -160,7 +162,7 @@ test('a client brings along the operation that it placed last, with its stamp, o
   for (let seed = 1; seed <= 10; seed++) {
     last.clear()
     playRound(
-      scenarios['logical-clocks'] as Mission,
+      missions['logical-clocks'] as Mission,
       { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' },
       fact => {
         if (fact.kind === 'replied') {

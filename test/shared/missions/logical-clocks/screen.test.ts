@@ -3,7 +3,7 @@ import { buildActionPanel } from '#client/model/student/actions.ts'
 import type { ActionButton } from '#client/model/student/action-panel.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import type { Self } from '#shared/missions/logical-clocks/types.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { compare, entry, got, node, op, place } from './laid.ts'
@@ -130,13 +130,13 @@ describe('a request', () => {
 })
 
 describe('the keys', () => {
-  const mission = scenarios['logical-clocks'] as Mission
+  const mission = missions['logical-clocks'] as Mission
   const keys = (self: Self, level: Level): ActionButton[] => {
     const { cards, tickets, dock } = buildActionPanel(
       mission,
       self as never,
       level,
-      { letter: null, request: null, pinnedMessage: null, lastColumn: null },
+      { message: null, request: null, pinnedMessage: null, lastColumn: null },
       null,
     )
     return [...cards.flatMap(({ buttons }) => buttons), ...tickets.flatMap(({ buttons }) => buttons), ...dock]

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { isAllowedBy } from '#shared/missions/paxos/proposals.ts'
 import { GATES } from '#shared/missions/paxos/types.ts'
 import type { Gate, Message, Report } from '#shared/missions/paxos/types.ts'
@@ -9,7 +9,7 @@ const under = (number: number, gate: Gate): Report => ({ number, gate })
 
 /** A claim among five nodes, and facts about flight 7. What is on disk at time 0 is a start position's. */
 function trial(invariant: string, atMs = 1) {
-  const one = court(scenarios['paxos']!, invariant)
+  const one = court(missions['paxos']!, invariant)
   const cause = { before: [], because: [] }
   const writes = (nodes: string, promised: number, accepted: Report, flight = 7): void => {
     for (const node of nodes)

@@ -3,7 +3,7 @@ import { buildActionPanel } from '#client/model/student/actions.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { isSound } from '#shared/missions/paxos/allows.ts'
 import { paxos } from '#shared/missions/paxos/index.ts'
 import { deedOf } from '#shared/missions/paxos/shown/deed.ts'
@@ -18,7 +18,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 
-const mission = scenarios['paxos']!
+const mission = missions['paxos']!
 const flight = 7
 
 /** C of five, without a network. Its customer wants north, and it has asked for promises under 13. */
@@ -26,7 +26,7 @@ function proposer() {
   const peers = ['A', 'B', 'D', 'E']
   const timings = paxos.timings('L2')
   const self: Self = {
-    ...paxos.state('C', peers, 0, timings, false, MIN_RNG),
+    ...paxos.initialState('C', peers, 0, timings, false, MIN_RNG),
     id: 'C',
     peers,
     clockMs: 0,
@@ -61,7 +61,7 @@ test('the screen states the reports, and no key gives the gate away', () => {
     mission,
     self,
     'L2',
-    { letter: null, request: null, pinnedMessage: null, lastColumn: null },
+    { message: null, request: null, pinnedMessage: null, lastColumn: null },
     null,
   )
   expect(cards.map(({ description }) => description.why)).toEqual([
@@ -155,7 +155,7 @@ test('to accept is to promise, and a number below the promise may be met with si
   does({ kind: 'accept', letter: gets('E', { kind: 'accept', flight, number: 25, gate: 'west' }), durable: true })
   const mayPass = (number: number): boolean => {
     gets('A', { kind: 'accept', flight, number, gate: 'south' })
-    return paxos.allows(self, { on: 'message', letter: self.inbox.at(-1)! }, 'nothing')
+    return paxos.allows(self, { on: 'message', message: self.inbox.at(-1)! }, 'nothing')
   }
   expect([mayPass(21), mayPass(31)]).toEqual([true, false])
 })

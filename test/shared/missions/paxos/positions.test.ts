@@ -5,20 +5,26 @@ import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import { describeFact } from '#shared/describe/facts.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { debriefSteps } from '#shared/debrief/debrief.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { english } from '#shared/missions/paxos/positions/words-en.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWatched } from '../contract/rounds.ts'
 import { erring, playedFrom } from './erring.ts'
 
-const mission = scenarios['paxos']!
+const mission = missions['paxos']!
 const { verdicts } = english.ending
 const SEEDS = seedsUpTo(sampleSize({ test: 2, soak: 100 }))
 
 describe.each(Object.entries(mission.positions!))('%s', (id, position) => {
   test('has a short brief, and a plan that may be played', () => {
     expect(position.brief.split(' ').length).toBeLessThanOrEqual(60)
-    const plan = { format: PLAN_FORMAT, title: id, scenario: mission.id, seed: null, steps: position.chaos } as const
+    const plan = {
+      format: PLAN_FORMAT,
+      title: id,
+      scenario: mission.id,
+      seed: null,
+      steps: position.faultPlan,
+    } as const
     expect(validatePlan(plan, { nodes: position.nodes })).toBeNull()
   })
 

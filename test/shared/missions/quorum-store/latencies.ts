@@ -21,12 +21,12 @@ const whole = (values: number[], percent: number): number =>
  * breaks, in whole seconds.
  */
 export function latencyOf(read: number, write: number): Latency {
-  const { choices } = quorumStore
+  const { parameters } = quorumStore
   const mission = {
     ...quorumStore,
-    choices: {
-      read: { ...choices?.['read'], defaultValue: () => read },
-      write: { ...choices?.['write'], defaultValue: () => write },
+    parameters: {
+      read: { ...parameters?.['read'], defaultValue: () => read },
+      write: { ...parameters?.['write'], defaultValue: () => write },
     },
   } as unknown as Mission
   const took: { [kind in Operation['kind']]: number[] } = { read: [], write: [] }

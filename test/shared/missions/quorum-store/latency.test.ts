@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { inSpanish } from '../in-spanish.ts'
 import { latencyOf, OVERLAPS } from './latencies.ts'
 
@@ -8,6 +8,6 @@ test('the runbook tells how long answers take with each R and W, as the simulato
     const { readS, writeS } = latencyOf(read, write)
     return [`${read}, ${write}`, ...readS.map(String), ...writeS.map(String)]
   })
-  for (const mission of [scenarios['quorum-store'], inSpanish['quorum-store']])
+  for (const mission of [missions['quorum-store'], inSpanish['quorum-store']])
     expect(mission?.lesson.runbook.find(({ table }) => table !== undefined)?.table?.rows).toEqual(measured)
 }, 120_000)

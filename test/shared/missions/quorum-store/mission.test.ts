@@ -6,12 +6,12 @@ import { copyOf, holders, newest } from '#shared/missions/quorum-store/state.ts'
 import { actionsIn } from '#shared/missions/quorum-store/actions.ts'
 import type { Coordination, Copy, QuorumStore, Self } from '#shared/missions/quorum-store/types.ts'
 import { english } from '#shared/missions/quorum-store/words/en.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Effects, Mission } from '#shared/sim/model/mission.ts'
 import { initialTimings } from '#shared/sim/create.ts'
 
-const store = scenarios['quorum-store'] as Mission
+const store = missions['quorum-store'] as Mission
 const cut: HeadlessOptions['chaos'] = {
   format: PLAN_FORMAT,
   title: 'A cut',

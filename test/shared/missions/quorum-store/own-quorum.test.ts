@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { QuorumStore } from '#shared/missions/quorum-store/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -15,7 +15,7 @@ import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
  * R and W belong to the whole cluster. `quorum-before-ack` holds a node to the W with which its customer asked, not to
  * one that was set while the answer waited for the disk.
  */
-const store = scenarios['quorum-store'] as Mission
+const store = missions['quorum-store'] as Mission
 const BEFORE = 3
 const OTHER = 5
 

@@ -1,10 +1,10 @@
 import type { Recording } from '#shared/recording/format.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 
-export const mission = scenarios['replicated-log']!
+export const mission = missions['replicated-log']!
 
 /** The mission as a student plays it who commits whatever a majority has. */
 export const counting = {

@@ -1,5 +1,5 @@
 import { buildActionPanel } from '#client/model/student/actions.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { Action, Append, Entry, Message, ReplicatedLog, Self } from '#shared/missions/replicated-log/types.ts'
 import { nodeIds } from '#shared/sim/create.ts'
@@ -7,7 +7,7 @@ import { MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { ActionSpec, Effects } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 
-export const mission = scenarios['replicated-log']!
+export const mission = missions['replicated-log']!
 
 /** A log of empty entries of these terms. */
 const logOf = (terms: readonly number[]): Entry[] =>
@@ -34,7 +34,7 @@ export function node(terms: readonly number[], term = terms.at(-1) ?? 0, nodes =
     timings,
     inbox: [],
     requests: [],
-    memory: replicatedLog.state(id, peers, 0, timings, false, MIN_RNG).memory,
+    memory: replicatedLog.initialState(id, peers, 0, timings, false, MIN_RNG).memory,
     disk: { term, votedFor: null, log: logOf(terms), written: terms.length },
   }
   const sent: [to: string, message: Message][] = []
@@ -53,7 +53,7 @@ export function node(terms: readonly number[], term = terms.at(-1) ?? 0, nodes =
   }
   function hears(from: string, body: Message): number {
     const n = self.inbox.push({ n: self.inbox.length + 1, from, body, atMs: self.clockMs, handled: false })
-    replicatedLog.arrive(self, from, body)
+    replicatedLog.onDelivery(self, from, body)
     return n
   }
   return {
@@ -77,7 +77,7 @@ export function node(terms: readonly number[], term = terms.at(-1) ?? 0, nodes =
         mission,
         self,
         level,
-        { letter: null, request: null, pinnedMessage: null, lastColumn: null },
+        { message: null, request: null, pinnedMessage: null, lastColumn: null },
         null,
       ),
   }

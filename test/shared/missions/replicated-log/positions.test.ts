@@ -60,7 +60,13 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
     expect(spanish.closing.answer).not.toBe(position.closing.answer)
     expect(spanish.runbook.map(({ atMs }) => atMs)).toEqual(position.runbook.map(({ atMs }) => atMs))
     expect(Object.keys(position.closing.picture.rows)).toEqual(expect.arrayContaining([...position.seats]))
-    const plan = { format: PLAN_FORMAT, title: id, scenario: mission.id, seed: null, steps: position.chaos } as const
+    const plan = {
+      format: PLAN_FORMAT,
+      title: id,
+      scenario: mission.id,
+      seed: null,
+      steps: position.faultPlan,
+    } as const
     expect(validatePlan(plan, { nodes: position.nodes })).toBeNull()
   })
 

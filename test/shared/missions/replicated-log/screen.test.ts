@@ -16,7 +16,7 @@ const boxesOf = (self: Self, tone: string): number =>
 describe('the desk', () => {
   test('holds out the older of two letters, since the later builds on it', () => {
     const a = node([1])
-    const hot = () => a.desk().cards.find(({ state }) => state === 'hot')?.letter.n
+    const hot = () => a.desk().cards.find(({ state }) => state === 'hot')?.message.n
     const [first, second] = [a.hears('B', append(1, [1, 1], 1)), a.hears('B', append(1, [2, 1], 1))]
     expect(hot()).toBe(first)
     a.does({ kind: 'take', letter: first, durable: true })

@@ -4,7 +4,7 @@ import { playRound, recordRound, roundStartOf } from '#shared/recording/play-hea
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { counterfactualSteps } from '#shared/debrief/counterfactual.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { RANGES, rangeOf } from '#shared/missions/sharding/state.ts'
 import type { Reply } from '#shared/missions/sharding/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -14,7 +14,7 @@ import { sampleSize } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 import { inSpanish } from '../in-spanish.ts'
 
-const sharding = scenarios['sharding']!
+const sharding = missions['sharding']!
 const copying = await sharding.counterfactual!.load()
 const plan: HeadlessOptions = {
   seed: 1,

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { GRACE_MS } from '#shared/missions/sharding/claims/no-lost-range.ts'
 import { RANGES } from '#shared/missions/sharding/state.ts'
 import type { Disk, Reply } from '#shared/missions/sharding/types.ts'
 import { court } from '../court.ts'
 import type { Court } from '../court.ts'
 
-const sharding = scenarios['sharding']!
+const sharding = missions['sharding']!
 const said = ({ verdicts }: Court): string[] => verdicts.map(({ sentence }) => sentence)
 
 /** A disk that has had range 3 under an epoch, and no other range. */

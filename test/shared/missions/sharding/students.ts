@@ -1,7 +1,7 @@
 import { buildActionPanel } from '#client/model/student/actions.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Self } from '#shared/missions/sharding/types.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -9,8 +9,8 @@ import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { Level, PlayedBy } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 
-export const sharding = scenarios['sharding']!
-export const NOTHING_PICKED = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
+export const sharding = missions['sharding']!
+export const NOTHING_PICKED = { message: null, request: null, pinnedMessage: null, lastColumn: null }
 export const A = 0
 export const B = 1
 export const E = 4

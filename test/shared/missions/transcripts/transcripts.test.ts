@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { playRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { firstViolation, missed, shortest, shortestMiss } from '../contract/misconceptions.ts'
@@ -81,7 +81,7 @@ function keep(
 /** Looking for the shortest run plays every seed. */
 const SEARCH_MS = 300_000
 const expected: string[] = []
-for (const [id, mission] of Object.entries(scenarios)) {
+for (const [id, mission] of Object.entries(missions)) {
   describe(id, () => {
     for (const [rules, { violates, missesObjective }] of Object.entries(mission.misconceptions)) {
       for (const invariant of violates) {

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { faults } from '#shared/faults/index.ts'
 import { digestHex, mixValue } from '#shared/sim/engine/digest.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { createHarness } from '../probe.ts'
 
-const election = scenarios['election']
+const election = missions['election']
 if (election === undefined) throw new Error('the mission election is gone')
 
 describe('the digest', () => {
@@ -26,7 +26,7 @@ describe('the digest', () => {
 
   test('distinguishes two corruptions of the same message', () => {
     const digests = ['1', '2'].map(text => {
-      const { sim, fault, act } = createHarness({ mission: { garble: message => ({ ...message, text }) } })
+      const { sim, fault, act } = createHarness({ mission: { corrupt: message => ({ ...message, text }) } })
       fault(0, 'c', 'corrupt', { from: ['A'], to: ['B'], share: 100, damage: 'let through' }, null)
       act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
       sim.runUntil(2_000)

@@ -3,7 +3,7 @@ import { createWorld, validateSettings } from '#shared/sim/create.ts'
 import type { Invariant, ClusterInfo } from '#shared/sim/model/invariant.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { createHarness, probe } from '../probe.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { createMetricFolds } from '#shared/analysis/mission-metrics.ts'
 import { recordRound, faultStepsOf } from '#shared/recording/play-headless.ts'
@@ -12,7 +12,7 @@ import { fakePosition } from './fake-position.ts'
 
 /** Tests what a mission can define for the whole cluster: roles, contacted nodes, start positions and parameters. */
 
-const cast: NonNullable<Mission['cast']> = (nodes, specialSeat) =>
+const cast: NonNullable<Mission['assignRoles']> = (nodes, specialSeat) =>
   Object.fromEntries(nodes.map((id, seat) => [id, seat === specialSeat ? 'lock' : 'worker']))
 
 describe('a cluster', () => {
@@ -32,7 +32,7 @@ describe('a cluster', () => {
       coverage: { init: () => ({ exercisedCount: 0 }), folds: {} },
     } as unknown as Invariant
     const rolesFor = (seed: number) =>
-      createHarness({ seed, mission: { cast, invariants: { invariant } } }).sim.world.nodes.map(
+      createHarness({ seed, mission: { assignRoles: cast, invariants: { invariant } } }).sim.world.nodes.map(
         ({ self }) => self.role ?? '',
       )
     expect(rolesFor(1).toSorted()).toEqual(['lock', 'worker', 'worker'])
@@ -47,7 +47,10 @@ describe('a cluster', () => {
   test('receives requests at the nodes that the mission names, or at all by default', () => {
     const contactedNodes = (contactNodes?: Mission['workload']['contactNodes']) => {
       const workload = { ...probe.workload, stickyPercent: 0, ...(contactNodes === undefined ? {} : { contactNodes }) }
-      const harness = createHarness({ customers: true, mission: { cast, workload } as unknown as Partial<Mission> })
+      const harness = createHarness({
+        customers: true,
+        mission: { assignRoles: cast, workload } as unknown as Partial<Mission>,
+      })
       harness.sim.runUntil(60_000)
       return new Set(harness.factsOfKind('requested').map(({ node }) => node))
     }
@@ -57,7 +60,7 @@ describe('a cluster', () => {
 
   test('can begin in a start position, whose disks appear as the first facts', () => {
     const positions = {
-      seven: fakePosition({ state: (id, { memory }) => ({ disk: { value: id === 'A' ? 8 : 7 }, memory }) }),
+      seven: fakePosition({ initialState: (id, { memory }) => ({ disk: { value: id === 'A' ? 8 : 7 }, memory }) }),
     }
     const { sim, facts } = createHarness({ position: 'seven', mission: { positions } })
     sim.runUntil(1_000)
@@ -72,7 +75,7 @@ describe('a cluster', () => {
   })
 
   test('has cluster-wide parameters that are set before the round or by one node for all', () => {
-    const choices = { size: { label: 'Size', min: 1, max: () => 9, defaultValue: () => 3 } }
+    const parameters = { size: { label: 'Size', min: 1, max: () => 9, defaultValue: () => 3 } }
     const actions = {
       grow: {
         fields: {},
@@ -81,7 +84,7 @@ describe('a cluster', () => {
         perform: (_self: unknown, _action: unknown, out: { choose(values: object): void }) => out.choose({ size: 5 }),
       },
     }
-    const mission = { choices, actions } as unknown as Partial<Mission>
+    const mission = { parameters, actions } as unknown as Partial<Mission>
     const { sim, act, factsOfKind } = createHarness({ mission })
     const sizes = () => sim.world.nodes.map(({ self }) => self.timings['size'])
     expect([sizes(), createHarness({ mission, chosen: { size: 4 } }).sim.world.nodes[2]?.self.timings['size']]).toEqual(
@@ -98,11 +101,11 @@ describe('a cluster', () => {
   })
 })
 
-const heartbeat = scenarios['heartbeat'] as Mission
+const heartbeat = missions['heartbeat'] as Mission
 
 test('metrics receive the same roles and parameters as the nodes', () => {
-  const mission = { ...(scenarios['quorum-store'] as Mission), cast }
-  const [name = ''] = Object.keys(mission.choices ?? {})
+  const mission = { ...(missions['quorum-store'] as Mission), assignRoles: cast }
+  const [name = ''] = Object.keys(mission.parameters ?? {})
   const world = createWorld(
     mission,
     5,
@@ -114,13 +117,13 @@ test('metrics receive the same roles and parameters as the nodes', () => {
 })
 
 test('a start position supplies its own fault plan and is stored in the recording', () => {
-  const chaos = heartbeat.chaos.slice(0, 1)
+  const faultPlan = heartbeat.faultPlan.slice(0, 1)
   const mission = {
     ...heartbeat,
-    positions: { late: fakePosition({ chaos }) },
+    positions: { late: fakePosition({ faultPlan }) },
   }
   const plan = { seed: 1, nodes: 3, durationMs: 60_000, rules: 'good', chaos: 'default', position: 'late' } as const
-  expect(faultStepsOf(mission, plan)).toEqual(chaos)
+  expect(faultStepsOf(mission, plan)).toEqual(faultPlan)
   expect(recordRound(mission, plan).header.settings.position).toBe('late')
 })
 

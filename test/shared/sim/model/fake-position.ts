@@ -11,8 +11,8 @@ export const fakePosition = <S extends MissionTypes = MissionTypes>(
   nodes: 3,
   minutes: 1,
   seats: ['A'],
-  state: (_id, initial) => initial,
-  chaos: [],
+  initialState: (_id, initial) => initial,
+  faultPlan: [],
   closing: {
     question: 'What happened?',
     answer: 'Nothing.',

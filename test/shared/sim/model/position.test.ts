@@ -22,9 +22,9 @@ const mission: Mission = {
   ...election,
   positions: {
     late: fakePosition({
-      state: (_id, { disk, memory }) => ({ disk: { ...disk, term: 7 }, memory }),
+      initialState: (_id, { disk, memory }) => ({ disk: { ...disk, term: 7 }, memory }),
       milestones: { 'next-term': { isReached: disks => disks.some(disk => termOf(disk) > 7) } },
-      chaos,
+      faultPlan: chaos,
     }),
   },
 }

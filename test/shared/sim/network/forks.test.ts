@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { botSettings, playRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -164,4 +164,4 @@ describe.each(Object.entries(engineMissions))('%s', (_id, mission) => {
 })
 
 test('the check detects faults that draw from a sequential stream', () =>
-  expect(compareWithoutOneFault(scenarios['election']!, sequentialDrawRegistry).changed.length).toBeGreaterThan(0))
+  expect(compareWithoutOneFault(missions['election']!, sequentialDrawRegistry).changed.length).toBeGreaterThan(0))

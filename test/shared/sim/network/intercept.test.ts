@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { INTERCEPT_MODES } from '#shared/sim/model/inputs.ts'
 import type { InterceptMode } from '#shared/sim/model/inputs.ts'
@@ -12,7 +12,7 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 
 /** Tests the manual interception of a message in flight. */
 
-const heartbeat = scenarios['heartbeat']!
+const heartbeat = missions['heartbeat']!
 
 /** Runs a round of bots until one second after a message was sent that has more than two seconds left to travel. */
 function runUntilInFlight(): { sim: Simulation; facts: Fact[]; sent: FactOf<'sent'>; dueMs: number } {

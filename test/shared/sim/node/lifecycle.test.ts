@@ -275,7 +275,7 @@ test('a slow node that resumes handles its first backlog item before a missed ti
 test('a slow node fires no timer before its start event, also in a clone', () => {
   const mission = {
     ...(probe as unknown as Mission),
-    state: () => ({ disk: { value: 0 }, memory: { notes: [], ringAtMs: 1, started: 0 } }),
+    initialState: () => ({ disk: { value: 0 }, memory: { notes: [], ringAtMs: 1, started: 0 } }),
   }
   const facts: Fact[] = []
   const cloned: Fact[] = []

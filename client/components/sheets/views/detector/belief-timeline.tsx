@@ -38,16 +38,16 @@ export function BeliefTimeline({ problem, text }: { problem: Prefill; text: Dete
           <span class="sr-only">{text.heartbeatCount(heartbeatTimesMs.length)}</span>
           {heartbeatTimesMs.map((atMs, index) => (
             <span key={index} class="detector-beat" style={{ left: percent(atMs - fromMs) }}>
-              <PacketGlyph family="beat" letter="H" sizePx={16} />
+              <PacketGlyph family="beat" glyph="H" sizePx={16} />
             </span>
           ))}
         </dd>
         <dt>
-          {text.believed(node)} <NodeGlyph letter={node} isOwn={node === ownNode} sizePx={22} />
+          {text.believed(node)} <NodeGlyph glyph={node} isOwn={node === ownNode} sizePx={22} />
         </dt>
         {renderSpans(problem.belief)}
         <dt class="detector-horizon">
-          {text.truth(peer)} <NodeGlyph letter={peer} sizePx={22} />
+          {text.truth(peer)} <NodeGlyph glyph={peer} sizePx={22} />
         </dt>
         {renderSpans(problem.truth)}
         <dt>{text.link(peer, node)}</dt>

@@ -24,7 +24,7 @@ function Leader({ reign: { node, term }, state = 'ok' }: { reign: Leadership; st
   const ownNode = useOwnNode()
   return (
     <NodeGlyph
-      letter={node}
+      glyph={node}
       isOwn={node === ownNode}
       fill="full"
       isLeader
@@ -57,7 +57,7 @@ function describeMoment(moment: LeaderMoment, t: LeaderMapText) {
     case 'expired':
       return {
         sentence: t.expired(moment.times),
-        picture: <PacketGlyph family="customer" letter="P" sizePx={34} />,
+        picture: <PacketGlyph family="customer" glyph="P" sizePx={34} />,
       }
     case 'breached':
       return { sentence: t.violated(moment.invariant), picture: <InvariantStatusIcon state="broken" sizePx={40} /> }

@@ -31,7 +31,7 @@ export function RequestBar({ problem: { node, atMs, steps }, t }: { problem: Pre
         {steps.map((step, index) => (
           <li key={index}>
             {step.packet === undefined ? (
-              <NodeGlyph letter={step.node} isOwn={step.node === ownNode} sizePx={20} />
+              <NodeGlyph glyph={step.node} isOwn={step.node === ownNode} sizePx={20} />
             ) : (
               <PacketGlyph {...step.packet} sizePx={15} />
             )}

@@ -51,7 +51,7 @@ function messagePath(from: EventPosition, to: EventPosition, positions: readonly
   return `M${from.x} ${from.y}Q${bendX} ${(from.y + to.y) / 2} ${to.x} ${to.y}`
 }
 
-const OriginGlyph = () => <PacketGlyph family="order" letter="P" sizePx={20} />
+const OriginGlyph = () => <PacketGlyph family="order" glyph="P" sizePx={20} />
 
 /** Draws the four requests as a space-time diagram without clock values, with a legend. */
 export function Diagram({ problem, t }: { problem: Prefill; t: TimestampsText }) {
@@ -83,7 +83,7 @@ export function Diagram({ problem, t }: { problem: Prefill; t: TimestampsText })
           <g key={lane} transform={`translate(0 ${LANES_TOP + lane * LANE_HEIGHT})`}>
             <path class="stamps-lane" d={`M36 0H${width - 1}m-6-4l6 4l-6 4`} />
             <g transform="translate(0 -15)">
-              <NodeGlyph letter={node} isOwn={node === ownNode} sizePx={30} />
+              <NodeGlyph glyph={node} isOwn={node === ownNode} sizePx={30} />
             </g>
           </g>
         ))}

@@ -76,9 +76,9 @@ interface Coup {
 const COUP_MS = 60_000
 
 /** How far a node is on its disk, e.g. in which term: who rises is further than the old leader. */
-const rankOf = ({ behind }: Mission, sim: Simulation, id: NodeId): number => {
+const rankOf = ({ replicationProgress }: Mission, sim: Simulation, id: NodeId): number => {
   const node = sim.world.nodes[sim.ids.indexOf(id)]
-  return node === undefined ? 0 : (behind?.of(node.self.disk) ?? 0)
+  return node === undefined ? 0 : (replicationProgress?.of(node.self.disk) ?? 0)
 }
 
 function beginCoup(leader: NodeId, ids: readonly NodeId[], chance: RandomInt): Aim[] {
@@ -105,7 +105,7 @@ function silence(leader: NodeId, chance: RandomInt): Aim {
 export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
   // Nobody leads: nobody is stale, and a crowd would only make the round longer.
   const crowded: Mission =
-    mission.leading === undefined
+    mission.leaderTracker === undefined
       ? mission
       : {
           ...mission,
@@ -136,7 +136,7 @@ export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
   let blows = 0
   const strikeWith = (aims: readonly Aim[]): void => {
     for (const aim of aims)
-      if (Object.hasOwn(mission.chaosLimits, aim.type))
+      if (Object.hasOwn(mission.randomFaultLimits, aim.type))
         sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: `h${blows++}`, ...aim })
   }
   let nextMs = 45_000

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { scenarios } from '#shared/missions/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { failuresOf } from '../../../shrink/failing-runs.ts'
 import { workerPoolOfFile, searchMisconceptions } from './searched.ts'
 import { engineMissions } from '../../../../missions.ts'
 
 const workerPool = workerPoolOfFile(1)
 
-for (const [id, mission] of Object.entries(scenarios)) {
+for (const [id, mission] of Object.entries(missions)) {
   test.each(Object.keys(mission.misconceptions))(
     `${id}: %s is known for an invariant that it breaks or a metric that it misses`,
     rules => expect(failuresOf(mission, rules)).not.toEqual([]),
