@@ -208,7 +208,7 @@ export const tutorialMission: Mission<Hello> = {
   rules: {
     answer: {
       on: ['message hello'],
-      sort: 'handler',
+      category: 'handler',
       sentence: t.answerRule,
       when: () => true,
       act: (_self, event) => (event.on === 'message' ? [{ kind: 'answer', letter: event.message.n }] : []),

@@ -153,7 +153,7 @@ export function buildActionPanel(
   const isTuningOnly = level === 'L3'
   const specs = Object.entries<Spec>(mission.actions)
   const isAutomated = (kind: string): boolean =>
-    mission.levels[level].includes(kind) && mission.rules[kind]?.sort === 'routine'
+    mission.levels[level].includes(kind) && mission.rules[kind]?.category === 'routine'
   const offeredButtons = (type: 'letter' | 'request' | null, subject: ActionSubject): ActionButton[] =>
     (isTuningOnly ? [] : specs)
       .filter(
@@ -256,7 +256,7 @@ export function buildActionPanel(
 const dueRoutines = (mission: Mission, level: Level, self: Self): string[] =>
   dueTimers(mission, self)
     .flatMap(timer => pendingRules(mission, level, self, timer))
-    .flatMap(([id, rule]) => (rule.sort === 'routine' ? [id] : []))
+    .flatMap(([id, rule]) => (rule.category === 'routine' ? [id] : []))
 
 /**
  * Describes a message for its card. For a handled message, `why` is dropped, because it would be computed from the

@@ -74,7 +74,7 @@ export function buildSliders(mission: Mission, self: Self, target: NodeId | null
         label: numbers.length === 1 ? spec.label(self) : field.label,
         note:
           peerField === null
-            ? ((typeof spec.price === 'object' ? spec.price[name] : spec.price) ?? null)
+            ? ((typeof spec.tradeoff === 'object' ? spec.tradeoff[name] : spec.tradeoff) ?? null)
             : (spec.consequence?.(self, null, selectedPeer) ?? null),
         min: field.min,
         max: maxAllowedValue(spec, self, action, name, field),

@@ -30,7 +30,7 @@ export function backlogOf(mission: Mission, level: Level, self: Self): Backlog {
   ]
   for (const event of events) {
     const match = pendingRules(mission, level, self, event).find(
-      ([, rule]) => rule.sort === 'routine' || !mission.allows(self, event, 'nothing'),
+      ([, rule]) => rule.category === 'routine' || !mission.allows(self, event, 'nothing'),
     )
     if (match === undefined) continue
     backlog.rule ??= match[0]

@@ -46,7 +46,7 @@ export function pendingTasks(mission: Mission, level: Level, self: Self): Pendin
             : request !== undefined
               ? `${action.kind} ${request.n}`
               : JSON.stringify(action)
-        tasks.set(key, { key, action, isMechanical: rule.sort !== 'decision' })
+        tasks.set(key, { key, action, isMechanical: rule.category !== 'decision' })
       }
   return [...tasks.values()]
 }

@@ -1,17 +1,17 @@
 import type { ClusterInfo, FactHandlers, Coverage, CoverageState } from '../../sim/model/invariant.ts'
-import type { SimMs } from '../../sim/model/types.ts'
+import type { MissionTypes, SimMs } from '../../sim/model/types.ts'
 import { foldEvents } from './extractors.ts'
 import type { Extractor } from './extractors.ts'
 
 /** Builds a counter of how often an invariant is exercised. Its handlers get a state `T` in addition to the count. */
-export const defineCoverage = <T extends object>(definition: {
-  init(cluster: ClusterInfo): T
-  folds: FactHandlers<T & CoverageState>
-  pendingUntilMs?(state: T, cluster: ClusterInfo): readonly SimMs[]
+export const defineCoverage = <T extends object, S extends MissionTypes = MissionTypes>(definition: {
+  init(cluster: ClusterInfo<S>): T
+  folds: FactHandlers<T & CoverageState, S>
+  pendingUntilMs?(state: T, cluster: ClusterInfo<S>): readonly SimMs[]
 }): Coverage =>
   ({
     ...definition,
-    init: (cluster: ClusterInfo) => ({ ...definition.init(cluster), exercisedCount: 0 }),
+    init: (cluster: ClusterInfo<S>) => ({ ...definition.init(cluster), exercisedCount: 0 }),
   }) as unknown as Coverage
 
 /** Counts an invariant as exercised by every event of one type, such as a reply to a client. */

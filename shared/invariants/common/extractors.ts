@@ -1,12 +1,16 @@
 import type { ClusterInfo, FactHandlers, Checker } from '../../sim/model/invariant.ts'
 import type { Fact, FactKind, FactOf } from '../../sim/model/facts.ts'
+import type { MissionTypes } from '../../sim/model/types.ts'
 
 /**
  * An extractor of one type of event, such as "a node acts as leader", from a mission's facts. It has one function per
  * relevant kind of fact, which returns the event or null. Shared invariants are built from extractors, so they do not
  * depend on any mission's message types.
  */
-export type Extractor<E> = { readonly [K in FactKind]?: (fact: FactOf<K>) => E | null }
+export type Extractor<E, S extends MissionTypes = MissionTypes> = {
+  // Method syntax makes the parameter bivariant, so a shared invariant accepts a mission's typed extractor.
+  readonly [K in FactKind]?: { extract(fact: FactOf<K, S>): E | null }['extract']
+}
 
 /**
  * Returns fact handlers that pass each extracted event to `handle`. Only the kinds of facts that `extractor` lists get
@@ -31,7 +35,9 @@ export function foldEvents<T, E>(
 }
 
 /** Combines sets of fact handlers that share one state. For each fact, the handlers run in argument order. */
-export function combineFolds<T>(...all: readonly FactHandlers<T>[]): FactHandlers<T> {
+export function combineFolds<T, S extends MissionTypes = MissionTypes>(
+  ...all: readonly FactHandlers<T, S>[]
+): FactHandlers<T, S> {
   type Fold = (state: T, fact: Fact, checker: Checker, cluster: ClusterInfo) => void
   const merged: { [kind: string]: Fold } = {}
   for (const folds of all) {
@@ -46,7 +52,7 @@ export function combineFolds<T>(...all: readonly FactHandlers<T>[]): FactHandler
             }
     }
   }
-  return merged as FactHandlers<T>
+  return merged as FactHandlers<T, S>
 }
 
 /** A mission's overrides for the text of a shared invariant. */

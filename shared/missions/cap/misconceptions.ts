@@ -10,7 +10,7 @@ type ForRequest = Exclude<Extract<Action, { request: number }>['kind'], 'borrow'
 /** Answers each customer of one sort as soon as it comes, and looks at nothing. */
 const atOnce = (wish: Operation['kind'], kind: ForRequest, sentence: string): CapRule => ({
   on: ['request'],
-  sort: 'decision',
+  category: 'decision',
   sentence,
   when: (self, event) => concernedBy(self, event).some(({ operation }) => operation.kind === wish),
   act: (_self, event) => (event.on === 'request' ? [{ kind, request: event.request.n }] : []),

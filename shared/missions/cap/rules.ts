@@ -23,18 +23,18 @@ const AT_THE_BANK: readonly Trigger[] = [
  * Serves the first customer whose next step this is. Decisions are taken in the order of the line, since one payment
  * changes what can be done for the next customer; chores wait for nobody.
  */
-function onStep(step: Step, sort: CapRule['sort'], on: readonly Trigger[]): CapRule {
+function onStep(step: Step, category: CapRule['category'], on: readonly Trigger[]): CapRule {
   const found = (self: Self, event: NodeEvent<Cap>): Request | undefined => {
     for (const request of concernedBy(self, event)) {
       const next = stepOf(self, request)
       if (next === step) return request
-      if (next !== null && sort !== 'routine') break
+      if (next !== null && category !== 'routine') break
     }
     return undefined
   }
   return {
     on,
-    sort,
+    category,
     sentence: english.rules[step],
     when: (self, event) => found(self, event) !== undefined,
     act(self, event): Action[] {
@@ -54,9 +54,13 @@ export const withMessage =
   (_self, event) =>
     event.on === 'message' ? [{ kind, letter: event.message.n }] : []
 
-const onMessage = (kind: 'merge' | 'tell' | 'lend', sort: CapRule['sort'], on: readonly Trigger[]): CapRule => ({
+const onMessage = (
+  kind: 'merge' | 'tell' | 'lend',
+  category: CapRule['category'],
+  on: readonly Trigger[],
+): CapRule => ({
   on,
-  sort,
+  category,
   sentence: english.rules[kind],
   when: (_self, event) => event.on === 'message' && !event.message.handled,
   act: withMessage(kind),
@@ -79,7 +83,7 @@ export const rules = {
   refuse: onStep('refuse', 'decision', AT_THE_BANK),
   news: {
     on: ['timer news'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.news,
     when: self => self.clockMs >= self.memory.toldAtMs + timeOf(self, 'newsMs'),
     act: () => [{ kind: 'news' }],

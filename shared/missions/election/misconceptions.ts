@@ -74,7 +74,7 @@ export const misconceptions: { readonly [id: string]: Misconception<Election> } 
     replaces: {
       'same-timeout': {
         on: ['start'],
-        sort: 'decision',
+        category: 'decision',
         sentence: 'Everybody waits equally long.',
         when: () => true,
         act: self => [{ kind: 'draw-timeout', timeoutMs: timing(self, 'timeoutLeastMs') }],

@@ -41,7 +41,7 @@ const serveAll = (self: Self): Action[] => self.requests.map(one => ({ kind: 'se
 export const rules = {
   'adopt-term': {
     on: ['message beat', 'message beat-ack', 'message vote', 'message ask-vote'],
-    sort: 'handler',
+    category: 'handler',
     sentence: english.rules['adopt-term'],
     when: (self, event) =>
       termOf(event) > self.disk.term && (messageOf(event)?.kind !== 'ask-vote' || self.memory.role !== 'follower'),
@@ -49,28 +49,28 @@ export const rules = {
   },
   'step-down': {
     on: ['message beat'],
-    sort: 'handler',
+    category: 'handler',
     sentence: english.rules['step-down'],
     when: (self, event) => self.memory.role === 'candidate' && termOf(event) === self.disk.term,
     act: () => [{ kind: 'step-down' }],
   },
   ack: {
     on: ['message beat'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.ack,
     when: () => true,
     act: (_self, event) => [{ kind: 'ack', letter: letterOf(event) }],
   },
   grant: {
     on: ['message ask-vote'],
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules.grant,
     when: mayGrant,
     act: (_self, event) => [{ kind: 'grant', letter: letterOf(event), durable: true }],
   },
   deny: {
     on: ['message ask-vote'],
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules.deny,
     when: (self, event) =>
       event.on === 'message' &&
@@ -80,7 +80,7 @@ export const rules = {
   },
   'count-vote': {
     on: ['message vote'],
-    sort: 'handler',
+    category: 'handler',
     sentence: english.rules['count-vote'],
     when(self, event) {
       const message = messageOf(event)
@@ -98,35 +98,35 @@ export const rules = {
     // The alarm is for a bot that takes over from a candidate who had the votes and did not lead: they are counted, so
     // none comes again.
     on: ['message vote', 'timer ask'],
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules.lead,
     when: self => self.memory.role === 'candidate' && self.memory.votes.length >= majority(self),
     act: () => [{ kind: 'lead' }],
   },
   beat: {
     on: ['timer beat'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.beat,
     when: self => self.memory.role === 'leader',
     act: () => [{ kind: 'beat' }],
   },
   'note-ack': {
     on: ['message beat-ack'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules['note-ack'],
     when: (self, event) => self.memory.role === 'leader' && termOf(event) === self.disk.term,
     act: (_self, event) => [{ kind: 'note-ack', letter: letterOf(event) }],
   },
   'ask-again': {
     on: ['timer ask'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules['ask-again'],
     when: self => self.memory.role === 'candidate',
     act: () => [{ kind: 'ask-again' }],
   },
   stand: {
     on: ['timer stand'],
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules.stand,
     when: self => self.memory.role !== 'leader' && !mustWait(self),
     act: (self, _event, rng) => [
@@ -148,14 +148,14 @@ export const rules = {
   },
   serve: {
     on: ['request', 'message beat-ack'],
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules.serve,
     when: self => holdsLease(self) && self.requests.length > 0,
     act: serveAll,
   },
   redirect: {
     on: ['request', 'message beat'],
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules.redirect,
     when: self => knowsLeader(self) && self.requests.length > 0,
     act: self => self.requests.map(one => ({ kind: 'redirect', request: one.n, to: self.memory.leader?.id ?? '' })),

@@ -10,7 +10,7 @@ import { english } from './words/en.ts'
 const setting = (role: 'bank' | 'till', action: Action, sentence: string): OnceRule => ({
   on: ['start'],
   role,
-  sort: 'decision',
+  category: 'decision',
   sentence,
   when: self => self.role === role,
   act: () => [action],

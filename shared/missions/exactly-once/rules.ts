@@ -7,7 +7,7 @@ import { english } from './words/en.ts'
 
 type Event = NodeEvent<ExactlyOnce>
 export type OnceRule = Rule<ExactlyOnce>
-type Named = Pick<OnceRule, 'sort' | 'sentence'>
+type Named = Pick<OnceRule, 'category' | 'sentence'>
 
 /** While more places than this are free, to take one more letter needs no thought. */
 const LAST_PLACES = 1
@@ -28,7 +28,7 @@ const booked = (self: Self, event: Event): Payment[] =>
 export const charging = (kind: 'charge' | 'new-key'): OnceRule => ({
   on: ['request'],
   role: 'till',
-  sort: 'handler',
+  category: 'handler',
   sentence: english.rules.charge,
   when: (self, event) => event.on === 'request' && self.memory.tries[event.request.n] === undefined,
   act: (_self, event) => (event.on === 'request' ? [{ kind, request: event.request.n }] : []),
@@ -38,7 +38,7 @@ export const charging = (kind: 'charge' | 'new-key'): OnceRule => ({
 export const whenOverdue = (kind: 'again' | 'new-key' | 'paid' | 'unpaid'): OnceRule => ({
   on: ['timer again', 'request'],
   role: 'till',
-  sort: 'decision',
+  category: 'decision',
   sentence: english.rules.again,
   when: (self, event) => overdue(self, event).length > 0,
   act: (self, event) => overdue(self, event).map(({ request }) => ({ kind, request: request.n })),
@@ -69,10 +69,10 @@ export const lookingUp = (
 ): { book: OnceRule; repeat: OnceRule } => ({
   book: atDesk(
     'book',
-    { sort: 'decision', sentence: english.rules.book },
+    { category: 'decision', sentence: english.rules.book },
     (self, charge) => twinOf(self, charge) !== undefined && !isRepeated(self, charge),
   ),
-  repeat: atDesk('repeat', { sort: 'decision', sentence: english.rules.repeat }, isRepeated),
+  repeat: atDesk('repeat', { category: 'decision', sentence: english.rules.repeat }, isRepeated),
 })
 
 const hasRoom = (self: Self): boolean => waiting(self) < self.disk.places
@@ -86,7 +86,7 @@ export const rules = {
   paid: {
     on: ['message booked', 'request'],
     role: 'till',
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules.paid,
     when: (self, event) => booked(self, event).length > 0,
     act: (self, event) => booked(self, event).map(({ request }) => ({ kind: 'paid', request: request.n })),
@@ -94,14 +94,14 @@ export const rules = {
   again: whenOverdue('again'),
   'take-plain': atDoor(
     'take',
-    { sort: 'routine', sentence: english.rules['take-plain'] },
+    { category: 'routine', sentence: english.rules['take-plain'] },
     self => waiting(self) + LAST_PLACES < self.disk.places,
   ),
-  take: atDoor('take', { sort: 'decision', sentence: english.rules.take }, hasRoom),
-  busy: atDoor('busy', { sort: 'decision', sentence: english.rules.busy }, self => !hasRoom(self)),
+  take: atDoor('take', { category: 'decision', sentence: english.rules.take }, hasRoom),
+  busy: atDoor('busy', { category: 'decision', sentence: english.rules.busy }, self => !hasRoom(self)),
   'book-plain': atDesk(
     'book',
-    { sort: 'handler', sentence: english.rules['book-plain'] },
+    { category: 'handler', sentence: english.rules['book-plain'] },
     (self, charge) => twinOf(self, charge) === undefined,
   ),
   ...lookingUp((self, { key }) => hasKey(self.disk.book, key)),

@@ -9,7 +9,7 @@ type HeartbeatRule = Rule<Heartbeat>
 /** The same timeout for everybody, from the start. */
 const sameForAll = (timeoutMs: (self: Parameters<HeartbeatRule['when']>[0]) => number): HeartbeatRule => ({
   on: ['start'],
-  sort: 'decision',
+  category: 'decision',
   sentence: 'One timeout is good for every peer.',
   when: () => true,
   act: self => [{ kind: 'set-all', timeoutMs: timeoutMs(self) }],

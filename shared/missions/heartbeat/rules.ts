@@ -24,21 +24,21 @@ function ranOut(self: Self, event: Event): boolean {
 export const rules = {
   beat: {
     on: ['start', 'timer beat'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.beat,
     when: () => true,
     act: () => [{ kind: 'beat' }],
   },
   trust: {
     on: ['message beat'],
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules.trust,
     when: (self, event) => event.on === 'message' && clears(self, event.message),
     act: (_self, event) => [{ kind: 'trust', letter: messageOf(event) }],
   },
   tune: {
     on: ['message beat'],
-    sort: 'handler',
+    category: 'handler',
     sentence: english.rules.tune,
     when(self, event) {
       const peer = senderOf(event) ?? ''
@@ -51,7 +51,7 @@ export const rules = {
   },
   suspect: {
     on: doubts,
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules.suspect,
     when: ranOut,
     act: (_self, event) => [{ kind: 'suspect', peer: inDoubt(event) ?? '' }],

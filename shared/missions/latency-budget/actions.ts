@@ -165,7 +165,7 @@ const settings = (say: Say): Pick<Specs, 'set-hedge' | 'set-give-up' | 'set-line
   'set-hedge': {
     fields: { hedgeMs: integerField(say.setHedge, 'ms', 2_000, 40_000, UNTUNED.hedgeMs, 1_000) },
     label: () => say.setHedge,
-    price: say.hedgePrice,
+    tradeoff: say.hedgePrice,
     currentValues: self => ({ hedgeMs: timingOf(self.timings, 'hedgeMs') }),
     isOffered: () => false,
     perform: (_self, { hedgeMs }, out) => out.choose({ hedgeMs }),
@@ -173,7 +173,7 @@ const settings = (say: Say): Pick<Specs, 'set-hedge' | 'set-give-up' | 'set-line
   'set-give-up': {
     fields: { giveUpMs: integerField(say.setGiveUp, 'ms', 10_000, 55_000, UNTUNED.giveUpMs, 1_000) },
     label: () => say.setGiveUp,
-    price: say.giveUpPrice,
+    tradeoff: say.giveUpPrice,
     currentValues: self => ({ giveUpMs: timingOf(self.timings, 'giveUpMs') }),
     isOffered: () => false,
     perform: (_self, { giveUpMs }, out) => out.choose({ giveUpMs }),
@@ -181,7 +181,7 @@ const settings = (say: Say): Pick<Specs, 'set-hedge' | 'set-give-up' | 'set-line
   'set-line': {
     fields: { places: integerField(say.setLine, '', 1, 12, UNTUNED.places) },
     label: () => say.setLine,
-    price: say.linePrice,
+    tradeoff: say.linePrice,
     currentValues: self => ({ places: placesOf(self) }),
     isOffered: () => false,
     perform: (_self, { places }, out) => out.choose({ places }),

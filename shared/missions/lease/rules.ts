@@ -11,7 +11,7 @@ import { english } from './words/en.ts'
 import type { LeaseWords } from './words/en.ts'
 
 export type LeaseRule = Rule<Lease>
-type Sort = LeaseRule['sort']
+type Sort = LeaseRule['category']
 type Sentence = keyof LeaseWords['rules']
 
 /** All verbs of the mission, in the words of a language. */
@@ -29,13 +29,13 @@ type InDock = 'ask' | 'begin' | 'finish' | 'write' | 'release' | 'repeat' | 'nex
 /** Presses a key of the dock, while it is there and something holds. */
 export const pressing = (
   kind: InDock,
-  sort: Sort,
+  category: Sort,
   on: readonly Trigger[],
   holds: (self: Self) => boolean,
   sentence: Sentence = kind,
 ): LeaseRule => ({
   on,
-  sort,
+  category,
   role: kind === 'next' ? 'lock' : 'worker',
   sentence: english.rules[sentence],
   when: self => actions[kind].isOffered(self, null) && holds(self),
@@ -45,13 +45,13 @@ export const pressing = (
 /** Presses a key on the card of a letter, while it is there and something holds of the letter's token. */
 export const answering = (
   kind: OnCard,
-  sort: Sort,
+  category: Sort,
   of: Message['kind'],
   holds: (self: Self, token: number) => boolean = () => true,
   sentence: Sentence = kind,
 ): LeaseRule => ({
   on: [`message ${of}`],
-  sort,
+  category,
   role: actions[kind].role ?? 'worker',
   sentence: english.rules[sentence],
   when: (self, event) =>

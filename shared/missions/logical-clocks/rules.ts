@@ -33,7 +33,7 @@ export const applyRule = (
   ready: (self: Self, entry: Entry) => boolean = isReady,
 ): ClockRule => ({
   on: ['message op', 'timer next', 'start'],
-  sort: 'handler',
+  category: 'handler',
   sentence,
   when: self => nextReady(self, ready) !== undefined,
   act(self) {
@@ -55,7 +55,7 @@ const places = (self: Self, event: Event): { n: number; after: Stamp | null }[] 
 /** Stamps what customers place, once what they bring along is known here. */
 export const stampRule = (sentence: string, counts: Counts): ClockRule => ({
   on: ['request', 'message op', 'timer next'],
-  sort: 'decision',
+  category: 'decision',
   sentence,
   when: (self, event) => places(self, event).length > 0,
   act(self, event) {
@@ -69,7 +69,7 @@ const asked = (self: Self, event: Event): number | undefined =>
     ?.n
 export const answerRule = (sentence: string, relation: (self: Self) => Relation): ClockRule => ({
   on: ['request', 'timer next'],
-  sort: 'decision',
+  category: 'decision',
   sentence,
   when: (self, event) => asked(self, event) !== undefined,
   act(self, event) {
@@ -87,7 +87,7 @@ export const rules = {
   apply: applyRule(english.rules.apply, nextStamp),
   ack: {
     on: ['message op'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.ack,
     when: (self, event) => {
       const entry = event.on === 'message' ? opIn(event.message) : null
@@ -97,7 +97,7 @@ export const rules = {
   },
   note: {
     on: ['message got'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.note,
     when: () => true,
     act: (_self, event) => [{ kind: 'note', letter: event.on === 'message' ? event.message.n : -1 }],
@@ -106,7 +106,7 @@ export const rules = {
   answer: answerRule(english.rules.answer, rightAnswer),
   repeat: {
     on: ['timer repeat'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.repeat,
     when: self => self.disk.outbox.length > 0 && self.clockMs >= self.memory.sentAtMs + self.disk.repeatMs,
     act: () => [{ kind: 'repeat' }],

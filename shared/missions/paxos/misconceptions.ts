@@ -60,7 +60,7 @@ export const misconceptions: { readonly [id: string]: Misconception<Paxos> } = {
     replaces: {
       hurry: {
         on: ['start'],
-        sort: 'decision',
+        category: 'decision',
         sentence: english.ideas['no-rest'],
         when: () => true,
         act: () => [{ kind: 'set-rest', restMs: 5_000, jitterMs: 0 }],

@@ -168,7 +168,7 @@ export function proposerActionsIn({
         jitterMs: integerField(say.jitter, 'ms', 0, 40_000, JITTER_MS, 1_000),
       },
       label: () => say.setRest,
-      price: say.restPrice,
+      tradeoff: say.restPrice,
       currentValues: ({ disk: { restMs, jitterMs } }) => ({ restMs, jitterMs }),
       // Sliders at L3. Below it each rest is the student's own decision.
       isOffered: () => false,

@@ -6,7 +6,7 @@ import type { Ask, Gate, Operation, Paxos, Report, Self } from './types.ts'
 import { english } from './words/en.ts'
 
 export type PaxosRule = Rule<Paxos>
-type Named = Pick<PaxosRule, 'sort' | 'sentence'>
+type Named = Pick<PaxosRule, 'category' | 'sentence'>
 
 /** The customers whom an event concerns: its own, or all who wait for the flight of its letter. */
 const concerned = ({ requests }: Self, event: NodeEvent<Paxos>): PendingRequest<Operation>[] =>
@@ -38,7 +38,7 @@ const answering = (
 /** Proposes once a majority has promised. `pick`: the gate, from the highest report and the customer's wish. */
 export const proposing = (pick: (highest: Report, wish: Gate) => Gate): PaxosRule => ({
   on: ['message promise', 'request'],
-  sort: 'decision',
+  category: 'decision',
   sentence: english.rules.propose,
   when: (self, event) => concerned(self, event).some(({ operation }) => phaseOf(self, operation.flight) === 'promised'),
   act: (self, event) =>
@@ -54,7 +54,7 @@ export const proposing = (pick: (highest: Report, wish: Gate) => Gate): PaxosRul
 /** Tells customers the gate of a flight of which the node `isSure`. */
 export const saying = (isSure: (self: Self, flight: number) => boolean): PaxosRule => ({
   on: ['message accepted', 'message chosen', 'request'],
-  sort: 'handler',
+  category: 'handler',
   sentence: english.rules.answer,
   when: (self, event) => concerned(self, event).some(({ operation }) => isSure(self, operation.flight)),
   act: (self, event) => concerned(self, event).map(({ n }) => ({ kind: 'answer', request: n })),
@@ -68,28 +68,32 @@ const rested = (self: Self): ReturnType<typeof openBallots> =>
  * first number of a round, the first gate of a flight, and copies are rules of their own, for help levels to run.
  */
 export const rules = {
-  'promise-plain': answering('promise', { sort: 'routine', sentence: english.rules['promise-plain'] }, (self, ask) => {
-    const { promised } = slotOf(self.disk, ask.flight)
-    return ask.number === promised || roundOf(ask.number) > roundOf(promised)
-  }),
-  'accept-plain': answering('accept', { sort: 'routine', sentence: english.rules['accept-plain'] }, (self, ask) => {
+  'promise-plain': answering(
+    'promise',
+    { category: 'routine', sentence: english.rules['promise-plain'] },
+    (self, ask) => {
+      const { promised } = slotOf(self.disk, ask.flight)
+      return ask.number === promised || roundOf(ask.number) > roundOf(promised)
+    },
+  ),
+  'accept-plain': answering('accept', { category: 'routine', sentence: english.rules['accept-plain'] }, (self, ask) => {
     const { promised, accepted } = slotOf(self.disk, ask.flight)
     return [0, ask.number].includes(promised) && (accepted === null || accepted.number === ask.number)
   }),
   promise: answering(
     'promise',
-    { sort: 'decision', sentence: english.rules.promise },
+    { category: 'decision', sentence: english.rules.promise },
     (self, ask) => !isBelowPromise(self, ask),
   ),
   accept: answering(
     'accept',
-    { sort: 'decision', sentence: english.rules.accept },
+    { category: 'decision', sentence: english.rules.accept },
     (self, ask) => !isBelowPromise(self, ask),
   ),
-  no: answering('no', { sort: 'decision', sentence: english.rules.no }, isBelowPromise),
+  no: answering('no', { category: 'decision', sentence: english.rules.no }, isBelowPromise),
   prepare: {
     on: ['request'],
-    sort: 'handler',
+    category: 'handler',
     sentence: english.rules.prepare,
     when: (self, event) => concerned(self, event).some(({ operation }) => phaseOf(self, operation.flight) === 'new'),
     act: (self, event) => concerned(self, event).map(({ n }) => ({ kind: 'prepare', request: n })),
@@ -97,7 +101,7 @@ export const rules = {
   propose: proposing((highest, wish) => highest?.gate ?? wish),
   tell: {
     on: ['message accepted'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.tell,
     when: (self, event) => event.on === 'message' && !event.message.handled && isNewsForRivals(self, event.message),
     act: (_self, event) => (event.on === 'message' ? [{ kind: 'tell', letter: event.message.n }] : []),
@@ -105,7 +109,7 @@ export const rules = {
   answer: saying((self, flight) => phaseOf(self, flight) === 'chosen'),
   again: {
     on: ['timer rest', 'request'],
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules.again,
     when: self => rested(self).length > 0,
     act: self => rested(self).map(() => ({ kind: 'again' })),

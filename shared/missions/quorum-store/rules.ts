@@ -19,7 +19,7 @@ export function whenReady(
   const found = (self: Self, event: Event): number | undefined => firstReady(self, event, ready)
   return {
     on: ['request', 'message value', 'message stored', 'timer repeat'],
-    sort: 'decision',
+    category: 'decision',
     sentence,
     when: (self, event) => found(self, event) !== undefined,
     act: (self, event) => [act(found(self, event) ?? -1)],
@@ -30,14 +30,14 @@ export function whenReady(
 export const rules = {
   query: {
     on: ['request'],
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules.query,
     when: (self, event) => event.on === 'request' && underOf(self, event.request.n) === undefined,
     act: (_self, event) => [{ kind: 'query', request: event.on === 'request' ? event.request.n : -1, durable: true }],
   },
   count: {
     on: ['message value', 'message stored'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.count,
     when: (self, event) => event.on === 'message' && under(self).some(({ one }) => one.op === event.message.body.op),
     act: (_self, event) => [{ kind: 'count', letter: messageOf(event) }],
@@ -52,21 +52,21 @@ export const rules = {
   'reply-ok': whenReady('reply-ok', english.rules['reply-ok'], request => ({ kind: 'reply-ok', request })),
   answer: {
     on: ['message query'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.answer,
     when: () => true,
     act: (_self, event) => [{ kind: 'answer', letter: messageOf(event), durable: true }],
   },
   ack: {
     on: ['message store'],
-    sort: 'handler',
+    category: 'handler',
     sentence: english.rules.ack,
     when: () => true,
     act: (_self, event) => [{ kind: 'ack', letter: messageOf(event), durable: true }],
   },
   repeat: {
     on: ['timer repeat'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.repeat,
     when: self => under(self).some(({ one }) => self.clockMs >= one.sentAtMs + timingOf(self)),
     act: () => [{ kind: 'repeat' }],
@@ -84,7 +84,7 @@ export const levels = {
 /** A quorum of one's own, from the start. */
 export const quorums = (of: (nodes: number) => { read: number; write: number }, sentence: string): QuorumRule => ({
   on: ['start'],
-  sort: 'decision',
+  category: 'decision',
   sentence,
   when: () => true,
   act: self => [{ kind: 'set-quorum', ...of(self.peers.length + 1) }],

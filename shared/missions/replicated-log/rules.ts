@@ -10,10 +10,13 @@ import type { Append, AppendMessage, Ask, Operation, ReplicatedLog, Self } from 
 import { english } from './words/en.ts'
 
 export type LogRule = Rule<ReplicatedLog>
-type Named = Pick<LogRule, 'sort' | 'sentence'>
+type Named = Pick<LogRule, 'category' | 'sentence'>
 type Event = NodeEvent<ReplicatedLog>
 
-const named = (id: keyof typeof english.rules, sort: LogRule['sort']): Named => ({ sort, sentence: english.rules[id] })
+const named = (id: keyof typeof english.rules, category: LogRule['category']): Named => ({
+  category,
+  sentence: english.rules[id],
+})
 const openMessage = (event: Event) => (event.on === 'message' && !event.message.handled ? event.message : null)
 
 /** Answers a request for a vote of which something holds. */

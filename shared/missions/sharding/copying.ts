@@ -116,7 +116,7 @@ const verbs: { [K in Own['kind']]: Perform<K> } = {
 
 const rule = (on: Rule<Copying>['on'], act: (self: Self, event: NodeEvent<Copying>) => Own[]): Rule<Copying> => ({
   on,
-  sort: 'routine',
+  category: 'routine',
   sentence: '',
   when: () => true,
   act,

@@ -62,7 +62,7 @@ export function copyAsked(self: Self, event: Event): Shard | null {
 export function copyRules(takes: (self: Node, shard: Shard) => boolean): { take: ShardingRule; confirm: ShardingRule } {
   const rule = (kind: 'take' | 'confirm'): ShardingRule => ({
     on: ['message move'],
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules[kind],
     when(self, event) {
       const shard = copyAsked(self, event)
@@ -84,7 +84,7 @@ const astray = (self: Node): Self['requests'] =>
 export const rules = {
   learn: {
     on: ['message map'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.learn,
     when(self, event) {
       const message = messageIn(event)
@@ -95,7 +95,7 @@ export const rules = {
   ...copyRules(isNew),
   forget: {
     on: ['message have'],
-    sort: 'handler',
+    category: 'handler',
     sentence: english.rules.forget,
     when(self, event) {
       const message = messageIn(event)
@@ -105,56 +105,56 @@ export const rules = {
   },
   serve: {
     on: ['request', 'timer desk', 'message move'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.serve,
     when: self => self.clockMs >= self.memory.deskFreeAtMs && lineOf(self).length > 0,
     act: self => [{ kind: 'serve', request: lineOf(self)[0]?.n ?? -1 }],
   },
   redirect: {
     on: ['request', 'message have', 'message map'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.redirect,
     when: self => astray(self).length > 0,
     act: self => astray(self).map(({ n }) => ({ kind: 'redirect', request: n })),
   },
   pick: {
     on: ['timer surplus'],
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules.pick,
     when: self => shouldGive(self) && mayBegin(self),
     act: self => [{ kind: 'pick', range: String(byHeat(self).at(-1)) }],
   },
   give: {
     on: ['timer picked'],
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules.give,
     when: self => rangeInHand(self) !== null,
     act: ({ memory }) => [{ kind: 'give', to: memory.hand?.ranked[0] ?? '' }],
   },
   volunteer: {
     on: ['timer calm', 'timer tell'],
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules.volunteer,
     when: self => shouldHelp(self) && mayBegin(self),
     act: () => [{ kind: 'volunteer' }],
   },
   offer: {
     on: ['timer volunteered'],
-    sort: 'decision',
+    category: 'decision',
     sentence: english.rules.offer,
     when: ({ memory }) => memory.hand?.holds === 'help',
     act: ({ memory }) => [{ kind: 'offer', to: memory.hand?.ranked[0] ?? '' }],
   },
   repeat: {
     on: ['timer repeat'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.repeat,
     when: ({ disk }) => disk.leaving !== null,
     act: () => [{ kind: 'repeat' }],
   },
   tell: {
     on: ['timer tell'],
-    sort: 'routine',
+    category: 'routine',
     sentence: english.rules.tell,
     when: () => true,
     act: () => [{ kind: 'tell' }],

@@ -38,7 +38,8 @@ export type LossReason = 'loss' | 'cut' | 'crashed' | 'corrupted' | 'rate' | 'ov
 /** Plain text, which facts stored by simulation version 5 and earlier have in place of a refusal value. */
 export type LegacyRefusalText = string
 
-export type Fact =
+/** A fact. With a mission's types as `S`, its messages, actions, operations, replies and disk are typed. */
+export type Fact<S extends MissionTypes = MissionTypes> =
   /**
    * A client sent a request to a paused or slow node. The node accepts it later (`requested`), but for the client the
    * operation starts here.
@@ -49,7 +50,7 @@ export type Fact =
       request: RequestId
       customer: number
       to: NodeId
-      operation: MissionTypes['operation']
+      operation: S['operation']
       deadlineAtMs: SimMs
     })
   /**
@@ -62,7 +63,7 @@ export type Fact =
       customer: number
       local: number
       hop: number
-      operation: MissionTypes['operation']
+      operation: S['operation']
       deadlineAtMs: SimMs
     })
   /** A request failed because the node was down or full, or because it was redirected too often. */
@@ -73,7 +74,7 @@ export type Fact =
       node: NodeId
       message: MessageId
       to: NodeId
-      body: MissionTypes['message']
+      body: S['message']
       arrivals: readonly number[]
     })
   /** `inboxNumber` is the message's number in the receiver's inbox. `copy` is 0 for the original. */
@@ -82,7 +83,7 @@ export type Fact =
       node: NodeId
       message: MessageId
       from: NodeId
-      body: MissionTypes['message']
+      body: S['message']
       letter: number
       copy: number
     })
@@ -130,7 +131,7 @@ export type Fact =
   | (FactBase & {
       kind: 'acted'
       node: NodeId
-      action: MissionTypes['action']
+      action: S['action']
       rule: string | null
       message: MessageId | null
       request: RequestId | null
@@ -139,7 +140,7 @@ export type Fact =
   | (FactBase & { kind: 'chosen'; node: NodeId; by: NodeId; values: { readonly [name: string]: number } })
   | (FactBase & { kind: 'refused'; node: NodeId; action: Json; reason: Refusal | LegacyRefusalText })
   /** An fsync completed, and `disk` is now durable. */
-  | (FactBase & { kind: 'stored'; node: NodeId; disk: MissionTypes['disk'] })
+  | (FactBase & { kind: 'stored'; node: NodeId; disk: S['disk'] })
   | (FactBase & { kind: 'timer'; node: NodeId; name: string; dueMs: number })
   | (FactBase & {
       kind: 'replied'
@@ -147,7 +148,7 @@ export type Fact =
       request: RequestId
       customer: number
       local: number
-      reply: MissionTypes['reply']
+      reply: S['reply']
       tookMs: number
     })
   | (FactBase & { kind: 'redirected'; node: NodeId; request: RequestId; customer: number; local: number; to: NodeId })
@@ -231,6 +232,6 @@ export const FACT_KINDS: readonly FactKind[] = Object.keys({
   breached: 0,
   ended: 0,
 } satisfies { [K in FactKind]: 0 }) as FactKind[]
-export type FactOf<K extends FactKind> = Extract<Fact, { kind: K }>
+export type FactOf<K extends FactKind, S extends MissionTypes = MissionTypes> = Extract<Fact<S>, { kind: K }>
 /** A fact without its number and time. */
 export type FactDraft = Fact extends infer F ? (F extends Fact ? Omit<F, 'n' | 'atMs'> : never) : never

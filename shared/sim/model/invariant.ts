@@ -1,5 +1,5 @@
 import type { FactKind, FactOf, Severity } from './facts.ts'
-import type { FactNo, Json, NodeId, Roles, SimMs, Timings } from './types.ts'
+import type { FactNo, Json, MissionTypes, NodeId, Roles, SimMs, TimingsOf } from './types.ts'
 
 /** The interface through which an invariant reports violations and schedules checks. */
 export interface Checker {
@@ -16,17 +16,20 @@ export interface Checker {
 }
 
 /** What an invariant knows about its cluster at the start of the round. */
-export interface ClusterInfo {
+export interface ClusterInfo<S extends MissionTypes = MissionTypes> {
   nodes: readonly NodeId[]
-  timings: Timings
+  timings: TimingsOf<S>
   majority: number
   /** Absent in a mission without roles. */
   roles?: Roles
 }
 
 /** One handler for each kind of fact that the invariant reads. Each must take constant or logarithmic time. */
-export type FactHandlers<T> = {
-  readonly [K in FactKind]?: (state: T, fact: FactOf<K>, checker: Checker, cluster: ClusterInfo) => void
+export type FactHandlers<T, S extends MissionTypes = MissionTypes> = {
+  // Method syntax makes the parameters bivariant, so a mission's typed handlers fit the engine without a cast.
+  readonly [K in FactKind]?: {
+    handle(state: T, fact: FactOf<K, S>, checker: Checker, cluster: ClusterInfo<S>): void
+  }['handle']
 }
 
 /**
@@ -60,13 +63,16 @@ export interface InvariantText {
  * An invariant, checked online as a fold over the facts of a run. Its state `T` is plain JSON, so checkpoints and forks
  * include it. The default for `T` lets one registry hold invariants with different state types.
  */
-export interface Invariant<T = never> extends InvariantText {
+export interface InvariantCheck<T = unknown, S extends MissionTypes = MissionTypes> {
   severity: Severity
   /** The lesson concept that the invariant illustrates. */
   concept: string
   /** Returns the initial state. May schedule a check through `checker`. */
-  init(cluster: ClusterInfo, checker: Checker): T
-  folds: FactHandlers<T>
-  onCheckDue?(state: T, key: string, checker: Checker, cluster: ClusterInfo): void
+  init(cluster: ClusterInfo<S>, checker: Checker): T
+  folds: FactHandlers<T, S>
+  onCheckDue?(state: T, key: string, checker: Checker, cluster: ClusterInfo<S>): void
   coverage: Coverage
 }
+
+/** An invariant with its text in one language. */
+export interface Invariant<T = unknown> extends InvariantCheck<T>, InvariantText {}

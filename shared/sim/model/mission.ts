@@ -33,6 +33,7 @@ import type {
   Self,
   MissionTypes,
   Timings,
+  TimingsOf,
   Trigger,
   Roles,
 } from './types.ts'
@@ -100,7 +101,7 @@ export interface ActionSpec<S extends MissionTypes, A extends S['action']> {
    */
   currentValues?(self: Self<S>, to: NodeId | null): { readonly [field: string]: number }
   /** The trade-off shown below the slider, e.g. `sooner: more asks`. Keyed by field if there are several sliders. */
-  price?: string | { readonly [field: string]: string }
+  tradeoff?: string | { readonly [field: string]: string }
   /**
    * For values that a rule also sets: returns the actions that give control back to the rule, or none if the rule
    * already has it. A value set by hand stays until then. Absent if no rule sets the values.
@@ -139,7 +140,8 @@ export interface ActionSpec<S extends MissionTypes, A extends S['action']> {
  */
 export interface Rule<S extends MissionTypes> {
   on: readonly Trigger[]
-  sort: 'routine' | 'handler' | 'decision'
+  /** Decides the help level from which the rule runs automatically: routines at L1, handlers at L2, decisions at L3. */
+  category: 'routine' | 'handler' | 'decision'
   /** The only role whose players are shown the rule. Default: all roles. The engine does not filter by it. */
   role?: string
   /** The rule as text, shown to students as a hint and in the list of rules that they apply by hand. */
@@ -203,7 +205,7 @@ export interface Workload<S extends MissionTypes> {
     n: number,
     rng: Rng,
     session: Json | null,
-    timings: Timings,
+    timings: TimingsOf<S>,
     roles: Roles,
     sharedRng: Rng,
   ): S['operation']
@@ -306,7 +308,7 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
   /** Lock holder tracking. Absent in a mission without a lock. */
   lockTracker?: LockTracker
   /** Returns the named durations. The engine itself reads only `clockErrorMs`, the bound on initial clock offsets. */
-  timings(level: Level): Timings
+  timings(level: Level): TimingsOf<S>
   /**
    * Returns the tuned timings with which bots play the reference score, in a mission where students have to improve the
    * initial ones.
@@ -335,7 +337,7 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
     id: NodeId,
     peers: readonly NodeId[],
     clockMs: ClockMs,
-    timings: Timings,
+    timings: TimingsOf<S>,
     restarted: boolean,
     rng: Rng,
   ): { disk: S['disk']; memory: S['memory'] }
@@ -411,7 +413,7 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
   botLog?(self: Self<S>, action: S['action'] | null): BotLogLine | null
   view(self: Self<S>): StudentView
   /**
-   * Returns a diagram of the node's beliefs, shown instead of the state panel. `request` and `glyph` are the request
+   * Returns a diagram of the node's beliefs, shown instead of the state panel. `request` and `message` are the request
    * and the message that the student is handling.
    */
   drawing?(

@@ -35,6 +35,8 @@ export interface MissionTypes {
   reply: { kind: string }
   /** `never` for a mission without refusals of its own. */
   refusal: { readonly code: string }
+  /** The names of the mission's durations and parameters, e.g. `{ leaseMs: number }`. */
+  timings?: unknown
 }
 
 /** A message in a node's inbox. `n` numbers the arrivals at this node only, so it reveals nothing about other nodes. */
@@ -70,7 +72,7 @@ export interface Self<S extends MissionTypes = MissionTypes> {
   inbox: InboxMessage<S['message']>[]
   requests: PendingRequest<S['operation']>[]
   /** The mission's timings for this round, which are public and the same on all nodes. */
-  timings: Timings
+  timings: TimingsOf<S>
   /** The node's role in this round, e.g. `lock`. Absent in a mission without roles. */
   role?: string
   /** The roles of all nodes, which are announced before the round. */
@@ -83,6 +85,8 @@ export type Roles = { readonly [node: NodeId]: string }
  * parameters.
  */
 export type Timings = { readonly [name: string]: number }
+/** The timings of a mission, typed with the names that it declares. */
+export type TimingsOf<S extends MissionTypes> = Timings & S['timings']
 
 /** An event that a node's rules can react to. A rule selects events with a `Trigger`. */
 export type NodeEvent<S extends MissionTypes = MissionTypes> =

@@ -53,7 +53,7 @@ function serve(registers: { [key: string]: number }, operation: ShopOperation): 
 const rules: { [id: string]: Rule<Shop> } = {
   serve: {
     on: ['request'],
-    sort: 'decision',
+    category: 'decision',
     sentence: '',
     when: self => self.requests.length > 0,
     act: (self, _event, rng) =>

@@ -47,7 +47,7 @@ function checkedShop(mode: ServingMode, values: number | null): Mission {
   const rules: { [id: string]: Rule<Shop> } = {
     serve: {
       on: ['request'],
-      sort: 'decision',
+      category: 'decision',
       sentence: '',
       when: self => self.requests.length > 0,
       act: (self, _event, rng) =>

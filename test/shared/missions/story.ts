@@ -15,7 +15,7 @@ export function storyOf(mission: Mission, facts: readonly Fact[]): string[] {
   const small = new Set<string>()
   for (const fact of facts) {
     if (fact.kind === 'acted')
-      routine.set(fact.node, fact.rule !== null && mission.rules[fact.rule]?.sort === 'routine')
+      routine.set(fact.node, fact.rule !== null && mission.rules[fact.rule]?.category === 'routine')
     if (fact.kind === 'timer' || fact.kind === 'delivered') routine.delete(fact.node)
     if (fact.kind === 'sent' && routine.get(fact.node) === true) small.add(fact.message)
     const quiet =

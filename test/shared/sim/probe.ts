@@ -39,7 +39,7 @@ interface Probe {
 const rules: { [id: string]: Rule<Probe> } = {
   answer: {
     on: ['message note'],
-    sort: 'handler',
+    category: 'handler',
     sentence: '',
     when: (_self, event) =>
       event.on === 'message' && !event.message.handled && !event.message.body.text.startsWith('re'),
@@ -47,12 +47,18 @@ const rules: { [id: string]: Rule<Probe> } = {
   },
   serve: {
     on: ['request'],
-    sort: 'decision',
+    category: 'decision',
     sentence: '',
     when: self => self.requests.length > 0,
     act: self => self.requests.map(item => ({ kind: 'serve', request: item.n })),
   },
-  mark: { on: ['timer ring', 'start'], sort: 'routine', sentence: '', when: () => true, act: () => [{ kind: 'mark' }] },
+  mark: {
+    on: ['timer ring', 'start'],
+    category: 'routine',
+    sentence: '',
+    when: () => true,
+    act: () => [{ kind: 'mark' }],
+  },
 }
 
 export const probe: Mission<Probe> = {

@@ -88,7 +88,7 @@ export function fileActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
       ...onSlider('file', 'slack'),
       fields: { slack: integerField(say.slack, '', 0, 4, 0) },
       label: () => say.slack,
-      price: say.slackPrice,
+      tradeoff: say.slackPrice,
     },
   }
 }

@@ -99,7 +99,7 @@ export function lockActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
       ...onSlider('lock', 'leaseMs'),
       fields: { leaseMs: integerField(say.lease, 'ms', 10_000, 80_000, 40_000, 2_000) },
       label: () => say.lease,
-      price: say.leasePrice,
+      tradeoff: say.leasePrice,
     },
   }
 }

@@ -109,7 +109,7 @@ export function workerActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['a
       ...onSlider('worker', 'marginMs'),
       fields: { marginMs: integerField(say.margin, 'ms', 0, 36_000, 12_000, 1_000) },
       label: () => say.margin,
-      price: say.marginPrice,
+      tradeoff: say.marginPrice,
     },
   }
 }

@@ -87,7 +87,7 @@ export const voterActionsIn = (
       beatMs: integerField(say.beatEvery, 'ms', 2_000, 30_000, 6_000, 1_000),
     },
     label: () => say.setTiming,
-    price: say.timingPrice,
+    tradeoff: say.timingPrice,
     currentValues: self => ({ timeoutMs: timingOf(self).timeoutMs, beatMs: timingOf(self).beatMs }),
     // Sliders at L3. Below it, when to stand is the student's own decision.
     isOffered: () => false,

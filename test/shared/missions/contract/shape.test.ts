@@ -99,8 +99,8 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     ] as const)
       expect(mission.levels[high]).toEqual(expect.arrayContaining([...mission.levels[low]]))
     expect([...mission.levels.L3].toSorted()).toEqual(Object.keys(mission.rules).toSorted())
-    for (const rule of mission.levels.L1) expect(mission.rules[rule]?.sort).toBe('routine')
-    for (const rule of mission.levels.L2) expect(mission.rules[rule]?.sort).not.toBe('decision')
+    for (const rule of mission.levels.L1) expect(mission.rules[rule]?.category).toBe('routine')
+    for (const rule of mission.levels.L2) expect(mission.rules[rule]?.category).not.toBe('decision')
   })
 
   test('marks its packets with one letter each, never that of a node', () => {
@@ -171,7 +171,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
   test('what a bot that plays well decides is always a choice that a node which plays well could make', () => {
     let judged = 0
     const watched = (rule: Rule<MissionTypes>): Rule<MissionTypes> =>
-      rule.sort !== 'decision'
+      rule.category !== 'decision'
         ? rule
         : {
             ...rule,

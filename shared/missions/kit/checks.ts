@@ -1,0 +1,154 @@
+// Invariants and metrics as a mission declares them: typed folds over its facts, without text. Also the metrics that
+// several missions share.
+
+import type { Fact } from '../../sim/model/facts.ts'
+import type { ClusterInfo, InvariantCheck } from '../../sim/model/invariant.ts'
+import type { Metric, MetricTotals } from '../../sim/model/metric.ts'
+import type { MissionTypes, NodeId, SimMs } from '../../sim/model/types.ts'
+
+/**
+ * Declares an invariant with the state `T` over the facts of the mission `S`. The result hides both types, so that one
+ * table can hold all invariants of a mission.
+ */
+export function defineInvariant<T, S extends MissionTypes>(check: InvariantCheck<T, S>): InvariantCheck {
+  // The engine passes an invariant only its own state and the facts of its own mission.
+  return check as unknown as InvariantCheck
+}
+
+/** A metric without its title. */
+export type MetricDefinition = Omit<Metric, 'title'>
+
+/** Declares a metric with the state `T` over the facts of the mission `S`. `Metric` documents the members. */
+export const defineMetric = <T extends object, S extends MissionTypes = MissionTypes>(
+  metric: Pick<Metric, 'unit' | 'objective' | 'percentileBounds'> & {
+    init(cluster: ClusterInfo<S>): T
+    fold(state: T, fact: Fact<S>): void
+    value(state: T, nowMs: SimMs): number | null
+    totals?: { at(state: T, nowMs: SimMs): MetricTotals; value(increase: MetricTotals): number | null }
+    valueForNode?(state: T, nowMs: SimMs, node: NodeId): number | null
+  },
+): MetricDefinition => metric
+
+/** Returns `value` and `totals` for a metric that depends only on running totals, and so works for any time window. */
+export function fromTotals<T, Totals extends MetricTotals>(
+  at: (state: T, nowMs: SimMs) => Totals,
+  value: (totals: Totals) => number | null,
+) {
+  return { totals: { at, value }, value: (state: T, nowMs: SimMs) => value(at(state, nowMs)) }
+}
+
+/** A histogram of durations, as plain JSON. Bucket `n` counts the durations that round up to `n * BUCKET_MS`. */
+export interface Histogram {
+  count: number
+  buckets: { [bucket: string]: number }
+}
+
+export const BUCKET_MS = 50
+
+export const createHistogram = (): Histogram => ({ count: 0, buckets: {} })
+
+export function recordDuration(histogram: Histogram, durationMs: number): void {
+  const bucket = String(Math.max(1, Math.ceil(durationMs / BUCKET_MS)))
+  histogram.buckets[bucket] = (histogram.buckets[bucket] ?? 0) + 1
+  histogram.count++
+}
+
+/** Returns a nearest-rank percentile, rounded up to the end of its bucket, or null if the histogram is empty. */
+export function percentileMs({ count, buckets }: Histogram, percent: number): number | null {
+  let remaining = Math.ceil((count * percent) / 100)
+  if (remaining === 0) return null
+  const ascending = Object.keys(buckets)
+    .map(Number)
+    .toSorted((a, b) => a - b)
+  for (const bucket of ascending) {
+    remaining -= buckets[bucket] ?? 0
+    if (remaining <= 0) return bucket * BUCKET_MS
+  }
+  return null
+}
+
+/** Returns a metric for the median latency of the requests that got a reply of the given kind. */
+export const medianLatency = (replyKind: string, objectiveMs: number): MetricDefinition =>
+  defineMetric<Histogram>({
+    unit: 'ms',
+    init: createHistogram,
+    fold(histogram, fact) {
+      if (fact.kind === 'replied' && fact.reply.kind === replyKind) recordDuration(histogram, fact.tookMs)
+    },
+    ...fromTotals(
+      ({ count, buckets }: Histogram) => ({ ...buckets, count }),
+      ({ count, ...buckets }) => percentileMs({ count, buckets }, 50),
+    ),
+    objective: { atMost: objectiveMs },
+  })
+
+interface RecoveryState {
+  activeFaults: string[]
+  /** When the last fault ended, or null while one is active. */
+  healedAtMs: SimMs | null
+  servedAtMs: SimMs | null
+}
+
+/** A cluster that has served nobody since the last heal has no recovery time until this long has passed. */
+const UNRECOVERED_AFTER_MS = 120_000
+
+/** Returns a metric for the time from the last heal to the next served request. It has no value during a fault. */
+export const recoveryTime = <S extends MissionTypes>(
+  isServed: (reply: S['reply']) => boolean,
+  percentileBounds: NonNullable<Metric['percentileBounds']>,
+): MetricDefinition =>
+  defineMetric<RecoveryState, S>({
+    unit: 'ms',
+    init: () => ({ activeFaults: [], healedAtMs: 0, servedAtMs: null }),
+    fold(state, fact) {
+      if (fact.kind === 'replied' && state.healedAtMs !== null && isServed(fact.reply)) state.servedAtMs ??= fact.atMs
+      if (fact.kind !== 'fault-started' && fact.kind !== 'fault-ended') return
+      const others = state.activeFaults.filter(fault => fault !== fact.fault)
+      state.activeFaults = fact.kind === 'fault-started' ? [...others, fact.fault] : others
+      state.healedAtMs = state.activeFaults.length === 0 ? fact.atMs : null
+      state.servedAtMs = null
+    },
+    value({ healedAtMs, servedAtMs }, nowMs) {
+      if (healedAtMs === null) return null
+      if (servedAtMs !== null) return servedAtMs - healedAtMs
+      return nowMs - healedAtMs > UNRECOVERED_AFTER_MS ? nowMs - healedAtMs : null
+    },
+    objective: { atMost: 60_000 },
+    percentileBounds,
+  })
+
+interface WaitingState extends RecoveryState {
+  pending: { client: number; node: NodeId }[]
+  /** The time since the last heal during which some request was pending, counted up to `countedToMs`. */
+  waitedMs: number
+  countedToMs: SimMs
+}
+
+/**
+ * Changes a `recoveryTime` metric to count only the time during which a request is pending. This suits missions with
+ * few clients and long think times. With `dropOnCrash`, a request also stops counting when its node crashes.
+ */
+export function whileRequestsPending(recovery: MetricDefinition, { dropOnCrash = false } = {}): MetricDefinition {
+  const waitedAt = ({ pending, waitedMs, countedToMs, servedAtMs }: WaitingState, nowMs: SimMs): number =>
+    waitedMs + (pending.length > 0 && servedAtMs === null ? nowMs - countedToMs : 0)
+  return {
+    ...recovery,
+    init: cluster => ({ ...recovery.init(cluster), pending: [], waitedMs: 0, countedToMs: 0 }),
+    fold(state: WaitingState, fact) {
+      state.waitedMs = fact.kind === 'fault-ended' ? 0 : waitedAt(state, fact.atMs)
+      state.countedToMs = fact.atMs
+      if (
+        fact.kind === 'requested' ||
+        fact.kind === 'replied' ||
+        fact.kind === 'expired' ||
+        fact.kind === 'unreached'
+      ) {
+        state.pending = state.pending.filter(({ client }) => client !== fact.customer)
+        if (fact.kind === 'requested') state.pending.push({ client: fact.customer, node: fact.node })
+      }
+      if (dropOnCrash && fact.kind === 'crashed') state.pending = state.pending.filter(({ node }) => node !== fact.node)
+      recovery.fold(state, fact)
+    },
+    value: (state: WaitingState, nowMs) => (recovery.value(state, nowMs) === null ? null : waitedAt(state, nowMs)),
+  }
+}
