@@ -28,7 +28,7 @@ interface Props {
 }
 
 /** Renders the mission's drawing on top of the stage, between the nodes. */
-export function MissionDrawing({ mission, self, request, message: message, chartData }: Props) {
+export function MissionDrawing({ mission, self, request, message, chartData }: Props) {
   const ref = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(ref)
   const area = computeFrame(width, height).drawing

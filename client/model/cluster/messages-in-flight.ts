@@ -105,7 +105,7 @@ export function createPacketTracker(mission: Mission): PacketTracker {
   }
   /** Creates the next leg of the same copy, without the previous leg's state. */
   const nextLeg = (
-    { from, to, family, glyph: glyph, hollow, key }: StagePacket,
+    { from, to, family, glyph, hollow, key }: StagePacket,
     departMs: SimMs,
     arriveMs: SimMs,
     fate: StagePacket['fate'],

@@ -165,7 +165,7 @@ export function buildActionPanel(
       .filter(([, spec]) => spec.isOffered(self, subject))
       .flatMap(item => buildButtons(mission, item, self, level, subject, targetPeer))
 
-  const messages = dedupeInbox(mission, self).map(({ message: message, repeatCount }) => {
+  const messages = dedupeInbox(mission, self).map(({ message, repeatCount }) => {
     const buttons = offeredButtons('letter', message)
     const description = describeCard(mission, self, message, buttons)
     return {

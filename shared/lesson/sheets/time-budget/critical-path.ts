@@ -96,7 +96,7 @@ function phasesAtNode(
 }
 
 function flightPhase(round: OwnRound, sent: FactOf<'sent'>, delivered: Fact): RequestPhase {
-  const { family = 'ask', glyph: glyph = '' } = round.mission.messages[sent.body.kind] ?? {}
+  const { family = 'ask', glyph = '' } = round.mission.messages[sent.body.kind] ?? {}
   const direction = isReply(round, sent)
     ? ({ kind: 'answer', node: sent.node } as const)
     : ({ kind: 'question', node: sent.to } as const)
