@@ -65,14 +65,14 @@ const settings = z.strictObject({
 const header = z.strictObject({
   format: z.literal(RECORDING_FORMAT),
   simVersion: z.int(),
-  mission: z.string().max(80),
-  missionVersion: z.int(),
+  scenario: z.string().max(80),
+  scenarioVersion: z.int(),
   seed,
   settings,
   nodes: z.array(z.string().max(2)).max(NODES_MAX),
   cluster: shortText,
   round: z.int().min(0),
-  whatIf: z.strictObject({ fromMs: atMs, description: shortText }).exactOptional(),
+  whatIf: z.strictObject({ fromMs: atMs, words: shortText }).exactOptional(),
 })
 
 const input = z.discriminatedUnion('kind', [
@@ -102,8 +102,8 @@ const input = z.discriminatedUnion('kind', [
     seat,
     playedBy,
     reason: z.enum(SEAT_REASONS).exactOptional(),
-    misconception: z.string().max(80).nullable().exactOptional(),
-    reservedIds: z.array(shortText).max(RESERVED_IDS_MAX).exactOptional(),
+    belief: z.string().max(80).nullable().exactOptional(),
+    leaves: z.array(shortText).max(RESERVED_IDS_MAX).exactOptional(),
   }),
   z.strictObject({
     kind: z.literal('catch'),
@@ -119,7 +119,7 @@ const input = z.discriminatedUnion('kind', [
     atMs,
     id: shortText,
     ...planSchemas,
-    replacesRunning: z.literal(true).exactOptional(),
+    instead: z.literal(true).exactOptional(),
   }),
   z.strictObject({ kind: z.literal('bookmark'), atMs, text: shortText }),
   z.strictObject({
