@@ -1,4 +1,4 @@
-import type { PlaceWords, Stop } from '#shared/missions/place.ts'
+import type { MissionName, Stop } from '#shared/missions/meta.ts'
 import { courseStops } from '#shared/missions/registry.ts'
 import { language } from '../texts/language.ts'
 
@@ -8,4 +8,4 @@ export { courseStops }
 export const findCourseEntry = (id: string): Stop | undefined => courseStops.find(stop => stop.id === id)
 
 /** Returns a course entry's name and question in the page's language. */
-export const getCourseEntryText = (stop: Stop): PlaceWords => stop[language]
+export const getCourseEntryText = (stop: Stop): MissionName => stop[language]

@@ -1,35 +1,35 @@
 import type { Mission } from '../sim/model/mission.ts'
-import { place as cap } from './cap/place.ts'
-import { place as election } from './election/place.ts'
-import { place as exactlyOnce } from './exactly-once/place.ts'
-import { place as heartbeat } from './heartbeat/place.ts'
-import { place as latencyBudget } from './latency-budget/place.ts'
-import { place as lease } from './lease/place.ts'
-import { place as logicalClocks } from './logical-clocks/place.ts'
-import { place as paxos } from './paxos/place.ts'
-import { place as quorumStore } from './quorum-store/place.ts'
-import { place as replicatedLog } from './replicated-log/place.ts'
-import { place as sharding } from './sharding/place.ts'
-import type { Place, Stop } from './place.ts'
+import { meta as cap } from './cap/meta.ts'
+import { meta as election } from './election/meta.ts'
+import { meta as exactlyOnce } from './exactly-once/meta.ts'
+import { meta as heartbeat } from './heartbeat/meta.ts'
+import { meta as latencyBudget } from './latency-budget/meta.ts'
+import { meta as lease } from './lease/meta.ts'
+import { meta as logicalClocks } from './logical-clocks/meta.ts'
+import { meta as paxos } from './paxos/meta.ts'
+import { meta as quorumStore } from './quorum-store/meta.ts'
+import { meta as replicatedLog } from './replicated-log/meta.ts'
+import { meta as sharding } from './sharding/meta.ts'
+import type { MissionMeta, Stop } from './meta.ts'
 
 /** A mission in the words of each language, loaded when it is asked for. Its place in the course is always here. */
 export interface MissionEntry {
   en(): Promise<Mission>
   es(): Promise<Mission>
-  place: Place
+  meta: MissionMeta
 }
 
 /** A mission's own types are known inside its folder only. Its Spanish words must be those that it asks for. */
 const register = <Words>(
-  load: () => Promise<{ register: unknown; missionIn(words: Words): unknown }>,
+  load: () => Promise<{ mission: unknown; createMission(words: Words): unknown }>,
   words: () => Promise<{ spanish: Words }>,
-  place: Place,
+  meta: MissionMeta,
 ): MissionEntry => ({
-  place,
-  en: async () => (await load()).register as Mission,
+  meta,
+  en: async () => (await load()).mission as Mission,
   async es() {
-    const [{ missionIn }, { spanish }] = await Promise.all([load(), words()])
-    return missionIn(spanish) as Mission
+    const [{ createMission }, { spanish }] = await Promise.all([load(), words()])
+    return createMission(spanish) as Mission
   },
 })
 
@@ -55,7 +55,7 @@ export const missionRegistry: { readonly [id: string]: MissionEntry } = {
   ),
   election: register(
     () => import('./election/index.ts'),
-    () => import('./election/words/es.ts'),
+    () => import('./election/es.ts'),
     election,
   ),
   cap: register(
@@ -97,5 +97,5 @@ export const missionRegistry: { readonly [id: string]: MissionEntry } = {
 
 /** All missions as stops of the course, in the order of their classes. */
 export const courseStops: readonly Stop[] = Object.entries(missionRegistry)
-  .map(([id, { place }]) => ({ id, ...place }))
+  .map(([id, { meta }]) => ({ id, ...meta }))
   .toSorted((one, other) => one.classNumber - other.classNumber)

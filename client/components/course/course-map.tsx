@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks'
-import type { Stop } from '#shared/missions/place.ts'
+import type { Stop } from '#shared/missions/meta.ts'
 import { findCourseEntry, courseStops, getCourseEntryText } from '../../localized/course.ts'
 import { layOutCourseMap, STOP_WIDTH } from '../../model/course/map-layout.ts'
 import { nextStop, stopsInCourse } from '../../model/course/built-in-courses.ts'

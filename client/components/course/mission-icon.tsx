@@ -1,4 +1,4 @@
-import type { Stop } from '#shared/missions/place.ts'
+import type { Stop } from '#shared/missions/meta.ts'
 import { courseStops } from '../../localized/course.ts'
 import { nextStop } from '../../model/course/built-in-courses.ts'
 import type { CourseProgress } from '../../model/course/built-in-courses.ts'

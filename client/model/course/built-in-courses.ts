@@ -1,6 +1,6 @@
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { presetPlans } from '#shared/lesson/sessions/presets.ts'
-import type { Stop } from '#shared/missions/place.ts'
+import type { Stop } from '#shared/missions/meta.ts'
 
 export const COURSES = ['hour', 'weeks', 'term'] as const
 export type Course = (typeof COURSES)[number]

@@ -1,8 +1,8 @@
 // Lays out the course map on a grid. Each part of the course gets a band of rows, and each stop is placed to the right
 // of its prerequisites. Lengths are in cells, measured from the top left corner.
 
-import { PARTS } from '#shared/missions/place.ts'
-import type { Part, Stop } from '#shared/missions/place.ts'
+import { PARTS } from '#shared/missions/meta.ts'
+import type { Part, Stop } from '#shared/missions/meta.ts'
 import type { Point } from '#shared/sim/model/view/drawing.ts'
 
 interface Cell {

@@ -1,6 +1,6 @@
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level, NodeEvent, Self } from '#shared/sim/model/types.ts'
-import { saidAt } from '#shared/missions/said-at.ts'
+import { resolveText } from '#shared/missions/text.ts'
 import { pendingRules } from '#shared/analysis/decisions/pending-rules.ts'
 import { dueTimers } from '#shared/analysis/decisions/backlog.ts'
 import type { ActionPanel } from './action-panel.ts'
@@ -36,7 +36,7 @@ export function computeHints(mission: Mission, level: Level, self: Self, panel: 
       shortcut === null || warning === null ? [] : (mission.rules[action.kind] ?? []),
     )
   const hints = (applicableRules.length > 0 ? applicableRules : forbiddingRules).map(rule =>
-    saidAt(rule.sentence, mission, level),
+    resolveText(rule.sentence, mission, level),
   )
   return [...new Set(hints)].slice(0, HINTS_MAX)
 }

@@ -9,7 +9,7 @@ import { ClusterRoster } from './cluster-roster.tsx'
 import { HowTo, Rules } from './round/rule-card.tsx'
 import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
 import { missionHasClients, nodeHasClients } from '../../model/cluster/has-clients.ts'
-import { inRole } from '#shared/missions/said-at.ts'
+import { missionForRole } from '#shared/missions/text.ts'
 import { missionChoices } from '../../model/cluster/mission-choices.ts'
 import { initialTimings } from '#shared/sim/create.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -36,7 +36,7 @@ export function Briefing({ game, lobby }: { game: StudentSession; lobby: LobbyVi
   const roles = Object.fromEntries(place?.seats.map(({ node, role = '' }) => [node, role]) ?? [])
   const ownNode = place?.node ?? ''
   const fullMission = getMissionIfLoaded(lobby.missionId)
-  const mission = fullMission && inRole(fullMission, roles[ownNode])
+  const mission = fullMission && missionForRole(fullMission, roles[ownNode])
   const position = findPosition(fullMission, lobby.position)
   const role = mission?.lesson.roles?.[roles[ownNode] ?? '']
   return (

@@ -1,5 +1,5 @@
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { saidAt } from '#shared/missions/said-at.ts'
+import { resolveText } from '#shared/missions/text.ts'
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
 import type { QualitySummary } from '#shared/analysis/public-results.ts'
 import { texts } from '../../texts/play.ts'
@@ -52,7 +52,7 @@ export function Decisions({
                   {choice === 'nothing' ? texts.didNothing : (mission.actions[choice]?.label(selfAt(atMs)) ?? choice)}
                   {rule !== undefined && (
                     <small>
-                      {texts.wouldHave} {saidAt(rule, mission, level)}
+                      {texts.wouldHave} {resolveText(rule, mission, level)}
                     </small>
                   )}
                 </li>

@@ -10,7 +10,7 @@ import { texts } from '../../texts/projector.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import type { ProjectorConnection } from '../../link/room/projector-connection.ts'
 import { missionHasClients } from '../../model/cluster/has-clients.ts'
-import { rulesAt } from '#shared/missions/said-at.ts'
+import { ruleCardAtLevel } from '#shared/missions/text.ts'
 import { ClusterCard, OutcomeIcon } from './cluster-card.tsx'
 import { ProjectorLobby } from './lobby.tsx'
 import { ProjectorSlide } from './shown.tsx'
@@ -139,7 +139,7 @@ function Briefing({ view }: { view: ProjectorView }) {
         <h2>{mission?.lesson.ruleCard.title}</h2>
         <ol>
           {mission !== undefined &&
-            rulesAt(mission, view.level).map(({ strong, rest }) => (
+            ruleCardAtLevel(mission, view.level).map(({ strong, rest }) => (
               <li>
                 <b>{strong}</b> {rest}
               </li>

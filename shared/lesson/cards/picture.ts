@@ -1,7 +1,7 @@
 // Card pictures are data instead of image files, so that one definition serves both languages and both themes and uses
 // the game's current symbols. Positions are set by hand and labels do not wrap: check both languages after a change.
 
-import { line, text } from '../../missions/marks.ts'
+import { line, text } from '../../missions/kit/drawing.ts'
 import type { LineStyle, PlainMark, Point, TextStyle } from '../../sim/model/view/drawing.ts'
 
 /**

@@ -1,4 +1,4 @@
-import type { Part } from '../../missions/place.ts'
+import type { Part } from '../../missions/meta.ts'
 import { CARD_IDS } from './ids.ts'
 import type { CardId } from './ids.ts'
 

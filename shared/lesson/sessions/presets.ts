@@ -1,7 +1,7 @@
 import { SESSION_FORMAT } from '../../classroom/session/plan.ts'
 import type { Cue, SessionMission, SessionPlan, SessionStep, WhenLate } from '../../classroom/session/plan.ts'
 import type { ResultPart } from '../../classroom/session/slides.ts'
-import type { Stop } from '../../missions/place.ts'
+import type { Stop } from '../../missions/meta.ts'
 import { courseStops } from '../../missions/registry.ts'
 import type { CardId } from '../cards/ids.ts'
 import type { SheetId } from '../sheets/ids.ts'

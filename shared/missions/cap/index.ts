@@ -114,4 +114,4 @@ export function capIn(words: CapWords): Mission<Cap> {
 }
 
 export const cap = capIn(english)
-export { cap as register, capIn as missionIn }
+export { cap as mission, capIn as createMission }

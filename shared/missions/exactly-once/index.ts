@@ -98,4 +98,4 @@ export function exactlyOnceIn(words: OnceWords): Mission<ExactlyOnce> {
 }
 
 export const exactlyOnce = exactlyOnceIn(english)
-export { exactlyOnce as register, exactlyOnceIn as missionIn }
+export { exactlyOnce as mission, exactlyOnceIn as createMission }

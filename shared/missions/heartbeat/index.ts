@@ -87,7 +87,7 @@ export function heartbeatIn(words: HeartbeatWords): Mission<Heartbeat> {
 }
 
 export const heartbeat = heartbeatIn(english)
-export { heartbeat as register, heartbeatIn as missionIn }
+export { heartbeat as mission, heartbeatIn as createMission }
 
 /** What a node that plays well could have done, with what it knew. */
 function allows(self: Self, event: Parameters<Mission<Heartbeat>['allows']>[1], action: Action | 'nothing'): boolean {

@@ -1,6 +1,7 @@
 // Assembles a mission from its parts and the text of one language. The parts contain no sentences, so a run, its facts
 // and its recording are the same in every language. See docs/contributors/writing-a-mission.md.
 
+import type { Translation } from '../../i18n/catalogue.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Field } from '../../sim/model/fields.ts'
@@ -28,6 +29,9 @@ export interface MissionText<S extends MissionTypes> {
   /** The title of each metric. */
   metrics: ById<string>
 }
+
+/** The type of a mission's text in any language, derived from its English text `T`. */
+export type TranslatedText<T> = Omit<Translation<T>, 'lesson'> & { readonly lesson: Lesson }
 
 /** A mission's algorithm, without text. */
 export interface ProtocolDefinition<S extends MissionTypes> extends Pick<

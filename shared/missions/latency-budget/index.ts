@@ -99,4 +99,4 @@ export function latencyBudgetIn(words: LatencyWords): Mission<LatencyBudget> {
 }
 
 export const latencyBudget = latencyBudgetIn(english)
-export { latencyBudget as register, latencyBudgetIn as missionIn }
+export { latencyBudget as mission, latencyBudgetIn as createMission }

@@ -103,4 +103,4 @@ export function leaseIn(words: LeaseWords): Mission<Lease> {
 }
 
 export const lease = leaseIn(english)
-export { lease as register, leaseIn as missionIn }
+export { lease as mission, leaseIn as createMission }

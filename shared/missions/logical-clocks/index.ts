@@ -103,7 +103,7 @@ export function logicalClocksIn(words: ClockWords): Mission<LogicalClocks> {
 }
 
 export const logicalClocks = logicalClocksIn(english)
-export { logicalClocks as register, logicalClocksIn as missionIn }
+export { logicalClocks as mission, logicalClocksIn as createMission }
 
 const isStamp = (self: Self, stamp: readonly number[], told: Parameters<typeof nextStamp>[1]): boolean =>
   nextStamp(self, told).every((value, at) => value === stamp[at])

@@ -90,4 +90,4 @@ export function paxosIn(words: PaxosWords): Mission<Paxos> {
 }
 
 export const paxos = paxosIn(english)
-export { paxos as register, paxosIn as missionIn }
+export { paxos as mission, paxosIn as createMission }

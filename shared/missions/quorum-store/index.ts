@@ -126,7 +126,7 @@ export function quorumStoreIn(words: QuorumWords): Mission<QuorumStore> {
 }
 
 export const quorumStore = quorumStoreIn(english)
-export { quorumStore as register, quorumStoreIn as missionIn }
+export { quorumStore as mission, quorumStoreIn as createMission }
 
 /** What a node that plays well could have done, with what it knew. */
 function allows(self: Self, event: NodeEvent<QuorumStore>, action: Action | 'nothing'): boolean {

@@ -119,4 +119,4 @@ export function replicatedLogIn(words: LogWords): Mission<ReplicatedLog> {
 }
 
 export const replicatedLog = replicatedLogIn(english)
-export { replicatedLog as register, replicatedLogIn as missionIn }
+export { replicatedLog as mission, replicatedLogIn as createMission }

@@ -76,4 +76,4 @@ export function shardingIn(words: ShardingWords): Mission<Sharding> {
 }
 
 export const sharding = shardingIn(english)
-export { sharding as register, shardingIn as missionIn }
+export { sharding as mission, shardingIn as createMission }

@@ -66,7 +66,7 @@ function getRuleIndex(run: Run, node: NodeWorld): RuleIndex {
 }
 
 /** Returns a seat's rules by trigger. Cached until the seat's level, misconception or player changes. */
-export function rulesAt(run: Run, seat: number): RuleIndex {
+export function ruleCardAtLevel(run: Run, seat: number): RuleIndex {
   return (run.rules[seat] ??= getRuleIndex(run, nodeAt(run, seat)))
 }
 
@@ -145,7 +145,7 @@ export function refuse(run: Run, node: NodeWorld, action: Json, reason: Refusal)
 
 /** Runs the active rules that an event triggers, in order. If `only` is given, runs just those rules. */
 function runRules(run: Run, seat: number, event: NodeEvent, only?: ReadonlySet<string>): void {
-  const rules = rulesTriggeredBy(rulesAt(run, seat), event)
+  const rules = rulesTriggeredBy(ruleCardAtLevel(run, seat), event)
   if (rules === undefined) return
   const node = nodeAt(run, seat)
   const self = node.self as never
@@ -195,7 +195,7 @@ export function deliver(run: Run, packet: Packet): void {
     because: packet.corrupted === undefined ? [] : [packet.corrupted.because],
   })
   run.mission.onDelivery(self, from, packet.body)
-  handleEvent(run, packet.to, { on: 'message', message: message })
+  handleEvent(run, packet.to, { on: 'message', message })
 }
 
 /** Completes the oldest pending fsync and sends the output that was waiting for it. */
@@ -282,7 +282,7 @@ export function runRulesOnPending(run: Run, seat: number, newRules: ReadonlySet<
   const node = nodeAt(run, seat)
   updateClockReading(run, node)
   for (const message of [...node.self.inbox])
-    if (!message.handled) runRules(run, seat, { on: 'message', message: message }, newRules)
+    if (!message.handled) runRules(run, seat, { on: 'message', message }, newRules)
   for (const request of [...node.self.requests]) {
     if (node.self.requests.includes(request)) runRules(run, seat, { on: 'request', request }, newRules)
   }

@@ -36,8 +36,8 @@ function violatedInvariants(mission: Mission, rounds: number, chaos: FaultPlan |
 }
 
 test('the columns are named as on the course map, and the card lists those missions', () => {
-  expect(english.compared.table.columns).toEqual(COLUMNS.map(id => missionRegistry[id]?.place.en.name))
-  expect(spanish.compared.table.columns).toEqual(COLUMNS.map(id => missionRegistry[id]?.place.es.name))
+  expect(english.compared.table.columns).toEqual(COLUMNS.map(id => missionRegistry[id]?.meta.en.name))
+  expect(spanish.compared.table.columns).toEqual(COLUMNS.map(id => missionRegistry[id]?.meta.es.name))
   expect(cardRegistry.compared.missions).toEqual(COLUMNS)
 })
 

@@ -6,7 +6,7 @@ import { faults } from '#shared/faults/index.ts'
 import { playRound, recordRound } from '#shared/recording/play-headless.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
-import { saidAt } from '#shared/missions/said-at.ts'
+import { resolveText } from '#shared/missions/text.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 import { inSpanish } from './in-spanish.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
@@ -110,7 +110,7 @@ describe.each(Object.keys(missions))('%s in two languages', id => {
   })
 
   test('has every text of the lesson, the rules, the alarms and the metrics', () => {
-    const inWords = (text: TimedText, mission: Mission): string => saidAt(text, mission, 'L0')
+    const inWords = (text: TimedText, mission: Mission): string => resolveText(text, mission, 'L0')
     const all = (mission: Mission): string[] => [
       mission.title,
       mission.lesson.brief,

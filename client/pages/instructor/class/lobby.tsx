@@ -11,7 +11,7 @@ import { texts as directTexts } from '../../../texts/lesson-controls.ts'
 import { autoRunPlan } from '../faults/plans.ts'
 import { describeFaultPlan, SetupForm } from '../setup/setup.tsx'
 import { toggleTheme, theme } from '../state/theme.ts'
-import { rulesAt } from '#shared/missions/said-at.ts'
+import { ruleCardAtLevel } from '#shared/missions/text.ts'
 import { texts } from '../../../texts/instructor.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
 import { initialQuestion } from '../lesson/poll/initial-question.ts'
@@ -164,7 +164,7 @@ function Briefing({ session, lobby }: { session: InstructorSession; lobby: Lobby
       </div>
       <p>{brief}</p>
       <ol class="briefing-rules">
-        {rulesAt(mission, lobby.level).map(rule => (
+        {ruleCardAtLevel(mission, lobby.level).map(rule => (
           <li key={rule.strong}>
             <b>{rule.strong}</b> {rule.rest}
           </li>

@@ -30,7 +30,7 @@ import { useTick } from '../../../components/hooks/use-tick.ts'
 import { Button } from '../../../components/controls.tsx'
 import { DisconnectedBanner, PlayTopBar } from './top-bar.tsx'
 import { missionHasClients, nodeHasClients } from '../../../model/cluster/has-clients.ts'
-import { inRole } from '#shared/missions/said-at.ts'
+import { missionForRole } from '#shared/missions/text.ts'
 import { formatDuration, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay, pressGuessShortcut } from '../paused-overlay.tsx'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
@@ -254,7 +254,7 @@ export function RoundScreen({ game, lobby, seat, tools = null, coach = null, asi
   const withGlossary = (text: string) => <GlossaryText text={text} glossary={glossary} />
   const nodes = self.peers.length + 1
   const hasClients = nodeHasClients(seat.mission, nodes, self.id, self.roles)
-  const roleMission = useMemo(() => inRole(seat.mission, self.role), [seat.mission, self.role])
+  const roleMission = useMemo(() => missionForRole(seat.mission, self.role), [seat.mission, self.role])
   const hasDrawing = seat.mission.drawing !== undefined
   const metricsAside = hasMetricsAside(seat)
   const openRules = useMemo(() => () => setRulesOpen(true), [])

@@ -3,7 +3,7 @@ import type { Level } from '#shared/sim/model/types.ts'
 import { useCardLinks } from '../../../components/cards/use-card-links.ts'
 import { Icon } from '../../../components/icon.tsx'
 import { Dialog } from '../../../components/dialog.tsx'
-import { rulesAt, saidAt } from '#shared/missions/said-at.ts'
+import { ruleCardAtLevel, resolveText } from '#shared/missions/text.ts'
 import { texts } from '../../../texts/play.ts'
 import { GlossaryText } from './glossary-text.tsx'
 
@@ -12,7 +12,7 @@ export function Rules({ mission, level }: { mission: Mission; level: Level }) {
   const { glossary } = mission.lesson
   return (
     <ol class="rules-list" key={`${mission.id} ${level}`} translate>
-      {rulesAt(mission, level).map(rule => (
+      {ruleCardAtLevel(mission, level).map(rule => (
         <li>
           <span>
             <b>
@@ -59,7 +59,7 @@ function RuleAutomation({ mission, level }: { mission: Mission; level: Level }) 
   const { rules, levels } = mission
   const ruleSentences = (isAutomated: boolean): string[] =>
     Object.entries(rules).flatMap(([id, { sentence }]) =>
-      levels[level].includes(id) === isAutomated ? [saidAt(sentence, mission, level)] : [],
+      levels[level].includes(id) === isAutomated ? [resolveText(sentence, mission, level)] : [],
     )
   return (
     <div class="rule-sheet-pair">

@@ -1,4 +1,4 @@
-import type { InvariantId } from '../../../missions/election/claims/index.ts'
+import type { InvariantId } from '../../../missions/election/invariants.ts'
 import type { SheetText } from '../worksheet.ts'
 import type { Answers, CriterionCode, Leadership } from './schema.ts'
 

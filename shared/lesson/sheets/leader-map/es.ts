@@ -1,4 +1,4 @@
-import type { InvariantId } from '../../../missions/election/claims/index.ts'
+import type { InvariantId } from '../../../missions/election/invariants.ts'
 import type { LeaderMapText } from './en.ts'
 
 const invariants: { [invariant in InvariantId]: string } = {

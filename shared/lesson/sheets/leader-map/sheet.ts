@@ -1,10 +1,12 @@
+import type { Fact } from '../../../sim/model/facts.ts'
 import { hasContent } from '../prose.ts'
 import { atLeast } from '../worksheet.ts'
 import type { OwnRound, Worksheet } from '../worksheet.ts'
 import type { LeaderMapText } from './en.ts'
 import { blocksLink } from '../../../faults/effects.ts'
-import { foldRole } from '../../../missions/election/claims/roles.ts'
-import type { Roles } from '../../../missions/election/claims/roles.ts'
+import { foldRole } from '../../../missions/election/tracking.ts'
+import type { Roles } from '../../../missions/election/tracking.ts'
+import type { Election } from '../../../missions/election/state.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { watchLinks } from '../link-watch.ts'
 import { answersSchema, prefillSchema, ROWS } from './schema.ts'
@@ -43,7 +45,7 @@ export function findLeaderMoments({ facts, header }: OwnRound): LeaderMoment[] {
       if (earlier?.kind === 'expired') earlier.times++
       else recordFirst({ kind: 'expired', atMs, times: 1 })
     }
-    const change = foldRole(roles, fact)
+    const change = foldRole(roles, fact as Fact<Election>)
     if (change?.change !== 'led') continue
     hasLed = true
     const newLeader = { node: change.node, term: change.term }

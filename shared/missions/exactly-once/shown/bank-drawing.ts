@@ -1,4 +1,4 @@
-import { box, labelled, line, text } from '../../marks.ts'
+import { box, labelled, line, text } from '../../kit/drawing.ts'
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Canvas, Drawing, Mark } from '../../../sim/model/view/drawing.ts'
 import { PLACES, deskMsOf, twinOf, waiting } from '../state.ts'

@@ -1,4 +1,4 @@
-import { labelled, line, text } from '../../marks.ts'
+import { labelled, line, text } from '../../kit/drawing.ts'
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Canvas, Drawing, Mark, Point, BoxStyle } from '../../../sim/model/view/drawing.ts'
 import type { PendingRequest } from '../../../sim/model/types.ts'

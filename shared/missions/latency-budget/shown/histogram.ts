@@ -1,5 +1,5 @@
 import { formatSeconds } from '../../../i18n/format.ts'
-import { box, line, text } from '../../marks.ts'
+import { box, line, text } from '../../kit/drawing.ts'
 import type { Canvas, Chart, Drawing, Mark, Point } from '../../../sim/model/view/drawing.ts'
 import type { Panel } from '../../../sim/model/view/screen.ts'
 import { COLUMNS, COLUMN_MS, P99_PAGES_MIN, foldTail, newTail, tailOf } from '../figures/tail.ts'

@@ -1,5 +1,5 @@
 import { formatSeconds } from '../../../i18n/format.ts'
-import { box, labelled, line, text } from '../../marks.ts'
+import { box, labelled, line, text } from '../../kit/drawing.ts'
 import type { Canvas, Drawing, Mark } from '../../../sim/model/view/drawing.ts'
 import { closedForMs, placesOf } from '../desk.ts'
 import { beganAtMs, holdersOf, isAgain, missingOf, owingOf, pageOf, waitedMs } from '../pages.ts'

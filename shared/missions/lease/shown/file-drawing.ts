@@ -1,4 +1,4 @@
-import { line, text } from '../../marks.ts'
+import { line, text } from '../../kit/drawing.ts'
 import type { Canvas, Drawing, Mark, Point } from '../../../sim/model/view/drawing.ts'
 import { countIn, isUndecided, messageOf } from '../state.ts'
 import type { Self, Visit } from '../types.ts'

@@ -1,4 +1,4 @@
-import { text } from '../../marks.ts'
+import { text } from '../../kit/drawing.ts'
 import type { Canvas, Drawing, Mark } from '../../../sim/model/view/drawing.ts'
 import { endOf, lineOf, running } from '../state.ts'
 import type { Grant, Self } from '../types.ts'

@@ -1,4 +1,4 @@
-import { text } from '../../marks.ts'
+import { text } from '../../kit/drawing.ts'
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Canvas, Mark, Point, BoxStyle } from '../../../sim/model/view/drawing.ts'
 import type { LeaseWords } from '../words/en.ts'

@@ -1,4 +1,4 @@
-import { box, labelled, line, text } from '../../marks.ts'
+import { box, labelled, line, text } from '../../kit/drawing.ts'
 import type { Canvas, Drawing, Mark } from '../../../sim/model/view/drawing.ts'
 import { ownerOf } from '../proposals.ts'
 import { isAsk, notesOf, slotOf } from '../state.ts'

@@ -1,4 +1,4 @@
-import { box, labelled, line, text } from '../../marks.ts'
+import { box, labelled, line, text } from '../../kit/drawing.ts'
 import type { Canvas, Drawing, Mark, BoxStyle } from '../../../sim/model/view/drawing.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { isAllowedBy, provenBy, rankOf } from '../proposals.ts'

@@ -1,7 +1,7 @@
 import type { InvariantText } from '../../../sim/model/invariant.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import type { InvariantId } from '../claims/index.ts'
-import { linearizableInSpanish } from '../../linearizable-es.ts'
+import { linearizableInSpanish } from '../../kit/invariants-es.ts'
 import { capitalize, formatSeconds } from '../../../i18n/format.ts'
 
 const version = (said: Json | undefined): string =>

@@ -1,7 +1,6 @@
 import type { InvariantText } from '../../../sim/model/invariant.ts'
 import type { Json } from '../../../sim/model/types.ts'
-import { linearizableInSpanish } from '../../linearizable-es.ts'
-import { votingInvariants } from '../../voting/claims-es.ts'
+import { linearizableInSpanish, votingInvariantsInSpanish } from '../../kit/invariants-es.ts'
 import type { InvariantId } from '../claims.ts'
 import type { Command } from '../types.ts'
 import { command } from './names-es.ts'
@@ -16,7 +15,7 @@ function told(value: Json | undefined, rival: Json | undefined): string {
 
 /** The claims of this mission in Spanish. What a breach holds is the same in every language. */
 export const spanish: { readonly [C in InvariantId]: InvariantText } = {
-  ...votingInvariants,
+  ...votingInvariantsInSpanish,
   'log-matching': {
     statement: 'Dos registros que tienen una entrada con el mismo índice y mandato son iguales hasta ahí.',
     prevention:

@@ -1,6 +1,6 @@
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { ReplyCounts } from '../../../sim/model/view/counterfactual.ts'
-import { linearizableInSpanish } from '../../linearizable-es.ts'
+import { linearizableInSpanish } from '../../kit/invariants-es.ts'
 import { GRACE_MS } from '../claims/no-lost-range.ts'
 import type { ShardingWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'

@@ -1,4 +1,4 @@
-import type { Part, Stop } from '#shared/missions/place.ts'
+import type { Part, Stop } from '#shared/missions/meta.ts'
 
 /** The planned course in order, whether or not its missions exist. */
 const PLANNED: readonly [id: string, part: Part, ...needs: string[]][] = [

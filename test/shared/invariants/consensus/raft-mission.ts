@@ -1,5 +1,5 @@
 import { quorumBeforeAck, quorumToLead } from '#shared/invariants/index.ts'
-import { votesHeard } from '#shared/missions/election/claims/shown.ts'
+import { votesHeard } from '#shared/missions/election/invariants.ts'
 import { invariants, disks, leads } from '#shared/missions/replicated-log/claims.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { Operation, Reply } from '#shared/missions/replicated-log/types.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import { box, text } from '#shared/missions/marks.ts'
+import { box, text } from '#shared/missions/kit/drawing.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'

@@ -3,7 +3,7 @@ import { faultRegistry } from '#shared/faults/index.ts'
 import { toFaultInput } from '#shared/chaos/plan-runner.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
-import { saidAt } from '#shared/missions/said-at.ts'
+import { resolveText } from '#shared/missions/text.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
 import { checkFaultAllowed, validateFaultDuration, validateFaultParams } from '#shared/sim/validate-fault.ts'
@@ -64,7 +64,8 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
   test('tells its invariants, rules and misconceptions in sentences, and every violation how it would have been prevented', () => {
     for (const invariant of Object.values(mission.invariants))
       for (const text of [invariant.statement, invariant.prevention]) expect(text).toMatch(isSentence)
-    for (const rule of Object.values(mission.rules)) expect(saidAt(rule.sentence, mission, 'L2')).toMatch(isSentence)
+    for (const rule of Object.values(mission.rules))
+      expect(resolveText(rule.sentence, mission, 'L2')).toMatch(isSentence)
     for (const one of Object.values(mission.misconceptions)) expect(one.statement).toMatch(isSentence)
   })
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { rulesAt, saidAt } from '#shared/missions/said-at.ts'
+import { ruleCardAtLevel, resolveText } from '#shared/missions/text.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { TimedText } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -26,7 +26,7 @@ describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
         .map(text => (typeof text === 'string' ? text : text(name => name)))
         .filter(text => text.match(written) !== null),
     ).toEqual([])
-    for (const level of LEVELS) for (const text of texts) expect(saidAt(text, mission, level)).not.toBe('')
+    for (const level of LEVELS) for (const text of texts) expect(resolveText(text, mission, level)).not.toBe('')
   })
 
   test('invariants, which are read beside rounds of every level, say both where they differ', () => {
@@ -52,11 +52,11 @@ describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
 test('who does all by hand reads the doubled times of their round', () => {
   const read = (id: string, rule: string): string[] =>
     (['L0', 'L2'] as const).map(
-      level => saidAt(missions[id]!.rules[rule]!.sentence, missions[id]!, level).match(written)?.join() ?? '',
+      level => resolveText(missions[id]!.rules[rule]!.sentence, missions[id]!, level).match(written)?.join() ?? '',
     )
   expect(read('election', 'grant')).toEqual(['36 s', '18 s'])
   expect(read('election', 'serve')).toEqual(['28 s', '14 s'])
   expect(read('election', 'beat')).toEqual(['12 s', '6 s'])
   expect(read('quorum-store', 'repeat')).toEqual(['16 s', '8 s'])
-  expect(rulesAt(missions['heartbeat']!, 'L0')[0]!.strong).toBe('A heartbeat every 12 s')
+  expect(ruleCardAtLevel(missions['heartbeat']!, 'L0')[0]!.strong).toBe('A heartbeat every 12 s')
 })

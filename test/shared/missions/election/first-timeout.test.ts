@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { election } from '#shared/missions/election/index.ts'
-import { timeoutOf } from '#shared/missions/election/state.ts'
-import type { Self } from '#shared/missions/election/types.ts'
+import { electionTimeoutMs } from '#shared/missions/election/protocol.ts'
+import type { Self } from '#shared/missions/election/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -20,13 +20,13 @@ const nodesAfter = (happens: (sim: Simulation) => void): Self[] =>
     return sim.self(0) as Self
   })
 const atStart = (): Self[] => nodesAfter(sim => sim.runUntil(1_000))
-const shortestOf = (nodes: readonly Self[]): number => Math.min(...nodes.map(timeoutOf))
+const shortestOf = (nodes: readonly Self[]): number => Math.min(...nodes.map(electionTimeoutMs))
 
 test('the first timeout of a round is drawn from 6 to 20 s', () => {
   const nodes = atStart()
   expect(shortestOf(nodes)).toBeGreaterThanOrEqual(6_000)
   expect(shortestOf(nodes)).toBeLessThan(8_000)
-  expect(Math.max(...nodes.map(timeoutOf))).toBeLessThanOrEqual(20_000)
+  expect(Math.max(...nodes.map(electionTimeoutMs))).toBeLessThanOrEqual(20_000)
 })
 
 test('after a crash the timeout is never the short one, even in term 0: somebody may lead by now', () => {
@@ -34,7 +34,7 @@ test('after a crash the timeout is never the short one, even in term 0: somebody
     sim.submit({ kind: 'fault', atMs: 1_000, id: 'f', type: 'crash', params: { nodes: ['A'] }, durationMs: 2_000 })
     sim.runUntil(4_000)
   })
-  expect(nodes.every(({ disk, memory }) => disk.term === 0 && memory.wokeAtMs !== null)).toBe(true)
+  expect(nodes.every(({ disk, memory }) => disk.term === 0 && memory.restartedAtMs !== null)).toBe(true)
   expect(shortestOf(nodes)).toBeGreaterThanOrEqual(18_000)
 })
 

@@ -4,8 +4,8 @@ import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { majority } from '#shared/missions/voting/ballots.ts'
-import { holdsLease, leaseEndsAtMs, mustWait } from '#shared/missions/election/state.ts'
-import type { Action, Message, Self, Election } from '#shared/missions/election/types.ts'
+import { holdsLease, leaseExpiresAtMs, isVoteDelayed } from '#shared/missions/election/protocol.ts'
+import type { Action, Message, Self, Election } from '#shared/missions/election/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { MIN_RNG } from '#shared/sim/engine/rng.ts'
@@ -66,16 +66,16 @@ describe('the lease', () => {
     const acks = { B: 99_000, C: 99_000 }
     expect(holdsLease(nodeA(5, { memory: { role: 'leader', acks } }))).toBe(true)
     expect(holdsLease(nodeA(5, { memory: { role: 'candidate', acks } }))).toBe(false)
-    expect(leaseEndsAtMs(nodeA(5, { memory: { role: 'leader', acks: { B: 99_000 } } }))).toBeNull()
+    expect(leaseExpiresAtMs(nodeA(5, { memory: { role: 'leader', acks: { B: 99_000 } } }))).toBeNull()
   })
 
   test('is over before a voter who acknowledged may vote: 14 s from sending are less than 18 s from hearing, at every pace', () => {
     for (const level of ['L0', 'L1', 'L2', 'L3'] as const) {
       const timings = election.timings(level)
-      expect(timings['leaseMs']).toBeLessThan(timings['waitMs'] ?? 0)
-      expect(timings['timeoutLeastMs']).toBeGreaterThanOrEqual(timings['waitMs'] ?? 0)
+      expect(timings['leaseMs']).toBeLessThan(timings['voteDelayMs'] ?? 0)
+      expect(timings['timeoutMinMs']).toBeGreaterThanOrEqual(timings['voteDelayMs'] ?? 0)
       // Two heartbeats and their way back fit in one lease, or no leader could ever serve.
-      expect((timings['beatIntervalMs'] ?? 0) + 2 * 2_500).toBeLessThan(timings['leaseMs'] ?? 0)
+      expect((timings['heartbeatIntervalMs'] ?? 0) + 2 * 2_500).toBeLessThan(timings['leaseMs'] ?? 0)
     }
   })
 })
@@ -83,10 +83,14 @@ describe('the lease', () => {
 describe('a voter', () => {
   test('waits 18 s from the last heartbeat it heard, and from waking up', () => {
     const heard = (agoMs: number): Self => nodeA(5, { memory: { leader: { id: 'B', term: 0, atMs: 100_000 - agoMs } } })
-    expect([mustWait(heard(17_999)), mustWait(heard(18_000)), mustWait(nodeA(5))]).toEqual([true, false, false])
+    expect([isVoteDelayed(heard(17_999)), isVoteDelayed(heard(18_000)), isVoteDelayed(nodeA(5))]).toEqual([
+      true,
+      false,
+      false,
+    ])
     expect([
-      mustWait(nodeA(5, { memory: { wokeAtMs: 90_000 } })),
-      mustWait(nodeA(5, { memory: { wokeAtMs: 82_000 } })),
+      isVoteDelayed(nodeA(5, { memory: { restartedAtMs: 90_000 } })),
+      isVoteDelayed(nodeA(5, { memory: { restartedAtMs: 82_000 } })),
     ]).toEqual([true, false])
   })
 
@@ -146,7 +150,7 @@ describe('a slip', () => {
     expect(
       warn(nodeA(5, { memory: { leader: { id: 'B', term: 0, atMs: 99_000 } } }), { kind: 'stand', durable: true }),
     ).toMatch(/^You heard a leader/)
-    expect(warn(nodeA(5, { memory: { wokeAtMs: 99_000 } }), { kind: 'stand', durable: true })).toMatch(
+    expect(warn(nodeA(5, { memory: { restartedAtMs: 99_000 } }), { kind: 'stand', durable: true })).toMatch(
       /^You woke up not long ago/,
     )
   })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { buildActionPanel } from '#client/model/student/actions.ts'
 import { buildSliders } from '#client/model/student/sliders.ts'
-import { inRole } from '#shared/missions/said-at.ts'
+import { missionForRole } from '#shared/missions/text.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
@@ -170,7 +170,7 @@ describe('each role', () => {
     const { sim } = shop()
     const shown = [0, 1].map(seat => {
       const self = sim.self(seat)
-      const { lesson, rules } = inRole(mission, self.role)
+      const { lesson, rules } = missionForRole(mission, self.role)
       return [
         lesson.ruleCard.title,
         'again' in rules,

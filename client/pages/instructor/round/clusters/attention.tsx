@@ -1,5 +1,5 @@
 import { formatList } from '#shared/i18n/format.ts'
-import { saidAt } from '#shared/missions/said-at.ts'
+import { resolveText } from '#shared/missions/text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findPosition } from '#shared/sim/model/view/position.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
@@ -108,7 +108,7 @@ function formatAdvice(alert: AttentionItem, mission: Mission, { level, clusters 
   if (alert.kind === 'violation')
     return mission.invariants[alert.violation.invariant]?.sentence(alert.violation.values) ?? ''
   const rule = mission.rules[idle.find(item => item.rule !== null)?.rule ?? '']
-  const sentence = rule === undefined ? null : saidAt(rule.sentence, mission, level)
+  const sentence = rule === undefined ? null : resolveText(rule.sentence, mission, level)
   if (sum('letters') > 0) return texts.suggestion(texts.lookLeft(name, sum('letters')))
   if (sum('requests') > 0) return texts.suggestion(texts.lookRight(name, sum('requests')))
   // The rule's first sentence is enough to read aloud.

@@ -1,4 +1,4 @@
-import { box, labelled } from '../../../../missions/marks.ts'
+import { box, labelled } from '../../../../missions/kit/drawing.ts'
 import type { Point } from '../../../../sim/model/view/drawing.ts'
 import { arrow, midpoint, fog, heading, label, LEFT, node, note, packet, RIGHT, labelledPacket } from '../../picture.ts'
 import type { CardPictures } from '../../card.ts'

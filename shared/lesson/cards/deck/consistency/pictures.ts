@@ -1,4 +1,4 @@
-import { box } from '../../../../missions/marks.ts'
+import { box } from '../../../../missions/kit/drawing.ts'
 import { heading, label, LEFT, node, rowName, labelledPacket, partitionLine } from '../../picture.ts'
 import type { CardShape } from '../../picture.ts'
 import type { CardPictures } from '../../card.ts'

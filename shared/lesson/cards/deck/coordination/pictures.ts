@@ -1,4 +1,4 @@
-import { box, labelled, line } from '../../../../missions/marks.ts'
+import { box, labelled, line } from '../../../../missions/kit/drawing.ts'
 import {
   arrow,
   midpoint,

@@ -1,4 +1,4 @@
-import { line } from '../../../../missions/marks.ts'
+import { line } from '../../../../missions/kit/drawing.ts'
 import {
   bracket,
   fog,

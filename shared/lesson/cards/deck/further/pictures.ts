@@ -1,4 +1,4 @@
-import { box, labelled, line } from '../../../../missions/marks.ts'
+import { box, labelled, line } from '../../../../missions/kit/drawing.ts'
 import type { Point } from '../../../../sim/model/view/drawing.ts'
 import {
   arrow,

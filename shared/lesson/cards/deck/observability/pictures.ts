@@ -1,4 +1,4 @@
-import { labelled, line } from '../../../../missions/marks.ts'
+import { labelled, line } from '../../../../missions/kit/drawing.ts'
 import type { LineStyle, Point } from '../../../../sim/model/view/drawing.ts'
 import {
   arrow,

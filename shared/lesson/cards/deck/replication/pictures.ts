@@ -1,4 +1,4 @@
-import { box, labelled } from '../../../../missions/marks.ts'
+import { box, labelled } from '../../../../missions/kit/drawing.ts'
 import { heading, LEFT, node, note } from '../../picture.ts'
 import type { CardShape } from '../../picture.ts'
 import type { CardPictures } from '../../card.ts'

@@ -1,4 +1,4 @@
-import { labelled } from '../../../../missions/marks.ts'
+import { labelled } from '../../../../missions/kit/drawing.ts'
 import type { Point } from '../../../../sim/model/view/drawing.ts'
 import { arrow, event, heading, icon, lane, LEFT, node, note, labelledPacket } from '../../picture.ts'
 import type { CardShape } from '../../picture.ts'

@@ -8,21 +8,21 @@ import type { Level } from '../sim/model/types.ts'
  * A text of a mission as it reads at a level: the durations that it names are those of a round there. Throws on a name
  * that the mission's timings do not have.
  */
-export function saidAt(text: TimedText, { id, timings }: Pick<Mission, 'id' | 'timings'>, level: Level): string {
+export function resolveText(text: TimedText, { id, timings }: Pick<Mission, 'id' | 'timings'>, level: Level): string {
   if (typeof text === 'string') return text
   const durations = timings(level)
   return text(name => formatSecondsWithUnit(durations[name] ?? fail(`${id} has no duration named ${name}`)))
 }
 
 /** The rules of a mission's card as they read at a level. */
-export const rulesAt = (mission: Mission, level: Level): { strong: string; rest: string }[] =>
+export const ruleCardAtLevel = (mission: Mission, level: Level): { strong: string; rest: string }[] =>
   mission.lesson.ruleCard.rules.map(({ strong, rest }) => ({
-    strong: saidAt(strong, mission, level),
-    rest: saidAt(rest, mission, level),
+    strong: resolveText(strong, mission, level),
+    rest: resolveText(rest, mission, level),
   }))
 
 /** A mission as the player of a role reads it: with the card of that role, and none of the rules of another. */
-export function inRole(mission: Mission, role: string | undefined): Mission {
+export function missionForRole(mission: Mission, role: string | undefined): Mission {
   const own = mission.lesson.roles?.[role ?? '']
   if (own === undefined) return mission
   return {

@@ -1,6 +1,6 @@
-import type { Place } from '../place.ts'
+import type { MissionMeta } from '../meta.ts'
 
-export const place: Place = {
+export const meta: MissionMeta = {
   classNumber: 5,
   plan: 'game',
   part: 'coordination',
