@@ -9,7 +9,7 @@ import type { OxlintOverride } from 'oxlint'
 const LAYERS: Record<string, string[][]> = {
   shared: [
     ['lesson'],
-    ['report', 'summary'],
+    ['report', 'debrief'],
     ['wire', 'shrink', 'export'],
     ['analysis', 'fork'],
     ['recording'],

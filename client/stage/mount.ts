@@ -1,20 +1,6 @@
+import { hasHardwareWebGl } from './hardware.ts'
 import { startRenderer } from './renderer.ts'
 import type { StageHandle, StageOptions } from './scene.ts'
-
-/** Tests whether WebGL is hardware-accelerated. Software WebGL is ten times slower than Canvas. */
-export function hasHardwareWebGl(): boolean {
-  const context = document.createElement('canvas').getContext('webgl')
-  if (!context) return false
-  const info = context.getExtension('WEBGL_debug_renderer_info')
-  const name: unknown = info ? context.getParameter(info.UNMASKED_RENDERER_WEBGL) : ''
-  context.getExtension('WEBGL_lose_context')?.loseContext()
-  return isHardwareRenderer(String(name))
-}
-
-/** Classifies a WebGL renderer by name. A hidden name counts as hardware, and the benchmark decides. */
-export function isHardwareRenderer(name: string): boolean {
-  return !/swiftshader|llvmpipe|softpipe|software|basic render/i.test(name)
-}
 
 /**
  * Renders scenes into `container` until destroyed. The renderer `auto` uses WebGL only if it is hardware-accelerated,

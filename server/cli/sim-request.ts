@@ -28,7 +28,7 @@ Plays a mission with bots only, without a clock, and says which invariants broke
   --seeds N        plays N seeds, counted up from --seed, and prints shares instead of one round (1)
   --seeds A..B     plays the seeds A to B
   --rules NAME     good; a misconception that one bot or all of them hold; or all: good rules and then each misconception (good)
-  --chaos NAME     none; monkey: hostile, within the mission's limits, over after three fifths of the round; default: the mission's own
+  --chaos NAME     none; random: hostile, within the mission's limits, over after three fifths of the round; default: the mission's own
                    plan; or a plan's file, which ends in .json (default)
   --minutes N      simulated length of the round, 1 to ${MINUTES_MAX} (5)
   --nodes N        nodes of the cluster (the mission's usual number)

@@ -27,8 +27,7 @@ function missingPackage() {
   const installed = JSON.parse(readFileSync(installedList, 'utf8')).packages
   for (const [path, entry] of Object.entries(wanted)) {
     if (path === '' || entry.optional || entry.peer) continue
-    if (installed[path]?.version !== entry.version)
-      return `.instructor${path.replace(/^.*node_modules\//, '')} ${entry.version}.instructor`
+    if (installed[path]?.version !== entry.version) return `${path.replace(/^.*node_modules\//, '')} ${entry.version}`
   }
   return null
 }

@@ -23,11 +23,11 @@ const knip = program('node_modules/knip/bin/knip.js', '--no-progress')
 async function runSteps(steps) {
   let exitCode = 0
   for (const [name, run] of Object.entries(steps)) {
-    console.log(`== ${name}.instructor`)
+    console.log(`== ${name}`)
     const code = await run()
     // An exit code above 128 means a signal, such as Ctrl-C.
     if (code > 128) return code
-    if (code !== 0) console.log(`== FAILED: ${name}.instructor`)
+    if (code !== 0) console.log(`== FAILED: ${name}`)
     exitCode ||= code
   }
   return exitCode
@@ -50,7 +50,7 @@ function bench(name, ...args) {
     .filter(file => file.endsWith(BENCH_SUFFIX))
     .map(file => file.slice(0, -BENCH_SUFFIX.length))
     .sort()
-  if (names.includes(name)) return runOnPinnedNode([`test/bench/${name}.instructor${BENCH_SUFFIX}.instructor`, ...args])
+  if (names.includes(name)) return runOnPinnedNode([`test/bench/${name}${BENCH_SUFFIX}`, ...args])
   process.stderr.write(`Usage: npm run bench -- NAME [--json]\nNames: ${names.join(', ')}\n`)
   return 2
 }

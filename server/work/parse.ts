@@ -40,7 +40,7 @@ export const parseWrite = parser<PieceWrite>(
     content,
     submit: z.boolean(),
   }),
-  `A write needs "base", "writer", "count", "handIn", and a "content" at most ${CONTENT_DEPTH_MAX} levels deep.`,
+  `A write needs "baseRevision", "writer", "count", "submit", and a "content" at most ${CONTENT_DEPTH_MAX} levels deep.`,
 )
 
 export const parseGrade = parser<GradeRequest>(

@@ -10,8 +10,8 @@ import type { RoundStart, SimMs } from '../sim/model/types.ts'
  */
 
 /**
- * `kept` and `violationCount`: upheld or violated `times` times. `due`: a situation that may still violate it is in progress,
- * and ends at `atMs` if that is known. `untried`: not exercised yet.
+ * `kept` and `broken`: upheld or violated `times` times. `due`: a situation that may still violate it is in
+ * progress, and ends at `atMs` if that is known. `untried`: not exercised yet.
  */
 export type InvariantOutcome =
   | { state: 'kept' | 'broken'; times: number }

@@ -20,8 +20,8 @@ export interface LeaderWatcher {
 
 /**
  * Tracks the leaders and the lock holder with the mission's own folds over the facts. Always use this to find the
- * leader: a node's on-screen label is display text and depends on the locale. A mission without `leaderTracker` never has a
- * leader.
+ * leader: a node's on-screen label is display text and depends on the locale. A mission without `leaderTracker` never
+ * has a leader.
  */
 export function watchLeaders({
   leaderTracker,

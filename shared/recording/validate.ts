@@ -168,7 +168,7 @@ export function validateHeader(value: unknown): string | null {
   }
   const parsed = header.safeParse(value)
   if (!parsed.success) return `the header is wrong (${formatFirstIssue(parsed.error)}).`
-  const { mission: id, seed, settings: headerSettings, nodes } = parsed.data
+  const { scenario: id, seed, settings: headerSettings, nodes } = parsed.data
   const mission = Object.hasOwn(missions, id) ? missions[id] : undefined
   if (mission === undefined)
     return `there is no mission ${JSON.stringify(id)} here; there is ${Object.keys(missions).join(', ')}.`
@@ -201,12 +201,8 @@ export function createEntryValidator(
     if ('seat' in item && item.seat >= nodes) return `there is no seat ${item.seat} in a cluster of ${nodes}`
     if (item.kind === 'fault' && !Object.hasOwn(faults, item.type))
       return `there is no fault ${JSON.stringify(item.type)}; there is ${Object.keys(faults).join(', ')}`
-    if (
-      item.kind === 'seat' &&
-      typeof item.misconception === 'string' &&
-      !Object.hasOwn(misconceptions, item.misconception)
-    )
-      return `the misconceptions of ${context.scenario} are ${Object.keys(misconceptions).join(', ')}; not ${JSON.stringify(item.misconception)}`
+    if (item.kind === 'seat' && typeof item.belief === 'string' && !Object.hasOwn(misconceptions, item.belief))
+      return `the misconceptions of ${context.scenario} are ${Object.keys(misconceptions).join(', ')}; not ${JSON.stringify(item.belief)}`
     if (item.kind === 'extend' && item.toMs <= context.settings.durationMs)
       return `it must extend the round beyond ${context.settings.durationMs} ms, not to ${item.toMs} ms`
     inputMs = item.atMs

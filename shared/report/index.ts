@@ -25,8 +25,8 @@ const FACTS_PER_SLICE = 2_000
 type ViolationFormatter = Pick<FactDescriber, 'describeViolation'>
 
 /**
- * Builds the report of a replayed round incrementally. `missionMetrics` must be localised to the report's language. A replay
- * from cached facts (`fromCache`) yields everything except decision quality, which needs the nodes' state.
+ * Builds the report of a replayed round incrementally. `missionMetrics` must be localised to the report's language. A
+ * replay from cached facts (`fromCache`) yields everything except decision quality, which needs the nodes' state.
  */
 export function* reportSteps(
   replayed: ReplayResult,

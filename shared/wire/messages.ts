@@ -290,8 +290,8 @@ export interface ClassSummary {
   phase: Phase
 }
 /**
- * The response to `GET /api/projector/CODE` with `Authorization: Bearer KEY`: everything that the projector view shows. It
- * contains no student names.
+ * The response to `GET /api/projector/CODE` with `Authorization: Bearer KEY`: everything that the projector view shows.
+ * It contains no student names.
  */
 export interface ProjectorView {
   code: string

@@ -287,7 +287,7 @@ export function parseRetention(body: unknown): ParseResult<{ retention: Retentio
   const result = z.strictObject({ retention: z.enum(RETENTION_OPTIONS) }).safeParse(body)
   return result.success
     ? { ok: true, value: result.data }
-    : { ok: false, reason: `How long a class is kept needs "keep", one of ${RETENTION_OPTIONS.join(', ')}.` }
+    : { ok: false, reason: `How long a class is kept needs "retention", one of ${RETENTION_OPTIONS.join(', ')}.` }
 }
 
 /** Validates the body of `POST /api/recordings/ID/shares`. */

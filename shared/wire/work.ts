@@ -79,7 +79,10 @@ export interface Submission {
   firstAtMs: number
   /** `instructor` if an instructor imported it from a file or a code. */
   by: 'student' | 'instructor'
-  /** The result of the server's own check of the content (`server/work/work-service.ts`). The student does not supply it. */
+  /**
+   * The result of the server's own check of the content (`server/work/work-service.ts`). The student does not supply
+   * it.
+   */
   found: Json
 }
 

@@ -52,7 +52,7 @@ const results = missions.flatMap(mission =>
 const latencies = await measureDebriefLatency(missions)
 printReport(
   json,
-  { bench: 'summary', rounds: ROUNDS, results, latencies },
+  { bench: 'debrief', rounds: ROUNDS, results, latencies },
   ['mission', 'played', `three moments, of ${ROUNDS}`, 'one is doubtful', 'different texts', 'ms', 'replays'],
   results.map(({ mission, play, withThree, blamed, distinctTexts, ms, replayMs }) => [
     mission,

@@ -144,7 +144,7 @@ async function measure(): Promise<void> {
     printReport(
       json,
       { bench: 'delay', playedMs: elapsedMs, students, ok: isOk, ...all, reliable, classes, reference, ...resources },
-      ['measured less requested, in ms', 'letters', 'mean', '50%', '99%', '99.9%', 'latest', 'earliest', 'late > 10'],
+      ['measured less requested, in ms', 'messages', 'mean', '50%', '99%', '99.9%', 'latest', 'earliest', 'late > 10'],
       [
         ...classes.map(item => rowOf(`${item.title}, ${item.students}`, item)),
         rowOf(`all ${students}`, all),
@@ -155,7 +155,7 @@ async function measure(): Promise<void> {
       [
         '',
         `${(elapsedMs / 1_000).toFixed(0)} s with ${students} students at L2 who acted ${results.reduce((sum, item) => sum + item.acts, 0)} times. Measured: from the frame that told the sender's page that its node sent a`,
-        "letter to the frame that told the receiver's page that it came; requested: the travel time that was drawn, over the speed.",
+        "message to the frame that told the receiver's page that it came; requested: the travel time that was drawn, over the speed.",
         'Stamped in time: both frames were, as far as this process knows by the beats that it did not miss. The rest it may have seen late, and then a delay seems short.',
         `Left out by the facts: ${results.reduce((sum, item) => sum + item.deferred, 0)} that a paused node got later; with a bot at one end, or before or after the time: not counted.`,
         `Server: ${(resources.cpuShare * 100).toFixed(0)}% of a core, ${resources.rssMb.toFixed(0)} MB, event loop late by ${formatLoopLag(after.loop)}. This process: ${formatLoopLag(ownLoop)}. Load average ${resources.loadAverage.map(item => item.toFixed(1)).join(', then ')}.`,

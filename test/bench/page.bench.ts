@@ -92,7 +92,7 @@ async function measure(args: readonly string[]): Promise<void> {
           played.student.perSecond >= LIMITS.frames,
         ),
         row(
-          `cockpit of ${played.clusters} clusters, frames a second`,
+          `instructor view of ${played.clusters} clusters, frames a second`,
           played.instructorView.perSecond,
           1,
           `${LIMITS.frames}`,

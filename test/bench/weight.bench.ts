@@ -88,7 +88,7 @@ async function measure(): Promise<void> {
       ]),
       [
         '',
-        `One round needs ${largestKb.toFixed(1)} KB at most. Its reveal is loaded later, while nobody waits for it.`,
+        `One round needs ${largestKb.toFixed(1)} KB at most. Its debrief is loaded later, while nobody waits for it.`,
       ],
     )
     process.exitCode = results.every(({ kb, limitKb }) => kb <= limitKb) ? 0 : 1

@@ -18,7 +18,7 @@ import {
   packetPoseAt,
   fractionAtLine,
 } from '#client/stage/flight.ts'
-import { isHardwareRenderer } from '#client/stage/mount.ts'
+import { isHardwareRenderer } from '#client/stage/hardware.ts'
 import type { StageNode, StagePacket } from '#client/stage/scene.ts'
 
 const node = (id: string, own = false): StageNode => ({

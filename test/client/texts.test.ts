@@ -68,7 +68,7 @@ const serverSources = [
     'http/recordings',
     'http/retention-routes',
     'http/shares',
-    'ownership/classes',
+    'ownership/class-registry',
     'ownership/erase',
     'round/round',
     'round/round-inputs',

@@ -161,7 +161,7 @@ async function gradeSheets({ code, classmates, instructor }: Classroom, recordin
   const authors = [...classmates.values()].slice(0, 11)
   for (const author of authors) {
     const { token } = await author.first('welcome')
-    const body = { base: 0, writer: 'docs', count: 1, handIn: true, content }
+    const body = { baseRevision: 0, writer: 'docs', count: 1, submit: true, content }
     await httpRequest(server.url, `/api/classes/${code}/work/own/sheet.${sheet.id}.r1`, {
       keys: [token],
       method: 'PUT',

@@ -23,21 +23,21 @@ const SIZES = [
   { width: 1024, height: 600 },
   { width: 1920, height: 1080 },
 ] as const
-/** The mock-up that corresponds to each stop. */
+/** The file name of the mock-up that corresponds to each stop. */
 const MOCKS: { readonly [stop: string]: string } = {
   'join-found': 'join',
   lobby: 'lobby',
   'round-hot-card': 'student-election',
   'round-request': 'student-election',
-  'instructor-faults': 'instructorView',
-  'instructor-violation': 'instructorView',
+  'instructor-faults': 'cockpit',
+  'instructor-violation': 'cockpit',
   'projector-lobby': 'projector',
   'projector-live': 'projector-live',
   'projector-scores': 'projector-live',
   replay: 'replay',
-  'summary-election': 'summary',
-  'summary-quorum-store': 'summary-halves',
-  'projector-summary-election': 'projector-summary-answer',
+  'summary-election': 'reveal',
+  'summary-quorum-store': 'reveal-halves',
+  'projector-summary-election': 'wall-reveal-answer',
   'bet-heartbeat': 'student-calm',
   'asleep-election': 'student-asleep',
   'course-new': 'course',

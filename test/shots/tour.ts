@@ -38,14 +38,14 @@ const PARTS = {
   solo: tourSolo,
   lesson: tourLesson,
   others: tourVariants,
-  reveal: tourDebriefs,
+  debrief: tourDebriefs,
   missions: tourMissions,
   positions: tourPositions,
   course: tourCourse,
   cards: tourCards,
   sheets: tourSheets,
   term: tourTerm,
-  marks: tourGrading,
+  grades: tourGrading,
   homework: tourHomework,
 }
 export type TourPart = keyof typeof PARTS

@@ -23,7 +23,7 @@ function wideComments({ path, text }: SourceFile): string[] {
 function rootRelativeUrls({ path, text }: SourceFile): string[] {
   if (!/^client\/.*\.tsx?$/.test(path)) return []
   const code = text.split('\n').filter(line => !isComment(line))
-  const urls = code.join('\n').matchAll(/(?:href=\{?|(?:fetch|assign|location\.replace|open|showAddress)\()\s*['"`]\//g)
+  const urls = code.join('\n').matchAll(/(?:href=\{?|(?:fetch|assign|location\.replace|open|replaceUrl)\()\s*['"`]\//g)
   return [...urls].map(([start]) => `${path} has ${start} without pathTo`)
 }
 
@@ -55,7 +55,7 @@ describe('text in pages', () => {
     "export const A = ({ sure }) => <b>{sure ? 'Yes, close' : texts.close}</b>",
     'export const A = ({ name }) => <Stage label={`${name}, as it is`} />',
     "export const A = () => <Segmented options={[{ value: 1, label: 'One' }]} />",
-    "export const A = ({ b }) => <Button refusal={b ?? 'Not now.'} />",
+    "export const A = ({ b }) => <Button disabledReason={b ?? 'Not now.'} />",
   ])('reports a literal outside the style guide: %s', text => {
     expect(findUntranslatedText({ path: 'client/pages/play/a.tsx', text })).toHaveLength(1)
     expect(findUntranslatedText({ path: 'client/pages/styleguide/main.tsx', text })).toEqual([])

@@ -11,18 +11,27 @@ const USER_FACING_PROPS = new Set([
   'placeholder',
   'alt',
   'refusal',
+  'disabledReason',
   'note',
-  'words',
+  'text',
+  'labels',
+  'buttonLabel',
+  'emptyText',
+  'errorText',
+  'statusText',
+  'showText',
   'consequence',
   'reason',
-  'closeWords',
-  'witnessWords',
+  'closeLabel',
+  'witnessLabel',
   'description',
 ])
 /** Names and units, which are the same in every language. */
 const LANGUAGE_NEUTRAL = new Set(['Netsplit', 'net', 'split', 'ms', 'p99'])
+/** The path of a URL, which a `text` prop may hold for copying. */
+const URL_PATH = /^\/[a-z]+#?$/
 const needsTranslation = (text: string): boolean =>
-  (text.match(/\p{L}[\p{L}\d]+/gu) ?? []).some(token => !LANGUAGE_NEUTRAL.has(token))
+  !URL_PATH.test(text) && (text.match(/\p{L}[\p{L}\d]+/gu) ?? []).some(token => !LANGUAGE_NEUTRAL.has(token))
 
 interface AstNode {
   type: string

@@ -15,7 +15,7 @@ export const setClassRetention = (
   key: string,
   option: RetentionOption,
 ): Promise<ApiResult<ClassRetention>> =>
-  fetchClassJson({ code, key }, '/keeping', { timeoutMs, method: 'PUT', body: { option } })
+  fetchClassJson({ code, key }, '/keeping', { timeoutMs, method: 'PUT', body: { retention: option } })
 export const restoreClass = (code: string, key: string): Promise<ApiResult<ClassRetention>> =>
   fetchClassJson({ code, key }, '/back', { timeoutMs, method: 'POST' })
 export const eraseNames = (code: string, key: string): Promise<ApiResult<null>> =>

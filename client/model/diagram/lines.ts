@@ -4,8 +4,8 @@ import type { StagePacket } from '../../stage/scene.ts'
 import type { ReplayRound } from '../replay/replay.ts'
 
 /**
- * The outcome of a message copy. `isLate`: it arrived, but was overtaken on its link, held back, or slower than a healthy
- * network allows. `open`: the round ended first, or it continues as another leg.
+ * The outcome of a message copy. `late`: it arrived, but was overtaken on its link, held back, or slower than a
+ * healthy network allows. `open`: the round ended first, or it continues as another leg.
  */
 type Fate = 'delivered' | 'late' | 'lost' | 'open'
 

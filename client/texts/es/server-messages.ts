@@ -158,8 +158,8 @@ export const sentences: TranslationTable = {
   'Round {0} {1}. It was closed at {2}; its recording is kept.':
     'La ronda {0} no pudo seguir. Se cerró en {2}; su grabación se conserva.',
   // Submissions
-  'A write needs "base", "writer", "count", "handIn", and a "content" at most {0} levels deep.':
-    'Una escritura necesita "base", "writer", "count", "handIn" y un "content" de {0} niveles como mucho.',
+  'A write needs "baseRevision", "writer", "count", "submit", and a "content" at most {0} levels deep.':
+    'Una escritura necesita "baseRevision", "writer", "count", "submit" y un "content" de {0} niveles como mucho.',
   'A mark needs "of", a "level" ({0}) and a "line" of at most {1} characters.':
     'Una nota necesita "of", un "level" ({0}) y una "line" de {1} caracteres como mucho.',
   'Work that is put in needs "content", and "who" with a "student" or a "name".':
@@ -213,7 +213,7 @@ export const sentences: TranslationTable = {
   'Only who belongs to a class is told what it played.': 'Solo quien es de una clase puede saber qué jugó.',
   'Only an instructor of the class can do this.': 'Esto solo puede hacerlo quien dirige la clase.',
   'Only whoever opened the class can do this.': 'Esto solo puede hacerlo quien abrió la clase.',
-  'How long a class is kept needs "keep", one of {0}.': 'Para guardar una clase hace falta "keep", uno de {0}.',
+  'How long a class is kept needs "retention", one of {0}.': 'Para guardar una clase hace falta "retention", uno de {0}.',
   'At most {0} links lead to a recording. Revoke one first.':
     'A una grabación llevan como mucho {0} enlaces. Retira uno antes.',
   'A link needs "names", true or false, and "days", a whole number from 1 to {0}.':

@@ -246,7 +246,7 @@ function giveUp(object: ObjectState, reason: string): EventOutcome {
   const { partition, verdict } = object
   Object.assign(object, createObjectState(partition, null, 0), {
     verdict: verdict === 'violated' ? verdict : 'unknown',
-    reason,
+    stopReason: reason,
   })
   return { verdict: 'unknown', partition, why: reason }
 }

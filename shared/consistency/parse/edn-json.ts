@@ -81,7 +81,8 @@ const parseDouble = (text: string): number | null =>
  * The converse also holds, except for unreduced ratios and decimals with trailing zeros.
  *
  * Nil, booleans, strings, safe integers, non-integral floats and maps with string keys convert directly. Lists and
- * vectors become arrays. Everything else becomes a `ednLiteral`, such as `:a`, `#{1 2}` or `1.0` (which differs from 1).
+ * vectors become arrays. Everything else becomes an `ednLiteral`, such as `:a`, `#{1 2}` or `1.0` (which differs from
+ * 1).
  */
 export function ednToJson(value: Edn): Json {
   if (typeof value !== 'object' || value === null) return value

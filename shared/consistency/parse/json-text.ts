@@ -33,7 +33,7 @@ export interface ParsedJson {
  * Parses JSON (RFC 8259) more strictly than `JSON.parse`. Rejects duplicate member names, and numbers that would lose
  * digits, since two different values could then compare equal. Takes linear time. Throws `HistoryParseError`.
  *
- * @param long names of members whose numbers may exceed a double's precision; such numbers are kept as a `ednLiteral`
+ * @param long names of members whose numbers may exceed a double's precision; such numbers are kept as an `ednLiteral`
  * @param beginsRow given the first value, returns whether more objects may follow, as in JSON Lines
  */
 export function parseJsonStrict(
@@ -146,6 +146,8 @@ export function parseJsonStrict(
   }
 }
 
-/** Returns the text of a number that `parseJsonStrict` parsed, even one kept as a `ednLiteral`. Null for other values. */
+/**
+ * Returns the text of a number that `parseJsonStrict` parsed, even one kept as an `ednLiteral`. Null for other values.
+ */
 export const digitsOf = (value: Json | undefined): string | null =>
   typeof value === 'number' ? String(value) : ednLiteralText(value)

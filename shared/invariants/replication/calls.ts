@@ -3,7 +3,9 @@ import type { FactOf } from '../../sim/model/facts.ts'
 import type { HistorySpec } from '../../sim/model/mission.ts'
 import type { Json, RequestId, MissionTypes } from '../../sim/model/types.ts'
 
-/** The fact that starts a client's operation: `requested` if the node accepts it immediately, otherwise `invocation`. */
+/**
+ * The fact that starts a client's operation: `requested` if the node accepts it immediately, otherwise `asked`.
+ */
 export type InvocationFact = FactOf<'asked'> | FactOf<'requested'>
 /** A fact about a client's operation. */
 export type CallFact = InvocationFact | FactOf<'replied' | 'expired' | 'unreached'>

@@ -429,14 +429,14 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
   /** Describes an operation briefly, for views of the whole cluster. Default: the operation's fields. */
   describeOperation?(operation: S['operation']): string
   /**
-   * Describes a fact from the global view, or returns null to use `shared/describe/facts.ts`. `violation` is the violation
-   * whose witness contains the fact.
+   * Describes a fact from the global view, or returns null to use `shared/describe/facts.ts`. `violation` is the
+   * violation whose witness contains the fact.
    */
   describeFact?(fact: Fact, violation?: FactOf<'breached'>): string | null
   badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): Badge
   /**
-   * The default fault plan. `randomFaultLimits` bounds random plans; if it omits `power-cut`, power failures are not allowed
-   * in this mission at all.
+   * The default fault plan. `randomFaultLimits` bounds random plans; if it omits `power-cut`, power failures are not
+   * allowed in this mission at all.
    */
   faultPlan: readonly MissionStep[]
   randomFaultLimits: RandomFaultLimits

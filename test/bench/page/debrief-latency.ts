@@ -50,7 +50,7 @@ export async function measureDebriefLatency(missions: readonly Mission[]): Promi
     return page
   }
   const note = (what: string, { debriefMs, parMs }: { debriefMs: number; parMs: number }): unknown =>
-    lines.push(`${what}, ${SLOWDOWN} times slower: the reveal after ${debriefMs} ms, par after ${parMs} ms`)
+    lines.push(`${what}, ${SLOWDOWN} times slower: the debrief after ${debriefMs} ms, par after ${parMs} ms`)
   try {
     const classes = await Promise.all(
       missions.map(async ({ id }) => {

@@ -280,8 +280,8 @@ describe('expired link', () => {
     )
     expect(last).toEqual({
       state: 'failed',
-      words: 'This link has expired. Ask your instructor for a new one.',
-      retry: false,
+      statusText: 'This link has expired. Ask your instructor for a new one.',
+      canRetry: false,
     })
   })
 })

@@ -9,7 +9,7 @@ import { debriefSteps } from '#shared/debrief/debrief.ts'
 import { missions } from '#shared/missions/index.ts'
 import { playWithStudents } from '../../shared/debrief/students.ts'
 
-const descendants = (children: ComponentChildren): VNode<{ hot?: () => boolean }>[] =>
+const descendants = (children: ComponentChildren): VNode<{ isHighlighted?: () => boolean }>[] =>
   toChildArray(children).flatMap(child => (isValidElement(child) ? [child, ...descendants(child.props.children)] : []))
 
 test.each([true, false])("highlights a ticket's buttons unless it is early: %s", isEarly => {
@@ -22,7 +22,7 @@ test.each([true, false])("highlights a ticket's buttons unless it is early: %s",
   const buttons = descendants(RequestsPanel(props as unknown as ComponentProps<typeof RequestsPanel>)).find(
     ({ type }) => Object.is(type, ActionButtons),
   )
-  expect(buttons?.props.hot?.()).toBe(!isEarly)
+  expect(buttons?.props.isHighlighted?.()).toBe(!isEarly)
 })
 
 test.each([

@@ -129,7 +129,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
       for (const size of [LAPTOP_VIEWPORT, SHORT_VIEWPORT, small]) {
         await page.setViewportSize(size)
         for (const _ of size.height < LAPTOP_VIEWPORT.height ? ['numbers', 'curves'] : ['both']) {
-          await page.locator('.charts, .metrics').first().waitFor({ state: 'attached' })
+          await page.locator('.charts, .metric-list').first().waitFor({ state: 'attached' })
           expect(await findLayoutProblems(page, true), `${language} at ${size.width}x${size.height}`).toEqual([])
           if (size.height < LAPTOP_VIEWPORT.height) await page.locator('.metrics-turn').click()
         }

@@ -125,8 +125,8 @@ describe('verdicts and exit status', () => {
     })
     expect(witness).toEqual(withLines([2, 3, 4, 5]))
     expect(witness.slice(-2)).toMatchObject([
-      { id: 2, words: 'read 2' },
-      { id: 3, words: 'read 1', call: 5, ret: 6, relaxed: false },
+      { id: 2, description: 'read 2' },
+      { id: 3, description: 'read 1', call: 5, ret: 6, relaxed: false },
     ])
   })
 

@@ -150,7 +150,7 @@ describe('netsplit sim', () => {
     [
       'a chaos that is neither a name nor a file',
       ['--chaos', '/tmp'],
-      '--chaos must be one of default, none, monkey, or a file that ends in .json; not "/tmp".',
+      '--chaos must be one of default, none, random, or a file that ends in .json; not "/tmp".',
     ],
     ['a file without a name', ['--out', ''], '--out must name a file'],
     ['a file and none', ['--out', 'a.jsonl', '--no-out'], 'leave one of them out'],
@@ -245,7 +245,7 @@ describe('netsplit replay', () => {
     expect((await netsplit(['replay', bare])).out).toContain(`\n${versions} It need not replay to the same facts.\n`)
     expect(JSON.parse((await netsplit(['replay', path, '--json'])).out)).toMatchObject({
       version: 'other',
-      versions: { recorded: { simulation: 2 }, here: { simulation: header.simVersion } },
+      versions: { recorded: { simulation: 2 }, current: { simulation: header.simVersion } },
     })
     expect([(await netsplit(['report', path])).err, (await netsplit(['report', bare])).err]).toEqual([
       '',

@@ -162,7 +162,7 @@ describe('netsplit plan', () => {
       ],
       'steps[0].params: A ring of majorities needs at least four nodes.',
     ],
-    ['no name and no file, in sim', () => ['sim', '--chaos', 'murphy'], '--chaos must be one of default, none, monkey'],
+    ['no name and no file, in sim', () => ['sim', '--chaos', 'murphy'], '--chaos must be one of default, none, random'],
   ])('%s: exit 2 and one clear line', async (_name, args, message) => {
     const { status, out, err } = await netsplit(args())
     expect([status, out]).toEqual([2, ''])

@@ -101,7 +101,7 @@ describe('netsplit report', () => {
       [['nowhere.jsonl'], /there is no such file/],
       [[], /Which recording\?/],
       [['round.jsonl', '--format', 'pdf'], /one of text, json, csv/],
-      [['round.jsonl', '--format', 'csv', '--table', 'all'], /one of clusters, seats, breaches/],
+      [['round.jsonl', '--format', 'csv', '--table', 'all'], /one of clusters, seats, violations/],
       [['round.jsonl', '--table', 'seats'], /goes with --format csv/],
       [['round.jsonl', '--locale', 'es_ES'], /such as en, es or es-MX/],
       [['round.jsonl', '--out', 'a', '--output', 'b'], /give one/],

@@ -24,7 +24,7 @@ const putRetention = (
   key: string,
   option: RetentionOption,
 ): Promise<HttpResult<ClassRetention>> =>
-  httpRequest(url, `/api/classes/${code}/keeping`, { keys: [key], method: 'PUT', body: { putRetention: option } })
+  httpRequest(url, `/api/classes/${code}/keeping`, { keys: [key], method: 'PUT', body: { retention: option } })
 const erase = (url: string, path: string, ...keys: string[]): Promise<HttpResult<unknown>> =>
   httpRequest(url, `/api/classes/${path}`, { keys, method: 'DELETE' })
 
@@ -41,9 +41,9 @@ describe('class retention', () => {
     const { code, secret } = await openClassAt(server.url)
     const daysTo = ({ body }: HttpResult<ClassRetention>): number =>
       Math.round(((body.deletedAtMs ?? 0) - Date.now()) / DAY_MS)
-    expect((await httpRequest<{ keepDays: number }>(server.url, '/api/privacy')).body).toEqual({
-      keepDays: 12,
-      keepWorkDays: 12,
+    expect((await httpRequest<{ retentionDays: number }>(server.url, '/api/privacy')).body).toEqual({
+      retentionDays: 12,
+      workRetentionDays: 12,
     })
     const defaultRetention = await getRetention(server.url, code, secret)
     expect([defaultRetention.status, defaultRetention.body, daysTo(defaultRetention)]).toEqual([
@@ -92,8 +92,8 @@ describe('class retention', () => {
 
   test.each([
     ['nothing', undefined],
-    ['another word', { keep: 'ever' }],
-    ['a day of their own', { keep: 'year', untilMs: 9e15 }],
+    ['another word', { retention: 'ever' }],
+    ['a day of their own', { retention: 'year', untilMs: 9e15 }],
     ['a text', '"year"'],
   ])('rejects a request with %s', async (_name, body) => {
     const { code, secret } = await openClassAt(server.url)
@@ -226,7 +226,7 @@ describe('deleting a class', () => {
         const refused = await httpRequest(server.url, `/api/classes/${code}${path}`, {
           keys,
           method,
-          ...(method === 'PUT' ? { body: { keep: 'always' } } : {}),
+          ...(method === 'PUT' ? { body: { retention: 'always' } } : {}),
         })
         expect([keys, method, refused.status, refused.body.error]).toEqual([
           keys,

@@ -133,7 +133,7 @@ test('stores nothing from a write in flight when its student is removed from a c
   const slow = request(`${server.url}/api/classes/${eve.code}/work/own/${itemKey(ITEM)}`, { method: 'PUT', headers })
   await once(slow, 'continue')
   await unwrap(api.removeStudents(instructor, [eve.id]))
-  slow.end(JSON.stringify({ base: 0, writer: 'slow', count: 1, content: marker, handIn: false }))
+  slow.end(JSON.stringify({ baseRevision: 0, writer: 'slow', count: 1, content: marker, submit: false }))
   const [response] = (await once(slow, 'response')) as [IncomingMessage]
   expect([response.resume().statusCode, isOnDisk(marker)]).toEqual([422, false])
 })

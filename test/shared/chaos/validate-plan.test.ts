@@ -402,7 +402,7 @@ describe('plan errors name the offending path', () => {
     ],
     [
       'an unknown invariant',
-      condition({ kind: 'violation', invariant: 'honesty' }),
+      condition({ kind: 'violation', claim: 'honesty' }),
       /^steps\[1\]\.when\.claim must be one of .+, or null, not "honesty"\.$/,
     ],
     [
@@ -427,7 +427,7 @@ describe('plan errors name the offending path', () => {
 
   const more: typeof cases = [
     ['a type that is no name', step({ type: 7 }), ''],
-    ['an invariant that is no name', condition({ kind: 'violation', invariant: 7 }), ''],
+    ['an invariant that is no name', condition({ kind: 'violation', claim: 7 }), ''],
     ['a mission that is no name', { ...plan, scenario: 7 }, ''],
     [
       'a condition on nothing',
@@ -468,7 +468,7 @@ describe('plan errors name the offending path', () => {
 
   test('rejects a plan that does not fit the mission or the cluster size', () => {
     expect(errorTextOf(plan, { mission: { ...election, id: 'other' } })).toBe(
-      'mission: this plan was made for election, not for other.',
+      'scenario: this plan was made for election, not for other.',
     )
     const large = { ...plan, steps: [{ ...partitionStep, params: { side: ['G'] } }] }
     expect([errorTextOf(large), errorTextOf(large, { nodes: 7 })]).toEqual(['it was taken', 'it was taken'])
@@ -567,7 +567,7 @@ describe('parsing corrupted plans', () => {
           if (result.ok) return
           refused++
           const errorText = formatPlanError(result.error)
-          expect(errorText).toMatch(/^(format|title|mission|seed|steps|[a-z]+x)\b.*\.$/s)
+          expect(errorText).toMatch(/^(format|title|scenario|seed|steps|[a-z]+x)\b.*\.$/s)
           // The error names the mutated field, or a step that no longer fits it.
           const top = String(path[0])
           expect(errorText.startsWith(top) || errorText.startsWith('steps'), `${path.join('.')}: ${errorText}`).toBe(
@@ -608,7 +608,7 @@ test.each([
     for (let n = 0; n < fieldCount; n++)
       Object.defineProperty(params, `field${n}`, { enumerable: true, get: () => ({ result: ++reads }) })
     const wrong = Array.from({ length: stepCount }, () => ({ ...partitionStep, params }))
-    expect(parsePlan({ format: PLAN_FORMAT, title: 'Wrong', mission: null, seed: null, steps: wrong }).ok).toBe(false)
+    expect(parsePlan({ format: PLAN_FORMAT, title: 'Wrong', scenario: null, seed: null, steps: wrong }).ok).toBe(false)
     return reads
   }
   expect(readsOf(steps, fields)).toBeLessThanOrEqual(readsOf(1, 1))

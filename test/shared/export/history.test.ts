@@ -27,12 +27,12 @@ const add = (kind: string, more: object): void => {
   } as unknown as Fact)
 }
 const addRequest = (request: string, operation: object, hop = 0): void =>
-  add('requested', { request, client: Number(request[1]), local: 1, hop, operation, deadlineAtMs: 9_999 })
+  add('requested', { request, customer: Number(request[1]), local: 1, hop, operation, deadlineAtMs: 9_999 })
 /** Adds a request that the node only processes later. */
 const addQueuedRequest = (request: string, operation: object): void =>
-  add('asked', { request, client: Number(request[1]), to: 'A', node: null, operation, deadlineAtMs: 9_999 })
+  add('asked', { request, customer: Number(request[1]), to: 'A', node: null, operation, deadlineAtMs: 9_999 })
 const addReply = (request: string, reply: object): void =>
-  add('replied', { request, client: Number(request[1]), local: 1, reply, tookMs: 1 })
+  add('replied', { request, customer: Number(request[1]), local: 1, reply, tookMs: 1 })
 /** Returns the operations of the facts that `make` adds. */
 function operationsOf(make: () => void): readonly Operation[] {
   facts = []
@@ -212,7 +212,7 @@ describe('JSON export', () => {
     format: string
     model: unknown
     ops: { [name: string]: unknown }[]
-    faults: { index: number; f: string }[]
+    faults: { at: number; f: string }[]
     facts: unknown
   }
 
@@ -233,7 +233,7 @@ describe('JSON export', () => {
       })),
     )
     expect(text.split('\n').filter(line => line.startsWith('{"id":'))).toHaveLength(ops.length)
-    expect(faults.map(({ index }) => index)).toEqual(
+    expect(faults.map(({ at }) => at)).toEqual(
       round.facts.filter(({ kind }) => kind === 'fault-started' || kind === 'fault-ended').map(({ n }) => n),
     )
   })

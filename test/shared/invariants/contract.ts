@@ -119,7 +119,7 @@ function witnessErrors(invariant: Invariant, { cluster, facts }: RunFacts, viola
 /** Lists the errors in a violation's sentence and witness. */
 export const violationErrors = (invariant: Invariant, run: RunFacts, violation: FactOf<'breached'>): string[] =>
   [...sentenceErrors(invariant, violation), ...witnessErrors(invariant, run, violation)].map(
-    text => `breach ${violation.key}: ${text}`,
+    text => `violation ${violation.key}: ${text}`,
   )
 
 /** Returns whether the invariant was exercised before the violation. */

@@ -39,12 +39,12 @@ function violationSentences<E>(
 ): string[] {
   const typedInvariant = invariant as Invariant
   const run = syntheticRun(
-    'claim',
+    'invariant',
     typedInvariant,
     events.map((event, n) => ({ atMs: timesMs[n] ?? 1_000 * (n + 1), node: 'A', event })),
     nodes,
   )
-  expect(contractErrors('claim', typedInvariant, run)).toEqual([])
+  expect(contractErrors('invariant', typedInvariant, run)).toEqual([])
   return run.facts.flatMap(fact => (fact.kind === 'breached' ? [typedInvariant.sentence(fact.values)] : []))
 }
 

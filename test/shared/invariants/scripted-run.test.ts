@@ -22,9 +22,7 @@ describe('scripted runs', () => {
   test('delivers a payload unchanged', () => {
     const payload = { deep: [1, { er: null }], text: '"quoted"' }
     const { facts } = runScript({}, [{ atMs: 2_000, node: 'A', sendTo: 'B', payload }])
-    expect(facts.flatMap(fact => (fact.kind === 'delivered' ? [fact.body] : []))).toEqual([
-      { kind: 'told', says: payload },
-    ])
+    expect(facts.flatMap(fact => (fact.kind === 'delivered' ? [fact.body] : []))).toEqual([{ kind: 'told', payload }])
   })
   test('only a synced write survives a power failure', () => {
     const steps = (sync: boolean): Step[] => [
@@ -49,12 +47,12 @@ describe('scripted runs', () => {
       { requests: [['first', 'second']] },
     )
     expect(facts.flatMap(fact => (fact.kind === 'requested' ? [fact.operation] : [])).slice(0, 2)).toMatchObject([
-      { says: 'first' },
-      { says: 'first' },
+      { payload: 'first' },
+      { payload: 'first' },
     ])
     expect(facts.flatMap(fact => (fact.kind === 'replied' ? [[fact.node, fact.request, fact.reply]] : []))).toEqual([
-      ['C', 'c0/1', { kind: 'answered', says: 7 }],
-      ['B', 'c0/2', { kind: 'answered', says: 8 }],
+      ['C', 'c0/1', { kind: 'answered', payload: 7 }],
+      ['B', 'c0/2', { kind: 'answered', payload: 8 }],
     ])
   })
   test('a paused node performs its step when it resumes', () => {

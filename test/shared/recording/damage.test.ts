@@ -163,8 +163,8 @@ describe('an invalid recording is rejected with a one-line error', () => {
     ['another file', 'PK\u0003\u0004 not a recording', 'no recording'],
     ['a header without its checksum', `${JSON.stringify(recording.header)}\n`, 'no recording'],
     ['another format', withHeader({ format: 'netsplit-recording/9' }), 'netsplit-recording/9'],
-    ['an unknown mission', withHeader({ mission: 'chess' }), 'no mission "chess"'],
-    ['a mission named like a part of every object', withHeader({ mission: '__proto__' }), 'no mission'],
+    ['an unknown mission', withHeader({ scenario: 'chess' }), 'no mission "chess"'],
+    ['a mission named like a part of every object', withHeader({ scenario: '__proto__' }), 'no mission'],
     ['too many nodes', withHeader({ settings: { ...recording.header.settings, nodes: 9 } }), 'played by 3 to 7 nodes'],
     ['names of other nodes', withHeader({ nodes: ['V', 'W', 'X', 'Y', 'Z'] }), 'the nodes are V'],
     [

@@ -293,7 +293,7 @@ test('the JSON format is stable', () => {
   const spread = { max: 'number', mean: 'number' }
   expect(shape(eager)).toEqual({
     format: 'string',
-    scenario: 'string',
+    missionId: 'string',
     cluster: 'string',
     round: 'number',
     seed: 'number',
@@ -301,24 +301,24 @@ test('the JSON format is stable', () => {
     level: 'string',
     endMs: 'number',
     closed: 'boolean',
-    trusted: 'boolean',
+    isVerified: 'boolean',
     versions: {
       recorded: { simulation: 'number', mission: 'number' },
-      here: { simulation: 'number', mission: 'number' },
+      current: { simulation: 'number', mission: 'number' },
     },
     factsOnly: 'boolean',
     damage: 'null',
     metrics: {
-      customers: {
+      clients: {
         asked: 'number',
         answered: 'number',
         refused: 'number',
         missed: 'number',
         excused: 'number',
         open: 'number',
-        inTimeShare: 'number',
+        onTimeShare: 'number',
         latencyMs: { '50': 'number', '95': 'number', '99': 'number', '99.9': 'number' },
-        tookMs: ['number'],
+        sortedLatenciesMs: ['number'],
       },
       earned: {
         forfeited: 'number',
@@ -331,7 +331,7 @@ test('the JSON format is stable', () => {
       errors: { timeout: 'number', unreachable: 'number', refused: 'number', wrong: 'number' },
       score: {
         safety: 'number',
-        inTime: 'number',
+        onTimePercent: 'number',
         p99Ms: 'number',
         served: 'number',
         missed: 'number',
@@ -341,12 +341,12 @@ test('the JSON format is stable', () => {
       upShare: 'number',
       runningShare: 'number',
       leaderless: { ms: 'number', share: 'number' },
-      behind: { ...spread, unit: 'string' },
+      replicationLag: { ...spread, unit: 'string' },
       queue: spread,
-      missedBeats: 'number',
+      missedHeartbeats: 'number',
       skewMs: 'number',
     },
-    mission: [
+    missionMetrics: [
       {
         id: 'string',
         title: 'string',
@@ -356,12 +356,12 @@ test('the JSON format is stable', () => {
         met: 'boolean',
       },
     ],
-    promises: [{ claim: 'string', state: 'string', times: 'number' }],
+    invariants: [{ invariant: 'string', state: 'string', times: 'number' }],
     violations: [
       {
         fact: 'number',
         atMs: 'number',
-        claim: 'string',
+        invariant: 'string',
         severity: 'string',
         sentence: 'string',
         prevention: 'string',
@@ -375,18 +375,18 @@ test('the JSON format is stable', () => {
         spans: [{ playedBy: 'string', fromMs: 'number', toMs: 'number' }],
         playedBy: 'string',
         level: 'string',
-        belief: 'null',
-        decided: 'number',
-        byRule: 'number',
+        misconception: 'null',
+        manualActions: 'number',
+        ruleActions: 'number',
         refused: 'number',
         quality: {
-          offered: 'number',
-          agreed: 'number',
-          missed: [
-            { atMs: 'number', fact: 'number', about: 'string', choice: 'string', agreed: 'boolean', would: ['string'] },
+          decisionCount: 'number',
+          soundCount: 'number',
+          mistakes: [
+            { atMs: 'number', fact: 'number', about: 'string', choice: 'string', isSound: 'boolean', applicableRules: ['string'] },
           ],
         },
-        letters: { received: 'number', handled: 'number' },
+        messages: { received: 'number', handled: 'number' },
         requests: {
           received: 'number',
           answered: 'number',
@@ -399,10 +399,10 @@ test('the JSON format is stable', () => {
         upShare: 'number',
         runningShare: 'number',
         queue: spread,
-        behind: spread,
-        missedBeats: 'number',
+        replicationLag: spread,
+        missedHeartbeats: 'number',
         offsetMs: 'number',
-        violations: [{ fact: 'number', did: ['number'] }],
+        violations: [{ fact: 'number', ownFacts: ['number'] }],
       },
     ],
   })

@@ -146,7 +146,7 @@ describe.each(Object.entries(missions))('%s', (_id, mission) => {
             'timings',
           ])
           for (const message of self.inbox)
-            expect(Object.keys(message).toSorted()).toEqual(['atMs', 'from', 'handled', 'message', 'n'])
+            expect(Object.keys(message).toSorted()).toEqual(['atMs', 'body', 'from', 'handled', 'n'])
           for (const request of self.requests)
             expect(Object.keys(request).toSorted()).toEqual(['atMs', 'deadlineAtMs', 'n', 'operation'])
         }

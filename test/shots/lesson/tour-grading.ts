@@ -24,7 +24,7 @@ export async function tourGrading({ url, capture, visit }: TourContext): Promise
     answers: (await sheet.text.en()).text.example,
   }
   for (const token of tokens.slice(0, SUBMISSION_COUNT)) {
-    const body = { base: 0, writer: 'tour', count: 1, handIn: true, content }
+    const body = { baseRevision: 0, writer: 'tour', count: 1, submit: true, content }
     await httpRequest(url, `/api/classes/${code}/work/own/sheet.${sheet.id}.r1`, { keys: [token], method: 'PUT', body })
   }
   await page.getByText(`Handed in: ${SUBMISSION_COUNT} of`).waitFor()

@@ -65,7 +65,7 @@ export function InvariantsPanel({ session, lobby, cluster }: SessionProps & { cl
           {feed.map(item => {
             const factCount = witnessFactNumbers(session, item).length
             return (
-              <div key={keyOf(item)} data-breach={keyOf(item)}>
+              <div key={keyOf(item)} data-violation={keyOf(item)}>
                 <ViolationItem
                   invariant={item.invariant}
                   severity={texts.severities[item.severity]}

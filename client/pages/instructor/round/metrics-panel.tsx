@@ -62,7 +62,7 @@ function MetricValues({ session, cluster }: { session: InstructorSession; cluste
     })),
   ]
   return (
-    <dl class="metrics">
+    <dl class="metric-list">
       {rows.map(({ label, value, note, verdict }) => (
         <div key={label} title={note === null ? label : `${label}: ${note}`}>
           <dt>{label}</dt>

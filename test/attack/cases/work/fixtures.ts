@@ -18,9 +18,9 @@ export async function createClassWithAdaAndEve(url: string) {
 
 /** Returns the request body of a page's first write. */
 export const firstWrite = (content: Json, shouldSubmit = true) => ({
-  base: 0,
+  baseRevision: 0,
   writer: 'page',
   count: 1,
   content,
-  shouldSubmit,
+  submit: shouldSubmit,
 })

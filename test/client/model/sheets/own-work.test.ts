@@ -32,8 +32,8 @@ describe("a student's work", () => {
   })
 
   test('treats a grade as current only until the work changes', () => {
-    const graded = { grade: grade(1) }
-    const variants = [graded, {}, { ...graded, hasDraft: true }, { ...graded, submission: { ...submission, n: 2 } }]
+    const graded = { mark: grade(1) }
+    const variants = [graded, {}, { ...graded, hasDraft: true }, { ...graded, handed: { ...submission, n: 2 } }]
     expect(variants.map(overrides => isGradeCurrent(piece('stamps', 'r1', overrides)))).toEqual([
       true,
       false,

@@ -178,7 +178,7 @@ describe('SheetSync', () => {
     const openOffline = () => new SheetSync(createSheetWork('explain'), slot, null)
     openOffline().change(workWith('mine'))
     expect([openOffline().work.value, openOffline().saveState.value]).toEqual([workWith('mine'), 'browser'])
-    slot.write({ work: { ...workWith('mine'), given: 7 }, base: 0, unanswered: [] })
+    slot.write({ work: { ...workWith('mine'), given: 7 }, baseRevision: 0, unacknowledged: [] })
     expect(openOffline().work.value).toEqual(createSheetWork('explain'))
   })
 })

@@ -191,8 +191,8 @@ describe("changing a decision's values", () => {
     ['heartbeat', { kind: 'suspect', peer: 'B' }, { peer: 'D' }, 'A: Suspect (D), not Suspect (B)'],
     [
       'quorum-store',
-      { kind: 'set-quorum', parsed: 3, write: 3 },
-      { parsed: 1, write: 2 },
+      { kind: 'set-quorum', read: 3, write: 3 },
+      { read: 1, write: 2 },
       'A: Set R and W (1, 2), not Set R and W (3, 3)',
     ],
     [
@@ -220,11 +220,11 @@ describe("changing a decision's values", () => {
   })
 
   test("refuses invalid values with the student's error text, and refuses the recorded values", () => {
-    const { ownRound, decision } = roundWithDecision('quorum-store', { kind: 'set-quorum', parsed: 3, write: 3 })
+    const { ownRound, decision } = roundWithDecision('quorum-store', { kind: 'set-quorum', read: 3, write: 3 })
     const validate = createActionValidator(ownRound, decision.input)
-    expect(validate({ kind: 'set-quorum', parsed: 3, write: 3 })).toBe('That is what was done.')
-    expect(validate({ kind: 'set-quorum', parsed: 6, write: 3 })).toBe('There are only 5 copies.')
-    expect(validate({ kind: 'set-quorum', parsed: 0, write: 3 })).toMatch(/^read must be a whole number from 1 to \d/)
+    expect(validate({ kind: 'set-quorum', read: 3, write: 3 })).toBe('That is what was done.')
+    expect(validate({ kind: 'set-quorum', read: 6, write: 3 })).toBe('There are only 5 copies.')
+    expect(validate({ kind: 'set-quorum', read: 0, write: 3 })).toMatch(/^read must be a whole number from 1 to \d/)
     expect(validate({ kind: 'no-such' })).toBe('There is no such action.')
   })
 

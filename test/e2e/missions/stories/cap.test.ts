@@ -22,7 +22,7 @@ async function stepUntilRequested(instructor: TestPage, nodes: readonly string[]
 }
 
 async function press(page: Page, label: RegExp): Promise<void> {
-  await page.getByText('The instructor has paused the round.').waitFor({ state: 'hidden' })
+  await page.locator('.stopped').waitFor({ state: 'hidden' })
   const number = await page.locator('.ticket-hot .key').filter({ hasText: label }).locator('.key-cap').innerText()
   await page.waitForTimeout(SHORTCUT_GUARD_MS)
   await page.keyboard.press(number)

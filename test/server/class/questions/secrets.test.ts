@@ -90,7 +90,7 @@ test.each(['lobby', 'round'])(
     expect(await visibleText(annAgain)).not.toMatch(/Secret|why(?!Paused)/)
     await expectOk(instructorAgain.command({ kind: 'close-question', disclosure: 'answer' }))
     await until('the answer', () => framesToText(framesOf(annAgain.room.sessionId)).includes('Secret two'))
-    expect(await projectorText()).toContain('"right":{"option":1,"why":"Secret two"}')
+    expect(await projectorText()).toContain('"correctAnswer":{"option":1,"why":"Secret two"}')
     if (phase !== 'round') return
 
     await expectOk(instructorAgain.command({ kind: 'end' }))
@@ -118,7 +118,7 @@ test('counts each survey response once across a restart, discloses nothing early
   })
   expect(instructor.all('sittings').map(item => item.before?.counts)).toEqual(Array(6).fill(null))
   expect(JSON.parse((await fetchSurvey(opened.secret)).text)).toEqual({
-    before: { open: true, answered: 5, sums: null },
+    before: { open: true, responseCount: 5, counts: null },
     after: null,
   })
 
@@ -131,7 +131,7 @@ test('counts each survey response once across a restart, discloses nothing early
 
   await expectOk(instructorAgain.command({ kind: 'survey', time: 'after', open: true }))
   await expectOk(send(annAgain, 'survey', { time: 'after', choices: CORRECT_OPTIONS }))
-  expect(framesToText([ann, annAgain].flatMap(page => framesOf(page.room.sessionId)))).not.toMatch(/right|sums/)
+  expect(framesToText([ann, annAgain].flatMap(page => framesOf(page.room.sessionId)))).not.toMatch(/right|sums|counts/)
   await expectOk(instructorAgain.command({ kind: 'survey', time: 'after', open: false }))
   await annAgain.first('survey', ({ survey }) => survey?.stage === 'solved')
 

@@ -475,10 +475,10 @@ describe('violation explanations', () => {
       explainViolation(
         'register',
         { operations, from: [null], before: realTimeOrder },
-        { client: client => `customer c${client}` },
+        { client: client => `client c${client}` },
       ).sentence,
     ).toBe(
-      "Customer c3 read 1 from x (at 02:14), but client c2's write of 2 was over by then (at 01:03), and 1 had last been written before it, by client c1.",
+      "Client c3 read 1 from x (at 02:14), but client c2's write of 2 was over by then (at 01:03), and 1 had last been written before it, by client c1.",
     )
   })
 

@@ -2,7 +2,7 @@ import type { Mutation } from './mutation.ts'
 
 const register = 'linearizable/explain/register.ts'
 const text = 'linearizable/explain/text.ts'
-const objects = 'linearizable/explain/objects.ts'
+const objects = 'linearizable/explain/mutex-counter-queue.ts'
 /** Mutations of the anomaly detectors: the model that exposes each, a description, and the source edits. */
 export const anomalyMutations: [string, string, Mutation[]][] = [
   [
@@ -11,8 +11,8 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
     [
       {
         file: register,
-        from: 'firstOf(meetings(scene), ({ one, value }) => atStart(scene, value) || ',
-        to: 'firstOf(meetings(scene), ({ one, value }) => ',
+        from: 'firstNonNull(observations(history), ({ op, value }) => isInitialValue(history, value) || ',
+        to: 'firstNonNull(observations(history), ({ op, value }) => ',
       },
     ],
   ],
@@ -22,8 +22,8 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
     [
       {
         file: register,
-        from: '!all.every(bringer => scene.before(one, bringer))',
-        to: '!all.some(bringer => scene.before(one, bringer))',
+        from: '!all.every(writer => history.before(op, writer))',
+        to: '!all.some(writer => history.before(op, writer))',
       },
     ],
   ],
@@ -33,8 +33,8 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
     [
       {
         file: register,
-        from: '&& !over(one) && !scene.before(until, one)',
-        to: `&& one.status === 'ok' && !over(one) && !scene.before(until, one)`,
+        from: '&& !isPast(op) && !history.before(until, op)',
+        to: `&& op.status === 'ok' && !isPast(op) && !history.before(until, op)`,
       },
     ],
   ],
@@ -44,20 +44,20 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
     [
       {
         file: register,
-        from: 'new Set(bringing)',
-        to: `new Set(bringing.filter(({ f }) => f !== 'cas'))`,
+        from: 'new Set(candidates)',
+        to: `new Set(candidates.filter(({ f }) => f !== 'cas'))`,
       },
     ],
   ],
   [
     'cas-register',
     'an unanswered compare-and-set left its value',
-    [{ file: register, from: `(one.f !== 'cas' || one.result === true))\n\nexport`, to: `one.f !== '')\n\nexport` }],
+    [{ file: register, from: `(op.f !== 'cas' || op.result === true))\n\nexport`, to: `op.f !== '')\n\nexport` }],
   ],
   [
     'cas-register',
     'values come one time less than they do',
-    [{ file: register, from: 'came <= bringing.length', to: 'came < bringing.length' }],
+    [{ file: register, from: 'writeCount <= candidates.length', to: 'writeCount < candidates.length' }],
   ],
   [
     'cas-register',
@@ -65,8 +65,8 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
     [
       {
         file: register,
-        from: 'taking.length <= came.length + (start ? 1 : 0)',
-        to: 'taking.length < came.length + (start ? 1 : 0)',
+        from: 'successes.length <= writes.length + (start ? 1 : 0)',
+        to: 'successes.length < writes.length + (start ? 1 : 0)',
       },
     ],
   ],
@@ -76,7 +76,7 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
     [
       {
         file: register,
-        from: 'if (!others.every(other => scene.before(other, shows) || scene.before(refused, other))) return null',
+        from: 'if (!others.every(other => history.before(other, evidence) || history.before(rejected, other))) return null',
         to: '',
       },
     ],
@@ -84,12 +84,18 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
   [
     'kv',
     'a text is not made of pieces',
-    [{ file: 'linearizable/explain/texts.ts', from: 'if (made[at] === 1) for', to: 'if (made[at] === 2) for' }],
+    [
+      {
+        file: 'linearizable/explain/string-prefixes.ts',
+        from: 'if (buildable[offset] === 1) for',
+        to: 'if (buildable[offset] === 2) for',
+      },
+    ],
   ],
   [
     'kv',
     'nobody puts a new text after an append',
-    [{ file: text, from: ' || canBegin(scene, append, get, text)', to: '' }],
+    [{ file: text, from: ' || putCanIntervene(history, append, get, text)', to: '' }],
   ],
   [
     'kv',
@@ -97,8 +103,8 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
     [
       {
         file: text,
-        from: 'return canBegin(scene, one, other, otherText) || canBegin(scene, other, one, text) ? null :',
-        to: 'return canBegin(scene, one, other, otherText) ? null :',
+        from: 'return putCanIntervene(history, op, other, otherText) || putCanIntervene(history, other, op, text) ? null :',
+        to: 'return putCanIntervene(history, op, other, otherText) ? null :',
       },
     ],
   ],
@@ -108,8 +114,8 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
     [
       {
         file: text,
-        from: `one.f === 'append' && !before(one, first)`,
-        to: `one.f === 'append' && before(first, one)`,
+        from: `op.f === 'append' && !before(op, first)`,
+        to: `op.f === 'append' && before(first, op)`,
       },
     ],
   ],
@@ -119,8 +125,8 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
     [
       {
         file: objects,
-        from: '(scene.before(one, between) && scene.before(other, between))',
-        to: 'scene.before(one, between)',
+        from: '(history.before(op, between) && history.before(other, between))',
+        to: 'history.before(op, between)',
       },
     ],
   ],
@@ -130,20 +136,26 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
     [
       {
         file: objects,
-        from: 'many.length > back.length + (fromStart ? 0 : 1)',
-        to: 'many.length >= back.length + (fromStart ? 0 : 1)',
+        from: 'excess.length > opposites.length + (fromStart ? 0 : 1)',
+        to: 'excess.length >= opposites.length + (fromStart ? 0 : 1)',
       },
     ],
   ],
   [
     'counter',
     'what began after a read counts before it',
-    [{ file: 'linearizable/useless.ts', from: 'most += must ? by : Math.max(0, by)', to: 'most += must ? by : 0' }],
+    [
+      {
+        file: 'linearizable/relaxation-rules.ts',
+        from: 'max += mustPrecede ? delta : Math.max(0, delta)',
+        to: 'max += mustPrecede ? delta : 0',
+      },
+    ],
   ],
   [
     'counter',
     'nothing else lies between',
-    [{ file: objects, from: "(scene.before(earlier, one) ? one : { ...one, status: 'info' as const })", to: 'one' }],
+    [{ file: objects, from: "(history.before(earlier, op) ? op : { ...op, status: 'info' as const })", to: 'op' }],
   ],
   [
     'mutex',
@@ -156,12 +168,16 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
     [
       {
         file: objects,
-        from: 'takers = others.filter(({ result }) => result === undefined)',
-        to: 'takers = others.slice(0, 0)',
+        from: 'removers = others.filter(({ result }) => result === undefined)',
+        to: 'removers = others.slice(0, 0)',
       },
     ],
   ],
-  ['queue', 'an item is not taken by those who say so', [{ file: objects, from: 'takers.push(...taking)', to: '' }]],
+  [
+    'queue',
+    'an item is not taken by those who say so',
+    [{ file: objects, from: 'removers.push(...dequeuesOfValue)', to: '' }],
+  ],
   [
     'kv',
     'a put of the beginning explains nothing',
@@ -176,6 +192,6 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
   [
     'queue',
     'an item that was put in later came later',
-    [{ file: objects, from: 'all.every(later => scene.before(one, later))', to: 'true' }],
+    [{ file: objects, from: 'all.every(later => history.before(op, later))', to: 'true' }],
   ],
 ]

@@ -31,18 +31,18 @@ describe('comparison with brute force detects mutations of the search', () => {
   const search = 'linearizable/search.ts'
   const visited = 'linearizable/visited.ts'
   const problem = 'linearizable/problem.ts'
-  const future = 'linearizable/future.ts'
-  const reach = 'linearizable/reach.ts'
+  const future = 'linearizable/lookahead.ts'
+  const reach = 'linearizable/setter-index.ts'
   /** The number of seeds for harmless mutations, for which the comparison never stops early. */
   const FEW_SEEDS = sampleSize({ test: 250, soak: 2_000 })
   const weakHash: Mutation[] = [
-    { file: problem, from: 'finish(mix(0x3c6ef372, i))', to: '0' },
-    { file: visited, from: 'finish(mix(hash, state)) | 0', to: '0' },
+    { file: problem, from: 'finalizeHash(mix(0x3c6ef372, i))', to: '0' },
+    { file: visited, from: 'finalizeHash(mix(hash, state)) | 0', to: '0' },
   ]
   const mutations: [string, Mutation[]][] = [
     [
       'a write of the value already there is taken like a read',
-      [{ file: search, from: 'problem.still[operation] === 1 && this', to: 'this' }],
+      [{ file: search, from: 'problem.readOnly[operation] === 1 && this', to: 'this' }],
     ],
     [
       'an unanswered operation must happen',
@@ -56,26 +56,32 @@ describe('comparison with brute force detects mutations of the search', () => {
     ],
     [
       'an unanswered operation never happens',
-      [{ file: search, from: 'if (choice >= answeredCount + groupCount)', to: 'if (choice >= answeredCount)' }],
+      [{ file: search, from: 'if (choice >= completedCount + groupCount)', to: 'if (choice >= completedCount)' }],
     ],
     [
       'an unanswered operation happens before its call',
       [
         {
           file: search,
-          from: '|| (problem.unanswered.call[member] as number) > (this.bound[depth] as number)',
+          from: '|| (problem.indeterminate.call[member] as number) > (this.bound[depth] as number)',
           to: '',
         },
         {
           file: search,
-          from: 'if ((problem.unanswered.call[problem.unanswered.start[group] as number] as number) > (this.bound[depth] as number)) {',
+          from: 'if ((problem.indeterminate.call[problem.indeterminate.start[group] as number] as number) > (this.bound[depth] as number)) {',
           to: 'if (group < 0) {',
         },
       ],
     ],
     [
       'an unanswered operation happens twice',
-      [{ file: problem, from: 'const open = sorted.filter', to: 'const open = [...sorted, ...sorted].filter' }],
+      [
+        {
+          file: problem,
+          from: 'const indeterminateOps = sorted.filter',
+          to: 'const indeterminateOps = [...sorted, ...sorted].filter',
+        },
+      ],
     ],
     [
       'a failed operation happens',
@@ -88,13 +94,13 @@ describe('comparison with brute force detects mutations of the search', () => {
     [
       'configurations are remembered without their state',
       [
-        { file: visited, from: 'finish(mix(hash, state)) | 0', to: 'hash' },
-        { file: visited, from: '|| words[group + 1] !== state ', to: '' },
+        { file: visited, from: 'finalizeHash(mix(hash, state)) | 0', to: 'hash' },
+        { file: visited, from: '|| cells[group + 1] !== state ', to: '' },
       ],
     ],
     [
       'configurations are remembered without what is to come',
-      [{ file: visited, from: 'if (words[at] !== toCome[i]) return false', to: ';' }, ...weakHash],
+      [{ file: visited, from: 'if (cells[offset] !== candidates[i]) return false', to: ';' }, ...weakHash],
     ],
     [
       'more used ones stand in for fewer',
@@ -104,14 +110,14 @@ describe('comparison with brute force detects mutations of the search', () => {
       'the one that ends last of a kind is taken',
       [{ file: search, from: '(problem.ret[other] as number) < ret', to: '(problem.ret[other] as number) > ret' }],
     ],
-    ['kinds are told apart without the answer', [{ file: problem, from: ' + this.valueOf(result)', to: '' }]],
+    ['kinds are told apart without the answer', [{ file: problem, from: ' + this.valueNumber(result)', to: '' }]],
     [
       'kinds are told apart without the argument',
-      [{ file: problem, from: 'of * this.base + this.valueOf(arg)', to: 'of * this.base' }],
+      [{ file: problem, from: 'nameIndex * this.base + this.valueNumber(arg)', to: 'nameIndex * this.base' }],
     ],
     [
       'the read that an unanswered write made possible is forgotten',
-      [{ file: search, from: 'this.took[depth] === 0 && this.states', to: 'this.states' }],
+      [{ file: search, from: 'this.tookEagerly[depth] === 0 && this.states', to: 'this.states' }],
     ],
     [
       'a write that is read goes first, as if it were not',
@@ -119,15 +125,21 @@ describe('comparison with brute force detects mutations of the search', () => {
     ],
     [
       'states of which something will be read count as spent',
-      [{ file: future, from: 'else if (!states.isHopeless(state, kind[operation] as number)) return false', to: '' }],
+      [
+        {
+          file: future,
+          from: 'else if (!states.cannotSatisfy(state, kind[operation] as number)) return false',
+          to: '',
+        },
+      ],
     ],
     [
       'an answer counts as out of reach though a write for it is still to come',
-      [{ file: future, from: 'if (isDone[setters[i] as number] === 0) return false', to: ';' }],
+      [{ file: future, from: 'if (isLinearized[setters[i] as number] === 0) return false', to: ';' }],
     ],
     [
       'an answer counts as out of reach though an unanswered write for it may come',
-      [{ file: future, from: 'if (member < (unanswered.start[group + 1] as number) &&', to: 'if (member < 0 &&' }],
+      [{ file: future, from: 'if (member < (indeterminate.start[group + 1] as number) &&', to: 'if (member < 0 &&' }],
     ],
     [
       'of writes that may be the last before a read one is overlooked',
@@ -150,17 +162,21 @@ describe('comparison with brute force detects mutations of the search', () => {
     [
       'an unanswered dequeue takes nothing',
       'queue',
-      { file: 'models/queue.ts', from: 'left.get(item) ?? (unknown ? null : NEVER)', to: 'left.get(item) ?? NEVER' },
+      {
+        file: 'models/queue.ts',
+        from: 'dequeueSpans.get(item) ?? (hasUnknownDequeue ? null : NEVER)',
+        to: 'dequeueSpans.get(item) ?? NEVER',
+      },
     ],
     [
       'values put in twice are told apart',
       'queue',
-      { file: 'models/queue.ts', from: 'put.get(item) !== 1 || ', to: '' },
+      { file: 'models/queue.ts', from: 'enqueueCounts.get(item) !== 1 || ', to: '' },
     ],
     [
       'values that waited at the start are forgotten',
       'queue',
-      { file: 'models/queue.ts', from: ' || first.has(item)', to: '' },
+      { file: 'models/queue.ts', from: ' || initialItems.has(item)', to: '' },
     ],
     [
       'a cas without an answer was done',
@@ -199,7 +215,7 @@ describe('comparison with brute force detects mutations of the search', () => {
 
   test('a tiny transition cache changes no verdict', async () => {
     const smallCache: Mutation[] = [
-      { file: 'linearizable/pairs.ts', from: 'SLOTS_MAX = 1 << 22', to: 'SLOTS_MAX = 1 << 4' },
+      { file: 'linearizable/pair-table.ts', from: 'SLOTS_MAX = 1 << 22', to: 'SLOTS_MAX = 1 << 4' },
     ]
     expect(
       await withMutations('linearizable/search.ts', smallCache, (mutant: Search) =>

@@ -40,30 +40,34 @@ describe('operations dropped from a witness explain no response', () => {
     })
   })
 
-  const file = 'linearizable/useless.ts'
+  const file = 'linearizable/relaxation-rules.ts'
   const mutations: [string, string, Mutation[]][] = [
     [
       'cas-register',
       'a write helps reads only',
       [
         { file, from: `  return f === 'cas' && result === true ?`, to: `  return f === 'cas' && result === null ?` },
-        { file, from: `if (operation.f === 'cas') choosy.push(operation)`, to: '' },
+        { file, from: `if (operation.f === 'cas') wildcards.push(operation)`, to: '' },
       ],
     ],
     [
       'cas-register',
       'a refused compare-and-set needs no help',
-      [{ file, from: `if (operation.f === 'cas') choosy.push(operation)`, to: '' }],
+      [{ file, from: `if (operation.f === 'cas') wildcards.push(operation)`, to: '' }],
     ],
-    ['cas-register', 'an unanswered compare-and-set needs no help', [{ file, from: `        meets(one)\n`, to: '' }]],
+    [
+      'cas-register',
+      'an unanswered compare-and-set needs no help',
+      [{ file, from: `        addObserver(op)\n`, to: '' }],
+    ],
     [
       'register',
       'a write helps only what began after it',
       [
         {
           file,
-          from: 'meetings.some(other => other !== one && !before(other, one))',
-          to: 'meetings.some(other => other !== one && other.call > one.call)',
+          from: 'observers.some(other => other !== op && !before(other, op))',
+          to: 'observers.some(other => other !== op && other.call > op.call)',
         },
       ],
     ],
@@ -75,7 +79,7 @@ describe('operations dropped from a witness explain no response', () => {
     [
       'kv',
       'a put helps only a get of the whole text',
-      [{ file, from: 'get.result.startsWith(one.arg as string)', to: 'get.result === one.arg' }],
+      [{ file, from: 'get.result.startsWith(op.arg as string)', to: 'get.result === op.arg' }],
     ],
     [
       'mutex',
@@ -83,8 +87,8 @@ describe('operations dropped from a witness explain no response', () => {
       [
         {
           file,
-          from: 'other.f !== one.f && !before(other, one)',
-          to: `one.f !== 'release' && other.f !== one.f && !before(other, one)`,
+          from: 'other.f !== op.f && !before(other, op)',
+          to: `op.f !== 'release' && other.f !== op.f && !before(other, op)`,
         },
       ],
     ],
@@ -94,17 +98,17 @@ describe('operations dropped from a witness explain no response', () => {
       [
         {
           file,
-          from: 'read.result !== undefined && !before(read, one)',
-          to: 'read.result !== undefined && one.call < read.call',
+          from: 'read.result !== undefined && !before(read, op)',
+          to: 'read.result !== undefined && op.call < read.call',
         },
       ],
     ],
     [
       'queue',
       'an enqueue does not help to dequeue what it put in',
-      [{ file, from: ' || sameJson(other.result, one.arg)', to: '' }],
+      [{ file, from: ' || sameJson(other.result, op.arg)', to: '' }],
     ],
-    ['queue', 'a dequeue helps nobody', [{ file, from: `one.f === 'dequeue' || other.result`, to: 'other.result' }]],
+    ['queue', 'a dequeue helps nobody', [{ file, from: `op.f === 'dequeue' || other.result`, to: 'other.result' }]],
     [
       'queue',
       'a dequeue changes nothing',
@@ -130,7 +134,7 @@ describe('a suffix is a violation only if the whole history is', () => {
     expect(Math.min(compared.suffixes, compared.fine)).toBeGreaterThan(COUNT / 30)
   })
 
-  const file = 'linearizable/cut.ts'
+  const file = 'linearizable/suffix.ts'
   const mutations: [string, string, Mutation[]][] = [
     [
       'register',
@@ -143,8 +147,8 @@ describe('a suffix is a violation only if the whole history is', () => {
       [
         {
           file,
-          from: 'const left = leaves(one)',
-          to: `const left = one.f === 'cas' ? undefined : leaves(one)`,
+          from: 'const written = writtenValue(op)',
+          to: `const written = op.f === 'cas' ? undefined : writtenValue(op)`,
         },
       ],
     ],
@@ -154,8 +158,8 @@ describe('a suffix is a violation only if the whole history is', () => {
       [
         {
           file,
-          from: 'const counted = operations.filter(one => isOver(one, cut))',
-          to: 'const counted = operations.filter(one => one.call < cut)',
+          from: 'const counted = operations.filter(op => returnedBefore(op, splitAt))',
+          to: 'const counted = operations.filter(op => op.call < splitAt)',
         },
       ],
     ],
@@ -163,12 +167,12 @@ describe('a suffix is a violation only if the whole history is', () => {
     [
       'kv',
       'only whole answers were there before',
-      [{ file, from: 'textsOnTheWay(answer, operations, from)', to: '[answer]' }],
+      [{ file, from: 'buildablePrefixes(text, operations, from)', to: '[text]' }],
     ],
     [
       'register',
       'what was under way must still happen',
-      [{ file, from: '({ call }) => call < cut,', to: '() => false,' }],
+      [{ file, from: '({ call }) => call < splitAt,', to: '() => false,' }],
     ],
   ]
   test.each(mutations)('the comparison detects a mutation: %s: %s', async (type, _, changes) => {

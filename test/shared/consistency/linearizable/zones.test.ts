@@ -113,7 +113,13 @@ describe('the zone algorithm for registers with distinct values', () => {
     ],
     [
       'forward zones are not compared with each other',
-      [{ file: zones, from: 'for (let at = 1; at < forward.length; at++)', to: 'for (let at = 1; at < 0; at++)' }],
+      [
+        {
+          file: zones,
+          from: 'for (let index = 1; index < forward.length; index++)',
+          to: 'for (let index = 1; index < 0; index++)',
+        },
+      ],
     ],
     [
       'forward zones are not sorted',
@@ -125,7 +131,7 @@ describe('the zone algorithm for registers with distinct values', () => {
     ],
     [
       'a backward zone conflicts when it only overlaps',
-      [{ file: zones, from: '&& firstEnd[cluster]! < lastCall[around]!', to: '' }],
+      [{ file: zones, from: '&& firstEnd[cluster]! < lastCall[enclosing]!', to: '' }],
     ],
     [
       'an unanswered write has ended',
@@ -152,10 +158,10 @@ describe('the zone algorithm for registers with distinct values', () => {
       'a witness leaves out where a value comes from',
       [
         { file: zones, from: ', this.writeOf[a]!, this.writeOf[b]!]', to: ']' },
-        { file: zones, from: '.map(at => this', to: '.slice(1).map(at => this' },
+        { file: zones, from: '.map(index => this', to: '.slice(1).map(index => this' },
       ],
     ],
-    ['a witness relaxes a write whose end it needs', [{ file: zones, from: ` && !ended.includes(at) ?`, to: ' ?' }]],
+    ['a witness relaxes a write whose end it needs', [{ file: zones, from: ` && !ended.includes(index) ?`, to: ' ?' }]],
   ]
   test.each(mutations)('the comparison detects a mutation: %s', async (_, changes) => {
     // A mutant that throws also counts as disagreeing.

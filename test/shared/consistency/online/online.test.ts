@@ -20,25 +20,31 @@ describe('the online checker agrees with brute force', () => {
 
 describe('the comparison detects mutations of the online checker', () => {
   test.each([
-    ['domination reversed', 'frontier.ts', 'count <= (b.spent[no] ?? 0)', 'count >= (b.spent[no] ?? 0)', 'register'],
+    [
+      'domination reversed',
+      'frontier.ts',
+      'count <= (b.consumed[classIndex] ?? 0)',
+      'count >= (b.consumed[classIndex] ?? 0)',
+      'register',
+    ],
     [
       'a refused operation left in',
       'index.ts',
-      'if (!isPlaced(object, operation.id)) return FINE',
+      'if (!isInOrder(object, operation.id)) return FINE',
       'return FINE',
       'register',
     ],
     [
       'an operation never answered has to happen',
-      'explain.ts',
-      'entries.push({ operation, must: false, still, overwrites, over: Infinity, like: -1 })',
-      'entries.push({ operation, must: !open, still, overwrites, over: ret ?? 1e9, like: -1 })',
+      'search.ts',
+      'entries.push({ operation, required: false, readOnly, overwrites, deadline: Infinity, equivalentIndex: -1 })',
+      'entries.push({ operation, required: !pending, readOnly, overwrites, deadline: ret ?? 1e9, equivalentIndex: -1 })',
       'mutex',
     ],
     [
       'an answer is not compared with what was guessed',
       'order.ts',
-      'if (after === undefined || !model.equal(after, placed.state)) return false',
+      'if (after === undefined || !model.equal(after, entry.state)) return false',
       '',
       'cas-register',
     ],
@@ -52,31 +58,31 @@ describe('the comparison detects mutations of the online checker', () => {
     [
       'an answer is worked off while an earlier operation is open',
       'frontier.ts',
-      'if (open !== undefined && open.operation.call < ret) return',
+      'if (firstPending !== undefined && firstPending.operation.call < ret) return',
       '',
       'register',
     ],
     [
       'a write that was hidden cannot come last',
       'frontier.ts',
-      'b.free.every(id => a.free.includes(id))',
+      'b.maybeApplied.every(id => a.maybeApplied.includes(id))',
       'true',
       'register',
     ],
     [
       'a write that was hidden may come after one called when it was over',
-      'explain.ts',
-      'this.order.some(one => one.call > over)',
+      'search.ts',
+      'this.order.some(item => item.call > deadline)',
       'false',
       'register',
     ],
   ])('%s', async (_what, file, from, to, type) => {
     const changes = [{ file: `online/${file}`, from, to }]
-    if (to.includes('!open'))
+    if (to.includes('!pending'))
       changes.push({
-        file: 'online/explain.ts',
-        from: 'for (const { operation, still, overwrites } of object.waiting) {',
-        to: 'for (const { operation, still, overwrites, open } of object.waiting) {',
+        file: 'online/search.ts',
+        from: 'for (const { operation, readOnly, overwrites } of object.waiting) {',
+        to: 'for (const { operation, readOnly, overwrites, pending } of object.waiting) {',
       })
     await withMutations<typeof online, void>('online/index.ts', changes, mutant => {
       // Retain almost nothing, so that the offline search cannot mask a bug in the online one.

@@ -282,7 +282,7 @@ describe('limits', () => {
   test.each<[string, Partial<OnlineLimits>]>([
     ['waiting', { waiting: 4 }],
     ['configurations', { configurations: 1, waiting: 4 }],
-    ['unanswered', { indeterminate: 1 }],
+    ['indeterminate', { indeterminate: 1 }],
     ['steps', { steps: 3 }],
   ])('%s: exceeding the limit gives unknown, never a wrong verdict', (_what, limit) => {
     const count = { fine: 0, violated: 0, unknown: 0 }

@@ -90,12 +90,12 @@ describe('the comparison detects mutations', () => {
     [
       'a circle of causes is no matter',
       'weak-causal',
-      { file: 'causal/patterns.ts', from: 'stuck.length > 0', to: 'stuck.length > layout.laneOf.length' },
+      { file: 'causal/patterns.ts', from: 'blocked.length > 0', to: 'blocked.length > layout.laneOf.length' },
     ],
     [
       'overlapping writes may settle either way',
       'causal-convergence',
-      { file: 'causal/patterns.ts', from: 'circling.length === 0', to: 'circling.length >= 0' },
+      { file: 'causal/patterns.ts', from: 'cycleEdges.length === 0', to: 'cycleEdges.length >= 0' },
     ],
     [
       'a client may see two writes in both orders',
@@ -111,8 +111,8 @@ describe('the comparison detects mutations', () => {
       'causal',
       {
         file: 'causal/patterns.ts',
-        from: "case 'memory': return clientViews(order, meter)",
-        to: "case 'memory': return oneView(order, meter)",
+        from: "case 'memory': return checkClientViews(order, meter)",
+        to: "case 'memory': return checkSingleView(order, meter)",
       },
     ],
     [
@@ -120,8 +120,8 @@ describe('the comparison detects mutations', () => {
       'causal-convergence',
       {
         file: 'causal/patterns.ts',
-        from: "case 'convergence': return unsettled(order)",
-        to: "case 'convergence': return oneView(order, meter)",
+        from: "case 'convergence': return findConflictCycle(order)",
+        to: "case 'convergence': return checkSingleView(order, meter)",
       },
     ],
   ])('%s', async (_name, id, change) => {
@@ -135,7 +135,7 @@ describe('the comparison detects mutations', () => {
   })
 
   test('an access is not revisited after it gains a predecessor', async () => {
-    const change = { file: 'causal/views.ts', from: 'this.due.push(from)', to: '' }
+    const change = { file: 'causal/views.ts', from: 'this.worklist.push(from)', to: '' }
     const { verdict } = await withMutations('causal.ts', [change], (mutant: { causalChecks: typeof causalChecks }) =>
       mutant.causalChecks.causal.run(historyFromLines(...initialReadLate), budget),
     )

@@ -92,23 +92,27 @@ describe('the comparison detects mutations of the search', () => {
     ],
     [
       'an unanswered operation may come before what its client did first',
-      { file: 'sequential/search.ts', from: 'this.row[client]! >= answers', to: 'answers >= 0' },
+      { file: 'sequential/search.ts', from: 'this.row[client]! >= completedCount', to: 'completedCount >= 0' },
     ],
     [
       'an unanswered operation happens once for all of its kind',
       {
         file: 'sequential/search.ts',
-        from: 'may > this.row[this.firstGroup + at]!',
-        to: 'may > 0 && this.row[this.firstGroup + at] === 0',
+        from: 'availableCount > this.row[this.firstGroup + index]!',
+        to: 'availableCount > 0 && this.row[this.firstGroup + index] === 0',
       },
     ],
     [
       'an unanswered operation has to make a difference for what is in another object',
-      { file: 'sequential/search.ts', from: 'if (one.partition === owes?.partition) owes = null', to: '' },
+      { file: 'sequential/search.ts', from: 'if (op.partition === obligation?.partition) obligation = null', to: '' },
     ],
     [
       'any client may forget what it owes',
-      { file: 'sequential/search.ts', from: 'this.row[this.firstState + led.partition] = led.before', to: '' },
+      {
+        file: 'sequential/search.ts',
+        from: 'this.row[this.firstState + incoming.partition] = incoming.before',
+        to: '',
+      },
     ],
     [
       'an operation that changes nothing is taken where it does not fit',
@@ -126,16 +130,16 @@ describe('the comparison detects mutations of the search', () => {
       'no read hopes for a write of another client',
       {
         file: 'sequential/search.ts',
-        from: 'still < next.place : still >= this.row[maker.client]!',
-        to: 'still < next.place : still < 0',
+        from: 'still < next.position : still >= this.row[producer.client]!',
+        to: 'still < next.position : still < 0',
       },
     ],
     [
       'configurations are the same whatever the states',
       {
         file: 'sequential/search.ts',
-        from: 'this.met.meet(this.row)',
-        to: 'this.met.meet(this.row.map((word, at) => (at < this.firstState ? word : 0)))',
+        from: 'this.visited.visit(this.row)',
+        to: 'this.visited.visit(this.row.map((word, index) => (index < this.firstState ? word : 0)))',
       },
     ],
   ])('%s', async (_name, change) => {
@@ -143,7 +147,8 @@ describe('the comparison detects mutations of the search', () => {
       await withMutations(
         'sequential/search.ts',
         [change],
-        (mutant: { isSequential: typeof isSequentiallyConsistent }) => findDisagreement(mutant.isSequential),
+        (mutant: { isSequentiallyConsistent: typeof isSequentiallyConsistent }) =>
+          findDisagreement(mutant.isSequentiallyConsistent),
       ),
     ).toMatch(/^seed \d+: /)
   })

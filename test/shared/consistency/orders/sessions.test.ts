@@ -41,17 +41,25 @@ describe('the comparison detects mutations', () => {
     [
       'an unanswered write holds back what follows',
       'monotonic-writes',
-      { file: 'sessions/edges.ts', from: "if (operations[at]!.status !== 'ok') continue", to: '' },
+      { file: 'sessions/edges.ts', from: "if (operations[access]!.status !== 'ok') continue", to: '' },
     ],
     [
       'of what was read before a write only the latest counts, also where reads may go back',
       'writes-follow-reads',
-      { file: 'sessions/edges.ts', from: 'if (readGate !== OPEN) add(readGate, gates, lastRead, at)', to: '' },
+      {
+        file: 'sessions/edges.ts',
+        from: 'if (readGate !== UNASSIGNED) add(readGate, gates, lastRead, access)',
+        to: '',
+      },
     ],
     [
       'of what was written before a read only the latest counts, also where writes may change places',
       'read-your-writes',
-      { file: 'sessions/edges.ts', from: 'if (gateAfter.length > 0) add(gateAfter.at(-1)!, gates, at, at)', to: '' },
+      {
+        file: 'sessions/edges.ts',
+        from: 'if (gateAfter.length > 0) add(gateAfter.at(-1)!, gates, access, access)',
+        to: '',
+      },
     ],
     [
       'an own write that is read stands before its later ones',
@@ -75,12 +83,12 @@ describe('the comparison detects mutations', () => {
     [
       'a write that failed is read',
       'sessions',
-      { file: 'registers.ts', from: "one.status === 'info' && !isRead(one)", to: '!isRead(one)' },
+      { file: 'registers.ts', from: "op.status === 'info' && !isRead(op)", to: '!isRead(op)' },
     ],
     [
       'only the likeliest way to tell values apart is tried',
       'sessions',
-      { file: 'reads-from.ts', from: 'next[at]! >= sources[reads[at]!]!.length', to: 'next[at]! >= 1' },
+      { file: 'reads-from.ts', from: 'next[index]! >= sources[reads[index]!]!.length', to: 'next[index]! >= 1' },
     ],
   ])('%s', async (_name, id, change) => {
     // Monotonic writes is almost never violated on its own, so test its mutation with all four guarantees.

@@ -118,7 +118,7 @@ function checkTail(registry: FaultRegistry, shape: keyof typeof TAILS): void {
 }
 
 function checkShare(registry: FaultRegistry): void {
-  const ms = sampleLatencies(registry, paramsOf('uniform', 500, 250, { checkShare: 30 }))
+  const ms = sampleLatencies(registry, paramsOf('uniform', 500, 250, { share: 30 }))
   const late = ms.filter(value => value > 0)
   ensureProportion(late.length, DRAWS, 0.3, 'the share of messages that are late')
   ensureDistribution(late, k => Math.min(1, Math.max(0, (k - 249) / 501)), 'how late they are')

@@ -417,8 +417,10 @@ describe('a round of a register with three replicas', () => {
     const model = models['register']!.create(0)
     for (const { because, key, values } of stale.violations) {
       const { operations, from, shape } = values as unknown as { operations: Operation[]; from: Json[]; shape: string }
-      expect(bruteLinearizable(model, operations, from), `breach ${key}`).toBe(false)
-      expect(showsAnomaly(shape, 'register', { operations, from, before: realTimeOrder }), `breach ${key}`).toBe(true)
+      expect(bruteLinearizable(model, operations, from), `violation ${key}`).toBe(false)
+      expect(showsAnomaly(shape, 'register', { operations, from, before: realTimeOrder }), `violation ${key}`).toBe(
+        true,
+      )
       const keys: string[] = []
       const checker = {
         nowMs: 0,

@@ -106,11 +106,11 @@ describe('homework code verification', () => {
     expect(rejectionOf(forged({ moves: withUnknownMessage }))).toMatchObject({
       code: 'impossible',
       move: messageMoveIndex + 1,
-      why: { code: 'letter-gone' },
+      reason: { code: 'letter-gone' },
     })
     expect(rejectionOf(forged({ moves: [...moves, { ...moves[0]!, atMs: 2 ** 37 }] }))).toMatchObject({
       code: 'impossible',
-      why: null,
+      reason: null,
     })
     expect(rejectionOf(forged({ reported: { ...reported, earned: reported.earned + 5 } }))).toEqual({
       code: 'does-not-follow',

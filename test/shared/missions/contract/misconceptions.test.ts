@@ -28,9 +28,9 @@ const WHOLE_EVERY = sampleSize({ test: 4, soak: 20 })
 
 /** The first few rounds of each misconception, those that are kept of how each breaks its claims, and good ones. */
 const plansOf = (mission: Mission): HeadlessOptions[] =>
-  Object.entries({ good: { breaks: [] }, ...mission.misconceptions }).flatMap(([rules, { breaks }]) => [
+  Object.entries({ good: { violates: [] }, ...mission.misconceptions }).flatMap(([rules, { violates }]) => [
     ...Array.from({ length: SEEDS }, (_, seed) => wrongPlan(mission, rules, seed + 1)),
-    ...breaks.map(invariant => planKept(mission.id, rules, invariant)),
+    ...violates.map(invariant => planKept(mission.id, rules, invariant)),
   ])
 
 /** What the contract of claims has against a round. Where nothing broke only the state can be wrong. */

@@ -109,7 +109,7 @@ test('detection: a crash that one node did not notice in time is not hidden by t
   const late = {
     kind: 'breached',
     node: null,
-    invariant: 'strong-completeness',
+    claim: 'strong-completeness',
     key: 'B C 0',
     severity: 'severe',
     values: { node: 'B', peer: 'C', crashMs: 10_000, heardMs: null, withinMs: 30_000 },

@@ -109,23 +109,23 @@ describe('a card', () => {
 describe('a request', () => {
   const told = (self: Self, of: ReturnType<typeof place>): object => logicalClocks.describeRequest(self, of)
   test('has the stamp that its client brings along, or says that it is not known here', () => {
-    expect(told(node(), place(1))).toEqual({ command: 'pay order 2', hold: 'It depends on nothing before it.' })
+    expect(told(node(), place(1))).toEqual({ command: 'pay order 2', waitReason: 'It depends on nothing before it.' })
     expect(told(node({ log: [B1] }), place(1, before))).toEqual({
       command: 'pay order 2',
-      hold: 'After B1, stamped 4 [0 4 0].',
+      waitReason: 'After B1, stamped 4 [0 4 0].',
     })
     expect(told(node(), place(1, before))).toEqual({
       command: 'pay order 2',
-      hold: 'After B1, which you do not have yet.',
+      waitReason: 'After B1, which you do not have yet.',
     })
   })
 
   test('that asks which came first has both stamps, so that it can be answered from the page', () => {
     expect(told(node({ log: [A1, B1] }), compare(1))).toEqual({
       command: 'A1 or B1 first?',
-      hold: 'A1, create order 1: 1 [1 0 0]\nB1, pay order 1: 4 [0 4 0]',
+      waitReason: 'A1, create order 1: 1 [1 0 0]\nB1, pay order 1: 4 [0 4 0]',
     })
-    expect(told(node(), compare(1))).toEqual({ command: 'which came first?', hold: 'too few operations are known' })
+    expect(told(node(), compare(1))).toEqual({ command: 'which came first?', waitReason: 'too few operations are known' })
   })
 })
 

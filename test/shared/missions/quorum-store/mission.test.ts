@@ -42,7 +42,7 @@ describe('quorums', () => {
     )
     expect(shown.length).toBeGreaterThan(0)
     expect(store.invariants['linearizable']?.sentence(shown[0]?.values ?? {})).toMatch(
-      /^Client \d read "\d+" from ([xy]) .* and after that client \d read "\d+" from \1/,
+      /^Customer \d read "\d+" from ([xy]) .* and after that customer \d read "\d+" from \1/,
     )
   })
 

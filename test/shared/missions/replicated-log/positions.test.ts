@@ -155,7 +155,7 @@ describe('figure 8', () => {
     }
     const praise = expect.objectContaining({
       verdict: 'good',
-      review: expect.objectContaining({ did: 'You did not commit entry 2 of term 2.' }),
+      review: expect.objectContaining({ knowledge: 'You did not commit entry 2 of term 2.' }),
     })
     const waited = momentsOf(mission)
     expect(selectKeyMoments(waited)).toContainEqual(praise)

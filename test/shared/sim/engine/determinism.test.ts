@@ -143,5 +143,5 @@ test('detects a mission that keeps state outside the world', () => {
     return times === 5 ? [] : serve.act(self, event, rng)
   }
   const withHiddenState = { ...missions['probe']!, rules: { ...missions['probe']!.rules, serve: { ...serve, act } } }
-  expect(firstDifference(withHiddenState, 1, SEEDS)).toMatch(/^seed \d+, clones/)
+  expect(firstDifference(withHiddenState, 1, SEEDS)).toMatch(/^seed \d+, viaClones/)
 })
