@@ -1,11 +1,11 @@
-import type { MissionName, Stop } from '#shared/missions/meta.ts'
-import { courseStops } from '#shared/missions/registry.ts'
+import type { MissionName, CourseEntry } from '#shared/missions/meta.ts'
+import { courseEntries } from '#shared/missions/registry.ts'
 import { language } from '../texts/language.ts'
 
 /** The course's entries, for pages that list the missions without loading them. */
-export { courseStops }
+export { courseEntries }
 
-export const findCourseEntry = (id: string): Stop | undefined => courseStops.find(stop => stop.id === id)
+export const findCourseEntry = (id: string): CourseEntry | undefined => courseEntries.find(stop => stop.id === id)
 
 /** Returns a course entry's name and question in the page's language. */
-export const getCourseEntryText = (stop: Stop): MissionName => stop[language]
+export const getCourseEntryText = (stop: CourseEntry): MissionName => stop[language]

@@ -10,7 +10,7 @@ import { meta as paxos } from './paxos/meta.ts'
 import { meta as quorumStore } from './quorum-store/meta.ts'
 import { meta as replicatedLog } from './replicated-log/meta.ts'
 import { meta as sharding } from './sharding/meta.ts'
-import type { MissionMeta, Stop } from './meta.ts'
+import type { MissionMeta, CourseEntry } from './meta.ts'
 
 /** A mission in the words of each language, loaded when it is asked for. Its place in the course is always here. */
 export interface MissionEntry {
@@ -96,6 +96,6 @@ export const missionRegistry: { readonly [id: string]: MissionEntry } = {
 }
 
 /** All missions as stops of the course, in the order of their classes. */
-export const courseStops: readonly Stop[] = Object.entries(missionRegistry)
+export const courseEntries: readonly CourseEntry[] = Object.entries(missionRegistry)
   .map(([id, { meta }]) => ({ id, ...meta }))
   .toSorted((one, other) => one.classNumber - other.classNumber)

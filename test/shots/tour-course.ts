@@ -1,4 +1,4 @@
-import { courseStops } from '#shared/missions/registry.ts'
+import { courseEntries } from '#shared/missions/registry.ts'
 import { expectOk, joinAt, openClassAt, startRound, until } from '../server/harness/classroom.ts'
 import type { TourContext } from './tour-context.ts'
 
@@ -14,7 +14,7 @@ export async function tourCourse({ url, capture, visit }: TourContext): Promise<
   await capture('course-new', instructorView, true)
   await instructorView.keyboard.press('Escape')
   await instructorView.getByRole('button', { name: 'Light' }).click()
-  const played = courseStops.slice(0, 2)
+  const played = courseEntries.slice(0, 2)
   for (const { id } of played) {
     await startRound(instructor, 5, false, { mission: id })
     await expectOk(instructor.command({ kind: 'end' }))

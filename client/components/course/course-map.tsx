@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks'
-import type { Stop } from '#shared/missions/meta.ts'
-import { findCourseEntry, courseStops, getCourseEntryText } from '../../localized/course.ts'
+import type { CourseEntry } from '#shared/missions/meta.ts'
+import { findCourseEntry, courseEntries, getCourseEntryText } from '../../localized/course.ts'
 import { layOutCourseMap, STOP_WIDTH } from '../../model/course/map-layout.ts'
 import { nextStop, stopsInCourse } from '../../model/course/built-in-courses.ts'
 import type { CourseProgress } from '../../model/course/built-in-courses.ts'
@@ -10,7 +10,7 @@ import { Icon } from '../icon.tsx'
 import { getMissionStatus, MissionIcon } from './mission-icon.tsx'
 import './course.css'
 
-const layout = layOutCourseMap(courseStops)
+const layout = layOutCourseMap(courseEntries)
 /**
  * Smallest cell sizes, in px, that fit a mission with its question on one line and on two. In smaller cells the
  * question appears only in the summary below the map.
@@ -25,8 +25,8 @@ export interface CourseMapProps {
   /** The id of the selected mission. */
   selectedId: string
   /** Returns a mission's duration on this page. */
-  minutesOf: (stop: Stop) => number
-  onChoose: (stop: Stop) => void
+  minutesOf: (stop: CourseEntry) => number
+  onChoose: (stop: CourseEntry) => void
 }
 
 /**
@@ -79,7 +79,7 @@ function MapTile({
   onChoose,
 }: CourseMapProps & { stop: Stop; area: string }) {
   const status = getMissionStatus(stop, progress)
-  const number = stopsInCourse(courseStops, progress.course).indexOf(stop) + 1
+  const number = stopsInCourse(courseEntries, progress.course).indexOf(stop) + 1
   const { name, question } = getCourseEntryText(stop)
   return (
     <label class={`course-stop is-${status}${stop.id === selectedId ? ' is-chosen' : ''}`} style={{ gridArea: area }}>
@@ -107,7 +107,7 @@ function MapTile({
 }
 
 /** Describes a mission's prerequisites and whether they have been played. */
-function describePrerequisites({ needs }: Stop, { played }: CourseProgress): string {
+function describePrerequisites({ needs }: CourseEntry, { played }: CourseProgress): string {
   const formatNames = (ids: readonly string[]): string =>
     ids
       .flatMap(id => findCourseEntry(id) ?? [])
@@ -121,7 +121,7 @@ function describePrerequisites({ needs }: Stop, { played }: CourseProgress): str
 /** Shows the selected mission and its prerequisites below the map. */
 export function SelectedMissionSummary({ stop, progress }: { stop: Stop; progress: CourseProgress }) {
   const { name, question } = getCourseEntryText(stop)
-  const next = nextStop(courseStops, progress)
+  const next = nextStop(courseEntries, progress)
   return (
     <p class="course-chosen">
       <b>{stop !== next ? `${name}.` : progress.played.size === 0 ? texts.beginWith(name) : texts.next(name)}</b>{' '}

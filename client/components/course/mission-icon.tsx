@@ -1,13 +1,13 @@
-import type { Stop } from '#shared/missions/meta.ts'
-import { courseStops } from '../../localized/course.ts'
+import type { CourseEntry } from '#shared/missions/meta.ts'
+import { courseEntries } from '../../localized/course.ts'
 import { nextStop } from '../../model/course/built-in-courses.ts'
 import type { CourseProgress } from '../../model/course/built-in-courses.ts'
 
 /** A mission's place in the student's progress, which sets the colour of its icon. */
 export type MissionStatus = 'played' | 'next' | 'ahead'
 
-export const getMissionStatus = (stop: Stop, progress: CourseProgress): MissionStatus =>
-  progress.played.has(stop.id) ? 'played' : stop === nextStop(courseStops, progress) ? 'next' : 'ahead'
+export const getMissionStatus = (stop: CourseEntry, progress: CourseProgress): MissionStatus =>
+  progress.played.has(stop.id) ? 'played' : stop === nextStop(courseEntries, progress) ? 'next' : 'ahead'
 
 /** A mission's icon on a tile, or an empty tile if no mission is given. */
 export function MissionIcon({ stop, status }: { stop?: Stop; status: MissionStatus }) {

@@ -1,4 +1,4 @@
-import { courseStops } from '../../localized/course.ts'
+import { courseEntries } from '../../localized/course.ts'
 import { COURSES, stopsInCourse } from '../../model/course/built-in-courses.ts'
 import type { Course, CourseProgress } from '../../model/course/built-in-courses.ts'
 import { texts } from '../../texts/course.ts'
@@ -20,10 +20,10 @@ export function PresetCourses({
           <label key={course} class={course === progress.course ? 'is-chosen' : undefined}>
             <input type="radio" name="course" checked={course === progress.course} onChange={() => onSelect(course)} />
             <b>{texts.courses[course].name}</b>{' '}
-            <small>{texts.missions(stopsInCourse(courseStops, course).length)}</small>{' '}
+            <small>{texts.missions(stopsInCourse(courseEntries, course).length)}</small>{' '}
             <span class="course-about">{texts.courses[course].about}</span>
             <span class="course-strip">
-              {stopsInCourse(courseStops, course).map(stop => (
+              {stopsInCourse(courseEntries, course).map(stop => (
                 <MissionIcon key={stop.id} stop={stop} status={getMissionStatus(stop, progress)} />
               ))}
             </span>

@@ -1,6 +1,6 @@
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { presetPlans } from '#shared/lesson/sessions/presets.ts'
-import type { Stop } from '#shared/missions/meta.ts'
+import type { CourseEntry } from '#shared/missions/meta.ts'
 
 export const COURSES = ['hour', 'weeks', 'term'] as const
 export type Course = (typeof COURSES)[number]
@@ -14,12 +14,12 @@ export interface CourseProgress {
   played: ReadonlySet<string>
 }
 
-export const stopsInCourse = (stops: readonly Stop[], course: Course): Stop[] =>
+export const stopsInCourse = (stops: readonly CourseEntry[], course: Course): CourseEntry[] =>
   stops.filter(stop => stop.classNumber <= CLASSES_MAX[course])
 
 /** Returns the course's first unplayed stop, or null if all were played. */
-export const nextStop = (stops: readonly Stop[], { course, played }: CourseProgress): Stop | null =>
+export const nextStop = (stops: readonly CourseEntry[], { course, played }: CourseProgress): CourseEntry | null =>
   stopsInCourse(stops, course).find(stop => !played.has(stop.id)) ?? null
 
 /** Returns the duration of a stop's session plan. */
-export const classMinutes = (stop: Stop): number => plannedMinutes(presetPlans[stop.plan])
+export const classMinutes = (stop: CourseEntry): number => plannedMinutes(presetPlans[stop.plan])

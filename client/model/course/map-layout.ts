@@ -2,11 +2,11 @@
 // of its prerequisites. Lengths are in cells, measured from the top left corner.
 
 import { PARTS } from '#shared/missions/meta.ts'
-import type { Part, Stop } from '#shared/missions/meta.ts'
+import type { Part, CourseEntry } from '#shared/missions/meta.ts'
 import type { Point } from '#shared/sim/model/view/drawing.ts'
 
 interface Cell {
-  stop: Stop
+  stop: CourseEntry
   column: number
   row: number
 }
@@ -37,7 +37,7 @@ export interface MapLayout {
 export const STOP_WIDTH = 0.86
 
 /** Lays out `stops`, which must be in course order. A part without stops gets no band. */
-export function layOutCourseMap(stops: readonly Stop[]): MapLayout {
+export function layOutCourseMap(stops: readonly CourseEntry[]): MapLayout {
   const columnOf = new Map<string, number>()
   for (const { id, needs } of stops) columnOf.set(id, Math.max(-1, ...needs.map(need => columnOf.get(need) ?? -1)) + 1)
   const bands: Band[] = []

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { formatList } from '#shared/i18n/format.ts'
 import { buildGlossary, searchGlossary } from '#shared/lesson/reading/glossary.ts'
 import { CardLinks } from '../../components/cards/card-links.tsx'
-import { courseStops, getCourseEntryText } from '../../localized/course.ts'
+import { courseEntries, getCourseEntryText } from '../../localized/course.ts'
 import { loadAllMissions } from '../../localized/missions.ts'
 import { readingText } from '../../localized/reading.ts'
 import { texts } from '../../texts/cards.ts'
@@ -12,7 +12,7 @@ type MissionGlossaries = Parameters<typeof buildGlossary>[1]
 
 const missionNames = (ids: readonly string[]): string =>
   formatList(
-    courseStops.filter(({ id }) => ids.includes(id)).map(stop => texts.notes.quoted(getCourseEntryText(stop).name)),
+    courseEntries.filter(({ id }) => ids.includes(id)).map(stop => texts.notes.quoted(getCourseEntryText(stop).name)),
     language === 'es' ? 'y' : 'and',
   )
 

@@ -1,8 +1,8 @@
 import { SESSION_FORMAT } from '../../classroom/session/plan.ts'
 import type { Cue, SessionMission, SessionPlan, SessionStep, WhenLate } from '../../classroom/session/plan.ts'
 import type { ResultPart } from '../../classroom/session/slides.ts'
-import type { Stop } from '../../missions/meta.ts'
-import { courseStops } from '../../missions/registry.ts'
+import type { CourseEntry } from '../../missions/meta.ts'
+import { courseEntries } from '../../missions/registry.ts'
 import type { CardId } from '../cards/ids.ts'
 import type { SheetId } from '../sheets/ids.ts'
 
@@ -156,10 +156,10 @@ const CLASSES: {
 
 export const presetPlans = { lesson, game: gameSession('game', election) } as const
 
-const presetIdOf = ({ classNumber }: Stop): string => `class-${classNumber}`
+const presetIdOf = ({ classNumber }: CourseEntry): string => `class-${classNumber}`
 
 /** The plans of the course's classes, in course map order. A mission without an entry in `CLASSES` has none. */
-export const coursePlans: readonly SessionPlan[] = courseStops.flatMap(stop => {
+export const coursePlans: readonly SessionPlan[] = courseEntries.flatMap(stop => {
   if (stop.plan === 'lesson') return { ...lesson, ready: presetIdOf(stop) }
   const spec = CLASSES[stop.id]
   return spec === undefined
@@ -169,6 +169,6 @@ export const coursePlans: readonly SessionPlan[] = courseStops.flatMap(stop => {
 
 /** Returns the number on the course map of the class that a plan is or derives from, or null. */
 export function classNumberOf({ ready: presetId }: SessionPlan): number | null {
-  const index = courseStops.findIndex(stop => presetIdOf(stop) === presetId)
+  const index = courseEntries.findIndex(stop => presetIdOf(stop) === presetId)
   return index < 0 ? null : index + 1
 }

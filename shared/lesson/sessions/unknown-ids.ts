@@ -1,6 +1,6 @@
 import type { Cue, SessionPlan } from '../../classroom/session/plan.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
-import { courseStops } from '../../missions/registry.ts'
+import { courseEntries } from '../../missions/registry.ts'
 import { CARD_IDS } from '../cards/ids.ts'
 import { SHEET_IDS } from '../sheets/ids.ts'
 
@@ -14,7 +14,7 @@ export interface UnknownId {
 const KNOWN_IDS: { readonly [What in UnknownId['what']]: readonly string[] } = {
   card: CARD_IDS,
   sheet: SHEET_IDS,
-  mission: courseStops.map(({ id }) => id),
+  mission: courseEntries.map(({ id }) => id),
 }
 
 function firstUnknown(what: UnknownId['what'], names: readonly string[]): UnknownId | null {

@@ -1,5 +1,5 @@
 import type { Exercise } from '../../classroom/exercises.ts'
-import { courseStops } from '../../missions/registry.ts'
+import { courseEntries } from '../../missions/registry.ts'
 import { parseOccasion } from '../../wire/work.ts'
 import type { SubmittedPiece, WorkItem } from '../../wire/work.ts'
 import { homeworkResultOf } from '../homework/result.ts'
@@ -18,7 +18,7 @@ export interface LabelContext {
 
 /** Returns a mission's title, or its id if this version does not have the mission. */
 export const missionTitle = (id: string, { language }: LabelContext): string =>
-  courseStops.find(stop => stop.id === id)?.[language].name ?? id
+  courseEntries.find(stop => stop.id === id)?.[language].name ?? id
 
 export function itemTitle({ kind, name }: WorkItem, context: LabelContext): string {
   if (kind === 'round') return missionTitle(name, context)

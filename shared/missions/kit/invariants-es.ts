@@ -1,8 +1,10 @@
+// The Spanish text of the invariants that several missions share.
+
 import { formatSeconds } from '../../i18n/format.ts'
 import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { Json } from '../../sim/model/types.ts'
 
-interface Did {
+interface WitnessOperation {
   client: number
   f: string
   arg: Json
@@ -10,7 +12,7 @@ interface Did {
   status: string
   atMs: [number, number | null]
 }
-const did = ({ client, f, arg, result, status, atMs: [call, ret] }: Did): string => {
+const describeOperation = ({ client, f, arg, result, status, atMs: [call, ret] }: WitnessOperation): string => {
   const what =
     f === 'write'
       ? `escribió ${JSON.stringify(arg)}`
@@ -20,15 +22,14 @@ const did = ({ client, f, arg, result, status, atMs: [call, ret] }: Did): string
   return `el cliente ${client + 1} ${what} (del segundo ${formatSeconds(Number(call), 'whole')} ${ret === null ? 'en adelante' : `al ${formatSeconds(Number(ret), 'whole')}`})`
 }
 
-/** The claim `linearizable` in Spanish, for missions whose objects are registers. */
+/** For missions whose objects are registers. */
 export const linearizableInSpanish: InvariantText = {
   statement: 'Cada operación parece suceder en un solo momento, entre su petición y su respuesta.',
   prevention: 'Responde solo cuando quien lea después no pueda ver algo más antiguo.',
   sentence: v =>
-    `Ningún orden explica lo que pasó con ${v['object'] === '' ? 'el objeto' : v['object']}: ${(v['operations'] as unknown as Did[]).map(did).join(', ')}.`,
+    `Ningún orden explica lo que pasó con ${v['object'] === '' ? 'el objeto' : v['object']}: ${(v['operations'] as unknown as WitnessOperation[]).map(describeOperation).join(', ')}.`,
 }
 
-/** The claims of every election, in Spanish. */
 export const votingInvariantsInSpanish: { readonly [C in 'one-vote' | 'election-safety']: InvariantText } = {
   'one-vote': {
     statement: 'Cada nodo vota como mucho por un candidato en cada mandato, también tras una caída.',

@@ -9,7 +9,7 @@ import { Button, Segmented } from '../../../components/controls.tsx'
 import { Notice } from '../../../components/inbox-cards.tsx'
 import { createExercise } from '../../../link/api/homework.ts'
 import { allMissions } from '../../../localized/all-missions.ts'
-import { courseStops, getCourseEntryText } from '../../../localized/course.ts'
+import { courseEntries, getCourseEntryText } from '../../../localized/course.ts'
 import { randomSeed, isSeed } from '../../../solo/choice-url.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
@@ -40,7 +40,7 @@ function defaultChoice(id: string, submittedSheets: ReadonlySet<string>): Choice
 /** Form that assigns an exercise. Calls `onAssigned` with its id after the class's work has been refreshed. */
 export function AssignForm({ access, work, refresh, onAssigned }: TabProps & { onAssigned: (id: string) => void }) {
   const submittedSheets = new Set(work.pieces.flatMap(({ item }) => (item.kind === 'sheet' ? [item.name] : [])))
-  const [choice, setChoice] = useState(() => defaultChoice(courseStops[0]?.id ?? '', submittedSheets))
+  const [choice, setChoice] = useState(() => defaultChoice(courseEntries[0]?.id ?? '', submittedSheets))
   const [minutes, setMinutes] = useState(3)
   const [seedText, setSeedText] = useState(() => String(randomSeed()))
   const [day, setDay] = useState(() => formatLocalDate(Date.now() + WEEK_MS))
@@ -87,7 +87,7 @@ export function AssignForm({ access, work, refresh, onAssigned }: TabProps & { o
             value={mission.id}
             onChange={event => setChoice(defaultChoice(event.currentTarget.value, submittedSheets))}
           >
-            {courseStops.map(stop => (
+            {courseEntries.map(stop => (
               <option value={stop.id}>
                 {getCourseEntryText(stop).name}: {getCourseEntryText(stop).question}
               </option>

@@ -7,7 +7,7 @@ import { selectCourse, selectedCourse } from '../../../components/course/selecte
 import { PresetCourses } from '../../../components/course/preset-courses.tsx'
 import { Button, Dialog } from '../../../components/index.ts'
 import { fetchRounds } from '../../../link/api/rounds.ts'
-import { findCourseEntry, courseStops } from '../../../localized/course.ts'
+import { findCourseEntry, courseEntries } from '../../../localized/course.ts'
 import { classMinutes, nextStop } from '../../../model/course/built-in-courses.ts'
 import { texts } from '../../../texts/course.ts'
 import { texts as directTexts } from '../../../texts/lesson-controls.ts'
@@ -35,7 +35,7 @@ export function CourseSheet({ session, currentMissionId, onConfirm, onClose }: C
     )
   }, [session])
   const progress = { course: selectedCourse.value, played: new Set(played === 'unknown' ? [] : played) }
-  const selectedStop = findCourseEntry(pickedId ?? nextStop(courseStops, progress)?.id ?? currentMissionId)
+  const selectedStop = findCourseEntry(pickedId ?? nextStop(courseEntries, progress)?.id ?? currentMissionId)
   if (selectedStop === undefined) return null
   const plan = coursePlans.find(({ mission }) => mission.scenario === selectedStop.id)
   const run = (sessionPlan: SessionPlan): void => {
@@ -65,7 +65,7 @@ export function CourseSheet({ session, currentMissionId, onConfirm, onClose }: C
             {texts.plans[selectedStop.plan](classMinutes(selectedStop))} {texts.anyTime}{' '}
             {plan !== undefined && (
               <button type="button" class="link" onClick={() => run(plan)}>
-                {sessionTexts.choose.ofStop(courseStops.indexOf(selectedStop) + 1)}
+                {sessionTexts.choose.ofStop(courseEntries.indexOf(selectedStop) + 1)}
               </button>
             )}
           </p>
@@ -74,7 +74,7 @@ export function CourseSheet({ session, currentMissionId, onConfirm, onClose }: C
         <p class="course-count" role="status">
           {played === 'unknown'
             ? texts.unknown
-            : texts.playedOf(courseStops.filter(({ id }) => progress.played.has(id)).length, courseStops.length)}
+            : texts.playedOf(courseEntries.filter(({ id }) => progress.played.has(id)).length, courseEntries.length)}
         </p>
         <Button kind="primary" type="submit" iconAfter="right">
           {texts.take}

@@ -1,5 +1,5 @@
 import { useId, useState } from 'preact/hooks'
-import { courseStops, getCourseEntryText } from '../../../localized/course.ts'
+import { courseEntries, getCourseEntryText } from '../../../localized/course.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { texts as courseTexts } from '../../../texts/course.ts'
 import { texts } from '../../../texts/instructor.ts'
@@ -20,7 +20,7 @@ export function MissionField({
   const [showsMap, setShowsMap] = useState(false)
   const listId = useId()
   // Choosing a mission applies its defaults immediately, so start loading all missions in the background.
-  const isLoading = courseStops.map(({ id }) => getMissionIfLoaded(id)).includes(null)
+  const isLoading = courseEntries.map(({ id }) => getMissionIfLoaded(id)).includes(null)
   return (
     <div class="setup-field">
       <span class="setup-mission">
@@ -47,13 +47,13 @@ export function MissionField({
           onChoose(id, position)
         }}
       >
-        {courseStops.map(stop => (
+        {courseEntries.map(stop => (
           <option key={stop.id} value={stop.id}>
             {`${getCourseEntryText(stop).name}: ${getCourseEntryText(stop).question}`}
           </option>
         ))}
         <optgroup label={texts.setup.positions}>
-          {courseStops.flatMap(stop =>
+          {courseEntries.flatMap(stop =>
             Object.entries(getMissionIfLoaded(stop.id)?.positions ?? {}).map(([id, { title }]) => (
               <option key={`${stop.id}/${id}`} value={`${stop.id}/${id}`}>
                 {`${getCourseEntryText(stop).name}: ${title}`}

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { layOutCourseMap, STOP_WIDTH } from '#client/model/course/map-layout.ts'
 import type { MapEdge } from '#client/model/course/map-layout.ts'
-import { courseStops as registered } from '#shared/missions/registry.ts'
+import { courseEntries as registered } from '#shared/missions/registry.ts'
 import { eightStops, fourStops, fourteenStops } from './stop-fixtures.ts'
 
 interface Box {

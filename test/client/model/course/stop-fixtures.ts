@@ -1,4 +1,4 @@
-import type { Part, Stop } from '#shared/missions/meta.ts'
+import type { Part, CourseEntry } from '#shared/missions/meta.ts'
 
 /** The planned course in order, whether or not its missions exist. */
 const PLANNED: readonly [id: string, part: Part, ...needs: string[]][] = [
@@ -18,7 +18,7 @@ const PLANNED: readonly [id: string, part: Part, ...needs: string[]][] = [
   ['truetime', 'time', 'logical-clocks'],
 ]
 
-export const fourteenStops: readonly Stop[] = PLANNED.map(([id, part, ...needs], index) => ({
+export const fourteenStops: readonly CourseEntry[] = PLANNED.map(([id, part, ...needs], index) => ({
   id,
   part,
   needs,

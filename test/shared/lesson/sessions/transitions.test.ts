@@ -18,7 +18,7 @@ import { classNumberOf, coursePlans, presetPlans } from '#shared/lesson/sessions
 import { appliesAtCue } from '#shared/lesson/sessions/script-cues.ts'
 import { canPrefillFrom, isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { missions } from '#shared/missions/index.ts'
-import { courseStops } from '#shared/missions/registry.ts'
+import { courseEntries } from '#shared/missions/registry.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
 const { lesson, game } = presetPlans
@@ -150,7 +150,7 @@ test('every preset runs to its end, has the right length, and can prefill its wo
 
 test('each mission is played in the class with its number on the course map', () => {
   const classes = coursePlans.map(plan => [classNumberOf(plan), plan.mission.scenario])
-  expect(classes).toEqual(courseStops.map(({ id }, index) => [index + 1, id]))
+  expect(classes).toEqual(courseEntries.map(({ id }, index) => [index + 1, id]))
 })
 
 test('rejects a plan with an unplayable round when the session starts', () => {

@@ -10,7 +10,7 @@ import { Button, CopyLink, Notice } from '../../../../components/index.ts'
 import { getPublicUrl } from '../../../../link/api/origins.ts'
 import { saveFile } from '../../../../link/storage/save-file.ts'
 import { saveSessionPlan, encodeSessionFragment } from '../../../../link/storage/session-plans.ts'
-import { courseStops } from '../../../../localized/course.ts'
+import { courseEntries } from '../../../../localized/course.ts'
 import { planFileName } from '../../../../model/faults/plan-script.ts'
 import { texts as common } from '../../../../texts/common.ts'
 import { texts } from '../../../../texts/session.ts'
@@ -158,7 +158,7 @@ function MissionFields({ mission, onChange }: { mission: SessionMission; onChang
       <SelectField
         label={t.mission}
         value={mission.scenario}
-        options={courseStops.map(({ id }) => id)}
+        options={courseEntries.map(({ id }) => id)}
         nameOf={missionName}
         onChange={missionId => change({ scenario: missionId, faults: 'mission' })}
       />
