@@ -48,7 +48,7 @@ export const english = {
       text === '' ? `Bookmark at ${clock}` : `Bookmark at ${clock}: ${text}`,
     questionAsked: (clock: string, question: string): string => `Asked at ${clock}: ${question}`,
     overview: (violations: number): string =>
-      `The whole round: how much happened, faults, and ${violations === 1 ? 'one violation' : `${violations} breaches`}`,
+      `The whole round: how much happened, faults, and ${violations === 1 ? 'one violation' : `${violations} violations`}`,
     broke: (invariant: string, clock: string): string => `${invariant} broke at ${clock}`,
   },
   walk: {

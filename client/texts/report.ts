@@ -42,7 +42,7 @@ export const english = {
     `Bots that play well in all seats earn ${median} under the same faults, by luck ${low} to ${high}.`,
   par: (median: number, low: number, high: number): string => `par ${median}, by luck ${low} to ${high}`,
   paid: {
-    clients: (right: number): string => `${right} ${right === 1 ? 'customer' : 'customers'} served right`,
+    clients: (right: number): string => `${right} ${right === 1 ? 'client' : 'clients'} served right`,
     metric: (title: string): string => `"${title}", in percent`,
     how: (paid: string, wrong: number, costs: number): string =>
       `Earned: ${paid}${wrong === 0 ? '' : `, less ${costs} for each of ${wrong} severe ${wrong === 1 ? 'mistake' : 'mistakes'}`}.`,

@@ -83,7 +83,7 @@ const actions = [
 const plan = {
   format: 'netsplit-plan/1',
   title: 'Made up',
-  mission: null,
+  scenario: null,
   seed: null,
   steps: [
     {
@@ -120,7 +120,7 @@ const COMMANDS: readonly object[] = [
   { kind: 'mark-answer', right: { option: 1, why: 'It was cut off.' } },
   { kind: 'dismiss' },
   { kind: 'scores', live: true },
-  { kind: 'set-up', mission: 'election', level: 'L1', clusterSize: 5 },
+  { kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 5 },
   { kind: 'brief' },
   { kind: 'start', chaos: true },
 ]

@@ -44,7 +44,7 @@ export class TargetServer {
     const child = fork(MAIN, [], {
       execArgv: [...serverFlags, ...heap, '--expose-gc', '--import', PROBE],
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-      env: { ...process.env, INSTRUCTOR: '127.0.0.1', PORT: '0', NETSPLIT_DATA: folder },
+      env: { ...process.env, HOST: '127.0.0.1', PORT: '0', NETSPLIT_DATA: folder },
     })
     let output = ''
     for (const stream of [child.stdout, child.stderr])

@@ -98,7 +98,7 @@ function sentencesIn(path: string): string[] {
     // Log messages are for operators and are not translated.
     if (
       node['type'] === 'CallExpression' &&
-      (node['callee'] as { object?: { name?: string } }).object?.name === 'journal'
+      (node['callee'] as { object?: { name?: string } }).object?.name === 'logger'
     )
       return
     if (node['type'] === 'Literal' && typeof node['value'] === 'string') literals.push(node['value'])

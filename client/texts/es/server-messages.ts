@@ -213,7 +213,8 @@ export const sentences: TranslationTable = {
   'Only who belongs to a class is told what it played.': 'Solo quien es de una clase puede saber qué jugó.',
   'Only an instructor of the class can do this.': 'Esto solo puede hacerlo quien dirige la clase.',
   'Only whoever opened the class can do this.': 'Esto solo puede hacerlo quien abrió la clase.',
-  'How long a class is kept needs "retention", one of {0}.': 'Para guardar una clase hace falta "retention", uno de {0}.',
+  'How long a class is kept needs "retention", one of {0}.':
+    'Para guardar una clase hace falta "retention", uno de {0}.',
   'At most {0} links lead to a recording. Revoke one first.':
     'A una grabación llevan como mucho {0} enlaces. Retira uno antes.',
   'A link needs "names", true or false, and "days", a whole number from 1 to {0}.':

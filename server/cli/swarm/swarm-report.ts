@@ -111,7 +111,7 @@ function reportOf(request: SimRequest, { totals, failureReport, elapsedMs }: Swa
             sentence: failureReport.sentence,
             command: failureReport.command,
             shrunk: failureReport.shrunk,
-            trouble: failureReport.problem,
+            problem: failureReport.problem,
           },
     out: failureReport?.file ?? null,
     elapsedMs: Math.round(elapsedMs),

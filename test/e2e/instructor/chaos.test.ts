@@ -159,7 +159,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
       JSON.stringify({
         format: 'netsplit-plan/1',
         title: 'Ring',
-        mission: null,
+        scenario: null,
         seed: null,
         steps: [{ do: 'fault', atMs: 0, type: 'ring', params: {}, durationMs: 60_000 }],
       }),

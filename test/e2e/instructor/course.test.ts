@@ -38,7 +38,7 @@ describe.skipIf(isMissing('chromium'))('the course map', () => {
   test('opens solo practice before the round module has loaded, and remembers played missions', async () => {
     const page = await newIsolatedPage(app.browser)
     let isHeld = true
-    await page.route('**/assets/round-parts-*', async route => {
+    await page.route('**/assets/round-module-*', async route => {
       await until('the start', () => !isHeld)
       await route.continue()
     })

@@ -165,7 +165,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
       /[A-E] led term 1 with 1 of 5 votes: only its own\. It takes 3\./,
     )
     await page.locator('.invariant-status-broken', { hasText: 'quorum-to-lead' }).waitFor()
-    await page.getByRole('button', { name: /^Heron.*1 breach/ }).waitFor()
+    await page.getByRole('button', { name: /^Heron.*1 violation/ }).waitFor()
     // After the round, the debrief links to that moment in the replay.
     await page.getByRole('button', { name: 'End' }).click()
     await page.getByRole('button', { name: 'Really end' }).click()

@@ -31,7 +31,7 @@ describe('an instructor', () => {
     const storedJson = await page.evaluate(() => localStorage.getItem('netsplit-host-classes') ?? '')
     const storedClasses: unknown = JSON.parse(storedJson)
     expect(storedClasses).toMatchObject([{ code, title: 'Thursday group' }])
-    const key = (storedClasses as { storedJson: string }[])[0]?.storedJson ?? ''
+    const key = (storedClasses as { secret: string }[])[0]?.secret ?? ''
     const other = await app.visit(`/instructor#${code}.${key}`)
     await other.getByText('Thursday group').waitFor()
     expect(other.url()).not.toContain(key)

@@ -40,7 +40,14 @@ describe('a worksheet in a class', () => {
     const path = `${work}/handed/sheet.partition-table.r1/${piece?.student}`
     expect((await httpRequest<SubmittedPieceWithContent>(url, path, { keys })).body.content).toMatchObject({
       from: { mission: 'quorum-store', node: 'A' },
-      answers: { rows: [{ mark: 'safe', how: 'Reads ask 2 or 3.' }, {}, {}, { mark: 'repair', how: 'Finish it.' }] },
+      answers: {
+        rows: [
+          { verdict: 'safe', explanation: 'Reads ask 2 or 3.' },
+          {},
+          {},
+          { verdict: 'repair', explanation: 'Finish it.' },
+        ],
+      },
     })
     await httpRequest(url, `${path}/mark`, {
       keys,

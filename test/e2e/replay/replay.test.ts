@@ -205,7 +205,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
       .poll(async () => Number(await page.locator('.diagram-lower').getAttribute('data-witness')))
       .toBeGreaterThan(0)
     await expect
-      .poll(() => page.locator('.diagram-upper').getAttribute('data-marks'))
+      .poll(() => page.locator('.diagram-upper').getAttribute('data-marker-count'))
       .toBe(String(violation?.because.length))
     const box = await diagram.boundingBox()
     if (box === null) throw new Error('no diagram')

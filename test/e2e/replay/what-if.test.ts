@@ -324,11 +324,11 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
         causalPath.filter(n => facts[n]!.kind === 'delivered').length,
       )
       await expect
-        .poll(() => page.locator('.diagram-upper').getAttribute('data-way'))
+        .poll(() => page.locator('.diagram-upper').getAttribute('data-path'))
         .toBe(String(causalPath.length - 1))
     }
     await page.keyboard.press('0')
-    await expect.poll(() => page.locator('.diagram-upper').getAttribute('data-way')).toBe('0')
+    await expect.poll(() => page.locator('.diagram-upper').getAttribute('data-path')).toBe('0')
   })
 
   test("fits what-if, a fork's history and the causal horizon at every size", async () => {

@@ -30,7 +30,12 @@ describe('the class lifecycle', () => {
   test('goes through lobby, briefing, round and debrief, keeps seats for the next round, and closes', async () => {
     const { opened, instructor, students } = await createTestClass(server.url, 3)
     const summary = (await (await fetch(`${server.url}/api/classes/${opened.code}`)).json()) as object
-    expect(summary).toMatchObject({ code: opened.code, title: 'Distributed systems', connectedCount: 3, phase: 'lobby' })
+    expect(summary).toMatchObject({
+      code: opened.code,
+      title: 'Distributed systems',
+      connectedCount: 3,
+      phase: 'lobby',
+    })
     await startRound(instructor)
     expect(instructor.lobby.phase).toBe('round')
     const ada = students[0]!

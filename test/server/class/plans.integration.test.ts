@@ -172,7 +172,7 @@ describe('a replacing plan', () => {
       () => startedFaults(instructor, 0).length === 1 && startedFaults(instructor, 1).length === 1,
     )
     expect(
-      await instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]), instead: false } as never),
+      await instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]), replace: false } as never),
     ).toEqual(refusedWith(/cannot be read/))
     expect(await students[0]!.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]), replace: true })).toEqual({
       ok: false,

@@ -32,7 +32,9 @@ describe('lazy loading of commands', () => {
   test('check imports no mission or simulation statically', () => {
     const read = staticImportsOf('server/cli/commands/check.ts')
     expect(read).toContain('shared/consistency/linearizable/search.ts')
-    expect(read.filter(path => /^shared\/(missions|faults|recording\/replay\.ts|sim\/simulation\.ts)/.test(path))).toEqual([])
+    expect(
+      read.filter(path => /^shared\/(missions|faults|recording\/replay\.ts|sim\/simulation\.ts)/.test(path)),
+    ).toEqual([])
   })
   test('sim imports the simulation, which shows that the import scan works', () =>
     expect(staticImportsOf('server/cli/commands/sim.ts')).toContain('shared/sim/simulation.ts'))

@@ -174,7 +174,7 @@ describe('an invalid recording is rejected with a one-line error', () => {
     ],
     [
       'an upside-down latency',
-      withHeader({ settings: { ...recording.header.settings, latency: { shape: 'uniform', minMs: 9, maxMs: 1 } } }),
+      withHeader({ settings: { ...recording.header.settings, latency: { shape: 'uniform', leastMs: 9, mostMs: 1 } } }),
       'latency',
     ],
     [

@@ -383,7 +383,14 @@ test('the JSON format is stable', () => {
           decisionCount: 'number',
           soundCount: 'number',
           mistakes: [
-            { atMs: 'number', fact: 'number', about: 'string', choice: 'string', isSound: 'boolean', applicableRules: ['string'] },
+            {
+              atMs: 'number',
+              fact: 'number',
+              about: 'string',
+              choice: 'string',
+              isSound: 'boolean',
+              applicableRules: ['string'],
+            },
           ],
         },
         messages: { received: 'number', handled: 'number' },

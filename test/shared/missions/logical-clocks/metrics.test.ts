@@ -31,7 +31,7 @@ const answers = (reply: object): object => ({
   kind: 'replied',
   node: 'A',
   request: 'c0/1',
-  client: 0,
+  customer: 0,
   local: 1,
   reply,
   tookMs: 0,

@@ -125,7 +125,10 @@ describe('a request', () => {
       command: 'A1 or B1 first?',
       waitReason: 'A1, create order 1: 1 [1 0 0]\nB1, pay order 1: 4 [0 4 0]',
     })
-    expect(told(node(), compare(1))).toEqual({ command: 'which came first?', waitReason: 'too few operations are known' })
+    expect(told(node(), compare(1))).toEqual({
+      command: 'which came first?',
+      waitReason: 'too few operations are known',
+    })
   })
 })
 
