@@ -90,7 +90,7 @@ export const missionRegistry: { readonly [id: string]: MissionEntry } = {
   ),
   paxos: register(
     () => import('./paxos/index.ts'),
-    () => import('./paxos/words/es.ts'),
+    () => import('./paxos/es.ts'),
     paxos,
   ),
 }

@@ -1,93 +1,81 @@
-import { wordedIn } from '../worded.ts'
-import type { MessageSpec, Mission } from '../../sim/model/mission.ts'
-import { usualPace } from '../usual/pace.ts'
-import { acceptorActionsIn } from './acceptor.ts'
-import { allows } from './allows.ts'
-import { chaos, chaosLimits } from './chaos.ts'
-import { invariants } from './claims/index.ts'
-import { metrics } from './figures.ts'
-import { misconceptions } from './misconceptions.ts'
-import { lateMessageIn } from './positions/late-letter.ts'
-import { twoGatesIn } from './positions/two-gates.ts'
-import { proposerActionsIn } from './proposer.ts'
-import { levels, rules } from './rules.ts'
-import { betsIn } from './shown/bets.ts'
-import { botLogIn } from './shown/diary.ts'
-import { drawingIn } from './shown/drawing.ts'
-import { tellFactIn } from './shown/facts.ts'
-import { debriefIn } from './shown/hindsight.ts'
-import { tellingIn } from './shown/view.ts'
-import { hear, openBallots, state, timings } from './state.ts'
-import type { Message, Paxos } from './types.ts'
-import { english } from './words/en.ts'
-import type { PaxosWords } from './words/en.ts'
-import { workload } from './workload.ts'
+// The mission `paxos`: one instance of single-decree Paxos chooses each flight's gate. Start reading at protocol.ts.
 
-const about: MessageSpec<Message>['subject'] = ({ flight, number }) => `${flight}.${number}`
+import type { Mission } from '../../sim/model/mission.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
+import { FAULT_LIMITS_WITH_CLOCKS, handlesMessagesManually } from '../kit/defaults.ts'
+import { defineMission } from '../kit/define-mission.ts'
+import type { WorkloadDefinition } from '../kit/define-mission.ts'
+import { createButtons } from './buttons.ts'
+import { createDebrief } from './debrief.ts'
+import { english } from './en.ts'
+import type { PaxosText } from './en.ts'
+import { invariants } from './invariants.ts'
+import { metrics } from './metrics.ts'
+import { createLateMessage } from './positions/late-message.ts'
+import { createTwoGates } from './positions/two-gates.ts'
+import { protocol } from './protocol.ts'
+import { GATES, parseGate, timings } from './state.ts'
+import type { Paxos } from './state.ts'
+import { createView } from './view.ts'
 
 /**
- * One gate for each flight, for ever. Every flight is a single-decree Paxos of its own, and every node is proposer,
- * acceptor and learner (Lamport, “Paxos Made Simple”, 2001, section 2).
+ * Clients ask about one flight after another. Client 0 is one flight ahead, and requests a gate that no other client
+ * does. Most proposers therefore find an accepted value that differs from their client's. They also start at about the
+ * same time, so they duel.
  */
-const base: Omit<
-  Mission<Paxos>,
-  | 'title'
-  | 'lesson'
-  | 'actions'
-  | 'refusals'
-  | 'view'
-  | 'describeMessage'
-  | 'describeRequest'
-  | 'describeReply'
-  | 'badge'
-> = {
-  id: 'paxos',
-  version: 2,
-  nodes: { min: 3, defaultCount: 5, max: 7 },
-  timings,
-  ...usualPace,
-  initialState: state,
-  messages: {
-    prepare: { glyph: 'R', family: 'ask', name: 'PREPARE', subject: about },
-    promise: { glyph: 'Y', family: 'answer', name: 'PROMISE', subject: about },
-    accept: { glyph: 'S', family: 'order', name: 'ACCEPT', subject: about },
-    accepted: { glyph: 'K', family: 'answer', name: 'ACCEPTED', subject: about },
-    no: { glyph: 'N', family: 'answer', name: 'NO', subject: about, isHollow: () => true },
-    chosen: { glyph: 'X', family: 'beat', name: 'CHOSEN', subject: about },
+const workload: WorkloadDefinition<Paxos> = {
+  clientCount: (nodes, level) => Math.min(nodes, handlesMessagesManually(level) ? 3 : 4),
+  thinkTimeMs: level => (handlesMessagesManually(level) ? [8_000, 18_000] : [10_000, 24_000]),
+  deadlineMs: 60_000,
+  operation(client, n, _rng, _session, _timings, _roles, sharedRng) {
+    const isAhead = client === 0
+    const flight = isAhead ? n + 1 : n
+    const firstGateIndex = sharedRng.between('wish', String(flight), 0, GATES.length - 1)
+    const offset = isAhead ? 0 : 1 + (client % (GATES.length - 1))
+    return { kind: 'gate', flight, wish: parseGate(GATES[(firstGateIndex + offset) % GATES.length]) }
   },
-  onDelivery: hear,
-  timers: self => ({ rest: openBallots(self)[0]?.ballot.dueMs ?? null }),
-  rules,
-  levels,
-  misconceptions,
-  workload,
-  pay: { wrongCosts: 3, payer: ({ values }) => values['node'] as string | undefined },
-  invariants,
-  metrics,
-  allowsClockFaults: true,
-  faultPlan: chaos,
-  randomFaultLimits: chaosLimits,
-  allows,
 }
 
-/** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function paxosIn(words: PaxosWords): Mission<Paxos> {
-  return {
-    ...base,
-    ...wordedIn(base, words),
-    title: words.title,
-    lesson: words.lesson,
-    actions: { ...acceptorActionsIn(words.keys), ...proposerActionsIn(words) },
-    positions: { 'two-gates': twoGatesIn(words.positions), 'late-letter': lateMessageIn(words.positions) },
-    refusals: words.refusals,
-    bets: betsIn(words.debrief),
-    debrief: debriefIn(words.debrief),
-    botLog: botLogIn(words.debrief),
-    describeFact: tellFactIn(words.facts),
-    drawing: drawingIn(words),
-    ...tellingIn(words.screen),
-  }
-}
+const delayOneSender = {
+  do: 'fault',
+  type: 'latency',
+  params: { from: ['any'], to: ['all'], extraMs: 8_000, spreadMs: 4_000, share: 100, shape: 'uniform', correlation: 0 },
+} as const
 
-export const paxos = paxosIn(english)
-export { paxos as mission, paxosIn as createMission }
+/**
+ * One node's messages are delayed, so that they arrive after higher ballots have been promised. A minority is then
+ * partitioned, and returns with outdated ballots. A power failure tests whether promises were persisted. Finally, one
+ * node's messages are delayed again.
+ */
+const plan: readonly MissionStep[] = [
+  { ...delayOneSender, atMs: 25_000, jitterMs: 10_000, durationMs: 60_000 },
+  { do: 'fault', atMs: 110_000, jitterMs: 8_000, type: 'partition', params: { side: ['half'] }, durationMs: 25_000 },
+  { do: 'fault', atMs: 175_000, jitterMs: 10_000, type: 'power-cut', params: { nodes: ['half'] }, durationMs: 6_000 },
+  { ...delayOneSender, atMs: 210_000, jitterMs: 10_000, durationMs: 60_000 },
+]
+
+export const createMission = (t: PaxosText): Mission<Paxos> =>
+  defineMission<Paxos>(t, {
+    id: 'paxos',
+    version: 2,
+    setup: {
+      nodes: { min: 3, defaultCount: 5, max: 7 },
+      timings,
+      positions: { 'two-gates': createTwoGates(t.positions), 'late-letter': createLateMessage(t.positions) },
+    },
+    protocol,
+    workload,
+    // The safety of Paxos does not depend on clocks.
+    faults: { plan, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true },
+    scoring: {
+      invariants,
+      metrics,
+      pay: { wrongCosts: 3, payer: ({ values: { node } }) => (typeof node === 'string' ? node : undefined) },
+    },
+    buttons: createButtons(t),
+    view: createView(t),
+    debrief: createDebrief(t.debrief),
+  })
+
+export const paxos = createMission(english)
+export { paxos as mission }

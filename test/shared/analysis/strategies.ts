@@ -2,7 +2,7 @@ import { watchEarned } from '#shared/analysis/earned.ts'
 import type { Earned } from '#shared/analysis/earned.ts'
 import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
-import { proposing } from '#shared/missions/paxos/rules.ts'
+import { proposeRule } from '#shared/missions/paxos/protocol.ts'
 import type { Rule, Mission } from '#shared/sim/model/mission.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
 
@@ -122,7 +122,7 @@ const agreeing: typeof refusing = {
     promise: { when: isUnhandledMessage },
     accept: { when: isUnhandledMessage },
     no: { when: () => false },
-    propose: { act: proposing((_highest, wish) => wish).act as Rule<MissionTypes>['act'] },
+    propose: { act: proposeRule((_highest, requested) => requested).act as Rule<MissionTypes>['act'] },
   },
   sharding: {
     take: { when: (_self, event) => event.on === 'message' },

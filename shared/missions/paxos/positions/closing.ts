@@ -1,48 +1,54 @@
-import { formatClock } from '../../../i18n/format.ts'
-import type { ClosingQuestion } from '../../../sim/model/view/position.ts'
-import type { NodeId } from '../../../sim/model/types.ts'
-import { slotOf } from '../state.ts'
-import type { Disk, Gate, Message, Slot } from '../types.ts'
-import type { PositionWords } from './words-en.ts'
+// The closing question of both start positions. Each is about one flight and one decision of node A.
 
-/** What the start positions share: each is about one flight, and about one key of A. */
+import { formatClock } from '../../../i18n/format.ts'
+import type { Fact } from '../../../sim/model/facts.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import type { ClosingQuestion } from '../../../sim/model/view/position.ts'
+import type { PaxosText } from '../en.ts'
+import { acceptorState } from '../protocol.ts'
+import type { AcceptorState, Gate, Message, Paxos } from '../state.ts'
 
 export const FLIGHT = 1
 
-/** Disks by node. */
-export type Slots = { readonly [node: NodeId]: Omit<Slot, 'flight'> }
+export type PositionText = PaxosText['positions']
+export type AcceptorStates = { readonly [node: NodeId]: Omit<AcceptorState, 'flight'> }
 
-/** The picture of these disks, and a watch for how the round ends. `isKey`: whether A's decision sent this letter. */
-export function closingOf(
-  slots: Slots,
-  isKey: (message: Message) => boolean,
-  say: PositionWords['ending'],
-  { legend, ...told }: PositionWords['twoGates']['closing'],
+/** The index of the accepted proposal in a row of the picture, after the promise. */
+const ACCEPTED_COLUMN = 1
+
+/** Builds a closing question that pictures `acceptors`. `isDecision` selects the message that shows what A decided. */
+export function createClosing(
+  acceptors: AcceptorStates,
+  isDecision: (message: Message) => boolean,
+  t: PositionText['outcome'],
+  { legend, question, answer }: PositionText['twoGates']['closing'],
 ): ClosingQuestion {
-  const rows = Object.entries(slots).map(([node, { promised, accepted }]) => [node, [promised, say.cell(accepted)]])
   function watch(): ReturnType<ClosingQuestion['watch']> {
-    const broken = new Set<string>()
-    const gates = new Map<NodeId, Gate | undefined>()
-    let key: string | null = null
+    const violated = new Set<string>()
+    const latestValues = new Map<NodeId, Gate | undefined>()
+    let decision: string | null = null
+
+    function verdict(): string {
+      if (violated.has('agreement')) return t.verdicts.twoValues
+      if (violated.size > 0) return t.verdicts.harmlessViolation
+      return decision === null ? t.verdicts.undecided : t.verdicts.safe
+    }
     return {
-      onFact(fact) {
-        if (fact.kind === 'breached' && fact.values['flight'] === FLIGHT) broken.add(fact.claim)
-        if (fact.kind === 'stored') gates.set(fact.node, slotOf(fact.disk as Disk, FLIGHT).accepted?.gate)
-        if (fact.kind !== 'sent' || fact.node !== 'A') return
-        const message = fact.body as Message
-        if (message.flight === FLIGHT && isKey(message)) key ??= say.key(message, formatClock(fact.atMs, 'm:ss'))
+      onFact(fact: Fact<Paxos>) {
+        if (fact.kind === 'breached' && fact.values['flight'] === FLIGHT) violated.add(fact.claim)
+        if (fact.kind === 'stored') latestValues.set(fact.node, acceptorState(fact.disk, FLIGHT).accepted?.gate)
+        if (fact.kind === 'sent' && fact.node === 'A' && fact.body.flight === FLIGHT && isDecision(fact.body))
+          decision ??= t.decision(fact.body, formatClock(fact.atMs, 'm:ss'))
       },
-      outcome: () => ({
-        verdict:
-          say.verdicts[broken.has('agreement') ? 'two' : broken.size > 0 ? 'lucky' : key === null ? 'open' : 'kept'],
-        story: key ?? '',
-        lostFrom: Object.fromEntries(
-          Object.entries(slots).flatMap(([node, { accepted }]) =>
-            accepted !== null && (gates.get(node) ?? accepted.gate) !== accepted.gate ? [[node, 1]] : [],
-          ),
-        ),
-      }),
+      outcome() {
+        const overwritten = Object.entries(acceptors).filter(
+          ([node, { accepted }]) => accepted !== null && (latestValues.get(node) ?? accepted.gate) !== accepted.gate,
+        )
+        const lostFrom = Object.fromEntries(overwritten.map(([node]) => [node, ACCEPTED_COLUMN]))
+        return { verdict: verdict(), story: decision ?? '', lostFrom }
+      },
     }
   }
-  return { ...told, picture: { legend, lost: say.lost, rows: Object.fromEntries(rows) }, watch }
+  const rows = Object.entries(acceptors).map(([node, { promised, accepted }]) => [node, [promised, t.cell(accepted)]])
+  return { question, answer, picture: { legend, lost: t.lost, rows: Object.fromEntries(rows) }, watch }
 }

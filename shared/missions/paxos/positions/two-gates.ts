@@ -1,37 +1,36 @@
-import type { StartPosition } from '../../../sim/model/view/position.ts'
-import type { Paxos } from '../types.ts'
-import { closingOf, FLIGHT } from './closing.ts'
-import type { Slots } from './closing.ts'
-import type { PositionWords } from './words-en.ts'
+// A proposer must adopt the report with the highest ballot, not the most common one.
+//
+// B got promises for ballot 12 from A, B and C, and E got promises for 15 from C, D and E. West is chosen, but no node
+// knows it. A can reach only B and C: two promises report south, the highest reports west, and A's client wants north.
 
-/**
- * B got promises for 12 from A, B and C, and E got them for 15 from C, D and E. West is chosen, and nobody knows. A
- * hears only B and C: two reports say south, the highest says west, and its customer wants north.
- */
+import type { StartPosition } from '../../../sim/model/view/position.ts'
+import type { Paxos } from '../state.ts'
+import { createClosing, FLIGHT } from './closing.ts'
+import type { AcceptorStates, PositionText } from './closing.ts'
+
 const SOUTH = { promised: 12, accepted: { number: 12, gate: 'south' } } as const
 const WEST = { promised: 15, accepted: { number: 15, gate: 'west' } } as const
-const SLOTS: Slots = { A: SOUTH, B: SOUTH, C: WEST, D: WEST, E: WEST }
-/** For so long D and E are away, and no other customer comes. In ms. */
-const AWAY_MS = 45_000
+const ACCEPTORS: AcceptorStates = { A: SOUTH, B: SOUTH, C: WEST, D: WEST, E: WEST }
+/** How long D and E are partitioned from the rest. Only A's client sends requests during that time. */
+const PARTITION_MS = 45_000
 
-/** The position in the words of a language. */
-export const twoGatesIn = ({ twoGates: say, ending }: PositionWords): StartPosition<Paxos> => ({
-  ...say.told,
+export const createTwoGates = ({ twoGates: t, outcome }: PositionText): StartPosition<Paxos> => ({
+  ...t.intro,
   nodes: 5,
   minutes: 2,
   seats: ['A'],
   initialState(id, { disk, memory }) {
-    const slot = SLOTS[id]
-    return { disk: { ...disk, slots: slot === undefined ? [] : [{ flight: FLIGHT, ...slot }] }, memory }
+    const acceptor = ACCEPTORS[id]
+    return { disk: { ...disk, slots: acceptor === undefined ? [] : [{ flight: FLIGHT, ...acceptor }] }, memory }
   },
   firstRequests: [
     { atMs: 2_000, node: 'A', operation: { kind: 'gate', flight: FLIGHT, wish: 'north' } },
-    ...['D', 'B', 'E'].map((node, at) => ({
-      atMs: AWAY_MS + 12_000 * (at + 1),
+    ...['D', 'B', 'E'].map((node, index) => ({
+      atMs: PARTITION_MS + 12_000 * (index + 1),
       node,
       operation: { kind: 'gate', flight: FLIGHT, wish: 'south' } as const,
     })),
   ],
-  faultPlan: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['D', 'E'] }, durationMs: AWAY_MS }],
-  closing: closingOf(SLOTS, ({ kind }) => kind === 'accept', ending, say.closing),
+  faultPlan: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['D', 'E'] }, durationMs: PARTITION_MS }],
+  closing: createClosing(ACCEPTORS, ({ kind }) => kind === 'accept', outcome, t.closing),
 })

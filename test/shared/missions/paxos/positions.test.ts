@@ -6,17 +6,17 @@ import { describeFact } from '#shared/describe/facts.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { debriefSteps } from '#shared/debrief/debrief.ts'
 import { missions } from '#shared/missions/index.ts'
-import { english } from '#shared/missions/paxos/positions/words-en.ts'
+import { english } from '#shared/missions/paxos/en.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWatched } from '../contract/rounds.ts'
-import { erring, playedFrom } from './erring.ts'
+import { playFrom, withFaultyA } from './faulty-node.ts'
 
 const mission = missions['paxos']!
-const { verdicts } = english.ending
+const { verdicts } = english.positions.outcome
 const SEEDS = seedsUpTo(sampleSize({ test: 2, soak: 100 }))
 
 describe.each(Object.entries(mission.positions!))('%s', (id, position) => {
-  test('has a short brief, and a plan that may be played', () => {
+  test('has a short briefing and a valid fault plan', () => {
     expect(position.brief.split(' ').length).toBeLessThanOrEqual(60)
     const plan = {
       format: PLAN_FORMAT,
@@ -28,7 +28,7 @@ describe.each(Object.entries(mission.positions!))('%s', (id, position) => {
     expect(validatePlan(plan, { nodes: position.nodes })).toBeNull()
   })
 
-  test('from it, bots that play well break nothing under random faults', () => {
+  test('correct bots violate no invariant under random faults', () => {
     for (const seed of SEEDS) {
       const plan = { seed, nodes: 5, durationMs: 200_000, rules: 'good', chaos: 'random', position: id } as const
       expect(playWatched(mission.id, plan).violations).toEqual([])
@@ -36,40 +36,40 @@ describe.each(Object.entries(mission.positions!))('%s', (id, position) => {
   })
 })
 
-test('in two-gates a student chooses between two reported gates, and the more frequent one is a second gate', () => {
+test('two-gates: proposing the most common report instead of the highest violates agreement', () => {
   for (const seed of SEEDS) {
-    const good = playedFrom(mission, 'two-gates', seed)
-    expect(good.ending, `seed ${seed}`).toMatchObject({
-      verdict: verdicts.kept,
+    const good = playFrom(mission, 'two-gates', seed)
+    expect(good.outcome, `seed ${seed}`).toMatchObject({
+      verdict: verdicts.safe,
       story: expect.stringMatching(/^A proposed west/),
     })
-    expect(good.ending.lostFrom).toEqual({ A: 1, B: 1 })
-    expect(playedFrom(erring, 'two-gates', seed).ending.verdict, `seed ${seed}`).toBe(verdicts.two)
+    expect(good.outcome.lostFrom).toEqual({ A: 1, B: 1 })
+    expect(playFrom(withFaultyA, 'two-gates', seed).outcome.verdict, `seed ${seed}`).toBe(verdicts.twoValues)
   }
 })
 
-test('in late-letter a student meets a proposal after a crash, which only the promise on disk forbids', () => {
+test('late-letter: a restarted acceptor must reject a delayed Accept below its persisted promise', () => {
   for (const seed of SEEDS) {
-    const { facts, ending } = playedFrom(mission, 'late-letter', seed)
-    const back = facts.findIndex(({ kind }) => kind === 'restarted')
-    const no = facts.find(fact => fact.kind === 'sent' && fact.node === 'A' && fact.body.kind === 'no')
-    expect(ending.verdict, `seed ${seed}`).toBe(verdicts.kept)
-    expect(no, `seed ${seed}`).toMatchObject({ body: { to: 'accept', number: 14 } })
-    expect(facts.slice(0, back)).not.toContain(no)
-    expect(back).toBeGreaterThan(0)
-    expect(playedFrom(erring, 'late-letter', seed).facts, `seed ${seed}`).toContainEqual(
+    const { facts, outcome } = playFrom(mission, 'late-letter', seed)
+    const restartIndex = facts.findIndex(({ kind }) => kind === 'restarted')
+    const rejection = facts.find(fact => fact.kind === 'sent' && fact.node === 'A' && fact.body.kind === 'no')
+    expect(outcome.verdict, `seed ${seed}`).toBe(verdicts.safe)
+    expect(rejection, `seed ${seed}`).toMatchObject({ body: { to: 'accept', number: 14 } })
+    expect(facts.slice(0, restartIndex)).not.toContain(rejection)
+    expect(restartIndex).toBeGreaterThan(0)
+    expect(playFrom(withFaultyA, 'late-letter', seed).facts, `seed ${seed}`).toContainEqual(
       expect.objectContaining({ claim: 'promise-kept' }),
     )
   }
 })
 
-describe('a second gate', () => {
-  const { recording, facts } = playedFrom(erring, 'two-gates', 1)
+describe('a violation of agreement', () => {
+  const { recording, facts } = playFrom(withFaultyA, 'two-gates', 1)
   const violation = facts
     .filter(fact => fact.kind === 'breached')
     .find(({ claim: invariant }) => invariant === 'agreement')!
 
-  test('is pictured in the reveal when it is chosen, with both majorities, whatever comes later', () => {
+  test('appears in the debrief with both majorities, at the moment when the second value is chosen', () => {
     const debrief = runToCompletion(debriefSteps(mission, recording, 0))
     const worst = debrief.worst!
     expect(worst.atMs).toBe(Math.ceil(violation.atMs / 1_000) * 1_000)
@@ -83,7 +83,7 @@ describe('a second gate', () => {
     ])
   })
 
-  test('has a witness whose writes name gate and number', () => {
+  test('has a witness whose writes name the value and the ballot', () => {
     const steps = violation.because.map(n => describeFact(facts[n]!, mission, violation))
     expect([steps[0], steps[3]]).toEqual(['C accepts west #15 for flight 1.', 'A accepts south #21 for flight 1.'])
   })

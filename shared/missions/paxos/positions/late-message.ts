@@ -1,0 +1,87 @@
+// A promise must survive a crash.
+//
+// Only A can reach both proposers, so both majorities need it. A promises ballot 14 to D and 15 to E, and crashes
+// before it accepts anything. D's delayed Accept arrives after the restart, and only the promise on A's disk keeps it
+// from a majority.
+
+import type { PlanStep } from '../../../sim/model/plan.ts'
+import type { StartPosition } from '../../../sim/model/view/position.ts'
+import { acceptorState } from '../protocol.ts'
+import type { Disk, Paxos } from '../state.ts'
+import { createClosing, FLIGHT } from './closing.ts'
+import type { AcceptorStates, PositionText } from './closing.ts'
+
+const NORTH = { promised: 14, accepted: { number: 14, gate: 'north' } } as const
+const WEST = { promised: 15, accepted: { number: 15, gate: 'west' } } as const
+const ACCEPTORS_AT_RESTART: AcceptorStates = {
+  A: { promised: 15, accepted: null },
+  B: WEST,
+  C: NORTH,
+  D: NORTH,
+  E: WEST,
+}
+/** The scripted part is over by this time, whatever A decides. */
+const SCRIPT_END_MS = 75_000
+/** D backs off until its client has timed out, because a new ballot would replace the promise under test. */
+const D_BACKOFF_MS = 60_000
+
+const blockLinks = (from: string[], to: string[]): PlanStep => ({
+  do: 'fault',
+  atMs: 0,
+  type: 'one-way',
+  params: { from, to },
+  durationMs: SCRIPT_END_MS,
+})
+
+const faultPlan: readonly PlanStep[] = [
+  blockLinks(['B', 'E'], ['C', 'D']),
+  blockLinks(['C', 'D'], ['B', 'E']),
+  {
+    do: 'fault',
+    atMs: 0,
+    when: { kind: 'reached', milestone: 'a-has-promised' },
+    type: 'hold',
+    params: { from: ['D'], to: ['A'] },
+    durationMs: SCRIPT_END_MS,
+  },
+  {
+    do: 'fault',
+    id: 'a-crashes',
+    atMs: 0,
+    when: { kind: 'reached', milestone: 'e-has-proposed' },
+    type: 'crash',
+    params: { nodes: ['A'] },
+    durationMs: 7_000,
+  },
+  // Ends all faults, which restarts A and releases D's Accept.
+  { do: 'halt', atMs: 0, when: { kind: 'after', fault: 'a-crashes', ms: 2_000 } },
+]
+
+const acceptorAtSeat = (disks: readonly Disk[], seat: number) => disks[seat] && acceptorState(disks[seat], FLIGHT)
+
+export const createLateMessage = ({ lateMessage: t, outcome }: PositionText): StartPosition<Paxos> => ({
+  ...t.intro,
+  nodes: 5,
+  minutes: 2,
+  seats: ['A'],
+  initialState: (id, { disk, memory }) => ({ disk: id === 'D' ? { ...disk, restMs: D_BACKOFF_MS } : disk, memory }),
+  firstRequests: [
+    { atMs: 1_000, node: 'D', operation: { kind: 'gate', flight: FLIGHT, wish: 'north' } },
+    { atMs: 10_000, node: 'E', operation: { kind: 'gate', flight: FLIGHT, wish: 'west' } },
+    { atMs: SCRIPT_END_MS, node: 'A', operation: { kind: 'gate', flight: FLIGHT, wish: 'south' } },
+    { atMs: SCRIPT_END_MS + 15_000, node: 'B', operation: { kind: 'gate', flight: FLIGHT, wish: 'north' } },
+  ],
+  faultPlan,
+  milestones: {
+    'a-has-promised': { isReached: disks => (acceptorAtSeat(disks, 0)?.promised ?? 0) > 0 },
+    'e-has-proposed': { isReached: disks => (acceptorAtSeat(disks, 4)?.accepted ?? null) !== null },
+  },
+  closing: createClosing(
+    ACCEPTORS_AT_RESTART,
+    message =>
+      message.number === NORTH.promised &&
+      (message.kind === 'accepted' || (message.kind === 'no' && message.to === 'accept')),
+    outcome,
+    t.closing,
+  ),
+})

@@ -1,0 +1,44 @@
+import { paxos } from '#shared/missions/paxos/index.ts'
+import { proposeRule } from '#shared/missions/paxos/protocol.ts'
+import type { Paxos } from '#shared/missions/paxos/state.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Mission, Rule } from '#shared/sim/model/mission.ts'
+import { playWithStudents } from '../../debrief/students.ts'
+
+/** Returns a rule that behaves like `wrong` at node A, and like `correct` at the other nodes. */
+const wrongAtA = (correct: Rule<Paxos>, wrong: Pick<Rule<Paxos>, 'when' | 'act'>): Rule<Paxos> => ({
+  ...correct,
+  when: (self, event) => (self.id === 'A' ? wrong : correct).when(self, event),
+  act: (self, event, rng) => (self.id === 'A' ? wrong : correct).act(self, event, rng),
+})
+
+/** The mission in which A always proposes south, and accepts every proposal. */
+export const withFaultyA = {
+  ...paxos,
+  rules: {
+    ...paxos.rules,
+    propose: wrongAtA(
+      paxos.rules['propose']!,
+      proposeRule(() => 'south'),
+    ),
+    accept: wrongAtA(paxos.rules['accept']!, paxos.misconceptions['last-letter-wins']!.replaces['accept']!),
+    no: wrongAtA(paxos.rules['no']!, { ...paxos.rules['no']!, when: () => false }),
+  },
+} as unknown as Mission
+
+/** Plays two minutes from a start position, with a simulated student at A who reacts in 2 to 12 s. */
+export function playFrom(mission: Mission, position: string, seed: number) {
+  const facts: Fact[] = []
+  const watch = mission.positions![position]!.closing.watch()
+  const onFact = (fact: Fact): void => void facts.push(fact)
+  const { recording } = playWithStudents(mission, {
+    seed,
+    seats: [0],
+    position,
+    durationMs: 120_000,
+    reactionS: [2, 12],
+    onFact,
+  })
+  for (const fact of facts) watch.onFact(fact)
+  return { recording, facts, outcome: watch.outcome() }
+}
