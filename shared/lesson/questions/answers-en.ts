@@ -198,15 +198,15 @@ export const answers: MissionAnswers = {
   paxos: [
     {
       option: 2,
-      why: 'The proposer of 23 counts on your report. If you accepted 14 now, north could be chosen without its knowing.',
+      why: 'The proposer of ballot 23 relies on your promise. If you accepted 14 now, north could be chosen without that proposer knowing.',
     },
     {
       option: 2,
-      why: 'Only the highest number counts. If south had been chosen with number 14, the proposal with number 22 would have been south too.',
+      why: 'Only the highest ballot counts. If south had been chosen with ballot 14, the proposal with ballot 22 would have been south too.',
     },
     {
       option: 1,
-      why: 'Safety never rests on time. But nothing makes a duel end: random rests or one leader only make that likely.',
+      why: 'Safety never depends on timing, but nothing guarantees that a duel ends. A random backoff or a single leader only makes that likely.',
     },
     {
       option: 1,
@@ -214,15 +214,15 @@ export const answers: MissionAnswers = {
     },
     {
       option: 1,
-      why: 'The last acceptor of that majority writes it to disk. From then on it is chosen, though no node knows it yet.',
+      why: 'The value is chosen when the last acceptor of that majority persists it, although no node knows it yet.',
     },
     {
       option: 0,
-      why: 'The majority that promised 35 shares a node with the one that chose. And every proposal between the two was north, for the same reason.',
+      why: 'The majority that promised ballot 35 shares a node with the majority that chose north. Every proposal in between was north for the same reason.',
     },
     {
       option: 1,
-      why: 'A leader only keeps duels away. Numbers and majorities keep the choice safe with any number of proposers.',
+      why: 'A leader only prevents duels. Ballots and majorities keep the choice safe with any number of proposers.',
     },
   ],
   sharding: [

@@ -210,15 +210,15 @@ export const answers: MissionAnswers = {
   paxos: [
     {
       option: 2,
-      why: 'Quien propone el 23 cuenta con lo que le dijiste. Si ahora aceptaras el 14, podría elegirse norte sin que lo supiera.',
+      why: 'El proposer del ballot 23 confía en tu promesa. Si ahora aceptaras el 14, podría elegirse norte sin que lo supiera.',
     },
     {
       option: 2,
-      why: 'Solo cuenta el número más alto. Si se hubiera elegido sur con el 14, la propuesta con el 22 también habría sido sur.',
+      why: 'Solo cuenta el ballot más alto. Si se hubiera elegido sur con el 14, la propuesta con el 22 también habría sido sur.',
     },
     {
       option: 1,
-      why: 'La seguridad nunca depende del tiempo. Pero nada obliga a un duelo a acabar: descansos al azar o un líder solo lo hacen probable.',
+      why: 'La seguridad nunca depende del tiempo. Pero nada obliga a un duelo a acabar: un backoff aleatorio o un líder solo lo hacen probable.',
     },
     {
       option: 1,
@@ -226,7 +226,7 @@ export const answers: MissionAnswers = {
     },
     {
       option: 1,
-      why: 'El último aceptador de esa mayoría la escribe en disco. Desde entonces está elegida, aunque ningún nodo lo sepa aún.',
+      why: 'El último acceptor de esa mayoría persiste la propuesta. Desde entonces está elegida, aunque ningún nodo lo sepa aún.',
     },
     {
       option: 0,
@@ -234,7 +234,7 @@ export const answers: MissionAnswers = {
     },
     {
       option: 1,
-      why: 'Un líder solo evita los duelos. Los números y las mayorías protegen la elección con cualquier cantidad de proponentes.',
+      why: 'Un líder solo evita los duelos. Los ballots y las mayorías protegen la elección con cualquier cantidad de proposers.',
     },
   ],
   sharding: [

@@ -13,106 +13,117 @@ const formatProposal = (report: Report): string => (report === null ? 'nothing' 
 
 const lesson: Lesson = {
   brief:
-    'Each flight needs one gate, for ever. Every try has a number. A gate is chosen when a majority accepts it with the same number, even if nobody hears that. So first ask a majority to promise: no lower numbers. Two majorities always share a node, so somebody reports any chosen gate. Propose the reported gate with the highest number.',
+    'Each flight needs one gate: its value. A value is chosen once a majority of acceptors accepts it with the same ballot (attempt number). To propose, first get a majority to promise to reject lower ballots. Two majorities always share a node, so some promise reports any chosen value. Propose the reported value with the highest ballot.',
   ruleCard: {
-    title: 'Rules of one gate',
+    title: 'Rules of Paxos',
     rules: [
-      { strong: 'Below your promise? Say no.', rest: 'Else promise, or accept.' },
+      { strong: 'Reject a ballot below your promise.', rest: 'Otherwise promise or accept.' },
       { strong: 'Get promises from a majority', rest: 'before you propose. You count too.' },
-      { strong: 'Did any report a gate?', rest: 'Propose that of the highest number. Else your client’s.' },
-      { strong: 'Chosen', rest: 'is what a majority accepted with the same number.' },
-      { strong: 'No majority? Rest', rest: 'until your ring ends, then ask again.' },
+      {
+        strong: 'Propose the reported gate with the highest ballot.',
+        rest: 'If there is none, propose your client’s.',
+      },
+      { strong: 'A gate is chosen', rest: 'when a majority accepts it with the same ballot.' },
+      { strong: 'No majority? Back off', rest: 'until your timer ends, then retry.' },
     ],
   },
   runbook: [
     {
       atMs: 0,
-      cue: 'Nobody leads. Who has a client proposes, and all accept. Clients of one flight want different gates.',
+      cue: 'There is no leader. Every node is an acceptor, and a node with a client is also a proposer. Clients want different gates for the same flight.',
     },
     {
       atMs: 25_000,
-      cue: 'Make one node slow. Its letters come when higher numbers have been promised.',
+      cue: 'Delay one node’s messages. They will arrive after higher ballots have been promised.',
       faultType: 'latency',
-      question: 'You promised 23. Now "accept north #14" arrives. What do you do?',
-      answers: ['Accept: it was sent first', 'Accept if I have no gate yet', 'Say no'],
+      question: 'You promised ballot 23. Now an Accept for north #14 arrives. What do you do?',
+      answers: ['Accept: it was sent first', 'Accept if I have no gate yet', 'Reject it'],
     },
     {
       atMs: 110_000,
-      cue: 'Cut off a minority. It can ask, but it cannot choose. Afterwards it learns the gate from the promises.',
+      cue: 'Partition a minority from the rest. It can send Prepare, but cannot choose a value. After the heal, it learns the value from the promises.',
       faultType: 'partition',
-      question: 'Three of five promise. They report nothing, south #14, and west #22. What do you propose?',
+      question: 'Three of five acceptors promise. They report nothing, south #14 and west #22. What do you propose?',
       answers: ['My client’s gate', 'South', 'West'],
     },
     {
       atMs: 175_000,
-      cue: 'Cut the power of some nodes. Their tries are gone. Their promises and gates are on disk.',
+      cue: 'Cause a power failure at some nodes. Their attempts are lost, but their promises and accepted proposals were persisted.',
       faultType: 'power-cut',
     },
     {
       atMs: 210_000,
-      cue: 'Make a node slow again. Look for two proposers who beat each other with higher numbers.',
+      cue: 'Delay a node’s messages again. Look for duelling proposers, which preempt each other with higher ballots.',
       faultType: 'latency',
-      question: 'Two proposers beat each other again and again. What can go wrong?',
-      answers: ['Two gates are chosen', 'It takes long, perhaps for ever', 'Nothing'],
+      question: 'Two proposers keep preempting each other. What can go wrong?',
+      answers: ['Two gates are chosen', 'The choice may be delayed for ever', 'Nothing'],
     },
   ],
   questions: [
     {
-      question: 'One promise of three reports south. The other two nodes are silent. Why must you propose south?',
+      question: 'One of your three promises reports south. The other two nodes are silent. Why must you propose south?',
       facts: 'adopt-highest',
-      answers: ['South is chosen', 'South may be chosen', 'South was wanted first'],
+      answers: ['South is chosen', 'South may be chosen', 'South was requested first'],
     },
     {
       question: 'At which moment is a gate chosen?',
       facts: 'chosen-before-said',
-      answers: ['A majority has promised', 'A majority has accepted one number', 'The proposer hears of it'],
+      answers: ['A majority has promised', 'A majority has accepted the same ballot', 'The proposer learns the result'],
+    },
+    {
+      question: 'North is chosen with ballot 12. Later, a proposal with ballot 35 is accepted. What is its value?',
+      facts: 'agreement',
+      answers: ['North', 'The gate that its client wants', 'It is impossible to know'],
     },
     {
       question:
-        'North is chosen with number 12. Later a proposal with number 35 is accepted too. Which gate does it have?',
-      facts: 'agreement',
-      answers: ['North', 'The gate that its client wants', 'Nobody can know'],
-    },
-    {
-      question: 'Real systems elect one proposer. What happens if two believe that they are the one?',
+        'Real systems elect one proposer as leader. What happens if two nodes both believe that they are the leader?',
       facts: 'tries',
       answers: ['Two values may be chosen', 'It may be slow, but it stays safe', 'Acceptors must stop'],
     },
   ],
   glossary: {
-    consensus: 'Nodes agree on one value, and it never changes.',
-    proposer: 'A node that asks for promises, and then proposes a value with its number.',
-    acceptor: 'A node that promises and accepts. It keeps both on disk.',
-    'proposal number': 'It puts tries in order. Its last digit is the seat, so no two nodes use the same.',
-    promise: 'An acceptor will accept no lower number. It also reports the last proposal that it accepted.',
-    chosen: 'Accepted by a majority with the same number. It can be true before any node knows it.',
+    consensus: 'Nodes agree on one value, and the decision never changes.',
+    value: 'What the nodes agree on. Here it is the gate of a flight, and each flight is a separate instance of Paxos.',
+    proposer: 'A node that collects promises for a ballot, and then proposes a value with it.',
+    acceptor: 'A node that promises ballots and accepts proposals. It persists both before it replies.',
+    ballot: 'The number of a proposer’s attempt. Its last digit is the seat, so it is unique. The rest is the round.',
+    proposal: 'A value with a ballot. “North #14” is the value north with ballot 14.',
+    Prepare: 'The request of phase 1. It asks the acceptors to promise a ballot.',
+    promise: 'An acceptor’s commitment to accept no lower ballot. It also reports the last proposal that it accepted.',
+    Accept: 'The request of phase 2. It asks the acceptors to accept a proposal, and they reply Accepted.',
+    majority: 'More than half of all nodes. Any two majorities share a node.',
+    chosen: 'Accepted by a majority with the same ballot. A value can be chosen before any node knows it.',
+    persist: 'To write state to disk, so that it survives a crash or a power failure.',
+    preempted: 'Unable to reach a majority, because too many acceptors have promised a higher ballot.',
     'duelling proposers':
-      'Each beats the other with a higher number before it can finish. That costs time, never safety.',
+      'Proposers that keep preempting each other. This delays the choice, but never violates safety.',
+    backoff: 'A partly random wait before a retry, which gives a competing proposer time to finish.',
   },
 }
 
 const invariants: { readonly [Id in InvariantId]: InvariantText } = {
   agreement: {
     statement: 'At most one gate is chosen for a flight.',
-    prevention: 'Keep your promises, and propose the reported gate with the highest number.',
+    prevention: 'Keep your promises, and propose the reported gate with the highest ballot.',
     sentence: values =>
       `Flight ${values['flight']} has two gates. ${formatList(parseNodes(values['firstNodes']))} accepted ${values['first']} #${values['firstNumber']}. Then ${formatList(parseNodes(values['secondNodes']))} accepted ${values['second']} #${values['secondNumber']}.`,
   },
   'chosen-before-said': {
-    statement: 'A client is told a gate only after a majority had it on disk, with the same number.',
-    prevention: 'Wait until a majority has said "accepted". Say "accepted" only when it is on your disk.',
+    statement: 'A client receives a gate only after a majority has persisted it with the same ballot.',
+    prevention: 'Reply to a client only after a majority has accepted. Persist a proposal before you send Accepted.',
     sentence: values =>
-      `${values['node']} told a client ${values['gate']} for flight ${values['flight']} at ${formatSecondsWithUnit(Number(values['atMs']), 'exact')}. No majority had written that gate to disk with the same number.`,
+      `${values['node']} told a client ${values['gate']} for flight ${values['flight']} at ${formatSecondsWithUnit(Number(values['atMs']), 'exact')}. No majority had persisted that gate with the same ballot.`,
   },
   'promise-kept': {
-    statement: 'No node accepts a number below its promise, crashes included.',
-    prevention: 'Write each promise to disk before you send it, and say no to every lower number.',
+    statement: 'No acceptor accepts a ballot below its promise, even after a crash.',
+    prevention: 'Persist each promise before you send it, and reject every lower ballot.',
     sentence: values =>
-      `${values['node']} promised ${values['promised']} for flight ${values['flight']}, and then accepted ${values['number']}.`,
+      `${values['node']} promised ballot ${values['promised']} for flight ${values['flight']}, and then accepted ballot ${values['number']}.`,
   },
   'adopt-highest': {
-    statement: 'A proposal has the promises of a majority, and the gate of their highest report if there is one.',
-    prevention: 'Wait for a majority of promises. If any reports a gate, propose the one with the highest number.',
+    statement: 'A proposer needs promises from a majority, and must adopt the reported gate with the highest ballot.',
+    prevention: 'Wait for a majority of promises. If any reports a gate, propose the one with the highest ballot.',
     sentence: values =>
       `${values['node']} proposed ${values['gate']} #${values['number']} for flight ${values['flight']}. ${
         values['reported'] === null
@@ -121,10 +132,10 @@ const invariants: { readonly [Id in InvariantId]: InvariantText } = {
       }`,
   },
   validity: {
-    statement: 'A chosen gate is one that a client wanted for that flight.',
+    statement: 'A chosen gate was requested by a client for that flight.',
     prevention: 'If no promise reports a gate, propose the one that your client wants.',
     sentence: values =>
-      `${values['node']} proposed ${values['gate']} #${values['number']} for flight ${values['flight']}, and it came to be chosen. No client had wanted that gate.`,
+      `${values['node']} proposed ${values['gate']} #${values['number']} for flight ${values['flight']}, and it was chosen. No client had requested that gate.`,
   },
 }
 
@@ -140,7 +151,7 @@ function messageCard(from: string, message: Message): string {
     case 'accepted':
       return `${from} accepted ${formatProposal(message)}, flight ${flight}`
     case 'no':
-      return `${from} says no to ${ballot}, flight ${flight}`
+      return `${from} rejects ${ballot}, flight ${flight}`
     case 'chosen':
       return `${from} says: ${message.gate} is chosen for flight ${flight}`
   }
@@ -161,19 +172,19 @@ const view = {
   clientWants: (requested: Gate): string => `The client wants ${requested}.`,
   promiseCount: (count: number, total: number, ballot: number): string => `${count} of ${total} promised ${ballot}.`,
   waitFor: (majority: number): string => `Wait for ${majority}.`,
-  preempted: (promised: number, ballot: number): string => `${promised} beat your ${ballot}.`,
-  backOff: 'Rest, so that your rival can finish.',
-  backOffPastDeadline: 'Rest, even if this client leaves: a new number would stop your rival too.',
-  retryNow: 'Ask again.',
+  preempted: (promised: number, ballot: number): string => `${promised} preempted your ${ballot}.`,
+  backOff: 'Back off, so that the other proposer can finish.',
+  backOffPastDeadline: 'Back off, even if this client times out: a retry would preempt the other proposer.',
+  retryNow: 'Retry.',
   chosenByReports: (proposal: Proposal): string => `A majority reported ${formatProposal(proposal)}: it is chosen.`,
-  timesOutIn: (flight: number, time: string): string => `Your client for flight ${flight} leaves in ${time}.`,
+  timesOutIn: (flight: number, time: string): string => `Your client for flight ${flight} times out in ${time}.`,
   acceptCount: (count: number, total: number, proposal: Proposal): string =>
     `${count} of ${total} accepted ${formatProposal(proposal)}.`,
   chosenByPeer: (proposal: Proposal): string => `A peer says that a majority accepted ${formatProposal(proposal)}.`,
   readyToPropose: (count: number, total: number, ballot: number, reportedCount: number): string =>
     `${count} of ${total} promised you ${ballot}, and ${reportedCount === 0 ? 'none' : reportedCount} of them had accepted a gate.`,
-  attemptEnds: (flight: number): string => `your try for flight ${flight} ends`,
-  backoffEnds: (flight: number): string => `your rest for flight ${flight} ends`,
+  attemptEnds: (flight: number): string => `your attempt for flight ${flight} ends`,
+  backoffEnds: (flight: number): string => `your backoff for flight ${flight} ends`,
   retryDue: (flight: number, time: string): string => `Flight ${flight}: no majority after ${time}.`,
   badge: (acceptor: AcceptorState | null): string =>
     acceptor === null
@@ -189,7 +200,7 @@ const view = {
 }
 
 const drawing = {
-  notPrepared: (flight: number): string => `Flight ${flight}: you have asked nobody yet.`,
+  notPrepared: (flight: number): string => `Flight ${flight}: you have not sent Prepare yet.`,
   promiseCount: (flight: number, count: number, total: number, ballot: number): string =>
     `Flight ${flight}: ${count} of ${total} promised you ${ballot}. They had accepted:`,
   acceptCount: (flight: number, count: number, total: number, gate: string): string =>
@@ -200,106 +211,106 @@ const drawing = {
   beforeBallot: (ballot: number): string => `before #${ballot}`,
   ballot: (ballot: number): string => `#${ballot}`,
   silent: 'no answer',
-  rejected: 'no',
+  rejected: 'rejects',
   rejectorPromise: (promised: number): string => `has ${promised}`,
   inBothMajorities: (nodes: readonly string[]): string => `${formatList(nodes)}: in both majorities`,
   othersMayHaveChosen: 'Those who have not promised may have chosen a gate already.',
-  noneAccepted: 'A majority had accepted nothing, so no lower number can win.',
+  noneAccepted: 'A majority had accepted nothing, so no lower ballot can win.',
   tooFewAccepted: 'Too few had accepted to choose a gate before you.',
-  certainlyChosen: 'A majority reports the same number: that gate is chosen.',
+  certainlyChosen: 'A majority reports the same ballot: that gate is chosen.',
   possiblyChosen: 'Did the nodes in the dotted box choose a gate? You cannot know.',
-  needsMajority: (majority: number): string => `A gate is chosen when ${majority} accept it with the same number.`,
+  needsMajority: (majority: number): string => `A gate is chosen when ${majority} accept it with the same ballot.`,
   preempted: (promised: number, ballot: number): string =>
-    `Too many have promised more: ${promised} beat your ${ballot}.`,
+    `No majority is left: ballot ${promised} preempted your ${ballot}.`,
   chosenByReports: (gate: string, ballot: number): string => `The promises showed it: ${gate} #${ballot} is chosen.`,
   unsafeValue: (gate: string): string => `Your promises did not allow ${gate}. Two gates may be chosen.`,
   brokenPromise: (ballot: number, promised: number): string =>
     `You accepted ${ballot} after promising ${promised}. Two gates may be chosen.`,
   staysChosen: 'Every later majority has a node that accepted it.',
-  noFlight: 'Nobody has asked you for a promise yet.',
-  ballotsSeen: (flight: number): string => `Flight ${flight}: the numbers that you have seen.`,
+  noFlight: 'You have received no Prepare yet.',
+  ballotsSeen: (flight: number): string => `Flight ${flight}: the ballots that you have seen.`,
   yourPromise: 'your promise',
   pendingFrom: (node: string): string => `${node} asks`,
-  from: (node: string): string => `of ${node}`,
+  from: (node: string): string => `from ${node}`,
 }
 
 const buttons = {
   promise: 'Promise',
-  ballot: (ballot: number): string => `number ${ballot}`,
+  ballot: (ballot: number): string => `ballot ${ballot}`,
   accept: 'Accept',
-  reject: 'Say no',
+  reject: 'Reject',
   yourPromise: (ballot: number): string => (ballot === 0 ? 'yours: none' : `yours: ${ballot}`),
-  prepare: 'Ask for promises',
-  withBallot: (ballot: number): string => `with the number ${ballot}`,
+  prepare: 'Send Prepare',
+  withBallot: (ballot: number): string => `with ballot ${ballot}`,
   propose: 'Propose',
   gateField: 'Gate',
   proposeGate: { north: 'Propose north', south: 'Propose south', west: 'Propose west' },
   warnTooFewPromises: 'No majority has promised yet. Press again to propose anyway.',
-  reply: 'Tell the client',
+  reply: 'Reply to the client',
   finalValue: (gate: string): string => `${gate}, for ever`,
-  warnNotChosen: 'No majority has accepted your number yet. Press again to say it anyway.',
-  retry: 'Ask again',
+  warnNotChosen: 'No majority has accepted your ballot yet. Press again to reply anyway.',
+  retry: 'Retry',
   retryWith: (flight: number, ballot: number): string => `flight ${flight}, with ${ballot}`,
-  announce: 'Say: chosen',
+  announce: 'Announce',
   to: (nodes: readonly string[]): string => `to ${formatList(nodes)}`,
-  setBackoff: 'Set your rest',
-  backoffField: 'Rest between tries',
-  jitterField: 'Random extra, up to',
-  backoffTradeoff: 'shorter: rivals stop each other',
+  setBackoff: 'Set your backoff',
+  backoffField: 'Backoff before a retry',
+  jitterField: 'Random jitter, up to',
+  backoffTradeoff: 'shorter: proposers duel',
 }
 
 const refusals: MissionRefusalFormatters<Paxos['refusal']> = {
-  'answered-already': () => 'You have answered this letter already.',
-  'asked-already': () => 'You have asked for promises for this flight already.',
-  'ask-first': () => 'Ask for promises first.',
-  'proposed-already': () => 'This number has its gate. Another gate needs a new number.',
+  'answered-already': () => 'You have already responded to this message.',
+  'asked-already': () => 'You have already sent Prepare for this flight.',
+  'ask-first': () => 'Send Prepare first.',
+  'proposed-already': () => 'You have already proposed a gate with this ballot. Another gate needs a new ballot.',
   'propose-first': () => 'Propose a gate first.',
-  'nothing-open': () => 'No try of yours waits for a majority.',
+  'nothing-open': () => 'None of your attempts is waiting for a majority.',
   'nothing-to-tell': () => 'You know of no chosen gate for this flight.',
 }
 
 const actionPhrases = {
-  promise: 'promises',
+  promise: 'promises a ballot',
   accept: 'accepts a proposal',
-  no: 'says no',
-  prepare: 'takes a number and asks for promises',
-  again: 'asks for promises again, with a higher number',
-  answer: 'tells its client the gate',
-  tell: 'tells its rivals what is chosen',
+  no: 'rejects a ballot',
+  prepare: 'picks a ballot and sends Prepare',
+  again: 'retries with a higher ballot',
+  answer: 'replies to its client',
+  tell: 'announces the chosen gate to the other proposers',
 }
 
 function messagePhrase(message: Message): string {
   const subject = `${message.number} for flight ${message.flight}`
   switch (message.kind) {
     case 'prepare':
-      return `a request to promise ${subject}`
+      return `a Prepare with ballot ${subject}`
     case 'promise':
-      return `a promise of ${subject}, which reports ${message.accepted === null ? 'nothing' : `${message.accepted.gate} #${message.accepted.number}`}`
+      return `a Promise of ballot ${subject}, which reports ${message.accepted === null ? 'nothing' : `${message.accepted.gate} #${message.accepted.number}`}`
     case 'accept':
-      return `a request to accept ${message.gate} #${subject}`
+      return `an Accept of ${message.gate} #${subject}`
     case 'accepted':
-      return `an "accepted" of ${message.gate} #${subject}`
+      return `an Accepted for ${message.gate} #${subject}`
     case 'no':
-      return `a no to ${subject}, with the promise ${message.promised}`
+      return `a rejection of ballot ${subject}, citing a promise of ${message.promised}`
     case 'chosen':
-      return `the news that ${message.gate} is chosen #${subject}`
+      return `the announcement that ${message.gate} is chosen with ballot ${subject}`
   }
 }
 
 const facts: FactText<Paxos> & { stored(node: NodeId, acceptor: AcceptorState): string } = {
   acted: (node, action) =>
     action.kind === 'set-rest'
-      ? `${node} rests ${formatSecondsWithUnit(action.restMs)} between tries from now on, and up to ${formatSecondsWithUnit(action.jitterMs)} more.`
+      ? `${node} sets its backoff to ${formatSecondsWithUnit(action.restMs)}, plus up to ${formatSecondsWithUnit(action.jitterMs)} of jitter.`
       : action.kind === 'propose'
         ? `${node} proposes ${action.gate}.`
-        : `${node} ${actionPhrases[action.kind]}${'durable' in action && !action.durable ? ', and writes nothing to disk' : ''}.`,
+        : `${node} ${actionPhrases[action.kind]}${'durable' in action && !action.durable ? ' without persisting it' : ''}.`,
   sent: (from, to, message) => `${from} sends ${to} ${messagePhrase(message)}.`,
-  delivered: (to, from, message) => `${to} gets from ${from} ${messagePhrase(message)}.`,
+  delivered: (to, from, message) => `${to} receives from ${from} ${messagePhrase(message)}.`,
   stored: (node, { flight, promised, accepted }) =>
     accepted?.number === promised
       ? `${node} accepts ${accepted.gate} #${promised} for flight ${flight}.`
-      : `${node} promises ${promised} for flight ${flight}, and holds ${accepted === null ? 'no gate' : `${accepted.gate} #${accepted.number}`}.`,
-  timerFired: node => `${node} has rested, and still has no majority.`,
+      : `${node} promises ballot ${promised} for flight ${flight}, and holds ${accepted === null ? 'no gate' : `${accepted.gate} #${accepted.number}`}.`,
+  timerFired: node => `${node}’s backoff ends without a majority.`,
 }
 
 /** A chosen proposal and the majority that accepted it. */
@@ -315,7 +326,7 @@ function describeDecision(decision: Decision): string {
     case 'accept':
       return `You accepted ${decision.ballot} for ${flight}.`
     case 'no':
-      return `You said no to ${decision.ballot} for ${flight}.`
+      return `You rejected ${decision.ballot} for ${flight}.`
     case 'propose':
       return `You proposed ${decision.gate} for ${flight}. ${
         decision.highestReport === null
@@ -323,9 +334,9 @@ function describeDecision(decision: Decision): string {
           : `The highest report was ${decision.highestReport.gate}.`
       }`
     case 'answer':
-      return `You said ${decision.gate} for ${flight}.`
+      return `You replied ${decision.gate} for ${flight}.`
     case 'again':
-      return `After ${formatSecondsWithUnit(decision.waitedMs, 'whole')} you asked again for ${flight}.`
+      return `After ${formatSecondsWithUnit(decision.waitedMs, 'whole')} you retried ${flight}.`
   }
 }
 
@@ -336,12 +347,12 @@ function botLogEntry(decision: Decision): string {
         decision.highestReport === null ? 'None reports a gate.' : `The highest reports ${decision.highestReport.gate}.`
       } My client wants ${decision.requestedGate}. I propose ${decision.gate}.`
     case 'answer':
-      return `${decision.learnedFromPeer ? 'A peer told me what is chosen' : `${decision.acceptCount} accepted`}. I say ${decision.gate}.`
+      return `${decision.learnedFromPeer ? 'A peer told me what is chosen' : `${decision.acceptCount} accepted`}. I reply ${decision.gate}.`
     case 'again':
-      return `No majority after ${formatSecondsWithUnit(decision.waitedMs, 'whole')}. I ask again.`
+      return `No majority after ${formatSecondsWithUnit(decision.waitedMs, 'whole')}. I retry.`
     default:
       return `${decision.promised === 0 ? 'I have no promise' : `My promise is ${decision.promised}`}. I ${
-        decision.kind === 'no' ? 'say no to' : decision.kind
+        decision.kind === 'no' ? 'reject' : decision.kind
       } ${decision.ballot}.`
   }
 }
@@ -351,12 +362,12 @@ const debrief = {
     accepted: (flight: number): string => `How many nodes have accepted a gate for flight ${flight} by now?`,
     howMany: ['None', 'A minority', 'A majority'],
     higher: (flight: number, promised: number): string =>
-      `Your promise for flight ${flight} is ${promised}. Has anybody promised more?`,
-    clients: 'Does a client wait at another node now?',
+      `Your promise for flight ${flight} is ${promised}. Has anybody promised a higher ballot?`,
+    clients: 'Is a client waiting at another node now?',
     noYes: ['No', 'Yes'],
   },
   decision: describeDecision,
-  backoffSet: (min: string, max: string): string => `You set a rest of ${min} to ${max}.`,
+  backoffSet: (min: string, max: string): string => `You set a backoff of ${min} to ${max}.`,
   actual: {
     chosen: (gate: Gate): string => `${capitalize(gate)} was chosen.`,
     acceptedAny: (nodes: readonly string[]): string => `${formatNodes(nodes)} had accepted a gate.`,
@@ -364,10 +375,10 @@ const debrief = {
     highestPromise: (ballot: number): string => `The highest promise was ${ballot}.`,
     yourPromise: (ballot: number): string =>
       ballot === 0 ? 'You had promised nothing.' : `Your promise was ${ballot}.`,
-    rejectOnlyLower: 'Say no only to a lower number.',
-    mustRejectLower: 'A lower number gets a no.',
+    rejectOnlyLower: 'Reject only a lower ballot.',
+    mustRejectLower: 'You must reject a lower ballot.',
     clientsAt: (nodes: readonly string[]): string => `${formatNodes(nodes)} had a client.`,
-    attemptDuration: 'A try needs two trips there and back, with no higher number between them.',
+    attemptDuration: 'An attempt needs two round trips, with no higher ballot between them.',
     peer: ({ flight, accepted }: AcceptorState): string =>
       `Flight ${flight}: ${accepted === null ? 'no gate' : formatProposal(accepted)}.`,
   },
@@ -388,13 +399,13 @@ const debrief = {
     twoGates: (flight: number): string => `Now flight ${flight} has two gates.`,
     tooFewPromises: (gate: Gate, promises: number) => [`You proposed ${gate}.`, `Only ${promises} had promised.`],
     brokenPromise: (promised: number, ballot: number) => [`You promised ${promised}.`, `Then you accepted ${ballot}.`],
-    prematureReply: (gate: Gate) => [`You told a client ${gate}.`, 'You had heard no majority.'],
+    prematureReply: (gate: Gate) => [`You told a client ${gate}.`, 'You had no majority yet.'],
     alreadyChosen: (requested: Gate, chosen: Gate) => [
       `Your client wanted ${requested}.`,
       `${capitalize(chosen)} was chosen already.`,
     ],
   },
-  botLog: { entry: botLogEntry, notPersisted: 'I keep it in memory.' },
+  botLog: { entry: botLogEntry, notPersisted: 'I do not persist it.' },
 }
 
 /** A position's briefing must not give away the mistake that the position invites. */
@@ -403,37 +414,37 @@ const positions = {
     intro: {
       title: 'Two gates are reported',
       brief:
-        'Others have tried to choose the gate of flight 1 already. Nobody knows how far they got. Now a client asks A, and A cannot reach everybody. If you are A: get promises from a majority, read what they report, and propose a gate. Everybody else: promise and accept by the rules. A flight must never have two gates.',
+        'Other proposers have already tried to choose the gate of flight 1, with unknown results. Now a client asks A, which cannot reach every node. If you are A, get promises from a majority, read their reports and propose a gate. Everyone else is an acceptor and follows the rules. A flight must never have two gates.',
       runbook: [
         {
           atMs: 0,
-          cue: 'A hears south twice and west once. Its client wants north. Do not help: each choice teaches.',
+          cue: 'Two promises report south and one reports west. A’s client wants north. Do not help: every choice is instructive.',
         },
-        { atMs: 45_000, cue: 'D and E are back. Ask what their disks held all the time.' },
+        { atMs: 45_000, cue: 'The partition has healed. Ask what D and E had on disk all along.' },
       ],
     },
     closing: {
       legend: 'The disks at the start. 1: the promise. 2: what was accepted.',
       question: 'Two promises report south #12, and one reports west #15. Which gate may A propose?',
       answer:
-        'Only west: the highest number counts, not the most reports. C, D and E had chosen west, and A heard only C. South was not chosen, or 15 would have been south too.',
+        'Only west: the highest ballot counts, not the most reports. C, D and E had chosen west, and A reached only C. South was not chosen, or ballot 15 would have proposed south too.',
     },
   },
   lateMessage: {
     intro: {
-      title: 'A crash between two rivals',
+      title: 'A crash between two proposers',
       brief:
-        'D and E both have a client for flight 1. They cannot hear each other, and each needs A for a majority. If you are A: answer their letters by the rules. Letters may be late, and you may crash. A crash empties your memory, but not your disk. A flight must never have two gates.',
+        'D and E are both proposers for flight 1. They cannot reach each other, and each needs A for a majority. If you are A, respond to their messages by the rules. Messages may be delayed, and you may crash. A crash erases your memory, but not your disk. A flight must never have two gates.',
       runbook: [
-        { atMs: 0, cue: 'A promises 14 to D, then 15 to E. The proposal of D is held back.' },
-        { atMs: 20_000, cue: 'A crashes. When it is back, the old proposal arrives. Ask what A still knows.' },
+        { atMs: 0, cue: 'A promises ballot 14 to D, then 15 to E. D’s Accept is delayed.' },
+        { atMs: 20_000, cue: 'A crashes. After it restarts, the old Accept arrives. Ask what A still knows.' },
       ],
     },
     closing: {
       legend: 'The disks that the plan leads to. 1: the promise. 2: what was accepted.',
-      question: 'A is back from a crash, and has accepted nothing. May it accept north #14?',
+      question: 'A has restarted after a crash, and has accepted nothing. May it accept north #14?',
       answer:
-        'No: its promise of 15 is on its disk. E trusted that promise, and proposed west. If A accepts, north is chosen. But west has the higher number, so a later try can choose west too.',
+        'No: its promise of 15 is on its disk. E trusted that promise, and proposed west. If A accepts, north is chosen. But west has the higher ballot, so a later attempt can choose west too.',
     },
   },
   outcome: {
@@ -442,11 +453,11 @@ const positions = {
     decision: (message: Message, time: string): string =>
       'gate' in message
         ? `A ${message.kind === 'accept' ? 'proposed' : 'accepted'} ${message.gate} at ${time}.`
-        : `A said no at ${time}.`,
+        : `A rejected the proposal at ${time}.`,
     verdicts: {
       twoValues: 'Flight 1 got two gates.',
-      harmlessViolation: 'A rule was broken. By luck flight 1 got no second gate.',
-      safe: 'All kept the rules, and flight 1 got no second gate.',
+      harmlessViolation: 'An invariant was violated, but by luck flight 1 got no second gate.',
+      safe: 'No invariant was violated, and flight 1 got no second gate.',
       undecided: 'The round ended before A decided.',
     },
   },
@@ -463,30 +474,30 @@ export const english = {
   misconceptions: {
     'my-value': 'A majority promised me, so I may propose what my client wants.',
     'one-is-enough': 'Somebody has accepted my gate. The others will too.',
-    'ack-before-disk': 'I answer at once. The disk can wait.',
-    'last-letter-wins': 'The letter that came last is the newest, so I accept it.',
+    'ack-before-disk': 'I reply at once. Persisting can wait.',
+    'last-letter-wins': 'The message that arrived last is the newest, so I accept it.',
     'any-gate': 'If nobody has accepted a gate, any gate will do.',
-    'no-rest': 'The sooner I ask again, the sooner I win.',
+    'no-rest': 'The sooner I retry, the sooner I win.',
   },
   rules: {
-    'promise-plain': 'Promise a number from a later round: after 14 that is 21 or more.',
-    'accept-plain': 'Accept the first gate of a flight, if its number is your promise.',
-    promise: 'Promise a number that is not below your promise.',
-    accept: 'Accept a gate whose number is not below your promise, whatever you accepted before.',
-    no: 'Say no to a number below your promise.',
-    prepare: 'When a client asks, ask all for promises, with a number above all that you have seen.',
+    'promise-plain': 'Promise a ballot from a later round than your promise: after 14, that is 21 or higher.',
+    'accept-plain': 'Accept the first proposal for a flight if its ballot is the one that you promised.',
+    promise: 'Promise a ballot that is not below your promise.',
+    accept: 'Accept a proposal whose ballot is not below your promise, whatever you accepted before.',
+    no: 'Reject a ballot below your promise.',
+    prepare: 'When a client asks, send Prepare to all nodes, with a ballot above any that you have seen.',
     propose:
-      'When a majority has promised, propose the reported gate with the highest number. If there is none, your client’s.',
-    tell: 'When your gate is chosen, tell those who tried for the same flight.',
-    answer: 'When a majority has accepted a gate with the same number, tell the client.',
+      'When a majority has promised, propose the reported gate with the highest ballot. If there is none, propose your client’s.',
+    tell: 'When your gate is chosen, announce it to the other proposers for the same flight.',
+    answer: 'When a majority has accepted a gate with the same ballot, reply to the client.',
     again: (time: DurationFormatter) =>
-      `No majority when your ring ends (usually ${time('backoffMinMs')} to ${time('backoffMaxMs')})? Ask again, with a higher number.`,
+      `If you have no majority when your backoff ends (usually ${time('backoffMinMs')} to ${time('backoffMaxMs')}), retry with a higher ballot.`,
   },
   invariants,
   facts,
   debrief,
   positions,
-  metrics: { 'in-time': 'Answers in time', tries: 'Tries per client', recovery: 'Time to recover' },
+  metrics: { 'in-time': 'Requests served in time', tries: 'Attempts per request', recovery: 'Recovery time' },
 }
 
 /** The text of the mission in any language. */

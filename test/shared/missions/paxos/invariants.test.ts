@@ -90,13 +90,13 @@ describe('promise-kept', () => {
     sends('B', accepted(14))
     expect(violations()).toEqual([])
     for (const number of [14, 32]) sends('A', accepted(number))
-    expect(violations()).toEqual(['A promised 23 for flight 7, and then accepted 14.'])
+    expect(violations()).toEqual(['A promised ballot 23 for flight 7, and then accepted ballot 14.'])
   })
 
   test('treats an acceptance as a promise, even without a Prepare', () => {
     const { sends, violations } = setUp('promise-kept')
     for (const number of [23, 23, 14]) sends('A', accepted(number))
-    expect(violations()).toEqual(['A promised 23 for flight 7, and then accepted 14.'])
+    expect(violations()).toEqual(['A promised ballot 23 for flight 7, and then accepted ballot 14.'])
   })
 
   test('counts the promise and the acceptance that a proposer gives itself', () => {
@@ -106,8 +106,8 @@ describe('promise-kept', () => {
     sends('A', promise(23))
     accept('A', 11, 'west')
     expect(violations()).toEqual([
-      'B promised 22 for flight 7, and then accepted 14.',
-      'A promised 23 for flight 7, and then accepted 11.',
+      'B promised ballot 22 for flight 7, and then accepted ballot 14.',
+      'A promised ballot 23 for flight 7, and then accepted ballot 11.',
     ])
   })
 })
@@ -170,7 +170,7 @@ test('validity allows a value requested at any node, but only for the same fligh
   expect(violations()).toEqual([])
   accept('E', 24, 'west')
   expect(violations()).toEqual([
-    'D proposed west #24 for flight 7, and it came to be chosen. No client had wanted that gate.',
+    'D proposed west #24 for flight 7, and it was chosen. No client had requested that gate.',
   ])
 })
 
@@ -180,7 +180,7 @@ test('validity blames the first proposer of a value, not one that had to adopt i
   accept('C', 11, 'west')
   accept('CDE', 24, 'west')
   expect(violations()).toEqual([
-    'A proposed west #11 for flight 7, and it came to be chosen. No client had wanted that gate.',
+    'A proposed west #11 for flight 7, and it was chosen. No client had requested that gate.',
   ])
 })
 

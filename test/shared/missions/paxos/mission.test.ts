@@ -103,12 +103,12 @@ test('the request card says to wait, then to back off once preempted, even past 
   const reject = (from: string) => deliver(from, { kind: 'no', to: 'prepare', flight, number: 13, promised: 25 })
   for (const from of 'AB') reject(from)
   expect(requestCard(self)).toMatchObject({ waitReason: expect.stringMatching(/Wait for 3.$/), isEarly: true })
-  expect(paxos.view(self).countdown?.label).toBe('your try for flight 7 ends')
+  expect(paxos.view(self).countdown?.label).toBe('your attempt for flight 7 ends')
   reject('D')
-  expect(requestCard(self).waitReason).toBe('25 beat your 13. Rest, so that your rival can finish.')
-  expect(paxos.view(self).countdown?.label).toBe('your rest for flight 7 ends')
+  expect(requestCard(self).waitReason).toBe('25 preempted your 13. Back off, so that the other proposer can finish.')
+  expect(paxos.view(self).countdown?.label).toBe('your backoff for flight 7 ends')
   self.requests[0]!.deadlineAtMs = 16_000
-  expect(requestCard(self).waitReason).toContain('even if this client leaves')
+  expect(requestCard(self).waitReason).toContain('even if this client times out')
 })
 
 test('draws the flight of the selected message, unless a client’s request needs a decision', () => {
