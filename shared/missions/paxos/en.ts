@@ -1,0 +1,504 @@
+import { capitalize, formatList, formatSecondsWithUnit } from '../../i18n/format.ts'
+import type { InvariantText } from '../../sim/model/invariant.ts'
+import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
+import type { TranslatedText } from '../kit/define-mission.ts'
+import type { FactText } from '../kit/view.ts'
+import type { InvariantId } from './invariants.ts'
+import { parseNodes } from './state.ts'
+import type { AcceptorState, Decision, Gate, Message, Paxos, Proposal, Report } from './state.ts'
+
+const formatProposal = (report: Report): string => (report === null ? 'nothing' : `${report.gate} #${report.number}`)
+
+const lesson: Lesson = {
+  brief:
+    'Each flight needs one gate: its value. A value is chosen once a majority of acceptors accepts it with the same ballot (attempt number). To propose, first get a majority to promise to reject lower ballots. Two majorities always share a node, so some promise reports any chosen value. Propose the reported value with the highest ballot.',
+  ruleCard: {
+    title: 'Rules of Paxos',
+    rules: [
+      { strong: 'Reject a ballot below your promise.', rest: 'Otherwise promise or accept.' },
+      { strong: 'Get promises from a majority', rest: 'before you propose. You count too.' },
+      {
+        strong: 'Propose the reported gate with the highest ballot.',
+        rest: 'If there is none, propose your client’s.',
+      },
+      { strong: 'A gate is chosen', rest: 'when a majority accepts it with the same ballot.' },
+      { strong: 'No majority? Back off', rest: 'until your timer ends, then retry.' },
+    ],
+  },
+  runbook: [
+    {
+      atMs: 0,
+      cue: 'There is no leader. Every node is an acceptor, and a node with a client is also a proposer. Clients want different gates for the same flight.',
+    },
+    {
+      atMs: 25_000,
+      cue: 'Delay one node’s messages. They will arrive after higher ballots have been promised.',
+      faultType: 'latency',
+      question: 'You promised ballot 23. Now an Accept for north #14 arrives. What do you do?',
+      answers: ['Accept: it was sent first', 'Accept if I have no gate yet', 'Reject it'],
+    },
+    {
+      atMs: 110_000,
+      cue: 'Partition a minority from the rest. It can send Prepare, but cannot choose a value. After the heal, it learns the value from the promises.',
+      faultType: 'partition',
+      question: 'Three of five acceptors promise. They report nothing, south #14 and west #22. What do you propose?',
+      answers: ['My client’s gate', 'South', 'West'],
+    },
+    {
+      atMs: 175_000,
+      cue: 'Cause a power failure at some nodes. Their attempts are lost, but their promises and accepted proposals were persisted.',
+      faultType: 'power-cut',
+    },
+    {
+      atMs: 210_000,
+      cue: 'Delay a node’s messages again. Look for duelling proposers, which preempt each other with higher ballots.',
+      faultType: 'latency',
+      question: 'Two proposers keep preempting each other. What can go wrong?',
+      answers: ['Two gates are chosen', 'The choice may be delayed for ever', 'Nothing'],
+    },
+  ],
+  questions: [
+    {
+      question: 'One of your three promises reports south. The other two nodes are silent. Why must you propose south?',
+      facts: 'adopt-highest',
+      answers: ['South is chosen', 'South may be chosen', 'South was requested first'],
+    },
+    {
+      question: 'At which moment is a gate chosen?',
+      facts: 'chosen-before-said',
+      answers: ['A majority has promised', 'A majority has accepted the same ballot', 'The proposer learns the result'],
+    },
+    {
+      question: 'North is chosen with ballot 12. Later, a proposal with ballot 35 is accepted. What is its value?',
+      facts: 'agreement',
+      answers: ['North', 'The gate that its client wants', 'It is impossible to know'],
+    },
+    {
+      question:
+        'Real systems elect one proposer as leader. What happens if two nodes both believe that they are the leader?',
+      facts: 'tries',
+      answers: ['Two values may be chosen', 'It may be slow, but it stays safe', 'Acceptors must stop'],
+    },
+  ],
+  glossary: {
+    consensus: 'Nodes agree on one value, and the decision never changes.',
+    value: 'What the nodes agree on. Here it is the gate of a flight, and each flight is a separate instance of Paxos.',
+    proposer: 'A node that collects promises for a ballot, and then proposes a value with it.',
+    acceptor: 'A node that promises ballots and accepts proposals. It persists both before it replies.',
+    ballot: 'The number of a proposer’s attempt. Its last digit is the seat, so it is unique. The rest is the round.',
+    proposal: 'A value with a ballot. “North #14” is the value north with ballot 14.',
+    Prepare: 'The request of phase 1. It asks the acceptors to promise a ballot.',
+    promise: 'An acceptor’s commitment to accept no lower ballot. It also reports the last proposal that it accepted.',
+    Accept: 'The request of phase 2. It asks the acceptors to accept a proposal, and they reply Accepted.',
+    majority: 'More than half of all nodes. Any two majorities share a node.',
+    chosen: 'Accepted by a majority with the same ballot. A value can be chosen before any node knows it.',
+    persist: 'To write state to disk, so that it survives a crash or a power failure.',
+    preempted: 'Unable to reach a majority, because too many acceptors have promised a higher ballot.',
+    'duelling proposers':
+      'Proposers that keep preempting each other. This delays the choice, but never violates safety.',
+    backoff: 'A partly random wait before a retry, which gives a competing proposer time to finish.',
+  },
+}
+
+const invariants: { readonly [Id in InvariantId]: InvariantText } = {
+  agreement: {
+    statement: 'At most one gate is chosen for a flight.',
+    prevention: 'Keep your promises, and propose the reported gate with the highest ballot.',
+    sentence: values =>
+      `Flight ${values['flight']} has two gates. ${formatList(parseNodes(values['firstNodes']))} accepted ${values['first']} #${values['firstNumber']}. Then ${formatList(parseNodes(values['secondNodes']))} accepted ${values['second']} #${values['secondNumber']}.`,
+  },
+  'chosen-before-said': {
+    statement: 'A client receives a gate only after a majority has persisted it with the same ballot.',
+    prevention: 'Reply to a client only after a majority has accepted. Persist a proposal before you send Accepted.',
+    sentence: values =>
+      `${values['node']} told a client ${values['gate']} for flight ${values['flight']} at ${formatSecondsWithUnit(Number(values['atMs']), 'exact')}. No majority had persisted that gate with the same ballot.`,
+  },
+  'promise-kept': {
+    statement: 'No acceptor accepts a ballot below its promise, even after a crash.',
+    prevention: 'Persist each promise before you send it, and reject every lower ballot.',
+    sentence: values =>
+      `${values['node']} promised ballot ${values['promised']} for flight ${values['flight']}, and then accepted ballot ${values['number']}.`,
+  },
+  'adopt-highest': {
+    statement: 'A proposer needs promises from a majority, and must adopt the reported gate with the highest ballot.',
+    prevention: 'Wait for a majority of promises. If any reports a gate, propose the one with the highest ballot.',
+    sentence: values =>
+      `${values['node']} proposed ${values['gate']} #${values['number']} for flight ${values['flight']}. ${
+        values['reported'] === null
+          ? `It had ${values['promises']} of the ${values['majority']} promises that it needed.`
+          : `No majority of its ${values['promises']} promises allowed that: the highest report was ${values['reported']} #${values['reportedNumber']}.`
+      }`,
+  },
+  validity: {
+    statement: 'A chosen gate was requested by a client for that flight.',
+    prevention: 'If no promise reports a gate, propose the one that your client wants.',
+    sentence: values =>
+      `${values['node']} proposed ${values['gate']} #${values['number']} for flight ${values['flight']}, and it was chosen. No client had requested that gate.`,
+  },
+}
+
+function messageCard(from: string, message: Message): string {
+  const { flight, number: ballot } = message
+  switch (message.kind) {
+    case 'prepare':
+      return `${from} asks: promise ${ballot}, flight ${flight}`
+    case 'accept':
+      return `${from} asks: accept ${formatProposal(message)}, flight ${flight}`
+    case 'promise':
+      return `${from} promises ${ballot}, flight ${flight}`
+    case 'accepted':
+      return `${from} accepted ${formatProposal(message)}, flight ${flight}`
+    case 'no':
+      return `${from} rejects ${ballot}, flight ${flight}`
+    case 'chosen':
+      return `${from} says: ${message.gate} is chosen for flight ${flight}`
+  }
+}
+
+const view = {
+  role: 'you propose and accept',
+  flight: (flight: number): string => `flight ${flight}`,
+  operation: (flight: number, requested: Gate): string => `gate of flight ${flight}, wants ${requested}`,
+  reply: (flight: number, gate: Gate): string => `flight ${flight}: ${gate}`,
+  message: messageCard,
+  acceptorState: ({ promised, accepted }: AcceptorState): string =>
+    promised === 0
+      ? 'You have promised nothing.'
+      : `You promised ${promised}, and accepted ${formatProposal(accepted)}.`,
+  reported: (report: Report): string => `It had accepted ${formatProposal(report)}.`,
+  rejectorPromise: (ballot: number): string => `Its promise is ${ballot}.`,
+  clientWants: (requested: Gate): string => `The client wants ${requested}.`,
+  promiseCount: (count: number, total: number, ballot: number): string => `${count} of ${total} promised ${ballot}.`,
+  waitFor: (majority: number): string => `Wait for ${majority}.`,
+  preempted: (promised: number, ballot: number): string => `${promised} preempted your ${ballot}.`,
+  backOff: 'Back off, so that the other proposer can finish.',
+  backOffPastDeadline: 'Back off, even if this client times out: a retry would preempt the other proposer.',
+  retryNow: 'Retry.',
+  chosenByReports: (proposal: Proposal): string => `A majority reported ${formatProposal(proposal)}: it is chosen.`,
+  timesOutIn: (flight: number, time: string): string => `Your client for flight ${flight} times out in ${time}.`,
+  acceptCount: (count: number, total: number, proposal: Proposal): string =>
+    `${count} of ${total} accepted ${formatProposal(proposal)}.`,
+  chosenByPeer: (proposal: Proposal): string => `A peer says that a majority accepted ${formatProposal(proposal)}.`,
+  readyToPropose: (count: number, total: number, ballot: number, reportedCount: number): string =>
+    `${count} of ${total} promised you ${ballot}, and ${reportedCount === 0 ? 'none' : reportedCount} of them had accepted a gate.`,
+  attemptEnds: (flight: number): string => `your attempt for flight ${flight} ends`,
+  backoffEnds: (flight: number): string => `your backoff for flight ${flight} ends`,
+  retryDue: (flight: number, time: string): string => `Flight ${flight}: no majority after ${time}.`,
+  badge: (acceptor: AcceptorState | null): string =>
+    acceptor === null
+      ? 'no promise yet'
+      : `flight ${acceptor.flight}: ${acceptor.accepted === null ? `promised ${acceptor.promised}` : formatProposal(acceptor.accepted)}`,
+  flights: {
+    title: 'Your last flights',
+    head: ['Flight', 'Promise', 'Accepted', 'Chosen'],
+    empty: 'You have promised nothing yet.',
+    proposal: ({ gate, number: ballot }: Proposal): string => `${gate} #${ballot}`,
+    gate: (gate: Gate | null): string => gate ?? '?',
+  },
+}
+
+const drawing = {
+  notPrepared: (flight: number): string => `Flight ${flight}: you have not sent Prepare yet.`,
+  promiseCount: (flight: number, count: number, total: number, ballot: number): string =>
+    `Flight ${flight}: ${count} of ${total} promised you ${ballot}. They had accepted:`,
+  acceptCount: (flight: number, count: number, total: number, gate: string): string =>
+    `Flight ${flight}: ${count} of ${total} accepted ${gate}.`,
+  chosenByPeer: (flight: number, gate: string, ballot: number): string =>
+    `Flight ${flight}: ${gate} #${ballot} was chosen.`,
+  nothing: 'nothing',
+  beforeBallot: (ballot: number): string => `before #${ballot}`,
+  ballot: (ballot: number): string => `#${ballot}`,
+  silent: 'no answer',
+  rejected: 'rejects',
+  rejectorPromise: (promised: number): string => `has ${promised}`,
+  inBothMajorities: (nodes: readonly string[]): string => `${formatList(nodes)}: in both majorities`,
+  othersMayHaveChosen: 'Those who have not promised may have chosen a gate already.',
+  noneAccepted: 'A majority had accepted nothing, so no lower ballot can win.',
+  tooFewAccepted: 'Too few had accepted to choose a gate before you.',
+  certainlyChosen: 'A majority reports the same ballot: that gate is chosen.',
+  possiblyChosen: 'Did the nodes in the dotted box choose a gate? You cannot know.',
+  needsMajority: (majority: number): string => `A gate is chosen when ${majority} accept it with the same ballot.`,
+  preempted: (promised: number, ballot: number): string =>
+    `No majority is left: ballot ${promised} preempted your ${ballot}.`,
+  chosenByReports: (gate: string, ballot: number): string => `The promises showed it: ${gate} #${ballot} is chosen.`,
+  unsafeValue: (gate: string): string => `Your promises did not allow ${gate}. Two gates may be chosen.`,
+  brokenPromise: (ballot: number, promised: number): string =>
+    `You accepted ${ballot} after promising ${promised}. Two gates may be chosen.`,
+  staysChosen: 'Every later majority has a node that accepted it.',
+  noFlight: 'You have received no Prepare yet.',
+  ballotsSeen: (flight: number): string => `Flight ${flight}: the ballots that you have seen.`,
+  yourPromise: 'your promise',
+  pendingFrom: (node: string): string => `${node} asks`,
+  from: (node: string): string => `from ${node}`,
+}
+
+const buttons = {
+  promise: 'Promise',
+  ballot: (ballot: number): string => `ballot ${ballot}`,
+  accept: 'Accept',
+  reject: 'Reject',
+  yourPromise: (ballot: number): string => (ballot === 0 ? 'yours: none' : `yours: ${ballot}`),
+  prepare: 'Send Prepare',
+  withBallot: (ballot: number): string => `with ballot ${ballot}`,
+  propose: 'Propose',
+  gateField: 'Gate',
+  proposeGate: { north: 'Propose north', south: 'Propose south', west: 'Propose west' },
+  warnTooFewPromises: 'No majority has promised yet. Press again to propose anyway.',
+  reply: 'Reply to the client',
+  finalValue: (gate: string): string => `${gate}, for ever`,
+  warnNotChosen: 'No majority has accepted your ballot yet. Press again to reply anyway.',
+  retry: 'Retry',
+  retryWith: (flight: number, ballot: number): string => `flight ${flight}, with ${ballot}`,
+  announce: 'Announce',
+  to: (nodes: readonly string[]): string => `to ${formatList(nodes)}`,
+  setBackoff: 'Set your backoff',
+  backoffField: 'Backoff before a retry',
+  jitterField: 'Random jitter, up to',
+  backoffTradeoff: 'shorter: proposers duel',
+}
+
+const refusals: MissionRefusalFormatters<Paxos['refusal']> = {
+  'answered-already': () => 'You have already responded to this message.',
+  'asked-already': () => 'You have already sent Prepare for this flight.',
+  'ask-first': () => 'Send Prepare first.',
+  'proposed-already': () => 'You have already proposed a gate with this ballot. Another gate needs a new ballot.',
+  'propose-first': () => 'Propose a gate first.',
+  'nothing-open': () => 'None of your attempts is waiting for a majority.',
+  'nothing-to-tell': () => 'You know of no chosen gate for this flight.',
+}
+
+const actionPhrases = {
+  promise: 'promises a ballot',
+  accept: 'accepts a proposal',
+  no: 'rejects a ballot',
+  prepare: 'picks a ballot and sends Prepare',
+  again: 'retries with a higher ballot',
+  answer: 'replies to its client',
+  tell: 'announces the chosen gate to the other proposers',
+}
+
+function messagePhrase(message: Message): string {
+  const subject = `${message.number} for flight ${message.flight}`
+  switch (message.kind) {
+    case 'prepare':
+      return `a Prepare with ballot ${subject}`
+    case 'promise':
+      return `a Promise of ballot ${subject}, which reports ${message.accepted === null ? 'nothing' : `${message.accepted.gate} #${message.accepted.number}`}`
+    case 'accept':
+      return `an Accept of ${message.gate} #${subject}`
+    case 'accepted':
+      return `an Accepted for ${message.gate} #${subject}`
+    case 'no':
+      return `a rejection of ballot ${subject}, citing a promise of ${message.promised}`
+    case 'chosen':
+      return `the announcement that ${message.gate} is chosen with ballot ${subject}`
+  }
+}
+
+const facts: FactText<Paxos> & { stored(node: NodeId, acceptor: AcceptorState): string } = {
+  acted: (node, action) =>
+    action.kind === 'set-rest'
+      ? `${node} sets its backoff to ${formatSecondsWithUnit(action.restMs)}, plus up to ${formatSecondsWithUnit(action.jitterMs)} of jitter.`
+      : action.kind === 'propose'
+        ? `${node} proposes ${action.gate}.`
+        : `${node} ${actionPhrases[action.kind]}${'durable' in action && !action.durable ? ' without persisting it' : ''}.`,
+  sent: (from, to, message) => `${from} sends ${to} ${messagePhrase(message)}.`,
+  delivered: (to, from, message) => `${to} receives from ${from} ${messagePhrase(message)}.`,
+  stored: (node, { flight, promised, accepted }) =>
+    accepted?.number === promised
+      ? `${node} accepts ${accepted.gate} #${promised} for flight ${flight}.`
+      : `${node} promises ballot ${promised} for flight ${flight}, and holds ${accepted === null ? 'no gate' : `${accepted.gate} #${accepted.number}`}.`,
+  timerFired: node => `${node}’s backoff ends without a majority.`,
+}
+
+/** A chosen proposal and the majority that accepted it. */
+type Choice = Proposal & { nodes: readonly string[] }
+
+const formatNodes = (nodes: readonly string[]): string => (nodes.length === 0 ? 'Nobody' : formatList(nodes))
+
+function describeDecision(decision: Decision): string {
+  const flight = `flight ${decision.flight}`
+  switch (decision.kind) {
+    case 'promise':
+      return `You promised ${decision.ballot} for ${flight}.`
+    case 'accept':
+      return `You accepted ${decision.ballot} for ${flight}.`
+    case 'no':
+      return `You rejected ${decision.ballot} for ${flight}.`
+    case 'propose':
+      return `You proposed ${decision.gate} for ${flight}. ${
+        decision.highestReport === null
+          ? `No gate was reported${decision.gate === decision.requestedGate ? '' : `, and your client wanted ${decision.requestedGate}`}.`
+          : `The highest report was ${decision.highestReport.gate}.`
+      }`
+    case 'answer':
+      return `You replied ${decision.gate} for ${flight}.`
+    case 'again':
+      return `After ${formatSecondsWithUnit(decision.waitedMs, 'whole')} you retried ${flight}.`
+  }
+}
+
+function botLogEntry(decision: Decision): string {
+  switch (decision.kind) {
+    case 'propose':
+      return `I have ${decision.promiseCount} promises. ${
+        decision.highestReport === null ? 'None reports a gate.' : `The highest reports ${decision.highestReport.gate}.`
+      } My client wants ${decision.requestedGate}. I propose ${decision.gate}.`
+    case 'answer':
+      return `${decision.learnedFromPeer ? 'A peer told me what is chosen' : `${decision.acceptCount} accepted`}. I reply ${decision.gate}.`
+    case 'again':
+      return `No majority after ${formatSecondsWithUnit(decision.waitedMs, 'whole')}. I retry.`
+    default:
+      return `${decision.promised === 0 ? 'I have no promise' : `My promise is ${decision.promised}`}. I ${
+        decision.kind === 'no' ? 'reject' : decision.kind
+      } ${decision.ballot}.`
+  }
+}
+
+const debrief = {
+  bets: {
+    accepted: (flight: number): string => `How many nodes have accepted a gate for flight ${flight} by now?`,
+    howMany: ['None', 'A minority', 'A majority'],
+    higher: (flight: number, promised: number): string =>
+      `Your promise for flight ${flight} is ${promised}. Has anybody promised a higher ballot?`,
+    clients: 'Is a client waiting at another node now?',
+    noYes: ['No', 'Yes'],
+  },
+  decision: describeDecision,
+  backoffSet: (min: string, max: string): string => `You set a backoff of ${min} to ${max}.`,
+  actual: {
+    chosen: (gate: Gate): string => `${capitalize(gate)} was chosen.`,
+    acceptedAny: (nodes: readonly string[]): string => `${formatNodes(nodes)} had accepted a gate.`,
+    acceptedThis: (nodes: readonly string[]): string => `${formatNodes(nodes)} had accepted it.`,
+    highestPromise: (ballot: number): string => `The highest promise was ${ballot}.`,
+    yourPromise: (ballot: number): string =>
+      ballot === 0 ? 'You had promised nothing.' : `Your promise was ${ballot}.`,
+    rejectOnlyLower: 'Reject only a lower ballot.',
+    mustRejectLower: 'You must reject a lower ballot.',
+    clientsAt: (nodes: readonly string[]): string => `${formatNodes(nodes)} had a client.`,
+    attemptDuration: 'An attempt needs two round trips, with no higher ballot between them.',
+    peer: ({ flight, accepted }: AcceptorState): string =>
+      `Flight ${flight}: ${accepted === null ? 'no gate' : formatProposal(accepted)}.`,
+  },
+  scene: {
+    disks: (flight: number): string => `what each node had accepted for flight ${flight}.`,
+    majorities: (first: Choice, second: Choice): string =>
+      `${formatList(first.nodes)} had chosen ${formatProposal(first)}. Then ${formatList(second.nodes)} chose ${formatProposal(second)}.`,
+    membership: (choices: readonly Proposal[]): string =>
+      choices.length === 0
+        ? 'In neither majority.'
+        : `In ${choices.length === 1 ? 'one majority' : 'both majorities'}: ${choices.map(formatProposal).join(', then ')}.`,
+  },
+  headlines: {
+    ignoredReport: (gate: Gate, highest: Proposal) => [
+      `You proposed ${gate}.`,
+      `The highest report was ${highest.gate}.`,
+    ],
+    twoGates: (flight: number): string => `Now flight ${flight} has two gates.`,
+    tooFewPromises: (gate: Gate, promises: number) => [`You proposed ${gate}.`, `Only ${promises} had promised.`],
+    brokenPromise: (promised: number, ballot: number) => [`You promised ${promised}.`, `Then you accepted ${ballot}.`],
+    prematureReply: (gate: Gate) => [`You told a client ${gate}.`, 'You had no majority yet.'],
+    alreadyChosen: (requested: Gate, chosen: Gate) => [
+      `Your client wanted ${requested}.`,
+      `${capitalize(chosen)} was chosen already.`,
+    ],
+  },
+  botLog: { entry: botLogEntry, notPersisted: 'I do not persist it.' },
+}
+
+/** A position's briefing must not give away the mistake that the position invites. */
+const positions = {
+  twoGates: {
+    intro: {
+      title: 'Two gates are reported',
+      brief:
+        'Other proposers have already tried to choose the gate of flight 1, with unknown results. Now a client asks A, which cannot reach every node. If you are A, get promises from a majority, read their reports and propose a gate. Everyone else is an acceptor and follows the rules. A flight must never have two gates.',
+      runbook: [
+        {
+          atMs: 0,
+          cue: 'Two promises report south and one reports west. A’s client wants north. Do not help: every choice is instructive.',
+        },
+        { atMs: 45_000, cue: 'The partition has healed. Ask what D and E had on disk all along.' },
+      ],
+    },
+    closing: {
+      legend: 'The disks at the start. 1: the promise. 2: what was accepted.',
+      question: 'Two promises report south #12, and one reports west #15. Which gate may A propose?',
+      answer:
+        'Only west: the highest ballot counts, not the most reports. C, D and E had chosen west, and A reached only C. South was not chosen, or ballot 15 would have proposed south too.',
+    },
+  },
+  lateMessage: {
+    intro: {
+      title: 'A crash between two proposers',
+      brief:
+        'D and E are both proposers for flight 1. They cannot reach each other, and each needs A for a majority. If you are A, respond to their messages by the rules. Messages may be delayed, and you may crash. A crash erases your memory, but not your disk. A flight must never have two gates.',
+      runbook: [
+        { atMs: 0, cue: 'A promises ballot 14 to D, then 15 to E. D’s Accept is delayed.' },
+        { atMs: 20_000, cue: 'A crashes. After it restarts, the old Accept arrives. Ask what A still knows.' },
+      ],
+    },
+    closing: {
+      legend: 'The disks that the plan leads to. 1: the promise. 2: what was accepted.',
+      question: 'A has restarted after a crash, and has accepted nothing. May it accept north #14?',
+      answer:
+        'No: its promise of 15 is on its disk. E trusted that promise, and proposed west. If A accepts, north is chosen. But west has the higher ballot, so a later attempt can choose west too.',
+    },
+  },
+  outcome: {
+    cell: (accepted: Report): string => (accepted === null ? '–' : `${accepted.gate}\u00a0#${accepted.number}`),
+    lost: 'Struck out: another gate took its place.',
+    decision: (message: Message, time: string): string =>
+      'gate' in message
+        ? `A ${message.kind === 'accept' ? 'proposed' : 'accepted'} ${message.gate} at ${time}.`
+        : `A rejected the proposal at ${time}.`,
+    verdicts: {
+      twoValues: 'Flight 1 got two gates.',
+      harmlessViolation: 'An invariant was violated, but by luck flight 1 got no second gate.',
+      safe: 'No invariant was violated, and flight 1 got no second gate.',
+      undecided: 'The round ended before A decided.',
+    },
+  },
+}
+
+export const english = {
+  title: 'Which gate, for ever?',
+  lesson,
+  gates: { north: 'north', south: 'south', west: 'west' },
+  view,
+  drawing,
+  buttons,
+  refusals,
+  misconceptions: {
+    'my-value': 'A majority promised me, so I may propose what my client wants.',
+    'one-is-enough': 'Somebody has accepted my gate. The others will too.',
+    'ack-before-disk': 'I reply at once. Persisting can wait.',
+    'last-letter-wins': 'The message that arrived last is the newest, so I accept it.',
+    'any-gate': 'If nobody has accepted a gate, any gate will do.',
+    'no-rest': 'The sooner I retry, the sooner I win.',
+  },
+  rules: {
+    'promise-plain': 'Promise a ballot from a later round than your promise: after 14, that is 21 or higher.',
+    'accept-plain': 'Accept the first proposal for a flight if its ballot is the one that you promised.',
+    promise: 'Promise a ballot that is not below your promise.',
+    accept: 'Accept a proposal whose ballot is not below your promise, whatever you accepted before.',
+    no: 'Reject a ballot below your promise.',
+    prepare: 'When a client asks, send Prepare to all nodes, with a ballot above any that you have seen.',
+    propose:
+      'When a majority has promised, propose the reported gate with the highest ballot. If there is none, propose your client’s.',
+    tell: 'When your gate is chosen, announce it to the other proposers for the same flight.',
+    answer: 'When a majority has accepted a gate with the same ballot, reply to the client.',
+    again: (time: DurationFormatter) =>
+      `If you have no majority when your backoff ends (usually ${time('backoffMinMs')} to ${time('backoffMaxMs')}), retry with a higher ballot.`,
+  },
+  invariants,
+  facts,
+  debrief,
+  positions,
+  metrics: { 'in-time': 'Requests served in time', tries: 'Attempts per request', recovery: 'Recovery time' },
+}
+
+/** The text of the mission in any language. */
+export type PaxosText = TranslatedText<typeof english>

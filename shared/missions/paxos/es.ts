@@ -1,0 +1,497 @@
+import { formatList, formatSecondsWithUnit } from '../../i18n/format.ts'
+import type { Json } from '../../sim/model/types.ts'
+import type { Lesson } from '../../sim/model/view/screen.ts'
+import type { PaxosText } from './en.ts'
+import { parseGate, parseNodes } from './state.ts'
+import type { Decision, Message, Proposal, Report } from './state.ts'
+
+const gates: PaxosText['gates'] = { north: 'norte', south: 'sur', west: 'oeste' }
+
+const gateName = (value: Json | undefined): string => gates[parseGate(value)]
+const formatProposal = ({ gate, number }: Proposal): string => `${gates[gate]} con el ${number}`
+
+const lesson: Lesson = {
+  brief:
+    'Cada vuelo necesita una puerta: su valor. Un valor queda elegido cuando una mayoría de acceptors lo acepta con el mismo ballot (número de intento). Para proponer, consigue que una mayoría prometa rechazar ballots menores. Dos mayorías siempre comparten un nodo: si hay un valor elegido, alguna promesa lo incluirá. Propón el del ballot más alto.',
+  ruleCard: {
+    title: 'Reglas de Paxos',
+    rules: [
+      { strong: 'Rechaza un ballot menor que tu promesa.', rest: 'Si no, promete o acepta.' },
+      { strong: 'Reúne promesas de una mayoría', rest: 'antes de proponer. Tú cuentas.' },
+      { strong: 'Propón la puerta aceptada con el ballot más alto.', rest: 'Si no hay ninguna, la de tu cliente.' },
+      { strong: 'Una puerta queda elegida', rest: 'cuando una mayoría la acepta con el mismo ballot.' },
+      {
+        strong: '¿Sin mayoría? Espera',
+        rest: 'a que venza tu temporizador y reintenta.',
+      },
+    ],
+  },
+  runbook: [
+    {
+      atMs: 0,
+      cue: 'No hay líder. Todo nodo es acceptor, y el que tiene un cliente es además proposer. Los clientes quieren puertas distintas para el mismo vuelo.',
+    },
+    {
+      atMs: 25_000,
+      cue: 'Retrasa los mensajes de un nodo. Llegarán cuando ya se hayan prometido ballots mayores.',
+      faultType: 'latency',
+      question: 'Prometiste el ballot 23. Ahora llega un Accept de norte con el 14. ¿Qué haces?',
+      answers: ['Aceptar: se envió antes', 'Aceptar si aún no tengo puerta', 'Rechazarlo'],
+    },
+    {
+      atMs: 110_000,
+      cue: 'Aísla a una minoría con una partición. Puede enviar Prepare, pero no elegir un valor. Tras la reparación, lo conoce por las promesas.',
+      faultType: 'partition',
+      question:
+        'Prometen tres acceptors de cinco. Uno no aceptó nada, otro sur con el 14 y otro oeste con el 22. ¿Qué propones?',
+      answers: ['La puerta de mi cliente', 'Sur', 'Oeste'],
+    },
+    {
+      atMs: 175_000,
+      cue: 'Provoca un corte de energía en algunos nodos. Pierden sus intentos, pero habían persistido sus promesas y las propuestas aceptadas.',
+      faultType: 'power-cut',
+    },
+    {
+      atMs: 210_000,
+      cue: 'Retrasa otra vez los mensajes de un nodo. Busca un duelo: dos proposers que se superan con ballots cada vez mayores.',
+      faultType: 'latency',
+      question: 'Dos proposers se superan una y otra vez. ¿Qué puede salir mal?',
+      answers: ['Se eligen dos puertas', 'La elección puede no llegar nunca', 'Nada'],
+    },
+  ],
+  questions: [
+    {
+      question: 'Una de tus tres promesas incluye sur. Los otros dos nodos no responden. ¿Por qué debes proponer sur?',
+      facts: 'adopt-highest',
+      answers: ['Sur está elegida', 'Sur puede estar elegida', 'Sur se pidió primero'],
+    },
+    {
+      question: '¿En qué momento queda elegida una puerta?',
+      facts: 'chosen-before-said',
+      answers: ['Una mayoría ha prometido', 'Una mayoría ha aceptado el mismo ballot', 'El proposer se entera'],
+    },
+    {
+      question:
+        'Se elige norte con el ballot 12. Más tarde se acepta una propuesta con el ballot 35. ¿Cuál es su valor?',
+      facts: 'agreement',
+      answers: ['Norte', 'La que quiere su cliente', 'No se puede saber'],
+    },
+    {
+      question: 'Los sistemas reales eligen a un solo proposer como líder. ¿Qué pasa si dos creen serlo?',
+      facts: 'tries',
+      answers: ['Pueden elegirse dos valores', 'Puede ir lento, pero es seguro', 'Los acceptors deben parar'],
+    },
+  ],
+  glossary: {
+    consenso: 'Los nodos acuerdan un valor, y la decisión no cambia nunca.',
+    valor: 'Lo que acuerdan los nodos. Aquí es la puerta de un vuelo, y cada vuelo es una instancia distinta de Paxos.',
+    proposer: 'Proponente: un nodo que reúne promesas para un ballot y luego propone un valor con él.',
+    acceptor: 'Aceptador: un nodo que promete ballots y acepta propuestas. Persiste ambas cosas antes de responder.',
+    ballot:
+      'El número de un intento. Su última cifra es el asiento del proposer, así que es único. El resto es la ronda.',
+    propuesta: 'Un valor con un ballot. «Norte con el 14» es el valor norte con el ballot 14.',
+    Prepare: 'La petición de la fase 1. Pide a los acceptors que prometan un ballot.',
+    promesa: 'El compromiso de un acceptor de no aceptar ballots menores. Incluye la última propuesta que aceptó.',
+    Accept: 'La petición de la fase 2. Pide a los acceptors que acepten una propuesta, y estos responden Accepted.',
+    mayoría: 'Más de la mitad de todos los nodos. Dos mayorías siempre comparten un nodo.',
+    elegido:
+      'Aceptado por una mayoría con el mismo ballot. Un valor puede estar elegido antes de que ningún nodo lo sepa.',
+    persistir: 'Escribir el estado en disco, para que sobreviva a una caída o a un corte de energía.',
+    superado: 'Sin opción de lograr una mayoría, porque demasiados acceptors han prometido un ballot mayor.',
+    'duelo de proposers':
+      'Dos proposers se superan una y otra vez. Retrasa la elección, pero nunca viola la seguridad.',
+    backoff: 'Una espera, en parte aleatoria, antes de reintentar. Da tiempo a que otro proposer termine.',
+  },
+}
+
+const invariants: PaxosText['invariants'] = {
+  agreement: {
+    statement: 'Para un vuelo se elige una puerta como máximo.',
+    prevention: 'Cumple tus promesas, y propón la puerta aceptada con el ballot más alto.',
+    sentence: values =>
+      `El vuelo ${values['flight']} tiene dos puertas. ${formatList(parseNodes(values['firstNodes']), 'y')} aceptaron ${gateName(values['first'])} con el ${values['firstNumber']}. Luego ${formatList(parseNodes(values['secondNodes']), 'y')} aceptaron ${gateName(values['second'])} con el ${values['secondNumber']}.`,
+  },
+  'chosen-before-said': {
+    statement: 'Un cliente recibe una puerta solo después de que una mayoría la haya persistido con el mismo ballot.',
+    prevention:
+      'Responde al cliente solo cuando una mayoría haya aceptado. Persiste la propuesta antes de enviar Accepted.',
+    sentence: values =>
+      `${values['node']} dijo ${gateName(values['gate'])} a un cliente del vuelo ${values['flight']} a los ${formatSecondsWithUnit(Number(values['atMs']), 'exact', ',')}. Ninguna mayoría había persistido esa puerta con el mismo ballot.`,
+  },
+  'promise-kept': {
+    statement: 'Ningún acceptor acepta un ballot menor que su promesa, ni siquiera tras una caída.',
+    prevention: 'Persiste cada promesa antes de enviarla, y rechaza todo ballot menor.',
+    sentence: values =>
+      `${values['node']} prometió el ballot ${values['promised']} para el vuelo ${values['flight']}, y después aceptó el ${values['number']}.`,
+  },
+  'adopt-highest': {
+    statement:
+      'Un proposer necesita las promesas de una mayoría, y debe adoptar de ellas la puerta con el ballot más alto.',
+    prevention: 'Espera una mayoría de promesas. Si alguna trae una puerta, propón la del ballot más alto.',
+    sentence: values =>
+      `${values['node']} propuso ${gateName(values['gate'])} con el ${values['number']} para el vuelo ${values['flight']}. ${
+        values['reported'] === null
+          ? `Tenía ${values['promises']} de las ${values['majority']} promesas necesarias.`
+          : `Ninguna mayoría de sus ${values['promises']} promesas lo permitía: lo más alto era ${gateName(values['reported'])} con el ${values['reportedNumber']}.`
+      }`,
+  },
+  validity: {
+    statement: 'Una puerta elegida fue solicitada por algún cliente para ese vuelo.',
+    prevention: 'Si ninguna promesa trae una puerta, propón la que quiere tu cliente.',
+    sentence: values =>
+      `${values['node']} propuso ${gateName(values['gate'])} para el vuelo ${values['flight']}, con el ${values['number']}, y acabó elegida. Ningún cliente había solicitado esa puerta.`,
+  },
+}
+
+function messageCard(from: string, message: Message): string {
+  const { flight, number: ballot } = message
+  switch (message.kind) {
+    case 'prepare':
+      return `${from} pide: promete el ${ballot}, vuelo ${flight}`
+    case 'accept':
+      return `${from} pide: acepta ${formatProposal(message)}, vuelo ${flight}`
+    case 'promise':
+      return `${from} promete el ${ballot}, vuelo ${flight}`
+    case 'accepted':
+      return `${from} aceptó ${formatProposal(message)}, vuelo ${flight}`
+    case 'no':
+      return `${from} rechaza el ${ballot}, vuelo ${flight}`
+    case 'chosen':
+      return `${from} dice: se eligió ${gates[message.gate]} para el vuelo ${flight}`
+  }
+}
+
+const describeAccepted = (report: Report): string =>
+  report === null ? 'no aceptaste nada' : `aceptaste ${formatProposal(report)}`
+
+const view: PaxosText['view'] = {
+  role: 'propones y aceptas',
+  flight: flight => `vuelo ${flight}`,
+  operation: (flight, requested) => `puerta del vuelo ${flight}, quiere ${gates[requested]}`,
+  reply: (flight, gate) => `vuelo ${flight}: ${gates[gate]}`,
+  message: messageCard,
+  acceptorState: ({ promised, accepted }) =>
+    promised === 0 ? 'No has prometido nada.' : `Prometiste el ${promised} y ${describeAccepted(accepted)}.`,
+  reported: report => (report === null ? 'No había aceptado nada.' : `Había aceptado ${formatProposal(report)}.`),
+  rejectorPromise: ballot => `Su promesa es el ${ballot}.`,
+  clientWants: requested => `El cliente quiere ${gates[requested]}.`,
+  promiseCount: (count, total, ballot) => `Promesas al ${ballot}: ${count} de ${total}.`,
+  waitFor: majority => `Espera a tener ${majority}.`,
+  preempted: (promised, ballot) => `El ${promised} superó a tu ${ballot}.`,
+  backOff: 'Espera, para que el otro proposer termine.',
+  backOffPastDeadline: 'Espera aunque este cliente agote su tiempo: reintentar frenaría al otro proposer.',
+  retryNow: 'Reintenta.',
+  chosenByReports: proposal => `Una mayoría trajo ${formatProposal(proposal)}: está elegida.`,
+  timesOutIn: (flight, time) => `Tu cliente del vuelo ${flight} agota su tiempo en ${time}.`,
+  acceptCount: (count, total, proposal) =>
+    `${count} de ${total} ${count === 1 ? 'aceptó' : 'aceptaron'} ${formatProposal(proposal)}.`,
+  chosenByPeer: proposal => `Otro nodo dice que una mayoría aceptó ${formatProposal(proposal)}.`,
+  readyToPropose: (count, total, ballot, reportedCount) =>
+    `${count} de ${total} te prometieron el ${ballot}, y ${reportedCount === 0 ? 'ninguno' : reportedCount} ${reportedCount > 1 ? 'habían' : 'había'} aceptado una puerta.`,
+  attemptEnds: flight => `tu intento del vuelo ${flight} termina`,
+  backoffEnds: flight => `tu backoff del vuelo ${flight} termina`,
+  retryDue: (flight, time) => `Vuelo ${flight}: sin mayoría tras ${time}.`,
+  badge: acceptor =>
+    acceptor === null
+      ? 'aún sin promesa'
+      : `vuelo ${acceptor.flight}: ${acceptor.accepted === null ? `prometió el ${acceptor.promised}` : formatProposal(acceptor.accepted)}`,
+  flights: {
+    title: 'Tus últimos vuelos',
+    head: ['Vuelo', 'Promesa', 'Aceptada', 'Elegida'],
+    empty: 'Aún no has prometido nada.',
+    proposal: ({ gate, number: ballot }) => `${gates[gate]} ${ballot}`,
+    gate: gate => (gate === null ? '?' : gates[gate]),
+  },
+}
+
+const drawing: PaxosText['drawing'] = {
+  notPrepared: flight => `Vuelo ${flight}: aún no has enviado Prepare.`,
+  promiseCount: (flight, count, total, ballot) =>
+    `Vuelo ${flight}: promesas al ${ballot}, ${count} de ${total}. Habían aceptado:`,
+  acceptCount: (flight, count, total, gate) =>
+    `Vuelo ${flight}: ${count} de ${total} ${count === 1 ? 'aceptó' : 'aceptaron'} ${gate}.`,
+  chosenByPeer: (flight, gate, ballot) => `Vuelo ${flight}: se eligió ${gate} con el ${ballot}.`,
+  nothing: 'nada',
+  beforeBallot: ballot => `hasta ${ballot}`,
+  ballot: ballot => `con el ${ballot}`,
+  silent: 'calla',
+  rejected: 'rechaza',
+  rejectorPromise: promised => `tiene ${promised}`,
+  inBothMajorities: nodes => `${formatList(nodes, 'y')}: en ambas mayorías`,
+  othersMayHaveChosen: 'Quienes no han prometido quizá ya eligieron una puerta.',
+  noneAccepted: 'Una mayoría no había aceptado nada: ningún ballot menor gana.',
+  tooFewAccepted: 'Muy pocos habían aceptado para elegir una puerta antes que tú.',
+  certainlyChosen: 'Una mayoría trae el mismo ballot: esa puerta está elegida.',
+  possiblyChosen: '¿Eligieron ya los nodos del recuadro punteado? No puedes saberlo.',
+  needsMajority: majority => `Una puerta se elige cuando ${majority} la aceptan con el mismo ballot.`,
+  preempted: (promised, ballot) => `Ya no hay mayoría: el ballot ${promised} superó a tu ${ballot}.`,
+  chosenByReports: (gate, ballot) => `Las promesas lo mostraron: se eligió ${gate} con el ${ballot}.`,
+  unsafeValue: gate => `Tus promesas no permitían ${gate}. Puede haber dos puertas.`,
+  brokenPromise: (ballot, promised) => `Aceptaste el ${ballot} tras prometer el ${promised}. Puede haber dos puertas.`,
+  staysChosen: 'Toda mayoría posterior tiene un nodo que la aceptó.',
+  noFlight: 'Aún no has recibido ningún Prepare.',
+  ballotsSeen: flight => `Vuelo ${flight}: los ballots que has visto.`,
+  yourPromise: 'tu promesa',
+  pendingFrom: node => `${node} pide`,
+  from: node => `de ${node}`,
+}
+
+const buttons: PaxosText['buttons'] = {
+  promise: 'Prometer',
+  ballot: ballot => `ballot ${ballot}`,
+  accept: 'Aceptar',
+  reject: 'Rechazar',
+  yourPromise: ballot => (ballot === 0 ? 'no tienes' : `tienes ${ballot}`),
+  prepare: 'Enviar Prepare',
+  withBallot: ballot => `con el ballot ${ballot}`,
+  propose: 'Proponer',
+  gateField: 'Puerta',
+  proposeGate: { north: 'Propón norte', south: 'Propón sur', west: 'Propón oeste' },
+  warnTooFewPromises: 'Aún no ha prometido una mayoría. Pulsa otra vez para proponer de todos modos.',
+  reply: 'Responder al cliente',
+  finalValue: gate => `${gate}, para siempre`,
+  warnNotChosen: 'Aún no hay mayoría para tu ballot. Pulsa otra vez para responder de todos modos.',
+  retry: 'Reintentar',
+  retryWith: (flight, ballot) => `vuelo ${flight}, con el ${ballot}`,
+  announce: 'Anunciar',
+  to: nodes => `a ${formatList(nodes, 'y')}`,
+  setBackoff: 'Ajusta tu backoff',
+  backoffField: 'Backoff entre intentos',
+  jitterField: 'Extra al azar, hasta',
+  backoffTradeoff: 'más corto: hay más duelos',
+}
+
+const actionPhrases = {
+  promise: 'promete un ballot',
+  accept: 'acepta una propuesta',
+  no: 'rechaza un ballot',
+  prepare: 'toma un ballot y envía Prepare',
+  again: 'reintenta con un ballot mayor',
+  answer: 'responde a su cliente',
+  tell: 'anuncia la puerta elegida a los otros proposers',
+}
+
+function messagePhrase(message: Message): string {
+  const { number: ballot } = message
+  const flight = `para el vuelo ${message.flight}`
+  switch (message.kind) {
+    case 'prepare':
+      return `un Prepare con el ballot ${ballot} ${flight}`
+    case 'promise':
+      return `un Promise del ballot ${ballot} ${flight}, que ${message.accepted === null ? 'no trae nada' : `trae ${formatProposal(message.accepted)}`}`
+    case 'accept':
+      return `un Accept de ${formatProposal(message)} ${flight}`
+    case 'accepted':
+      return `un Accepted de ${formatProposal(message)} ${flight}`
+    case 'no':
+      return `un rechazo del ballot ${ballot} ${flight}, por haber prometido el ${message.promised}`
+    case 'chosen':
+      return `el anuncio de que se eligió ${formatProposal(message)} ${flight}`
+  }
+}
+
+const facts: PaxosText['facts'] = {
+  acted: (node, action) =>
+    action.kind === 'set-rest'
+      ? `${node} fija su backoff en ${formatSecondsWithUnit(action.restMs)}, más un extra aleatorio de hasta ${formatSecondsWithUnit(action.jitterMs)}.`
+      : action.kind === 'propose'
+        ? `${node} propone ${gates[action.gate]}.`
+        : `${node} ${actionPhrases[action.kind]}${'durable' in action && !action.durable ? ', sin persistir nada' : ''}.`,
+  sent: (from, to, message) => `${from} envía a ${to} ${messagePhrase(message)}.`,
+  delivered: (to, from, message) => `${to} recibe de ${from} ${messagePhrase(message)}.`,
+  stored: (node, { flight, promised, accepted }) =>
+    accepted?.number === promised
+      ? `${node} acepta ${formatProposal(accepted)}, vuelo ${flight}.`
+      : `${node} promete el ballot ${promised}, vuelo ${flight}, y ${accepted === null ? 'no tiene puerta' : `tiene ${formatProposal(accepted)}`}.`,
+  timerFired: node => `El backoff de ${node} termina sin que tenga mayoría.`,
+}
+
+/** Returns the nodes followed by `verb`, which takes a final n in the plural. */
+const formatNodes = (nodes: readonly string[], verb: string): string =>
+  `${nodes.length === 0 ? 'Nadie' : formatList(nodes, 'y')} ${verb}${nodes.length > 1 ? 'n' : ''}`
+
+function describeDecision(decision: Decision): string {
+  const flight = `para el vuelo ${decision.flight}`
+  switch (decision.kind) {
+    case 'promise':
+      return `Prometiste el ${decision.ballot} ${flight}.`
+    case 'accept':
+      return `Aceptaste el ${decision.ballot} ${flight}.`
+    case 'no':
+      return `Rechazaste el ${decision.ballot} ${flight}.`
+    case 'propose':
+      return `Propusiste ${gates[decision.gate]} ${flight}. ${
+        decision.highestReport === null
+          ? `Ninguna promesa traía puerta${decision.gate === decision.requestedGate ? '' : `, y tu cliente quería ${gates[decision.requestedGate]}`}.`
+          : `La más alta era ${gates[decision.highestReport.gate]}.`
+      }`
+    case 'answer':
+      return `Respondiste ${gates[decision.gate]} ${flight}.`
+    case 'again':
+      return `Tras ${formatSecondsWithUnit(decision.waitedMs, 'whole')} reintentaste ${flight}.`
+  }
+}
+
+const responsePhrases = { promise: 'Prometo el', accept: 'Acepto el', no: 'Rechazo el' }
+
+function botLogEntry(decision: Decision): string {
+  switch (decision.kind) {
+    case 'propose':
+      return `Tengo ${decision.promiseCount} promesas. ${
+        decision.highestReport === null
+          ? 'Ninguna trae puerta.'
+          : `La más alta trae ${gates[decision.highestReport.gate]}.`
+      } Mi cliente quiere ${gates[decision.requestedGate]}. Propongo ${gates[decision.gate]}.`
+    case 'answer':
+      return `${decision.learnedFromPeer ? 'Otro nodo me dijo qué se eligió' : `Han aceptado ${decision.acceptCount}`}. Respondo ${gates[decision.gate]}.`
+    case 'again':
+      return `Sin mayoría tras ${formatSecondsWithUnit(decision.waitedMs, 'whole')}. Reintento.`
+    default:
+      return `${decision.promised === 0 ? 'No tengo promesa' : `Mi promesa es el ${decision.promised}`}. ${responsePhrases[decision.kind]} ${decision.ballot}.`
+  }
+}
+
+const debrief: PaxosText['debrief'] = {
+  bets: {
+    accepted: flight => `¿Cuántos nodos han aceptado ya una puerta para el vuelo ${flight}?`,
+    howMany: ['Ninguno', 'Una minoría', 'Una mayoría'],
+    higher: (flight, promised) =>
+      `Tu promesa para el vuelo ${flight} es el ${promised}. ¿Alguien ha prometido un ballot mayor?`,
+    clients: '¿Espera ahora un cliente en otro nodo?',
+    noYes: ['No', 'Sí'],
+  },
+  decision: describeDecision,
+  backoffSet: (min, max) => `Fijaste un backoff de ${min} a ${max}.`,
+  actual: {
+    chosen: gate => `Se había elegido ${gates[gate]}.`,
+    acceptedAny: nodes => `${formatNodes(nodes, 'había')} aceptado una puerta.`,
+    acceptedThis: nodes => `${formatNodes(nodes, 'la había')} aceptado.`,
+    highestPromise: ballot => `La promesa más alta era el ${ballot}.`,
+    yourPromise: ballot => (ballot === 0 ? 'No habías prometido nada.' : `Tu promesa era el ${ballot}.`),
+    rejectOnlyLower: 'Rechaza solo un ballot menor.',
+    mustRejectLower: 'Debes rechazar un ballot menor.',
+    clientsAt: nodes => `${formatNodes(nodes, 'tenía')} un cliente.`,
+    attemptDuration: 'Un intento necesita dos viajes de ida y vuelta, sin un ballot mayor entre ellos.',
+    peer: ({ flight, accepted }) => `Vuelo ${flight}: ${accepted === null ? 'sin puerta' : formatProposal(accepted)}.`,
+  },
+  scene: {
+    disks: flight => `lo que cada nodo había aceptado para el vuelo ${flight}.`,
+    majorities: (first, second) =>
+      `${formatList(first.nodes, 'y')} habían elegido ${formatProposal(first)}. Luego ${formatList(second.nodes, 'y')} eligieron ${formatProposal(second)}.`,
+    membership: choices =>
+      choices.length === 0
+        ? 'En ninguna de las dos mayorías.'
+        : `En ${choices.length === 1 ? 'una mayoría' : 'ambas mayorías'}: ${choices.map(formatProposal).join(', luego ')}.`,
+  },
+  headlines: {
+    ignoredReport: (gate, highest) => [`Propusiste ${gates[gate]}.`, `La más alta era ${gates[highest.gate]}.`],
+    twoGates: flight => `El vuelo ${flight} tiene dos puertas.`,
+    tooFewPromises: (gate, promises) => [`Propusiste ${gates[gate]}.`, `Tus promesas eran solo ${promises}.`],
+    brokenPromise: (promised, ballot) => [`Prometiste el ${promised}.`, `Después aceptaste el ${ballot}.`],
+    prematureReply: gate => [`Respondiste ${gates[gate]} a un cliente.`, 'Aún no tenías mayoría.'],
+    alreadyChosen: (requested, chosen) => [
+      `Tu cliente quería ${gates[requested]}.`,
+      `Ya se había elegido ${gates[chosen]}.`,
+    ],
+  },
+  botLog: { entry: botLogEntry, notPersisted: 'No lo persisto.' },
+}
+
+const positions: PaxosText['positions'] = {
+  twoGates: {
+    intro: {
+      title: 'Las promesas traen dos puertas',
+      brief:
+        'Otros proposers ya intentaron elegir la puerta del vuelo 1. Nadie sabe hasta dónde llegaron. Ahora un cliente pregunta a A, que no alcanza a todos. Si eres A: reúne promesas de una mayoría, lee qué traen y propón una puerta. Los demás: prometed y aceptad según las reglas. Un vuelo nunca debe tener dos puertas.',
+      runbook: [
+        {
+          atMs: 0,
+          cue: 'Dos promesas traen sur y una trae oeste. El cliente de A quiere norte. No ayudes: cada opción enseña.',
+        },
+        { atMs: 45_000, cue: 'La partición ha terminado. Pregunta qué tenían D y E en sus discos todo este tiempo.' },
+      ],
+    },
+    closing: {
+      legend: 'Los discos al empezar. 1: la promesa. 2: lo aceptado.',
+      question: 'Dos promesas traen sur con el 12, y una trae oeste con el 15. ¿Qué puerta puede proponer A?',
+      answer:
+        'Solo oeste: cuenta el ballot más alto, no cuántos lo traen. C, D y E habían elegido oeste, y A solo alcanzó a C. Sur no estaba elegida: si no, el 15 también habría llevado sur.',
+    },
+  },
+  lateMessage: {
+    intro: {
+      title: 'Una caída entre dos proposers',
+      brief:
+        'D y E son proposers del vuelo 1. No pueden comunicarse, y ambos necesitan a A para tener mayoría. Si eres A: responde a sus mensajes según las reglas. Los mensajes pueden retrasarse, y tú puedes caerte. Una caída vacía tu memoria, pero no tu disco. Un vuelo nunca debe tener dos puertas.',
+      runbook: [
+        { atMs: 0, cue: 'A promete el ballot 14 a D, y luego el 15 a E. El Accept de D queda retenido.' },
+        { atMs: 20_000, cue: 'A se cae. Tras reiniciarse, recibe el Accept antiguo. Pregunta qué sabe todavía A.' },
+      ],
+    },
+    closing: {
+      legend: 'Los discos a los que lleva el plan. 1: la promesa. 2: lo aceptado.',
+      question: 'A vuelve de una caída y no ha aceptado nada. ¿Puede aceptar norte con el 14?',
+      answer:
+        'No: su promesa del 15 está en su disco. E confió en ella y propuso oeste. Si A acepta, queda elegida norte. Pero oeste tiene el ballot más alto, así que un intento posterior puede elegir también oeste.',
+    },
+  },
+  outcome: {
+    cell: accepted => (accepted === null ? '–' : `${gates[accepted.gate]}\u00a0${accepted.number}`),
+    lost: 'Tachada: otra puerta ocupó su lugar.',
+    decision: (message, time) =>
+      'gate' in message
+        ? `A ${message.kind === 'accept' ? 'propuso' : 'aceptó'} ${gates[message.gate]} en ${time}.`
+        : `A rechazó la propuesta en ${time}.`,
+    verdicts: {
+      twoValues: 'El vuelo 1 acabó con dos puertas.',
+      harmlessViolation: 'Se violó un invariante, pero por suerte el vuelo 1 no tuvo otra puerta.',
+      safe: 'No se violó ningún invariante, y el vuelo 1 no tuvo otra puerta.',
+      undecided: 'La ronda terminó antes de que A decidiera.',
+    },
+  },
+}
+
+export const spanish: PaxosText = {
+  title: '¿Qué puerta, para siempre?',
+  lesson,
+  gates,
+  view,
+  drawing,
+  buttons,
+  refusals: {
+    'answered-already': () => 'Ya respondiste a este mensaje.',
+    'asked-already': () => 'Ya enviaste Prepare para este vuelo.',
+    'ask-first': () => 'Envía Prepare primero.',
+    'proposed-already': () => 'Ya propusiste una puerta con este ballot. Otra puerta necesita un ballot nuevo.',
+    'propose-first': () => 'Propón una puerta primero.',
+    'nothing-open': () => 'Ningún intento tuyo espera una mayoría.',
+    'nothing-to-tell': () => 'No conoces ninguna puerta elegida para este vuelo.',
+  },
+  misconceptions: {
+    'my-value': 'Una mayoría me lo prometió, así que puedo proponer lo que quiere mi cliente.',
+    'one-is-enough': 'Alguien ha aceptado mi puerta. Los demás también lo harán.',
+    'ack-before-disk': 'Respondo enseguida. Ya persistiré después.',
+    'last-letter-wins': 'El último mensaje en llegar es el más nuevo, así que lo acepto.',
+    'any-gate': 'Si nadie ha aceptado una puerta, vale cualquiera.',
+    'no-rest': 'Cuanto antes reintente, antes gano.',
+  },
+  rules: {
+    'promise-plain': 'Promete un ballot de una ronda posterior: tras el 14, del 21 en adelante.',
+    'accept-plain': 'Acepta la primera propuesta de un vuelo si su ballot es el que prometiste.',
+    promise: 'Promete un ballot que no sea menor que tu promesa.',
+    accept: 'Acepta una propuesta cuyo ballot no sea menor que tu promesa, aunque antes aceptaras otra.',
+    no: 'Rechaza un ballot menor que tu promesa.',
+    prepare: 'Cuando un cliente pregunte, envía Prepare a todos, con un ballot mayor que cuantos has visto.',
+    propose:
+      'Cuando una mayoría haya prometido, propón la puerta aceptada con el ballot más alto. Si no hay, la de tu cliente.',
+    tell: 'Cuando se elija tu puerta, anúnciala a los otros proposers del mismo vuelo.',
+    answer: 'Cuando una mayoría haya aceptado una puerta con el mismo ballot, responde al cliente.',
+    again: time =>
+      `Si no tienes mayoría al acabar tu backoff (suele durar de ${time('backoffMinMs')} a ${time('backoffMaxMs')}), reintenta con un ballot mayor.`,
+  },
+  invariants,
+  facts,
+  debrief,
+  positions,
+  metrics: { 'in-time': 'Respuestas a tiempo', tries: 'Intentos por petición', recovery: 'Tiempo de recuperación' },
+}
