@@ -75,7 +75,7 @@ export const missionRegistry: { readonly [id: string]: MissionEntry } = {
   ),
   'exactly-once': register(
     () => import('./exactly-once/index.ts'),
-    () => import('./exactly-once/words/es.ts'),
+    () => import('./exactly-once/es.ts'),
     exactlyOnce,
   ),
   'latency-budget': register(

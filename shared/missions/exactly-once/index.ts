@@ -1,101 +1,134 @@
-import { factsIn } from '../tell-facts.ts'
-import { wordedIn } from '../worded.ts'
-import type { Mission } from '../../sim/model/mission.ts'
-import { usualPace } from '../usual/pace.ts'
-import { allows } from './allows.ts'
-import { bankActionsIn } from './bank-actions.ts'
-import { chaos, chaosLimits } from './chaos.ts'
-import { invariants } from './claims/index.ts'
-import { metrics } from './figures.ts'
-import { misconceptions } from './misconceptions.ts'
-import { levels, rules } from './rules.ts'
-import { bankDrawing } from './shown/bank-drawing.ts'
-import { betsIn } from './shown/bets.ts'
-import { botLogIn } from './shown/diary.ts'
-import { debriefIn } from './shown/hindsight.ts'
-import { tillDrawing } from './shown/till-drawing.ts'
-import { tellingIn } from './shown/view.ts'
-import { dueMs, hear, isBank, state, timings, unanswered } from './state.ts'
-import { tillActionsIn } from './till-actions.ts'
-import type { ExactlyOnce } from './types.ts'
-import { english } from './words/en.ts'
-import type { OnceWords } from './words/en.ts'
-import { workload } from './workload.ts'
+// The mission `exactly-once`: retries, idempotency keys and a bounded queue. Start reading at protocol.ts.
 
-/**
- * Did my payment go through? Tills deliver at least once, the bank books each key at most once, and together that is
- * exactly once (Helland, “Idempotence is not a medical condition”, 2012).
- */
-const base: Omit<
-  Mission<ExactlyOnce>,
-  | 'title'
-  | 'lesson'
-  | 'actions'
-  | 'refusals'
-  | 'view'
-  | 'describeMessage'
-  | 'describeRequest'
-  | 'describeReply'
-  | 'badge'
-> = {
-  id: 'exactly-once',
-  version: 1,
-  nodes: { min: 3, defaultCount: 5, max: 7 },
-  timings,
-  assignRoles: (nodes, turn) => Object.fromEntries(nodes.map((id, seat) => [id, seat === turn ? 'bank' : 'till'])),
-  ...usualPace,
-  initialState: state,
-  immutableLists: ['book'],
-  messages: {
-    charge: { glyph: 'S', family: 'order', name: 'CHARGE', subject: ({ key }) => key },
-    booked: { glyph: 'K', family: 'answer', name: 'BOOKED', subject: ({ key }) => key },
-    busy: { glyph: 'N', family: 'answer', name: 'BUSY', subject: ({ key }) => key, isHollow: () => true },
+import { fail } from '../../sim/model/assert.ts'
+import type { Mission, Rng } from '../../sim/model/mission.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
+import { DEFAULT_FAULT_LIMITS, handlesMessagesManually, lastsUpTo } from '../kit/defaults.ts'
+import { defineMission } from '../kit/define-mission.ts'
+import type { WorkloadDefinition } from '../kit/define-mission.ts'
+import { createButtons } from './buttons.ts'
+import { createDebrief } from './debrief.ts'
+import { english } from './en.ts'
+import type { ExactlyOnceText } from './en.ts'
+import { invariants } from './invariants.ts'
+import { metrics } from './metrics.ts'
+import { bankId, nodesWithRole, protocol } from './protocol.ts'
+import { CLIENT_DEADLINE_MS, PRICES, timings } from './state.ts'
+import type { ExactlyOnce, Item } from './state.ts'
+import { createView } from './view.ts'
+
+const ITEMS = Object.keys(PRICES).filter((name): name is Item => name in PRICES)
+/** The chance that a client buys its favourite item. Two such purchases differ only in their keys. */
+const FAVOURITE_PERCENT = 40
+
+function chooseItem(client: number, purchaseNumber: number, rng: Rng): Item {
+  const isFavourite = rng.between('habit', String(purchaseNumber), 1, 100) <= FAVOURITE_PERCENT
+  const index = isFavourite ? client % ITEMS.length : rng.between('item', String(purchaseNumber), 0, ITEMS.length - 1)
+  return ITEMS[index] ?? fail(`there is no item ${index}`)
+}
+
+/** A client's session is the number of its latest answered purchase, so it repeats a purchase until it gets a reply. */
+const workload: WorkloadDefinition<ExactlyOnce> = {
+  // More than six clients would overload the bank.
+  clientCount: (nodes, level) => (handlesMessagesManually(level) ? Math.min(nodes, 5) : Math.min(nodes + 1, 6)),
+  thinkTimeMs: level => (handlesMessagesManually(level) ? [14_000, 26_000] : [16_000, 28_000]),
+  deadlineMs: CLIENT_DEADLINE_MS,
+  contactNodes: roles => nodesWithRole(roles, 'till'),
+  operation(client, _n, rng, session, _timings, roles) {
+    const number = Number(session ?? 0) + 1
+    return { kind: 'pay', customer: client + 1, number, item: chooseItem(client, number, rng), bank: bankId(roles) }
   },
-  onDelivery(self, from, message) {
-    self.memory.heardAtMs[from] = self.clockMs
-    hear(self, message)
-  },
-  timers(self) {
-    const due = unanswered(self).map(({ tries }) => dueMs(self, tries))
-    return {
-      again: due.length === 0 ? null : Math.min(...due),
-      desk: self.memory.line.length === 0 ? null : self.memory.readAtMs,
-    }
-  },
-  rules,
-  levels,
-  misconceptions,
-  workload,
+  sessionFrom: ({ number }) => number,
   dependencies: ({ bank }) => ({ nodes: [bank] }),
   outcome: ({ kind }) => (kind === 'paid' ? 'served' : 'refused'),
-  // No wrong idea serves more customers than good play, so any price will do. At 3 a guess must be right 3 times in 4.
-  pay: { wrongCosts: 3, payer: ({ values }) => String(values['payer']), partners: ['bank'] },
-  invariants,
-  metrics,
-  allowsClockFaults: false,
-  faultPlan: chaos,
-  randomFaultLimits: chaosLimits,
-  allows,
 }
 
-/** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function exactlyOnceIn(words: OnceWords): Mission<ExactlyOnce> {
-  return {
-    ...base,
-    ...wordedIn(base, words),
-    title: words.title,
-    lesson: words.lesson,
-    actions: { ...tillActionsIn(words.keys), ...bankActionsIn(words.keys) },
-    refusals: words.refusals,
-    bets: betsIn(words.debrief),
-    debrief: debriefIn(words.debrief),
-    botLog: botLogIn(words.debrief),
-    describeFact: factsIn(words.facts),
-    drawing: (self, canvas, request) =>
-      isBank(self) ? bankDrawing(self, canvas, words.bank) : tillDrawing(self, canvas, request, words.till),
-    ...tellingIn(words.screen),
-  }
-}
+/** Produces each cause of a timeout in turn. */
+const plan: readonly MissionStep[] = [
+  // Some first charges are duplicated, and the first responses are lost, so nearly every till soon has a timeout.
+  {
+    do: 'fault',
+    atMs: 1_000,
+    jitterMs: 2_000,
+    type: 'duplicate',
+    params: { from: ['all'], to: ['bank'], share: 50 },
+    durationMs: 14_000,
+  },
+  {
+    do: 'fault',
+    atMs: 8_000,
+    jitterMs: 2_000,
+    type: 'one-way',
+    params: { from: ['bank'], to: ['all'] },
+    durationMs: 14_000,
+  },
+  // Both charges and responses are lost.
+  {
+    do: 'fault',
+    atMs: 24_000,
+    jitterMs: 2_000,
+    type: 'loss',
+    params: { from: ['all'], to: ['all'], share: 30 },
+    durationMs: 42_000,
+  },
+  // Charges are held back, and then reach the bank all at once.
+  {
+    do: 'fault',
+    atMs: 100_000,
+    jitterMs: 10_000,
+    type: 'hold',
+    params: { from: ['all'], to: ['bank'] },
+    durationMs: 28_000,
+  },
+  // Responses are lost, and the bank crashes before the tills retry.
+  {
+    do: 'fault',
+    atMs: 185_000,
+    jitterMs: 5_000,
+    type: 'one-way',
+    params: { from: ['bank'], to: ['all'] },
+    durationMs: 15_000,
+  },
+  { do: 'fault', atMs: 196_000, jitterMs: 4_000, type: 'crash', params: { nodes: ['bank'] }, durationMs: 10_000 },
+  // One till cannot reach the bank.
+  {
+    do: 'fault',
+    atMs: 245_000,
+    jitterMs: 10_000,
+    type: 'one-way',
+    params: { from: ['any-till'], to: ['bank'] },
+    durationMs: 35_000,
+  },
+]
 
-export const exactlyOnce = exactlyOnceIn(english)
-export { exactlyOnce as mission, exactlyOnceIn as createMission }
+export const createMission = (t: ExactlyOnceText): Mission<ExactlyOnce> =>
+  defineMission<ExactlyOnce>(t, {
+    id: 'exactly-once',
+    version: 1,
+    setup: {
+      nodes: { min: 3, defaultCount: 5, max: 7 },
+      timings,
+      assignRoles: (nodes, turn) => Object.fromEntries(nodes.map((id, seat) => [id, seat === turn ? 'bank' : 'till'])),
+    },
+    protocol,
+    workload,
+    faults: {
+      plan,
+      randomLimits: { ...DEFAULT_FAULT_LIMITS, loss: { ...DEFAULT_FAULT_LIMITS.loss, ...lastsUpTo(90_000) } },
+      // A fast clock would shorten the bank's service time.
+      allowsClockFaults: false,
+    },
+    scoring: {
+      invariants,
+      metrics,
+      // No misconception serves more clients than correct play, so any penalty works. At 3, a guess must be right three
+      // times in four to break even.
+      pay: { wrongCosts: 3, payer: ({ values }) => String(values['payer']), partners: ['bank'] },
+    },
+    buttons: createButtons(t.buttons),
+    view: createView(t),
+    debrief: createDebrief(t.debrief),
+  })
+
+export const exactlyOnce = createMission(english)
+export { exactlyOnce as mission }

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { isSound } from '#shared/missions/exactly-once/allows.ts'
+import { isAllowed } from '#shared/missions/exactly-once/protocol.ts'
 import { exactlyOnce } from '#shared/missions/exactly-once/index.ts'
-import type { Self } from '#shared/missions/exactly-once/types.ts'
+import type { Self } from '#shared/missions/exactly-once/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -14,9 +14,9 @@ import { seedsUpTo } from '../../../sample-sizes.ts'
 const mission = missions['exactly-once']!
 const CANVAS = { width: 700, height: 260, isCompact: false }
 
-/** A is the bank. A student's till charges for the one customer at 1 s and hears “booked” at 8 s. */
+/** Starts a cluster in which the student's till B sends a charge at 1 s, and gets BOOKED from bank A at 8 s. */
 function till() {
-  const scenario: Mission = {
+  const oneClient: Mission = {
     ...mission,
     workload: {
       ...mission.workload,
@@ -25,8 +25,8 @@ function till() {
       contactNodes: () => ['B'],
     },
   }
-  const settings = createSettings(scenario, 1, 3, 60_000, 'L2', ['bot', 'student', 'bot'])
-  const sim = startSimulation({ mission: scenario, faults, sink: () => {} }, 1, {
+  const settings = createSettings(oneClient, 1, 3, 60_000, 'L2', ['bot', 'student', 'bot'])
+  const sim = startSimulation({ mission: oneClient, faults, sink: () => {} }, 1, {
     ...settings,
     turn: 0,
     latency: { shape: 'constant', ms: 2_000 },
@@ -35,46 +35,46 @@ function till() {
     sim,
     press(atMs: number, kind: string) {
       sim.runUntil(atMs)
-      const read = parseAction({ mission: scenario, sim }, 1, { kind, request: 1 })
-      if (read.ok) sim.submit({ kind: 'act', atMs, seat: 1, action: read.action })
+      const parsed = parseAction({ mission: oneClient, sim }, 1, { kind, request: 1 })
+      if (parsed.ok) sim.submit({ kind: 'act', atMs, seat: 1, action: parsed.action })
     },
     at(atMs: number) {
       sim.runUntil(atMs)
       const self = sim.self(1) as Self
       return {
         ...exactlyOnce.view(self),
-        drawn: exactlyOnce.drawing?.(self, CANVAS, null).summary,
+        summary: exactlyOnce.drawing?.(self, CANVAS, null).summary,
         cards: self.inbox.map(message => exactlyOnce.describeMessage(self, message).text),
       }
     },
   }
 }
 
-test('a till that has sent two keys is shown two stories, and then the double charge', () => {
+test('shows a till that has sent two keys both scenarios, and then the double charge', () => {
   const { press, at } = till()
   press(2_000, 'new-key')
-  expect(at(9_000).drawn).toMatch(/you sent another key too.*moved once.*moves twice/)
-  expect(at(12_000).drawn).toContain('c1-1 is booked twice: as c1-1 and as k1B2.')
+  expect(at(9_000).summary).toMatch(/you sent another key too.*moved once.*moves twice/)
+  expect(at(12_000).summary).toContain('c1-1 is booked twice: as c1-1 and as k1B2.')
 })
 
-test('a double charge is shown after its client has left too', () => {
+test('shows a double charge even after the client has left', () => {
   const { press, at } = till()
   press(2_000, 'new-key')
   press(10_500, 'paid')
-  const { drawn, cards } = at(11_200)
-  expect(drawn).toContain('c1-1 is booked twice')
+  const { summary, cards } = at(11_200)
+  expect(summary).toContain('c1-1 is booked twice')
   expect(cards).toEqual(['A booked c1-1', 'Paid twice: A booked k1B2 too'])
 })
 
-test('two answers for one key are no double charge', () => {
+test('does not show two confirmations of the same key as a double charge', () => {
   const { press, at } = till()
   press(2_000, 'again')
-  const { drawn, cards } = at(12_000)
-  expect(drawn).toContain('One story fits.')
+  const { summary, cards } = at(12_000)
+  expect(summary).toContain('One story fits.')
   expect(cards).toEqual(['A booked c1-1', 'A booked c1-1'])
 })
 
-test('the ring names its purchase, and goes when the wait is over', () => {
+test('labels the countdown with its purchase, and replaces it with a prompt at the timeout', () => {
   const { sim, at } = till()
   sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'crash', params: { nodes: ['A'] }, durationMs: 30_000 })
   expect(at(12_000)).toMatchObject({ countdown: { label: 'your wait for c1-1 ends' }, prompt: null })
@@ -87,17 +87,17 @@ test.each([
   [2, 'new', '4 places are free, so you may take it.', ['take']],
   [2, 'old', '4 places are free, but this key waits already. Both answers are right.', ['take', 'busy']],
   [6, 'old', 'No place is free.', ['busy']],
-])('with %i waiting, the bank is told of a key that is %s what it may do', (count, key, why, sound) => {
+])('advises the bank of its allowed actions when %i charges wait and the key is %s', (count, key, why, allowed) => {
   const self = structuredClone(till().sim.self(0)) as Self
   const charge = { key: 'old', till: 'B', customer: 1, amount: 4, purchase: 'c1-1' }
   const message = { n: 1, from: 'B', atMs: 0, handled: false, body: { kind: 'charge', ...charge, key } } as const
-  self.memory.line = Array.from({ length: count + 1 }, () => charge)
+  self.memory.queue = Array.from({ length: count + 1 }, () => charge)
   self.inbox = [message]
   expect(exactlyOnce.describeMessage(self, message).why).toBe(why)
-  expect((['take', 'busy'] as const).filter(kind => isSound(self, { kind, letter: 1 }))).toEqual(sound)
+  expect((['take', 'busy'] as const).filter(kind => isAllowed(self, { kind, letter: 1 }))).toEqual(allowed)
 })
 
-test('under the plan, three tills in four have a silence to decide on within 40 s', () => {
+test('the default fault plan makes three tills in four time out within 40 s', () => {
   const tills = new Set<string>()
   for (const seed of seedsUpTo(10))
     playRound(mission, { seed, nodes: 5, durationMs: 40_000, rules: 'good', chaos: 'default', level: 'L2' }, fact => {
