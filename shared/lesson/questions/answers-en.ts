@@ -121,29 +121,29 @@ export const answers: MissionAnswers = {
   'exactly-once': [
     {
       option: 2,
-      why: 'The charge may be lost, or still on its way, or booked with its answer lost. All three are the same silence.',
+      why: 'The charge may be lost, still on its way, or booked with its response lost. All three cause the same timeout.',
     },
     {
       option: 2,
-      why: 'A longer line only makes the wait longer, and sooner tries add work. The senders must slow down: backpressure.',
+      why: 'A longer queue only adds latency, and earlier retries add work. Load shedding and backoff reduce the load.',
     },
     {
       option: 1,
-      why: 'A crash empties the memory. If the booking outlives it and its key does not, a retry is booked again.',
+      why: 'A crash erases the memory. If the ledger entry survives and its key does not, a retry is booked again.',
     },
-    { option: 1, why: 'The till stops only after one has arrived. If an answer is lost, the charge arrives again.' },
+    { option: 1, why: 'The till retries until a charge has arrived. If a response is lost, the charge arrives again.' },
     {
       option: 2,
-      why: 'The key must be the same for every try of one purchase, at any till, and different for the next purchase.',
+      why: 'The key must be the same for every attempt at one purchase, at any till, and different for the next purchase.',
     },
-    { option: 1, why: 'After many failures it sends nothing for a while, so the bank can work off its line.' },
+    { option: 1, why: 'After repeated failures it sends nothing for a while, so the bank can drain its queue.' },
     {
       option: 2,
       why: 'A message may be sent twice and arrive twice. Only the effect that checks the number happens once.',
     },
     {
       option: 1,
-      why: 'To put the same thing into a set twice changes nothing: it is idempotent. A payment is not, so a key must make it so.',
+      why: 'Adding an item to a set is idempotent: a second time changes nothing. A payment is idempotent only with a key.',
     },
   ],
   'replicated-log': [

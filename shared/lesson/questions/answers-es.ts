@@ -130,29 +130,32 @@ export const answers: MissionAnswers = {
   'exactly-once': [
     {
       option: 2,
-      why: 'El cargo puede haberse perdido, seguir en camino, o estar anotado con la respuesta perdida. Los tres son el mismo silencio.',
+      why: 'El cobro puede haberse perdido, seguir en camino o estar anotado con la respuesta perdida. La caja no distingue los tres casos.',
     },
     {
       option: 2,
-      why: 'Una cola más larga solo alarga la espera, y reintentar antes añade trabajo. Quien envía debe frenar: contrapresión.',
+      why: 'Una cola más larga solo añade latencia, y reintentar antes añade trabajo. El descarte de carga y la espera exponencial alivian al banco.',
     },
     {
       option: 1,
       why: 'Una caída vacía la memoria. Si la anotación sobrevive y su clave no, un reintento se anota otra vez.',
     },
-    { option: 1, why: 'La caja solo para cuando uno ha llegado. Si se pierde una respuesta, el cargo llega otra vez.' },
+    {
+      option: 1,
+      why: 'La caja reintenta hasta que llega un cobro. Si se pierde una respuesta, el cobro llega otra vez.',
+    },
     {
       option: 2,
       why: 'La clave debe ser la misma en cada intento de una compra, en cualquier caja, y distinta en la compra siguiente.',
     },
-    { option: 1, why: 'Tras muchos fallos no envía nada durante un rato, y el banco puede vaciar su cola.' },
+    { option: 1, why: 'Tras varios fallos no envía nada durante un tiempo, y el banco puede vaciar su cola.' },
     {
       option: 2,
       why: 'Un mensaje puede enviarse dos veces y llegar dos veces. Solo el efecto que comprueba el número ocurre una vez.',
     },
     {
       option: 1,
-      why: 'Meter dos veces lo mismo en un conjunto no cambia nada: es idempotente. Un pago no lo es, y una clave debe hacer que lo sea.',
+      why: 'Meter dos veces lo mismo en un conjunto no cambia nada: es idempotente. Un pago solo lo es si lleva una clave.',
     },
   ],
   'replicated-log': [

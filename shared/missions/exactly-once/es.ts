@@ -5,38 +5,38 @@ import type { DebriefText, ExactlyOnceText } from './en.ts'
 
 const lesson: Lesson = {
   brief:
-    'Uno de vosotros es el banco, los demás son cajas. Un cliente quiere pagar, y una caja envía el cobro al banco. A menudo la caja no oye nada. ¿Se perdió el cobro, o la respuesta? Cada compra debe pagarse exactamente una vez. Y cada nuevo intento alarga la cola del banco.',
+    'Uno de vosotros es el banco; los demás son cajas, los nodos donde pagan los clientes. La caja envía cada cobro al banco, que lo anota en su libro mayor. A menudo vence el tiempo de espera. ¿Se perdió el cobro o la respuesta? Cada compra debe pagarse exactamente una vez, y cada reintento alarga la cola del banco.',
   ruleCard: {
     title: 'Reglas de la tienda',
     rules: [
       {
         strong: 'Las cajas envían al menos una vez.',
-        rest: 'Tras un silencio reintentan, con la misma clave de idempotencia.',
+        rest: 'Si vence el tiempo de espera, reintentan con la misma clave de idempotencia.',
       },
-      { strong: 'El banco anota como máximo una vez.', rest: 'Busca cada clave en su libro.' },
-      { strong: 'Di «pagado»', rest: 'solo cuando el banco haya dicho «anotado».' },
+      { strong: 'El banco anota como máximo una vez.', rest: 'Busca cada clave en su libro mayor.' },
+      { strong: 'Responde «pagado»', rest: 'solo tras recibir «anotado» del banco.' },
       {
-        strong: 'Espera creciente:',
+        strong: 'Espera exponencial:',
         rest: time => `una caja espera ${time('initialTimeoutMs')}, y luego el doble cada vez.`,
       },
-      { strong: 'Contrapresión:', rest: 'el banco deja esperar a seis cartas, y dice «ocupado» a las demás.' },
+      { strong: 'Descarte de carga:', rest: 'el banco encola seis cobros y rechaza los demás con «ocupado».' },
     ],
   },
   roles: {
     till: {
       name: 'Caja',
-      description: 'Eres una caja: cobra cada compra una sola vez, aunque el banco calle.',
+      description: 'Eres una caja: cobra cada compra una sola vez, aunque el banco no responda.',
       ruleCard: {
         title: 'Reglas de la caja',
         rules: [
           { strong: 'La compra es la clave de idempotencia,', rest: 'como c2-7. Úsala en cada intento.' },
-          { strong: 'Di «pagado»', rest: 'solo cuando el banco haya dicho «anotado».' },
-          { strong: 'Nunca digas «no cobrado»', rest: 'si ya salió un cobro.' },
+          { strong: 'Responde «pagado»', rest: 'solo tras recibir «anotado» del banco.' },
+          { strong: 'Nunca respondas «no cobrado»', rest: 'si ya enviaste un cobro.' },
           {
-            strong: 'Espera creciente:',
+            strong: 'Espera exponencial:',
             rest: time => `reintenta a los ${time('initialTimeoutMs')}, y luego espera el doble cada vez.`,
           },
-          { strong: 'Tras «ocupado»,', rest: 'empieza tu espera de nuevo.' },
+          { strong: 'Tras «ocupado»,', rest: 'reinicia tu tiempo de espera.' },
         ],
       },
     },
@@ -47,10 +47,10 @@ const lesson: Lesson = {
         title: 'Reglas del banco',
         rules: [
           { strong: '¿Una clave nueva? Anótala,', rest: 'aunque cliente e importe sean los mismos.' },
-          { strong: '¿Una clave de tu libro?', rest: 'Solo repite «anotado».' },
-          { strong: 'Contrapresión:', rest: 'caben seis cartas. Di «ocupado» a las demás, o si la clave ya espera.' },
-          { strong: time => `La mesa tarda ${time('serviceTimeMs')}`, rest: 'por carta, también con las repetidas.' },
-          { strong: 'Una caída vacía la cola.', rest: 'El libro está en el disco.' },
+          { strong: '¿Ya está en tu libro mayor?', rest: 'Es un duplicado. Solo responde «anotado».' },
+          { strong: 'Descarte de carga:', rest: 'caben seis cobros. Rechaza los demás, o una clave ya encolada.' },
+          { strong: time => `Procesar lleva ${time('serviceTimeMs')}`, rest: 'por cobro, aunque sea un duplicado.' },
+          { strong: 'Una caída vacía la cola.', rest: 'El libro mayor está en disco.' },
         ],
       },
     },
@@ -58,61 +58,61 @@ const lesson: Lesson = {
   runbook: [
     {
       atMs: 1_000,
-      cue: 'Que la red copie algunos cobros. Ninguna caja ha reintentado, y aun así llegan dos veces.',
+      cue: 'Duplica algunos cobros. Llegan dos veces aunque ninguna caja haya reintentado.',
       faultType: 'duplicate',
     },
     {
       atMs: 8_000,
-      cue: 'Pierde las primeras respuestas del banco. Pronto las cajas deberán decidir.',
+      cue: 'Descarta las primeras respuestas del banco. Pronto vencerá el tiempo de espera y las cajas deberán decidir.',
       faultType: 'one-way',
     },
     {
       atMs: 24_000,
-      cue: 'Pierde tres mensajes de cada diez. Que una caja lea en voz alta sus tres historias.',
+      cue: 'Descarta el 30 % de los mensajes. Pide a una caja que lea en voz alta sus tres escenarios.',
       faultType: 'loss',
-      question: 'Una caja no oye nada. ¿Se ha movido el dinero?',
+      question: 'A una caja le vence el tiempo de espera. ¿Se ha movido el dinero?',
       answers: ['Sí', 'No se ha movido', 'La caja no puede saberlo'],
     },
     {
       atMs: 100_000,
-      cue: 'Retén todos los cobros y suéltalos de golpe. Ahora cada reintento también está en la cola.',
+      cue: 'Retén todos los cobros y suéltalos de golpe. Ahora los reintentos también llenan la cola.',
       faultType: 'hold',
       question: 'La cola está llena. ¿Qué ayuda más?',
-      answers: ['Una cola más larga', 'Reintentar antes', 'Decir «ocupado» y esperar más'],
+      answers: ['Una cola más larga', 'Reintentar antes', 'El banco descarta carga y las cajas esperan más'],
     },
     {
       atMs: 185_000,
-      cue: 'Pierde solo las respuestas del banco. Anota, y ninguna caja se entera.',
+      cue: 'Descarta solo las respuestas del banco. Anota los cobros, pero ninguna caja se entera.',
       faultType: 'one-way',
     },
     {
       atMs: 196_000,
-      cue: 'Haz caer el banco. Los reintentos llegan cuando vuelve.',
+      cue: 'Haz caer el banco. Los reintentos llegan cuando se reinicia.',
       faultType: 'crash',
       question: '¿Dónde debe guardar el banco las claves que ha anotado?',
-      answers: ['En memoria', 'En disco, con la anotación', 'Las guardan las cajas'],
+      answers: ['En memoria', 'En disco, con la anotación', 'En las cajas'],
     },
     {
       atMs: 245_000,
-      cue: 'Pierde todos los cobros de una caja. Una real tiene un disyuntor: tras muchos fallos deja de llamar un rato.',
+      cue: 'Descarta todos los cobros de una caja. Una caja real tiene un disyuntor: tras varios fallos deja de enviar durante un tiempo.',
       faultType: 'one-way',
     },
   ],
   questions: [
     {
-      question: 'Una caja reintenta hasta oír «anotado». ¿Cuántas veces llega su cobro?',
+      question: 'Una caja reintenta hasta recibir «anotado». ¿Cuántas veces llega su cobro?',
       facts: 'no-lost-payment',
       answers: ['Como máximo una vez', 'Al menos una vez', 'Exactamente una vez'],
     },
     {
-      question: 'Un cliente vuelve a otra caja. ¿Qué clave evita que pague dos veces?',
+      question: 'Un cliente se cansa de esperar y va a otra caja. ¿Qué clave de idempotencia evita un cobro doble?',
       facts: 'no-double-charge',
       answers: ['Una por intento', 'Una por caja', 'Una por compra', 'Cliente e importe'],
     },
     {
       question: 'El banco va lento, y cada reintento alarga su cola. ¿Qué hace entonces el disyuntor de una caja?',
       facts: 'charges',
-      answers: ['Reintenta antes', 'Deja de llamar un rato', 'Crea una clave nueva'],
+      answers: ['Reintenta antes', 'Deja de enviar durante un tiempo', 'Crea una clave nueva'],
     },
     {
       question:
@@ -122,22 +122,35 @@ const lesson: Lesson = {
     },
     {
       question:
-        'Dynamo guarda ambas versiones de un carrito y las une: «añade el gorro» puede llegar dos veces. ¿Por qué necesita claves un banco?',
+        'Dynamo guarda ambas versiones de un carrito y las une: «añade el gorro» puede llegar dos veces. ¿Por qué necesita un banco claves de idempotencia?',
       facts: 'no-double-charge',
-      answers: ['Su red es peor', 'Pagar 40 dos veces no es como una', 'Tiene más clientes'],
+      answers: ['Su red es peor', 'Pagar dos veces no es lo mismo que pagar una', 'Tiene más clientes'],
     },
   ],
   glossary: {
-    'clave de idempotencia': 'El nombre de un trabajo. Es el mismo en cada intento, y así se ve una repetición.',
-    idempotente: 'Hacerlo dos veces tiene el mismo efecto que hacerlo una.',
-    'al menos una vez': 'Enviar hasta tener respuesta. Nada se pierde, pero puede llegar dos veces.',
-    'como máximo una vez': 'No hacerlo nunca por segunda vez. Nada se duplica, pero puede perderse.',
+    'clave de idempotencia':
+      'El identificador de una operación. Es el mismo en cada intento, y así el receptor detecta los duplicados.',
+    idempotente: 'Que tiene el mismo efecto tanto si se hace una vez como si se hace varias.',
+    duplicado: 'Un mensaje que repite otro anterior, por un reintento o por un fallo de la red.',
+    'libro mayor':
+      'El registro en disco de todos los pagos del banco, con sus claves. Anotar un cobro es añadirlo al libro.',
+    'tiempo de espera':
+      'Cuánto espera el emisor una respuesta (timeout). Cuando vence, el resultado sigue siendo desconocido.',
+    reintento: 'Un nuevo intento de una petición que no se ha confirmado.',
+    'al menos una vez':
+      'El emisor reintenta hasta recibir respuesta. Nada se pierde, pero un mensaje puede llegar dos veces.',
+    'como máximo una vez': 'Una operación nunca se ejecuta por segunda vez, pero puede no ejecutarse.',
     'exactamente una vez':
-      'Enviado al menos una vez, anotado como máximo una. El mensaje puede repetirse; su efecto, no.',
-    'espera creciente':
-      'Esperar más antes de cada intento (backoff). Los sistemas reales añaden algo de azar, para no coincidir.',
-    contrapresión: 'Un receptor ocupado pide a quienes le envían que vayan más despacio (backpressure).',
-    disyuntor: 'Tras muchos fallos se deja de llamar un rato. Luego pasa una llamada de prueba (circuit breaker).',
+      'Entrega al menos una vez y procesamiento como máximo una vez. El mensaje puede repetirse; su efecto, no.',
+    'espera exponencial':
+      'Multiplicar la espera antes de cada reintento (backoff). Los sistemas reales añaden azar (jitter) para repartir los reintentos.',
+    cola: 'Los cobros que el banco ha aceptado y aún no ha procesado, por orden de llegada.',
+    'descarte de carga':
+      'Rechazar algunas peticiones durante una sobrecarga, para atender las demás a tiempo (load shedding).',
+    contrapresión: 'Una señal de un receptor sobrecargado que hace frenar a los emisores (backpressure).',
+    latencia: 'El tiempo entre la petición de un cliente y su respuesta.',
+    disyuntor:
+      'Tras varios fallos, el emisor deja de enviar durante un tiempo. Luego deja pasar una petición de prueba (circuit breaker).',
   },
 }
 
@@ -146,7 +159,8 @@ const atTime = (ms: Json | undefined): string => `a los ${formatSecondsWithUnit(
 const invariants: ExactlyOnceText['invariants'] = {
   'no-double-charge': {
     statement: 'Ninguna compra se anota dos veces.',
-    prevention: 'Usa la compra como clave en cada intento, y anota solo una clave que no esté en el libro del disco.',
+    prevention:
+      'Usa la compra como clave de idempotencia en cada intento, y anota una clave solo si no está en el libro mayor del disco.',
     sentence: v =>
       `${v['bank']} anotó ${v['purchase']} ${atTime(v['firstMs'])} y otra vez ${atTime(v['atMs'])}. ${
         v['newKey'] === null
@@ -155,45 +169,47 @@ const invariants: ExactlyOnceText['invariants'] = {
       }`,
   },
   'no-lost-payment': {
-    statement: 'Si un cliente oye «pagado», el pago está en el disco del banco.',
-    prevention: 'Una caja dice «pagado» solo tras «anotado». El banco dice «anotado» solo de una clave de su libro.',
+    statement: 'Si un cliente recibe «pagado», el banco ha persistido el pago.',
+    prevention:
+      'Una caja responde «pagado» solo tras «anotado». El banco responde «anotado» solo si la clave está en su libro mayor.',
     sentence: v =>
-      `${v['till']} dijo «pagado» ${atTime(v['atMs'])}, pero ${v['purchase']} no estaba anotada.${
-        v['payer'] === v['till'] ? '' : ` ${v['payer']} había dicho que sí.`
+      `${v['till']} respondió «pagado» ${atTime(v['atMs'])}, pero ${v['purchase']} no estaba anotada.${
+        v['payer'] === v['till'] ? '' : ` ${v['payer']} la había confirmado.`
       }`,
   },
   'no-hidden-charge': {
-    statement: 'Si un cliente oye «no cobrado», no se mueve dinero por esa compra.',
-    prevention: 'El silencio no es un no. Reintenta con la misma clave hasta que el banco responda.',
+    statement: 'Si un cliente recibe «no cobrado», no se mueve dinero por esa compra.',
+    prevention:
+      'Que venza el tiempo de espera no implica un fallo. Reintenta con la misma clave hasta que el banco confirme el cobro.',
     sentence: v =>
-      `${v['payer']} dijo «no cobrado» ${atTime(v['deniedMs'])}. ${v['bank']} anotó ${v['purchase']} ${atTime(v['bookedMs'])}.`,
+      `${v['payer']} respondió «no cobrado» ${atTime(v['deniedMs'])}. ${v['bank']} anotó ${v['purchase']} ${atTime(v['bookedMs'])}.`,
   },
   'short-line': {
-    statement: 'Tras la mesa del banco esperan seis cartas como máximo.',
-    prevention: 'Cuando no quede sitio, di «ocupado».',
+    statement: 'En la cola del banco esperan seis cobros como máximo.',
+    prevention: 'Cuando la cola esté llena, rechaza los cobros nuevos con «ocupado».',
     sentence: v =>
-      `${v['payer']} aceptó una carta más ${atTime(v['atMs'])}, y así ${v['waiting']} esperaban tras su mesa.`,
+      `${v['payer']} aceptó otro cobro ${atTime(v['atMs'])}, y quedaron ${v['waiting']} esperando en su cola.`,
   },
 }
 
 const actionPhrases = {
-  charge: 'cobra, con la compra como clave',
+  charge: 'envía un cobro con la compra como clave de idempotencia',
   again: 'reintenta el cobro, con la misma clave',
-  'new-key': 'cobra con una clave nueva',
-  paid: 'dice «pagado»',
-  unpaid: 'dice «no cobrado»',
+  'new-key': 'envía un cobro con una clave nueva',
+  paid: 'responde «pagado»',
+  unpaid: 'responde «no cobrado»',
   take: 'acepta un cobro en su cola',
   busy: 'rechaza un cobro',
-  book: 'anota el cobro de su mesa',
-  repeat: 'toma el cobro de su mesa por repetido, y no mueve dinero',
+  book: 'anota el primer cobro de su cola',
+  repeat: 'trata el cobro como un duplicado y no mueve dinero',
 }
 
 const facts: ExactlyOnceText['facts'] = {
   acted: (node, action) =>
     action.kind === 'set-backoff'
-      ? `${node} fija su primera espera en ${formatSecondsWithUnit(action.firstWaitMs, 'short', ',')}, y cada una de las siguientes en ${action.growth} veces la anterior.`
+      ? `${node} fija su primer tiempo de espera en ${formatSecondsWithUnit(action.firstWaitMs, 'short', ',')}, y su multiplicador en ${action.growth}.`
       : action.kind === 'set-places'
-        ? `${node} deja esperar a ${action.places} en su cola desde ahora.`
+        ? `${node} fija la capacidad de su cola en ${action.places}.`
         : `${node} ${actionPhrases[action.kind]}.`,
   sent: (from, to, message) =>
     message.kind === 'charge'
@@ -205,20 +221,22 @@ const facts: ExactlyOnceText['facts'] = {
     message.kind === 'charge'
       ? `${to} recibe de ${from} un cobro de ${message.amount}, con la clave ${message.key}.`
       : message.kind === 'booked'
-        ? `${to} oye que ${from} ha anotado ${message.key}.`
-        : `${to} oye que ${from} no tiene sitio para ${message.key}.`,
+        ? `${to} se entera de que ${from} ha anotado ${message.key}.`
+        : `${to} se entera de que ${from} no tiene sitio para ${message.key}.`,
   timerFired: (node, timer) =>
-    timer === 'desk' ? `${node} ha leído la carta de su mesa.` : `${node} ya ha esperado bastante al banco.`,
+    timer === 'desk'
+      ? `${node} ya puede decidir sobre el siguiente cobro.`
+      : `${node} agota su tiempo de espera sin respuesta del banco.`,
 }
 
 const describeHead = (key: string, similarKey: string | null): string =>
-  similarKey === null ? `${key} está en mi mesa.` : `${key} está en mi mesa, y ${similarKey} en mi libro.`
+  similarKey === null ? `Proceso ${key}.` : `Proceso ${key}, y ${similarKey} está en mi libro mayor.`
 
 const debrief: DebriefText = {
   bets: {
     status: purchase => `No tienes un «anotado» de ${purchase}. ¿Dónde está ahora?`,
     statuses: { absent: 'Fuera del banco', queued: 'En su cola', booked: 'En su libro' },
-    queueLength: '¿Cuántas cartas hay ahora en el banco, entre su cola y su mesa?',
+    queueLength: '¿Cuántos cobros tiene ahora el banco, en cola o en proceso?',
     tillWaiting: '¿Espera aún alguna caja un pago que ya has anotado?',
     clients: '¿Cuántos clientes esperan ahora en las cajas?',
     howMany: ['Cero', '1 o 2', 'Más'],
@@ -229,12 +247,12 @@ const debrief: DebriefText = {
     'new-key': (purchase, time) => `Tras ${time} enviaste ${purchase} con una clave nueva.`,
     paid: (purchase, time) => `Tras ${time} dijiste «pagado» de ${purchase}.`,
     unpaid: (purchase, time) => `Tras ${time} dijiste «no cobrado» de ${purchase}.`,
-    take: 'Aceptaste una carta más.',
-    busy: 'Dijiste «ocupado».',
+    take: 'Encolaste otro cobro.',
+    busy: 'Rechazaste un cobro.',
     book: key => `Anotaste ${key}.`,
     repeat: key => `Dijiste «anotado» de ${key}, sin mover dinero.`,
-    backoff: (time, multiplier) => `Fijaste una primera espera de ${time}, y luego ${multiplier}× cada vez.`,
-    queueCapacity: capacity => `Fijaste los sitios de tu cola en ${capacity}.`,
+    backoff: (time, multiplier) => `Fijaste un tiempo de espera de ${time}, y luego ${multiplier}× cada vez.`,
+    queueCapacity: capacity => `Fijaste la capacidad de tu cola en ${capacity}.`,
   },
   actual: {
     status: {
@@ -243,9 +261,9 @@ const debrief: DebriefText = {
       booked: 'El banco la había anotado.',
     },
     newPurchase: 'Era una compra nueva.',
-    keyInLedger: 'Su clave estaba en tu libro.',
+    keyInLedger: 'Su clave estaba en tu libro mayor.',
     otherKey: 'Habías anotado esa compra con otra clave.',
-    queueLength: count => `El banco tenía ${count} ${count === 1 ? 'carta' : 'cartas'} por atender.`,
+    queueLength: count => `El banco tenía ${count} ${count === 1 ? 'cobro' : 'cobros'} por procesar.`,
     clients: count => (count === 1 ? 'Esperaba 1 cliente.' : `Esperaban ${count} clientes.`),
     noTillWaiting: 'Ninguna caja lo esperaba.',
     tillWaiting: till => `${till} lo esperaba.`,
@@ -257,12 +275,12 @@ const debrief: DebriefText = {
     paid: purchase => [`Dijiste «pagado» de ${purchase}.`, 'El banco no la había anotado.'],
     falseConfirmation: purchase => [`El banco dijo «anotado» de ${purchase}.`, 'No había movido dinero.'],
     unpaid: purchase => [`Dijiste «no cobrado» de ${purchase}.`, 'El cliente la pagó.'],
-    retryStorm: count => ['Reintentaste una y otra vez.', `Había ${count} copias en la cola.`],
+    retryStorm: count => ['Reintentaste una y otra vez.', `Había ${count} duplicados en la cola.`],
     alreadyBooked: purchase => [`No oíste nada de ${purchase}.`, 'El dinero se había movido.'],
-    missedDuplicate: key => [`Anotaste ${key} como nueva.`, 'Ya estaba en tu libro.'],
-    falseDuplicate: key => [`Tomaste ${key} por repetida.`, 'Nadie la había pagado.'],
+    missedDuplicate: key => [`Anotaste ${key} como nueva.`, 'Ya estaba en tu libro mayor.'],
+    falseDuplicate: key => [`Tomaste ${key} por un duplicado.`, 'Nadie la había pagado.'],
     twoKeys: ['Viste dos claves.', 'Era una sola compra.'],
-    longQueue: waiting => ['Tenías sitio para todos.', `Esperaban ${waiting}, y la mesa iba igual de lenta.`],
+    longQueue: waiting => ['Aceptaste todos los cobros.', `Esperaban ${waiting}, y no ibas más rápido.`],
     tillWaiting: (purchase, till) => [`Para ti ${purchase} estaba hecha.`, `${till} seguía esperando.`],
   },
   botLog: {
@@ -276,8 +294,8 @@ const debrief: DebriefText = {
       paid: 'Digo «pagado».',
       unpaid: 'Digo «no cobrado».',
     },
-    take: waiting => `En mi cola hay ${waiting}. Acepto una más.`,
-    busy: waiting => `En mi cola hay ${waiting}. Digo «ocupado».`,
+    take: waiting => `En mi cola hay ${waiting}. Acepto uno más.`,
+    busy: waiting => `En mi cola hay ${waiting}. Rechazo el cobro.`,
     book: (key, similarKey) => `${describeHead(key, similarKey)} La anoto.`,
     repeat: (key, similarKey) => `${describeHead(key, similarKey)} Solo digo «anotado».`,
   },
@@ -288,7 +306,7 @@ const freeSlots = (slots: number): string => (slots === 1 ? 'Queda un sitio' : `
 const view: ExactlyOnceText['view'] = {
   role: { till: 'eres una caja', bank: 'eres el banco' },
   peerRole: { till: 'una caja', bank: 'el banco' },
-  bankBadge: queueLength => `el banco, con ${queueLength} por atender`,
+  bankBadge: queueLength => `el banco, con ${queueLength} en cola`,
   items: { tea: 'té', cake: 'tarta', book: 'libro', hat: 'gorro', lamp: 'farol', coat: 'abrigo' },
   command: (item, amount) => `pagar ${item} ${amount}`,
   notSent: purchase => `Compra ${purchase}. Aún no has enviado nada.`,
@@ -298,25 +316,25 @@ const view: ExactlyOnceText['view'] = {
   confirmed: purchase => `Compra ${purchase}. El banco dijo «anotado».`,
   confirmedTwice: purchase => `Compra ${purchase}. Anotada dos veces.`,
   replies: { paid: purchase => `${purchase} pagada`, unpaid: purchase => `${purchase} no cobrada` },
-  countdown: purchase => `tu espera por ${purchase} acaba`,
-  timedOut: (purchase, time) => `${purchase}: tu espera de ${time} ha acabado.`,
+  countdown: purchase => `vence la espera de ${purchase}`,
+  timedOut: (purchase, time) => `${purchase}: venció el tiempo de espera de ${time}.`,
   roundTrips: { title: 'Cuánto tardó el banco', legend: { earlier: 'antes', now: 'ahora', limit: 'tu espera' } },
   booked: (bank, key) => `${bank} anotó ${key}`,
   bookedTwice: (bank, key) => `Pago doble: ${bank} anotó también ${key}`,
   busy: (bank, key) => `${bank} no tiene sitio para ${key}`,
   charge: (till, amount, key) => `${till} cobra ${amount} por ${key}`,
   admission: {
-    free: slots => `${freeSlots(slots)}: puedes aceptarla.`,
-    alreadyQueued: slots => `${freeSlots(slots)}, pero esta clave ya espera. Valen las dos respuestas.`,
-    full: 'No queda sitio.',
+    free: slots => `${freeSlots(slots)}: puedes encolarlo.`,
+    alreadyQueued: slots => `${freeSlots(slots)}, pero esta clave ya está en cola. Valen las dos opciones.`,
+    full: 'La cola está llena.',
   },
   processing: (key, similarKey) =>
-    `En tu mesa: ${key}. ${similarKey === null ? 'No se parece a nada de tu libro.' : `En tu libro: ${similarKey}.`}`,
+    `Procesando ${key}. ${similarKey === null ? 'No hay nada parecido en tu libro.' : `En tu libro: ${similarKey}.`}`,
   responses: {
-    title: 'Tus últimas cartas',
+    title: 'Tus últimas respuestas',
     head: ['Clave', 'Caja', 'Qué hiciste'],
-    empty: 'Al banco no viene nadie. Tus clientes son las cajas.',
-    outcomes: { booked: 'anotada', duplicate: 'repetida', rejected: 'ocupado' },
+    empty: 'Aún ninguna. Los cobros llegan de las cajas.',
+    outcomes: { booked: 'anotada', duplicate: 'duplicada', rejected: 'ocupado' },
   },
 }
 
@@ -328,16 +346,16 @@ export const spanish: ExactlyOnceText = {
     noClient: 'No hay clientes. Nada está en camino.',
     unsent: purchase => `No has enviado nada por ${purchase}.`,
     sent: purchase => `Tu cobro por ${purchase} ha salido.`,
-    noResponse: time => `Cobraste hace ${time} y no oyes nada. Caben tres historias.`,
-    booked: purchase => `El banco respondió por ${purchase}. Cabe una historia.`,
+    noResponse: time => `Llevas ${time} sin respuesta. Caben tres escenarios.`,
+    booked: purchase => `El banco respondió por ${purchase}. Cabe un escenario.`,
     otherKey: purchase => `${purchase} está anotada, pero enviaste otra clave más.`,
     doubleCharge: (purchase, first, second) => `${purchase} se anotó dos veces: como ${first} y ${second}.`,
-    busy: purchase => `El banco no tenía sitio para ${purchase}.`,
+    busy: purchase => `El banco rechazó ${purchase}.`,
     scenarios: {
       sent: {
         title: 'Una respuesta lleva tiempo',
         ledger: 'su libro',
-        caption: 'el banco debe recibirlo, leerlo y responder',
+        caption: 'el banco debe recibirlo, procesarlo y responder',
       },
       chargeLost: { title: 'Se perdió el cobro', ledger: 'sin anotar', caption: 'el banco no sabe nada' },
       responseLost: { title: 'Se perdió la respuesta', ledger: 'anotada', caption: 'el dinero se movió' },
@@ -357,12 +375,12 @@ export const spanish: ExactlyOnceText = {
   bankDrawing: {
     queue: (waiting, slots) => `Tu cola: ${waiting} ${waiting > slots ? 'para' : 'de'} ${slots} sitios`,
     free: 'libre',
-    processing: 'Tu mesa',
-    serviceTime: time => `${time} por carta`,
-    ledger: 'Tu libro',
+    processing: 'En proceso',
+    serviceTime: time => `${time} por cobro`,
+    ledger: 'Libro mayor',
     onDisk: entries => `${entries} en disco`,
     compareKeys: 'Mismo cliente, mismo importe. ¿La misma clave?',
-    summary: (key, similarKey) => (key === null ? 'Tu mesa está libre.' : view.processing(key, similarKey)),
+    summary: (key, similarKey) => (key === null ? 'No procesas nada.' : view.processing(key, similarKey)),
   },
   buttons: {
     charge: 'Cobrar',
@@ -377,55 +395,55 @@ export const spanish: ExactlyOnceText = {
     warnUnconfirmed: 'El banco no ha dicho «anotado». Pulsa otra vez para decir «pagado» de todos modos.',
     unpaid: 'Di: no cobrado',
     setBackoff: 'Fijar tu espera',
-    initialTimeoutField: 'Primera espera',
-    multiplierField: 'Cada espera siguiente',
-    enqueue: 'Aceptar',
-    doneIn: time => `lista en ${time}`,
-    warnQueueFull: slots => `Los ${slots} sitios están ocupados. Pulsa otra vez para aceptarla de todos modos.`,
+    initialTimeoutField: 'Tiempo de espera',
+    multiplierField: 'Multiplicador',
+    enqueue: 'Encolar',
+    doneIn: time => `listo en ${time}`,
+    warnQueueFull: slots => `Los ${slots} sitios están ocupados. Pulsa otra vez para encolarlo de todos modos.`,
     reject: 'Di: ocupado',
     retriesLater: from => `${from} reintentará`,
     book: 'Anotar',
     movesMoney: amount => `mueve ${amount}, dice «anotado»`,
     ackDuplicate: 'Solo di: anotado',
     movesNoMoney: 'no mueve dinero',
-    queueCapacity: 'Sitios en tu cola',
+    queueCapacity: 'Capacidad de la cola',
   },
   refusals: {
     'charged-already': () => 'Ya enviaste un cobro por este cliente.',
     'charge-first': () => 'Cobra primero.',
-    'answered-already': () => 'Ya atendiste esta carta.',
-    'desk-empty': () => 'No hay ninguna carta en tu mesa.',
-    'still-reading': () => 'Tu mesa aún está leyendo esta carta.',
+    'answered-already': () => 'Ya atendiste este mensaje.',
+    'desk-empty': () => 'Tu cola está vacía.',
+    'still-reading': () => 'Este cobro aún se está procesando.',
     'other-role': () => 'Eso no es parte de tu papel.',
   },
   misconceptions: {
-    'new-key': 'Un intento nuevo es una petición nueva, así que lleva una clave nueva.',
+    'new-key': 'Un reintento es una petición nueva, así que lleva una clave nueva.',
     'key-of-the-till': 'Yo numero mis cobros. Con eso basta como clave.',
     'silence-means-no': 'No hay respuesta, así que el pago falló.',
     'silence-means-yes': 'No hay queja, así que el pago se hizo.',
-    impatient: 'Cuanto más pregunte, antes me responderán.',
+    impatient: 'Cuanto más reintente, antes me responderán.',
     'list-in-memory': 'Recuerdo las claves que he anotado. ¿Para qué mirar el disco?',
     'same-amount': 'El mismo cliente y el mismo importe: es el mismo pago.',
-    'endless-line': 'Con una cola más larga no se pierde a nadie.',
+    'endless-line': 'Con una cola más larga no se pierde ningún cobro.',
   },
   rules: {
-    charge: 'Cuando un cliente quiere pagar, envía un cobro con la compra como clave.',
-    paid: 'Cuando el banco haya dicho «anotado», di «pagado».',
+    charge: 'Cuando un cliente quiere pagar, envía un cobro con la compra como clave de idempotencia.',
+    paid: 'Cuando recibas «anotado» del banco, responde «pagado».',
     again: time =>
-      `Tras ${time('initialTimeoutMs')} de silencio, reintenta con la misma clave. Dobla la espera cada vez.`,
+      `Tras ${time('initialTimeoutMs')} sin respuesta, reintenta con la misma clave. Dobla el tiempo de espera cada vez.`,
     'take-plain': 'Mientras la cola sea corta, acepta todo cobro.',
-    take: 'Mientras quede sitio, acepta el cobro.',
-    busy: 'Cuando no quede sitio, di «ocupado».',
-    'book-plain': 'Anota un cobro que no se parezca a nada de tu libro.',
-    book: 'Si su clave no está en tu libro, anótalo, por mucho que se parezca.',
-    repeat: 'Si su clave está en tu libro, solo repite «anotado».',
+    take: 'Si queda sitio en la cola, acepta el cobro.',
+    busy: 'Si la cola está llena, rechaza el cobro con «ocupado».',
+    'book-plain': 'Anota un cobro que no se parezca a nada de tu libro mayor.',
+    book: 'Si la clave de un cobro no está en tu libro mayor, anótalo, por mucho que se parezca.',
+    repeat: 'Si la clave de un cobro ya está en tu libro mayor, solo repite «anotado».',
   },
   invariants,
   facts,
   debrief,
   metrics: {
     charges: 'Intentos por pago',
-    'pay-time': 'Duración de un pago',
+    'pay-time': 'Latencia mediana de un pago',
     'longest-line': 'Cola más larga',
     recovery: 'Tiempo de recuperación',
   },

@@ -82,7 +82,7 @@ describe('no-lost-payment', () => {
     const answer = check.answers(1_000, 'B', reply('paid'))
     persist(check, 1_001, [charge('c1-2'), charge('c1-1')])
     expect(violations(check)).toEqual([
-      { witness: [answer], sentence: 'B said "paid" at 1 s, but c1-1 was not booked.' },
+      { witness: [answer], sentence: 'B replied "paid" at 1 s, but c1-1 was not booked.' },
     ])
   })
 
@@ -90,7 +90,7 @@ describe('no-lost-payment', () => {
     const check = checkerFor('no-lost-payment')
     const confirmation: Message = { kind: 'booked', key: 'c1-1' }
     const witness = [check.says(1_000, 'A', 'B', confirmation), check.answers(4_000, 'B', reply('paid', 'c1-1'))]
-    expect(violations(check)).toEqual([{ witness, sentence: expect.stringMatching(/A had said that it was\.$/) }])
+    expect(violations(check)).toEqual([{ witness, sentence: expect.stringMatching(/A had confirmed it\.$/) }])
   })
 })
 
@@ -109,8 +109,8 @@ describe('no-hidden-charge', () => {
     for (const check of [early, late]) check.answers(12_000, 'B', reply('unpaid'))
     persist(late, 90_000, [charge('c1-1')])
     expect([...violations(early), ...violations(late)].map(({ sentence }) => sentence)).toEqual([
-      'B said "not charged" at 12 s. A booked c1-1 at 5 s.',
-      'B said "not charged" at 12 s. A booked c1-1 at 90 s.',
+      'B replied "not charged" at 12 s. A booked c1-1 at 5 s.',
+      'B replied "not charged" at 12 s. A booked c1-1 at 90 s.',
     ])
   })
 })

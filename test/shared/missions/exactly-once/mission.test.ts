@@ -212,11 +212,11 @@ test.each([
   ['new-key', 'bank', 'It was one purchase.'],
   ['silence-means-yes', 'till', 'The bank had not booked it.'],
   ['silence-means-no', 'till', 'The client paid for it.'],
-  ['impatient', 'till', 'copies stood in the line.'],
-  ['list-in-memory', 'bank', 'It was in your book already.'],
+  ['impatient', 'till', 'duplicates were in the queue.'],
+  ['list-in-memory', 'bank', 'It was already in your ledger.'],
   ['same-amount', 'bank', 'Nobody had paid for it.'],
   ['same-amount', 'till', 'It had moved no money.'],
-  ['endless-line', 'bank', 'the desk was no faster.'],
+  ['endless-line', 'bank', 'you were no faster.'],
 ])('%s gives the %s a debrief headline that correct play never produces', (rules, role, actual) => {
   expect(headlinesOf(rules)).toContainEqual(expect.stringMatching(`^${role} .*${actual}`))
   expect(headlinesOf('good').filter(headline => headline.endsWith(actual))).toEqual([])

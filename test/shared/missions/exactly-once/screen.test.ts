@@ -70,23 +70,23 @@ test('does not show two confirmations of the same key as a double charge', () =>
   const { press, at } = till()
   press(2_000, 'again')
   const { summary, cards } = at(12_000)
-  expect(summary).toContain('One story fits.')
+  expect(summary).toContain('One scenario fits.')
   expect(cards).toEqual(['A booked c1-1', 'A booked c1-1'])
 })
 
 test('labels the countdown with its purchase, and replaces it with a prompt at the timeout', () => {
   const { sim, at } = till()
   sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'crash', params: { nodes: ['A'] }, durationMs: 30_000 })
-  expect(at(12_000)).toMatchObject({ countdown: { label: 'your wait for c1-1 ends' }, prompt: null })
-  expect(at(14_000)).toMatchObject({ countdown: null, prompt: 'c1-1: your wait of 12 s is over.' })
+  expect(at(12_000)).toMatchObject({ countdown: { label: 'c1-1 times out' }, prompt: null })
+  expect(at(14_000)).toMatchObject({ countdown: null, prompt: 'c1-1 timed out after 12 s.' })
 })
 
 test.each([
-  [5, 'new', 'One place is free, so you may take it.', ['take', 'busy']],
-  [5, 'old', 'One place is free, but this key waits already. Both answers are right.', ['take', 'busy']],
-  [2, 'new', '4 places are free, so you may take it.', ['take']],
-  [2, 'old', '4 places are free, but this key waits already. Both answers are right.', ['take', 'busy']],
-  [6, 'old', 'No place is free.', ['busy']],
+  [5, 'new', 'One slot is free, so you may queue it.', ['take', 'busy']],
+  [5, 'old', 'One slot is free, but this key is already queued. Either choice is right.', ['take', 'busy']],
+  [2, 'new', '4 slots are free, so you may queue it.', ['take']],
+  [2, 'old', '4 slots are free, but this key is already queued. Either choice is right.', ['take', 'busy']],
+  [6, 'old', 'The queue is full.', ['busy']],
 ])('advises the bank of its allowed actions when %i charges wait and the key is %s', (count, key, why, allowed) => {
   const self = structuredClone(till().sim.self(0)) as Self
   const charge = { key: 'old', till: 'B', customer: 1, amount: 4, purchase: 'c1-1' }
