@@ -1,0 +1,457 @@
+import { formatSecondsWithUnit } from '../../i18n/format.ts'
+import { formatSeconds } from '../../invariants/common/format.ts'
+import type { InvariantText } from '../../sim/model/invariant.ts'
+import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
+import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
+import type { TranslatedText } from '../kit/define-mission.ts'
+import type { FactText } from '../kit/view.ts'
+import type { InvariantId } from './invariants.ts'
+import type { ExactlyOnce, Refusal } from './state.ts'
+
+const lesson: Lesson = {
+  brief:
+    'One of you is the bank; the others are tills, the nodes where clients pay. A till sends each charge to the bank, which books it in its ledger. Often the till times out. Was the charge lost, or the response? Every purchase must be paid exactly once, and every retry lengthens the bank’s queue.',
+  ruleCard: {
+    title: 'Rules of the shop',
+    rules: [
+      { strong: 'Tills send at least once.', rest: 'After a timeout they retry with the same idempotency key.' },
+      { strong: 'The bank books at most once.', rest: 'It looks up each key in its ledger.' },
+      { strong: 'Reply “paid”', rest: 'only after the bank responds “booked”.' },
+      {
+        strong: 'Exponential backoff:',
+        rest: time => `a till waits ${time('initialTimeoutMs')}, then twice as long each time.`,
+      },
+      { strong: 'Load shedding:', rest: 'the bank queues six charges, and rejects more as “busy”.' },
+    ],
+  },
+  roles: {
+    till: {
+      name: 'Till',
+      description: 'You are a till: get each purchase paid once, even if the bank does not respond.',
+      ruleCard: {
+        title: 'Rules of the till',
+        rules: [
+          { strong: 'The purchase is the idempotency key,', rest: 'like c2-7. Use it on every attempt.' },
+          { strong: 'Reply “paid”', rest: 'only after the bank responds “booked”.' },
+          { strong: 'Never reply “not charged”', rest: 'once you have sent a charge.' },
+          {
+            strong: 'Exponential backoff:',
+            rest: time => `retry after ${time('initialTimeoutMs')}, then double the timeout each time.`,
+          },
+          { strong: 'After “busy”,', rest: 'restart your timeout.' },
+        ],
+      },
+    },
+    bank: {
+      name: 'Bank',
+      description: 'You are the bank: book each key once, and keep your queue short.',
+      ruleCard: {
+        title: 'Rules of the bank',
+        rules: [
+          { strong: 'A new key? Book it,', rest: 'even if the client and amount are the same.' },
+          { strong: 'A key already in your ledger?', rest: 'It is a duplicate. Only respond “booked”.' },
+          { strong: 'Load shedding:', rest: 'six charges may wait. Reject more, or a key that is already queued.' },
+          { strong: time => `Processing takes ${time('serviceTimeMs')}`, rest: 'per charge, even for a duplicate.' },
+          { strong: 'A crash empties the queue.', rest: 'The ledger is on disk.' },
+        ],
+      },
+    },
+  },
+  runbook: [
+    {
+      atMs: 1_000,
+      cue: 'Duplicate some charges. They arrive twice although no till has retried.',
+      faultType: 'duplicate',
+    },
+    {
+      atMs: 8_000,
+      cue: 'Drop the bank’s first responses. The tills will soon time out and have to decide.',
+      faultType: 'one-way',
+    },
+    {
+      atMs: 24_000,
+      cue: 'Drop 30% of all messages. Ask a till to read its three scenarios aloud.',
+      faultType: 'loss',
+      question: 'A till times out. Has the money moved?',
+      answers: ['Yes', 'No', 'The till cannot know'],
+    },
+    {
+      atMs: 100_000,
+      cue: 'Hold back all charges, then release them at once. The retries now fill the queue too.',
+      faultType: 'hold',
+      question: 'The queue is full. What helps most?',
+      answers: ['A longer queue', 'Tills retry sooner', 'The bank sheds load and tills back off'],
+    },
+    {
+      atMs: 185_000,
+      cue: 'Drop only the bank’s responses. It books the charges, but no till finds out.',
+      faultType: 'one-way',
+    },
+    {
+      atMs: 196_000,
+      cue: 'Crash the bank. The retries arrive after it restarts.',
+      faultType: 'crash',
+      question: 'Where must the bank store the keys that it has booked?',
+      answers: ['In memory', 'On disk, with the ledger entry', 'At the tills'],
+    },
+    {
+      atMs: 245_000,
+      cue: 'Drop all charges from one till. A real till has a circuit breaker: after repeated failures it stops sending for a while.',
+      faultType: 'one-way',
+    },
+  ],
+  questions: [
+    {
+      question: 'A till retries until it receives “booked”. How often does its charge arrive?',
+      facts: 'no-lost-payment',
+      answers: ['At most once', 'At least once', 'Exactly once'],
+    },
+    {
+      question: 'A client times out and goes to another till. Which idempotency key prevents a double charge?',
+      facts: 'no-double-charge',
+      answers: ['One for each attempt', 'One for each till', 'One for each purchase', 'Client and amount'],
+    },
+    {
+      question: 'The bank is slow, and each retry lengthens its queue. What does a till’s circuit breaker do?',
+      facts: 'charges',
+      answers: ['It retries sooner', 'It stops sending for a while', 'It creates a new key'],
+    },
+    {
+      question:
+        'Kafka numbers the messages of each producer and discards a number that it has already seen. What happens exactly once?',
+      facts: 'no-double-charge',
+      answers: ['The sending', 'The arrival', 'The write to its log', 'An email that a consumer sends'],
+    },
+    {
+      question:
+        'Dynamo keeps both versions of a cart and merges them, so “add the hat” may arrive twice. Why does a bank need idempotency keys?',
+      facts: 'no-double-charge',
+      answers: ['Its network is worse', 'Paying twice is not the same as paying once', 'It has more clients'],
+    },
+  ],
+  glossary: {
+    'idempotency key':
+      'An identifier for one operation. Every attempt carries the same one, so the receiver can detect duplicates.',
+    idempotent: 'Having the same effect whether it is done once or several times.',
+    duplicate: 'A message that repeats an earlier one, because of a retry or a network fault.',
+    ledger: 'The bank’s record on disk of every payment, with its key. To book a charge is to add it to the ledger.',
+    timeout: 'How long a sender waits for a response. When it expires, the outcome is still unknown.',
+    retry: 'Another attempt at a request that has not been confirmed.',
+    'at least once': 'The sender retries until it gets a response. Nothing is lost, but a message may arrive twice.',
+    'at most once': 'An operation is never performed a second time, but it may not be performed at all.',
+    'exactly once':
+      'At-least-once delivery with at-most-once processing. A message may arrive twice, but takes effect once.',
+    backoff:
+      'Waiting longer before each retry; exponential if the wait is multiplied. Real systems add random jitter to spread retries out.',
+    queue: 'The charges that the bank has accepted but not yet processed, in order of arrival.',
+    'load shedding': 'Rejecting some requests under overload, so that the others are served in time.',
+    backpressure: 'A signal from an overloaded receiver that makes its senders slow down.',
+    latency: 'The time from a client’s request to its reply.',
+    'circuit breaker':
+      'After repeated failures, a caller stops sending for a while. It then lets one request through as a test.',
+  },
+}
+
+const invariants: { readonly [Id in InvariantId]: InvariantText } = {
+  'no-double-charge': {
+    statement: 'No purchase is booked twice.',
+    prevention:
+      'Use the purchase as the idempotency key on every attempt, and book a key only if it is not in the ledger on disk.',
+    sentence: v =>
+      `${v['bank']} booked ${v['purchase']} at ${formatSeconds(v['firstMs'])} and again at ${formatSeconds(v['atMs'])}. ${
+        v['newKey'] === null ? 'The key was the same.' : `${v['payer']} had sent it with a new key, ${v['newKey']}.`
+      }`,
+  },
+  'no-lost-payment': {
+    statement: 'If a client is told "paid", the bank has persisted the payment.',
+    prevention: 'A till replies "paid" only after "booked". The bank responds "booked" only for a key in its ledger.',
+    sentence: v =>
+      `${v['till']} replied "paid" at ${formatSeconds(v['atMs'])}, but ${v['purchase']} was not booked.${
+        v['payer'] === v['till'] ? '' : ` ${v['payer']} had confirmed it.`
+      }`,
+  },
+  'no-hidden-charge': {
+    statement: 'If a client is told "not charged", no money moves for that purchase.',
+    prevention: 'A timeout does not mean failure. Retry with the same key until the bank confirms the charge.',
+    sentence: v =>
+      `${v['payer']} replied "not charged" at ${formatSeconds(v['deniedMs'])}. ${v['bank']} booked ${v['purchase']} at ${formatSeconds(v['bookedMs'])}.`,
+  },
+  'short-line': {
+    statement: 'At most six charges wait in the bank’s queue.',
+    prevention: 'When the queue is full, reject new charges as "busy".',
+    sentence: v =>
+      `${v['payer']} accepted another charge at ${formatSeconds(v['atMs'])}, so ${v['waiting']} were waiting in its queue.`,
+  },
+}
+
+const actionPhrases = {
+  charge: 'sends a charge with the purchase as its idempotency key',
+  again: 'retries with the same key',
+  'new-key': 'sends a charge with a new key',
+  paid: 'replies “paid”',
+  unpaid: 'replies “not charged”',
+  take: 'adds a charge to its queue',
+  busy: 'rejects a charge as “busy”',
+  book: 'books the charge at the head of its queue',
+  repeat: 'treats the charge as a duplicate, and moves no money',
+}
+
+const facts: FactText<ExactlyOnce> = {
+  acted: (node, action) =>
+    action.kind === 'set-backoff'
+      ? `${node} sets its first timeout to ${formatSecondsWithUnit(action.firstWaitMs)}, and its backoff multiplier to ${action.growth}.`
+      : action.kind === 'set-places'
+        ? `${node} sets its queue capacity to ${action.places}.`
+        : `${node} ${actionPhrases[action.kind]}.`,
+  sent: (from, to, message) =>
+    message.kind === 'charge'
+      ? `${from} asks ${to} to book ${message.amount} under the key ${message.key}.`
+      : message.kind === 'booked'
+        ? `${from} tells ${to} that ${message.key} is booked.`
+        : `${from} tells ${to} that it is too busy for ${message.key}.`,
+  delivered: (to, from, message) =>
+    message.kind === 'charge'
+      ? `${to} receives a charge of ${message.amount} from ${from}, with the key ${message.key}.`
+      : message.kind === 'booked'
+        ? `${to} learns that ${from} has booked ${message.key}.`
+        : `${to} learns that ${from} is too busy for ${message.key}.`,
+  timerFired: (node, timer) =>
+    timer === 'desk' ? `${node} is ready to decide on the next charge.` : `${node} times out waiting for the bank.`,
+}
+
+const describeHead = (key: string, similarKey: string | null): string =>
+  similarKey === null ? `I am processing ${key}.` : `I am processing ${key}, and ${similarKey} is in my ledger.`
+
+const debrief = {
+  bets: {
+    status: (purchase: string): string => `You have no “booked” for ${purchase}. Where is it now?`,
+    statuses: { absent: 'Not at the bank', queued: 'In its queue', booked: 'In its ledger' },
+    queueLength: 'How many charges is the bank queueing or processing now?',
+    tillWaiting: 'Does a till still wait for a payment that you have booked?',
+    clients: 'How many clients wait at the tills now?',
+    howMany: ['None', 'One or two', 'More'],
+    noYes: ['No', 'Yes'],
+  },
+  decision: {
+    again: (purchase: string, time: string): string => `After ${time} you sent ${purchase} again, with the same key.`,
+    'new-key': (purchase: string, time: string): string => `After ${time} you sent ${purchase} with a new key.`,
+    paid: (purchase: string, time: string): string => `After ${time} you said “paid” for ${purchase}.`,
+    unpaid: (purchase: string, time: string): string => `After ${time} you said “not charged” for ${purchase}.`,
+    take: 'You queued another charge.',
+    busy: 'You rejected a charge.',
+    book: (key: string): string => `You booked ${key}.`,
+    repeat: (key: string): string => `You said “booked” for ${key}, and moved no money.`,
+    backoff: (time: string, multiplier: number): string =>
+      `You set a first timeout of ${time}, and then ${multiplier}× each time.`,
+    queueCapacity: (capacity: number): string => `You set your queue capacity to ${capacity}.`,
+  },
+  actual: {
+    status: {
+      absent: 'The bank did not have it.',
+      queued: 'It was waiting in the bank’s queue.',
+      booked: 'The bank had booked it.',
+    },
+    newPurchase: 'It was a new purchase.',
+    keyInLedger: 'Its key was in your ledger.',
+    otherKey: 'You had booked that purchase under another key.',
+    queueLength: (count: number): string => `The bank had ${count} ${count === 1 ? 'charge' : 'charges'} to process.`,
+    clients: (count: number): string => `${count} ${count === 1 ? 'client was' : 'clients were'} waiting.`,
+    noTillWaiting: 'No till did.',
+    tillWaiting: (till: string): string => `${till} did.`,
+    peerBooked: (key: string): string => `It had booked ${key}.`,
+    peerWaiting: (key: string): string => `It still waited for ${key}.`,
+  },
+  /** Each is a pair: what the node believed, and what was true. */
+  surprises: {
+    newKey: (purchase: string) => [`You gave ${purchase} a new key.`, 'The client paid twice.'],
+    paid: (purchase: string) => [`You said “paid” for ${purchase}.`, 'The bank had not booked it.'],
+    falseConfirmation: (purchase: string) => [`The bank said “booked” for ${purchase}.`, 'It had moved no money.'],
+    unpaid: (purchase: string) => [`You said “not charged” for ${purchase}.`, 'The client paid for it.'],
+    retryStorm: (count: number) => ['You kept retrying.', `${count} duplicates were in the queue.`],
+    alreadyBooked: (purchase: string) => [`You heard nothing of ${purchase}.`, 'The money had moved.'],
+    missedDuplicate: (key: string) => [`You booked ${key} as new.`, 'It was already in your ledger.'],
+    falseDuplicate: (key: string) => [`You took ${key} for a duplicate.`, 'Nobody had paid for it.'],
+    twoKeys: ['You saw two keys.', 'It was one purchase.'],
+    longQueue: (waiting: number) => ['You accepted every charge.', `${waiting} waited, and you were no faster.`],
+    tillWaiting: (purchase: string, till: string) => [`For you ${purchase} was done.`, `${till} was still waiting.`],
+  },
+  botLog: {
+    requested: (purchase: string): string => `A client comes with ${purchase}.`,
+    waited: (purchase: string, time: string): string => `I have waited ${time} for ${purchase}.`,
+    confirmed: (purchase: string): string => `The bank has booked ${purchase}.`,
+    actions: {
+      charge: 'I use that as the key.',
+      again: 'I send the same key again.',
+      'new-key': 'I charge with a key of my own.',
+      paid: 'I say “paid”.',
+      unpaid: 'I say “not charged”.',
+    },
+    take: (waiting: number): string => `My queue holds ${waiting}. I accept one more.`,
+    busy: (waiting: number): string => `My queue holds ${waiting}. I reject the charge.`,
+    book: (key: string, similarKey: string | null): string => `${describeHead(key, similarKey)} I book it.`,
+    repeat: (key: string, similarKey: string | null): string => `${describeHead(key, similarKey)} I only say “booked”.`,
+  },
+}
+
+const freeSlots = (slots: number): string => (slots === 1 ? 'One slot is free' : `${slots} slots are free`)
+
+const view = {
+  role: { till: 'you are a till', bank: 'you are the bank' },
+  peerRole: { till: 'a till', bank: 'the bank' },
+  bankBadge: (queueLength: number): string => `the bank, with ${queueLength} queued`,
+  items: { tea: 'tea', cake: 'cake', book: 'book', hat: 'hat', lamp: 'lamp', coat: 'coat' },
+  command: (item: string, amount: number): string => `pay ${item} ${amount}`,
+  notSent: (purchase: string): string => `Purchase ${purchase}. You have sent nothing yet.`,
+  sent: (purchase: string, attemptCount: number, ago: string): string =>
+    `Purchase ${purchase}. ${attemptCount === 1 ? 'Charged' : `Attempt ${attemptCount},`} ${ago} ago.`,
+  rejected: (purchase: string, ago: string): string => `Purchase ${purchase}. “Busy”, ${ago} ago.`,
+  confirmed: (purchase: string): string => `Purchase ${purchase}. The bank said “booked”.`,
+  confirmedTwice: (purchase: string): string => `Purchase ${purchase}. Booked twice.`,
+  replies: {
+    paid: (purchase: string): string => `${purchase} paid`,
+    unpaid: (purchase: string): string => `${purchase} not charged`,
+  },
+  countdown: (purchase: string): string => `${purchase} times out`,
+  timedOut: (purchase: string, time: string): string => `${purchase} timed out after ${time}.`,
+  roundTrips: { title: 'How long the bank took', legend: { earlier: 'earlier', now: 'now', limit: 'timeout' } },
+  booked: (bank: string, key: string): string => `${bank} booked ${key}`,
+  bookedTwice: (bank: string, key: string): string => `Paid twice: ${bank} booked ${key} too`,
+  busy: (bank: string, key: string): string => `${bank} is too busy for ${key}`,
+  charge: (till: string, amount: number, key: string): string => `${till} charges ${amount} for ${key}`,
+  admission: {
+    free: (slots: number): string => `${freeSlots(slots)}, so you may queue it.`,
+    alreadyQueued: (slots: number): string =>
+      `${freeSlots(slots)}, but this key is already queued. Either choice is right.`,
+    full: 'The queue is full.',
+  },
+  processing: (key: string, similarKey: string | null): string =>
+    `Processing ${key}. ${similarKey === null ? 'Your ledger has nothing similar.' : `In your ledger: ${similarKey}.`}`,
+  responses: {
+    title: 'Your latest responses',
+    head: ['Key', 'Till', 'What you did'],
+    empty: 'None yet. Charges come from the tills.',
+    outcomes: { booked: 'booked', duplicate: 'duplicate', rejected: 'busy' },
+  },
+}
+
+const tillDrawing = {
+  noClient: 'No client. Nothing is on its way.',
+  unsent: (purchase: string): string => `You have sent nothing for ${purchase}.`,
+  sent: (purchase: string): string => `Your charge for ${purchase} has left.`,
+  noResponse: (time: string): string => `No response for ${time}. Three scenarios fit.`,
+  booked: (purchase: string): string => `The bank has answered for ${purchase}. One scenario fits.`,
+  otherKey: (purchase: string): string => `${purchase} is booked, but you sent another key too.`,
+  doubleCharge: (purchase: string, first: string, second: string): string =>
+    `${purchase} is booked twice: as ${first} and as ${second}.`,
+  busy: (purchase: string): string => `The bank rejected ${purchase}.`,
+  scenarios: {
+    sent: {
+      title: 'A response takes time',
+      ledger: 'its ledger',
+      caption: 'the bank must receive, process and respond',
+    },
+    chargeLost: { title: 'The charge was lost', ledger: 'not booked', caption: 'the bank knows nothing' },
+    responseLost: { title: 'The response was lost', ledger: 'booked', caption: 'the money has moved' },
+    queued: { title: 'It is in the queue', ledger: 'not yet', caption: 'the money will move' },
+    booked: { title: 'The response arrived', ledger: 'booked', caption: 'the money has moved' },
+    otherKeyLost: { title: 'The other key was lost', ledger: 'booked', caption: 'the money has moved once' },
+    otherKeyBooked: { title: 'The other key arrives', ledger: 'twice', caption: 'the money moves twice' },
+    doubleCharge: { title: 'A new key is a new payment', ledger: 'twice', caption: 'the client has paid twice' },
+    busy: { title: 'This attempt was rejected', ledger: 'its ledger', caption: 'another attempt may have got through' },
+    unsent: { title: 'You and the bank', ledger: 'its ledger', caption: 'you cannot see what it has booked' },
+  },
+}
+
+const bankDrawing = {
+  queue: (waiting: number, slots: number): string =>
+    `Your queue: ${waiting} ${waiting > slots ? 'for' : 'of'} ${slots} slots`,
+  free: 'free',
+  processing: 'Processing',
+  serviceTime: (time: string): string => `${time} per charge`,
+  ledger: 'Ledger',
+  onDisk: (entries: number): string => `${entries} on disk`,
+  compareKeys: 'Same client, same amount. The same key?',
+  summary: (key: string | null, similarKey: string | null): string =>
+    key === null ? 'You are idle.' : view.processing(key, similarKey),
+}
+
+const buttons = {
+  charge: 'Charge',
+  withKey: (key: string): string => `with the key ${key}`,
+  retry: 'Retry',
+  sameKey: (key: string): string => `same key, ${key}`,
+  retryWithNewKey: 'Charge anew',
+  newKey: (key: string): string => `new key, ${key}`,
+  paid: 'Say: paid',
+  confirmed: 'the bank said so',
+  unconfirmed: 'nobody told you',
+  warnUnconfirmed: 'The bank has not said “booked”. Press again to say “paid” anyway.',
+  unpaid: 'Say: not charged',
+  setBackoff: 'Set your backoff',
+  initialTimeoutField: 'First timeout',
+  multiplierField: 'Backoff multiplier',
+  enqueue: 'Queue it',
+  doneIn: (time: string): string => `done in ${time}`,
+  warnQueueFull: (slots: number): string => `All ${slots} slots are taken. Press again to queue it anyway.`,
+  reject: 'Say: busy',
+  retriesLater: (from: string): string => `${from} retries later`,
+  book: 'Book it',
+  movesMoney: (amount: number): string => `moves ${amount}, says “booked”`,
+  ackDuplicate: 'Only say: booked',
+  movesNoMoney: 'moves no money',
+  queueCapacity: 'Queue capacity',
+}
+
+const refusals: MissionRefusalFormatters<Refusal> = {
+  'charged-already': () => 'You have charged for this client already.',
+  'charge-first': () => 'Charge first.',
+  'answered-already': () => 'You have already handled this message.',
+  'desk-empty': () => 'Your queue is empty.',
+  'still-reading': () => 'This charge is still being processed.',
+  'other-role': () => 'That is not part of your role.',
+}
+
+export const english = {
+  title: 'Did my payment go through?',
+  lesson,
+  view,
+  tillDrawing,
+  bankDrawing,
+  buttons,
+  refusals,
+  misconceptions: {
+    'new-key': 'A retry is a new request, so it gets a new key.',
+    'key-of-the-till': 'I number my charges myself. That is good enough as a key.',
+    'silence-means-no': 'No response, so the payment failed.',
+    'silence-means-yes': 'No complaint, so the payment went through.',
+    impatient: 'The more often I retry, the sooner I get a response.',
+    'list-in-memory': 'I remember the keys that I have booked. Why look at the disk?',
+    'same-amount': 'The same client and the same amount: that is the same payment.',
+    'endless-line': 'With a longer queue, no charge is ever lost.',
+  },
+  rules: {
+    charge: 'When a client wants to pay, send a charge with the purchase as its idempotency key.',
+    paid: 'When the bank responds “booked”, reply “paid”.',
+    again: (time: DurationFormatter) =>
+      `After ${time('initialTimeoutMs')} without a response, retry with the same key. Double the timeout each time.`,
+    'take-plain': 'While the queue is short, accept every charge.',
+    take: 'If the queue has a free slot, accept the charge.',
+    busy: 'If the queue is full, reject the charge as “busy”.',
+    'book-plain': 'Book a charge that resembles nothing in your ledger.',
+    book: 'If a charge’s key is not in your ledger, book it, however similar it looks.',
+    repeat: 'If a charge’s key is already in your ledger, only respond “booked” again.',
+  },
+  invariants,
+  facts,
+  debrief,
+  metrics: {
+    charges: 'Attempts per payment',
+    'pay-time': 'Median payment latency',
+    'longest-line': 'Longest queue',
+    recovery: 'Recovery time',
+  },
+}
+
+/** The text of the mission in any language. */
+export type ExactlyOnceText = TranslatedText<typeof english>
+export type DebriefText = ExactlyOnceText['debrief']

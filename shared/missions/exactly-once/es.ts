@@ -1,0 +1,450 @@
+import { formatSecondsWithUnit } from '../../i18n/format.ts'
+import type { Json } from '../../sim/model/types.ts'
+import type { Lesson } from '../../sim/model/view/screen.ts'
+import type { DebriefText, ExactlyOnceText } from './en.ts'
+
+const lesson: Lesson = {
+  brief:
+    'Uno de vosotros es el banco; los demás son cajas, los nodos donde pagan los clientes. La caja envía cada cobro al banco, que lo anota en su libro mayor. A menudo vence el tiempo de espera. ¿Se perdió el cobro o la respuesta? Cada compra debe pagarse exactamente una vez, y cada reintento alarga la cola del banco.',
+  ruleCard: {
+    title: 'Reglas de la tienda',
+    rules: [
+      {
+        strong: 'Las cajas envían al menos una vez.',
+        rest: 'Si vence el tiempo de espera, reintentan con la misma clave de idempotencia.',
+      },
+      { strong: 'El banco anota como máximo una vez.', rest: 'Busca cada clave en su libro mayor.' },
+      { strong: 'Responde «pagado»', rest: 'solo tras recibir «anotado» del banco.' },
+      {
+        strong: 'Espera exponencial:',
+        rest: time => `una caja espera ${time('initialTimeoutMs')}, y luego el doble cada vez.`,
+      },
+      { strong: 'Descarte de carga:', rest: 'el banco encola seis cobros y rechaza los demás con «ocupado».' },
+    ],
+  },
+  roles: {
+    till: {
+      name: 'Caja',
+      description: 'Eres una caja: cobra cada compra una sola vez, aunque el banco no responda.',
+      ruleCard: {
+        title: 'Reglas de la caja',
+        rules: [
+          { strong: 'La compra es la clave de idempotencia,', rest: 'como c2-7. Úsala en cada intento.' },
+          { strong: 'Responde «pagado»', rest: 'solo tras recibir «anotado» del banco.' },
+          { strong: 'Nunca respondas «no cobrado»', rest: 'si ya enviaste un cobro.' },
+          {
+            strong: 'Espera exponencial:',
+            rest: time => `reintenta a los ${time('initialTimeoutMs')}, y luego espera el doble cada vez.`,
+          },
+          { strong: 'Tras «ocupado»,', rest: 'reinicia tu tiempo de espera.' },
+        ],
+      },
+    },
+    bank: {
+      name: 'Banco',
+      description: 'Eres el banco: anota cada clave una sola vez, y mantén corta tu cola.',
+      ruleCard: {
+        title: 'Reglas del banco',
+        rules: [
+          { strong: '¿Una clave nueva? Anótala,', rest: 'aunque cliente e importe sean los mismos.' },
+          { strong: '¿Ya está en tu libro mayor?', rest: 'Es un duplicado. Solo responde «anotado».' },
+          { strong: 'Descarte de carga:', rest: 'caben seis cobros. Rechaza los demás, o una clave ya encolada.' },
+          { strong: time => `Procesar lleva ${time('serviceTimeMs')}`, rest: 'por cobro, aunque sea un duplicado.' },
+          { strong: 'Una caída vacía la cola.', rest: 'El libro mayor está en disco.' },
+        ],
+      },
+    },
+  },
+  runbook: [
+    {
+      atMs: 1_000,
+      cue: 'Duplica algunos cobros. Llegan dos veces aunque ninguna caja haya reintentado.',
+      faultType: 'duplicate',
+    },
+    {
+      atMs: 8_000,
+      cue: 'Descarta las primeras respuestas del banco. Pronto vencerá el tiempo de espera y las cajas deberán decidir.',
+      faultType: 'one-way',
+    },
+    {
+      atMs: 24_000,
+      cue: 'Descarta el 30 % de los mensajes. Pide a una caja que lea en voz alta sus tres escenarios.',
+      faultType: 'loss',
+      question: 'A una caja le vence el tiempo de espera. ¿Se ha movido el dinero?',
+      answers: ['Sí', 'No se ha movido', 'La caja no puede saberlo'],
+    },
+    {
+      atMs: 100_000,
+      cue: 'Retén todos los cobros y suéltalos de golpe. Ahora los reintentos también llenan la cola.',
+      faultType: 'hold',
+      question: 'La cola está llena. ¿Qué ayuda más?',
+      answers: ['Una cola más larga', 'Reintentar antes', 'El banco descarta carga y las cajas esperan más'],
+    },
+    {
+      atMs: 185_000,
+      cue: 'Descarta solo las respuestas del banco. Anota los cobros, pero ninguna caja se entera.',
+      faultType: 'one-way',
+    },
+    {
+      atMs: 196_000,
+      cue: 'Haz caer el banco. Los reintentos llegan cuando se reinicia.',
+      faultType: 'crash',
+      question: '¿Dónde debe guardar el banco las claves que ha anotado?',
+      answers: ['En memoria', 'En disco, con la anotación', 'En las cajas'],
+    },
+    {
+      atMs: 245_000,
+      cue: 'Descarta todos los cobros de una caja. Una caja real tiene un disyuntor: tras varios fallos deja de enviar durante un tiempo.',
+      faultType: 'one-way',
+    },
+  ],
+  questions: [
+    {
+      question: 'Una caja reintenta hasta recibir «anotado». ¿Cuántas veces llega su cobro?',
+      facts: 'no-lost-payment',
+      answers: ['Como máximo una vez', 'Al menos una vez', 'Exactamente una vez'],
+    },
+    {
+      question: 'Un cliente se cansa de esperar y va a otra caja. ¿Qué clave de idempotencia evita un cobro doble?',
+      facts: 'no-double-charge',
+      answers: ['Una por intento', 'Una por caja', 'Una por compra', 'Cliente e importe'],
+    },
+    {
+      question: 'El banco va lento, y cada reintento alarga su cola. ¿Qué hace entonces el disyuntor de una caja?',
+      facts: 'charges',
+      answers: ['Reintenta antes', 'Deja de enviar durante un tiempo', 'Crea una clave nueva'],
+    },
+    {
+      question:
+        'Kafka numera los mensajes de cada productor y descarta un número que ya vio. ¿Qué ocurre exactamente una vez?',
+      facts: 'no-double-charge',
+      answers: ['El envío', 'La llegada', 'La escritura en su registro', 'Un correo que envía un consumidor'],
+    },
+    {
+      question:
+        'Dynamo guarda ambas versiones de un carrito y las une: «añade el gorro» puede llegar dos veces. ¿Por qué necesita un banco claves de idempotencia?',
+      facts: 'no-double-charge',
+      answers: ['Su red es peor', 'Pagar dos veces no es lo mismo que pagar una', 'Tiene más clientes'],
+    },
+  ],
+  glossary: {
+    'clave de idempotencia':
+      'El identificador de una operación. Es el mismo en cada intento, y así el receptor detecta los duplicados.',
+    idempotente: 'Que tiene el mismo efecto tanto si se hace una vez como si se hace varias.',
+    duplicado: 'Un mensaje que repite otro anterior, por un reintento o por un fallo de la red.',
+    'libro mayor':
+      'El registro en disco de todos los pagos del banco, con sus claves. Anotar un cobro es añadirlo al libro.',
+    'tiempo de espera':
+      'Cuánto espera el emisor una respuesta (timeout). Cuando vence, el resultado sigue siendo desconocido.',
+    reintento: 'Un nuevo intento de una petición que no se ha confirmado.',
+    'al menos una vez':
+      'El emisor reintenta hasta recibir respuesta. Nada se pierde, pero un mensaje puede llegar dos veces.',
+    'como máximo una vez': 'Una operación nunca se ejecuta por segunda vez, pero puede no ejecutarse.',
+    'exactamente una vez':
+      'Entrega al menos una vez y procesamiento como máximo una vez. El mensaje puede repetirse; su efecto, no.',
+    'espera exponencial':
+      'Multiplicar la espera antes de cada reintento (backoff). Los sistemas reales añaden azar (jitter) para repartir los reintentos.',
+    cola: 'Los cobros que el banco ha aceptado y aún no ha procesado, por orden de llegada.',
+    'descarte de carga':
+      'Rechazar algunas peticiones durante una sobrecarga, para atender las demás a tiempo (load shedding).',
+    contrapresión: 'Una señal de un receptor sobrecargado que hace frenar a los emisores (backpressure).',
+    latencia: 'El tiempo entre la petición de un cliente y su respuesta.',
+    disyuntor:
+      'Tras varios fallos, el emisor deja de enviar durante un tiempo. Luego deja pasar una petición de prueba (circuit breaker).',
+  },
+}
+
+const atTime = (ms: Json | undefined): string => `a los ${formatSecondsWithUnit(Number(ms), 'exact', ',')}`
+
+const invariants: ExactlyOnceText['invariants'] = {
+  'no-double-charge': {
+    statement: 'Ninguna compra se anota dos veces.',
+    prevention:
+      'Usa la compra como clave de idempotencia en cada intento, y anota una clave solo si no está en el libro mayor del disco.',
+    sentence: v =>
+      `${v['bank']} anotó ${v['purchase']} ${atTime(v['firstMs'])} y otra vez ${atTime(v['atMs'])}. ${
+        v['newKey'] === null
+          ? 'La clave era la misma.'
+          : `${v['payer']} la había enviado con una clave nueva, ${v['newKey']}.`
+      }`,
+  },
+  'no-lost-payment': {
+    statement: 'Si un cliente recibe «pagado», el banco ha persistido el pago.',
+    prevention:
+      'Una caja responde «pagado» solo tras «anotado». El banco responde «anotado» solo si la clave está en su libro mayor.',
+    sentence: v =>
+      `${v['till']} respondió «pagado» ${atTime(v['atMs'])}, pero ${v['purchase']} no estaba anotada.${
+        v['payer'] === v['till'] ? '' : ` ${v['payer']} la había confirmado.`
+      }`,
+  },
+  'no-hidden-charge': {
+    statement: 'Si un cliente recibe «no cobrado», no se mueve dinero por esa compra.',
+    prevention:
+      'Que venza el tiempo de espera no implica un fallo. Reintenta con la misma clave hasta que el banco confirme el cobro.',
+    sentence: v =>
+      `${v['payer']} respondió «no cobrado» ${atTime(v['deniedMs'])}. ${v['bank']} anotó ${v['purchase']} ${atTime(v['bookedMs'])}.`,
+  },
+  'short-line': {
+    statement: 'En la cola del banco esperan seis cobros como máximo.',
+    prevention: 'Cuando la cola esté llena, rechaza los cobros nuevos con «ocupado».',
+    sentence: v =>
+      `${v['payer']} aceptó otro cobro ${atTime(v['atMs'])}, y quedaron ${v['waiting']} esperando en su cola.`,
+  },
+}
+
+const actionPhrases = {
+  charge: 'envía un cobro con la compra como clave de idempotencia',
+  again: 'reintenta el cobro, con la misma clave',
+  'new-key': 'envía un cobro con una clave nueva',
+  paid: 'responde «pagado»',
+  unpaid: 'responde «no cobrado»',
+  take: 'acepta un cobro en su cola',
+  busy: 'rechaza un cobro',
+  book: 'anota el primer cobro de su cola',
+  repeat: 'trata el cobro como un duplicado y no mueve dinero',
+}
+
+const facts: ExactlyOnceText['facts'] = {
+  acted: (node, action) =>
+    action.kind === 'set-backoff'
+      ? `${node} fija su primer tiempo de espera en ${formatSecondsWithUnit(action.firstWaitMs, 'short', ',')}, y su multiplicador en ${action.growth}.`
+      : action.kind === 'set-places'
+        ? `${node} fija la capacidad de su cola en ${action.places}.`
+        : `${node} ${actionPhrases[action.kind]}.`,
+  sent: (from, to, message) =>
+    message.kind === 'charge'
+      ? `${from} pide a ${to} que anote ${message.amount} con la clave ${message.key}.`
+      : message.kind === 'booked'
+        ? `${from} dice a ${to} que ${message.key} está anotada.`
+        : `${from} dice a ${to} que no tiene sitio para ${message.key}.`,
+  delivered: (to, from, message) =>
+    message.kind === 'charge'
+      ? `${to} recibe de ${from} un cobro de ${message.amount}, con la clave ${message.key}.`
+      : message.kind === 'booked'
+        ? `${to} se entera de que ${from} ha anotado ${message.key}.`
+        : `${to} se entera de que ${from} no tiene sitio para ${message.key}.`,
+  timerFired: (node, timer) =>
+    timer === 'desk'
+      ? `${node} ya puede decidir sobre el siguiente cobro.`
+      : `${node} agota su tiempo de espera sin respuesta del banco.`,
+}
+
+const describeHead = (key: string, similarKey: string | null): string =>
+  similarKey === null ? `Proceso ${key}.` : `Proceso ${key}, y ${similarKey} está en mi libro mayor.`
+
+const debrief: DebriefText = {
+  bets: {
+    status: purchase => `No tienes un «anotado» de ${purchase}. ¿Dónde está ahora?`,
+    statuses: { absent: 'Fuera del banco', queued: 'En su cola', booked: 'En su libro' },
+    queueLength: '¿Cuántos cobros tiene ahora el banco, en cola o en proceso?',
+    tillWaiting: '¿Espera aún alguna caja un pago que ya has anotado?',
+    clients: '¿Cuántos clientes esperan ahora en las cajas?',
+    howMany: ['Cero', '1 o 2', 'Más'],
+    noYes: ['No', 'Sí'],
+  },
+  decision: {
+    again: (purchase, time) => `Tras ${time} enviaste ${purchase} otra vez, con la misma clave.`,
+    'new-key': (purchase, time) => `Tras ${time} enviaste ${purchase} con una clave nueva.`,
+    paid: (purchase, time) => `Tras ${time} dijiste «pagado» de ${purchase}.`,
+    unpaid: (purchase, time) => `Tras ${time} dijiste «no cobrado» de ${purchase}.`,
+    take: 'Encolaste otro cobro.',
+    busy: 'Rechazaste un cobro.',
+    book: key => `Anotaste ${key}.`,
+    repeat: key => `Dijiste «anotado» de ${key}, sin mover dinero.`,
+    backoff: (time, multiplier) => `Fijaste un tiempo de espera de ${time}, y luego ${multiplier}× cada vez.`,
+    queueCapacity: capacity => `Fijaste la capacidad de tu cola en ${capacity}.`,
+  },
+  actual: {
+    status: {
+      absent: 'El banco no la tenía.',
+      queued: 'Esperaba en la cola del banco.',
+      booked: 'El banco la había anotado.',
+    },
+    newPurchase: 'Era una compra nueva.',
+    keyInLedger: 'Su clave estaba en tu libro mayor.',
+    otherKey: 'Habías anotado esa compra con otra clave.',
+    queueLength: count => `El banco tenía ${count} ${count === 1 ? 'cobro' : 'cobros'} por procesar.`,
+    clients: count => (count === 1 ? 'Esperaba 1 cliente.' : `Esperaban ${count} clientes.`),
+    noTillWaiting: 'Ninguna caja lo esperaba.',
+    tillWaiting: till => `${till} lo esperaba.`,
+    peerBooked: key => `Había anotado ${key}.`,
+    peerWaiting: key => `Aún esperaba ${key}.`,
+  },
+  surprises: {
+    newKey: purchase => [`Diste una clave nueva a ${purchase}.`, 'El cliente pagó dos veces.'],
+    paid: purchase => [`Dijiste «pagado» de ${purchase}.`, 'El banco no la había anotado.'],
+    falseConfirmation: purchase => [`El banco dijo «anotado» de ${purchase}.`, 'No había movido dinero.'],
+    unpaid: purchase => [`Dijiste «no cobrado» de ${purchase}.`, 'El cliente la pagó.'],
+    retryStorm: count => ['Reintentaste una y otra vez.', `Había ${count} duplicados en la cola.`],
+    alreadyBooked: purchase => [`No oíste nada de ${purchase}.`, 'El dinero se había movido.'],
+    missedDuplicate: key => [`Anotaste ${key} como nueva.`, 'Ya estaba en tu libro mayor.'],
+    falseDuplicate: key => [`Tomaste ${key} por un duplicado.`, 'Nadie la había pagado.'],
+    twoKeys: ['Viste dos claves.', 'Era una sola compra.'],
+    longQueue: waiting => ['Aceptaste todos los cobros.', `Esperaban ${waiting}, y no ibas más rápido.`],
+    tillWaiting: (purchase, till) => [`Para ti ${purchase} estaba hecha.`, `${till} seguía esperando.`],
+  },
+  botLog: {
+    requested: purchase => `Llega un cliente con ${purchase}.`,
+    waited: (purchase, time) => `Llevo ${time} esperando ${purchase}.`,
+    confirmed: purchase => `El banco ha anotado ${purchase}.`,
+    actions: {
+      charge: 'La uso como clave.',
+      again: 'Envío otra vez la misma clave.',
+      'new-key': 'Cobro con una clave mía.',
+      paid: 'Digo «pagado».',
+      unpaid: 'Digo «no cobrado».',
+    },
+    take: waiting => `En mi cola hay ${waiting}. Acepto uno más.`,
+    busy: waiting => `En mi cola hay ${waiting}. Rechazo el cobro.`,
+    book: (key, similarKey) => `${describeHead(key, similarKey)} La anoto.`,
+    repeat: (key, similarKey) => `${describeHead(key, similarKey)} Solo digo «anotado».`,
+  },
+}
+
+const freeSlots = (slots: number): string => (slots === 1 ? 'Queda un sitio' : `Quedan ${slots} sitios`)
+
+const view: ExactlyOnceText['view'] = {
+  role: { till: 'eres una caja', bank: 'eres el banco' },
+  peerRole: { till: 'una caja', bank: 'el banco' },
+  bankBadge: queueLength => `el banco, con ${queueLength} en cola`,
+  items: { tea: 'té', cake: 'tarta', book: 'libro', hat: 'gorro', lamp: 'farol', coat: 'abrigo' },
+  command: (item, amount) => `pagar ${item} ${amount}`,
+  notSent: purchase => `Compra ${purchase}. Aún no has enviado nada.`,
+  sent: (purchase, attemptCount, ago) =>
+    `Compra ${purchase}. ${attemptCount === 1 ? 'Cobro enviado' : `Intento ${attemptCount},`} hace ${ago}.`,
+  rejected: (purchase, ago) => `Compra ${purchase}. «Ocupado», hace ${ago}.`,
+  confirmed: purchase => `Compra ${purchase}. El banco dijo «anotado».`,
+  confirmedTwice: purchase => `Compra ${purchase}. Anotada dos veces.`,
+  replies: { paid: purchase => `${purchase} pagada`, unpaid: purchase => `${purchase} no cobrada` },
+  countdown: purchase => `vence la espera de ${purchase}`,
+  timedOut: (purchase, time) => `${purchase}: venció el tiempo de espera de ${time}.`,
+  roundTrips: { title: 'Cuánto tardó el banco', legend: { earlier: 'antes', now: 'ahora', limit: 'tu espera' } },
+  booked: (bank, key) => `${bank} anotó ${key}`,
+  bookedTwice: (bank, key) => `Pago doble: ${bank} anotó también ${key}`,
+  busy: (bank, key) => `${bank} no tiene sitio para ${key}`,
+  charge: (till, amount, key) => `${till} cobra ${amount} por ${key}`,
+  admission: {
+    free: slots => `${freeSlots(slots)}: puedes encolarlo.`,
+    alreadyQueued: slots => `${freeSlots(slots)}, pero esta clave ya está en cola. Valen las dos opciones.`,
+    full: 'La cola está llena.',
+  },
+  processing: (key, similarKey) =>
+    `Procesando ${key}. ${similarKey === null ? 'No hay nada parecido en tu libro.' : `En tu libro: ${similarKey}.`}`,
+  responses: {
+    title: 'Tus últimas respuestas',
+    head: ['Clave', 'Caja', 'Qué hiciste'],
+    empty: 'Aún ninguna. Los cobros llegan de las cajas.',
+    outcomes: { booked: 'anotada', duplicate: 'duplicada', rejected: 'ocupado' },
+  },
+}
+
+export const spanish: ExactlyOnceText = {
+  title: '¿Se hizo mi pago?',
+  lesson,
+  view,
+  tillDrawing: {
+    noClient: 'No hay clientes. Nada está en camino.',
+    unsent: purchase => `No has enviado nada por ${purchase}.`,
+    sent: purchase => `Tu cobro por ${purchase} ha salido.`,
+    noResponse: time => `Llevas ${time} sin respuesta. Caben tres escenarios.`,
+    booked: purchase => `El banco respondió por ${purchase}. Cabe un escenario.`,
+    otherKey: purchase => `${purchase} está anotada, pero enviaste otra clave más.`,
+    doubleCharge: (purchase, first, second) => `${purchase} se anotó dos veces: como ${first} y ${second}.`,
+    busy: purchase => `El banco rechazó ${purchase}.`,
+    scenarios: {
+      sent: {
+        title: 'Una respuesta lleva tiempo',
+        ledger: 'su libro',
+        caption: 'el banco debe recibirlo, procesarlo y responder',
+      },
+      chargeLost: { title: 'Se perdió el cobro', ledger: 'sin anotar', caption: 'el banco no sabe nada' },
+      responseLost: { title: 'Se perdió la respuesta', ledger: 'anotada', caption: 'el dinero se movió' },
+      queued: { title: 'Espera en la cola', ledger: 'aún no', caption: 'el dinero se moverá' },
+      booked: { title: 'Llegó la respuesta', ledger: 'anotada', caption: 'el dinero se movió' },
+      otherKeyLost: { title: 'La otra clave se perdió', ledger: 'anotada', caption: 'el dinero se movió una vez' },
+      otherKeyBooked: { title: 'La otra clave llega', ledger: 'dos veces', caption: 'el dinero se mueve dos veces' },
+      doubleCharge: {
+        title: 'Otra clave es otro pago',
+        ledger: 'dos veces',
+        caption: 'el cliente ha pagado dos veces',
+      },
+      busy: { title: 'Este intento fue rechazado', ledger: 'su libro', caption: 'otro intento pudo haber pasado' },
+      unsent: { title: 'Tú y el banco', ledger: 'su libro', caption: 'no puedes ver lo que ha anotado' },
+    },
+  },
+  bankDrawing: {
+    queue: (waiting, slots) => `Tu cola: ${waiting} ${waiting > slots ? 'para' : 'de'} ${slots} sitios`,
+    free: 'libre',
+    processing: 'En proceso',
+    serviceTime: time => `${time} por cobro`,
+    ledger: 'Libro mayor',
+    onDisk: entries => `${entries} en disco`,
+    compareKeys: 'Mismo cliente, mismo importe. ¿La misma clave?',
+    summary: (key, similarKey) => (key === null ? 'No procesas nada.' : view.processing(key, similarKey)),
+  },
+  buttons: {
+    charge: 'Cobrar',
+    withKey: key => `con la clave ${key}`,
+    retry: 'Reintentar',
+    sameKey: key => `misma clave, ${key}`,
+    retryWithNewKey: 'Cobro nuevo',
+    newKey: key => `otra clave, ${key}`,
+    paid: 'Di: pagado',
+    confirmed: 'lo dijo el banco',
+    unconfirmed: 'nadie te lo dijo',
+    warnUnconfirmed: 'El banco no ha dicho «anotado». Pulsa otra vez para decir «pagado» de todos modos.',
+    unpaid: 'Di: no cobrado',
+    setBackoff: 'Fijar tu espera',
+    initialTimeoutField: 'Tiempo de espera',
+    multiplierField: 'Multiplicador',
+    enqueue: 'Encolar',
+    doneIn: time => `listo en ${time}`,
+    warnQueueFull: slots => `Los ${slots} sitios están ocupados. Pulsa otra vez para encolarlo de todos modos.`,
+    reject: 'Di: ocupado',
+    retriesLater: from => `${from} reintentará`,
+    book: 'Anotar',
+    movesMoney: amount => `mueve ${amount}, dice «anotado»`,
+    ackDuplicate: 'Solo di: anotado',
+    movesNoMoney: 'no mueve dinero',
+    queueCapacity: 'Capacidad de la cola',
+  },
+  refusals: {
+    'charged-already': () => 'Ya enviaste un cobro por este cliente.',
+    'charge-first': () => 'Cobra primero.',
+    'answered-already': () => 'Ya atendiste este mensaje.',
+    'desk-empty': () => 'Tu cola está vacía.',
+    'still-reading': () => 'Este cobro aún se está procesando.',
+    'other-role': () => 'Eso no es parte de tu papel.',
+  },
+  misconceptions: {
+    'new-key': 'Un reintento es una petición nueva, así que lleva una clave nueva.',
+    'key-of-the-till': 'Yo numero mis cobros. Con eso basta como clave.',
+    'silence-means-no': 'No hay respuesta, así que el pago falló.',
+    'silence-means-yes': 'No hay queja, así que el pago se hizo.',
+    impatient: 'Cuanto más reintente, antes me responderán.',
+    'list-in-memory': 'Recuerdo las claves que he anotado. ¿Para qué mirar el disco?',
+    'same-amount': 'El mismo cliente y el mismo importe: es el mismo pago.',
+    'endless-line': 'Con una cola más larga no se pierde ningún cobro.',
+  },
+  rules: {
+    charge: 'Cuando un cliente quiere pagar, envía un cobro con la compra como clave de idempotencia.',
+    paid: 'Cuando recibas «anotado» del banco, responde «pagado».',
+    again: time =>
+      `Tras ${time('initialTimeoutMs')} sin respuesta, reintenta con la misma clave. Dobla el tiempo de espera cada vez.`,
+    'take-plain': 'Mientras la cola sea corta, acepta todo cobro.',
+    take: 'Si queda sitio en la cola, acepta el cobro.',
+    busy: 'Si la cola está llena, rechaza el cobro con «ocupado».',
+    'book-plain': 'Anota un cobro que no se parezca a nada de tu libro mayor.',
+    book: 'Si la clave de un cobro no está en tu libro mayor, anótalo, por mucho que se parezca.',
+    repeat: 'Si la clave de un cobro ya está en tu libro mayor, solo repite «anotado».',
+  },
+  invariants,
+  facts,
+  debrief,
+  metrics: {
+    charges: 'Intentos por pago',
+    'pay-time': 'Latencia mediana de un pago',
+    'longest-line': 'Cola más larga',
+    recovery: 'Tiempo de recuperación',
+  },
+}
