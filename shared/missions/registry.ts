@@ -65,7 +65,7 @@ export const missionRegistry: { readonly [id: string]: MissionEntry } = {
   ),
   sharding: register(
     () => import('./sharding/index.ts'),
-    () => import('./sharding/words/es.ts'),
+    () => import('./sharding/es.ts'),
     sharding,
   ),
   lease: register(

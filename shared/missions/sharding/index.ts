@@ -1,79 +1,64 @@
+// The mission `sharding`: key-range shards, rebalancing and a hot spot. Start reading at protocol.ts.
+
 import type { Mission } from '../../sim/model/mission.ts'
-import { factsIn } from '../tell-facts.ts'
-import { wordedIn } from '../worded.ts'
-import { usualPace } from '../usual/pace.ts'
-import { deskActions } from './actions/desk.ts'
-import { givingActions } from './actions/giving.ts'
-import { messageActions } from './actions/letters.ts'
-import { allows } from './allows.ts'
-import { chaos, chaosLimits } from './chaos.ts'
-import { invariants, history } from './claims/index.ts'
-import { metrics } from './figures.ts'
-import { misconceptions } from './misconceptions.ts'
-import { timers, levels, rules } from './rules.ts'
-import { betsIn } from './shown/bets.ts'
-import { botLogIn } from './shown/diary.ts'
-import { drawingIn } from './shown/drawing.ts'
-import { debriefIn } from './shown/hindsight.ts'
-import { tellingIn } from './shown/view.ts'
-import { arrive, state, timings } from './state.ts'
-import type { Sharding } from './types.ts'
-import { english } from './words/en.ts'
-import type { ShardingWords } from './words/en.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
+import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
+import { defineMission } from '../kit/define-mission.ts'
+import { createButtons } from './buttons.ts'
+import { createDebrief } from './debrief.ts'
+import { english } from './en.ts'
+import type { ShardingText } from './en.ts'
+import { invariants } from './invariants.ts'
+import { metrics } from './metrics.ts'
+import { protocol } from './protocol.ts'
+import { timings } from './state.ts'
+import type { Sharding } from './state.ts'
+import { createView } from './view.ts'
 import { workload } from './workload.ts'
 
+const messageLoss = { do: 'fault', type: 'loss', params: { from: ['all'], to: ['all'], share: 20 } } as const
+
 /**
- * Split it, do not copy it. Partitioning by key range, with rebalancing and a hot spot (Kleppmann, "Designing
- * Data-Intensive Applications", 2017, chapter 6). What happens in it does not depend on its words.
+ * Messages are lost while the first shards move. Then a node crashes, which makes its shards unavailable but does not
+ * lose them. Finally, messages are lost again.
  */
-export function shardingIn(words: ShardingWords): Mission<Sharding> {
-  const mission: Mission<Sharding> = {
+const plan: readonly MissionStep[] = [
+  { ...messageLoss, atMs: 10_000, jitterMs: 8_000, durationMs: 80_000 },
+  { do: 'fault', atMs: 140_000, jitterMs: 10_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 30_000 },
+  { ...messageLoss, atMs: 200_000, jitterMs: 10_000, durationMs: 60_000 },
+]
+
+export function createMission(t: ShardingText): Mission<Sharding> {
+  const mission: Mission<Sharding> = defineMission<Sharding>(t, {
     id: 'sharding',
     version: 2,
-    title: words.title,
-    lesson: words.lesson,
-    nodes: { min: 3, defaultCount: 5, max: 7 },
-    // B begins with most ranges, in a cluster of any size.
-    practiceSeat: 1,
-    timings,
-    ...usualPace,
-    initialState: state,
-    immutableLists: ['taken'],
-    messages: {
-      move: { glyph: 'S', family: 'order', name: 'MOVE', subject: ({ shard }) => `${shard.range} ${shard.epoch}` },
-      have: { glyph: 'K', family: 'answer', name: 'HAVE', subject: ({ range, epoch }) => `${range} ${epoch}` },
-      map: { glyph: 'L', family: 'beat', name: 'MAP', subject: () => '' },
-      help: { glyph: 'O', family: 'ask', name: 'OFFER', subject: () => '' },
+    setup: {
+      nodes: { min: 3, defaultCount: 5, max: 7 },
+      timings,
+      // B starts with the most shards in a cluster of any size.
+      practiceSeat: 1,
     },
-    onDelivery: arrive,
-    // Giving comes last: five ranges must not push the map off a screen that is played by hand.
-    actions: { ...deskActions(words.keys), ...messageActions(words.keys), ...givingActions(words.keys) },
-    refusals: words.refusals,
-    timers,
-    levels,
-    ...wordedIn({ rules, invariants, metrics, misconceptions }, words),
+    protocol,
     workload,
-    history,
-    // No other node can stand in for an owner that is down: that is the price of having no copies, and is not excused.
-    dependencies: () => 'itself',
-    pay: { wrongCosts: 30 },
-    allowsClockFaults: false,
-    faultPlan: chaos,
-    randomFaultLimits: chaosLimits,
-    allows,
-    bets: betsIn(words.debrief),
-    debrief: debriefIn(words.debrief),
-    counterfactual: {
-      ...words.copying,
-      load: async () => (await import('./copying.ts')).withCopies(mission),
+    faults: {
+      plan,
+      randomLimits: { ...DEFAULT_FAULT_LIMITS, loss: { ...DEFAULT_FAULT_LIMITS.loss, ...lastsUpTo(90_000) } },
+      // Service time is measured on the node's clock, so a fast clock would raise the node's throughput.
+      allowsClockFaults: false,
     },
-    botLog: botLogIn(words.debrief),
-    drawing: drawingIn(words.drawing),
-    describeFact: factsIn(words.facts),
-    ...tellingIn(words.screen),
-  }
+    scoring: { invariants, metrics, pay: { wrongCosts: 30 } },
+    buttons: createButtons(t.buttons),
+    view: createView(t),
+    debrief: {
+      ...createDebrief(t.debrief),
+      counterfactual: {
+        ...t.counterfactual,
+        load: async () => (await import('./replication.ts')).withReplication(mission),
+      },
+    },
+  })
   return mission
 }
 
-export const sharding = shardingIn(english)
-export { sharding as mission, shardingIn as createMission }
+export const sharding = createMission(english)
+export { sharding as mission }

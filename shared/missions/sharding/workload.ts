@@ -1,30 +1,45 @@
-import type { Workload } from '../../sim/model/mission.ts'
-import { RANGES } from './state.ts'
-import type { Sharding } from './types.ts'
+import type { HistorySpec } from '../../sim/model/mission.ts'
+import type { WorkloadDefinition } from '../kit/define-mission.ts'
+import { SHARD_IDS } from './state.ts'
+import type { Sharding } from './state.ts'
 
-/** So many of a hundred requests are for the range that is hot, beside its share of the others. */
+/** The share of requests that go to the hot shard, in addition to its share of the uniformly distributed rest. */
 const HOT_PERCENT = 20
-/** After so many requests of each customer, about a minute and a half, the crowd turns to another range. */
-const REQUESTS_A_FASHION = 8
-/** The second digits of the keys in use. They are few, so that operations meet. */
-const KEY_ENDS = [4, 7]
+/** The hot shard is drawn again after each client has made this many requests, which takes about 90 s. */
+const REQUESTS_PER_HOT_PHASE = 8
+/** The second digits of the keys in use. There are few, so that operations often touch the same key. */
+const KEY_SUFFIXES = [4, 7]
 
-/** More customers than the busiest desk of the first split can serve, and fewer than all desks together. */
-export const workload: Workload<Sharding> = {
+/** Each key is one register. */
+export const history: HistorySpec<Sharding> = {
+  model: 'register',
+  init: 0,
+  call: operation =>
+    operation.kind === 'write'
+      ? { f: 'write', key: operation.key, arg: operation.value }
+      : { f: 'read', key: operation.key, arg: null },
+  response: (_operation, reply) => ({ status: 'ok', result: reply.kind === 'value' ? reply.value : undefined }),
+}
+
+/** The load exceeds the capacity of the node that starts with the most shards, but not that of the whole cluster. */
+export const workload: WorkloadDefinition<Sharding> = {
   clientCount: (nodes, level) => (level === 'L0' ? nodes : Math.min(2 * nodes, nodes + 5)),
   thinkTimeMs: level => (level === 'L0' ? [10_000, 20_000] : [4_000, 8_000]),
   deadlineMs: 20_000,
-  operation(client, n, rng, _carried, _round, _roles, crowd) {
-    const about = String(n)
-    const last = RANGES.length - 1
-    const range =
-      rng.between('hot', about, 1, 100) <= HOT_PERCENT
-        ? crowd.between('hot range', String(Math.floor(n / REQUESTS_A_FASHION)), 0, last)
-        : rng.between('range', about, 0, last)
-    const key = `${range}${KEY_ENDS[rng.between('key', about, 0, KEY_ENDS.length - 1)]}`
-    // No two writes of a round write the same value.
-    return rng.between('write', about, 0, 2) === 0
+  operation(client, n, rng, _session, _timings, _roles, sharedRng) {
+    const drawKey = String(n)
+    const lastShardId = SHARD_IDS.length - 1
+    const shardId =
+      rng.between('hot', drawKey, 1, 100) <= HOT_PERCENT
+        ? sharedRng.between('hot range', String(Math.floor(n / REQUESTS_PER_HOT_PHASE)), 0, lastShardId)
+        : rng.between('range', drawKey, 0, lastShardId)
+    const key = `${shardId}${KEY_SUFFIXES[rng.between('key', drawKey, 0, KEY_SUFFIXES.length - 1)]}`
+    // Every write in a round has a unique value.
+    return rng.between('write', drawKey, 0, 2) === 0
       ? { kind: 'write', key, value: 100 * n + client + 1 }
       : { kind: 'read', key }
   },
+  history,
+  // A request that fails because its owner is down is not excused: that is the cost of having no replicas.
+  dependencies: () => 'itself',
 }

@@ -3,8 +3,8 @@ import { atLeast } from '../worksheet.ts'
 import type { OwnRound, Worksheet } from '../worksheet.ts'
 import type { ExplainText } from './en.ts'
 import { addTime, newSteps, percentileMs } from '../../../missions/percentiles.ts'
-import { RANGES } from '../../../missions/sharding/state.ts'
-import type { Operation } from '../../../missions/sharding/types.ts'
+import { SHARD_IDS } from '../../../missions/sharding/state.ts'
+import type { Operation } from '../../../missions/sharding/state.ts'
 import type { RequestId } from '../../../sim/model/types.ts'
 import { partitionsOf } from '../partitions.ts'
 import type { Answers, Prefill } from './schema.ts'
@@ -36,7 +36,7 @@ function shardingPrefill({ header, facts }: OwnRound): Prefill | null {
   }
   if (shardByRequest.size === 0) return null
   const unserved = [...firstFailureMs].map(([range, atMs]) => ({ range, atMs })).toSorted((a, b) => a.range - b.range)
-  return { kind: 'shards', nodes: header.nodes.length, ranges: RANGES.length, unserved }
+  return { kind: 'shards', nodes: header.nodes.length, ranges: SHARD_IDS.length, unserved }
 }
 
 /** Summarises the benefits and costs of replication or sharding in a round. Returns null if there were no clients. */

@@ -1,107 +1,108 @@
 import { describe, expect, test } from 'vitest'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { lineOf } from '#shared/missions/sharding/load.ts'
-import { rangeOf } from '#shared/missions/sharding/state.ts'
-import type { Reply, Self } from '#shared/missions/sharding/types.ts'
+import { queueOf } from '#shared/missions/sharding/protocol.ts'
+import { shardIdOf } from '#shared/missions/sharding/state.ts'
+import type { Reply, Self } from '#shared/missions/sharding/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { B, E, sharding, students } from './students.ts'
+import { B, E, sharding, startCluster } from './students.ts'
 
-const broken = (facts: readonly Fact[]): string[] => facts.flatMap(one => (one.kind === 'breached' ? one.claim : []))
-const answersFor = (facts: readonly Fact[], range: number): string[] =>
-  facts.flatMap(one => (one.kind === 'replied' && rangeOf(one.reply as Reply) === range ? one.node : []))
+const violatedInvariants = (facts: readonly Fact[]): string[] =>
+  facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : []))
+const repliersFor = (facts: readonly Fact[], shardId: number): string[] =>
+  facts.flatMap(fact => (fact.kind === 'replied' && shardIdOf(fact.reply as Reply) === shardId ? fact.node : []))
 
-describe('two presses make a sentence', () => {
-  test('first a range, then a peer, each under its own number; Back takes it back', () => {
-    const { keys, act } = students()
-    const first = keys(B)
+describe('a draft', () => {
+  test('offers the shards and then the peers under fixed shortcuts, and Back cancels it', () => {
+    const { buttons, act } = startCluster()
+    const first = buttons(B)
     expect(first).toEqual(['1 Give 1', '2 Give 2', '3 Give 3', '4 Give 4', '5 Give 5', '6 Offer help'])
     act(B, { kind: 'pick', range: '3' })
-    expect(keys(B)).toEqual(['3 Back', '4 to A', '5 to C', '6 to D', '7 to E'])
+    expect(buttons(B)).toEqual(['3 Back', '4 to A', '5 to C', '6 to D', '7 to E'])
     act(B, { kind: 'put-back' })
-    expect(keys(B)).toEqual(first)
+    expect(buttons(B)).toEqual(first)
   })
 
-  test('the node without a range can offer help, and of six peers one gives way to Back', () => {
-    const { keys, act } = students(7)
-    expect(keys(6)).toEqual(['6 Offer help'])
+  test('can be started by a node without shards, and omits one of six peers to make room for Back', () => {
+    const { buttons, act } = startCluster(7)
+    expect(buttons(6)).toEqual(['6 Offer help'])
     act(6, { kind: 'volunteer' })
-    expect(keys(6)).toHaveLength(6)
-    expect(keys(6)).toEqual(expect.arrayContaining(['3 Back', '5 to B']))
+    expect(buttons(6)).toHaveLength(6)
+    expect(buttons(6)).toEqual(expect.arrayContaining(['3 Back', '5 to B']))
   })
 
-  test('a range that comes ends an offer that was begun, so that its card has keys', () => {
-    const { keys, act, give, wait } = students()
+  test('of an offer is cancelled by an incoming shard, so that the MOVE card has buttons', () => {
+    const { buttons, act, give, wait } = startCluster()
     act(E, { kind: 'volunteer' })
     give(3)
     wait(7_000)
-    expect(keys(E)).toEqual(['6 Offer help', '8 Take over', '9 Only say “have”'])
+    expect(buttons(E)).toEqual(['6 Offer help', '8 Take over', '9 Only say “have”'])
   })
 })
 
-describe('the key of a range', () => {
-  test('stays while clients come and go, and when another range has gone', () => {
-    const { keys, give, wait, answer } = students()
-    const first = keys(B)
-    for (let looks = 0; looks < 10; looks++) {
+describe('the shortcut of a shard', () => {
+  test('stays the same when the load changes and when another shard moves away', () => {
+    const { buttons, give, wait, respondToMove } = startCluster()
+    const first = buttons(B)
+    for (let step = 0; step < 10; step++) {
       wait(3_000)
-      expect(keys(B)).toEqual(first)
+      expect(buttons(B)).toEqual(first)
     }
     give(3)
     wait(7_000)
-    answer('take')
+    respondToMove('take')
     wait(7_000)
-    expect(keys(B)).toEqual(first.filter(key => key !== '3 Give 3'))
+    expect(buttons(B)).toEqual(first.filter(button => button !== '3 Give 3'))
   })
 
-  test('is a free one where two ranges would share it; a sixth range waits for one', () => {
-    const { keys, give, wait, answer } = students(4)
-    expect(keys(B)).toEqual(['1 Give 6', '2 Give 2', '3 Give 3', '4 Give 4', '5 Give 5', '6 Offer help'])
+  test('is a free one if two shards would share it, and a sixth shard gets none until one is free', () => {
+    const { buttons, give, wait, respondToMove } = startCluster(4)
+    expect(buttons(B)).toEqual(['1 Give 6', '2 Give 2', '3 Give 3', '4 Give 4', '5 Give 5', '6 Offer help'])
     give(4, 'D')
     wait(7_000)
-    answer('take', 3)
+    respondToMove('take', 3)
     wait(7_000)
-    expect(keys(B)).toEqual(['1 Give 6', '2 Give 2', '3 Give 3', '4 Give 7', '5 Give 5', '6 Offer help'])
+    expect(buttons(B)).toEqual(['1 Give 6', '2 Give 2', '3 Give 3', '4 Give 7', '5 Give 5', '6 Offer help'])
   })
 
-  test('does not push the map off a screen played by hand, where no number means two things', () => {
-    const { keys, give, wait } = students(5, 3, 'student', 'L0')
-    expect(keys(B)).toContain('9 Send your map')
+  test('leaves room for the map button at L0, and no shortcut has two meanings', () => {
+    const { buttons, give, wait } = startCluster(5, 3, 'student', 'L0')
+    expect(buttons(B)).toContain('9 Send your map')
     give(3)
     wait(15_000)
-    expect(keys(E).filter(key => key.startsWith('9'))).toEqual(['9 Only say “have”'])
+    expect(buttons(E).filter(button => button.startsWith('9'))).toEqual(['9 Only say “have”'])
   })
 })
 
 describe('a move', () => {
-  test('has a price: nobody serves the range until it is taken over', () => {
-    const { facts, give, wait, answer, self } = students()
+  test('makes the shard unavailable until the recipient takes it over', () => {
+    const { facts, give, wait, respondToMove, self } = startCluster()
     give(3)
     wait(100)
     const from = facts.length
     wait(60_000)
-    expect(answersFor(facts.slice(from), 3)).toEqual([])
+    expect(repliersFor(facts.slice(from), 3)).toEqual([])
     expect(facts.slice(from).some(({ kind }) => kind === 'expired')).toBe(true)
-    answer('take')
+    respondToMove('take')
     wait(60_000)
-    expect(new Set(answersFor(facts.slice(from), 3))).toEqual(new Set(['E']))
-    expect([self(B).disk.leaving, self(0).disk.map.owners[3], broken(facts)]).toEqual([null, 'E', []])
+    expect(new Set(repliersFor(facts.slice(from), 3))).toEqual(new Set(['E']))
+    expect([self(B).disk.leaving, self(0).disk.map.owners[3], violatedInvariants(facts)]).toEqual([null, 'E', []])
   })
 
-  test('loses the range where "have" is said of a copy that was not taken', () => {
-    const { facts, give, wait, answer } = students()
+  test('loses the shard if the recipient acknowledges without taking it over', () => {
+    const { facts, give, wait, respondToMove } = startCluster()
     give(3)
     wait(7_000)
-    answer('confirm')
+    respondToMove('confirm')
     wait(40_000)
-    expect(broken(facts)).toEqual(['no-lost-range'])
+    expect(violatedInvariants(facts)).toEqual(['no-lost-range'])
   })
 
-  test('that a power cut undoes was told to nobody; one that a crash interrupts goes on', () => {
+  test('is never sent if a power failure undoes it, and resumes after a crash', () => {
     const outcome = (type: 'power-cut' | 'crash'): boolean[] => {
-      const { give, fail, wait, self } = students()
+      const { give, injectFault, wait, self } = startCluster()
       give(3)
-      fail(type, 'B')
+      injectFault(type, 'B')
       wait(20_000)
       return [self(B).disk.leaving !== null, self(E).inbox.some(({ body }) => body.kind === 'move')]
     }
@@ -112,9 +113,9 @@ describe('a move', () => {
   })
 })
 
-describe('a desk', () => {
-  /** The least time between two customers of one desk, in ms. */
-  function quickestMs(mission: Mission): number {
+describe('the service time', () => {
+  /** Returns the shortest time between two requests that the same node served. */
+  function shortestGapMs(mission: Mission): number {
     const lastMs = new Map<string, number>()
     let minMs = Infinity
     playRound(mission, { seed: 1, nodes: 5, durationMs: 60_000, rules: 'good', chaos: 'none' }, fact => {
@@ -124,15 +125,15 @@ describe('a desk', () => {
     })
     return minMs
   }
-  const atOnce = { ...sharding.rules['serve']!, when: (self: unknown) => lineOf(self as Self).length > 0 }
-  const hasty = { ...sharding, rules: { ...sharding.rules, serve: atOnce } }
+  const serveImmediately = { ...sharding.rules['serve']!, when: (self: unknown) => queueOf(self as Self).length > 0 }
+  const impatient = { ...sharding, rules: { ...sharding.rules, serve: serveImmediately } }
 
-  test('serves one client in 3 s, whatever a rule wants', () => {
-    expect([quickestMs(sharding), quickestMs(hasty)]).toEqual([3_000, 3_000])
+  test('limits a node to one request per 3 s, even if a rule tries to serve sooner', () => {
+    expect([shortestGapMs(sharding), shortestGapMs(impatient)]).toEqual([3_000, 3_000])
   })
 
-  test('one that refuses nothing is found', () => {
+  test('is enforced only by the refusal of the serve action', () => {
     const serve = { ...sharding.actions['serve']!, refusal: () => null }
-    expect(quickestMs({ ...hasty, actions: { ...sharding.actions, serve } })).toBeLessThan(3_000)
+    expect(shortestGapMs({ ...impatient, actions: { ...sharding.actions, serve } })).toBeLessThan(3_000)
   })
 })

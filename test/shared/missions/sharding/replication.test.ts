@@ -5,8 +5,8 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { counterfactualSteps } from '#shared/debrief/counterfactual.ts'
 import { missions } from '#shared/missions/index.ts'
-import { RANGES, rangeOf } from '#shared/missions/sharding/state.ts'
-import type { Reply } from '#shared/missions/sharding/types.ts'
+import { SHARD_IDS, shardIdOf } from '#shared/missions/sharding/state.ts'
+import type { Reply } from '#shared/missions/sharding/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ReplyCounts } from '#shared/sim/model/view/counterfactual.ts'
@@ -15,7 +15,7 @@ import { playWithStudents } from '../../debrief/students.ts'
 import { inSpanish } from '../in-spanish.ts'
 
 const sharding = missions['sharding']!
-const copying = await sharding.counterfactual!.load()
+const replication = await sharding.counterfactual!.load()
 const plan: HeadlessOptions = {
   seed: 1,
   nodes: 5,
@@ -24,7 +24,7 @@ const plan: HeadlessOptions = {
   chaos: 'default',
 }
 
-function played(mission: Mission): { facts: Fact[]; served: ReplyCounts } {
+function play(mission: Mission): { facts: Fact[]; served: ReplyCounts } {
   const facts: Fact[] = []
   const earned = watchEarned(mission, roundStartOf(plan))
   playRound(mission, plan, fact => facts.push(fact))
@@ -32,44 +32,46 @@ function played(mission: Mission): { facts: Fact[]; served: ReplyCounts } {
   const { right, wrong } = earned.result(plan.durationMs)
   return { facts, served: { right, wrong } }
 }
-const moved = played(sharding)
-const copied = played(copying)
+const withMoves = play(sharding)
+const withReplicas = play(replication)
 
-test('with copies nothing moves: one node writes a range, two read it, and some read is old', () => {
+test('with replication, one node serves the writes of a shard, two serve its reads, and some read is stale', () => {
   const maxNodes = (kind: Reply['kind']): number => {
-    const answers = copied.facts.flatMap(one => (one.kind === 'replied' && one.reply.kind === kind ? one : []))
-    const nodesFor = (range: number): Set<string> =>
-      new Set(answers.filter(({ reply }) => rangeOf(reply as Reply) === range).map(({ node }) => node))
-    return Math.max(...RANGES.map(range => nodesFor(range).size))
+    const replies = withReplicas.facts.flatMap(fact =>
+      fact.kind === 'replied' && fact.reply.kind === kind ? fact : [],
+    )
+    const nodesFor = (shardId: number): Set<string> =>
+      new Set(replies.filter(({ reply }) => shardIdOf(reply as Reply) === shardId).map(({ node }) => node))
+    return Math.max(...SHARD_IDS.map(shardId => nodesFor(shardId).size))
   }
   expect([maxNodes('stored'), maxNodes('value')]).toEqual([1, 2])
-  expect(new Set(copied.facts.flatMap(one => (one.kind === 'breached' ? one.claim : [])))).toEqual(
+  expect(new Set(withReplicas.facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : [])))).toEqual(
     new Set(['linearizable']),
   )
 })
 
-test('the fork has the seed and the faults of its round, and rounds add up', () => {
+test('the fork uses the seed and the faults of its round, and the counts of several rounds are summed', () => {
   const recording = recordRound(sharding, plan)
   const twice = ({ right, wrong }: ReplyCounts): ReplyCounts => ({ right: 2 * right, wrong: 2 * wrong })
-  expect(runToCompletion(counterfactualSteps(sharding, copying, [recording, recording]))).toEqual({
-    round: twice(moved.served),
-    fork: twice(copied.served),
+  expect(runToCompletion(counterfactualSteps(sharding, replication, [recording, recording]))).toEqual({
+    round: twice(withMoves.served),
+    fork: twice(withReplicas.served),
   })
 })
 
-test('the round is what its students did, and bots play the fork: copies beat a class that moved nothing', () => {
+test('bots play the fork of a student round, and replication beats a class that moved no shard', () => {
   const { recording } = playWithStudents(sharding, {
     seed: plan.seed,
     durationMs: plan.durationMs,
     seats: [0, 1, 2, 3, 4],
     mistakePercent: 'idle',
   })
-  const { round, fork } = runToCompletion(counterfactualSteps(sharding, copying, [recording]))
-  expect(fork).toEqual(copied.served)
-  expect([round.right < fork.right, fork.right < moved.served.right]).toEqual([true, true])
+  const { round, fork } = runToCompletion(counterfactualSteps(sharding, replication, [recording]))
+  expect(fork).toEqual(withReplicas.served)
+  expect([round.right < fork.right, fork.right < withMoves.served.right]).toEqual([true, true])
 })
 
-test('both languages tell both results', () => {
+test('the answer gives both results in both languages', () => {
   for (const { counterfactual } of [sharding, inSpanish['sharding']!])
     expect(counterfactual?.answer({ right: 301, wrong: 2 }, { right: 275, wrong: 4 }).match(/\d+/g)).toEqual([
       '301',

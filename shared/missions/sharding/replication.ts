@@ -1,0 +1,237 @@
+// The counterfactual design, with which the debrief replays a round: asynchronous single-leader replication (Kleppmann,
+// "Designing Data-Intensive Applications", 2017, chapter 5) instead of rebalancing.
+//
+// No shard ever moves. Where the mission's rules would move one, the owner replicates its hottest unreplicated shard to
+// that peer, and then redirects reads there whenever it has a queue. The owner answers a write without waiting for the
+// follower, so reads from the follower can be stale. Each write also costs the follower one service time.
+//
+// Only bots play this design, so it has no buttons and no text. The module is loaded on demand.
+
+import { fail } from '../../sim/model/assert.ts'
+import type { ActionSpec, Effects, Mission, Rule } from '../../sim/model/mission.ts'
+import type { NodeId, PendingRequest, Self as NodeSelf } from '../../sim/model/types.ts'
+import { messageOf, requestOf, ruleBuilder } from '../kit/protocol.ts'
+import type { MessageRef } from '../kit/protocol.ts'
+import {
+  heldShard,
+  queueOf,
+  rankMoveRecipients,
+  recordRequest,
+  serveRequest,
+  shardsHottestFirst,
+  shouldMoveShard,
+} from './protocol.ts'
+import { shardIdOf } from './state.ts'
+import type { Operation, Shard, ShardId, Sharding } from './state.ts'
+
+interface Replica {
+  shard: Shard
+  /** The number of writes that the owner had applied to the shard since it began to replicate it. */
+  version: number
+}
+
+/** What a shard's owner knows about its follower. */
+interface Follower {
+  peer: NodeId
+  /** The owner's current version. */
+  version: number
+  /** The highest version that the follower has acknowledged, or null if there is none yet. */
+  confirmed: number | null
+}
+
+type Action =
+  | { kind: 'copy'; range: ShardId; to: NodeId }
+  | { kind: 'resend' }
+  | { kind: 'apply'; letter: MessageRef<'replica'> }
+  | { kind: 'note'; letter: MessageRef<'applied'> }
+  | { kind: 'serve'; request: number }
+  | { kind: 'divert'; request: number }
+
+interface Replication extends Omit<Sharding, 'disk' | 'message' | 'action'> {
+  disk: Sharding['disk'] & { followers: { [shardId: ShardId]: Follower }; replicas: { [shardId: ShardId]: Replica } }
+  message: Sharding['message'] | ({ kind: 'replica' } & Replica) | { kind: 'applied'; range: ShardId; version: number }
+  action: Action
+}
+
+type Self = NodeSelf<Replication>
+
+// Queries
+
+/** Returns the local replica that can serve a request. Replicas serve only reads. */
+const replicaFor = ({ disk }: Self, { operation }: PendingRequest<Operation>): Shard | undefined =>
+  operation.kind === 'read' ? disk.replicas[shardIdOf(operation)]?.shard : undefined
+
+const shardFor = (self: Self, request: PendingRequest<Operation>): Shard | undefined =>
+  heldShard(self, shardIdOf(request.operation)) ?? replicaFor(self, request)
+
+const servableRequests = (self: Self): PendingRequest<Operation>[] =>
+  self.requests.filter(request => shardFor(self, request) !== undefined)
+
+/** Returns the follower to which the owner can redirect a request: one that has acknowledged a version. */
+function followerFor({ disk }: Self, { operation }: PendingRequest<Operation>): NodeId | null {
+  const follower = disk.followers[shardIdOf(operation)]
+  return operation.kind === 'read' && follower !== undefined && follower.confirmed !== null ? follower.peer : null
+}
+
+// Actions
+
+function sendReplica(self: Self, shardId: ShardId, out: Effects<Replication>): void {
+  const follower = self.disk.followers[shardId]
+  const shard = heldShard(self, shardId)
+  if (follower === undefined || shard === undefined) return
+  out.send(follower.peer, {
+    kind: 'replica',
+    shard: { ...shard, values: { ...shard.values } },
+    version: follower.version,
+  })
+}
+
+const botAction = <A extends Action>(perform: ActionSpec<Replication, A>['perform']): ActionSpec<Replication, A> => ({
+  fields: {},
+  label: () => '',
+  isOffered: () => false,
+  perform,
+})
+
+const actions: Mission<Replication>['actions'] = {
+  copy: botAction((self, { range, to }, out) => {
+    self.disk.followers[range] = { peer: to, version: 0, confirmed: null }
+    self.memory.overloadedAtMs = null
+    delete self.memory.offersReceived[to]
+    out.sync()
+    sendReplica(self, range, out)
+  }),
+  resend: botAction((self, _action, out) => {
+    for (const [shardId, { version, confirmed }] of Object.entries(self.disk.followers))
+      if (confirmed !== version) sendReplica(self, Number(shardId), out)
+  }),
+  apply: botAction((self, action, out) => {
+    const { from, body } = messageOf(self, action.letter)
+    const { shard, version } = body
+    const { disk, memory, clockMs } = self
+    const newWrites = version - (disk.replicas[shard.range]?.version ?? version)
+    if (newWrites < 0) return
+    disk.replicas[shard.range] = { shard, version }
+    memory.nextServiceAtMs = Math.max(memory.nextServiceAtMs, clockMs) + newWrites * self.timings.serviceTimeMs
+    memory.idleTimerStartedAtMs = clockMs
+    out.sync()
+    out.send(from, { kind: 'applied', range: shard.range, version })
+  }),
+  note: botAction((self, action) => {
+    const { range, version } = messageOf(self, action.letter).body
+    const follower = self.disk.followers[range]
+    if (follower !== undefined) follower.confirmed = Math.max(follower.confirmed ?? 0, version)
+  }),
+  serve: botAction((self, action, out) => {
+    const request = requestOf(self, action.request)
+    const shard = shardFor(self, request) ?? fail('the node does not serve this shard')
+    const follower = request.operation.kind === 'write' ? self.disk.followers[shard.range] : undefined
+    if (follower !== undefined) follower.version++
+    serveRequest(self, request, shard, out)
+    if (follower !== undefined) sendReplica(self, shard.range, out)
+  }),
+  divert: botAction((self, action, out) => {
+    const request = requestOf(self, action.request)
+    const to = followerFor(self, request) ?? fail('no follower can serve this request')
+    recordRequest(self, shardIdOf(request.operation), to)
+    out.redirect(request, to)
+  }),
+}
+
+// Rules
+
+const rule = ruleBuilder<Replication>()
+
+const rules = {
+  apply: rule({
+    on: ['message replica'],
+    category: 'routine',
+    act: (_self, { message }) => [{ kind: 'apply', letter: message.n }],
+  }),
+  note: rule({
+    on: ['message applied'],
+    category: 'routine',
+    act: (_self, { message }) => [{ kind: 'note', letter: message.n }],
+  }),
+  divert: rule({
+    on: ['request'],
+    category: 'routine',
+    act: (self, { request }) =>
+      queueOf(self).length > 1 && followerFor(self, request) !== null ? [{ kind: 'divert', request: request.n }] : [],
+  }),
+  serve: rule({
+    on: ['request', 'timer desk'],
+    category: 'routine',
+    act(self) {
+      const [next] = servableRequests(self)
+      return next !== undefined && self.clockMs >= self.memory.nextServiceAtMs
+        ? [{ kind: 'serve', request: next.n }]
+        : []
+    },
+  }),
+  copy: rule({
+    on: ['timer surplus'],
+    category: 'routine',
+    act(self) {
+      const range = shardsHottestFirst(self).find(shardId => self.disk.followers[shardId] === undefined)
+      const [to] = rankMoveRecipients(self)
+      return range !== undefined && to !== undefined && shouldMoveShard(self) ? [{ kind: 'copy', range, to }] : []
+    },
+  }),
+  resend: rule({
+    on: ['timer tell'],
+    category: 'routine',
+    act: ({ disk }) => (Object.keys(disk.followers).length > 0 ? [{ kind: 'resend' }] : []),
+  }),
+}
+
+/** Returns the mission with replication instead of moves. Its workload, gossip, offers and invariants are unchanged. */
+export function withReplication(sharding: Mission<Sharding>): Mission {
+  // This design only adds disk keys and kinds of message, which the inherited functions ignore. The compiler cannot
+  // check that, because `Mission` both reads and produces these types.
+  const base = sharding as unknown as Mission<Replication>
+  const { redirect, volunteer, offer, tell: gossip } = base.rules
+  if (!redirect || !volunteer || !offer || !gossip) return fail('a rule that both designs share is missing')
+  const redirectUnlessReplicated: Rule<Replication> = {
+    ...redirect,
+    act: (self, event, rng) =>
+      redirect
+        .act(self, event, rng)
+        .filter(action => 'request' in action && !replicaFor(self, requestOf(self, action.request))),
+  }
+  const replication: Mission<Replication> = {
+    ...base,
+    initialState(...args) {
+      const { disk, memory } = base.initialState(...args)
+      return { disk: { ...disk, followers: {}, replicas: {} }, memory }
+    },
+    messages: {
+      ...base.messages,
+      replica: {
+        glyph: 'R',
+        family: 'order',
+        name: 'REPLICA',
+        subject: ({ shard, version }) => `${shard.range} ${version}`,
+      },
+      applied: {
+        glyph: 'P',
+        family: 'answer',
+        name: 'APPLIED',
+        subject: ({ range, version }) => `${range} ${version}`,
+      },
+    },
+    actions: { ...base.actions, ...actions },
+    timers: self => ({
+      ...base.timers(self),
+      desk: servableRequests(self).length === 0 ? null : self.memory.nextServiceAtMs,
+    }),
+    rules: {
+      ...Object.fromEntries(Object.entries(rules).map(([id, definition]) => [id, { ...definition, sentence: '' }])),
+      redirect: redirectUnlessReplicated,
+      volunteer,
+      offer,
+      tell: gossip,
+    },
+  }
+  return replication as unknown as Mission
+}

@@ -1,0 +1,128 @@
+import { expect, test } from 'vitest'
+import { buildActionPanel } from '#client/model/student/actions.ts'
+import { computeHints } from '#client/model/student/hint.ts'
+import { createPracticeRound } from '#client/solo/solo-game.ts'
+import { groundTruthOf } from '#shared/debrief/truth.ts'
+import { queueOf, pendingCount } from '#shared/missions/sharding/protocol.ts'
+import { CANVASES } from '#shared/sim/model/view/drawing.ts'
+import { A, B, E, NO_SELECTION, sharding, startCluster } from './students.ts'
+
+type Cluster = ReturnType<typeof startCluster>
+
+const SHARD_0_HOT_SEED = 21
+
+/** Returns the text on the screen of the student at `seat`. */
+function screenOf({ self }: Cluster, seat: number): { prompt: string | null; drawing: string; hints: string[] } {
+  const node = self(seat)
+  const panel = buildActionPanel(sharding, node, 'L2', NO_SELECTION, null)
+  return {
+    prompt: panel.view.prompt,
+    drawing: sharding.drawing!(node, CANVASES[0], null).summary,
+    hints: computeHints(sharding, 'L2', node, panel),
+  }
+}
+
+function waitUntil({ wait }: Cluster, condition: () => boolean): void {
+  for (let seconds = 0; seconds < 200 && !condition(); seconds++) wait(1_000)
+  expect(condition()).toBe(true)
+}
+
+test('the prompt, the hint and the debrief say that moving a single hot shard does not help', () => {
+  const cluster = startCluster(5, SHARD_0_HOT_SEED, 'bot')
+  const { sim, self, act } = cluster
+  waitUntil(cluster, () =>
+    [1, 2, 3, 4].every(seat => queueOf(self(A)).length > Math.max(2, queueOf(self(seat)).length)),
+  )
+  expect(screenOf(cluster, A)).toEqual({
+    prompt: expect.stringContaining('only moves the line'),
+    drawing: expect.stringContaining('a copy or a finer split'),
+    hints: [expect.stringMatching(/^Keep your only range/)],
+  })
+  expect(sharding.debrief!.surprise(self(A), groundTruthOf(sim))?.headline[1]).toBe('It needed a copy or a split.')
+
+  act(A, { kind: 'pick', range: '0' })
+  expect(screenOf(cluster, A).hints).toEqual([expect.stringMatching(/^Go back/)])
+  for (const to of self(A).peers) {
+    const give = { kind: 'give', to }
+    expect(sharding.allows(self(A), { on: 'timer', name: 'picked', dueMs: 0 }, give)).toBe(false)
+    expect(sharding.debrief!.review(self(A), give, groundTruthOf(sim))).toMatchObject({
+      actual: `It was your only range: the line only moved to ${to}.`,
+      suitedActual: false,
+    })
+  }
+})
+
+test('the screen confirms an offer, reports its outcome and counts the requests for the incoming shard', () => {
+  const cluster = startCluster()
+  const { self, act, wait, give } = cluster
+  act(E, { kind: 'volunteer' })
+  act(E, { kind: 'offer', to: 'B' })
+  expect(screenOf(cluster, E).prompt).toBe('You offered help to B. It may send a range.')
+  wait(6_000)
+  expect(screenOf(cluster, E).prompt).toBe('You offered help to B. No range has come yet.')
+  give(3)
+  waitUntil(cluster, () => self(E).requests.length > 0)
+  expect(screenOf(cluster, E)).toMatchObject({
+    prompt: 'Range 3 is on its way to you.',
+    drawing: expect.stringMatching(/ranges\. \d waits? for a range that you do not serve\.$/),
+  })
+})
+
+test('the prompt describes an overload as past once the queue has shrunk', () => {
+  const cluster = startCluster()
+  const { self } = cluster
+  waitUntil(cluster, () => self(B).memory.overloadedAtMs !== null && queueOf(self(B)).length === 1)
+  expect(screenOf(cluster, B).prompt).toBe('Your line was long a moment ago.')
+})
+
+test('a review gives both shard counts if the map of the node was stale', () => {
+  const { sim, self, give } = startCluster()
+  const offer = { kind: 'offer', to: 'B' }
+  give(3)
+  expect(sharding.debrief!.review(self(A), offer, groundTruthOf(sim))?.actual).toContain(
+    'B owned 4 ranges (your map said 5)',
+  )
+})
+
+test('the prompt and the review state the effect of a move on the queue, and that moves go one at a time', () => {
+  const cluster = startCluster()
+  const { sim, self, act } = cluster
+  const shardIds = [1, 2, 3, 4, 5]
+  const toE = { kind: 'give', to: 'E' }
+  waitUntil(cluster, () => queueOf(self(B)).length === 4)
+  const coldShardId = shardIds.find(shardId => pendingCount(self(B), shardId) === 0)!
+  const queuedShardId = shardIds.find(shardId => pendingCount(self(B), shardId) === 1)!
+  act(B, { kind: 'pick', range: String(queuedShardId) })
+  expect(screenOf(cluster, B).prompt).toBe(`Give range ${queuedShardId} to whom? Line drops to 3.`)
+  const relief = sharding.debrief!.review(self(B), toE, groundTruthOf(sim))!
+
+  act(B, { kind: 'put-back' })
+  act(B, { kind: 'pick', range: String(coldShardId) })
+  expect(screenOf(cluster, B)).toMatchObject({
+    prompt: `Give range ${coldShardId} to whom? Line stays at 4.`,
+    drawing: expect.stringContaining('helps only later'),
+  })
+  const noRelief = sharding.debrief!.review(self(B), toE, groundTruthOf(sim))!
+  expect(noRelief.actual).toContain('your line stayed')
+  expect(noRelief.weight).toBeLessThan(relief.weight)
+
+  act(B, toE)
+  expect(screenOf(cluster, B).prompt).toContain('One move at a time')
+})
+
+test('the student in solo practice starts with the most shards, in a cluster of any size', () => {
+  for (let nodes = sharding.nodes.min; nodes <= sharding.nodes.max; nodes++) {
+    const { settings } = createPracticeRound({
+      mission: sharding,
+      level: 'L2',
+      nodes,
+      minutes: 2,
+      seed: 1,
+      chaos: false,
+      hidden: false,
+    })
+    const { self } = startCluster(nodes)
+    const counts = settings.playedBy.map((_, seat) => self(seat).disk.held.length)
+    expect(counts[settings.playedBy.indexOf('student')]).toBe(Math.max(...counts))
+  }
+})
