@@ -228,16 +228,22 @@ export const answers: MissionAnswers = {
   sharding: [
     {
       option: 1,
-      why: 'The hot range would make its next owner just as busy, and many wait while it moves. Giving away a cool one makes room for it.',
+      why: 'The hot shard would overload its next owner too, and many clients would wait while it moves. Moving a cold shard frees capacity for the hot one.',
     },
     {
       option: 1,
-      why: 'It comes again because your answer was lost or late. To take it over again would put old values over new ones.',
+      why: 'The shard was retransmitted because your acknowledgement was lost or late. Taking it over again would overwrite new values with old ones.',
     },
-    { option: 1, why: 'They are safe on its disk, but there is no copy. Splitting gives room, not safety.' },
-    { option: 0, why: 'Any copy can answer a read, but every copy must do every write.' },
-    { option: 0, why: 'While a range travels, nobody serves it. Only those who want its keys notice.' },
-    { option: 0, why: 'An old owner may not know that it was replaced. Its lower epoch gives it away.' },
-    { option: 1, why: 'A hash spreads different keys. One key always has the same hash, and so the same nodes.' },
+    {
+      option: 1,
+      why: 'The shards are safe on its disk, but they have no replicas. Sharding adds capacity but no redundancy.',
+    },
+    { option: 0, why: 'Any replica can answer a read, but every replica must apply every write.' },
+    { option: 0, why: 'A shard is unavailable while it moves. Only the clients that need its keys are affected.' },
+    { option: 0, why: 'An old owner may not know that it was replaced. Its lower epoch shows that it is out of date.' },
+    {
+      option: 1,
+      why: 'Hashing spreads different keys over the nodes. A single key always has the same hash, so it always goes to the same nodes.',
+    },
   ],
 }

@@ -240,15 +240,24 @@ export const answers: MissionAnswers = {
   sharding: [
     {
       option: 1,
-      why: 'El rango caliente cargaría igual a su próximo dueño, y muchos esperan mientras viaja. Ceder uno frío le deja sitio.',
+      why: 'El fragmento caliente sobrecargaría también a su próximo dueño, y muchos clientes esperarían mientras se mueve. Mover uno frío libera capacidad para el caliente.',
     },
     {
       option: 1,
-      why: 'Llega otra vez porque tu respuesta se perdió o tardó. Asumirlo de nuevo pondría valores viejos sobre los nuevos.',
+      why: 'El fragmento se retransmitió porque tu confirmación se perdió o se retrasó. Asumirlo de nuevo sobrescribiría valores nuevos con otros viejos.',
     },
-    { option: 1, why: 'Están a salvo en su disco, pero no hay copia. Repartir da sitio, no seguridad.' },
-    { option: 0, why: 'Cualquier copia puede responder a una lectura, pero cada copia debe hacer cada escritura.' },
-    { option: 0, why: 'Mientras un rango viaja, nadie lo atiende. Solo lo notan quienes quieren sus claves.' },
+    {
+      option: 1,
+      why: 'Los fragmentos están a salvo en su disco, pero no tienen réplicas. La fragmentación añade capacidad, pero no redundancia.',
+    },
+    {
+      option: 0,
+      why: 'Cualquier réplica puede responder a una lectura, pero cada réplica debe aplicar cada escritura.',
+    },
+    {
+      option: 0,
+      why: 'Un fragmento no está disponible mientras se mueve. Solo afecta a los clientes que necesitan sus claves.',
+    },
     { option: 0, why: 'Un dueño antiguo puede no saber que lo han sustituido. Su época más baja lo delata.' },
     {
       option: 1,

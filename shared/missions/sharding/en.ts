@@ -14,162 +14,171 @@ import type { Message, Operation, Reply, Sharding } from './state.ts'
 const formatTimes = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
 const formatReplyCounts = ({ right, wrong }: ReplyCounts): string =>
   `${right} served right, ${wrong === 0 ? 'none' : wrong} wrong`
-const formatShardCount = (count: number): string => (count === 1 ? '1 range' : `${count} ranges`)
+const formatShardCount = (count: number): string => (count === 1 ? '1 shard' : `${count} shards`)
 const formatWaiting = (count: number): string => (count === 0 ? 'nobody waited' : `${count} waited`)
 const formatOwnership = (highestEpoch: number): string =>
   highestEpoch === 0 ? 'never had it' : `had epoch ${highestEpoch}`
 
 const lesson: Lesson = {
   brief:
-    'The keys 00 to 99 are split into ten ranges. Each range has one owner, and its desk serves one client at a time. Some nodes own too much, and one range turns hot. Is your line long? Give a range away. Is your desk free? Offer help. But a range that moves is served by nobody.',
+    'The keys 00 to 99 are divided into ten shards. Each shard has one owner, which serves one request at a time. Some nodes own too many shards, and one shard becomes hot. If your queue is long, move a shard to a peer. If you are idle, offer help. A shard is unavailable while it moves.',
   ruleCard: {
-    title: 'Rules of the ranges',
+    title: 'Sharding rules',
     rules: [
-      { strong: 'Long line? Give a cool range', rest: 'to a peer with room. A hot range only moves the crowd.' },
-      { strong: 'Free desk? Offer help', rest: 'to the peer that seems busiest.' },
-      { strong: 'Take over only a new epoch.', rest: 'To an old copy just say “have”.' },
-      { strong: 'Each range has one owner.', rest: 'Do not serve a range that you gave away.' },
-      { strong: 'A desk serves one', rest: time => `customer in ${time('serviceTimeMs')}.` },
+      { strong: 'Long queue? Move a cold shard', rest: 'to a less busy peer. A hot shard takes its queue along.' },
+      { strong: 'Idle? Offer help', rest: 'to the peer that seems busiest.' },
+      { strong: 'Take over only a new epoch.', rest: 'Acknowledge an old copy, but do not install it.' },
+      { strong: 'Each shard has one owner.', rest: 'Do not serve a shard after you have sent it.' },
+      { strong: 'A node serves one request', rest: time => `every ${time('serviceTimeMs')}.` },
     ],
   },
   runbook: [
     {
       atMs: 0,
-      cue: 'Copying repeats the same keys; splitting divides them. Here they are split, and badly: B has most, the last node none.',
-      question: 'One range is hot, and its owner has others too. Which one should it give away?',
-      answers: ['The hot one', 'A cool one', 'None: moving costs too much'],
+      cue: 'Replication puts the same keys on several nodes; sharding puts different keys on each. These shards are unbalanced: B has the most, and the last node has none.',
+      question: 'A node owns one hot shard and several cold ones. Which should it move to a peer?',
+      answers: ['The hot shard', 'A cold shard', 'None: a move costs too much'],
     },
     {
       atMs: 10_000,
-      cue: 'Lose one letter in five. A range that is sent again arrives twice, and nobody serves it while it travels.',
+      cue: 'Drop one message in five. A retransmitted shard may arrive twice, and no node serves it while it moves.',
       faultType: 'loss',
-      question: 'A range that you took over comes a second time. What do you do?',
-      answers: ['Take it over again', 'Only say “have”', 'Nothing'],
+      question: 'A shard that you have already taken over arrives a second time. What do you do?',
+      answers: ['Take it over again', 'Only acknowledge it', 'Ignore it'],
     },
     {
       atMs: 140_000,
-      cue: 'Crash one node. Splitting gives room, not safety: there is no copy to ask.',
+      cue: 'Crash one node. Sharding adds capacity but no redundancy, so no replica can take over.',
       faultType: 'crash',
-      question: 'What happens to the ranges of a node that is down?',
-      answers: ['They are lost', 'They are away until it is back', 'The others serve them'],
+      question: 'What happens to the shards of a node that is down?',
+      answers: ['They are lost', 'They are unavailable until it restarts', 'The other nodes serve them'],
     },
     {
       atMs: 200_000,
-      cue: 'Lose letters again. The heat has moved on: a split that was good a minute ago is not good now.',
+      cue: 'Drop messages again. The hot spot has moved, so a distribution that was balanced a minute ago may no longer be.',
       faultType: 'loss',
     },
   ],
   questions: [
     {
       question:
-        'Copying repeats the same keys; splitting divides them. What would a copy of the hot range have spared its owner?',
+        'Replication puts the same keys on several nodes. Which requests could a replica of the hot shard have taken off its owner?',
       facts: 'busiest',
-      answers: ['Reads', 'Writes', 'Both', 'Nothing'],
+      answers: ['Reads', 'Writes', 'Both', 'Neither'],
     },
     {
-      question: 'Who paid for a move, and with what?',
+      question: 'Who bears the cost of moving a shard?',
       facts: 'p95',
-      answers: ['Its clients, who waited', 'All clients alike', 'Nobody: the old owner serves on'],
+      answers: ['The clients of that shard, who wait', 'All clients equally', 'Nobody: the old owner keeps serving'],
     },
     {
       question:
-        'Kafka splits a topic into partitions, each with one leader, whose epoch grows with every change. What is the epoch for?',
+        'Kafka divides a topic into partitions. Each has one leader, and an epoch that increases whenever the leader changes. What is the epoch for?',
       facts: 'no-old-owner',
-      answers: ['To tell an old owner from the new', 'To count the requests', 'To find the hot range'],
+      answers: ['To distinguish an old owner from the new one', 'To count requests', 'To find the hot shard'],
     },
     {
       question:
-        'Dynamo spreads keys over a ring by their hash, and copies each to the next few nodes. What does the hash not help against?',
+        'Dynamo places keys on a ring by their hash, and replicates each key on the next few nodes. Which problem does hashing not solve?',
       facts: 'hops',
-      answers: ['Many popular keys side by side', 'One very popular key', 'An uneven first split'],
+      answers: ['Many popular keys that are adjacent', 'One very popular key', 'An uneven initial distribution'],
     },
   ],
   glossary: {
-    range: 'Keys that lie side by side, and have one owner. Also called a shard or a partition.',
-    sharding: 'Splitting: each node has other keys. It gives room, not safety.',
+    shard: 'A subset of the keys that has one owner. Here, it is all keys with the same first digit.',
+    range: 'A run of adjacent keys, such as 30 to 39. Here, each shard is one key range.',
+    sharding: 'Storing different keys on different nodes. It adds capacity but no redundancy.',
+    owner: 'The only node that may serve a shard.',
+    replica: 'A copy of a shard that another node keeps up to date.',
     replication:
-      'Copying: several nodes have the same keys. It survives a crash, but each write is done several times.',
-    epoch: 'A number that grows each time a range moves. The higher one is right.',
-    hot: 'Asked for far more often than the rest. One hot range can fill a whole node.',
-    map: 'Who owns which range, as far as a node has heard.',
-    rebalancing: 'Moving ranges so that all nodes have about as much to do.',
+      'Storing the same keys on several nodes. The data survives the loss of a node, but every replica must apply every write.',
+    epoch: 'A number that increases each time a shard moves. The higher epoch identifies the more recent owner.',
+    hot: 'Requested far more often than the rest. One hot shard can overload a node.',
+    cold: 'Rarely requested. Moving a cold shard delays few clients.',
+    map: 'A node’s record of the owner and epoch of each shard. It may be out of date.',
+    queue: 'The requests that are waiting for a node to serve them, in order of arrival.',
+    redirect: 'To send a client to the node that owns its shard, according to your map.',
+    acknowledge: 'To confirm with a HAVE message that a shard is on your disk. The sender then deletes its copy.',
+    rebalancing: 'Moving shards so that all nodes have a similar load.',
+    p95: 'The 95th percentile of latency: 95% of requests take at most this long.',
   },
 }
 
 const view = {
   role: (shards: number): string => `owns ${formatShardCount(shards)}`,
   shardList: (shards: readonly number[]): string =>
-    shards.length === 0 ? 'no range' : `${shards.length === 1 ? 'range' : 'ranges'} ${shards.join(' ')}`,
-  statePanel: { shards: 'Your ranges', queue: 'In line' },
-  chooseRecipient: (shard: number): string => `Give range ${shard} to whom?`,
-  queueUnchanged: (queueLength: number): string => `Line stays at ${queueLength}.`,
-  queueShrinks: (queueLength: number): string => `Line drops to ${queueLength}.`,
-  confirmOnlyShard: (shard: number): string => `Range ${shard} is all you have. Give it, or go back?`,
-  hotSpot: 'Your only range is hot. A move only moves the line.',
+    shards.length === 0 ? 'no shard' : `${shards.length === 1 ? 'shard' : 'shards'} ${shards.join(' ')}`,
+  statePanel: { shards: 'Your shards', queue: 'Queue' },
+  chooseRecipient: (shard: number): string => `Move shard ${shard} to whom?`,
+  queueUnchanged: (queueLength: number): string => `Queue stays at ${queueLength}.`,
+  queueShrinks: (queueLength: number): string => `Queue drops to ${queueLength}.`,
+  confirmOnlyShard: (shard: number): string => `Shard ${shard} is all you have. Move it, or go back?`,
+  hotSpot: 'Your only shard is hot. A move only moves the queue.',
   keepOnlyShard:
-    'Keep your only range: at any desk its line is as long, and nobody serves it on the way. Only a copy or a finer split would help, and you have neither here.',
+    'Keep your only shard: its queue would be as long on any node, and it is unavailable while it moves. Only a replica or smaller shards would help, and you have neither.',
   goBack: 'Go back.',
-  offerSent: (peer: string): string => `You offered help to ${peer}. It may send a range.`,
-  offerUnanswered: (peer: string): string => `You offered help to ${peer}. No range has come yet.`,
+  offerSent: (peer: string): string => `You offered help to ${peer}. It may send a shard.`,
+  offerUnanswered: (peer: string): string => `You offered help to ${peer}. No shard has arrived yet.`,
   chooseOfferRecipient: 'Offer help to whom? Who seems busiest?',
-  moveInProgress: (shard: number, to: string): string => `Range ${shard} is on its way to ${to}. One move at a time.`,
+  moveInProgress: (shard: number, to: string): string => `Shard ${shard} is on its way to ${to}. One move at a time.`,
   hotShard: (shard: number, load: number, totalLoad: number): string =>
-    `Range ${shard} is hot: ${load} of ${totalLoad} clients.`,
-  overloaded: 'Your desk does not keep up.',
-  recentlyOverloaded: 'Your line was long a moment ago.',
+    `Shard ${shard} is hot: ${load} of ${totalLoad} requests.`,
+  overloaded: 'You are overloaded.',
+  recentlyOverloaded: 'Your queue was long a moment ago.',
   offerReceived: (peer: string): string => `${peer} offers help.`,
-  noShards: 'You own no range, so your desk is free.',
-  idle: 'Your desk has room.',
-  keepingUp: 'Your desk keeps up.',
-  moveCard: (peer: string, shard: number, epoch: number): string => `${peer} sends range ${shard}, epoch ${epoch}`,
+  noShards: 'You own no shards, so you are idle.',
+  idle: 'You have spare capacity.',
+  keepingUp: 'You are keeping up.',
+  moveCard: (peer: string, shard: number, epoch: number): string => `${peer} sends shard ${shard}, epoch ${epoch}`,
   highestEpoch: (epoch: number): string => (epoch === 0 ? 'You never had it.' : `You took it over in epoch ${epoch}.`),
   finishDraftFirst: 'First choose a peer below, or go back.',
-  ackCard: (peer: string, shard: number): string => `${peer} has range ${shard}`,
+  ackCard: (peer: string, shard: number): string => `${peer} has shard ${shard}`,
   mapCard: (peer: string): string => `${peer} sends its map`,
-  offerCard: (peer: string): string => `${peer} has room for a range`,
+  offerCard: (peer: string): string => `${peer} has room for a shard`,
   operation: (operation: Operation): string =>
     operation.kind === 'write' ? `write ${operation.key} = ${operation.value}` : `read ${operation.key}`,
-  queuePosition: (shard: number, position: number): string => `Range ${shard}. Place ${position} in your line.`,
-  ownedElsewhere: (shard: number, owner: string): string => `Your map has range ${shard} at ${owner}.`,
-  outgoing: (shard: number, to: string): string => `Range ${shard} has left. ${to} may have it, or not yet.`,
-  incoming: (shard: number): string => `Range ${shard} is on its way to you.`,
+  queuePosition: (shard: number, position: number): string => `Shard ${shard}. Position ${position} in your queue.`,
+  ownedElsewhere: (shard: number, owner: string): string => `Your map has shard ${shard} at ${owner}.`,
+  outgoing: (shard: number, to: string): string => `Shard ${shard} has left. ${to} may have it, or not yet.`,
+  incoming: (shard: number): string => `Shard ${shard} is on its way to you.`,
   reply: (reply: Reply): string => (reply.kind === 'stored' ? `stored ${reply.key}` : `${reply.key} is ${reply.value}`),
 }
 
 const drawing = {
-  title: 'Keys 00 to 99, ten ranges',
-  legend: (ms: number): string => `stacks: clients in ${formatSecondsWithUnit(ms)}`,
+  title: 'Keys 00 to 99, ten shards',
+  legend: (ms: number): string => `bars: requests in ${formatSecondsWithUnit(ms)}`,
   owned: 'yours',
   picked: 'to ?',
   outgoing: 'sent',
-  incoming: 'comes',
-  awaitingAck: (to: string, count: number): string => `sent to ${to} ${formatTimes(count)}, no word yet`,
-  queue: (queueLength: number, ms: number): string => `Your desk: ${queueLength} in line, ${formatSecondsWithUnit(ms)}`,
-  emptyQueue: 'Nobody waits at your desk',
-  unservable: (count: number): string => `${count} ${count === 1 ? 'waits' : 'wait'} for a range that you do not serve`,
-  helpsLater: (shard: number): string => `Nobody waits for range ${shard}: giving it helps only later`,
-  delaysClients: (shard: number): string => `Customers of range ${shard} wait until it has arrived`,
-  movesHotShard: (shard: number): string => `Range ${shard} is hot: it may fill the next desk too`,
-  hotSpotRemedy: 'Only a copy or a finer split would help',
+  incoming: 'due',
+  awaitingAck: (to: string, count: number): string => `sent to ${to} ${formatTimes(count)}, no ack yet`,
+  queue: (queueLength: number, ms: number): string =>
+    `Your queue: ${queueLength} waiting, ${formatSecondsWithUnit(ms)}`,
+  emptyQueue: 'Your queue is empty',
+  unservable: (count: number): string => `${count} ${count === 1 ? 'waits' : 'wait'} for a shard that you do not serve`,
+  helpsLater: (shard: number): string => `Nobody waits for shard ${shard}: moving it helps only later`,
+  delaysClients: (shard: number): string => `Clients of shard ${shard} wait until it has arrived`,
+  movesHotShard: (shard: number): string => `Shard ${shard} is hot: it may overload its next owner`,
+  hotSpotRemedy: 'Only a replica or smaller shards would help',
   summary: (loads: readonly { shard: number; load: number }[]): string =>
     loads.length === 0
-      ? 'You own none of the ten ranges.'
-      : `You own ${loads.map(({ shard, load }) => `range ${shard}, asked ${formatTimes(load)}`).join('; ')}.`,
+      ? 'You own none of the ten shards.'
+      : `You own ${loads.map(({ shard, load }) => `shard ${shard}, requested ${formatTimes(load)}`).join('; ')}.`,
 }
 
 const buttons = {
-  shardField: 'Range',
-  pickShard: 'Give a range',
-  shardOption: (shard: number): string => `Give ${shard}`,
+  shardField: 'Shard',
+  pickShard: 'Move a shard',
+  shardOption: (shard: number): string => `Move ${shard}`,
   onlyShard: 'your only one',
-  queued: (count: number): string => `${count} in line`,
-  sendShard: 'Hand it over',
+  queued: (count: number): string => `${count} queued`,
+  sendShard: 'Send the shard',
   to: (peer: string): string => `to ${peer}`,
   peerLoad: (shards: number, hasOffered: boolean): string => (hasOffered ? 'offers help' : formatShardCount(shards)),
-  redirected: (count: number): string => `${count} sent there`,
+  redirected: (count: number): string => `${count} redirected`,
   silent: 'silent',
   offerHelp: 'Offer help',
-  requestsShard: 'ask for a range',
+  requestsShard: 'ask for a shard',
   sendOffer: 'Send the offer',
   cancel: 'Back',
   keepServing: (shard: number): string => `Still serve ${shard}`,
@@ -178,62 +187,65 @@ const buttons = {
   takeOver: 'Take over',
   andServe: 'and serve it',
   warnStaleCopy: 'You had this epoch already: newer writes would be lost. Press again to take it anyway.',
-  acknowledgeOnly: 'Only say “have”',
+  acknowledgeOnly: 'Acknowledge only',
   installsNothing: 'take nothing',
-  warnLastCopy: 'You do not have it, and the sender will throw its copy away. Press again to say it anyway.',
-  deleteCopy: 'Drop your copy',
+  warnLastCopy: 'You do not have it, and the sender will delete its copy. Press again to acknowledge anyway.',
+  deleteCopy: 'Delete your copy',
   endsMove: 'the move is over',
   serve: 'Serve',
   serviceTime: (ms: number): string => `takes ${formatSecondsWithUnit(ms)}`,
-  redirect: 'Send on',
+  redirect: 'Redirect',
   mergeMap: 'Update your map',
   higherEpochWins: 'the higher epoch wins',
   resend: 'Send it again',
   sendMap: 'Send your map',
   toAll: 'to all',
-  overloadThreshold: 'Give at a line of',
+  overloadThreshold: 'Move at queue length',
 }
 
 const refusals: MissionRefusalFormatters<Sharding['refusal']> = {
-  'desk-busy': () => 'Your desk is still busy.',
-  'not-here': () => 'You do not have this range.',
-  'no-other-owner': () => 'No other node is known to serve this range.',
-  'one-at-a-time': () => 'One range is still on its way.',
-  'nothing-in-hand': () => 'First say what you want to give or offer.',
-  'nothing-leaves': () => 'No such range is on its way.',
+  'desk-busy': () => 'You are still serving a request.',
+  'not-here': () => 'You do not have this shard.',
+  'no-other-owner': () => 'No other node is known to serve this shard.',
+  'one-at-a-time': () => 'Another shard is still moving.',
+  'nothing-in-hand': () => 'First pick a shard, or choose to offer help.',
+  'nothing-leaves': () => 'No such move is in progress.',
 }
 
 const invariantText: Record<InvariantId, InvariantText> = {
-  // The shared invariant brings its English text.
-  linearizable: invariants.linearizable,
+  // The shared text recommends majority quorums, which this protocol does not have.
+  linearizable: {
+    ...invariants.linearizable,
+    prevention: 'Serve a shard only while you own it, and never replace it with an older copy.',
+  },
   'one-owner': {
-    statement: 'A range has one owner in each epoch.',
-    prevention: 'Give away only what you own, and take over only an epoch that you never had.',
+    statement: 'A shard has one owner in each epoch.',
+    prevention: 'Move only a shard that you own, and take over only an epoch that is new to you.',
     sentence: values =>
-      `${values['first']} and ${values['second']} both owned range ${values['range']} in epoch ${values['epoch']}.`,
+      `${values['first']} and ${values['second']} both owned shard ${values['range']} in epoch ${values['epoch']}.`,
   },
   'no-old-owner': {
-    statement: 'Once the new owner of a range has answered, no earlier owner does.',
-    prevention: 'Stop serving a range before you send it, and never take an old copy over.',
+    statement: 'Once the new owner of a shard has answered, no earlier owner does.',
+    prevention: 'Stop serving a shard before you send it, and never take over an old copy.',
     sentence: values =>
-      `${values['node']} answered for range ${values['range']} in epoch ${values['epoch']}, after ${values['newer']} had answered for it in epoch ${values['newerEpoch']}.`,
+      `${values['node']} answered for shard ${values['range']} in epoch ${values['epoch']}, after ${values['newer']} had answered for it in epoch ${values['newerEpoch']}.`,
   },
   'no-lost-range': {
-    statement: 'No range is lost in a move: some disk has it.',
-    prevention: 'Keep your copy until the new owner has it, and say that you have it only when you do.',
+    statement: 'No shard is lost in a move: it is always on some disk.',
+    prevention: 'Keep your copy until the new owner acknowledges it, and persist a shard before you acknowledge it.',
     sentence: values =>
-      `${values['node']} threw its copy of range ${values['range']} away. ${formatSecondsWithUnit(GRACE_MS)} later no other node had taken it over.`,
+      `${values['node']} deleted its copy of shard ${values['range']}. ${formatSecondsWithUnit(GRACE_MS)} later no other node had taken it over.`,
   },
 }
 
 function describeMessage(message: Message): string {
   switch (message.kind) {
     case 'move':
-      return `range ${message.shard.range}, epoch ${message.shard.epoch}`
+      return `shard ${message.shard.range} (epoch ${message.shard.epoch})`
     case 'have':
-      return `word that range ${message.range} has arrived, epoch ${message.epoch}`
+      return `an acknowledgement of shard ${message.range} (epoch ${message.epoch})`
     case 'map':
-      return 'a map'
+      return 'a shard map'
     case 'help':
       return 'an offer of help'
   }
@@ -245,160 +257,160 @@ const facts: FactText<Sharding> = {
       case 'serve':
         return `${node} serves a client.`
       case 'redirect':
-        return `${node} looks the owner up in its map.`
+        return `${node} redirects a client to the owner on its map.`
       case 'pick':
-        return `${node} picks range ${action.range} to give away.`
+        return `${node} picks shard ${action.range} to move.`
       case 'give':
-        return `${node} stops serving the range, and gives it to ${action.to}.`
+        return `${node} stops serving the shard and moves it to ${action.to}.`
       case 'volunteer':
-        return `${node} wants to help somebody.`
+        return `${node} decides to offer help.`
       case 'offer':
         return `${node} offers help to ${action.to}.`
       case 'put-back':
-        return `${node} changes its mind.`
+        return `${node} cancels its choice.`
       case 'serve-on':
-        return `${node} goes on serving the range that has left.`
+        return `${node} keeps serving the shard that it has sent.`
       case 'take':
-        return `${node} takes the range over.`
+        return `${node} takes over the shard.`
       case 'confirm':
-        return `${node} says that it has the range, and takes nothing.`
+        return `${node} acknowledges the shard without installing it.`
       case 'forget':
-        return `${node} throws its old copy away.`
+        return `${node} deletes its old copy.`
       case 'forget-early':
-        return `${node} throws its copy away without waiting for a word.`
+        return `${node} deletes its copy without waiting for an acknowledgement.`
       case 'learn':
         return `${node} updates its map.`
       case 'repeat':
-        return `${node} sends the range once more.`
+        return `${node} retransmits the shard.`
       case 'tell':
-        return `${node} sends its map to all.`
+        return `${node} sends its map to all peers.`
       case 'set-line':
-        return `${node} gives a range away when ${action.crowdedFrom} wait, from now on.`
+        return `${node} will now move a shard when its queue length reaches ${action.crowdedFrom}.`
     }
   },
   sent: (from, to, message) => `${from} sends ${to} ${describeMessage(message)}.`,
-  delivered: (to, from, message) => `${to} gets from ${from} ${describeMessage(message)}.`,
+  delivered: (to, from, message) => `${to} receives ${describeMessage(message)} from ${from}.`,
   timerFired: (node, timer) =>
     ({
-      desk: `The desk of ${node} is free.`,
-      picked: `${node} has to say who gets the range.`,
-      volunteered: `${node} has to say whom it helps.`,
-      surplus: `${node} has more than its share.`,
-      calm: `${node} has room at its desk.`,
-      repeat: `${node} has no word of the range that it sent.`,
-      tell: `It is time for the map of ${node}.`,
+      desk: `${node} is ready for the next request.`,
+      picked: `${node} has to choose the shard’s new owner.`,
+      volunteered: `${node} has to choose which peer to help.`,
+      surplus: `${node} may have more than its share of the load.`,
+      calm: `${node} has spare capacity.`,
+      repeat: `${node} has no acknowledgement of the shard that it sent.`,
+      tell: `${node} is due to send its map.`,
     })[timer] ?? null,
 }
 
 const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
-    arrived: (peer: string, shard: number): string => `Has ${peer} taken range ${shard} over yet?`,
-    queueLength: (peer: string): string => `How many clients wait at the desk of ${peer}?`,
+    arrived: (peer: string, shard: number): string => `Has ${peer} taken shard ${shard} over yet?`,
+    queueLength: (peer: string): string => `How many clients are in the queue of ${peer}?`,
     queueLengthAnswers: ['None', '1 or 2', 'More'],
-    map: 'Is your map right about all ten ranges?',
+    map: 'Is your map right about all ten shards?',
   },
   decision: {
     moved: (shard: number, to: string, queueLength: number): string =>
-      `You gave range ${shard} to ${to} while ${formatWaiting(queueLength)} at your desk.`,
+      `You moved shard ${shard} to ${to} while ${formatWaiting(queueLength)} in your queue.`,
     offered: (to: string): string => `You offered help to ${to}.`,
     take: (shard: number, epoch: number, highestEpoch: number): string =>
-      `You took range ${shard} over in epoch ${epoch}. You ${formatOwnership(highestEpoch)}.`,
+      `You took shard ${shard} over in epoch ${epoch}. You ${formatOwnership(highestEpoch)}.`,
     confirm: (shard: number, epoch: number, highestEpoch: number): string =>
-      `You only said “have” to range ${shard} in epoch ${epoch}. You ${formatOwnership(highestEpoch)}.`,
-    keptServing: (shard: number): string => `You went on serving range ${shard} after it had left.`,
+      `You only acknowledged shard ${shard} in epoch ${epoch}. You ${formatOwnership(highestEpoch)}.`,
+    keptServing: (shard: number): string => `You went on serving shard ${shard} after it had left.`,
   },
   believed: {
-    serving: (shard: number): string => `You served range ${shard}.`,
-    owner: (shard: number, owner: string): string => `Your map had range ${shard} at ${owner}.`,
-    sent: (shard: number, to: string): string => `You sent range ${shard} to ${to}.`,
-    idle: 'Nobody waited at your desk.',
-    queue: (count: number): string => `${count} waited at your desk.`,
-    hotSpot: (count: number): string => `${count} waited for your only range.`,
+    serving: (shard: number): string => `You served shard ${shard}.`,
+    owner: (shard: number, owner: string): string => `Your map had shard ${shard} at ${owner}.`,
+    sent: (shard: number, to: string): string => `You sent shard ${shard} to ${to}.`,
+    idle: 'Your queue was empty.',
+    queue: (count: number): string => `${count} waited in your queue.`,
+    hotSpot: (count: number): string => `${count} waited for your only shard.`,
   },
   actual: {
     down: (node: string): string => `${node} was not running.`,
     load: (node: string, queueLength: number, shards: number, shardsOnMap: number): string =>
       `${node} owned ${formatShardCount(shards)}${shardsOnMap === shards ? '' : ` (your map said ${shardsOnMap})`}, and ${formatWaiting(queueLength)} there.`,
-    movedOnlyShard: (to: string): string => `It was your only range: the work only moved to ${to}.`,
-    movedHotSpot: (to: string): string => `It was your only range: the line only moved to ${to}.`,
-    movedHotShard: (to: string): string => `It was hot, and took its line to ${to}. Give a cool one.`,
+    movedOnlyShard: (to: string): string => `It was your only shard: the work only moved to ${to}.`,
+    movedHotSpot: (to: string): string => `It was your only shard: the queue only moved to ${to}.`,
+    movedHotShard: (to: string): string => `It was hot, and took its queue to ${to}. Move a cold one.`,
     helpedLater: (to: string): string =>
-      `Nobody waited for that range, so your line stayed. ${to} had room for later clients.`,
-    hotSpotRemedy: 'It needed a copy or a split.',
+      `Nobody waited for that shard, so your queue stayed. ${to} had room for later clients.`,
+    hotSpotRemedy: 'It needed a replica or a split.',
     queue: (node: string, count: number): string => `At ${node}, ${formatWaiting(count)}.`,
-    idle: (node: string): string => `The desk of ${node} was free.`,
+    idle: (node: string): string => `The queue of ${node} was empty.`,
     newestCopy: 'It was the newest copy.',
     staleCopy: 'It was an old copy, without the writes since then.',
     alsoServedBy: (node: string): string => `${node} served it too.`,
     notArrived: (node: string): string => `${node} did not have it yet.`,
     onNoDisk: 'It was on no disk.',
     heldBy: (node: string): string => `${node} had it.`,
-    mapCorrect: 'No range was with another owner.',
+    mapCorrect: 'No shard was with another owner.',
     mapStale: (shard: number, ownerOnMap: string, owner: string): string =>
-      `Range ${shard} was at ${owner}, not at ${ownerOnMap}.`,
+      `Shard ${shard} was at ${owner}, not at ${ownerOnMap}.`,
     peer: (shards: number, queueLength: number): string =>
       `It had ${formatShardCount(shards)}; ${formatWaiting(queueLength)}.`,
   },
   botLog: {
-    move: (shard: number, to: string): string => `I give range ${shard} to ${to}.`,
-    keepServing: (shard: number): string => `Range ${shard} is on its way. I serve it meanwhile.`,
+    move: (shard: number, to: string): string => `I move shard ${shard} to ${to}.`,
+    keepServing: (shard: number): string => `Shard ${shard} is on its way. I serve it meanwhile.`,
     deleteCopy: (shard: number, hasArrived: boolean): string =>
-      `Range ${shard} ${hasArrived ? 'has arrived' : 'is sent'}. I throw my copy away.`,
+      `Shard ${shard} ${hasArrived ? 'has arrived' : 'is sent'}. I delete my copy.`,
     take: (shard: number, epoch: number, highestEpoch: number): string =>
-      `Range ${shard} comes in epoch ${epoch}. I ${formatOwnership(highestEpoch)}. I take it over.`,
+      `Shard ${shard} comes in epoch ${epoch}. I ${formatOwnership(highestEpoch)}. I take it over.`,
     confirm: (shard: number, epoch: number, highestEpoch: number): string =>
-      `Range ${shard} comes in epoch ${epoch}. I ${formatOwnership(highestEpoch)}. I only say “have”.`,
-    keepAll: (shards: number): string => `My line is long. I keep my ${shards} ranges.`,
+      `Shard ${shard} comes in epoch ${epoch}. I ${formatOwnership(highestEpoch)}. I only acknowledge it.`,
+    keepAll: (shards: number): string => `My queue is long. I keep my ${shards} shards.`,
   },
 }
 
 export const english = {
-  title: 'Split it or copy it?',
+  title: 'Shard or replicate?',
   lesson,
   view,
   drawing,
   buttons,
   refusals,
   counterfactual: {
-    question: 'What would a copy have changed?',
+    question: 'What would replication have changed?',
     answer: (round: ReplyCounts, fork: ReplyCounts): string =>
-      `As played: ${formatReplyCounts(round)}. Played again by bots that copy the hot range instead of moving any: ${formatReplyCounts(fork)}. ${
+      `As played: ${formatReplyCounts(round)}. Played again by bots that replicate the hot shard instead of moving any: ${formatReplyCounts(fork)}. ${
         fork.wrong > 0
-          ? 'A copy shares the reads, but it lags, and each write is done twice.'
-          : 'A copy shares the reads, but each write is done twice.'
+          ? 'A replica shares the reads, but it lags, and each write is done twice.'
+          : 'A replica shares the reads, but each write is done twice.'
       }`,
   },
   misconceptions: {
-    'copy-then-stop': 'I serve the range until the new owner has it. Then nobody has to wait.',
-    'take-again': 'The same range twice? Taking it again can do no harm.',
-    'old-copy-will-do': 'I do not have this range, so any copy of it is better than none.',
-    'send-once': 'I have sent it, so I need my copy no more.',
+    'copy-then-stop': 'I serve the shard until the new owner has it. Then nobody has to wait.',
+    'take-again': 'The same shard twice? Taking it again can do no harm.',
+    'old-copy-will-do': 'I do not have this shard, so any copy of it is better than none.',
+    'send-once': 'I have sent the shard, so I no longer need my copy.',
     'keeps-all': 'Moving costs time. I keep what I have.',
   },
   rules: {
-    learn: 'Of two maps the higher epoch wins, range by range.',
-    take: 'Take a range over if its epoch is higher than any you had.',
-    confirm: 'To an epoch that you had already, only say “have”.',
-    forget: 'Throw your copy away when the new owner has the range.',
-    serve: (time: DurationFormatter) => `Serve the first in line, one in ${time('serviceTimeMs')}.`,
-    redirect: 'Send clients on to the owner of their range.',
-    pick: 'If your line is long, or a peer with much less offers help, give a cool range away. If nobody waits for that range, it helps only later.',
-    give: 'Give it to a peer that offered help, or else to the one that has least to do.',
-    volunteer: (time: DurationFormatter) =>
-      `If nobody had to wait at your desk for ${time('idleAfterMs')}, offer help.`,
-    offer: 'Help the peer that owns most, and to which you send most clients.',
-    repeat: (time: DurationFormatter) => `Send a range again every ${time('moveRetryMs')}, until its new owner has it.`,
-    tell: (time: DurationFormatter) => `Send your map to all every ${time('gossipIntervalMs')}.`,
+    learn: 'Merge each map that you receive: for every shard, the higher epoch wins.',
+    take: 'Take over a shard if its epoch is higher than any in which you have owned it.',
+    confirm: 'If the epoch is not new to you, acknowledge the shard without installing it.',
+    forget: 'Delete your copy when the new owner acknowledges the shard.',
+    serve: (time: DurationFormatter) => `Serve your queue in order, one request every ${time('serviceTimeMs')}.`,
+    redirect: 'Redirect clients to the owner of their shard.',
+    pick: 'If your queue is long, or a peer with far fewer shards offers help, move a cold shard. If no client is waiting for that shard, the move helps only later.',
+    give: 'Move the shard to a peer that offered help, or else to the least busy peer.',
+    volunteer: (time: DurationFormatter) => `If no request has had to queue for ${time('idleAfterMs')}, offer help.`,
+    offer: 'Offer help to the peer that seems busiest, judging by its shards and your redirects to it.',
+    repeat: (time: DurationFormatter) =>
+      `Retransmit a shard every ${time('moveRetryMs')} until its new owner acknowledges it.`,
+    tell: (time: DurationFormatter) => `Send your map to all peers every ${time('gossipIntervalMs')}.`,
   },
   invariants: invariantText,
   facts,
   debrief,
   metrics: {
-    p95: 'Wait of the slowest 5% (p95)',
-    busiest: 'Busiest desk',
-    hops: 'Hops a client',
-    recovery: 'Until all ranges answer',
+    p95: 'Latency (p95)',
+    busiest: 'Busiest node’s share',
+    hops: 'Redirects per request',
+    recovery: 'Shard recovery time',
   },
 }
 

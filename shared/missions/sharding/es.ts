@@ -10,7 +10,7 @@ import type { Message } from './state.ts'
 const formatTimes = (count: number): string => (count === 1 ? 'una vez' : `${count} veces`)
 const formatReplyCounts = ({ right, wrong }: ReplyCounts): string =>
   `${right} bien atendidos, ${wrong === 0 ? 'ninguno' : wrong} mal`
-const formatShardCount = (count: number): string => (count === 1 ? '1 rango' : `${count} rangos`)
+const formatShardCount = (count: number): string => (count === 1 ? '1 fragmento' : `${count} fragmentos`)
 const formatWaiting = (count: number): string =>
   count === 0 ? 'no esperaba nadie' : count === 1 ? 'esperaba 1' : `esperaban ${count}`
 const formatYourOwnership = (highestEpoch: number): string =>
@@ -20,154 +20,175 @@ const formatBotOwnership = (highestEpoch: number): string =>
 
 const lesson: ShardingText['lesson'] = {
   brief:
-    'Las claves 00 a 99 se reparten en diez rangos. Cada rango tiene un dueño, cuya ventanilla atiende a un cliente cada vez. Algunos nodos tienen demasiado, y un rango se calienta. ¿Tu cola es larga? Da un rango. ¿Tu ventanilla está libre? Ofrece ayuda. Pero nadie atiende un rango mientras viaja.',
+    'Las claves 00 a 99 se dividen en diez fragmentos (shards). Cada uno tiene un dueño, que atiende las peticiones de una en una. Algunos nodos tienen demasiados, y un fragmento se calienta. Si tu cola es larga, mueve un fragmento. Si estás libre, ofrece ayuda. Un fragmento no está disponible mientras se mueve.',
   ruleCard: {
-    title: 'Reglas de los rangos',
+    title: 'Reglas de la fragmentación',
     rules: [
-      { strong: '¿Cola larga? Da un rango frío', rest: 'a quien tenga sitio. Uno caliente solo mueve la cola.' },
-      { strong: '¿Sin cola? Ofrece ayuda', rest: 'a quien parezca más ocupado.' },
-      { strong: 'Asume solo una época nueva.', rest: 'A una copia vieja, di solo «lo tengo».' },
-      { strong: 'Un dueño por rango.', rest: 'No atiendas un rango que ya diste.' },
-      { strong: 'Una ventanilla atiende', rest: time => `a un cliente en ${time('serviceTimeMs')}.` },
+      {
+        strong: '¿Cola larga? Mueve un fragmento frío',
+        rest: 'a un nodo con menos carga. Uno caliente se lleva su cola.',
+      },
+      { strong: '¿Sin cola? Ofrece ayuda', rest: 'al nodo que parezca más ocupado.' },
+      { strong: 'Asume solo una época nueva.', rest: 'Confirma una copia vieja, pero no la instales.' },
+      { strong: 'Un dueño por fragmento.', rest: 'No atiendas un fragmento que ya enviaste.' },
+      { strong: 'Un nodo atiende una petición', rest: time => `cada ${time('serviceTimeMs')}.` },
     ],
   },
   runbook: [
     {
       atMs: 0,
-      cue: 'Copiar repite las mismas claves; partir las divide. Aquí están partidas, y mal: B es quien más tiene, y el último nodo no tiene nada.',
-      question: 'Un rango está caliente, y su dueño tiene otros. ¿Cuál debería dar?',
-      answers: ['El caliente', 'Uno frío', 'Ninguno: mover cuesta demasiado'],
+      cue: 'La replicación pone las mismas claves en varios nodos; la fragmentación pone claves distintas en cada uno. Aquí el reparto es desigual: B es quien más fragmentos tiene, y el último nodo no tiene ninguno.',
+      question: 'Un nodo tiene un fragmento caliente y varios fríos. ¿Cuál debería mover a otro nodo?',
+      answers: ['El fragmento caliente', 'Un fragmento frío', 'Ninguno: moverlo cuesta demasiado'],
     },
     {
       atMs: 10_000,
-      cue: 'Pierde una carta de cada cinco. Un rango que se reenvía llega dos veces, y nadie lo atiende mientras viaja.',
+      cue: 'Descarta un mensaje de cada cinco. Un fragmento retransmitido puede llegar dos veces, y ningún nodo lo atiende mientras se mueve.',
       faultType: 'loss',
-      question: 'Un rango que ya asumiste llega por segunda vez. ¿Qué haces?',
-      answers: ['Asumirlo otra vez', 'Decir solo «lo tengo»', 'Nada'],
+      question: 'Un fragmento que ya asumiste llega por segunda vez. ¿Qué haces?',
+      answers: ['Asumirlo otra vez', 'Solo confirmarlo', 'Ignorarlo'],
     },
     {
       atMs: 140_000,
-      cue: 'Haz caer un nodo. Partir da sitio, no seguridad: no hay copia a la que preguntar.',
+      cue: 'Haz caer un nodo. La fragmentación añade capacidad, pero no redundancia: no hay ninguna réplica que lo sustituya.',
       faultType: 'crash',
-      question: '¿Qué pasa con los rangos de un nodo caído?',
-      answers: ['Se pierden', 'Faltan hasta que vuelve', 'Los atienden los demás'],
+      question: '¿Qué pasa con los fragmentos de un nodo caído?',
+      answers: ['Se pierden', 'No están disponibles hasta que se reinicia', 'Los atienden los demás nodos'],
     },
     {
       atMs: 200_000,
-      cue: 'Pierde cartas otra vez. El calor ha cambiado de sitio: el reparto que era bueno hace un minuto ya no lo es.',
+      cue: 'Descarta mensajes otra vez. El punto caliente se ha desplazado, así que el reparto que estaba equilibrado hace un minuto puede no estarlo ya.',
       faultType: 'loss',
     },
   ],
   questions: [
     {
       question:
-        'Copiar repite las mismas claves; partir las divide. ¿Qué le habría ahorrado a su dueño una copia del rango caliente?',
+        'La replicación pone las mismas claves en varios nodos. ¿Qué peticiones le habría ahorrado a su dueño una réplica del fragmento caliente?',
       facts: 'busiest',
-      answers: ['Lecturas', 'Escrituras', 'Ambas', 'Nada'],
+      answers: ['Las lecturas', 'Las escrituras', 'Ambas', 'Ninguna'],
     },
     {
-      question: '¿Quién pagó cada traslado, y con qué?',
+      question: '¿Quién paga el coste de mover un fragmento?',
       facts: 'p95',
-      answers: ['Sus clientes, que esperaron', 'Todos los clientes por igual', 'Nadie: el dueño anterior sigue'],
+      answers: [
+        'Los clientes de ese fragmento, que esperan',
+        'Todos los clientes por igual',
+        'Nadie: el dueño anterior sigue atendiendo',
+      ],
     },
     {
       question:
-        'Kafka divide un tema en particiones, cada una con un líder cuya época crece con cada cambio. ¿Para qué sirve la época?',
+        'Kafka divide un tema en particiones. Cada una tiene un líder y una época que aumenta con cada cambio de líder. ¿Para qué sirve la época?',
       facts: 'no-old-owner',
-      answers: ['Para distinguir al dueño viejo del nuevo', 'Para contar peticiones', 'Para hallar el rango caliente'],
+      answers: [
+        'Para distinguir al dueño anterior del nuevo',
+        'Para contar peticiones',
+        'Para encontrar el fragmento caliente',
+      ],
     },
     {
       question:
-        'Dynamo reparte las claves por un anillo según su hash, y copia cada una en los nodos siguientes. ¿Contra qué no ayuda el hash?',
+        'Dynamo coloca las claves en un anillo según su hash, y replica cada una en los nodos siguientes. ¿Qué problema no resuelve el hash?',
       facts: 'hops',
-      answers: ['Muchas claves populares seguidas', 'Una sola clave muy popular', 'Un primer reparto desigual'],
+      answers: ['Muchas claves populares contiguas', 'Una sola clave muy popular', 'Un reparto inicial desigual'],
     },
   ],
   glossary: {
-    rango: 'Claves seguidas que tienen un solo dueño. También se llama fragmento o partición.',
-    fragmentación: 'Partir: cada nodo tiene otras claves. Da sitio, no seguridad.',
+    fragmento:
+      'Un subconjunto de las claves que tiene un solo dueño (shard). Aquí, todas las claves con el mismo primer dígito.',
+    rango: 'Una serie de claves contiguas, como de la 30 a la 39. Aquí, cada fragmento es un rango de claves.',
+    fragmentación: 'Guardar claves distintas en nodos distintos (sharding). Añade capacidad, pero no redundancia.',
+    dueño: 'El único nodo que puede atender un fragmento.',
+    réplica: 'Una copia de un fragmento que otro nodo mantiene al día.',
     replicación:
-      'Copiar: varios nodos tienen las mismas claves. Sobrevive a una caída, pero cada escritura se hace varias veces.',
-    época: 'Un número que crece cada vez que un rango se traslada. La más alta tiene razón.',
-    caliente: 'Mucho más pedido que el resto. Un solo rango caliente puede llenar un nodo.',
-    mapa: 'De quién es cada rango, según lo que ha oído un nodo.',
-    reequilibrio: 'Trasladar rangos para que todos los nodos tengan un trabajo parecido.',
+      'Guardar las mismas claves en varios nodos. Los datos sobreviven a la pérdida de un nodo, pero cada réplica debe aplicar cada escritura.',
+    época:
+      'Un número que aumenta cada vez que un fragmento se mueve. La época más alta identifica al dueño más reciente.',
+    caliente: 'Mucho más solicitado que el resto. Un solo fragmento caliente puede sobrecargar un nodo.',
+    frío: 'Poco solicitado. Mover un fragmento frío retrasa a pocos clientes.',
+    mapa: 'El registro que lleva un nodo del dueño y la época de cada fragmento. Puede estar desactualizado.',
+    cola: 'Las peticiones que esperan a que un nodo las atienda, por orden de llegada.',
+    redirigir: 'Enviar a un cliente al nodo que, según tu mapa, es dueño de su fragmento.',
+    confirmar: 'Avisar con un mensaje HAVE de que un fragmento está en tu disco. El remitente borra entonces su copia.',
+    reequilibrio: 'Mover fragmentos para que todos los nodos tengan una carga parecida.',
+    p95: 'El percentil 95 de la latencia: el 95% de las peticiones tarda como mucho ese tiempo.',
   },
 }
 
 const view: ShardingText['view'] = {
   role: shards => `tiene ${formatShardCount(shards)}`,
   shardList: shards =>
-    shards.length === 0 ? 'sin rangos' : `${shards.length === 1 ? 'rango' : 'rangos'} ${shards.join(' ')}`,
-  statePanel: { shards: 'Tus rangos', queue: 'En cola' },
-  chooseRecipient: shard => `¿A quién das el rango ${shard}?`,
+    shards.length === 0 ? 'sin fragmentos' : `${shards.length === 1 ? 'fragmento' : 'fragmentos'} ${shards.join(' ')}`,
+  statePanel: { shards: 'Tus fragmentos', queue: 'En cola' },
+  chooseRecipient: shard => `¿Adónde va el fragmento ${shard}?`,
   queueUnchanged: queueLength => `Cola: sigue en ${queueLength}.`,
   queueShrinks: queueLength => `Cola: baja a ${queueLength}.`,
-  confirmOnlyShard: shard => `Solo tienes el rango ${shard}. ¿Lo das o vuelves atrás?`,
-  hotSpot: 'Dar tu único rango, caliente, solo mueve la cola.',
+  confirmOnlyShard: shard => `Es tu único fragmento, el ${shard}. ¿Lo mueves o no?`,
+  hotSpot: 'Tu único fragmento está caliente: su cola lo sigue.',
   keepOnlyShard:
-    'Quédate tu único rango: su cola es igual en cualquier ventanilla, y nadie lo atiende mientras viaja. Solo ayudaría copiarlo o partirlo más, y aquí no se puede.',
+    'Quédate tu único fragmento: su cola es igual en cualquier nodo, y nadie lo atiende mientras viaja. Solo ayudaría replicarlo o dividirlo, y aquí no se puede.',
   goBack: 'Vuelve atrás.',
-  offerSent: peer => `Ofreciste ayuda a ${peer}. Quizá envíe un rango.`,
+  offerSent: peer => `Ofreciste ayuda a ${peer}. Espera un fragmento.`,
   offerUnanswered: peer => `Ofreciste ayuda a ${peer}. Aún no llega nada.`,
   chooseOfferRecipient: '¿A quién ayudas? ¿Quién parece más ocupado?',
-  moveInProgress: (shard, to) => `El rango ${shard} va hacia ${to}. Solo un traslado a la vez.`,
-  hotShard: (shard, load, totalLoad) => `El rango ${shard} está caliente: ${load} de ${totalLoad} clientes.`,
-  overloaded: 'Tu ventanilla no da abasto.',
+  moveInProgress: (shard, to) => `El fragmento ${shard} va a ${to}. Un traslado a la vez.`,
+  hotShard: (shard, load, totalLoad) => `Fragmento ${shard} caliente: ${load} de ${totalLoad} peticiones.`,
+  overloaded: 'Tienes sobrecarga.',
   recentlyOverloaded: 'Tu cola era larga hace un momento.',
   offerReceived: peer => `${peer} ofrece ayuda.`,
-  noShards: 'No tienes rangos: tu ventanilla está libre.',
-  idle: 'Tu ventanilla tiene sitio.',
-  keepingUp: 'Tu ventanilla da abasto.',
-  moveCard: (peer, shard, epoch) => `${peer} envía el rango ${shard}, época ${epoch}`,
+  noShards: 'No tienes fragmentos: estás libre.',
+  idle: 'Te sobra capacidad.',
+  keepingUp: 'Das abasto.',
+  moveCard: (peer, shard, epoch) => `${peer} envía el fragmento ${shard}, época ${epoch}`,
   highestEpoch: epoch => (epoch === 0 ? 'Nunca lo tuviste.' : `Lo asumiste en la época ${epoch}.`),
   finishDraftFirst: 'Antes elige abajo un nodo, o vuelve atrás.',
-  ackCard: (peer, shard) => `${peer} tiene el rango ${shard}`,
+  ackCard: (peer, shard) => `${peer} tiene el fragmento ${shard}`,
   mapCard: peer => `${peer} envía su mapa`,
-  offerCard: peer => `${peer} tiene sitio para un rango`,
+  offerCard: peer => `${peer} tiene sitio para un fragmento`,
   operation: operation =>
     operation.kind === 'write' ? `escribir ${operation.key} = ${operation.value}` : `leer ${operation.key}`,
-  queuePosition: (shard, position) => `Rango ${shard}. Puesto ${position} en tu cola.`,
-  ownedElsewhere: (shard, owner) => `Tu mapa pone el rango ${shard} en ${owner}.`,
-  outgoing: (shard, to) => `El rango ${shard} salió. Puede que ${to} lo tenga, o aún no.`,
-  incoming: shard => `El rango ${shard} viene hacia ti.`,
+  queuePosition: (shard, position) => `Fragmento ${shard}. Puesto ${position} en tu cola.`,
+  ownedElsewhere: (shard, owner) => `Tu mapa pone el fragmento ${shard} en ${owner}.`,
+  outgoing: (shard, to) => `El fragmento ${shard} salió. Puede que ${to} lo tenga, o aún no.`,
+  incoming: shard => `El fragmento ${shard} viene hacia ti.`,
   reply: reply => (reply.kind === 'stored' ? `${reply.key} guardada` : `${reply.key} vale ${reply.value}`),
 }
 
 const drawing: ShardingText['drawing'] = {
-  title: 'Claves 00 a 99, diez rangos',
-  legend: ms => `pilas: clientes en ${formatSecondsWithUnit(ms)}`,
+  title: 'Claves 00–99, 10 fragmentos',
+  legend: ms => `barras: peticiones en ${formatSecondsWithUnit(ms)}`,
   owned: 'tuyo',
   picked: 'a ?',
   outgoing: 'salió',
   incoming: 'viene',
-  awaitingAck: (to, count) => `enviado a ${to} ${formatTimes(count)}, sin aviso`,
-  queue: (queueLength, ms) => `Tu ventanilla: ${queueLength} en cola, ${formatSecondsWithUnit(ms)}`,
-  emptyQueue: 'Nadie espera en tu ventanilla',
-  unservable: count => `${count} ${count === 1 ? 'espera' : 'esperan'} por un rango que no atiendes`,
-  helpsLater: shard => `Nadie espera por el rango ${shard}: darlo solo ayuda después`,
-  delaysClients: shard => `Los clientes del rango ${shard} esperan hasta que llegue`,
-  movesHotShard: shard => `El rango ${shard} está caliente: puede llenar otra ventanilla`,
-  hotSpotRemedy: 'Solo ayudaría copiarlo o partirlo más',
+  awaitingAck: (to, count) => `enviado a ${to} ${formatTimes(count)}, sin confirmar`,
+  queue: (queueLength, ms) => `Tu cola: ${queueLength} en espera, ${formatSecondsWithUnit(ms)}`,
+  emptyQueue: 'Tu cola está vacía',
+  unservable: count => `${count} ${count === 1 ? 'espera' : 'esperan'} por un fragmento que no atiendes`,
+  helpsLater: shard => `Nadie espera el fragmento ${shard}: solo ayuda después`,
+  delaysClients: shard => `Los clientes del fragmento ${shard} esperan a que llegue`,
+  movesHotShard: shard => `Fragmento ${shard} caliente: puede saturar otro nodo`,
+  hotSpotRemedy: 'Solo ayudaría replicarlo o dividirlo',
   summary: loads =>
     loads.length === 0
-      ? 'No tienes ninguno de los diez rangos.'
-      : `Tienes ${loads.map(({ shard, load }) => `el rango ${shard}, pedido ${formatTimes(load)}`).join('; ')}.`,
+      ? 'No tienes ninguno de los diez fragmentos.'
+      : `Tienes ${loads.map(({ shard, load }) => `el fragmento ${shard}, pedido ${formatTimes(load)}`).join('; ')}.`,
 }
 
 const buttons: ShardingText['buttons'] = {
-  shardField: 'Rango',
-  pickShard: 'Dar un rango',
-  shardOption: shard => `Dar ${shard}`,
-  onlyShard: 'tu único rango',
+  shardField: 'Fragmento',
+  pickShard: 'Mover un fragmento',
+  shardOption: shard => `Mover ${shard}`,
+  onlyShard: 'es el único',
   queued: count => `${count} en cola`,
-  sendShard: 'Entregarlo',
+  sendShard: 'Enviar el fragmento',
   to: peer => `a ${peer}`,
   peerLoad: (shards, hasOffered) => (hasOffered ? 'se ofrece' : formatShardCount(shards)),
-  redirected: count => `le enviaste ${count}`,
+  redirected: count => `${count} ${count === 1 ? 'redirigido' : 'redirigidos'}`,
   silent: 'callado',
   offerHelp: 'Ofrecer ayuda',
-  requestsShard: 'pedir un rango',
+  requestsShard: 'pedir fragmento',
   sendOffer: 'Enviar la oferta',
   cancel: 'Atrás',
   keepServing: shard => `Atender el ${shard}`,
@@ -177,61 +198,65 @@ const buttons: ShardingText['buttons'] = {
   andServe: 'y atenderlo',
   warnStaleCopy:
     'Ya tuviste esta época: se perderían escrituras más nuevas. Pulsa otra vez para asumirlo de todos modos.',
-  acknowledgeOnly: 'Solo «lo tengo»',
+  acknowledgeOnly: 'Solo confirmar',
   installsNothing: 'sin tomar nada',
-  warnLastCopy: 'No lo tienes, y quien lo envía tirará su copia. Pulsa otra vez para decirlo de todos modos.',
-  deleteCopy: 'Tirar tu copia',
+  warnLastCopy: 'No lo tienes, y quien lo envía borrará su copia. Pulsa otra vez para confirmar de todos modos.',
+  deleteCopy: 'Borrar tu copia',
   endsMove: 'el traslado terminó',
   serve: 'Atender',
   serviceTime: ms => `tarda ${formatSecondsWithUnit(ms)}`,
-  redirect: 'Reenviar',
+  redirect: 'Redirigir',
   mergeMap: 'Actualizar tu mapa',
   higherEpochWins: 'gana la época más alta',
   resend: 'Enviarlo otra vez',
   sendMap: 'Enviar tu mapa',
   toAll: 'a todos',
-  overloadThreshold: 'Dar con una cola de',
+  overloadThreshold: 'Mover con una cola de',
 }
 
 const refusals: ShardingText['refusals'] = {
-  'desk-busy': () => 'Tu ventanilla sigue ocupada.',
-  'not-here': () => 'No tienes este rango.',
-  'no-other-owner': () => 'No se sabe de otro nodo que atienda este rango.',
-  'one-at-a-time': () => 'Un rango sigue de camino.',
-  'nothing-in-hand': () => 'Di primero qué quieres dar u ofrecer.',
-  'nothing-leaves': () => 'Ese rango no va de camino.',
+  'desk-busy': () => 'Aún estás atendiendo una petición.',
+  'not-here': () => 'No tienes este fragmento.',
+  'no-other-owner': () => 'No se sabe de otro nodo que atienda este fragmento.',
+  'one-at-a-time': () => 'Un fragmento sigue de camino.',
+  'nothing-in-hand': () => 'Primero elige un fragmento, o elige ofrecer ayuda.',
+  'nothing-leaves': () => 'Ese fragmento no va de camino.',
 }
 
 const invariants: ShardingText['invariants'] = {
-  linearizable: linearizableInSpanish,
+  linearizable: {
+    ...linearizableInSpanish,
+    prevention: 'Atiende un fragmento solo mientras seas su dueño, y no lo sustituyas nunca por una copia más vieja.',
+  },
   'one-owner': {
-    statement: 'Un rango tiene un solo dueño en cada época.',
-    prevention: 'Da solo lo que es tuyo, y asume solo una época que nunca tuviste.',
+    statement: 'Un fragmento tiene un solo dueño en cada época.',
+    prevention: 'Mueve solo un fragmento que sea tuyo, y asume solo una época nueva para ti.',
     sentence: values =>
-      `${values['first']} y ${values['second']} fueron dueños del rango ${values['range']} en la misma época, la ${values['epoch']}.`,
+      `${values['first']} y ${values['second']} fueron dueños del fragmento ${values['range']} en la misma época, la ${values['epoch']}.`,
   },
   'no-old-owner': {
-    statement: 'Cuando el nuevo dueño de un rango ha respondido, ya no responde ninguno anterior.',
-    prevention: 'Deja de atender un rango antes de enviarlo, y no asumas nunca una copia vieja.',
+    statement: 'Cuando el nuevo dueño de un fragmento ha respondido, ya no responde ninguno anterior.',
+    prevention: 'Deja de atender un fragmento antes de enviarlo, y no asumas nunca una copia vieja.',
     sentence: values =>
-      `${values['node']} respondió por el rango ${values['range']} en la época ${values['epoch']}, después de que ${values['newer']} respondiera por él en la época ${values['newerEpoch']}.`,
+      `${values['node']} respondió por el fragmento ${values['range']} en la época ${values['epoch']}, después de que ${values['newer']} respondiera por él en la época ${values['newerEpoch']}.`,
   },
   'no-lost-range': {
-    statement: 'Ningún rango se pierde en un traslado: algún disco lo tiene.',
-    prevention: 'Guarda tu copia hasta que el nuevo dueño tenga el rango, y di que lo tienes solo si es verdad.',
+    statement: 'Ningún fragmento se pierde en un traslado: siempre está en algún disco.',
+    prevention:
+      'Guarda tu copia hasta que el nuevo dueño confirme el fragmento, y persiste un fragmento antes de confirmarlo.',
     sentence: values =>
-      `${values['node']} tiró su copia del rango ${values['range']}. ${formatSecondsWithUnit(GRACE_MS)} después ningún otro nodo lo había asumido.`,
+      `${values['node']} borró su copia del fragmento ${values['range']}. ${formatSecondsWithUnit(GRACE_MS)} después ningún otro nodo lo había asumido.`,
   },
 }
 
 function describeMessage(message: Message): string {
   switch (message.kind) {
     case 'move':
-      return `el rango ${message.shard.range}, época ${message.shard.epoch}`
+      return `el fragmento ${message.shard.range} (época ${message.shard.epoch})`
     case 'have':
-      return `el aviso de que llegó el rango ${message.range}, época ${message.epoch}`
+      return `la confirmación del fragmento ${message.range} (época ${message.epoch})`
     case 'map':
-      return 'un mapa'
+      return 'un mapa de fragmentos'
     case 'help':
       return 'una oferta de ayuda'
   }
@@ -243,155 +268,155 @@ const facts: ShardingText['facts'] = {
       case 'serve':
         return `${node} atiende a un cliente.`
       case 'redirect':
-        return `${node} busca al dueño en su mapa.`
+        return `${node} redirige a un cliente al dueño que indica su mapa.`
       case 'pick':
-        return `${node} elige el rango ${action.range} para darlo.`
+        return `${node} elige el fragmento ${action.range} para moverlo.`
       case 'give':
-        return `${node} deja de atender el rango y se lo da a ${action.to}.`
+        return `${node} deja de atender el fragmento y lo mueve a ${action.to}.`
       case 'volunteer':
-        return `${node} quiere ayudar a alguien.`
+        return `${node} decide ofrecer ayuda.`
       case 'offer':
         return `${node} ofrece ayuda a ${action.to}.`
       case 'put-back':
-        return `${node} cambia de idea.`
+        return `${node} cancela su elección.`
       case 'serve-on':
-        return `${node} sigue atendiendo el rango que ya salió.`
+        return `${node} sigue atendiendo el fragmento que ya envió.`
       case 'take':
-        return `${node} asume el rango.`
+        return `${node} asume el fragmento.`
       case 'confirm':
-        return `${node} dice que tiene el rango, y no toma nada.`
+        return `${node} confirma el fragmento sin instalarlo.`
       case 'forget':
-        return `${node} tira su copia vieja.`
+        return `${node} borra su copia vieja.`
       case 'forget-early':
-        return `${node} tira su copia sin esperar respuesta.`
+        return `${node} borra su copia sin esperar la confirmación.`
       case 'learn':
         return `${node} actualiza su mapa.`
       case 'repeat':
-        return `${node} envía el rango otra vez.`
+        return `${node} retransmite el fragmento.`
       case 'tell':
         return `${node} envía su mapa a todos.`
       case 'set-line':
-        return `${node} da un rango cuando esperan ${action.crowdedFrom}, desde ahora.`
+        return `${node} moverá desde ahora un fragmento cuando su cola llegue a ${action.crowdedFrom}.`
     }
   },
   sent: (from, to, message) => `${from} envía a ${to} ${describeMessage(message)}.`,
   delivered: (to, from, message) => `${to} recibe de ${from} ${describeMessage(message)}.`,
   timerFired: (node, timer) =>
     ({
-      desk: `La ventanilla de ${node} está libre.`,
-      picked: `${node} debe decir quién recibe el rango.`,
-      volunteered: `${node} debe decir a quién ayuda.`,
-      surplus: `${node} tiene más de lo que le toca.`,
-      calm: `${node} tiene sitio en su ventanilla.`,
-      repeat: `${node} no sabe nada del rango que envió.`,
-      tell: `Toca enviar el mapa de ${node}.`,
+      desk: `${node} puede atender la siguiente petición.`,
+      picked: `${node} debe elegir al nuevo dueño del fragmento.`,
+      volunteered: `${node} debe elegir a qué nodo ayudar.`,
+      surplus: `${node} puede tener más carga de la que le corresponde.`,
+      calm: `${node} tiene capacidad libre.`,
+      repeat: `${node} no tiene confirmación del fragmento que envió.`,
+      tell: `A ${node} le toca enviar su mapa.`,
     })[timer] ?? null,
 }
 
 const debrief: ShardingText['debrief'] = {
   bets: {
     noYes: ['No', 'Sí'],
-    arrived: (peer, shard) => `¿Ha asumido ya ${peer} el rango ${shard}?`,
-    queueLength: peer => `¿Cuántos clientes esperan en la ventanilla de ${peer}?`,
+    arrived: (peer, shard) => `¿Ha asumido ya ${peer} el fragmento ${shard}?`,
+    queueLength: peer => `¿Cuántos clientes esperan en la cola de ${peer}?`,
     queueLengthAnswers: ['Ninguno', '1 o 2', 'Más'],
-    map: '¿Acierta tu mapa con los diez rangos?',
+    map: '¿Acierta tu mapa con los diez fragmentos?',
   },
   decision: {
     moved: (shard, to, queueLength) =>
-      `Diste el rango ${shard} a ${to} cuando en tu ventanilla ${formatWaiting(queueLength)}.`,
+      `Moviste el fragmento ${shard} a ${to} cuando en tu cola ${formatWaiting(queueLength)}.`,
     offered: to => `Ofreciste ayuda a ${to}.`,
     take: (shard, epoch, highestEpoch) =>
-      `Asumiste el rango ${shard} en la época ${epoch}. ${formatYourOwnership(highestEpoch)}.`,
+      `Asumiste el fragmento ${shard} en la época ${epoch}. ${formatYourOwnership(highestEpoch)}.`,
     confirm: (shard, epoch, highestEpoch) =>
-      `Solo dijiste «lo tengo» al rango ${shard} en la época ${epoch}. ${formatYourOwnership(highestEpoch)}.`,
-    keptServing: shard => `Seguiste atendiendo el rango ${shard} cuando ya había salido.`,
+      `Solo confirmaste el fragmento ${shard} en la época ${epoch}. ${formatYourOwnership(highestEpoch)}.`,
+    keptServing: shard => `Seguiste atendiendo el fragmento ${shard} cuando ya había salido.`,
   },
   believed: {
-    serving: shard => `Atendías el rango ${shard}.`,
-    owner: (shard, owner) => `Tu mapa ponía el rango ${shard} en ${owner}.`,
-    sent: (shard, to) => `Enviaste el rango ${shard} a ${to}.`,
-    idle: 'Nadie esperaba en tu ventanilla.',
-    queue: count => `En tu ventanilla ${formatWaiting(count)}.`,
-    hotSpot: count => `${count} esperaban tu único rango.`,
+    serving: shard => `Atendías el fragmento ${shard}.`,
+    owner: (shard, owner) => `Tu mapa ponía el fragmento ${shard} en ${owner}.`,
+    sent: (shard, to) => `Enviaste el fragmento ${shard} a ${to}.`,
+    idle: 'Tu cola estaba vacía.',
+    queue: count => `En tu cola ${formatWaiting(count)}.`,
+    hotSpot: count => `${count} esperaban tu único fragmento.`,
   },
   actual: {
     down: node => `${node} no estaba en marcha.`,
     load: (node, queueLength, shards, shardsOnMap) =>
       `${node} tenía ${formatShardCount(shards)}${shardsOnMap === shards ? '' : ` (tu mapa decía ${shardsOnMap})`}, y allí ${formatWaiting(queueLength)}.`,
-    movedOnlyShard: to => `Era tu único rango: el trabajo solo pasó a ${to}.`,
-    movedHotSpot: to => `Era tu único rango: la cola solo pasó a ${to}.`,
-    movedHotShard: to => `Estaba caliente y se llevó su cola a ${to}. Da uno frío.`,
-    helpedLater: to => `Nadie esperaba por ese rango: tu cola siguió igual. ${to} tenía sitio para los siguientes.`,
-    hotSpotRemedy: 'Había que copiarlo o partirlo.',
+    movedOnlyShard: to => `Era tu único fragmento: el trabajo solo pasó a ${to}.`,
+    movedHotSpot: to => `Era tu único fragmento: la cola solo pasó a ${to}.`,
+    movedHotShard: to => `Estaba caliente y se llevó su cola a ${to}. Mueve uno frío.`,
+    helpedLater: to => `Nadie esperaba por ese fragmento: tu cola siguió igual. ${to} tenía sitio para los siguientes.`,
+    hotSpotRemedy: 'Había que replicarlo o dividirlo.',
     queue: (node, count) => `En ${node} ${formatWaiting(count)}.`,
-    idle: node => `La ventanilla de ${node} estaba libre.`,
+    idle: node => `La cola de ${node} estaba vacía.`,
     newestCopy: 'Era la copia más nueva.',
     staleCopy: 'Era una copia vieja, sin las escrituras posteriores.',
     alsoServedBy: node => `${node} también lo atendía.`,
     notArrived: node => `${node} aún no lo tenía.`,
     onNoDisk: 'No estaba en ningún disco.',
     heldBy: node => `Lo tenía ${node}.`,
-    mapCorrect: 'Ningún rango tenía otro dueño.',
-    mapStale: (shard, ownerOnMap, owner) => `El rango ${shard} estaba en ${owner}, no en ${ownerOnMap}.`,
+    mapCorrect: 'Ningún fragmento tenía otro dueño.',
+    mapStale: (shard, ownerOnMap, owner) => `El fragmento ${shard} estaba en ${owner}, no en ${ownerOnMap}.`,
     peer: (shards, queueLength) => `Tenía ${formatShardCount(shards)}; ${formatWaiting(queueLength)}.`,
   },
   botLog: {
-    move: (shard, to) => `Doy el rango ${shard} a ${to}.`,
-    keepServing: shard => `El rango ${shard} va de camino. Mientras tanto lo atiendo.`,
+    move: (shard, to) => `Muevo el fragmento ${shard} a ${to}.`,
+    keepServing: shard => `El fragmento ${shard} va de camino. Mientras tanto lo atiendo.`,
     deleteCopy: (shard, hasArrived) =>
-      `El rango ${shard} ${hasArrived ? 'ha llegado' : 'está enviado'}. Tiro mi copia.`,
+      `El fragmento ${shard} ${hasArrived ? 'ha llegado' : 'está enviado'}. Borro mi copia.`,
     take: (shard, epoch, highestEpoch) =>
-      `Llega el rango ${shard} en la época ${epoch}. ${formatBotOwnership(highestEpoch)}. Lo asumo.`,
+      `Llega el fragmento ${shard} en la época ${epoch}. ${formatBotOwnership(highestEpoch)}. Lo asumo.`,
     confirm: (shard, epoch, highestEpoch) =>
-      `Llega el rango ${shard} en la época ${epoch}. ${formatBotOwnership(highestEpoch)}. Solo digo «lo tengo».`,
-    keepAll: shards => `Mi cola es larga. Me quedo con mis ${shards} rangos.`,
+      `Llega el fragmento ${shard} en la época ${epoch}. ${formatBotOwnership(highestEpoch)}. Solo lo confirmo.`,
+    keepAll: shards => `Mi cola es larga. Me quedo con mis ${shards} fragmentos.`,
   },
 }
 
 export const spanish: ShardingText = {
-  title: '¿Partir o copiar?',
+  title: '¿Fragmentar o replicar?',
   lesson,
   view,
   drawing,
   buttons,
   refusals,
   counterfactual: {
-    question: '¿Qué habría cambiado una copia?',
+    question: '¿Qué habría cambiado la replicación?',
     answer: (round, fork) =>
-      `Tal como se jugó: ${formatReplyCounts(round)}. Repetida por bots que copian el rango caliente en vez de mover rangos: ${formatReplyCounts(fork)}. ${
+      `Tal como se jugó: ${formatReplyCounts(round)}. Repetida por bots que replican el fragmento caliente en vez de mover fragmentos: ${formatReplyCounts(fork)}. ${
         fork.wrong > 0
-          ? 'Una copia reparte las lecturas, pero va con retraso, y cada escritura se hace dos veces.'
-          : 'Una copia reparte las lecturas, pero cada escritura se hace dos veces.'
+          ? 'Una réplica reparte las lecturas, pero va con retraso, y cada escritura se hace dos veces.'
+          : 'Una réplica reparte las lecturas, pero cada escritura se hace dos veces.'
       }`,
   },
   misconceptions: {
-    'copy-then-stop': 'Atiendo el rango hasta que lo tenga el nuevo dueño. Así nadie espera.',
-    'take-again': '¿El mismo rango dos veces? Asumirlo otra vez no hace daño.',
-    'old-copy-will-do': 'No tengo este rango, así que cualquier copia es mejor que ninguna.',
+    'copy-then-stop': 'Atiendo el fragmento hasta que lo tenga el nuevo dueño. Así nadie espera.',
+    'take-again': '¿El mismo fragmento dos veces? Asumirlo otra vez no hace daño.',
+    'old-copy-will-do': 'No tengo este fragmento, así que cualquier copia es mejor que ninguna.',
     'send-once': 'Ya lo envié, así que no necesito mi copia.',
     'keeps-all': 'Mover cuesta tiempo. Me quedo con lo que tengo.',
   },
   rules: {
-    learn: 'De dos mapas gana la época más alta, rango por rango.',
-    take: 'Asume un rango si su época es más alta que todas las que tuviste.',
-    confirm: 'A una época que ya tuviste, di solo «lo tengo».',
-    forget: 'Tira tu copia cuando el nuevo dueño tenga el rango.',
-    serve: time => `Atiende al primero de la cola, uno cada ${time('serviceTimeMs')}.`,
-    redirect: 'Reenvía a los clientes al dueño de su rango.',
-    pick: 'Si tu cola es larga, o te ofrece ayuda alguien con mucho menos, da un rango frío. Si nadie espera por ese rango, solo ayuda después.',
-    give: 'Dáselo a quien ofreció ayuda o, si no, a quien menos trabajo tenga.',
-    volunteer: time => `Si nadie tuvo que esperar en tu ventanilla durante ${time('idleAfterMs')}, ofrece ayuda.`,
-    offer: 'Ayuda a quien más rangos tiene y a quien más clientes reenvías.',
-    repeat: time => `Reenvía un rango cada ${time('moveRetryMs')}, hasta que lo tenga su nuevo dueño.`,
+    learn: 'Combina cada mapa que recibas con el tuyo: para cada fragmento gana la época más alta.',
+    take: 'Asume un fragmento si su época es más alta que todas las que tuviste.',
+    confirm: 'Si la época no es nueva para ti, confirma el fragmento sin instalarlo.',
+    forget: 'Borra tu copia cuando el nuevo dueño confirme el fragmento.',
+    serve: time => `Atiende tu cola por orden, una petición cada ${time('serviceTimeMs')}.`,
+    redirect: 'Redirige a los clientes al dueño de su fragmento.',
+    pick: 'Si tu cola es larga, o te ofrece ayuda un nodo con muchos menos fragmentos, mueve uno frío. Si ningún cliente lo espera, moverlo solo ayuda después.',
+    give: 'Mueve el fragmento a un nodo que haya ofrecido ayuda o, si no, al que tenga menos carga.',
+    volunteer: time => `Si ninguna petición ha tenido que hacer cola durante ${time('idleAfterMs')}, ofrece ayuda.`,
+    offer: 'Ofrece ayuda al nodo que parezca más ocupado, según sus fragmentos y los clientes que le rediriges.',
+    repeat: time => `Retransmite un fragmento cada ${time('moveRetryMs')} hasta que su nuevo dueño lo confirme.`,
     tell: time => `Envía tu mapa a todos cada ${time('gossipIntervalMs')}.`,
   },
   invariants,
   facts,
   debrief,
   metrics: {
-    p95: 'Espera del 5% más lento (p95)',
-    busiest: 'Ventanilla más ocupada',
-    hops: 'Saltos por cliente',
-    recovery: 'Hasta que responden todos los rangos',
+    p95: 'Latencia (p95)',
+    busiest: 'Cuota del nodo más ocupado',
+    hops: 'Redirecciones por petición',
+    recovery: 'Recuperación de los fragmentos',
   },
 }

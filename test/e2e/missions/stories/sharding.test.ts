@@ -32,18 +32,18 @@ describe.skipIf(isMissing('chromium'))('sharding in a class', () => {
     if (a === undefined || b === undefined) throw new Error('two students')
 
     const shard = '2'
-    await pressUntilVisible(b, shard, b.locator('.now', { hasText: `Give range ${shard} to whom?` }))
-    await pressUntilVisible(b, '4', b.locator('.now', { hasText: `Range ${shard} is on its way to A.` }))
+    await pressUntilVisible(b, shard, b.locator('.now', { hasText: `Move shard ${shard} to whom?` }))
+    await pressUntilVisible(b, '4', b.locator('.now', { hasText: `Shard ${shard} is on its way to A.` }))
 
     await expectOk(instructor.command({ kind: 'speed', speed: 2 }))
     await a.getByRole('button', { name: /Take over/ }).waitFor()
-    await pressUntilVisible(a, '8', a.locator(`.drawing svg[aria-label*="range ${shard}, asked"]`))
-    await b.getByText(`A has range ${shard}`).waitFor()
+    await pressUntilVisible(a, '8', a.locator(`.drawing svg[aria-label*="shard ${shard}, requested"]`))
+    await b.getByText(`A has shard ${shard}`).waitFor()
 
     await expectOk(instructor.command({ kind: 'end' }))
     for (const page of pages)
       await page
-        .locator('.counterfactual', { hasText: /As played: \d+ served right.*copy.*: \d+ served right/ })
+        .locator('.counterfactual', { hasText: /As played: \d+ served right.*replicate.*: \d+ served right/ })
         .waitFor()
     await a.locator('.summary:not(.is-lifting)').waitFor()
     await expectLayoutFits(a, [SHORT_VIEWPORT])

@@ -47,7 +47,7 @@ describe('one-owner', () => {
     persist(harness, 2, 'C', 2, 'gone')
     const second = persist(harness, 3, 'E', 2, 'held')
     expect(harness.verdicts).toMatchObject([
-      { witness: [first, second], sentence: 'C and E both owned range 3 in epoch 2.' },
+      { witness: [first, second], sentence: 'C and E both owned shard 3 in epoch 2.' },
     ])
   })
 })
@@ -68,7 +68,7 @@ describe('no-old-owner', () => {
     const harness = court(sharding, 'no-old-owner')
     const witness = [reply(harness, 1, 'E', '34', 2), reply(harness, 2, 'B', '37', 1)]
     expect(harness.verdicts).toMatchObject([
-      { witness, sentence: 'B answered for range 3 in epoch 1, after E had answered for it in epoch 2.' },
+      { witness, sentence: 'B answered for shard 3 in epoch 1, after E had answered for it in epoch 2.' },
     ])
   })
 })
@@ -83,7 +83,7 @@ describe('no-lost-range', () => {
 
   test.each([
     [GRACE_MS - 1, []],
-    [GRACE_MS + 1, ['B threw its copy of range 3 away. 30 s later no other node had taken it over.']],
+    [GRACE_MS + 1, ['B deleted its copy of shard 3. 30 s later no other node had taken it over.']],
   ])(
     'applies the grace period when the recipient takes over %i ms after the sender deleted its copy',
     (afterMs, expected) => {

@@ -16,7 +16,7 @@ describe('a draft', () => {
   test('offers the shards and then the peers under fixed shortcuts, and Back cancels it', () => {
     const { buttons, act } = startCluster()
     const first = buttons(B)
-    expect(first).toEqual(['1 Give 1', '2 Give 2', '3 Give 3', '4 Give 4', '5 Give 5', '6 Offer help'])
+    expect(first).toEqual(['1 Move 1', '2 Move 2', '3 Move 3', '4 Move 4', '5 Move 5', '6 Offer help'])
     act(B, { kind: 'pick', range: '3' })
     expect(buttons(B)).toEqual(['3 Back', '4 to A', '5 to C', '6 to D', '7 to E'])
     act(B, { kind: 'put-back' })
@@ -36,7 +36,7 @@ describe('a draft', () => {
     act(E, { kind: 'volunteer' })
     give(3)
     wait(7_000)
-    expect(buttons(E)).toEqual(['6 Offer help', '8 Take over', '9 Only say “have”'])
+    expect(buttons(E)).toEqual(['6 Offer help', '8 Take over', '9 Acknowledge only'])
   })
 })
 
@@ -52,17 +52,17 @@ describe('the shortcut of a shard', () => {
     wait(7_000)
     respondToMove('take')
     wait(7_000)
-    expect(buttons(B)).toEqual(first.filter(button => button !== '3 Give 3'))
+    expect(buttons(B)).toEqual(first.filter(button => button !== '3 Move 3'))
   })
 
   test('is a free one if two shards would share it, and a sixth shard gets none until one is free', () => {
     const { buttons, give, wait, respondToMove } = startCluster(4)
-    expect(buttons(B)).toEqual(['1 Give 6', '2 Give 2', '3 Give 3', '4 Give 4', '5 Give 5', '6 Offer help'])
+    expect(buttons(B)).toEqual(['1 Move 6', '2 Move 2', '3 Move 3', '4 Move 4', '5 Move 5', '6 Offer help'])
     give(4, 'D')
     wait(7_000)
     respondToMove('take', 3)
     wait(7_000)
-    expect(buttons(B)).toEqual(['1 Give 6', '2 Give 2', '3 Give 3', '4 Give 7', '5 Give 5', '6 Offer help'])
+    expect(buttons(B)).toEqual(['1 Move 6', '2 Move 2', '3 Move 3', '4 Move 7', '5 Move 5', '6 Offer help'])
   })
 
   test('leaves room for the map button at L0, and no shortcut has two meanings', () => {
@@ -70,7 +70,7 @@ describe('the shortcut of a shard', () => {
     expect(buttons(B)).toContain('9 Send your map')
     give(3)
     wait(15_000)
-    expect(buttons(E).filter(button => button.startsWith('9'))).toEqual(['9 Only say “have”'])
+    expect(buttons(E).filter(button => button.startsWith('9'))).toEqual(['9 Acknowledge only'])
   })
 })
 

@@ -34,11 +34,11 @@ test('the prompt, the hint and the debrief say that moving a single hot shard do
     [1, 2, 3, 4].every(seat => queueOf(self(A)).length > Math.max(2, queueOf(self(seat)).length)),
   )
   expect(screenOf(cluster, A)).toEqual({
-    prompt: expect.stringContaining('only moves the line'),
-    drawing: expect.stringContaining('a copy or a finer split'),
-    hints: [expect.stringMatching(/^Keep your only range/)],
+    prompt: expect.stringContaining('only moves the queue'),
+    drawing: expect.stringContaining('a replica or smaller shards'),
+    hints: [expect.stringMatching(/^Keep your only shard/)],
   })
-  expect(sharding.debrief!.surprise(self(A), groundTruthOf(sim))?.headline[1]).toBe('It needed a copy or a split.')
+  expect(sharding.debrief!.surprise(self(A), groundTruthOf(sim))?.headline[1]).toBe('It needed a replica or a split.')
 
   act(A, { kind: 'pick', range: '0' })
   expect(screenOf(cluster, A).hints).toEqual([expect.stringMatching(/^Go back/)])
@@ -46,7 +46,7 @@ test('the prompt, the hint and the debrief say that moving a single hot shard do
     const give = { kind: 'give', to }
     expect(sharding.allows(self(A), { on: 'timer', name: 'picked', dueMs: 0 }, give)).toBe(false)
     expect(sharding.debrief!.review(self(A), give, groundTruthOf(sim))).toMatchObject({
-      actual: `It was your only range: the line only moved to ${to}.`,
+      actual: `It was your only shard: the queue only moved to ${to}.`,
       suitedActual: false,
     })
   }
@@ -57,14 +57,14 @@ test('the screen confirms an offer, reports its outcome and counts the requests 
   const { self, act, wait, give } = cluster
   act(E, { kind: 'volunteer' })
   act(E, { kind: 'offer', to: 'B' })
-  expect(screenOf(cluster, E).prompt).toBe('You offered help to B. It may send a range.')
+  expect(screenOf(cluster, E).prompt).toBe('You offered help to B. It may send a shard.')
   wait(6_000)
-  expect(screenOf(cluster, E).prompt).toBe('You offered help to B. No range has come yet.')
+  expect(screenOf(cluster, E).prompt).toBe('You offered help to B. No shard has arrived yet.')
   give(3)
   waitUntil(cluster, () => self(E).requests.length > 0)
   expect(screenOf(cluster, E)).toMatchObject({
-    prompt: 'Range 3 is on its way to you.',
-    drawing: expect.stringMatching(/ranges\. \d waits? for a range that you do not serve\.$/),
+    prompt: 'Shard 3 is on its way to you.',
+    drawing: expect.stringMatching(/shards\. \d waits? for a shard that you do not serve\.$/),
   })
 })
 
@@ -72,7 +72,7 @@ test('the prompt describes an overload as past once the queue has shrunk', () =>
   const cluster = startCluster()
   const { self } = cluster
   waitUntil(cluster, () => self(B).memory.overloadedAtMs !== null && queueOf(self(B)).length === 1)
-  expect(screenOf(cluster, B).prompt).toBe('Your line was long a moment ago.')
+  expect(screenOf(cluster, B).prompt).toBe('Your queue was long a moment ago.')
 })
 
 test('a review gives both shard counts if the map of the node was stale', () => {
@@ -80,7 +80,7 @@ test('a review gives both shard counts if the map of the node was stale', () => 
   const offer = { kind: 'offer', to: 'B' }
   give(3)
   expect(sharding.debrief!.review(self(A), offer, groundTruthOf(sim))?.actual).toContain(
-    'B owned 4 ranges (your map said 5)',
+    'B owned 4 shards (your map said 5)',
   )
 })
 
@@ -93,17 +93,17 @@ test('the prompt and the review state the effect of a move on the queue, and tha
   const coldShardId = shardIds.find(shardId => pendingCount(self(B), shardId) === 0)!
   const queuedShardId = shardIds.find(shardId => pendingCount(self(B), shardId) === 1)!
   act(B, { kind: 'pick', range: String(queuedShardId) })
-  expect(screenOf(cluster, B).prompt).toBe(`Give range ${queuedShardId} to whom? Line drops to 3.`)
+  expect(screenOf(cluster, B).prompt).toBe(`Move shard ${queuedShardId} to whom? Queue drops to 3.`)
   const relief = sharding.debrief!.review(self(B), toE, groundTruthOf(sim))!
 
   act(B, { kind: 'put-back' })
   act(B, { kind: 'pick', range: String(coldShardId) })
   expect(screenOf(cluster, B)).toMatchObject({
-    prompt: `Give range ${coldShardId} to whom? Line stays at 4.`,
+    prompt: `Move shard ${coldShardId} to whom? Queue stays at 4.`,
     drawing: expect.stringContaining('helps only later'),
   })
   const noRelief = sharding.debrief!.review(self(B), toE, groundTruthOf(sim))!
-  expect(noRelief.actual).toContain('your line stayed')
+  expect(noRelief.actual).toContain('your queue stayed')
   expect(noRelief.weight).toBeLessThan(relief.weight)
 
   act(B, toE)
