@@ -1,0 +1,418 @@
+// The English text of the mission. Its shape defines `ShardingText`, which every translation must match.
+
+import { formatSecondsWithUnit } from '../../i18n/format.ts'
+import type { InvariantText } from '../../sim/model/invariant.ts'
+import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
+import type { ReplyCounts } from '../../sim/model/view/counterfactual.ts'
+import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
+import type { TranslatedText } from '../kit/define-mission.ts'
+import type { FactText } from '../kit/view.ts'
+import { GRACE_MS, invariants } from './invariants.ts'
+import type { InvariantId } from './invariants.ts'
+import type { Message, Operation, Reply, Sharding } from './state.ts'
+
+const formatTimes = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
+const formatReplyCounts = ({ right, wrong }: ReplyCounts): string =>
+  `${right} served right, ${wrong === 0 ? 'none' : wrong} wrong`
+const formatShardCount = (count: number): string => (count === 1 ? '1 shard' : `${count} shards`)
+const formatWaiting = (count: number): string => (count === 0 ? 'nobody waited' : `${count} waited`)
+const formatOwnership = (highestEpoch: number): string =>
+  highestEpoch === 0 ? 'never had it' : `had epoch ${highestEpoch}`
+
+const lesson: Lesson = {
+  brief:
+    'The keys 00 to 99 are divided into ten shards. Each shard has one owner, which serves one request at a time. Some nodes own too many shards, and one shard becomes hot. If your queue is long, move a shard to a peer. If you are idle, offer help. A shard is unavailable while it moves.',
+  ruleCard: {
+    title: 'Sharding rules',
+    rules: [
+      { strong: 'Long queue? Move a cold shard', rest: 'to a less busy peer. A hot shard takes its queue along.' },
+      { strong: 'Idle? Offer help', rest: 'to the peer that seems busiest.' },
+      { strong: 'Take over only a new epoch.', rest: 'Acknowledge an old copy, but do not install it.' },
+      { strong: 'Each shard has one owner.', rest: 'Do not serve a shard after you have sent it.' },
+      { strong: 'A node serves one request', rest: time => `every ${time('serviceTimeMs')}.` },
+    ],
+  },
+  runbook: [
+    {
+      atMs: 0,
+      cue: 'Replication puts the same keys on several nodes; sharding puts different keys on each. These shards are unbalanced: B has the most, and the last node has none.',
+      question: 'A node owns one hot shard and several cold ones. Which should it move to a peer?',
+      answers: ['The hot shard', 'A cold shard', 'None: a move costs too much'],
+    },
+    {
+      atMs: 10_000,
+      cue: 'Drop one message in five. A retransmitted shard may arrive twice, and no node serves it while it moves.',
+      faultType: 'loss',
+      question: 'A shard that you have already taken over arrives a second time. What do you do?',
+      answers: ['Take it over again', 'Only acknowledge it', 'Ignore it'],
+    },
+    {
+      atMs: 140_000,
+      cue: 'Crash one node. Sharding adds capacity but no redundancy, so no replica can take over.',
+      faultType: 'crash',
+      question: 'What happens to the shards of a node that is down?',
+      answers: ['They are lost', 'They are unavailable until it restarts', 'The other nodes serve them'],
+    },
+    {
+      atMs: 200_000,
+      cue: 'Drop messages again. The hot spot has moved, so a distribution that was balanced a minute ago may no longer be.',
+      faultType: 'loss',
+    },
+  ],
+  questions: [
+    {
+      question:
+        'Replication puts the same keys on several nodes. Which requests could a replica of the hot shard have taken off its owner?',
+      facts: 'busiest',
+      answers: ['Reads', 'Writes', 'Both', 'Neither'],
+    },
+    {
+      question: 'Who bears the cost of moving a shard?',
+      facts: 'p95',
+      answers: ['The clients of that shard, who wait', 'All clients equally', 'Nobody: the old owner keeps serving'],
+    },
+    {
+      question:
+        'Kafka divides a topic into partitions. Each has one leader, and an epoch that increases whenever the leader changes. What is the epoch for?',
+      facts: 'no-old-owner',
+      answers: ['To distinguish an old owner from the new one', 'To count requests', 'To find the hot shard'],
+    },
+    {
+      question:
+        'Dynamo places keys on a ring by their hash, and replicates each key on the next few nodes. Which problem does hashing not solve?',
+      facts: 'hops',
+      answers: ['Many popular keys that are adjacent', 'One very popular key', 'An uneven initial distribution'],
+    },
+  ],
+  glossary: {
+    shard: 'A subset of the keys that has one owner. Here, it is all keys with the same first digit.',
+    range: 'A run of adjacent keys, such as 30 to 39. Here, each shard is one key range.',
+    sharding: 'Storing different keys on different nodes. It adds capacity but no redundancy.',
+    owner: 'The only node that may serve a shard.',
+    replica: 'A copy of a shard that another node keeps up to date.',
+    replication:
+      'Storing the same keys on several nodes. The data survives the loss of a node, but every replica must apply every write.',
+    epoch: 'A number that increases each time a shard moves. The higher epoch identifies the more recent owner.',
+    hot: 'Requested far more often than the rest. One hot shard can overload a node.',
+    cold: 'Rarely requested. Moving a cold shard delays few clients.',
+    map: 'A node’s record of the owner and epoch of each shard. It may be out of date.',
+    queue: 'The requests that are waiting for a node to serve them, in order of arrival.',
+    redirect: 'To send a client to the node that owns its shard, according to your map.',
+    acknowledge: 'To confirm with a HAVE message that a shard is on your disk. The sender then deletes its copy.',
+    rebalancing: 'Moving shards so that all nodes have a similar load.',
+    p95: 'The 95th percentile of latency: 95% of requests take at most this long.',
+  },
+}
+
+const view = {
+  role: (shards: number): string => `owns ${formatShardCount(shards)}`,
+  shardList: (shards: readonly number[]): string =>
+    shards.length === 0 ? 'no shard' : `${shards.length === 1 ? 'shard' : 'shards'} ${shards.join(' ')}`,
+  statePanel: { shards: 'Your shards', queue: 'Queue' },
+  chooseRecipient: (shard: number): string => `Move shard ${shard} to whom?`,
+  queueUnchanged: (queueLength: number): string => `Queue stays at ${queueLength}.`,
+  queueShrinks: (queueLength: number): string => `Queue drops to ${queueLength}.`,
+  confirmOnlyShard: (shard: number): string => `Shard ${shard} is all you have. Move it, or go back?`,
+  hotSpot: 'Your only shard is hot. A move only moves the queue.',
+  keepOnlyShard:
+    'Keep your only shard: its queue would be as long on any node, and it is unavailable while it moves. Only a replica or smaller shards would help, and you have neither.',
+  goBack: 'Go back.',
+  offerSent: (peer: string): string => `You offered help to ${peer}. It may send a shard.`,
+  offerUnanswered: (peer: string): string => `You offered help to ${peer}. No shard has arrived yet.`,
+  chooseOfferRecipient: 'Offer help to whom? Who seems busiest?',
+  moveInProgress: (shard: number, to: string): string => `Shard ${shard} is on its way to ${to}. One move at a time.`,
+  hotShard: (shard: number, load: number, totalLoad: number): string =>
+    `Shard ${shard} is hot: ${load} of ${totalLoad} requests.`,
+  overloaded: 'You are overloaded.',
+  recentlyOverloaded: 'Your queue was long a moment ago.',
+  offerReceived: (peer: string): string => `${peer} offers help.`,
+  noShards: 'You own no shards, so you are idle.',
+  idle: 'You have spare capacity.',
+  keepingUp: 'You are keeping up.',
+  moveCard: (peer: string, shard: number, epoch: number): string => `${peer} sends shard ${shard}, epoch ${epoch}`,
+  highestEpoch: (epoch: number): string => (epoch === 0 ? 'You never had it.' : `You took it over in epoch ${epoch}.`),
+  finishDraftFirst: 'First choose a peer below, or go back.',
+  ackCard: (peer: string, shard: number): string => `${peer} has shard ${shard}`,
+  mapCard: (peer: string): string => `${peer} sends its map`,
+  offerCard: (peer: string): string => `${peer} has room for a shard`,
+  operation: (operation: Operation): string =>
+    operation.kind === 'write' ? `write ${operation.key} = ${operation.value}` : `read ${operation.key}`,
+  queuePosition: (shard: number, position: number): string => `Shard ${shard}. Position ${position} in your queue.`,
+  ownedElsewhere: (shard: number, owner: string): string => `Your map has shard ${shard} at ${owner}.`,
+  outgoing: (shard: number, to: string): string => `Shard ${shard} has left. ${to} may have it, or not yet.`,
+  incoming: (shard: number): string => `Shard ${shard} is on its way to you.`,
+  reply: (reply: Reply): string => (reply.kind === 'stored' ? `stored ${reply.key}` : `${reply.key} is ${reply.value}`),
+}
+
+const drawing = {
+  title: 'Keys 00 to 99, ten shards',
+  legend: (ms: number): string => `bars: requests in ${formatSecondsWithUnit(ms)}`,
+  owned: 'yours',
+  picked: 'to ?',
+  outgoing: 'sent',
+  incoming: 'due',
+  awaitingAck: (to: string, count: number): string => `sent to ${to} ${formatTimes(count)}, no ack yet`,
+  queue: (queueLength: number, ms: number): string =>
+    `Your queue: ${queueLength} waiting, ${formatSecondsWithUnit(ms)}`,
+  emptyQueue: 'Your queue is empty',
+  unservable: (count: number): string => `${count} ${count === 1 ? 'waits' : 'wait'} for a shard that you do not serve`,
+  helpsLater: (shard: number): string => `Nobody waits for shard ${shard}: moving it helps only later`,
+  delaysClients: (shard: number): string => `Clients of shard ${shard} wait until it has arrived`,
+  movesHotShard: (shard: number): string => `Shard ${shard} is hot: it may overload its next owner`,
+  hotSpotRemedy: 'Only a replica or smaller shards would help',
+  summary: (loads: readonly { shard: number; load: number }[]): string =>
+    loads.length === 0
+      ? 'You own none of the ten shards.'
+      : `You own ${loads.map(({ shard, load }) => `shard ${shard}, requested ${formatTimes(load)}`).join('; ')}.`,
+}
+
+const buttons = {
+  shardField: 'Shard',
+  pickShard: 'Move a shard',
+  shardOption: (shard: number): string => `Move ${shard}`,
+  onlyShard: 'your only one',
+  queued: (count: number): string => `${count} queued`,
+  sendShard: 'Send the shard',
+  to: (peer: string): string => `to ${peer}`,
+  peerLoad: (shards: number, hasOffered: boolean): string => (hasOffered ? 'offers help' : formatShardCount(shards)),
+  redirected: (count: number): string => `${count} redirected`,
+  silent: 'silent',
+  offerHelp: 'Offer help',
+  requestsShard: 'ask for a shard',
+  sendOffer: 'Send the offer',
+  cancel: 'Back',
+  keepServing: (shard: number): string => `Still serve ${shard}`,
+  fromOldCopy: 'from old copy',
+  warnTwoOwners: (to: string): string => `${to} will never see these writes. Press again to serve anyway.`,
+  takeOver: 'Take over',
+  andServe: 'and serve it',
+  warnStaleCopy: 'You had this epoch already: newer writes would be lost. Press again to take it anyway.',
+  acknowledgeOnly: 'Acknowledge only',
+  installsNothing: 'take nothing',
+  warnLastCopy: 'You do not have it, and the sender will delete its copy. Press again to acknowledge anyway.',
+  deleteCopy: 'Delete your copy',
+  endsMove: 'the move is over',
+  serve: 'Serve',
+  serviceTime: (ms: number): string => `takes ${formatSecondsWithUnit(ms)}`,
+  redirect: 'Redirect',
+  mergeMap: 'Update your map',
+  higherEpochWins: 'the higher epoch wins',
+  resend: 'Send it again',
+  sendMap: 'Send your map',
+  toAll: 'to all',
+  overloadThreshold: 'Move at queue length',
+}
+
+const refusals: MissionRefusalFormatters<Sharding['refusal']> = {
+  'desk-busy': () => 'You are still serving a request.',
+  'not-here': () => 'You do not have this shard.',
+  'no-other-owner': () => 'No other node is known to serve this shard.',
+  'one-at-a-time': () => 'Another shard is still moving.',
+  'nothing-in-hand': () => 'First pick a shard, or choose to offer help.',
+  'nothing-leaves': () => 'No such move is in progress.',
+}
+
+const invariantText: Record<InvariantId, InvariantText> = {
+  // The shared text recommends majority quorums, which this protocol does not have.
+  linearizable: {
+    ...invariants.linearizable,
+    prevention: 'Serve a shard only while you own it, and never replace it with an older copy.',
+  },
+  'one-owner': {
+    statement: 'A shard has one owner in each epoch.',
+    prevention: 'Move only a shard that you own, and take over only an epoch that is new to you.',
+    sentence: values =>
+      `${values['first']} and ${values['second']} both owned shard ${values['range']} in epoch ${values['epoch']}.`,
+  },
+  'no-old-owner': {
+    statement: 'Once the new owner of a shard has answered, no earlier owner does.',
+    prevention: 'Stop serving a shard before you send it, and never take over an old copy.',
+    sentence: values =>
+      `${values['node']} answered for shard ${values['range']} in epoch ${values['epoch']}, after ${values['newer']} had answered for it in epoch ${values['newerEpoch']}.`,
+  },
+  'no-lost-range': {
+    statement: 'No shard is lost in a move: it is always on some disk.',
+    prevention: 'Keep your copy until the new owner acknowledges it, and persist a shard before you acknowledge it.',
+    sentence: values =>
+      `${values['node']} deleted its copy of shard ${values['range']}. ${formatSecondsWithUnit(GRACE_MS)} later no other node had taken it over.`,
+  },
+}
+
+function describeMessage(message: Message): string {
+  switch (message.kind) {
+    case 'move':
+      return `shard ${message.shard.range} (epoch ${message.shard.epoch})`
+    case 'have':
+      return `an acknowledgement of shard ${message.range} (epoch ${message.epoch})`
+    case 'map':
+      return 'a shard map'
+    case 'help':
+      return 'an offer of help'
+  }
+}
+
+const facts: FactText<Sharding> = {
+  acted(node, action) {
+    switch (action.kind) {
+      case 'serve':
+        return `${node} serves a client.`
+      case 'redirect':
+        return `${node} redirects a client to the owner on its map.`
+      case 'pick':
+        return `${node} picks shard ${action.range} to move.`
+      case 'give':
+        return `${node} stops serving the shard and moves it to ${action.to}.`
+      case 'volunteer':
+        return `${node} decides to offer help.`
+      case 'offer':
+        return `${node} offers help to ${action.to}.`
+      case 'put-back':
+        return `${node} cancels its choice.`
+      case 'serve-on':
+        return `${node} keeps serving the shard that it has sent.`
+      case 'take':
+        return `${node} takes over the shard.`
+      case 'confirm':
+        return `${node} acknowledges the shard without installing it.`
+      case 'forget':
+        return `${node} deletes its old copy.`
+      case 'forget-early':
+        return `${node} deletes its copy without waiting for an acknowledgement.`
+      case 'learn':
+        return `${node} updates its map.`
+      case 'repeat':
+        return `${node} retransmits the shard.`
+      case 'tell':
+        return `${node} sends its map to all peers.`
+      case 'set-line':
+        return `${node} will now move a shard when its queue length reaches ${action.crowdedFrom}.`
+    }
+  },
+  sent: (from, to, message) => `${from} sends ${to} ${describeMessage(message)}.`,
+  delivered: (to, from, message) => `${to} receives ${describeMessage(message)} from ${from}.`,
+  timerFired: (node, timer) =>
+    ({
+      desk: `${node} is ready for the next request.`,
+      picked: `${node} has to choose the shard’s new owner.`,
+      volunteered: `${node} has to choose which peer to help.`,
+      surplus: `${node} may have more than its share of the load.`,
+      calm: `${node} has spare capacity.`,
+      repeat: `${node} has no acknowledgement of the shard that it sent.`,
+      tell: `${node} is due to send its map.`,
+    })[timer] ?? null,
+}
+
+const debrief = {
+  bets: {
+    noYes: ['No', 'Yes'],
+    arrived: (peer: string, shard: number): string => `Has ${peer} taken shard ${shard} over yet?`,
+    queueLength: (peer: string): string => `How many clients are in the queue of ${peer}?`,
+    queueLengthAnswers: ['None', '1 or 2', 'More'],
+    map: 'Is your map right about all ten shards?',
+  },
+  decision: {
+    moved: (shard: number, to: string, queueLength: number): string =>
+      `You moved shard ${shard} to ${to} while ${formatWaiting(queueLength)} in your queue.`,
+    offered: (to: string): string => `You offered help to ${to}.`,
+    take: (shard: number, epoch: number, highestEpoch: number): string =>
+      `You took shard ${shard} over in epoch ${epoch}. You ${formatOwnership(highestEpoch)}.`,
+    confirm: (shard: number, epoch: number, highestEpoch: number): string =>
+      `You only acknowledged shard ${shard} in epoch ${epoch}. You ${formatOwnership(highestEpoch)}.`,
+    keptServing: (shard: number): string => `You went on serving shard ${shard} after it had left.`,
+  },
+  believed: {
+    serving: (shard: number): string => `You served shard ${shard}.`,
+    owner: (shard: number, owner: string): string => `Your map had shard ${shard} at ${owner}.`,
+    sent: (shard: number, to: string): string => `You sent shard ${shard} to ${to}.`,
+    idle: 'Your queue was empty.',
+    queue: (count: number): string => `${count} waited in your queue.`,
+    hotSpot: (count: number): string => `${count} waited for your only shard.`,
+  },
+  actual: {
+    down: (node: string): string => `${node} was not running.`,
+    load: (node: string, queueLength: number, shards: number, shardsOnMap: number): string =>
+      `${node} owned ${formatShardCount(shards)}${shardsOnMap === shards ? '' : ` (your map said ${shardsOnMap})`}, and ${formatWaiting(queueLength)} there.`,
+    movedOnlyShard: (to: string): string => `It was your only shard: the work only moved to ${to}.`,
+    movedHotSpot: (to: string): string => `It was your only shard: the queue only moved to ${to}.`,
+    movedHotShard: (to: string): string => `It was hot, and took its queue to ${to}. Move a cold one.`,
+    helpedLater: (to: string): string =>
+      `Nobody waited for that shard, so your queue stayed. ${to} had room for later clients.`,
+    hotSpotRemedy: 'It needed a replica or a split.',
+    queue: (node: string, count: number): string => `At ${node}, ${formatWaiting(count)}.`,
+    idle: (node: string): string => `The queue of ${node} was empty.`,
+    newestCopy: 'It was the newest copy.',
+    staleCopy: 'It was an old copy, without the writes since then.',
+    alsoServedBy: (node: string): string => `${node} served it too.`,
+    notArrived: (node: string): string => `${node} did not have it yet.`,
+    onNoDisk: 'It was on no disk.',
+    heldBy: (node: string): string => `${node} had it.`,
+    mapCorrect: 'No shard was with another owner.',
+    mapStale: (shard: number, ownerOnMap: string, owner: string): string =>
+      `Shard ${shard} was at ${owner}, not at ${ownerOnMap}.`,
+    peer: (shards: number, queueLength: number): string =>
+      `It had ${formatShardCount(shards)}; ${formatWaiting(queueLength)}.`,
+  },
+  botLog: {
+    move: (shard: number, to: string): string => `I move shard ${shard} to ${to}.`,
+    keepServing: (shard: number): string => `Shard ${shard} is on its way. I serve it meanwhile.`,
+    deleteCopy: (shard: number, hasArrived: boolean): string =>
+      `Shard ${shard} ${hasArrived ? 'has arrived' : 'is sent'}. I delete my copy.`,
+    take: (shard: number, epoch: number, highestEpoch: number): string =>
+      `Shard ${shard} comes in epoch ${epoch}. I ${formatOwnership(highestEpoch)}. I take it over.`,
+    confirm: (shard: number, epoch: number, highestEpoch: number): string =>
+      `Shard ${shard} comes in epoch ${epoch}. I ${formatOwnership(highestEpoch)}. I only acknowledge it.`,
+    keepAll: (shards: number): string => `My queue is long. I keep my ${shards} shards.`,
+  },
+}
+
+export const english = {
+  title: 'Shard or replicate?',
+  lesson,
+  view,
+  drawing,
+  buttons,
+  refusals,
+  counterfactual: {
+    question: 'What would replication have changed?',
+    answer: (round: ReplyCounts, fork: ReplyCounts): string =>
+      `As played: ${formatReplyCounts(round)}. Played again by bots that replicate the hot shard instead of moving any: ${formatReplyCounts(fork)}. ${
+        fork.wrong > 0
+          ? 'A replica shares the reads, but it lags, and each write is done twice.'
+          : 'A replica shares the reads, but each write is done twice.'
+      }`,
+  },
+  misconceptions: {
+    'copy-then-stop': 'I serve the shard until the new owner has it. Then nobody has to wait.',
+    'take-again': 'The same shard twice? Taking it again can do no harm.',
+    'old-copy-will-do': 'I do not have this shard, so any copy of it is better than none.',
+    'send-once': 'I have sent the shard, so I no longer need my copy.',
+    'keeps-all': 'Moving costs time. I keep what I have.',
+  },
+  rules: {
+    learn: 'Merge each map that you receive: for every shard, the higher epoch wins.',
+    take: 'Take over a shard if its epoch is higher than any in which you have owned it.',
+    confirm: 'If the epoch is not new to you, acknowledge the shard without installing it.',
+    forget: 'Delete your copy when the new owner acknowledges the shard.',
+    serve: (time: DurationFormatter) => `Serve your queue in order, one request every ${time('serviceTimeMs')}.`,
+    redirect: 'Redirect clients to the owner of their shard.',
+    pick: 'If your queue is long, or a peer with far fewer shards offers help, move a cold shard. If no client is waiting for that shard, the move helps only later.',
+    give: 'Move the shard to a peer that offered help, or else to the least busy peer.',
+    volunteer: (time: DurationFormatter) => `If no request has had to queue for ${time('idleAfterMs')}, offer help.`,
+    offer: 'Offer help to the peer that seems busiest, judging by its shards and your redirects to it.',
+    repeat: (time: DurationFormatter) =>
+      `Retransmit a shard every ${time('moveRetryMs')} until its new owner acknowledges it.`,
+    tell: (time: DurationFormatter) => `Send your map to all peers every ${time('gossipIntervalMs')}.`,
+  },
+  invariants: invariantText,
+  facts,
+  debrief,
+  metrics: {
+    p95: 'Latency (p95)',
+    busiest: 'Busiest node’s share',
+    hops: 'Redirects per request',
+    recovery: 'Shard recovery time',
+  },
+}
+
+/** The text of the mission in any language. */
+export type ShardingText = TranslatedText<typeof english>
