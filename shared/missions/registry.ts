@@ -70,7 +70,7 @@ export const missionRegistry: { readonly [id: string]: MissionEntry } = {
   ),
   lease: register(
     () => import('./lease/index.ts'),
-    () => import('./lease/words/es.ts'),
+    () => import('./lease/es.ts'),
     lease,
   ),
   'exactly-once': register(

@@ -1,106 +1,151 @@
-import { factsIn } from '../tell-facts.ts'
-import { usualLimits } from '../usual/limits.ts'
-import { usualPace } from '../usual/pace.ts'
-import { wordedIn } from '../worded.ts'
-import type { Mission } from '../../sim/model/mission.ts'
-import { allows } from './allows.ts'
-import { chaos } from './chaos.ts'
-import { invariants } from './claims/index.ts'
-import { metrics } from './figures.ts'
-import { locking } from './locking.ts'
-import { misconceptions } from './misconceptions.ts'
-import { actionsIn, levels, rules } from './rules.ts'
-import { betsIn } from './shown/bets.ts'
-import { botLogIn } from './shown/diary.ts'
-import { fileDrawing } from './shown/file-drawing.ts'
-import { debriefIn } from './shown/hindsight.ts'
-import { lockDrawing } from './shown/lock-drawing.ts'
-import { tellingIn } from './shown/view.ts'
-import { workerDrawing } from './shown/worker-drawing.ts'
-import { aboutOf as subject, timers, arrive, cast, roleOf, state, timings } from './state.ts'
-import type { Lease } from './types.ts'
-import { english } from './words/en.ts'
-import type { LeaseWords } from './words/en.ts'
-import { workload } from './workload.ts'
+// The mission `lease`: a distributed lock with leases and fencing tokens. Start reading at protocol.ts.
+
+import type { LockTracker, Mission } from '../../sim/model/mission.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
+import { defineMission } from '../kit/define-mission.ts'
+import type { WorkloadDefinition } from '../kit/define-mission.ts'
+import { createButtons } from './buttons.ts'
+import { createDebrief } from './debrief.ts'
+import { english } from './en.ts'
+import type { LeaseText } from './en.ts'
+import { invariants } from './invariants.ts'
+import { metrics } from './metrics.ts'
+import { protocol } from './protocol.ts'
+import { assignRoles, fileServer, lockService, nodesWithRole, timings } from './state.ts'
+import type { Lease } from './state.ts'
+import { createView } from './view.ts'
+
+const CLIENTS_PER_NODE = 9
+
+/** Many clients with long think times, so that a slow cluster receives as many requests as a fast one. */
+const workload: WorkloadDefinition<Lease> = {
+  clientCount: nodes => CLIENTS_PER_NODE * nodes,
+  thinkTimeMs: () => [280_000, 320_000],
+  // Some clients start at once, so that the workers do not begin the round idle.
+  firstRequestByMs: client => (client % CLIENTS_PER_NODE === 0 ? 5_000 : null),
+  // More than four leases: two other workers may come first, one holder may pause, and a write may be lost.
+  deadlineMs: 180_000,
+  contactNodes: roles => nodesWithRole('worker', roles),
+  operation: (_client, _n, _rng, _session, _timings, roles) => ({
+    kind: 'add',
+    needs: [lockService(roles), fileServer(roles)],
+  }),
+  dependencies: ({ needs }) => ({ nodes: needs }),
+}
+
+const holderIsWorking = { kind: 'holder-at-work' } as const
+const uniformDelay = { shape: 'uniform', correlation: 0 } as const
+const duplicateToFileServer = {
+  do: 'fault',
+  type: 'duplicate',
+  params: { from: ['all'], to: ['file'], share: 100 },
+  durationMs: 280_000,
+} as const
 
 /**
- * Is the lock still mine? A lease frees a lock whose holder has gone (Gray and Cheriton, “Leases”, 1989). A holder that
- * was only asleep writes all the same, so each grant has a number that the file checks (the sequencers of Burrows, “The
- * Chubby lock service”, 2006; Kleppmann, “How to do distributed locking”, 2016).
+ * Throughout the round, each message to the file server arrives three times, and some of the duplicates are slow. They
+ * bring it stale tokens without making anyone wait. One holder is paused until its lease has expired. A later one
+ * writes in time, but its write is delayed by 40 s. The rest of the round lets the cluster work off its backlog.
  */
-const base: Omit<
-  Mission<Lease>,
-  | 'title'
-  | 'lesson'
-  | 'actions'
-  | 'refusals'
-  | 'view'
-  | 'describeMessage'
-  | 'describeRequest'
-  | 'describeReply'
-  | 'badge'
-> = {
-  id: 'lease',
-  version: 1,
-  nodes: { min: 4, defaultCount: 5, max: 7 },
-  timings,
-  assignRoles: cast,
-  lockTracker: locking,
-  speed: usualPace.speed,
-  // One turn with the lock is six ways through the network, and all others wait for it.
-  latency: { shape: 'log-normal', medianMs: 1_000, leastMs: 700, mostMs: 2_000 },
-  initialState: state,
-  messages: {
-    ask: { glyph: 'R', family: 'ask', name: 'ACQUIRE', subject },
-    wait: { glyph: 'W', family: 'answer', name: 'WAIT', subject, isHollow: () => true },
-    granted: { glyph: 'Y', family: 'answer', name: 'GRANTED', subject },
-    free: { glyph: 'U', family: 'beat', name: 'RELEASE', subject },
-    read: { glyph: 'Q', family: 'ask', name: 'READ', subject },
-    copy: { glyph: 'V', family: 'answer', name: 'COPY', subject },
-    write: { glyph: 'S', family: 'order', name: 'WRITE', subject },
-    stored: { glyph: 'K', family: 'answer', name: 'STORED', subject },
-    'too-old': { glyph: 'N', family: 'answer', name: 'TOO_OLD', subject, isHollow: () => true },
+const plan: readonly MissionStep[] = [
+  { ...duplicateToFileServer, atMs: 0 },
+  { ...duplicateToFileServer, atMs: 500 },
+  {
+    do: 'fault',
+    atMs: 1_000,
+    jitterMs: 10_000,
+    type: 'latency',
+    params: { from: ['all'], to: ['file'], ...uniformDelay, extraMs: 34_000, spreadMs: 6_000, share: 30 },
+    durationMs: 269_000,
   },
-  onDelivery: arrive,
-  timers,
-  rules,
-  levels,
-  misconceptions,
-  workload,
-  dependencies: ({ needs }) => ({ nodes: needs }),
-  // To grant early or to write late serves a few more customers, and must not pay.
-  pay: {
-    wrongCosts: 6,
-    payer: ({ values }) => String(values['store'] ?? values['lock'] ?? values['node']),
-    partners: ['lock', 'file'],
+  {
+    do: 'fault',
+    atMs: 20_000,
+    jitterMs: 10_000,
+    when: holderIsWorking,
+    type: 'pause',
+    params: { nodes: ['holder'] },
+    durationMs: 40_000,
   },
-  invariants,
-  metrics,
-  allowsClockFaults: false,
-  faultPlan: chaos,
-  randomFaultLimits: usualLimits,
-  allows,
+  {
+    do: 'fault',
+    atMs: 100_000,
+    jitterMs: 10_000,
+    when: holderIsWorking,
+    type: 'latency',
+    params: { from: ['holder'], to: ['file'], ...uniformDelay, extraMs: 40_000, spreadMs: 0, share: 100 },
+    durationMs: 30_000,
+  },
+]
+
+interface LockTrackerState {
+  holder: NodeId | null
+  isWorking: boolean
+  /** The workers that have requested the lock manually, and so must be played by students. */
+  students: { [node: NodeId]: true }
+  everPaused: { [node: NodeId]: true }
 }
 
-const DRAWINGS = { worker: workerDrawing, lock: lockDrawing, file: fileDrawing }
-
-/** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function leaseIn(words: LeaseWords): Mission<Lease> {
-  return {
-    ...base,
-    ...wordedIn(base, words),
-    title: words.title,
-    lesson: words.lesson,
-    actions: actionsIn(words.keys),
-    refusals: words.refusals,
-    bets: betsIn(words.debrief),
-    debrief: debriefIn(words.debrief),
-    botLog: botLogIn(words.debrief),
-    describeFact: factsIn(words.facts),
-    drawing: (self, canvas) => DRAWINGS[roleOf(self)](self, canvas, words.drawn),
-    ...tellingIn(words.screen),
-  }
+/**
+ * Tracks the lock holder for the fault plan. If students play workers, the plan waits for one of them, preferably one
+ * who has not been paused yet. A fault that hit a bot would deprive them of the experience that the mission is about.
+ */
+const lockTracker: LockTracker = {
+  init: (): LockTrackerState => ({ holder: null, isWorking: false, students: {}, everPaused: {} }),
+  fold(state: LockTrackerState, fact) {
+    if (fact.kind === 'seat-changed') delete state.students[fact.node]
+    if (fact.kind === 'paused') state.everPaused[fact.node] = true
+    if ((fact.kind === 'paused' || fact.kind === 'crashed') && fact.node === state.holder) state.isWorking = false
+    if (fact.kind !== 'acted') return
+    const { node, rule, action } = fact
+    if (action.kind === 'ask' && rule === null) state.students[node] = true
+    if (action.kind === 'take') state.holder = node
+    if (node === state.holder) state.isWorking = action.kind === 'begin'
+  },
+  holder: ({ holder }: LockTrackerState) => holder,
+  isInCriticalSection({ holder, isWorking, students, everPaused }: LockTrackerState) {
+    const neverPaused = Object.keys(students).filter(node => everPaused[node] === undefined)
+    const targets = neverPaused.length > 0 ? neverPaused : Object.keys(students)
+    return isWorking && (targets.length === 0 || targets.includes(holder ?? ''))
+  },
 }
 
-export const lease = leaseIn(english)
-export { lease as mission, leaseIn as createMission }
+export const createMission = (t: LeaseText): Mission<Lease> =>
+  defineMission<Lease>(t, {
+    id: 'lease',
+    version: 1,
+    setup: {
+      nodes: { min: 4, defaultCount: 5, max: 7 },
+      timings,
+      assignRoles,
+      // Faster than the default, because one turn with the lock takes six messages and all other workers wait for it.
+      latency: { shape: 'log-normal', medianMs: 1_000, leastMs: 700, mostMs: 2_000 },
+    },
+    protocol,
+    workload,
+    faults: {
+      plan,
+      randomLimits: DEFAULT_FAULT_LIMITS,
+      // Leases are safe only if all clocks run at the same rate.
+      allowsClockFaults: false,
+      lockTracker,
+    },
+    scoring: {
+      invariants,
+      metrics,
+      // Granting early or writing late serves a few more clients, so the penalty must outweigh that gain.
+      pay: {
+        wrongCosts: 6,
+        payer: ({ values }) => String(values['store'] ?? values['lock'] ?? values['node']),
+        partners: ['lock', 'file'],
+      },
+    },
+    buttons: createButtons(t.buttons),
+    view: createView(t),
+    debrief: createDebrief(t.debrief),
+  })
+
+export const lease = createMission(english)
+export { lease as mission }

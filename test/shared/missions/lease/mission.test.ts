@@ -6,8 +6,8 @@ import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { groundTruthOf } from '#shared/debrief/truth.ts'
 import { missions } from '#shared/missions/index.ts'
-import { COUNT_START, cast } from '#shared/missions/lease/state.ts'
-import type { Message, Self } from '#shared/missions/lease/types.ts'
+import { assignRoles, INITIAL_COUNT } from '#shared/missions/lease/state.ts'
+import type { Message, Self } from '#shared/missions/lease/state.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import { nodeIds, specialSeatOf } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -19,13 +19,13 @@ import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 
 const mission = missions['lease']!
-const none = { message: null, request: null, pinnedMessage: null, lastColumn: null }
+const noSelection = { message: null, request: null, pinnedMessage: null, lastColumn: null }
 const IDS = nodeIds(4)
 
-/** A is the lock, C the file, B and D work. Every message takes 1 s, and no clock shows what another does. */
-function office(students: readonly string[]) {
+/** A is the lock service, C the file server, and B and D are workers. Messages take 1 s, and all clocks differ. */
+function startCluster(students: readonly string[]) {
   const facts: Fact[] = []
-  const scenario: Mission = {
+  const busyMission: Mission = {
     ...mission,
     workload: {
       ...mission.workload,
@@ -36,21 +36,21 @@ function office(students: readonly string[]) {
   }
   const playedBy = IDS.map(id => (students.includes(id) ? ('student' as const) : ('bot' as const)))
   const settings = {
-    ...createSettings(scenario, 1, 4, 300_000, 'L2', playedBy),
+    ...createSettings(busyMission, 1, 4, 300_000, 'L2', playedBy),
     turn: 0,
     latency: { shape: 'constant', ms: 1_000 } as const,
     clockOffsetsMs: [5_000, -5_000, 0, 2_000],
   }
-  const earned = watchEarned(scenario, { seed: 1, settings })
+  const earned = watchEarned(busyMission, { seed: 1, settings })
   const sink = (fact: Fact): void => {
     facts.push(fact)
     earned.onFact(fact)
   }
-  const sim = startSimulation({ mission: scenario, faults, sink }, 1, settings)
+  const sim = startSimulation({ mission: busyMission, faults, sink }, 1, settings)
   const self = (id: string) => sim.self(IDS.indexOf(id)) as Self
   const wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms)
-  const keys = (id: string) => {
-    const { dock, cards } = buildActionPanel(scenario, self(id), 'L2', none, null)
+  const buttonsOf = (id: string) => {
+    const { dock, cards } = buildActionPanel(busyMission, self(id), 'L2', noSelection, null)
     return [...cards.flatMap(({ state, buttons }) => (state === 'hot' ? buttons : [])), ...dock]
   }
   function until(holds: () => boolean): void {
@@ -63,236 +63,249 @@ function office(students: readonly string[]) {
     self,
     wait,
     until,
-    labels: (id: string) => keys(id).map(({ label }) => label),
-    /** Waits for a key, and presses it. */
+    labels: (id: string) => buttonsOf(id).map(({ label }) => label),
+    /** Waits until the button is offered, and presses it. */
     press(id: string, kind: string): void {
-      const find = () => keys(id).find(({ action }) => action.kind === kind)
+      const find = () => buttonsOf(id).find(({ action }) => action.kind === kind)
       until(() => find() !== undefined)
       const seat = IDS.indexOf(id)
-      const read = parseAction({ mission: scenario, sim }, seat, find()!.action as never)
-      if (read.ok) sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action: read.action })
+      const parsed = parseAction({ mission: busyMission, sim }, seat, find()!.action as never)
+      if (parsed.ok) sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action: parsed.action })
     },
     fault: (type: string, params: Json, durationMs: number) =>
       sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: `${type} ${sim.world.nowMs}`, type, params, durationMs }),
-    heard: (id: string, kind: Message['kind']) => self(id).inbox.some(({ body }) => body.kind === kind),
-    served: () => facts.filter(({ kind }) => kind === 'replied').length,
-    broken: () => [...new Set(facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : [])))],
+    hasReceived: (id: string, kind: Message['kind']) => self(id).inbox.some(({ body }) => body.kind === kind),
+    replyCount: () => facts.filter(({ kind }) => kind === 'replied').length,
+    violated: () => [...new Set(facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : [])))],
     headline: (id: string) => mission.debrief!.surprise(self(id), groundTruthOf(sim))?.headline.join(' '),
-    wrongAt: (id: string) => earned.result(sim.world.nowMs).seats[IDS.indexOf(id)]! < 0,
+    isPenalised: (id: string) => earned.result(sim.world.nowMs).seats[IDS.indexOf(id)]! < 0,
   }
 }
-type Office = ReturnType<typeof office>
+type Cluster = ReturnType<typeof startCluster>
 
-/** B gets the lock first, reads, and sleeps for 45 s in the midst of its work. */
-function withSleeper(...others: string[]): Office {
-  const at = office(['B', 'D', ...others])
-  at.press('B', 'ask')
-  at.until(() => (at.self('B').memory.held?.job ?? null) !== null)
-  at.fault('pause', { nodes: ['B'] }, 45_000)
-  return at
+/** B acquires the lock, reads, and is paused for 45 s during its work. */
+function startWithPausedHolder(...otherStudents: string[]): Cluster {
+  const cluster = startCluster(['B', 'D', ...otherStudents])
+  cluster.press('B', 'ask')
+  cluster.until(() => (cluster.self('B').memory.lease?.batch ?? null) !== null)
+  cluster.fault('pause', { nodes: ['B'] }, 45_000)
+  return cluster
 }
-/** D gets the lock when B's lease is over, and its read reaches the file. */
-function overtaken(at: Office): void {
-  at.press('D', 'ask')
-  at.until(() => at.self('C').disk.fence === 2)
+/** D acquires the lock after B's lease has expired, and its read raises the fence to 2. */
+function raiseFence(cluster: Cluster): void {
+  cluster.press('D', 'ask')
+  cluster.until(() => cluster.self('C').disk.fence === 2)
 }
 
-describe('the holder that sleeps', () => {
-  test('wakes sure of its lock, with its clock against it, and all three keys', () => {
-    const at = withSleeper()
-    at.wait(46_000)
-    expect(mission.drawing!(at.self('B'), CANVASES[0], null).summary).toMatch(/the lock is yours.* 10 s past its end/)
-    expect(mission.drawing!(at.self('B'), CANVASES[0], null).marks).toContainEqual(
+describe('a paused holder', () => {
+  test('resumes with an expired lease in memory, and can write, reacquire or release', () => {
+    const cluster = startWithPausedHolder()
+    cluster.wait(46_000)
+    expect(mission.drawing!(cluster.self('B'), CANVASES[0], null).summary).toMatch(
+      /the lock is yours.* 10 s past its end/,
+    )
+    expect(mission.drawing!(cluster.self('B'), CANVASES[0], null).marks).toContainEqual(
       expect.objectContaining({ text: 'you were not there' }),
     )
-    expect(at.labels('B')).toEqual([expect.stringMatching(/^Write \d/), 'Ask A again', 'Give it back'])
+    expect(cluster.labels('B')).toEqual([expect.stringMatching(/^Write \d/), 'Ask A again', 'Give it back'])
   })
 
-  test('is stopped by a token that the file has only seen in a read, and pays alone', () => {
-    const at = withSleeper()
-    overtaken(at)
-    at.press('B', 'write')
-    at.until(() => at.heard('B', 'too-old'))
-    expect([at.self('C').disk.count, at.broken(), at.wrongAt('B'), at.wrongAt('C')]).toEqual([
-      COUNT_START,
+  test("is fenced off by the next holder's read, and is the only node penalised", () => {
+    const cluster = startWithPausedHolder()
+    raiseFence(cluster)
+    cluster.press('B', 'write')
+    cluster.until(() => cluster.hasReceived('B', 'too-old'))
+    expect([
+      cluster.self('C').disk.count,
+      cluster.violated(),
+      cluster.isPenalised('B'),
+      cluster.isPenalised('C'),
+    ]).toEqual([INITIAL_COUNT, ['lease-kept'], true, false])
+    expect(cluster.headline('B')).toMatch(/too late\. The token of the file stopped you\./)
+  })
+
+  test('writes without losing an update if the file server has seen no higher token', () => {
+    const cluster = startWithPausedHolder()
+    cluster.press('B', 'write')
+    cluster.until(() => cluster.hasReceived('B', 'stored'))
+    expect([cluster.violated(), cluster.headline('B')]).toEqual([
       ['lease-kept'],
-      true,
-      false,
+      expect.stringContaining('Nothing stopped you.'),
     ])
-    expect(at.headline('B')).toMatch(/too late\. The token of the file stopped you\./)
   })
 
-  test('is not stopped while nobody else has come, and nothing is lost', () => {
-    const at = withSleeper()
-    at.press('B', 'write')
-    at.until(() => at.heard('B', 'stored'))
-    expect([at.broken(), at.headline('B')]).toEqual([['lease-kept'], expect.stringContaining('Nothing stopped you.')])
+  test('causes a lost update if the file server accepts its write, which penalises the file server', () => {
+    const cluster = startWithPausedHolder('C')
+    raiseFence(cluster)
+    cluster.press('B', 'write')
+    cluster.press('C', 'accept')
+    cluster.press('D', 'write')
+    cluster.press('C', 'accept')
+    cluster.until(() => cluster.hasReceived('D', 'stored'))
+    expect([cluster.violated(), cluster.isPenalised('C')]).toEqual([
+      ['lease-kept', 'fencing-monotonic', 'no-lost-update'],
+      true,
+    ])
+    expect(cluster.headline('C')).toBe('You accepted token 1. You had seen token 2.')
   })
 
-  test('loses an add where the file lets it in, and the file pays', () => {
-    const at = withSleeper('C')
-    overtaken(at)
-    at.press('B', 'write')
-    at.press('C', 'accept')
-    at.press('D', 'write')
-    at.press('C', 'accept')
-    at.until(() => at.heard('D', 'stored'))
-    expect([at.broken(), at.wrongAt('C')]).toEqual([['lease-kept', 'fencing-monotonic', 'no-lost-update'], true])
-    expect(at.headline('C')).toBe('You accepted token 1. You had seen token 2.')
-  })
-
-  test('is stopped by a file that has lost its power meanwhile', () => {
-    const at = withSleeper()
-    overtaken(at)
-    at.wait(250)
-    at.fault('power-cut', { nodes: ['C'] }, 1_000)
-    at.wait(1_500)
-    at.press('B', 'write')
-    at.until(() => at.heard('B', 'too-old'))
-    expect(at.self('C').disk.count).toBe(COUNT_START)
+  test('is still fenced off after a power failure of the file server', () => {
+    const cluster = startWithPausedHolder()
+    raiseFence(cluster)
+    cluster.wait(250)
+    cluster.fault('power-cut', { nodes: ['C'] }, 1_000)
+    cluster.wait(1_500)
+    cluster.press('B', 'write')
+    cluster.until(() => cluster.hasReceived('B', 'too-old'))
+    expect(cluster.self('C').disk.count).toBe(INITIAL_COUNT)
   })
 })
 
-describe('a write without an answer', () => {
+describe('an unacknowledged write', () => {
   test.each([
-    ['its answer', { from: ['C'], to: ['B'] }],
+    ['the acknowledgement', { from: ['C'], to: ['B'] }],
     ['the write', { from: ['B'], to: ['C'] }],
-  ])('adds once for each client where %s is lost', (_what, way) => {
-    const at = office(['B', 'D'])
-    at.press('B', 'ask')
-    at.until(() => (at.self('B').memory.held?.job ?? null) !== null)
-    at.fault('one-way', way, 38_000)
-    at.press('B', 'write')
-    at.press('B', 'ask')
-    at.until(() => at.served() > 0 || at.labels('B').some(label => label.startsWith('Write')))
-    if (at.served() === 0) at.press('B', 'write')
-    at.until(() => at.served() > 0)
-    expect([at.self('C').disk.count - COUNT_START, at.broken()]).toEqual([at.served(), []])
+  ])('increments once per request if %s is lost', (_lost, link) => {
+    const cluster = startCluster(['B', 'D'])
+    cluster.press('B', 'ask')
+    cluster.until(() => (cluster.self('B').memory.lease?.batch ?? null) !== null)
+    cluster.fault('one-way', link, 38_000)
+    cluster.press('B', 'write')
+    cluster.press('B', 'ask')
+    cluster.until(() => cluster.replyCount() > 0 || cluster.labels('B').some(label => label.startsWith('Write')))
+    if (cluster.replyCount() === 0) cluster.press('B', 'write')
+    cluster.until(() => cluster.replyCount() > 0)
+    expect([cluster.self('C').disk.count - INITIAL_COUNT, cluster.violated()]).toEqual([cluster.replyCount(), []])
   })
 
-  test('that left in time and arrives late is stopped by the token, and its worker is told so', () => {
-    const at = office(['B', 'D'])
-    at.press('B', 'ask')
-    at.until(() => (at.self('B').memory.held?.job ?? null) !== null)
+  test('is fenced off if it was sent in time but delayed, and the debrief says so', () => {
+    const cluster = startCluster(['B', 'D'])
+    cluster.press('B', 'ask')
+    cluster.until(() => (cluster.self('B').memory.lease?.batch ?? null) !== null)
     const slow = { shape: 'constant', extraMs: 40_000, spreadMs: 0, share: 100, correlation: 0 }
-    at.fault('latency', { from: ['B'], to: ['C'], ...slow }, 40_000)
-    at.press('B', 'write')
-    overtaken(at)
-    at.until(() => at.heard('B', 'too-old'))
-    expect([at.headline('B'), at.broken()]).toEqual([expect.stringContaining('in time, and it arrived late'), []])
+    cluster.fault('latency', { from: ['B'], to: ['C'], ...slow }, 40_000)
+    cluster.press('B', 'write')
+    raiseFence(cluster)
+    cluster.until(() => cluster.hasReceived('B', 'too-old'))
+    expect([cluster.headline('B'), cluster.violated()]).toEqual([
+      expect.stringContaining('in time, and it arrived late'),
+      [],
+    ])
   })
 })
 
-describe('the lock', () => {
-  test('a second grant on a stale ask of the holder, handed back, does not end its first lease', () => {
-    const at = office(['A', 'B', 'D'])
+describe('the lock service', () => {
+  test("violates one-holder if it treats a declined grant for a stale ACQUIRE as the end of the holder's lease", () => {
+    const cluster = startCluster(['A', 'B', 'D'])
     const slow = { shape: 'constant', extraMs: 30_000, spreadMs: 0, share: 100, correlation: 0 }
-    at.fault('latency', { from: ['B'], to: ['A'], ...slow }, 3_000)
-    at.press('B', 'ask')
-    at.press('A', 'grant')
-    at.until(() => at.labels('B').includes('Ask A again'))
-    at.press('B', 'ask')
-    at.press('A', 'grant')
-    at.press('A', 'grant')
-    at.until(() => at.self('A').disk.grant?.backMs !== null)
-    expect([at.self('A').disk.grant?.token, at.self('B').memory.held?.token]).toEqual([3, 2])
-    at.press('D', 'ask')
-    at.press('A', 'grant')
-    at.wait(500)
-    expect([at.broken(), at.wrongAt('A')]).toEqual([['one-holder'], true])
+    cluster.fault('latency', { from: ['B'], to: ['A'], ...slow }, 3_000)
+    cluster.press('B', 'ask')
+    cluster.press('A', 'grant')
+    cluster.until(() => cluster.labels('B').includes('Ask A again'))
+    cluster.press('B', 'ask')
+    cluster.press('A', 'grant')
+    cluster.press('A', 'grant')
+    cluster.until(() => cluster.self('A').disk.grant?.backMs !== null)
+    expect([cluster.self('A').disk.grant?.token, cluster.self('B').memory.lease?.token]).toEqual([3, 2])
+    cluster.press('D', 'ask')
+    cluster.press('A', 'grant')
+    cluster.wait(500)
+    expect([cluster.violated(), cluster.isPenalised('A')]).toEqual([['one-holder'], true])
   })
 
-  test('a worker counts from its ask, so it stops before the lock does, whose clock is 10 s ahead', () => {
-    const at = withSleeper()
-    const { fromMs, leaseMs } = at.self('A').disk.grant!
-    const [lock, worker] = [at.self('A'), at.self('B')]
-    expect(fromMs + leaseMs - lock.clockMs - (worker.memory.held!.endsMs - worker.clockMs)).toBe(1_000)
+  test('expires a lease later than its holder does, although its clock is 10 s ahead', () => {
+    const cluster = startWithPausedHolder()
+    const { fromMs, leaseMs } = cluster.self('A').disk.grant!
+    const [lock, worker] = [cluster.self('A'), cluster.self('B')]
+    expect(fromMs + leaseMs - lock.clockMs - (worker.memory.lease!.expiresAtMs - worker.clockMs)).toBe(1_000)
   })
 
-  test('a lost grant is said again with its token, and a crash of the lock frees nothing', () => {
-    const at = office(['B', 'D'])
-    at.press('B', 'ask')
-    at.fault('one-way', { from: ['A'], to: ['B'] }, 3_000)
-    at.wait(2_000)
-    at.fault('power-cut', { nodes: ['A'] }, 1_000)
-    at.wait(1_500)
-    at.press('D', 'ask')
-    at.wait(8_000)
-    expect([at.self('B').memory.held?.token, at.self('D').memory.place, at.broken()]).toEqual([1, 1, []])
+  test('resends a lost grant with the same token, and keeps the lease across a power failure', () => {
+    const cluster = startCluster(['B', 'D'])
+    cluster.press('B', 'ask')
+    cluster.fault('one-way', { from: ['A'], to: ['B'] }, 3_000)
+    cluster.wait(2_000)
+    cluster.fault('power-cut', { nodes: ['A'] }, 1_000)
+    cluster.wait(1_500)
+    cluster.press('D', 'ask')
+    cluster.wait(8_000)
+    expect([cluster.self('B').memory.lease?.token, cluster.self('D').memory.queuePosition, cluster.violated()]).toEqual(
+      [1, 1, []],
+    )
   })
 
-  test('to grant during a lease breaks a promise, and the late release of that lease frees nothing', () => {
-    const at = office(['A', 'B', 'D'])
-    at.press('B', 'ask')
-    at.press('A', 'grant')
-    at.press('D', 'ask')
-    at.press('A', 'queue')
-    at.press('A', 'next')
-    at.press('B', 'release')
-    at.wait(2_000)
-    expect([at.broken(), at.wrongAt('A')]).toEqual([['one-holder'], true])
-    expect(at.self('A').disk.grant).toMatchObject({ node: 'D', token: 2, backMs: null })
+  test('violates one-holder by granting during a lease, and ignores the late release of that lease', () => {
+    const cluster = startCluster(['A', 'B', 'D'])
+    cluster.press('B', 'ask')
+    cluster.press('A', 'grant')
+    cluster.press('D', 'ask')
+    cluster.press('A', 'queue')
+    cluster.press('A', 'next')
+    cluster.press('B', 'release')
+    cluster.wait(2_000)
+    expect([cluster.violated(), cluster.isPenalised('A')]).toEqual([['one-holder'], true])
+    expect(cluster.self('A').disk.grant).toMatchObject({ node: 'D', token: 2, backMs: null })
   })
 
-  test('the key for the next in line, pressed twice at a slow lock, grants once', () => {
-    const at = office(['A', 'B', 'D'])
+  test('grants once if it is slow and the button for the first waiter is pressed twice', () => {
+    const cluster = startCluster(['A', 'B', 'D'])
     for (const id of ['B', 'D']) {
-      at.press(id, 'ask')
-      at.press('A', 'queue')
+      cluster.press(id, 'ask')
+      cluster.press('A', 'queue')
     }
-    at.fault('slow-node', { nodes: ['A'], workMs: 2_000 }, 10_000)
-    at.press('A', 'next')
-    at.press('A', 'next')
-    at.wait(12_000)
-    expect([at.self('A').disk.grant?.token, at.broken()]).toEqual([1, []])
+    cluster.fault('slow-node', { nodes: ['A'], workMs: 2_000 }, 10_000)
+    cluster.press('A', 'next')
+    cluster.press('A', 'next')
+    cluster.wait(12_000)
+    expect([cluster.self('A').disk.grant?.token, cluster.violated()]).toEqual([1, []])
   })
 
   test.each([
     [1, true],
     [-1, false],
-  ])('a holder whose ask is %i ms younger than that of its lease may have a new one: %s', (byMs, may) => {
-    const at = office(['A', 'B', 'D'])
-    at.press('B', 'ask')
-    at.press('A', 'grant')
-    const lock = at.self('A')
-    const ask = lock.disk.grant!.ask + byMs
+  ])('may grant a new lease to the holder for an ACQUIRE that is %i ms newer: %s', (newerByMs, expected) => {
+    const cluster = startCluster(['A', 'B', 'D'])
+    cluster.press('B', 'ask')
+    cluster.press('A', 'grant')
+    const lock = cluster.self('A')
+    const ask = lock.disk.grant!.ask + newerByMs
     const isAllowed = (from: string): boolean => {
       const message = { n: 9, from, body: { kind: 'ask', ask, askedMs: ask }, atMs: lock.clockMs, handled: false }
       return mission.allows({ ...lock, inbox: [message] }, { on: 'message', message }, { kind: 'grant', letter: 9 })
     }
-    expect([isAllowed('B'), isAllowed('D')]).toEqual([may, false])
+    expect([isAllowed('B'), isAllowed('D')]).toEqual([expected, false])
   })
 
-  test('one who has fallen silent in line is passed over', () => {
-    const at = withSleeper()
-    at.press('D', 'ask')
-    at.wait(3_000)
-    at.fault('partition', { side: ['D'] }, 60_000)
-    at.wait(40_000)
-    expect(at.self('A').disk.grant?.token).toBe(1)
+  test('skips a waiter that has stopped retrying', () => {
+    const cluster = startWithPausedHolder()
+    cluster.press('D', 'ask')
+    cluster.wait(3_000)
+    cluster.fault('partition', { side: ['D'] }, 60_000)
+    cluster.wait(40_000)
+    expect(cluster.self('A').disk.grant?.token).toBe(1)
   })
 })
 
-test('as the turn goes round each seat has the lock and the file once, and each role has its slider', () => {
+test('each seat is the lock service once and the file server once per rotation, and each role has one slider', () => {
   for (let count = mission.nodes.min; count <= mission.nodes.max; count++) {
     const ids = nodeIds(count)
     for (const id of ids)
       expect(
         ids
-          .map((_, turn) => cast(ids, turn)[id])
+          .map((_, turn) => assignRoles(ids, turn)[id])
           .filter(role => role !== 'worker')
           .toSorted((a = '', b = '') => a.localeCompare(b)),
       ).toEqual(['file', 'lock'])
   }
-  const at = office([])
-  expect(['A', 'B', 'C'].map(id => buildSliders(mission, at.self(id), null).map(({ name }) => name))).toEqual([
+  const cluster = startCluster([])
+  expect(['A', 'B', 'C'].map(id => buildSliders(mission, cluster.self(id), null).map(({ name }) => name))).toEqual([
     ['leaseMs'],
     ['marginMs'],
     ['slack'],
   ])
 })
 
-test('the plan puts a lone student to sleep at work, and brings the file a write that is too old', () => {
+test('the fault plan pauses a lone student during the work, and delivers a stale write to the file server', () => {
   for (const seed of seedsUpTo(sampleSize({ test: 3, soak: 100 }))) {
     const seat = (specialSeatOf({ seed, settings: { nodes: 5, level: 'L2' } }) + 1) % 5
     const seen = new Set<string>()
@@ -301,11 +314,11 @@ test('the plan puts a lone student to sleep at work, and brings the file a write
       seats: [seat],
       onFact(fact, sim) {
         const { id, memory, disk } = sim.self(Math.max(0, sim.ids.indexOf(fact.node ?? ''))) as Self
-        if (fact.kind === 'paused' && id === sim.ids[seat] && memory.held?.job?.isSent === false) seen.add('asleep')
+        if (fact.kind === 'paused' && id === sim.ids[seat] && memory.lease?.batch?.isSent === false) seen.add('paused')
         const message = fact.kind === 'delivered' ? (fact.body as Message) : null
-        if (message?.kind === 'write' && message.token < disk.fence) seen.add('too old')
+        if (message?.kind === 'write' && message.token < disk.fence) seen.add('stale write')
       },
     })
-    expect([seed, ...[...seen].toSorted()]).toEqual([seed, 'asleep', 'too old'])
+    expect([seed, ...[...seen].toSorted()]).toEqual([seed, 'paused', 'stale write'])
   }
 })
