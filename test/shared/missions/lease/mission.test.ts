@@ -286,6 +286,30 @@ describe('the lock service', () => {
   })
 })
 
+describe('allows', () => {
+  test('requires a finished batch to be written when its timer fires, but not when another timer does', () => {
+    const cluster = startCluster(['B', 'D'])
+    cluster.press('B', 'ask')
+    cluster.until(() => (cluster.self('B').memory.lease?.batch?.finishedAtMs ?? null) !== null)
+    const worker = cluster.self('B')
+    const mayIgnore = (name: string) => mission.allows(worker, { on: 'timer', name, dueMs: worker.clockMs }, 'nothing')
+    expect([mayIgnore('done'), mayIgnore('again')]).toEqual([false, true])
+  })
+
+  test('requires a free lock to be granted to a waiter on an ACQUIRE, but not on a stale RELEASE', () => {
+    const cluster = startCluster(['A', 'B', 'D'])
+    cluster.press('B', 'ask')
+    cluster.press('A', 'queue')
+    const lock = cluster.self('A')
+    const mayIgnore = (body: Message): boolean => {
+      const message = { n: 9, from: 'B', body, atMs: lock.clockMs, handled: false }
+      return mission.allows({ ...lock, inbox: [message] }, { on: 'message', message }, 'nothing')
+    }
+    expect(mayIgnore({ kind: 'ask', ask: 0, askedMs: 0 })).toBe(false)
+    expect(mayIgnore({ kind: 'free', token: 1 })).toBe(true)
+  })
+})
+
 test('each seat is the lock service once and the file server once per rotation, and each role has one slider', () => {
   for (let count = mission.nodes.min; count <= mission.nodes.max; count++) {
     const ids = nodeIds(count)
