@@ -95,27 +95,27 @@ export const answers: MissionAnswers = {
   lease: [
     {
       option: 1,
-      why: 'Silence does not tell a dead holder from a slow one. But a good holder stops by itself when its lease is over.',
+      why: 'Silence does not distinguish a crashed holder from a slow one. But a correct holder stops by itself when its lease expires.',
     },
     {
       option: 2,
-      why: 'The write has left the holder, and never passes the lock. Only the file sees it, with a token that is too low.',
+      why: 'The write has left the holder and never passes through the lock service. Only the file server sees it, with a stale fencing token.',
     },
     {
       option: 0,
-      why: 'The ask left before the lock began to count. So the lease of the worker ends first, whatever the two clocks show.',
+      why: 'The request was sent before the lock service started the lease. So the lease expires at the worker first, whatever the two clocks show.',
     },
     {
       option: 1,
-      why: 'A write may leave in the last second of any lease, and pauses and delays have no limit. A long lease only makes all wait longer.',
+      why: 'A write may be sent in the last second of any lease, and pauses and delays are unbounded. A long lease only makes everyone wait longer.',
     },
     {
       option: 1,
-      why: 'The holder of 8 builds on what it has read. Its write would wipe out the add of 7, which was told “done”.',
+      why: 'The holder of token 8 builds on what it has read. Its write would overwrite the increment made with token 7, which a client saw succeed.',
     },
     {
       option: 1,
-      why: 'The file lets only the newest holder in, so no add is lost. The token gives safety; the lease saves work.',
+      why: 'The file server accepts only the newest holder, so no update is lost. The fencing token provides safety; the lease avoids wasted work.',
     },
   ],
   'exactly-once': [

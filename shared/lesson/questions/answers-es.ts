@@ -104,27 +104,27 @@ export const answers: MissionAnswers = {
   lease: [
     {
       option: 1,
-      why: 'El silencio no distingue a quien cayó de quien va lento. Pero un buen operario para solo cuando acaba su permiso.',
+      why: 'El silencio no distingue a un titular caído de uno lento. Pero un titular correcto se detiene por sí mismo cuando caduca su concesión.',
     },
     {
       option: 2,
-      why: 'La escritura ya salió, y no pasa por el cerrojo. Solo la ve el archivo, con un número demasiado bajo.',
+      why: 'La escritura ya salió y no pasa por el servicio de cerrojos. Solo la ve el servidor de archivos, con un fencing token obsoleto.',
     },
     {
       option: 0,
-      why: 'La petición salió antes de que el cerrojo empezara a contar. Así el permiso del operario acaba primero, marquen lo que marquen los relojes.',
+      why: 'La petición salió antes de que el servicio de cerrojos iniciara la concesión. Así caduca primero para el operario, marquen lo que marquen los relojes.',
     },
     {
       option: 1,
-      why: 'Una escritura puede salir en el último segundo de cualquier permiso, y las pausas y los retrasos no tienen límite. Un permiso largo solo alarga la espera.',
+      why: 'Una escritura puede salir en el último segundo de cualquier concesión, y las pausas y los retrasos no tienen límite. Una concesión larga solo alarga la espera.',
     },
     {
       option: 1,
-      why: 'Quien tiene el 8 parte de lo que leyó. Su escritura borraría la suma del 7, a la que se dijo «hecho».',
+      why: 'El titular del token 8 parte de lo que leyó. Su escritura sobrescribiría el incremento hecho con el token 7, que ya se confirmó a un cliente.',
     },
     {
       option: 1,
-      why: 'El archivo solo deja entrar al más reciente, así que no se pierde ninguna suma. El número da la seguridad; el permiso ahorra trabajo.',
+      why: 'El servidor de archivos solo acepta al titular más reciente, así que no se pierde ninguna actualización. El fencing token da la seguridad; la concesión evita trabajo inútil.',
     },
   ],
   'exactly-once': [

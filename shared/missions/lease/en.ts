@@ -10,58 +10,61 @@ import type { Action, Lease, Message } from './state.ts'
 
 const lesson: Lesson = {
   brief:
-    'One of you keeps a lock, one keeps a file, and the others work. Clients want one more on the count in the file. A worker gets the lock, reads, works and writes. The lock is a lease: it ends by itself. But a worker may fall asleep, wake up, and still believe that the lock is its own.',
+    'One of you is the lock service, one is the file server, and the others are workers. Clients ask to increment a counter in the file. A worker acquires the lock, reads, works and writes. The lock is a lease, so it expires. But a paused worker may resume and still believe that it holds the lock.',
   ruleCard: {
     title: 'Rules of the lease',
     rules: [
-      { strong: 'The lock is a lease:', rest: time => `it ends by itself after ${time('leaseMs')}.` },
-      { strong: 'A worker counts from its ask,', rest: 'the lock from its grant. So the worker stops first.' },
-      { strong: 'Write only while it lasts.', rest: 'Look at the clock just before.' },
-      { strong: 'Each grant has a higher token.', rest: 'It travels with every read and write.' },
-      { strong: 'The file refuses', rest: 'a token below one that it has seen.' },
+      { strong: 'The lock is a lease:', rest: time => `it expires after ${time('leaseMs')}.` },
+      {
+        strong: 'A worker counts from its request,',
+        rest: 'the lock service from its grant. So the worker stops first.',
+      },
+      { strong: 'Write only while the lease is valid.', rest: 'Check your clock just before.' },
+      { strong: 'Each grant has a higher fencing token.', rest: 'Every read and write carries it.' },
+      { strong: 'The file server rejects', rest: 'any token below one that it has seen.' },
     ],
   },
   roles: {
     worker: {
       name: 'Worker',
-      description: 'You are a worker: get the lock, and write only while your lease lasts.',
+      description: 'You are a worker: acquire the lock, and write only while your lease is valid.',
       ruleCard: {
         title: 'Rules of the worker',
         rules: [
-          { strong: 'The lock is a lease:', rest: time => `${time('leaseMs')} from your last ask.` },
-          { strong: 'Write only while it lasts.', rest: 'If it is over, ask again.' },
+          { strong: 'The lock is a lease:', rest: time => `it lasts ${time('leaseMs')} from your last request.` },
+          { strong: 'Write only while it is valid.', rest: 'If it has expired, request another.' },
           {
             strong: time => `Work takes ${time('workMs')}.`,
-            rest: time => `Begin with ${time('marginMs')} left, or ask again.`,
+            rest: time => `Begin with ${time('marginMs')} left, or request a new lease.`,
           },
-          { strong: 'No client waits?', rest: 'Give the lock back: others wait.' },
-          { strong: 'A write can arrive late.', rest: 'Its token, the number of your lease, stops it.' },
+          { strong: 'No client waiting?', rest: 'Release the lock for the others.' },
+          { strong: 'A write can arrive late.', rest: 'Its fencing token lets the file server reject it.' },
         ],
       },
     },
     lock: {
-      name: 'Lock',
-      description: 'You keep the lock: one lease at a time, and the next one as soon as you may.',
+      name: 'Lock service',
+      description: 'You are the lock service: grant one lease at a time, and the next as soon as it is safe.',
       ruleCard: {
-        title: 'Rules of the lock',
+        title: 'Rules of the lock service',
         rules: [
-          { strong: 'A lease lasts', rest: time => `${time('leaseMs')} from your grant, or until it is given back.` },
-          { strong: 'While it runs,', rest: 'put others in line. A silent holder may be alive.' },
-          { strong: 'When it is over,', rest: 'grant at once, to the first in line.' },
-          { strong: 'Each grant has a higher token.', rest: 'The last one is on disk.' },
+          { strong: 'A lease lasts', rest: time => `${time('leaseMs')} from your grant, or until it is released.` },
+          { strong: 'While it is valid,', rest: 'queue the others. A silent holder may be alive.' },
+          { strong: 'When it ends,', rest: 'grant the lock to the first in the queue.' },
+          { strong: 'Each grant has a higher fencing token.', rest: 'The latest is persisted.' },
         ],
       },
     },
     file: {
-      name: 'File',
-      description: 'You keep the file: let no old holder write. You have one number for that.',
+      name: 'File server',
+      description: 'You are the file server: use fencing tokens to reject writes from former lock holders.',
       ruleCard: {
-        title: 'Rules of the file',
+        title: 'Rules of the file server',
         rules: [
-          { strong: 'Each lease has a token,', rest: 'a number higher than the last.' },
-          { strong: 'A read shows a token too.', rest: 'The reader builds on what it saw.' },
-          { strong: 'Refuse a token below the highest.', rest: 'You need no clock.' },
-          { strong: 'Accept all others,', rest: 'and soon: the lease is running.' },
+          { strong: 'Each lease has a fencing token,', rest: 'a number higher than the last.' },
+          { strong: 'Reads carry a token too.', rest: 'The reader will build on what it saw.' },
+          { strong: 'Reject a token below the highest.', rest: 'You need no clock.' },
+          { strong: 'Accept all others promptly:', rest: 'the lease is running out.' },
         ],
       },
     },
@@ -69,142 +72,150 @@ const lesson: Lesson = {
   runbook: [
     {
       atMs: 0,
-      cue: 'Let the network copy the letters to the file. A copy changes nothing, if it comes in time.',
+      cue: 'Duplicate the messages to the file server. A duplicate that arrives in time changes nothing.',
       faultType: 'duplicate',
     },
     {
       atMs: 1_000,
-      cue: 'Make some letters to the file slow. They will come when the lock has moved on.',
+      cue: 'Delay some messages to the file server. They will arrive when another worker holds the lock.',
       faultType: 'latency',
     },
     {
       atMs: 20_000,
-      cue: 'Pause the holder while it works. Let the keeper of the lock say what it sees.',
+      cue: 'Pause the lock holder while it works. Ask the student who plays the lock service what they see.',
       faultType: 'pause',
-      question: 'The holder is silent. When may the lock go to the next worker?',
-      answers: ['At once', 'When the lease is over', 'Only when the holder gives it back'],
+      question: 'The holder is silent. When may the lock be granted to the next worker?',
+      answers: ['At once', 'When the lease has expired', 'Only when the holder releases it'],
     },
     {
       atMs: 100_000,
-      cue: 'Delay all that the holder sends to the file. It writes in time, and its write comes too late.',
+      cue: 'Delay the holder’s messages to the file server. Its write is sent in time, but arrives too late.',
       faultType: 'latency',
-      question: 'The holder looked at its clock, and wrote in time. Who can stop the late write?',
-      answers: ['The holder', 'The lock', 'The file'],
+      question: 'The holder checked its clock and wrote in time. Who can stop the delayed write?',
+      answers: ['The holder', 'The lock service', 'The file server'],
     },
   ],
   questions: [
     {
       question:
-        'The clocks differ by some seconds, and run at the same speed. From when must a worker count its lease?',
+        'The clocks differ by a few seconds but run at the same rate. From when must a worker measure its lease?',
       facts: 'lease-kept',
-      answers: ['From its ask', 'From the arrival of the grant', 'From the time that the lock names'],
+      answers: ['From its request', 'From the arrival of the grant', 'From the timestamp in the grant'],
     },
     {
-      question: 'Would a lease of ten minutes make the token needless?',
+      question: 'Would a ten-minute lease make fencing tokens unnecessary?',
       facts: 'fencing-monotonic',
-      answers: ['Yes, nobody sleeps so long', 'No, a write can be later still', 'Yes, if the clocks are exact'],
+      answers: ['Yes, no pause is that long', 'No, a write can be delayed even longer', 'Yes, if the clocks are exact'],
     },
     {
-      question: 'The file has answered a read with token 8. Then a write with token 7 comes. Why refuse it?',
+      question:
+        'The file server has answered a read with token 8. Then a write with token 7 arrives. Why must it be rejected?',
       facts: 'no-lost-update',
-      answers: ['Its count is too low', 'The holder of 8 would write over it', 'The lock has told the file to'],
+      answers: ['Its count is too low', 'The holder of token 8 would overwrite it', 'The lock service has said so'],
     },
     {
-      question: 'The lock grants too early, and the file checks every token. What goes wrong?',
+      question: 'The lock service grants too early, but the file server checks every token. What goes wrong?',
       facts: 'one-holder',
-      answers: ['Adds are lost', 'Work is refused and done again', 'Nothing at all'],
+      answers: ['Updates are lost', 'Work is rejected and must be redone', 'Nothing at all'],
     },
   ],
   glossary: {
-    lock: 'Who has it may change a thing, and all others must wait.',
-    lease: 'A lock that ends by itself after a fixed time. So a holder that has gone cannot block the others for ever.',
-    'fencing token': 'A number that rises with each grant. The store refuses one below the highest that it has seen.',
-    sequencer: 'What the lock service Chubby calls its fencing token.',
-    'process pause': 'A program stands still, for example to clean up its memory. It does not notice.',
-    'lost update': 'Two read the same value, and both write. The second write wipes out the first.',
+    lock: 'The exclusive right to change a resource. While one worker holds it, the others must wait.',
+    'lock service': 'The node that grants the lock and queues the workers that are waiting for it.',
+    lease: 'A lock that expires after a fixed time, so that a holder that has crashed cannot block the others forever.',
+    'fencing token':
+      'A number that increases with each grant. The storage rejects any token below the highest that it has seen.',
+    sequencer: 'The name of the fencing token in Google’s Chubby lock service.',
+    'stale write': 'A write whose fencing token is lower than one that the file server has already seen.',
+    batch: 'The client requests that a worker serves together, with one write.',
+    'process pause':
+      'A period in which a program does not run, for example during garbage collection. The program does not notice it.',
+    'lost update': 'Two workers read the same value and both write. The second write overwrites the first.',
   },
 }
 
 const invariants: { readonly [Id in InvariantId]: InvariantText } = {
   'no-lost-update': {
-    statement: 'No two clients are told the same count.',
-    prevention: 'The file refuses every token below the highest that it has seen, in a read or in a write.',
+    statement: 'No two increments return the same count.',
+    prevention:
+      'The file server must reject every fencing token below the highest that it has seen in a read or a write.',
     sentence: values =>
-      `${values['first']} told a client the count ${values['count']} at ${formatSeconds(values['firstMs'])}. ${values['second']} told another the same at ${formatSeconds(values['atMs'])}: one add is lost.`,
+      `${values['first']} returned the count ${values['count']} at ${formatSeconds(values['firstMs'])}. ${values['second']} returned the same count at ${formatSeconds(values['atMs'])}: an update was lost.`,
   },
   'fencing-monotonic': {
-    statement: 'The file accepts no token below the highest that it has seen.',
+    statement: 'The file server accepts no fencing token below the highest that it has seen.',
     prevention:
-      'Keep the highest token on disk. Compare every write with it, and refuse what is lower. That needs no clock, and no longer lease can replace it.',
+      'Persist the highest token, and reject every write with a lower one. This needs no clock, and a longer lease is no substitute.',
     sentence: values =>
       `${values['store']} accepted a write with token ${values['token']} at ${formatSeconds(values['atMs'])}. It had seen token ${values['highest']} at ${formatSeconds(values['seenMs'])}.`,
   },
   'one-holder': {
-    statement: 'No two workers have a lease at once.',
-    prevention: 'Grant the lock only when it was given back, or when its lease is over. Silence is not enough.',
+    statement: 'No two workers hold a lease at the same time.',
+    prevention:
+      'Grant the lock only after it has been released or its lease has expired. A silent holder may still be running.',
     sentence: values =>
-      `${values['lock']} granted the lock to ${values['second']} at ${formatSeconds(values['secondMs'])}. The lease of ${values['first']} ran until ${formatSeconds(values['untilMs'])}.`,
+      `${values['lock']} granted the lock to ${values['second']} at ${formatSeconds(values['secondMs'])}. ${values['first']}'s lease was valid until ${formatSeconds(values['untilMs'])}.`,
   },
   'lease-kept': {
-    statement: 'No worker writes after the end of its lease.',
+    statement: 'No worker sends a write after its lease has expired.',
     prevention:
-      'Count from your ask: the lock begins later, so you stop first. But even a write that leaves in time can arrive late. Only the token stops it.',
+      'Measure the lease from your request, and check it just before you write. A write sent in time can still arrive late: only the fencing token stops that.',
     sentence: values =>
-      `${values['node']} wrote with token ${values['token']} at ${formatSeconds(values['atMs'])}. That lease had ended at ${formatSeconds(values['endsMs'])}.`,
+      `${values['node']} wrote with token ${values['token']} at ${formatSeconds(values['atMs'])}. That lease had expired at ${formatSeconds(values['endsMs'])}.`,
   },
   'writes-apart': {
-    statement: 'No write lands between two writes of another lease.',
-    prevention: 'Once the file has seen a higher token, it refuses the lower one for ever.',
+    statement: 'Writes under different leases never interleave.',
+    prevention: 'Once the file server has seen a token, it must always reject lower ones.',
     sentence: values =>
-      `${values['resource']} stored writes with token ${values['outerGrant']} at ${formatSeconds(values['firstMs'])} and at ${formatSeconds(values['againMs'])}. Between them it stored one of ${values['inner']}, with token ${values['innerGrant']}.`,
+      `${values['resource']} stored writes with token ${values['outerGrant']} at ${formatSeconds(values['firstMs'])} and at ${formatSeconds(values['againMs'])}. Between them it stored a write from ${values['inner']}, with token ${values['innerGrant']}.`,
   },
 }
 
 const actionPhrases = {
-  ask: 'asks for a new lease',
+  ask: 'requests a new lease',
   begin: 'begins its work',
   finish: 'has finished its work',
   write: 'decides to write',
-  release: 'gives the lock back',
-  repeat: 'has no answer, and sends again',
-  decline: 'hands back a grant that it does not need',
-  note: 'notes what the file holds',
-  answer: 'says “done”',
-  lose: 'gives up the lock, since the file has refused it',
+  release: 'releases the lock',
+  repeat: 'has no reply, and retries',
+  decline: 'declines a grant that it does not need',
+  note: 'notes the count that it has read',
+  answer: 'replies to its clients',
+  lose: 'gives up the lock, because the file server rejected its token',
   grant: 'grants the lock',
-  queue: 'puts a worker in line',
-  next: 'grants the lock to the first in line',
-  'grant-again': 'says its grant again',
-  'take-back': 'takes the lock back',
+  queue: 'queues a worker',
+  next: 'grants the lock to the first in the queue',
+  'grant-again': 'resends its grant',
+  'take-back': 'frees the released lock',
   show: 'answers a read',
   accept: 'accepts a write',
-  refuse: 'refuses a token',
-  'answer-again': 'answers a write as it did before',
+  refuse: 'rejects a token',
+  'answer-again': 'answers a duplicate as it did before',
 }
 const leaseStartPhrases = {
-  ask: 'from its ask',
+  ask: 'from its request',
   answer: 'from the arrival of the grant',
-  lock: 'from the time that the lock names',
+  lock: 'from the lock service’s timestamp',
 }
 const timerPhrases: { readonly [name: string]: string } = {
-  free: 'sees that no lease runs',
-  idle: 'has a client and no lock',
-  ready: 'has the lock and no work in its hands',
-  done: 'looks up from its work',
-  over: 'sees that its lease is over',
-  again: 'has waited long enough for an answer',
+  free: 'sees that the lock is free',
+  idle: 'has a client request but no lock',
+  ready: 'holds the lock and is ready to work',
+  done: 'reaches the end of its work',
+  over: 'sees that its lease has expired',
+  again: 'times out waiting for a reply',
 }
 
 function describeAction(action: Action): string {
   switch (action.kind) {
     case 'take':
-      return `takes the lock, and counts ${leaseStartPhrases[action.start]}`
+      return `takes the lock, and measures its lease ${leaseStartPhrases[action.start]}`
     case 'set-margin':
-      return `begins only with ${formatSecondsWithUnit(action.marginMs)} left from now on`
+      return `will begin work only with ${formatSecondsWithUnit(action.marginMs)} of its lease left`
     case 'set-lease':
       return `grants leases of ${formatSecondsWithUnit(action.leaseMs)} from now on`
     case 'set-slack':
-      return `lets tokens pass that are up to ${action.slack} below the highest`
+      return `will accept tokens up to ${action.slack} below the highest`
     default:
       return actionPhrases[action.kind]
   }
@@ -213,11 +224,11 @@ function describeAction(action: Action): string {
 function describeMessage(message: Message): string {
   switch (message.kind) {
     case 'ask':
-      return 'an ask for the lock'
+      return 'a request for the lock'
     case 'wait':
-      return `place ${message.place} in line`
+      return `queue position ${message.place}`
     case 'granted':
-      return `the lock, with token ${message.token}`
+      return `a grant with token ${message.token}`
     case 'free':
       return `the release of token ${message.token}`
     case 'read':
@@ -227,57 +238,57 @@ function describeMessage(message: Message): string {
     case 'write':
       return `a write of ${message.count} with token ${message.token}`
     case 'stored':
-      return `the word that ${message.count} is stored`
+      return `an acknowledgement that ${message.count} is stored`
     case 'too-old':
-      return `the word that token ${message.token} is too old`
+      return `a rejection of token ${message.token}`
   }
 }
 
 const facts: FactText<Lease> = {
   acted: (node, action) => `${node} ${describeAction(action)}.`,
   sent: (from, to, message) => `${from} sends ${to} ${describeMessage(message)}.`,
-  delivered: (to, from, message) => `${to} gets from ${from} ${describeMessage(message)}.`,
+  delivered: (to, from, message) => `${to} receives ${describeMessage(message)} from ${from}.`,
   timerFired: (node, timer) => (timerPhrases[timer] === undefined ? null : `${node} ${timerPhrases[timer]}.`),
 }
 
 const view = {
-  yourRole: { worker: 'you are a worker', lock: 'you keep the lock', file: 'you keep the file' },
-  role: { worker: 'a worker', lock: 'keeps the lock', file: 'keeps the file' },
+  yourRole: { worker: 'you are a worker', lock: 'you are the lock service', file: 'you are the file server' },
+  role: { worker: 'worker', lock: 'lock service', file: 'file server' },
   roleWithToken: {
-    worker: (token: number): string => `believes that it has the lock, token ${token}`,
-    lock: (token: number): string => `keeps the lock, last token ${token}`,
-    file: (token: number): string => `keeps the file, highest token ${token}`,
+    worker: (token: number): string => `believes that it holds the lock, token ${token}`,
+    lock: (token: number): string => `lock service, latest token ${token}`,
+    file: (token: number): string => `file server, highest token ${token}`,
   },
   command: 'add 1',
   reply: (count: number): string => `done, ${count}`,
   needsLock: 'You need the lock for this.',
-  awaitsNextBatch: 'It waits for your next work.',
-  inBatch: (count: number): string => `Your write of ${count} includes it. When that is stored, “done” goes out.`,
-  yourLeaseExpires: 'your lease ends',
-  leaseExpires: (node: string): string => `the lease of ${node} ends`,
+  awaitsNextBatch: 'It waits for your next batch.',
+  inBatch: (count: number): string => `Your write of ${count} includes it. You reply once that is stored.`,
+  yourLeaseExpires: 'your lease expires',
+  leaseExpires: (node: string): string => `${node}'s lease expires`,
   prompt: {
     noLock: 'A client waits, and you do not have the lock.',
-    rejected: (token: number): string => `The file refused token ${token}. Your client still waits.`,
-    awaitingLock: 'You wait for the lock.',
-    awaitingFile: 'You wait for the answer of the file.',
-    working: 'You work. Watch your lease.',
+    rejected: (token: number): string => `The file server rejected token ${token}. Your client is waiting.`,
+    awaitingLock: 'You are waiting for the lock.',
+    awaitingFile: 'You are waiting for the file server.',
+    working: 'You are working. Watch your lease.',
     workDone: 'Work done.',
     clientsWaiting: (clients: number): string =>
       clients === 0 ? 'No client waits.' : clients === 1 ? 'A client waits.' : `${clients} clients wait.`,
-    leaseValid: 'By your clock the lease still runs.',
-    leaseExpired: 'By your clock the lease is over.',
-    holderExpired: (node: string): string => `The lease of ${node} is over.`,
-    released: (node: string): string => `${node} gave the lock back.`,
-    firstInQueue: (node: string): string => `${node} is first in line.`,
+    leaseValid: 'By your clock the lease is still valid.',
+    leaseExpired: 'By your clock the lease has expired.',
+    holderExpired: (node: string): string => `${node}'s lease has expired.`,
+    released: (node: string): string => `${node} released the lock.`,
+    firstInQueue: (node: string): string => `${node} is first in the queue.`,
   },
   card: {
     acquire: (from: string): string => `${from} asks for the lock`,
     lockStatus: (holder: string | null, waiting: number): string =>
-      `${holder === null ? 'No lease runs' : `The lease of ${holder} runs`}. ${waiting} in line.`,
-    wait: (from: string, place: number): string => `${from} puts you in line, place ${place}`,
+      `${holder === null ? 'The lock is free' : `${holder} holds the lease`}. ${waiting} queued.`,
+    wait: (from: string, place: number): string => `${from} queues you at position ${place}`,
     granted: (from: string, token: number): string => `${from} grants you the lock, token ${token}`,
-    leaseStartQuestion: 'From when do you count your lease?',
-    release: (from: string, token: number): string => `${from} gives back token ${token}`,
+    leaseStartQuestion: 'When does your lease start?',
+    release: (from: string, token: number): string => `${from} releases token ${token}`,
     read: (from: string, token: number): string => `${from} reads with token ${token}`,
     write: (from: string, count: number, token: number): string => `${from} writes ${count} with token ${token}`,
     highestToken: (token: number): string =>
@@ -285,63 +296,63 @@ const view = {
     readReply: (from: string, count: number): string => `${from} says the file holds ${count}`,
     stored: (from: string, count: number): string => `${from} has stored your ${count}`,
     staleToken: (from: string, token: number, fence: number): string =>
-      `${from} refuses token ${token}: it has seen ${fence}`,
+      `${from} rejects token ${token}: it has seen ${fence}`,
   },
   grants: {
     title: 'Your last grants',
     head: ['Token', 'To', 'The lock was'],
-    empty: 'None yet. Each grant gets a number: its token.',
+    empty: 'None yet. Each grant gets a higher fencing token.',
   },
   lockFree: 'free',
   lockHeldBy: (node: string): string => `still with ${node}`,
   writes: {
     title: 'The last writes',
     head: ['Write', 'Token', 'What you did'],
-    empty: 'None yet. Each write brings the number of its lease: its token.',
+    empty: 'None yet. Each write carries the fencing token of its lease.',
   },
   accepted: 'accepted',
-  rejected: 'refused',
+  rejected: 'rejected',
 }
 
 const drawing = {
   remaining: 'left',
-  overdue: 'past its end',
+  overdue: 'past expiry',
   noLease: 'no lease',
   free: 'free',
-  sinceAcquire: 'gone, since your last ask',
-  sinceGrant: 'gone, from when you granted',
-  paused: 'you were not there',
+  sinceAcquire: 'elapsed since your last request',
+  sinceGrant: 'elapsed since your grant',
+  paused: 'you were paused',
   remainingByYourClock: 'left, by your clock',
-  sinceExpiry: 'past the end',
-  lockStartedLater: (lock: string): string => `gone for ${lock}: a little less`,
+  sinceExpiry: 'past expiry',
+  lockStartedLater: (lock: string): string => `elapsed for ${lock}: a little less`,
   holderStartedEarlier: (holder: string): string => `left for ${holder}, at most: it began earlier`,
   holdsLease: 'You believe: the lock is yours',
   holdsExpiredLease: 'Your memory: the lock is yours',
   tokenAndCount: (token: number, count: number | null): string =>
     count === null ? `Token ${token}` : `Token ${token} · the file held ${count}`,
   reading: 'Your read is on its way',
-  ready: 'No work in your hands',
+  ready: 'No work in progress',
   working: (count: number, time: string): string => `You work on ${count}: ${time} more`,
   finished: (count: number): string => `Your work: ${count}, not written`,
   writing: (count: number): string => `You wrote ${count}. No answer yet`,
   noLock: 'You do not have the lock',
   acquiring: (lock: string): string => `You asked ${lock} for the lock`,
   noReply: 'No answer yet',
-  queuePosition: (place: number): string => `You got place ${place} in line`,
-  retryInterval: (time: string): string => `You ask again every ${time}`,
-  youReleased: (token: number): string => `You gave back token ${token}`,
-  tokenRejected: (token: number, fence: number): string => `The file refused your ${token}: it had seen ${fence}`,
+  queuePosition: (place: number): string => `You are number ${place} in the queue`,
+  retryInterval: (time: string): string => `You retry every ${time}`,
+  youReleased: (token: number): string => `You released token ${token}`,
+  tokenRejected: (token: number, fence: number): string => `Token ${token} rejected: the file saw ${fence}`,
   neverGranted: 'Nobody has had the lock',
   heldBy: (node: string): string => `${node} has the lock`,
-  releasedBy: (node: string): string => `${node} gave it back`,
-  neverReleased: (node: string): string => `${node} never gave it back`,
+  releasedBy: (node: string): string => `${node} released it`,
+  neverReleased: (node: string): string => `${node} never released it`,
   latestToken: (token: number): string => `Token ${token}`,
-  queue: 'In line:',
-  emptyQueue: 'Nobody is in line',
+  queue: 'Queue:',
+  emptyQueue: 'The queue is empty',
   highestToken: (token: number): string => `The highest token you have seen: ${token}`,
   fileCount: (count: number): string => `The file holds ${count}`,
   readBy: (node: string): string => `${node} reads`,
-  rejected: 'refused',
+  rejected: 'rejected',
   undecided: 'to decide',
 }
 
@@ -354,11 +365,11 @@ const buttons = {
   take: 'Take the lease',
   readsFile: 'reads the file',
   leaseStarts: {
-    ask: { label: 'Your ask', consequence: 'when it left' },
-    answer: { label: 'This card', consequence: 'when it came' },
+    ask: { label: 'Your request', consequence: 'when it left' },
+    answer: { label: 'This grant', consequence: 'when it came' },
     lock: { label: 'Its clock', consequence: 'as it says' },
   },
-  decline: 'Hand it back',
+  decline: 'Decline it',
   noteCount: 'Note it',
   fileCount: (count: number): string => `the file says ${count}`,
   countChange: (from: number, to: number): string => `from ${from} to ${to}`,
@@ -367,113 +378,111 @@ const buttons = {
   finish: 'Finish the work',
   write: (count: number): string => `Write ${count}`,
   toFile: (file: string, token: number): string => `to ${file}, token ${token}`,
-  reply: 'Say: done',
+  reply: 'Reply: done',
   toClients: 'to your clients',
-  release: 'Give it back',
+  release: 'Release it',
   releaseEffect: (count: number | null, lock: string): string =>
     count === null ? `frees the lock at ${lock}` : `drops the ${count}`,
   giveUp: 'Give up the lock',
-  retry: 'Send it again',
-  margin: 'Begin only with so much left',
-  marginTradeoff: 'more: you give leases back unused',
+  retry: 'Retry',
+  margin: 'Lease time needed to begin',
+  marginTradeoff: 'more: you release leases unused',
   grant: 'Grant',
-  enqueue: 'Put in line',
-  position: (place: number): string => `place ${place}`,
+  enqueue: 'Add to queue',
+  position: (place: number): string => `position ${place}`,
   grantTo: (node: string): string => `Grant to ${node}`,
-  resend: 'Say it again',
-  acceptRelease: 'Take it back',
-  freesLock: 'the lock is free',
-  leaseDuration: 'Length of a lease',
-  leaseTradeoff: 'longer: all wait for a sleeper',
-  serveRead: 'Show it',
+  resend: 'Resend',
+  acceptRelease: 'Free the lock',
+  freesLock: 'ends the lease',
+  leaseDuration: 'Lease duration',
+  leaseTradeoff: 'longer: a paused holder blocks all',
+  serveRead: 'Serve the read',
   accept: 'Accept',
-  reject: 'Refuse',
-  staleToken: (node: string): string => `tell ${node}: too old`,
+  reject: 'Reject',
+  staleToken: (node: string): string => `tell ${node}: stale`,
   slack: 'Older tokens that still pass',
-  slackTradeoff: 'more: old holders get in',
+  slackTradeoff: 'more: stale writes get in',
 }
 
 const debrief = {
   bets: {
-    holderRunning: (node: string): string => `${node} has the lock. Is it awake now?`,
-    newerToken: (token: number): string => `Has the lock given out a token above ${token}?`,
-    lockHeld: 'Does a lease run now, by the clock of the lock?',
+    holderRunning: (node: string): string => `${node} has the lock. Is it running now?`,
+    newerToken: (token: number): string => `Has the lock service issued a token above ${token}?`,
+    lockHeld: 'Is a lease valid now, by the lock service’s clock?',
     holderCount: 'How many workers believe now that the lock is theirs?',
     holderCounts: ['None', 'One', 'More'],
     noYes: ['No', 'Yes'],
   },
   decision: {
-    beforeExpiry: (time: string): string => `${time} before the end of your lease`,
-    afterExpiry: (time: string): string => `${time} after the end of your lease`,
+    beforeExpiry: (time: string): string => `${time} before your lease expired`,
+    afterExpiry: (time: string): string => `${time} after your lease expired`,
     write: (when: string): string => `You wrote ${when}.`,
     discard: (when: string): string => `You dropped your work ${when}.`,
     begin: (time: string): string => `You began to work with ${time} left.`,
     leaseStart: {
-      ask: 'You counted your lease from your ask.',
+      ask: 'You counted your lease from your request.',
       answer: 'You counted your lease from the arrival of the grant.',
-      lock: 'You read the time of the lock on your own clock.',
+      lock: 'You read the lock service’s timestamp on your own clock.',
     },
     grant: (holder: string | null): string =>
-      holder === null
-        ? 'No lease ran, and you granted the lock.'
-        : `You granted the lock during the lease of ${holder}.`,
-    enqueue: 'You put a worker in line.',
+      holder === null ? 'The lock was free, and you granted it.' : `You granted the lock during ${holder}'s lease.`,
+    enqueue: 'You queued a worker.',
     accept: (token: number, fence: number): string => `You had seen token ${fence}, and accepted token ${token}.`,
-    refuse: (token: number, fence: number): string => `You had seen token ${fence}, and refused token ${token}.`,
+    refuse: (token: number, fence: number): string => `You had seen token ${fence}, and rejected token ${token}.`,
     margin: (time: string): string => `You chose to begin only with ${time} left.`,
     lease: (time: string): string => `You set leases to ${time}.`,
     slack: (tokens: number): string => `You let tokens pass that were up to ${tokens} too low.`,
   },
   actual: {
-    holder: (node: string | null): string => (node === null ? 'No lease ran.' : `${node} had the lock.`),
+    holder: (node: string | null): string => (node === null ? 'The lock was free.' : `${node} had the lock.`),
     stillHolder: 'The lock was still yours.',
-    fence: (token: number): string => `The file had seen token ${token}.`,
+    fence: (token: number): string => `The file server had seen token ${token}.`,
     fenced: (token: number): string => `Token ${token} had reached the file before you.`,
     latestToken: (token: number): string => `Its last token was ${token}.`,
-    leaseStartedAtLock: 'The lock had begun to count before you heard of it, on another clock.',
+    leaseStartedAtLock: 'The lease had already started, on the lock service’s clock.',
     usingLease: (node: string): string => `${node} was using its lease.`,
-    unawareOfExpiry: (node: string): string => `${node} still believed in the lock, but its lease was over.`,
+    unawareOfExpiry: (node: string): string => `${node} still believed it held the lock, but its lease had expired.`,
     holderCount: (count: number): string =>
-      count === 0 ? 'No worker believed in a lease.' : count === 1 ? 'One worker did.' : `${count} workers did.`,
+      count === 0 ? 'No worker believed it held the lock.' : count === 1 ? 'One worker did.' : `${count} workers did.`,
     state: {
-      ok: (node: string): string => `${node} was awake.`,
-      paused: (node: string): string => `${node} was asleep.`,
+      ok: (node: string): string => `${node} was running.`,
+      paused: (node: string): string => `${node} was paused.`,
       crashed: (node: string): string => `${node} had crashed.`,
     },
     noLease: 'It had no lease.',
-    heldToken: (token: number): string => `It believed in token ${token}.`,
+    heldToken: (token: number): string => `It held token ${token}.`,
   },
   /** Two sentences each: what the node believed or did, and what was true. */
   headlines: {
     lateWrite: {
-      'too-old': (time: string) => [`You wrote ${time} too late.`, 'The token of the file stopped you.'],
+      'too-old': (time: string) => [`You wrote ${time} too late.`, 'The fencing token stopped you.'],
       stored: (time: string) => [`You wrote ${time} too late.`, 'Nothing stopped you.'],
     },
     delayedWrite: ['You wrote in time, and it arrived late.', 'Only the token stopped it.'],
-    delayedDuplicate: ['You wrote in time, and a copy arrived late.', 'Only the token stopped it.'],
+    delayedDuplicate: ['You wrote in time, and a duplicate arrived late.', 'Only the token stopped it.'],
     otherHolder: (holder: string) => ['You believed that the lock was yours.', `${holder} had it.`],
     fenced: (token: number, fence: number) => [`You came with token ${token}.`, `Token ${fence} was there first.`],
     earlyGrant: (node: string, holder: string, time: string) => [
       `You gave ${node} the lock.`,
       `${holder} had it for ${time} more.`,
     ],
-    twoHolders: (holder: string, other: string) => [`For you ${holder} had the lock.`, `${other} believed in it too.`],
-    holderPaused: (holder: string) => [`You kept the lock for ${holder}.`, `${holder} was asleep.`],
-    staleAccepted: (token: number, fence: number) => [`You accepted token ${token}.`, `You had seen token ${fence}.`],
-    wronglyRejected: (node: string) => [`You refused ${node}.`, 'No token was higher.'],
-    staleRejected: (node: string, token: number) => [
-      `${node} wrote with token ${token}.`,
-      'Your one number stopped it.',
+    twoHolders: (holder: string, other: string) => [
+      `For you ${holder} had the lock.`,
+      `${other} believed it had it too.`,
     ],
+    holderPaused: (holder: string) => [`You kept the lock for ${holder}.`, `${holder} was paused.`],
+    staleAccepted: (token: number, fence: number) => [`You accepted token ${token}.`, `You had seen token ${fence}.`],
+    wronglyRejected: (node: string) => [`You rejected ${node}.`, 'No token was higher.'],
+    staleRejected: (node: string, token: number) => [`${node} wrote with token ${token}.`, 'You rejected it as stale.'],
   },
   /** Shown below a headline: the effect that a stale write had, or would have had. */
   captions: {
     wouldOverwrite: (count: number): string =>
-      `Newer work had made the count ${count}. The old write would have erased it.`,
+      `Newer work had made the count ${count}. The stale write would have erased it.`,
     wouldBeOverwritten: (token: number): string =>
-      `The holder of token ${token} had read the file already. It would have written over the old write.`,
-    notFenced: 'The file had seen no newer token. It has no clock: only a token stops a write.',
-    staleAccepted: 'The file had seen a newer token, and let your write in all the same.',
+      `The holder of token ${token} had read the file already. It would have written over the stale write.`,
+    notFenced: 'The file server had seen no newer token. It has no clock: only a token stops a write.',
+    staleAccepted: 'The file server had seen a newer token, and let your write in all the same.',
     countFell: (from: number, to: number): string =>
       `The count fell from ${from} back to ${to}: newer work was erased.`,
     countHeld: 'The count did not fall this time. After a newer write, it would have.',
@@ -483,31 +492,31 @@ const debrief = {
     leaseStart: {
       ask: 'I count from when I asked.',
       answer: 'I count from when the grant came.',
-      lock: 'I count from the time in its letter.',
+      lock: 'I count from the timestamp in the grant.',
     },
     remaining: (time: string): string => `My lease has ${time} left.`,
-    expired: (time: string): string => `My lease ended ${time} ago.`,
-    lockFree: 'No lease runs.',
-    lockHeld: (node: string, time: string): string => `The lease of ${node} has ${time} left.`,
+    expired: (time: string): string => `My lease expired ${time} ago.`,
+    lockFree: 'The lock is free.',
+    lockHeld: (node: string, time: string): string => `${node}'s lease has ${time} left.`,
     tokenArrives: (token: number, fence: number): string => `Token ${token} comes, and I have seen ${fence}.`,
     actions: {
       ask: 'I ask for the lock.',
       begin: 'I begin.',
       write: 'I write.',
-      release: 'I give it back.',
+      release: 'I release the lock.',
       grant: 'I grant the lock.',
-      next: 'I grant the lock to the first in line.',
-      queue: 'I put the worker in line.',
+      next: 'I grant the lock to the first in the queue.',
+      queue: 'I queue the worker.',
       accept: 'I accept.',
-      refuse: 'I refuse.',
+      refuse: 'I reject.',
     },
   },
 }
 
 const refusals: MissionRefusalFormatters<Lease['refusal']> = {
   'not-now': () => 'That is not your next step any more.',
-  'old-letter': () => 'This letter asks nothing of you any more.',
-  'not-first': () => 'That worker is no longer the first in line.',
+  'old-letter': () => 'This message no longer needs a response.',
+  'not-first': () => 'That worker is no longer the first in the queue.',
   'other-role': () => 'That is not a part of your role.',
 }
 
@@ -519,47 +528,47 @@ export const english = {
   buttons,
   refusals,
   misconceptions: {
-    'no-fence': 'Who writes has the lock. Why should the file check?',
+    'no-fence': 'Whoever writes must hold the lock, so the file server has nothing to check.',
     'fence-writes-only': 'Only writes change the file, so only their tokens count.',
-    'check-then-act': 'I looked at my lease before I began. That is enough.',
-    'counts-from-the-answer': 'My lease begins when the grant arrives.',
-    'other-clock': 'The lock says when my lease began. I read that on my own clock.',
-    'early-regrant': 'The holder is silent, so it is dead and the lock is free.',
+    'check-then-act': 'I checked my lease before I began the work. That is enough.',
+    'counts-from-the-answer': 'My lease starts when the grant arrives.',
+    'other-clock': 'The grant says when my lease started, so I can compare that with my own clock.',
+    'early-regrant': 'The holder is silent, so it has crashed and the lock is free.',
   },
   rules: {
-    ask: 'When a client waits, ask for the lock.',
-    take: 'Count your lease from your last ask, and read the file.',
-    decline: 'Hand back a grant that you do not need.',
-    note: 'Note what the file holds. If it has your unanswered write, say “done”.',
-    'begin-first': (time: DurationFormatter) => `After your read, begin if ${time('marginMs')} of the lease are left.`,
-    begin: (time: DurationFormatter) => `If more clients wait and ${time('marginMs')} are left, begin again.`,
+    ask: 'When a client is waiting, request the lock.',
+    take: 'Measure your lease from your last request, and read the file.',
+    decline: 'Decline a grant that you do not need.',
+    note: 'Note the count. If your unacknowledged write was stored, reply to its clients.',
+    'begin-first': (time: DurationFormatter) => `After your read, begin if your lease has ${time('marginMs')} left.`,
+    begin: (time: DurationFormatter) => `If more clients are waiting and ${time('marginMs')} are left, begin again.`,
     finish: (time: DurationFormatter) => `After ${time('workMs')} your work is done.`,
-    write: 'Write only while your lease runs.',
-    answer: 'When the file has stored your write, say “done”.',
-    lose: 'When the file refuses your token, give up the lock and your work.',
-    renew: 'If the lease is over or too short, drop your work and ask again.',
-    release: 'When no client waits, give the lock back.',
-    repeat: (time: DurationFormatter) => `After ${time('retryMs')} without an answer, send it again.`,
-    'grant-again': 'The same ask gets the same token.',
-    'take-back': 'When the holder gives the lock back, it is free.',
-    'hand-on': 'When the lock comes back, grant it to the first in line.',
-    grant: 'If no lease runs and nobody is in line, grant the lock.',
-    queue: 'While a lease runs or others wait, put the worker in line.',
-    next: 'When the lease is given back or over, grant the lock to the first in line.',
-    show: 'Answer a read, and keep its token if it is the highest.',
-    'refuse-read': 'Refuse a read with a token below the highest.',
-    'answer-again': 'A letter that comes again gets the same answer, and changes nothing.',
+    write: 'Write only while your lease is valid.',
+    answer: 'When your write has been stored, reply to your clients.',
+    lose: 'If your token is rejected, release the lock and discard your work.',
+    renew: 'If the lease has expired or is too short, discard your work and request a new one.',
+    release: 'When no client is waiting, release the lock.',
+    repeat: (time: DurationFormatter) => `Retry after ${time('retryMs')} without a reply.`,
+    'grant-again': 'Answer a retried request with the same token.',
+    'take-back': 'When the holder releases the lock, mark it as free.',
+    'hand-on': 'When the lock is released, grant it to the first worker in the queue.',
+    grant: 'If the lock is free and the queue is empty, grant the lock.',
+    queue: 'If the lock is held or others are waiting, queue the worker.',
+    next: 'When the lease is released or expires, grant the lock to the first worker in the queue.',
+    show: 'Answer a read, and persist its token if it is the highest.',
+    'refuse-read': 'Reject a read whose token is below the highest.',
+    'answer-again': 'Give a duplicate message the same reply, and change nothing.',
     accept: 'Accept a write if you have seen no higher token.',
-    refuse: 'Refuse a write with a token below the highest.',
+    refuse: 'Reject a write whose token is below the highest.',
   },
   invariants,
   facts,
   debrief,
   metrics: {
-    'add-time': 'Time to add',
+    'add-time': 'Median request latency',
     unused: 'Leases without a write',
-    'let-in': 'Old writes let in',
-    recovery: 'Time to recover',
+    'let-in': 'Stale writes accepted',
+    recovery: 'Recovery time',
   },
 }
 

@@ -27,8 +27,8 @@ export async function playUntilLeaseGranted(app: ReturnType<typeof setUpApp>) {
   await command({ kind: 'brief' })
   await first.getByRole('heading', { name: /Rules of the (lock|worker)/ }).waitFor()
   const [lock, worker] =
-    (await first.getByText('You keep the lock: one lease').count()) > 0 ? [first, second] : [second, first]
-  await lock.getByText('You keep the lock: one lease at a time').waitFor()
+    (await first.getByText('You are the lock service: grant one lease').count()) > 0 ? [first, second] : [second, first]
+  await lock.getByText('You are the lock service: grant one lease at a time').waitFor()
   await worker.getByRole('heading', { name: 'Rules of the worker' }).waitFor()
   await command({ kind: 'start', chaos: false })
   await command({ kind: 'pause' })

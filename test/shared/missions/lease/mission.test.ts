@@ -102,12 +102,12 @@ describe('a paused holder', () => {
     const cluster = startWithPausedHolder()
     cluster.wait(46_000)
     expect(mission.drawing!(cluster.self('B'), CANVASES[0], null).summary).toMatch(
-      /the lock is yours.* 10 s past its end/,
+      /the lock is yours.* 10 s past expiry/,
     )
     expect(mission.drawing!(cluster.self('B'), CANVASES[0], null).marks).toContainEqual(
-      expect.objectContaining({ text: 'you were not there' }),
+      expect.objectContaining({ text: 'you were paused' }),
     )
-    expect(cluster.labels('B')).toEqual([expect.stringMatching(/^Write \d/), 'Ask A again', 'Give it back'])
+    expect(cluster.labels('B')).toEqual([expect.stringMatching(/^Write \d/), 'Ask A again', 'Release it'])
   })
 
   test("is fenced off by the next holder's read, and is the only node penalised", () => {
@@ -121,7 +121,7 @@ describe('a paused holder', () => {
       cluster.isPenalised('B'),
       cluster.isPenalised('C'),
     ]).toEqual([INITIAL_COUNT, ['lease-kept'], true, false])
-    expect(cluster.headline('B')).toMatch(/too late\. The token of the file stopped you\./)
+    expect(cluster.headline('B')).toMatch(/too late\. The fencing token stopped you\./)
   })
 
   test('writes without losing an update if the file server has seen no higher token', () => {

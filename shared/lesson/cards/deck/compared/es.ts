@@ -6,7 +6,7 @@ const missions = {
   paxos: 'Paxos',
   log: 'Registro replicado',
   election: 'Elección',
-  lease: 'Permiso',
+  lease: 'Concesión',
 }
 
 const table: CardTable = {
