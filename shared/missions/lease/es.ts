@@ -1,0 +1,575 @@
+import { formatSecondsWithUnit } from '../../i18n/format.ts'
+import type { Json } from '../../sim/model/types.ts'
+import type { Lesson } from '../../sim/model/view/screen.ts'
+import type { FactText } from '../kit/view.ts'
+import type { LeaseText } from './en.ts'
+import type { Action, Lease, Message } from './state.ts'
+
+const lesson: Lesson = {
+  brief:
+    'Alguien es el servicio de cerrojos, alguien el servidor de archivos, y los demás son operarios. Los clientes piden incrementar un contador del archivo. Un operario obtiene el cerrojo, lee, trabaja y escribe. El cerrojo es una concesión (lease): caduca. Pero un operario en pausa puede reanudarse y seguir creyendo que tiene el cerrojo.',
+  ruleCard: {
+    title: 'Reglas de la concesión',
+    rules: [
+      { strong: 'El cerrojo es una concesión:', rest: time => `caduca tras ${time('leaseMs')}.` },
+      {
+        strong: 'El operario cuenta desde que la pide,',
+        rest: 'el servicio desde que la da. Así el operario para primero.',
+      },
+      { strong: 'Escribe solo mientras esté vigente.', rest: 'Mira el reloj justo antes.' },
+      { strong: 'Cada concesión lleva un fencing token mayor.', rest: 'Va en cada lectura y escritura.' },
+      { strong: 'El servidor de archivos rechaza', rest: 'todo token menor que uno ya visto.' },
+    ],
+  },
+  roles: {
+    worker: {
+      name: 'Operario',
+      description: 'Eres un operario: obtén el cerrojo y escribe solo mientras tu concesión esté vigente.',
+      ruleCard: {
+        title: 'Reglas del operario',
+        rules: [
+          { strong: 'El cerrojo es una concesión:', rest: time => `dura ${time('leaseMs')} desde tu última petición.` },
+          { strong: 'Escribe solo mientras esté vigente.', rest: 'Si caducó, pide otra.' },
+          {
+            strong: time => `Trabajar lleva ${time('workMs')}.`,
+            rest: time => `Empieza si quedan ${time('marginMs')}, o pide otra.`,
+          },
+          { strong: '¿No hay clientes?', rest: 'Libera el cerrojo para los demás.' },
+          { strong: 'Una escritura puede llegar tarde.', rest: 'Su fencing token permite rechazarla.' },
+        ],
+      },
+    },
+    lock: {
+      name: 'Servicio de cerrojos',
+      description: 'Eres el servicio de cerrojos: da una sola concesión cada vez, y la siguiente en cuanto sea seguro.',
+      ruleCard: {
+        title: 'Reglas del servicio de cerrojos',
+        rules: [
+          {
+            strong: 'Una concesión dura',
+            rest: time => `${time('leaseMs')} desde que la das, o hasta que la liberen.`,
+          },
+          { strong: 'Mientras esté vigente,', rest: 'pon a los demás en cola. Un titular que calla puede estar vivo.' },
+          { strong: 'Cuando acabe,', rest: 'concede el cerrojo al primero de la cola.' },
+          { strong: 'Cada concesión lleva un fencing token mayor.', rest: 'El último se persiste.' },
+        ],
+      },
+    },
+    file: {
+      name: 'Servidor de archivos',
+      description:
+        'Eres el servidor de archivos: usa los fencing tokens para rechazar escrituras de titulares anteriores.',
+      ruleCard: {
+        title: 'Reglas del servidor de archivos',
+        rules: [
+          { strong: 'Cada concesión lleva un fencing token,', rest: 'un número mayor que el anterior.' },
+          { strong: 'Las lecturas también lo llevan.', rest: 'Quien lee parte de lo que vio.' },
+          { strong: 'Rechaza un token menor que el más alto.', rest: 'No necesitas reloj.' },
+          { strong: 'Acepta pronto los demás:', rest: 'la concesión se agota.' },
+        ],
+      },
+    },
+  },
+  runbook: [
+    {
+      atMs: 0,
+      cue: 'Duplica los mensajes al servidor de archivos. Un duplicado que llega a tiempo no cambia nada.',
+      faultType: 'duplicate',
+    },
+    {
+      atMs: 1_000,
+      cue: 'Retrasa algunos mensajes al servidor de archivos. Llegarán cuando otro operario tenga el cerrojo.',
+      faultType: 'latency',
+    },
+    {
+      atMs: 20_000,
+      cue: 'Pausa al titular del cerrojo mientras trabaja. Pregunta qué ve a quien hace de servicio de cerrojos.',
+      faultType: 'pause',
+      question: 'El titular calla. ¿Cuándo se puede conceder el cerrojo al siguiente operario?',
+      answers: ['Enseguida', 'Cuando caduque la concesión', 'Solo cuando el titular lo libere'],
+    },
+    {
+      atMs: 100_000,
+      cue: 'Retrasa los mensajes del titular al servidor de archivos. Su escritura sale a tiempo, pero llega tarde.',
+      faultType: 'latency',
+      question: 'El titular miró su reloj y escribió a tiempo. ¿Quién puede detener la escritura retrasada?',
+      answers: ['El titular', 'El servicio de cerrojos', 'El servidor de archivos'],
+    },
+  ],
+  questions: [
+    {
+      question:
+        'Los relojes difieren unos segundos, pero van al mismo ritmo. ¿Desde cuándo debe medir su concesión un operario?',
+      facts: 'lease-kept',
+      answers: ['Desde su petición', 'Desde que le llega la concesión', 'Desde la marca de tiempo de la concesión'],
+    },
+    {
+      question: 'Con una concesión de diez minutos, ¿sobrarían los fencing tokens?',
+      facts: 'fencing-monotonic',
+      answers: [
+        'Sí, ninguna pausa dura tanto',
+        'No, una escritura puede retrasarse aún más',
+        'Sí, si los relojes son exactos',
+      ],
+    },
+    {
+      question:
+        'El servidor de archivos respondió a una lectura con el token 8. Luego llega una escritura con el 7. ¿Por qué debe rechazarla?',
+      facts: 'no-lost-update',
+      answers: [
+        'Su valor es demasiado bajo',
+        'El titular del token 8 la sobrescribiría',
+        'Se lo ha pedido el servicio de cerrojos',
+      ],
+    },
+    {
+      question:
+        'El cerrojo se concede antes de tiempo, pero el servidor de archivos comprueba cada token. ¿Qué sale mal?',
+      facts: 'one-holder',
+      answers: ['Se pierden actualizaciones', 'Se rechaza trabajo y hay que repetirlo', 'Nada en absoluto'],
+    },
+  ],
+  glossary: {
+    cerrojo:
+      'El derecho exclusivo a modificar un recurso. Mientras lo tiene un operario, su titular, los demás deben esperar.',
+    'servicio de cerrojos': 'El nodo que concede el cerrojo y pone en cola a los operarios que lo esperan.',
+    concesión:
+      'Un cerrojo que caduca tras un tiempo fijo (lease). Así un titular que se cae no bloquea a los demás para siempre.',
+    'fencing token':
+      'Un número que crece con cada concesión. El almacén rechaza todo token menor que el más alto que ha visto.',
+    sequencer: 'El nombre del fencing token en Chubby, el servicio de cerrojos de Google.',
+    'escritura obsoleta': 'Una escritura cuyo fencing token es menor que otro que el servidor de archivos ya ha visto.',
+    lote: 'Las peticiones de clientes que un operario atiende juntas, con una sola escritura.',
+    'pausa de proceso':
+      'Un periodo en el que un programa no se ejecuta, por ejemplo durante la recolección de basura. El programa no lo nota.',
+    'actualización perdida':
+      'Dos operarios leen el mismo valor y ambos escriben. La segunda escritura sobrescribe la primera.',
+  },
+}
+
+const formatTime = (ms: Json | undefined): string => `los ${formatSecondsWithUnit(Number(ms), 'exact', ',')}`
+
+const invariants: LeaseText['invariants'] = {
+  'no-lost-update': {
+    statement: 'Dos incrementos nunca devuelven el mismo valor.',
+    prevention:
+      'El servidor de archivos debe rechazar todo fencing token menor que el más alto que haya visto en una lectura o una escritura.',
+    sentence: values =>
+      `${values['first']} devolvió el valor ${values['count']} a ${formatTime(values['firstMs'])}. ${values['second']} devolvió el mismo a ${formatTime(values['atMs'])}: se perdió una actualización.`,
+  },
+  'fencing-monotonic': {
+    statement: 'El servidor de archivos no acepta un fencing token menor que el más alto que ha visto.',
+    prevention:
+      'Persiste el token más alto y rechaza toda escritura con uno menor. No hace falta reloj, y una concesión más larga no lo sustituye.',
+    sentence: values =>
+      `${values['store']} aceptó una escritura con el token ${values['token']} a ${formatTime(values['atMs'])}. Había visto el token ${values['highest']} a ${formatTime(values['seenMs'])}.`,
+  },
+  'one-holder': {
+    statement: 'Nunca hay dos operarios con una concesión a la vez.',
+    prevention:
+      'Concede el cerrojo solo cuando lo liberen o caduque su concesión. Un titular que calla puede seguir en marcha.',
+    sentence: values =>
+      `${values['lock']} dio el cerrojo a ${values['second']} a ${formatTime(values['secondMs'])}. La concesión de ${values['first']} duraba hasta ${formatTime(values['untilMs'])}.`,
+  },
+  'lease-kept': {
+    statement: 'Ningún operario envía una escritura con la concesión caducada.',
+    prevention:
+      'Mide la concesión desde tu petición y compruébala justo antes de escribir. Una escritura enviada a tiempo aún puede llegar tarde: solo la detiene el fencing token.',
+    sentence: values =>
+      `${values['node']} escribió con el token ${values['token']} a ${formatTime(values['atMs'])}. Esa concesión había caducado a ${formatTime(values['endsMs'])}.`,
+  },
+  'writes-apart': {
+    statement: 'Las escrituras de concesiones distintas nunca se intercalan.',
+    prevention: 'Cuando el servidor de archivos ha visto un token, debe rechazar siempre los menores.',
+    sentence: values =>
+      `${values['resource']} guardó escrituras con el token ${values['outerGrant']} a ${formatTime(values['firstMs'])} y a ${formatTime(values['againMs'])}. Entre ellas guardó una de ${values['inner']}, con el token ${values['innerGrant']}.`,
+  },
+}
+
+const actionPhrases = {
+  ask: 'pide una concesión nueva',
+  begin: 'empieza su trabajo',
+  finish: 'ha acabado su trabajo',
+  write: 'decide escribir',
+  release: 'libera el cerrojo',
+  repeat: 'no tiene respuesta y reintenta',
+  decline: 'declina una concesión que no necesita',
+  note: 'anota el valor que ha leído',
+  answer: 'responde a sus clientes',
+  lose: 'suelta el cerrojo, porque el servidor de archivos rechazó su token',
+  grant: 'concede el cerrojo',
+  queue: 'pone a un operario en la cola',
+  next: 'da el cerrojo al primero de la cola',
+  'grant-again': 'reenvía su concesión',
+  'take-back': 'marca el cerrojo como libre',
+  show: 'responde a una lectura',
+  accept: 'acepta una escritura',
+  refuse: 'rechaza un token',
+  'answer-again': 'responde a un duplicado igual que antes',
+}
+const leaseStartPhrases = {
+  ask: 'desde su petición',
+  answer: 'desde que le llegó',
+  lock: 'desde la marca de tiempo del servicio de cerrojos',
+}
+const timerPhrases: { readonly [name: string]: string } = {
+  free: 've que el cerrojo está libre',
+  idle: 'tiene un cliente y no tiene el cerrojo',
+  ready: 'tiene el cerrojo y puede empezar a trabajar',
+  done: 'llega al final de su trabajo',
+  over: 've que su concesión caducó',
+  again: 'agota el tiempo de espera de una respuesta',
+}
+
+function describeAction(action: Action): string {
+  switch (action.kind) {
+    case 'take':
+      return `toma el cerrojo y mide su concesión ${leaseStartPhrases[action.start]}`
+    case 'set-margin':
+      return `desde ahora empieza solo si quedan ${formatSecondsWithUnit(action.marginMs)}`
+    case 'set-lease':
+      return `desde ahora da concesiones de ${formatSecondsWithUnit(action.leaseMs)}`
+    case 'set-slack':
+      return `deja pasar tokens hasta ${action.slack} por debajo del más alto`
+    default:
+      return actionPhrases[action.kind]
+  }
+}
+
+function describeMessage(message: Message): string {
+  switch (message.kind) {
+    case 'ask':
+      return 'una petición del cerrojo'
+    case 'wait':
+      return `el puesto ${message.place} de la cola`
+    case 'granted':
+      return `una concesión con el token ${message.token}`
+    case 'free':
+      return `la liberación del token ${message.token}`
+    case 'read':
+      return `una lectura con el token ${message.token}`
+    case 'copy':
+      return `la cuenta ${message.count}`
+    case 'write':
+      return `una escritura de ${message.count} con el token ${message.token}`
+    case 'stored':
+      return `la confirmación de que ${message.count} está guardado`
+    case 'too-old':
+      return `el rechazo del token ${message.token}`
+  }
+}
+
+const facts: FactText<Lease> = {
+  acted: (node, action) => `${node} ${describeAction(action)}.`,
+  sent: (from, to, message) => `${from} envía a ${to} ${describeMessage(message)}.`,
+  delivered: (to, from, message) => `${to} recibe de ${from} ${describeMessage(message)}.`,
+  timerFired: (node, timer) => (timerPhrases[timer] === undefined ? null : `${node} ${timerPhrases[timer]}.`),
+}
+
+const view: LeaseText['view'] = {
+  yourRole: { worker: 'eres un operario', lock: 'eres el servicio de cerrojos', file: 'eres el servidor de archivos' },
+  role: { worker: 'un operario', lock: 'el cerrojo', file: 'el archivo' },
+  roleWithToken: {
+    worker: token => `cree que tiene el cerrojo, token ${token}`,
+    lock: token => `servicio de cerrojos, último token ${token}`,
+    file: token => `servidor de archivos, token más alto ${token}`,
+  },
+  command: 'sumar 1',
+  reply: count => `hecho, ${count}`,
+  needsLock: 'Para esto necesitas el cerrojo.',
+  awaitsNextBatch: 'Espera a tu próximo lote.',
+  inBatch: count => `Tu escritura de ${count} lo incluye. Responderás cuando se guarde.`,
+  yourLeaseExpires: 'tu concesión caduca',
+  leaseExpires: node => `la concesión de ${node} caduca`,
+  prompt: {
+    noLock: 'Un cliente espera y no tienes el cerrojo.',
+    rejected: token => `El archivo rechazó el token ${token}. Tu cliente aún espera.`,
+    awaitingLock: 'Esperas el cerrojo.',
+    awaitingFile: 'Esperas la respuesta del archivo.',
+    working: 'Trabajas. Vigila tu concesión.',
+    workDone: 'Trabajo listo.',
+    clientsWaiting: clients =>
+      clients === 0 ? 'No espera nadie.' : clients === 1 ? 'Espera un cliente.' : `Esperan ${clients} clientes.`,
+    leaseValid: 'Según tu reloj, la concesión sigue vigente.',
+    leaseExpired: 'Según tu reloj, la concesión caducó.',
+    holderExpired: node => `La concesión de ${node} caducó.`,
+    released: node => `${node} liberó el cerrojo.`,
+    firstInQueue: node => `${node} va primero en la cola.`,
+  },
+  card: {
+    acquire: from => `${from} pide el cerrojo`,
+    lockStatus: (holder, waiting) =>
+      `${holder === null ? 'El cerrojo está libre' : `${holder} tiene la concesión`}. ${waiting} en cola.`,
+    wait: (from, place) => `${from} te pone en cola, puesto ${place}`,
+    granted: (from, token) => `${from} te da el cerrojo, token ${token}`,
+    leaseStartQuestion: '¿Cuándo empieza tu concesión?',
+    release: (from, token) => `${from} libera el token ${token}`,
+    read: (from, token) => `${from} lee con el token ${token}`,
+    write: (from, count, token) => `${from} escribe ${count} con el token ${token}`,
+    highestToken: token => (token === 0 ? 'Aún no has visto ningún token.' : `Has visto el token ${token}.`),
+    readReply: (from, count) => `${from}: el archivo dice ${count}`,
+    stored: (from, count) => `${from} ha guardado tu ${count}`,
+    staleToken: (from, token, fence) => `${from} rechaza el token ${token}: ha visto el ${fence}`,
+  },
+  grants: {
+    title: 'Tus últimas concesiones',
+    head: ['Token', 'Para', 'El cerrojo'],
+    empty: 'Aún ninguna. Cada concesión lleva un fencing token mayor.',
+  },
+  lockFree: 'estaba libre',
+  lockHeldBy: node => `era de ${node}`,
+  writes: {
+    title: 'Las últimas escrituras',
+    head: ['Escritura', 'Token', 'Qué hiciste'],
+    empty: 'Aún ninguna. Cada escritura trae el fencing token de su concesión.',
+  },
+  accepted: 'aceptada',
+  rejected: 'rechazada',
+}
+
+const drawing: LeaseText['drawing'] = {
+  remaining: 'quedan',
+  overdue: 'tras caducar',
+  noLease: 'sin concesión',
+  free: 'libre',
+  sinceAcquire: 'gastado, desde tu última petición',
+  sinceGrant: 'gastado, desde que lo diste',
+  paused: 'estabas en pausa',
+  remainingByYourClock: 'lo que queda, según tu reloj',
+  sinceExpiry: 'tras caducar',
+  lockStartedLater: lock => `gastado para ${lock}: algo menos`,
+  holderStartedEarlier: holder => `a ${holder} le queda menos: empezó antes`,
+  holdsLease: 'Crees: el cerrojo es tuyo',
+  holdsExpiredLease: 'Recuerdas: el cerrojo es tuyo',
+  tokenAndCount: (token, count) => (count === null ? `Token ${token}` : `Token ${token} · el archivo decía ${count}`),
+  reading: 'Tu lectura va de camino',
+  ready: 'No hay trabajo en curso',
+  working: (count, time) => `Preparas el ${count}: faltan ${time}`,
+  finished: count => `Tu trabajo: ${count}, sin escribir`,
+  writing: count => `Escribiste ${count}. Aún sin respuesta`,
+  noLock: 'No tienes el cerrojo',
+  acquiring: lock => `Pediste el cerrojo a ${lock}`,
+  noReply: 'Aún sin respuesta',
+  queuePosition: place => `Te dio el puesto ${place} de la cola`,
+  retryInterval: time => `Vuelves a pedirlo cada ${time}`,
+  youReleased: token => `Liberaste el token ${token}`,
+  tokenRejected: (token, fence) => `El archivo rechazó tu ${token}: vio el ${fence}`,
+  neverGranted: 'Nadie ha tenido el cerrojo',
+  heldBy: node => `${node} tiene el cerrojo`,
+  releasedBy: node => `${node} lo liberó`,
+  neverReleased: node => `${node} no lo liberó`,
+  latestToken: token => `Token ${token}`,
+  queue: 'En cola:',
+  emptyQueue: 'No hay nadie en cola',
+  highestToken: token => `El token más alto que has visto: ${token}`,
+  fileCount: count => `El archivo dice ${count}`,
+  readBy: node => `${node} lee`,
+  rejected: 'rechazada',
+  undecided: 'por decidir',
+}
+
+const buttons: LeaseText['buttons'] = {
+  to: node => `a ${node}`,
+  token: token => `token ${token}`,
+  acquire: 'Pedir el cerrojo',
+  reacquire: lock => `Pedir otra vez a ${lock}`,
+  newLease: 'una concesión nueva',
+  take: 'Tomar la concesión',
+  readsFile: 'lee el archivo',
+  leaseStarts: {
+    ask: { label: 'Tu petición', consequence: 'cuando salió' },
+    answer: { label: 'Este mensaje', consequence: 'cuando llegó' },
+    lock: { label: 'Su reloj', consequence: 'lo que dice' },
+  },
+  decline: 'No aceptarla',
+  noteCount: 'Anotarlo',
+  fileCount: count => `el archivo: ${count}`,
+  countChange: (from, to) => `de ${from} a ${to}`,
+  begin: 'Trabajar',
+  batchSize: (clients, time) => `suma ${clients}, tarda ${time}`,
+  finish: 'Acabar el trabajo',
+  write: count => `Escribir ${count}`,
+  toFile: (file, token) => `a ${file}, token ${token}`,
+  reply: 'Responder: hecho',
+  toClients: 'a tus clientes',
+  release: 'Liberarlo',
+  releaseEffect: (count, lock) => (count === null ? `libera el cerrojo en ${lock}` : `descarta el ${count}`),
+  giveUp: 'Soltar el cerrojo',
+  retry: 'Reintentar',
+  margin: 'Margen para empezar',
+  marginTradeoff: 'más: liberas concesiones sin usar',
+  grant: 'Concederlo',
+  enqueue: 'A la cola',
+  position: place => `puesto ${place}`,
+  grantTo: node => `Dárselo a ${node}`,
+  resend: 'Reenviar',
+  acceptRelease: 'Dejarlo libre',
+  freesLock: 'acaba la concesión',
+  leaseDuration: 'Duración de la concesión',
+  leaseTradeoff: 'más: una pausa bloquea a todos',
+  serveRead: 'Servir la lectura',
+  accept: 'Aceptar',
+  reject: 'Rechazar',
+  staleToken: node => `a ${node}: obsoleto`,
+  slack: 'Tokens obsoletos que aún pasan',
+  slackTradeoff: 'más: entran escrituras obsoletas',
+}
+
+const debrief: LeaseText['debrief'] = {
+  bets: {
+    holderRunning: node => `${node} tiene el cerrojo. ¿Está en marcha ahora?`,
+    newerToken: token => `¿Ha emitido el servicio de cerrojos un token mayor que ${token}?`,
+    lockHeld: '¿Hay una concesión vigente, según el servicio de cerrojos?',
+    holderCount: '¿Cuántos operarios creen ahora que el cerrojo es suyo?',
+    holderCounts: ['Ninguno', 'Uno', 'Más'],
+    noYes: ['No', 'Sí'],
+  },
+  decision: {
+    beforeExpiry: time => `${time} antes de caducar tu concesión`,
+    afterExpiry: time => `${time} después de caducar tu concesión`,
+    write: when => `Escribiste ${when}.`,
+    discard: when => `Descartaste tu trabajo ${when}.`,
+    begin: time => `Empezaste a trabajar cuando quedaban ${time}.`,
+    leaseStart: {
+      ask: 'Contaste tu concesión desde tu petición.',
+      answer: 'Contaste tu concesión desde que te llegó.',
+      lock: 'Leíste la marca de tiempo del cerrojo en tu propio reloj.',
+    },
+    grant: holder =>
+      holder === null
+        ? 'El cerrojo estaba libre y lo concediste.'
+        : `Diste el cerrojo durante la concesión de ${holder}.`,
+    enqueue: 'Pusiste a un operario en la cola.',
+    accept: (token, fence) => `Habías visto el token ${fence} y aceptaste el ${token}.`,
+    refuse: (token, fence) => `Habías visto el token ${fence} y rechazaste el ${token}.`,
+    margin: time => `Elegiste empezar solo si quedaban ${time}.`,
+    lease: time => `Pusiste concesiones de ${time}.`,
+    slack: tokens => `Dejaste pasar tokens hasta ${tokens} por debajo.`,
+  },
+  actual: {
+    holder: node => (node === null ? 'El cerrojo estaba libre.' : `${node} tenía el cerrojo.`),
+    stillHolder: 'El cerrojo aún era tuyo.',
+    fence: token => `El archivo había visto el token ${token}.`,
+    fenced: token => `El token ${token} llegó al archivo antes que tú.`,
+    latestToken: token => `Su último token era el ${token}.`,
+    leaseStartedAtLock: 'La concesión ya había empezado, en el reloj del servicio de cerrojos.',
+    usingLease: node => `${node} estaba usando su concesión.`,
+    unawareOfExpiry: node => `${node} aún creía tener el cerrojo, pero su concesión había caducado.`,
+    holderCount: count =>
+      count === 0 ? 'Ningún operario creía tener el cerrojo.' : count === 1 ? 'Lo creía uno.' : `Lo creían ${count}.`,
+    state: {
+      ok: node => `${node} estaba en marcha.`,
+      paused: node => `${node} estaba en pausa.`,
+      crashed: node => `${node} se había caído.`,
+    },
+    noLease: 'No tenía concesión.',
+    heldToken: token => `Tenía el token ${token}.`,
+  },
+  headlines: {
+    lateWrite: {
+      'too-old': time => [`Escribiste ${time} tarde.`, 'El fencing token te paró.'],
+      stored: time => [`Escribiste ${time} tarde.`, 'Nada te paró.'],
+    },
+    delayedWrite: ['Escribiste a tiempo, y llegó tarde.', 'Solo la paró el token.'],
+    delayedDuplicate: ['Escribiste a tiempo, y un duplicado llegó tarde.', 'Solo la paró el token.'],
+    otherHolder: holder => ['Creías que el cerrojo era tuyo.', `Lo tenía ${holder}.`],
+    fenced: (token, fence) => [`Llegaste con el token ${token}.`, `El ${fence} llegó antes.`],
+    earlyGrant: (node, holder, time) => [`Diste el cerrojo a ${node}.`, `A ${holder} le quedaban ${time}.`],
+    twoHolders: (holder, other) => [`Para ti el cerrojo era de ${holder}.`, `${other} también creía tenerlo.`],
+    holderPaused: holder => [`Guardabas el cerrojo para ${holder}.`, `${holder} estaba en pausa.`],
+    staleAccepted: (token, fence) => [`Aceptaste el token ${token}.`, `Habías visto el ${fence}.`],
+    wronglyRejected: node => [`Rechazaste a ${node}.`, 'No había un token más alto.'],
+    staleRejected: (node, token) => [`${node} escribió con el token ${token}.`, 'Lo rechazaste por obsoleto.'],
+  },
+  captions: {
+    wouldOverwrite: count =>
+      `Un trabajo más nuevo dejó la cuenta en ${count}. La escritura obsoleta lo habría borrado.`,
+    wouldBeOverwritten: token =>
+      `Quien tenía el token ${token} ya había leído el archivo. Habría pisado la escritura obsoleta.`,
+    notFenced: 'El archivo no había visto un token más nuevo. No tiene reloj: solo un token detiene una escritura.',
+    staleAccepted: 'El archivo había visto un token más nuevo, y aun así aceptó tu escritura.',
+    countFell: (from, to) => `La cuenta bajó de ${from} a ${to}: se borró trabajo más nuevo.`,
+    countHeld: 'Esta vez la cuenta no bajó. Tras una escritura más nueva, habría bajado.',
+  },
+  botLog: {
+    acquired: 'El cerrojo es mío.',
+    leaseStart: {
+      ask: 'Cuento desde que lo pedí.',
+      answer: 'Cuento desde que me llegó.',
+      lock: 'Cuento desde la marca de tiempo del mensaje.',
+    },
+    remaining: time => `A mi concesión le quedan ${time}.`,
+    expired: time => `Mi concesión caducó hace ${time}.`,
+    lockFree: 'El cerrojo está libre.',
+    lockHeld: (node, time) => `A la concesión de ${node} le quedan ${time}.`,
+    tokenArrives: (token, fence) => `Llega el token ${token}, y he visto el ${fence}.`,
+    actions: {
+      ask: 'Pido el cerrojo.',
+      begin: 'Empiezo.',
+      write: 'Escribo.',
+      release: 'Libero el cerrojo.',
+      grant: 'Concedo el cerrojo.',
+      next: 'Doy el cerrojo al primero de la cola.',
+      queue: 'Pongo al operario en la cola.',
+      accept: 'Acepto.',
+      refuse: 'Rechazo.',
+    },
+  },
+}
+
+export const spanish: LeaseText = {
+  title: '¿Sigue siendo mío el cerrojo?',
+  lesson,
+  view,
+  drawing,
+  buttons,
+  refusals: {
+    'not-now': () => 'Ese ya no es tu siguiente paso.',
+    'old-letter': () => 'Este mensaje ya no necesita respuesta.',
+    'not-first': () => 'Ese nodo ya no es el primero de la cola.',
+    'other-role': () => 'Eso no es parte de tu papel.',
+  },
+  misconceptions: {
+    'no-fence': 'Quien escribe tiene el cerrojo, así que el servidor de archivos no tiene nada que comprobar.',
+    'fence-writes-only': 'Solo las escrituras cambian el archivo, así que solo cuentan sus tokens.',
+    'check-then-act': 'Comprobé mi concesión antes de empezar el trabajo. Con eso basta.',
+    'counts-from-the-answer': 'Mi concesión empieza cuando me llega.',
+    'other-clock': 'El mensaje dice cuándo empezó mi concesión, así que puedo comparar esa hora con mi reloj.',
+    'early-regrant': 'El titular calla, así que se ha caído y el cerrojo está libre.',
+  },
+  rules: {
+    ask: 'Cuando espere un cliente, pide el cerrojo.',
+    take: 'Mide tu concesión desde tu última petición, y lee el archivo.',
+    decline: 'Declina una concesión que no necesitas.',
+    note: 'Anota el valor. Si tu escritura sin confirmar se guardó, responde a sus clientes.',
+    'begin-first': time => `Tras leer, empieza si quedan ${time('marginMs')} de concesión.`,
+    begin: time => `Si esperan más clientes y quedan ${time('marginMs')}, empieza otra vez.`,
+    finish: time => `Tras ${time('workMs')} tu trabajo está listo.`,
+    write: 'Escribe solo mientras tu concesión esté vigente.',
+    answer: 'Cuando tu escritura se haya guardado, responde a tus clientes.',
+    lose: 'Si rechazan tu token, libera el cerrojo y descarta tu trabajo.',
+    renew: 'Si la concesión caducó o queda poco, descarta tu trabajo y pide otra.',
+    release: 'Cuando no espere ningún cliente, libera el cerrojo.',
+    repeat: time => `Reintenta tras ${time('retryMs')} sin respuesta.`,
+    'grant-again': 'Responde a una petición repetida con el mismo token.',
+    'take-back': 'Cuando el titular libere el cerrojo, márcalo como libre.',
+    'hand-on': 'Cuando liberen el cerrojo, concédelo al primero de la cola.',
+    grant: 'Si el cerrojo está libre y la cola vacía, concédelo.',
+    queue: 'Si el cerrojo está ocupado o hay otros esperando, pon al operario en la cola.',
+    next: 'Cuando la concesión se libere o caduque, concede el cerrojo al primero de la cola.',
+    show: 'Responde a una lectura, y persiste su token si es el más alto.',
+    'refuse-read': 'Rechaza una lectura con un token menor que el más alto.',
+    'answer-again': 'Da la misma respuesta a un mensaje duplicado, sin cambiar nada.',
+    accept: 'Acepta una escritura si no has visto un token más alto.',
+    refuse: 'Rechaza una escritura con un token menor que el más alto.',
+  },
+  invariants,
+  facts,
+  debrief,
+  metrics: {
+    'add-time': 'Latencia mediana',
+    unused: 'Concesiones sin escritura',
+    'let-in': 'Escrituras obsoletas aceptadas',
+    recovery: 'Tiempo de recuperación',
+  },
+}
