@@ -98,7 +98,7 @@ export interface MissionDefinition<S extends MissionTypes> {
   debrief: DebriefDefinition<S>
 }
 
-/** Returns the mission in the language of `text`. Throws if `text` lacks an entry, or a button lacks a field's label. */
+/** Returns the mission in the language of `text`. Throws if an entry of `text` or a field's label is missing. */
 export function defineMission<S extends MissionTypes>(
   text: MissionText<S>,
   definition: MissionDefinition<S>,
