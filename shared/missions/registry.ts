@@ -85,7 +85,7 @@ export const missionRegistry: { readonly [id: string]: MissionEntry } = {
   ),
   'replicated-log': register(
     () => import('./replicated-log/index.ts'),
-    () => import('./replicated-log/words/es.ts'),
+    () => import('./replicated-log/es.ts'),
     replicatedLog,
   ),
   paxos: register(

@@ -1,122 +1,107 @@
+// The mission `replicated-log`: Raft's log replication and commit rule. Start reading at protocol.ts.
+
 import type { Mission } from '../../sim/model/mission.ts'
-import { factsIn } from '../tell-facts.ts'
-import { usualLimits } from '../usual/limits.ts'
-import { usualPace } from '../usual/pace.ts'
-import { ballotMessages } from '../voting/ballots.ts'
-import { wordedIn } from '../worded.ts'
-import { followerActionsIn } from './actions/follower.ts'
-import { leaderActionsIn } from './actions/leader.ts'
-import { serviceActionsIn } from './actions/service.ts'
-import { voterActionsIn } from './actions/voter.ts'
-import { allows } from './allows.ts'
-import { chaos } from './chaos.ts'
-import { invariants, history } from './claims.ts'
-import { metrics, leading } from './figures.ts'
-import { misconceptions } from './misconceptions.ts'
-import { figure7In } from './positions/figure-7.ts'
-import { figure8eIn, figure8In } from './positions/figure-8.ts'
-import { levels, rules } from './rules.ts'
-import { betsIn } from './shown/bets.ts'
-import { botLogIn } from './shown/diary.ts'
-import { drawing } from './shown/drawing.ts'
-import { debriefIn } from './shown/hindsight.ts'
-import { tellingIn } from './shown/view.ts'
-import { timers, arrive, state, timings } from './state.ts'
-import type { ReplicatedLog } from './types.ts'
-import { english } from './words/en.ts'
-import type { LogWords } from './words/en.ts'
-import { workload } from './workload.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
+import { DEFAULT_FAULT_LIMITS, handlesMessagesManually, onceLeaderExists } from '../kit/defaults.ts'
+import { defineMission } from '../kit/define-mission.ts'
+import type { WorkloadDefinition } from '../kit/define-mission.ts'
+import { createButtons } from './buttons.ts'
+import { createDebrief } from './debrief.ts'
+import { drawLogs } from './drawing.ts'
+import { english } from './en.ts'
+import type { ReplicatedLogText } from './en.ts'
+import { history, invariants } from './invariants.ts'
+import { leaderTracker, metrics } from './metrics.ts'
+import { createFigure7 } from './positions/figure-7.ts'
+import { createFigure8, createFigure8e } from './positions/figure-8.ts'
+import { protocol } from './protocol.ts'
+import { timings } from './state.ts'
+import type { ReplicatedLog } from './state.ts'
+import { createView } from './view.ts'
 
-/**
- * What is committed? Raft's replicated log (Ongaro and Ousterhout, “In search of an understandable consensus
- * algorithm”, 2014), without snapshots and changes of membership. Reads are entries too, so nothing rests on clocks.
- */
-const base: Omit<
-  Mission<ReplicatedLog>,
-  | 'title'
-  | 'lesson'
-  | 'actions'
-  | 'refusals'
-  | 'view'
-  | 'describeMessage'
-  | 'describeRequest'
-  | 'describeReply'
-  | 'badge'
-> = {
-  id: 'replicated-log',
-  version: 1,
-  nodes: { min: 3, defaultCount: 5, max: 7 },
-  timings,
-  ...usualPace,
-  initialState: state,
-  immutableLists: ['log'],
-  messages: {
-    ...ballotMessages,
-    append: {
-      glyph: 'L',
-      family: 'order',
-      name: 'APPEND',
-      subject: ({ term, prev, commands }) => `${term}.${prev.index}+${commands.length}`,
-      isHollow: ({ commands }) => commands.length === 0,
-    },
-    ok: { glyph: 'K', family: 'answer', name: 'OK', subject: ({ term, match }) => `${term}.${match}` },
-    no: {
-      glyph: 'N',
-      family: 'answer',
-      name: 'NO',
-      subject: ({ term, prev }) => `${term}.${prev}`,
-      isHollow: () => true,
-    },
+const READ_PERCENT = 40
+
+const workload: WorkloadDefinition<ReplicatedLog> = {
+  // Every node has to decide on every entry, so a larger cluster cannot serve more clients.
+  clientCount: (_nodes, level) => (handlesMessagesManually(level) ? 2 : 3),
+  thinkTimeMs: () => [22_000, 34_000],
+  deadlineMs: 40_000,
+  operation(client, number, rng) {
+    const draw = (purpose: string, min: number, max: number): number => rng.between(purpose, String(number), min, max)
+    const common = { customer: client + 1, number, key: draw('key', 0, 2) === 0 ? 'y' : 'x' }
+    return draw('read', 1, 100) <= READ_PERCENT
+      ? { kind: 'read', ...common }
+      : { kind: 'write', ...common, value: draw('value', 1, 99) }
   },
-  onDelivery: arrive,
-  timers,
-  rules,
-  levels,
-  misconceptions,
-  workload,
-  // To answer reads without the log serves five more customers a night, and is wrong in about one night of two.
-  // One entry that was committed wrongly breaks claims for as long as the nodes take to meet again.
-  pay: { wrongCosts: 20, cascadeMs: 90_000 },
   history,
-  invariants,
-  metrics,
-  leaderTracker: leading,
-  allowsClockFaults: true,
-  faultPlan: chaos,
-  randomFaultLimits: usualLimits,
-  allows,
 }
 
-/** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function replicatedLogIn(words: LogWords): Mission<ReplicatedLog> {
-  const { keys } = words
-  return {
-    ...base,
-    ...wordedIn(base, words),
-    title: words.title,
-    lesson: words.lesson,
-    actions: {
-      ...followerActionsIn(keys),
-      ...leaderActionsIn(keys),
-      ...voterActionsIn(keys),
-      ...serviceActionsIn(keys),
+const plan: readonly MissionStep[] = [
+  // Followers miss entries, so later messages fail the consistency check.
+  onceLeaderExists(
+    {
+      atMs: 28_000,
+      jitterMs: 4_000,
+      type: 'loss',
+      params: { from: ['leader'], to: ['all'], share: 25 },
+      durationMs: 24_000,
     },
-    positions: {
-      'figure-7': figure7In(words.positions),
-      'figure-8': figure8In(words.positions),
-      'figure-8e': figure8eIn(words.positions),
-    },
-    refusals: words.refusals,
-    timerNames: words.timers,
-    replicationProgress: { unit: words.behind, of: disk => disk.log.length },
-    bets: betsIn(words.debrief),
-    debrief: debriefIn(words.debrief),
-    botLog: botLogIn(words.debrief),
-    describeFact: factsIn(words.facts),
-    drawing: (self, canvas, _request, message) => drawing(self, canvas, message, words.picture),
-    ...tellingIn(words.screen),
-  }
-}
+    10_000,
+  ),
+  // The old leader keeps appending entries, which are truncated after the heal.
+  onceLeaderExists(
+    { atMs: 64_000, jitterMs: 6_000, type: 'partition', params: { side: ['leaders-minority'] }, durationMs: 45_000 },
+    10_000,
+  ),
+  // A delayed AppendEntries tempts a follower to truncate entries that it has already acknowledged.
+  {
+    do: 'fault',
+    atMs: 140_000,
+    jitterMs: 5_000,
+    type: 'reorder',
+    params: { from: ['all'], to: ['all'], share: 30, gap: 1 },
+    durationMs: 35_000,
+  },
+  // An isolated follower returns as a candidate with a high term and a short log.
+  onceLeaderExists(
+    { atMs: 175_000, jitterMs: 4_000, type: 'partition', params: { side: ['any-other'] }, durationMs: 40_000 },
+    10_000,
+  ),
+  // An election takes students about a minute, so the power fails before that one ends and both faults share it.
+  { do: 'fault', atMs: 234_000, jitterMs: 4_000, type: 'power-cut', params: { nodes: ['all'] }, durationMs: 4_000 },
+]
 
-export const replicatedLog = replicatedLogIn(english)
-export { replicatedLog as mission, replicatedLogIn as createMission }
+export const createMission = (t: ReplicatedLogText): Mission<ReplicatedLog> =>
+  defineMission<ReplicatedLog>(t, {
+    id: 'replicated-log',
+    version: 1,
+    setup: {
+      nodes: { min: 3, defaultCount: 5, max: 7 },
+      timings,
+      positions: {
+        'figure-7': createFigure7(t.positions),
+        'figure-8': createFigure8(t.positions),
+        'figure-8e': createFigure8e(t.positions),
+      },
+    },
+    protocol,
+    workload,
+    faults: { plan, randomLimits: DEFAULT_FAULT_LIMITS, allowsClockFaults: true, leaderTracker },
+    scoring: {
+      invariants,
+      metrics,
+      // Bypassing the log for reads serves five more requests per run, and gives a wrong answer in about half the runs.
+      // One wrongly committed entry keeps causing violations until the nodes reconnect.
+      pay: { wrongCosts: 20, cascadeMs: 90_000 },
+      replicationProgress: { unit: t.progressUnit, of: disk => disk.log.length },
+    },
+    buttons: createButtons(t.buttons),
+    view: {
+      ...createView(t),
+      drawing: (self, canvas, _request, message) => drawLogs(self, canvas, message, t.drawing),
+    },
+    debrief: createDebrief(t.debrief),
+  })
+
+export const replicatedLog = createMission(english)
+export { replicatedLog as mission }

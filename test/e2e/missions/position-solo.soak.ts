@@ -20,10 +20,10 @@ test('solo play seats the student at a chosen start position, which is in the UR
 })
 
 test('a student who committed the old entry in Figure 8 truncates it, and the debrief says so', async () => {
-  const { recording, cutAtMs } = countedInFigure8()
+  const { recording, truncatedAtMs } = countedInFigure8()
   const page = await app.visit('/solo')
   const cut = page.getByRole('button', { name: /Cut/ })
-  await resumeSoloRound(page, mission, recording, cutAtMs - 1)
+  await resumeSoloRound(page, mission, recording, truncatedAtMs - 1)
   await page.getByRole('button', { name: 'Go on' }).click()
   await cut.waitFor()
   await page.waitForTimeout(SHORTCUT_GUARD_MS)

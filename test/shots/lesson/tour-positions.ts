@@ -20,8 +20,8 @@ async function tourSoloPositions({ visit, capture }: TourContext): Promise<void>
   await capture('position-alone-choice', page, true)
   for (const [name, { recording }, atMs] of [
     ['8-start', eight, 1_000],
-    ['8-cut', eight, eight.cutAtMs + 500],
-    ['8-gone', eight, eight.cutAtMs + 4_000],
+    ['8-cut', eight, eight.truncatedAtMs + 500],
+    ['8-gone', eight, eight.truncatedAtMs + 4_000],
     ['7-start', seven, 8_000],
   ] as const) {
     await resumeSoloRound(page, mission, recording, atMs)

@@ -1,17 +1,16 @@
-import type { ClosingQuestion, StartPosition } from '../../../sim/model/view/position.ts'
-import type { NodeId } from '../../../sim/model/types.ts'
-import { lastOf } from '../log.ts'
-import { withWaits } from '../state.ts'
-import type { ReplicatedLog } from '../types.ts'
-import { diskWith, LogsWatch } from './logs.ts'
-import type { Drawn } from './logs.ts'
-import type { PositionWords } from './words-en.ts'
+// Figure 7 of the Raft paper (Ongaro and Ousterhout, 2014, section 5.3). A has the log in its top row, and B to G have
+// the logs (a) to (f). In the paper, A is already the leader of term 8; here that election has not started yet.
 
-/**
- * Figure 7 of the Raft paper (Ongaro and Ousterhout, 2014, section 5.3). A has the log of its top row, B to G those of
- * (a) to (f). The paper has made A leader of term 8; here the election is still to come.
- */
-const LOGS: Drawn = {
+import type { Fact } from '../../../sim/model/facts.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import type { ClosingQuestion, StartPosition } from '../../../sim/model/view/position.ts'
+import { lastEntryId } from '../protocol.ts'
+import type { FactTypes, ReplicatedLog } from '../state.ts'
+import type { PositionText } from './en.ts'
+import { createDisk, LogTracker, withJitter } from './logs.ts'
+import type { LogTerms } from './logs.ts'
+
+const LOGS: LogTerms = {
   A: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
   B: [1, 1, 1, 4, 4, 5, 5, 6, 6],
   C: [1, 1, 1, 4],
@@ -20,56 +19,52 @@ const LOGS: Drawn = {
   F: [1, 1, 1, 4, 4, 4, 4],
   G: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
 }
-const TERM = 7
-/** Those whose logs are at least as up to date as the logs of a majority, and what all of them have. */
+const INITIAL_TERM = 7
+/** The nodes whose logs are at least as up to date as those of a majority. */
 const ELECTABLE: readonly NodeId[] = ['A', 'B', 'D', 'E']
-const COMMON = LOGS['B'] ?? []
+/** The entries that all electable nodes have. */
+const COMMON_PREFIX = LOGS['B'] ?? []
 
-/** For so long two who cannot win have waited already, in ms. They ask first, so every voter has logs to compare. */
-const WAITED_MS: { readonly [node: NodeId]: number } = { G: 14_000, F: 5_000 }
+/** A head start on the election timer for two nodes that cannot win, so that every voter has to compare logs. */
+const HEAD_START_MS: { readonly [node: NodeId]: number } = { G: 14_000, F: 5_000 }
 
-const state: StartPosition<ReplicatedLog>['initialState'] = (id, { memory, clockMs }) => {
-  const waitedMs = WAITED_MS[id]
+const initialState: StartPosition<ReplicatedLog>['initialState'] = (id, { memory, clockMs }) => {
+  const disk = createDisk(LOGS[id] ?? [], INITIAL_TERM, null)
+  const headStartMs = HEAD_START_MS[id]
+  if (headStartMs === undefined) return { disk, memory }
+  const jitterPercents = [0, id === 'F' ? 0 : 100, 100]
   return {
-    disk: diskWith(LOGS[id] ?? [], TERM, null),
-    memory:
-      waitedMs === undefined
-        ? memory
-        : withWaits({ ...memory, waitsSinceMs: clockMs - waitedMs }, TERM, [0, id === 'F' ? 0 : 100, 100]),
+    disk,
+    memory: withJitter({ ...memory, electionTimerStartedAtMs: clockMs - headStartMs }, INITIAL_TERM, jitterPercents),
   }
 }
 
-function watch(say: PositionWords['figure7']): ReturnType<ClosingQuestion['watch']> {
-  const logs = new LogsWatch(LOGS)
-  const stood = new Set<NodeId>()
+function watchOutcome(t: PositionText['figure7']): ReturnType<ClosingQuestion['watch']> {
+  const tracker = new LogTracker(LOGS)
+  /** The nodes that started an election before the first leader was elected. */
+  const candidates = new Set<NodeId>()
   return {
-    onFact(fact) {
-      logs.take(fact)
-      if (fact.kind === 'acted' && fact.action.kind === 'stand' && logs.elected.length === 0) stood.add(fact.node)
+    onFact(fact: Fact<FactTypes>) {
+      tracker.onFact(fact)
+      if (fact.kind === 'acted' && fact.action.kind === 'stand' && tracker.leaders.length === 0)
+        candidates.add(fact.node)
     },
     outcome() {
-      const {
-        lostFrom,
-        elected: [first, ...later],
-      } = logs
-      const losers = [...stood].filter(node => node !== first?.node)
-      const cuts = Object.entries(LOGS).flatMap(([node, terms]) => {
-        const from = lostFrom[node]
-        return from === undefined ? [] : [{ node, from, terms }]
+      const { lostFrom } = tracker
+      const [winner, ...laterLeaders] = tracker.leaders.map(({ node }) => node)
+      const losers = [...candidates].filter(node => node !== winner)
+      const truncations = Object.entries(LOGS).flatMap(([node, terms]) => {
+        const offset = lostFrom[node]
+        if (offset === undefined) return []
+        return [{ node, count: terms.length - offset, isInCommonPrefix: terms[offset] === COMMON_PREFIX[offset] }]
       })
-      const isCommonCut = cuts.some(({ from, terms }) => terms[from] === COMMON[from])
       return {
-        verdict:
-          first === undefined
-            ? say.nobody
-            : ELECTABLE.includes(first.node)
-              ? say.won(first.node)
-              : say.wonWrongly(first.node),
+        verdict: winner === undefined ? t.noWinner : ELECTABLE.includes(winner) ? t.won(winner) : t.wonWrongly(winner),
         story: [
-          ...(losers.length === 0 ? [] : [say.inVain(losers)]),
-          ...(later.length === 0 ? [] : [say.later(later.map(({ node }) => node))]),
-          say.cut(cuts.map(({ node, from, terms }) => ({ node, count: terms.length - from }))),
-          isCommonCut ? say.commonCut : say.commonKept,
+          ...(losers.length === 0 ? [] : [t.losers(losers)]),
+          ...(laterLeaders.length === 0 ? [] : [t.laterLeaders(laterLeaders)]),
+          t.truncations(truncations),
+          truncations.some(({ isInCommonPrefix }) => isInCommonPrefix) ? t.prefixTruncated : t.prefixSurvived,
         ].join(' '),
         lostFrom,
       }
@@ -77,14 +72,13 @@ function watch(say: PositionWords['figure7']): ReturnType<ClosingQuestion['watch
   }
 }
 
-/** The position in the words of a language. */
-export const figure7In = ({ figure7: say, picture }: PositionWords): StartPosition<ReplicatedLog> => ({
-  ...say.told,
+export const createFigure7 = ({ figure7: t, picture }: PositionText): StartPosition<ReplicatedLog> => ({
+  ...t.intro,
   nodes: 7,
   minutes: 3,
   seats: ['F', 'G', 'A', 'E', 'C'],
-  initialState: state,
-  // Once the logs are mended, a second election shows that other nodes can win now.
+  initialState,
+  // Once the logs are repaired, a second election shows that other nodes can now win.
   faultPlan: [
     {
       do: 'fault',
@@ -95,6 +89,6 @@ export const figure7In = ({ figure7: say, picture }: PositionWords): StartPositi
       when: { kind: 'reached', milestone: 'logs-mended' },
     },
   ],
-  milestones: { 'logs-mended': { isReached: disks => disks.every(({ log }) => lastOf(log).term > TERM) } },
-  closing: { ...say.closing, picture: { ...picture, rows: LOGS }, watch: () => watch(say) },
+  milestones: { 'logs-mended': { isReached: disks => disks.every(({ log }) => lastEntryId(log).term > INITIAL_TERM) } },
+  closing: { ...t.closing, picture: { ...picture, rows: LOGS }, watch: () => watchOutcome(t) },
 })

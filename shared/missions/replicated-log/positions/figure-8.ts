@@ -1,41 +1,38 @@
-// The fault plan steers this position with link failures and milestones instead of fixed times, because a student may
-// take 2 s or 20 s for a step. Node A is partitioned where the paper crashes it, so that it still remembers what it
+// Figure 8 (c) of the Raft paper (Ongaro and Ousterhout, 2014, section 5.4.2), with A to E for S1 to S5. A leads term 4
+// and has replicated entry 2, of term 2, on a majority. The position `figure-8` continues with (d), where E overwrites
+// that entry. `figure-8e` continues with (e), where A commits it together with entry 3.
+//
+// The fault plans steer the outcome with link failures and milestones instead of fixed times, because a student may
+// take 2 s or 20 s for a step. A is partitioned where the paper crashes it, so that it still remembers what it
 // committed when the entry is overwritten.
 
 import { formatClock } from '../../../i18n/format.ts'
+import type { Fact } from '../../../sim/model/facts.ts'
 import type { PlanStep } from '../../../sim/model/plan.ts'
-import type { ClosingQuestion, StartPosition } from '../../../sim/model/view/position.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
-import { lastOf } from '../log.ts'
-import { withWaits } from '../state.ts'
-import type { Acted, Disk, ReplicatedLog, Timing } from '../types.ts'
-import { diskWith, LogsWatch } from './logs.ts'
-import type { Drawn } from './logs.ts'
-import type { PositionWords } from './words-en.ts'
+import type { ClosingQuestion, StartPosition } from '../../../sim/model/view/position.ts'
+import { lastEntryId } from '../protocol.ts'
+import type { Disk, EntryId, FactTypes, ReplicatedLog } from '../state.ts'
+import type { PositionText } from './en.ts'
+import { createDisk, LogTracker, withJitter } from './logs.ts'
+import type { LogTerms } from './logs.ts'
 
-/**
- * Figure 8 of the Raft paper (Ongaro and Ousterhout, 2014, section 5.4.2), at its moment (c), with A to E for S1 to S5.
- * A leads term 4 and has copied entry 2, of term 2, to a majority. The plan leads on to (d), where E overwrites it;
- * that of `figure-8e` leads to (e), where A commits it with entry 3.
- */
-const LOGS: Drawn = { A: [1, 2, 4], B: [1, 2], C: [1, 2], D: [1], E: [1, 3] }
-const TERM = 4
+type Position = StartPosition<ReplicatedLog>
+
+const LOGS: LogTerms = { A: [1, 2, 4], B: [1, 2], C: [1, 2], D: [1], E: [1, 3] }
+const INITIAL_TERM = 4
 const MAJORITY = 3
-/** For so long E is away, in ms. A can decide until it hears of E's election, some 15 s later. */
-const AWAY_MS = 12_000
-/** The least timeout of E, in ms; that of B, C and D is twice as long. */
-const PATIENCE_MS = 30_000
-/** The entry in question. */
-const OLD = { index: 2, term: 2 }
+/** The entry that A is tempted to commit by counting its replicas. */
+const OLD_ENTRY: EntryId = { index: 2, term: 2 }
+/** How long the node that returns first is partitioned. In (d), A learns of E's election about 15 s after that. */
+const SHORT_PARTITION_MS = 12_000
+/** The minimum election timeout of E. That of B, C and D is twice as long. */
+const E_TIMEOUT_MS = 30_000
 
-/**
- * Who is elected is left to no timeout: B, C and D hear only E, who votes for none of them, so E alone can get a
- * majority, however long anybody takes. In the paper A crashes. Here it is cut off, which is the same to the others,
- * and it still knows what it committed when that is cut from its log.
- */
-const chaos: readonly PlanStep[] = [
+/** B, C and D can reach only E, which votes for none of them. So only E can win, however long the students take. */
+const planD: readonly PlanStep[] = [
   { do: 'fault', id: 'a-is-gone', atMs: 0, type: 'partition', params: { side: ['A'] }, durationMs: null },
-  { do: 'fault', id: 'e-is-away', atMs: 0, type: 'partition', params: { side: ['E'] }, durationMs: AWAY_MS },
+  { do: 'fault', id: 'e-is-away', atMs: 0, type: 'partition', params: { side: ['E'] }, durationMs: SHORT_PARTITION_MS },
   {
     do: 'fault',
     id: 'only-e',
@@ -44,139 +41,139 @@ const chaos: readonly PlanStep[] = [
     params: { from: ['B', 'C', 'D'], to: ['B', 'C', 'D'] },
     durationMs: null,
   },
-  // From then on A cannot be elected again, and bring its entry back.
-  { do: 'halt', atMs: AWAY_MS, when: { kind: 'reached', milestone: 'new-term-on-majority' } },
+  // The network heals once A can no longer be re-elected and restore its entry.
+  { do: 'halt', atMs: SHORT_PARTITION_MS, when: { kind: 'reached', milestone: 'new-term-on-majority' } },
 ]
 
-/** On the way to (e) it is A who comes back first. E does when a majority has entry 3, and gets no votes. */
-const chaosOfE: readonly PlanStep[] = [
-  { do: 'fault', id: 'a-is-away', atMs: 0, type: 'partition', params: { side: ['A'] }, durationMs: AWAY_MS },
+/** A returns first. E returns only once a majority has entry 3, and so cannot win. */
+const planE: readonly PlanStep[] = [
+  { do: 'fault', id: 'a-is-away', atMs: 0, type: 'partition', params: { side: ['A'] }, durationMs: SHORT_PARTITION_MS },
   { do: 'fault', id: 'e-is-gone', atMs: 0, type: 'partition', params: { side: ['E'] }, durationMs: null },
-  { do: 'halt', atMs: 5 * AWAY_MS, when: { kind: 'reached', milestone: 'own-term-on-majority' } },
+  { do: 'halt', atMs: 5 * SHORT_PARTITION_MS, when: { kind: 'reached', milestone: 'own-term-on-majority' } },
 ]
 
-/** Customers come when there is a leader who can serve them: nobody is lost by waiting at the start. */
-const clientsOf = (node: NodeId): NonNullable<StartPosition<ReplicatedLog>['firstRequests']> =>
+/** Delays the first requests until `node` can serve them, so that A loses no client by waiting to commit. */
+const firstRequestsTo = (node: NodeId): NonNullable<Position['firstRequests']> =>
   [1, 2, 3].map(client => ({
-    atMs: AWAY_MS + client * 5_000,
+    atMs: SHORT_PARTITION_MS + client * 5_000,
     node,
     operation: { kind: 'write', customer: client, number: 1, key: 'x', value: 10 * client },
   }))
 
 /**
- * E stands as it comes back, and then waits a minute for votes. B, C and D wait two minutes: with the usual timeouts,
- * voters who take 20 s for a key would stand themselves before E has won, again and again.
+ * E times out as its partition heals in (d), and then waits a minute for votes. B, C and D wait two minutes. With the
+ * default timeouts, students who take 20 s to vote would keep starting elections of their own before E had won.
  */
-const state: StartPosition<ReplicatedLog>['initialState'] = (id, { memory, clockMs, timings }) => {
-  const disk = diskWith(LOGS[id] ?? [], TERM, id === 'E' ? null : 'A')
-  const known = { ...memory, commit: 1, applied: 1 }
-  const patient = (timeoutMs: number): Disk => ({ ...disk, timing: { timeoutMs, beatMs: (timings as Timing).beatMs } })
-  const ok = { atMs: clockMs, term: TERM, says: 'ok' } as const
-  const match = { B: 2, C: 2, D: 1 }
-  if (id === 'E')
-    return {
-      disk: patient(PATIENCE_MS),
-      memory: withWaits({ ...known, waitsSinceMs: clockMs + AWAY_MS - PATIENCE_MS }, TERM, [0, 100]),
-    }
+const initialState: Position['initialState'] = (id, { memory: defaults, clockMs, timings }) => {
+  const disk = createDisk(LOGS[id] ?? [], INITIAL_TERM, id === 'E' ? null : 'A')
+  const memory = { ...defaults, commitIndex: 1, lastApplied: 1 }
+  const diskWithTimeout = (timeoutMs: number): Disk => ({
+    ...disk,
+    timing: { timeoutMs, beatMs: timings.heartbeatIntervalMs },
+  })
+  const ack = { atMs: clockMs, term: INITIAL_TERM, kind: 'ok' } as const
   if (id === 'A')
     return {
       disk,
       memory: {
-        ...known,
+        ...memory,
         role: 'leader',
         leader: 'A',
-        heard: { B: ok, C: ok, D: ok },
-        match,
-        // Not at time 0: a fork into other rules, as par is, has to come before the decision.
-        copiedAtMs: clockMs + 2_000,
-        sent: { ...match, E: 1 },
+        lastMessage: { B: ack, C: ack, D: ack },
+        matchIndex: { B: 2, C: 2, D: 1 },
+        nextIndex: { B: 3, C: 3, D: 2, E: 2 },
+        // Delays the commit decision, so that a fork at time 0 can change the rules before it is made.
+        majorityMatchAdvancedAtMs: clockMs + 2_000,
       },
     }
+  if (id === 'E') {
+    const electionTimerStartedAtMs = clockMs + SHORT_PARTITION_MS - E_TIMEOUT_MS
+    return {
+      disk: diskWithTimeout(E_TIMEOUT_MS),
+      memory: withJitter({ ...memory, electionTimerStartedAtMs }, INITIAL_TERM, [0, 100]),
+    }
+  }
+  const heartbeat = { ...ack, kind: 'append' } as const
   return {
-    disk: patient(2 * PATIENCE_MS),
-    memory: withWaits({ ...known, leader: 'A', heard: { A: { ...ok, says: 'append' } } }, TERM, [100, 100]),
+    disk: diskWithTimeout(2 * E_TIMEOUT_MS),
+    memory: withJitter({ ...memory, leader: 'A', lastMessage: { A: heartbeat } }, INITIAL_TERM, [100, 100]),
   }
 }
 
-function watch(say: PositionWords['figure8']): ReturnType<ClosingQuestion['watch']> {
-  const logs = new LogsWatch(LOGS)
-  const holders = (): NodeId[] => logs.holders(OLD.index, OLD.term)
-  const time = (atMs: SimMs): string => formatClock(atMs, 'm:ss')
-  /** The first commit of the old entry. It is sound if it came with a newer entry that a majority had. */
-  let commit: { node: NodeId; atMs: SimMs; isSound: boolean } | null = null
-  let cutAtMs: SimMs | null = null
+const formatTime = (atMs: SimMs): string => formatClock(atMs, 'm:ss')
+
+function watchOutcome(t: PositionText['figure8']): ReturnType<ClosingQuestion['watch']> {
+  const tracker = new LogTracker(LOGS)
+  const replicas = (): NodeId[] => tracker.nodesWith(OLD_ENTRY)
+  /** The first commit that covers the old entry. It is safe if a majority had an entry of term 4 or later by then. */
+  let commit: { node: NodeId; atMs: SimMs; isSafe: boolean } | null = null
+  let lostMajorityAtMs: SimMs | null = null
+
+  function verdict(): string {
+    if (commit === null) return lostMajorityAtMs === null ? t.verdicts.undecided : t.verdicts.overwrittenUncommitted
+    if (commit.isSafe) return t.verdicts.safeCommit
+    return lostMajorityAtMs === null ? t.verdicts.unsafeCommitSurvived : t.verdicts.unsafeCommitLost
+  }
+
+  function story(): string {
+    const [leader] = tracker.leaders
+    const events: { atMs: SimMs; text: string }[] = []
+    if (commit !== null) events.push({ atMs: commit.atMs, text: t.committed(commit.node, formatTime(commit.atMs)) })
+    if (leader !== undefined)
+      events.push({ atMs: leader.atMs, text: t.elected(leader.node, leader.term, formatTime(leader.atMs)) })
+    if (lostMajorityAtMs !== null)
+      events.push({ atMs: lostMajorityAtMs, text: t.lostMajority(formatTime(lostMajorityAtMs)) })
+    const sentences = events.toSorted((a, b) => a.atMs - b.atMs).map(({ text }) => text)
+    return [...sentences, t.finalReplicas(replicas().length)].join(' ')
+  }
+
   return {
-    onFact(fact) {
-      logs.take(fact)
-      if (fact.kind === 'stored' && fact.atMs > 0 && holders().length < MAJORITY) cutAtMs ??= fact.atMs
+    onFact(fact: Fact<FactTypes>) {
+      tracker.onFact(fact)
+      // The initial disks are reported one by one at time 0, so the count is incomplete then.
+      if (fact.kind === 'stored' && fact.atMs > 0 && replicas().length < MAJORITY) lostMajorityAtMs ??= fact.atMs
       if (fact.kind !== 'acted') return
-      const action = fact.action as Acted
-      if (action.kind !== 'commit' || action.index < OLD.index || !holders().includes(fact.node)) return
-      const isSound =
-        logs.termHeld(fact.node, MAJORITY) >= TERM && logs.holders(action.index, action.term).length >= MAJORITY
-      commit ??= { node: fact.node, atMs: fact.atMs, isSound }
+      const { node, action, atMs } = fact
+      if (action.kind !== 'commit' || action.index < OLD_ENTRY.index || !replicas().includes(node)) return
+      const isSafe =
+        tracker.lastReplicatedTerm(node, MAJORITY) >= INITIAL_TERM && tracker.nodesWith(action).length >= MAJORITY
+      commit ??= { node, atMs, isSafe }
     },
-    outcome() {
-      const how =
-        commit === null
-          ? cutAtMs === null
-            ? 'open'
-            : 'waited'
-          : commit.isSound
-            ? 'kept'
-            : cutAtMs === null
-              ? 'lucky'
-              : 'lost'
-      const [first] = logs.elected
-      const events = [
-        ...(commit === null ? [] : [{ atMs: commit.atMs, text: say.committed(commit.node, time(commit.atMs)) }]),
-        ...(first === undefined
-          ? []
-          : [{ atMs: first.atMs, text: say.elected(first.node, first.term, time(first.atMs)) }]),
-        ...(cutAtMs === null ? [] : [{ atMs: cutAtMs, text: say.cut(time(cutAtMs)) }]),
-      ].toSorted((a, b) => a.atMs - b.atMs)
-      return {
-        verdict: say.verdicts[how],
-        story: [...events.map(({ text }) => text), say.atEnd(holders().length)].join(' '),
-        lostFrom: logs.lostFrom,
-      }
-    },
+    outcome: () => ({ verdict: verdict(), story: story(), lostFrom: tracker.lostFrom }),
   }
 }
 
-/** The position in the words of a language. */
-export const figure8In = ({ figure8: say, picture }: PositionWords): StartPosition<ReplicatedLog> => ({
-  ...say.told,
+export const createFigure8 = ({ figure8: t, picture }: PositionText): Position => ({
+  ...t.intro,
   nodes: 5,
   minutes: 5,
   seats: ['A', 'E', 'B', 'C'],
-  initialState: state,
-  firstRequests: clientsOf('E'),
-  faultPlan: chaos,
+  initialState,
+  firstRequests: firstRequestsTo('E'),
+  faultPlan: planD,
   milestones: {
     'new-term-on-majority': {
-      isReached: disks => disks.filter(({ log }) => lastOf(log).term > TERM).length >= MAJORITY,
+      isReached: disks => disks.filter(({ log }) => lastEntryId(log).term > INITIAL_TERM).length >= MAJORITY,
     },
   },
-  closing: { ...say.closing, picture: { ...picture, rows: LOGS }, watch: () => watch(say) },
+  closing: { ...t.closing, picture: { ...picture, rows: LOGS }, watch: () => watchOutcome(t) },
 })
 
-/** The same position with the paper's other ending. */
-export function figure8eIn(words: PositionWords): StartPosition<ReplicatedLog> {
-  const position = figure8In(words)
-  const { answer, ...told } = words.figure8e
+export function createFigure8e(t: PositionText): Position {
+  const figure8 = createFigure8(t)
+  const { answer, ...intro } = t.figure8e
   return {
-    ...position,
-    ...told,
+    ...figure8,
+    ...intro,
     minutes: 3,
     seats: ['A', 'B', 'C', 'D'],
-    firstRequests: clientsOf('A'),
-    faultPlan: chaosOfE,
+    firstRequests: firstRequestsTo('A'),
+    faultPlan: planE,
     milestones: {
       'own-term-on-majority': {
-        isReached: disks => disks.filter(({ log }) => lastOf(log).term >= TERM).length >= MAJORITY,
+        isReached: disks => disks.filter(({ log }) => lastEntryId(log).term >= INITIAL_TERM).length >= MAJORITY,
       },
     },
-    closing: { ...position.closing, answer },
+    closing: { ...figure8.closing, answer },
   }
 }

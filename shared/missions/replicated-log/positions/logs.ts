@@ -1,63 +1,65 @@
+// Builds the initial state of a start position from a figure of the Raft paper, and tracks its logs through a round.
+
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
-import type { Acted, Disk, Entry } from '../types.ts'
+import { hasEntry } from '../protocol.ts'
+import { JITTER_COUNT } from '../state.ts'
+import type { Disk, Entry, EntryId, FactTypes, Log, Memory } from '../state.ts'
 
-/** Logs as the Raft paper draws them, and what becomes of them in a round. */
-
-/** By node, the term of each entry. */
-export type Drawn = { readonly [node: NodeId]: readonly number[] }
+/** Each node's log as the paper draws it: the term of each entry. */
+export type LogTerms = { readonly [node: NodeId]: readonly number[] }
 
 /**
- * A disk with such a log. After an empty entry come writes of a customer who has gone, to a key that nobody reads: a
- * history cannot begin with values that nobody in it wrote. Each writes its term, so rivals at an index differ.
+ * Returns a disk whose entries have the given terms. The first is a no-op. The others write to a key that no client
+ * reads, because the linearizability check would reject a value that no client in the round wrote. Each writes its own
+ * term, so that conflicting entries have different commands.
  */
-export function diskWith(terms: readonly number[], term: number, votedFor: NodeId | null): Disk {
-  const log = terms.map((of, at): Entry => ({
-    written: at + 1,
-    term: of,
-    command: at === 0 ? null : { kind: 'write', customer: 0, number: at + 1, key: 'z', value: of },
+export function createDisk(entryTerms: readonly number[], currentTerm: number, votedFor: NodeId | null): Disk {
+  const log = entryTerms.map((term, offset): Entry => ({
+    written: offset + 1,
+    term,
+    command: offset === 0 ? null : { kind: 'write', customer: 0, number: offset + 1, key: 'z', value: term },
   }))
-  return { term, votedFor, log, written: log.length }
+  return { term: currentTerm, votedFor, log, written: log.length }
 }
 
-/** Somebody became leader. */
-export interface Elected {
-  node: NodeId
-  term: number
-  atMs: SimMs
+/** Returns a copy of `memory` with a fixed election timeout jitter for `firstTerm` and the terms that follow it. */
+export function withJitter(memory: Memory, firstTerm: number, percents: readonly number[]): Memory {
+  const timeoutJitterPercents = [...memory.timeoutJitterPercents]
+  for (const [n, percent] of percents.entries()) timeoutJitterPercents[(firstTerm + n) % JITTER_COUNT] = percent
+  return { ...memory, timeoutJitterPercents }
 }
 
-/** What the facts so far say of the disks, and of who was elected. */
-export class LogsWatch {
-  /** By node: the place, from 0, of the first entry of its drawn log that it has lost at some time. */
+/** Tracks the persisted logs and the elected leaders of a round. */
+export class LogTracker {
+  /** For each node that has lost initial entries at any time, the zero-based offset of the first of them. */
   readonly lostFrom: { [node: NodeId]: number } = {}
-  readonly elected: Elected[] = []
-  readonly #logs = new Map<NodeId, readonly Entry[]>()
-  readonly #drawn: Drawn
+  readonly leaders: { node: NodeId; term: number; atMs: SimMs }[] = []
+  readonly #logs = new Map<NodeId, Log>()
+  readonly #initialLogs: LogTerms
 
-  constructor(drawn: Drawn) {
-    this.#drawn = drawn
+  constructor(initialLogs: LogTerms) {
+    this.#initialLogs = initialLogs
   }
 
-  take(fact: Fact): void {
-    if (fact.kind === 'acted') {
-      const action = fact.action as Acted
-      if (action.kind === 'lead') this.elected.push({ node: fact.node, term: action.term, atMs: fact.atMs })
-    }
+  onFact(fact: Fact<FactTypes>): void {
+    if (fact.kind === 'acted' && fact.action.kind === 'lead')
+      this.leaders.push({ node: fact.node, term: fact.action.term, atMs: fact.atMs })
     if (fact.kind !== 'stored') return
-    const { log } = fact.disk as Disk
-    const lost = this.#drawn[fact.node]?.findIndex((term, at) => log[at]?.term !== term) ?? -1
-    this.#logs.set(fact.node, log)
-    if (lost >= 0) this.lostFrom[fact.node] = Math.min(lost, this.lostFrom[fact.node] ?? lost)
+    const { node, disk } = fact
+    this.#logs.set(node, disk.log)
+    const firstLost = this.#initialLogs[node]?.findIndex((term, offset) => disk.log[offset]?.term !== term) ?? -1
+    if (firstLost >= 0) this.lostFrom[node] = Math.min(firstLost, this.lostFrom[node] ?? firstLost)
   }
 
-  /** The term of the latest entry of a node's log that so many disks have now; 0 for none. */
-  termHeld(node: NodeId, disks: number): number {
-    return this.#logs.get(node)?.findLast(({ term }, at) => this.holders(at + 1, term).length >= disks)?.term ?? 0
+  /** Returns the nodes that currently have the entry on disk. */
+  nodesWith(entry: EntryId): NodeId[] {
+    return [...this.#logs].flatMap(([node, log]) => (hasEntry(log, entry) ? [node] : []))
   }
 
-  /** The nodes whose disks have an entry of this index and term now. */
-  holders(index: number, term: number): NodeId[] {
-    return [...this.#logs].flatMap(([node, log]) => (log[index - 1]?.term === term ? [node] : []))
+  /** Returns the term of the last entry in the node's log that is on at least `replicas` disks, or 0 if none is. */
+  lastReplicatedTerm(node: NodeId, replicas: number): number {
+    const log = this.#logs.get(node) ?? []
+    return log.findLast(({ term }, offset) => this.nodesWith({ index: offset + 1, term }).length >= replicas)?.term ?? 0
   }
 }

@@ -20,7 +20,8 @@ describe('Figure 7 of the Raft paper', () => {
     expect(script.facts.filter(fact => fact.kind === 'stored').map(fact => fact.node)).toEqual(script.cluster.nodes)
   })
 
-  test('the leader of term 6 commits up to entry 9', () => expect(figure7AfterCommit().self('D').memory.commit).toBe(9))
+  test('the leader of term 6 commits up to entry 9', () =>
+    expect(figure7AfterCommit().self('D').memory.commitIndex).toBe(9))
 
   test('A wins term 8 with five votes and repairs every log without a violation', () => {
     const script = figure7AfterCommit()
@@ -29,7 +30,7 @@ describe('Figure 7 of the Raft paper', () => {
     script.replicate('A', OTHERS_THAN_A)
     script.commit('A')
     expect(new Set(script.logs())).toEqual(new Set(['1 1 1 4 4 5 5 6 6 6 8']))
-    expect(script.self('A').memory.commit).toBe(11)
+    expect(script.self('A').memory.commitIndex).toBe(11)
     expect(violations(script)).toEqual([])
   })
 

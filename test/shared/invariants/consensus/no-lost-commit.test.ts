@@ -81,7 +81,7 @@ describe('no-lost-commit', () => {
 
   test('holds when acknowledgements wait for the disk, because none is sent and nothing is committed', () => {
     const script = commitAfterPowerFailures({ durable: true })
-    expect(script.self('A').memory.commit).toBe(0)
+    expect(script.self('A').memory.commitIndex).toBe(0)
     expect(violations(script)).toEqual([])
   })
 
@@ -99,7 +99,7 @@ describe('no-lost-commit', () => {
     script.elect('A', ['B', 'C'])
     script.replicate('A', ['B', 'C'])
     script.commit('A')
-    expect(script.self('A').memory.commit).toBe(3)
+    expect(script.self('A').memory.commitIndex).toBe(3)
     expect(script.logs()[3]).toBe('1 2')
     script.answerAppend('D', 'E')
     expect(script.logs()[3]).toBe('1 3')

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { LogEntry } from '#shared/invariants/consensus/logs.ts'
-import type { Acted, Command } from '#shared/missions/replicated-log/types.ts'
+import type { ActionInFact, Command } from '#shared/missions/replicated-log/state.ts'
 import type { FactNo, Json } from '#shared/sim/model/types.ts'
 import { court as courtOf } from '../../missions/court.ts'
 import type { Court } from '../../missions/court.ts'
@@ -20,7 +20,7 @@ const stores = (harness: Court, node: string, log: readonly Entry[]): FactNo =>
   harness.lay(0, { kind: 'stored', node, disk: { log }, before: [], because: [] })
 const leads = (harness: Court, node: string, term: number): FactNo =>
   harness.says(0, node, 'Z', { kind: 'append', term } as { kind: string })
-const does = (harness: Court, node: string, action: Acted): FactNo => harness.does(0, node, action)
+const does = (harness: Court, node: string, action: ActionInFact): FactNo => harness.does(0, node, action)
 const applies = (harness: Court, node: string, index: number, command: Json): FactNo =>
   does(harness, node, { kind: 'apply', after: index - 1, commands: [command as Command] })
 

@@ -1,9 +1,9 @@
 import { quorumBeforeAck, quorumToLead } from '#shared/invariants/index.ts'
 import { votesHeard } from '#shared/missions/election/invariants.ts'
-import { invariants, disks, leads } from '#shared/missions/replicated-log/claims.ts'
+import { invariants, leaderEvents, persistedLogs } from '#shared/missions/replicated-log/invariants.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
-import type { Operation, Reply } from '#shared/missions/replicated-log/types.ts'
-import { votes } from '#shared/missions/voting/shown.ts'
+import type { Operation, Reply } from '#shared/missions/replicated-log/state.ts'
+import { votesCast } from '#shared/missions/kit/raft.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -22,9 +22,12 @@ export const mission: Mission = {
   ...(replicatedLog as unknown as Mission),
   invariants: {
     ...raftInvariants,
-    'quorum-to-lead': quorumToLead(votesHeard, leads, votes) as unknown as Invariant,
+    'quorum-to-lead': quorumToLead(votesHeard, leaderEvents, votesCast) as unknown as Invariant,
     'quorum-before-ack': quorumBeforeAck(
-      { disks, nameOf: ({ command }) => (command === null ? 'an empty entry' : requestName(command as Operation)) },
+      {
+        disks: persistedLogs,
+        nameOf: ({ command }) => (command === null ? 'an empty entry' : requestName(command as Operation)),
+      },
       { replied: ({ node, reply }) => ({ node, dependsOn: requestName((reply as Reply).operation) }) },
     ) as unknown as Invariant,
   },

@@ -1,5 +1,5 @@
 import type { LogEntry } from '#shared/invariants/consensus/logs.ts'
-import type { Acted, Command, Disk, Message, Operation, Reply } from '#shared/missions/replicated-log/types.ts'
+import type { ActionInFact, Command, Disk, Message, Operation, Reply } from '#shared/missions/replicated-log/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 
@@ -94,7 +94,7 @@ export function checkRaftInvariants(facts: readonly Fact[], nodes: readonly Node
       if (message.kind === 'vote' && message.granted)
         deliveredVotes.push({ node: fact.node, term: message.term, from: fact.from })
     } else if (fact.kind === 'acted') {
-      const action = fact.action as Acted
+      const action = fact.action as ActionInFact
       if (action.kind === 'apply')
         applied.push(...action.commands.map((command, position) => ({ index: action.after + position + 1, command })))
       if (action.kind !== 'commit') continue

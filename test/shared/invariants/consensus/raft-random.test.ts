@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Acted } from '#shared/missions/replicated-log/types.ts'
+import type { ActionInFact } from '#shared/missions/replicated-log/state.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -119,7 +119,7 @@ const ignoringIndex2 = (checker: Invariant): Invariant => ({
   folds: {
     ...checker.folds,
     acted(state, fact, reporter, info) {
-      const action = fact.action as Acted
+      const action = fact.action as ActionInFact
       if (action.kind !== 'commit' || action.index !== 2) checker.folds.acted?.(state, fact, reporter, info)
     },
   },

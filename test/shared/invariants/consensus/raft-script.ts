@@ -6,8 +6,8 @@
 import { describeRefusal } from '#shared/describe/refusals.ts'
 import { faults } from '#shared/faults/index.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
-import { answerTo, hasWon } from '#shared/missions/replicated-log/state.ts'
-import type { Append, Message, ReplicatedLog, Self } from '#shared/missions/replicated-log/types.ts'
+import { correctResponse, hasWonElection } from '#shared/missions/replicated-log/protocol.ts'
+import type { AppendEntries, Message, ReplicatedLog, Self } from '#shared/missions/replicated-log/state.ts'
 import { clusterInfoOf } from '#shared/sim/create.ts'
 import { MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { ClusterInfo } from '#shared/sim/model/invariant.ts'
@@ -47,7 +47,7 @@ const figure7WithLeader: StartPosition<ReplicatedLog> = {
   initialState(id, fresh) {
     const { disk, memory } = figure7.initialState(id, fresh)
     if (id !== 'D') return { disk, memory }
-    return { disk: { ...disk, term: 6 }, memory: { ...memory, role: 'leader', match: { A: 10, B: 9, E: 10 } } }
+    return { disk: { ...disk, term: 6 }, memory: { ...memory, role: 'leader', matchIndex: { A: 10, B: 9, E: 10 } } }
   },
 }
 
@@ -177,7 +177,7 @@ export class RaftScript {
   /** Holds an election, and returns whether the candidate won it and now leads. */
   elect(candidate: NodeId, voters: readonly NodeId[]): boolean {
     this.requestVotes(candidate, voters)
-    const won = hasWon(this.self(candidate))
+    const won = hasWonElection(this.self(candidate))
     if (won) this.lead(candidate)
     return won
   }
@@ -191,14 +191,14 @@ export class RaftScript {
   /** Lets a follower answer the leader's latest AppendEntries correctly, and waits until the answer has arrived. */
   answerAppend(follower: NodeId, leader: NodeId): void {
     const { message, body } = this.#received(follower, leader, 'append')
-    this.act(follower, { kind: answerTo(this.self(follower), body as Append), letter: message })
+    this.act(follower, { kind: correctResponse(this.self(follower), body as AppendEntries), letter: message })
     this.wait()
   }
 
   /** Repeats AppendEntries until the followers have acknowledged the leader's log up to `index`: by default, all. */
   replicate(leader: NodeId, followers: readonly NodeId[], index = this.self(leader).disk.log.length): void {
     for (let attempt = 0; attempt < 20; attempt++) {
-      const behind = followers.filter(follower => (this.self(leader).memory.match[follower] ?? 0) < index)
+      const behind = followers.filter(follower => (this.self(leader).memory.matchIndex[follower] ?? 0) < index)
       if (behind.length === 0) return
       this.heartbeat(leader)
       for (const follower of behind) this.answerAppend(follower, leader)

@@ -40,7 +40,7 @@ describe('quorum-before-ack', () => {
     script.powerFailure('B')
     script.wait()
     script.commit('A')
-    expect(script.self('A').memory.commit).toBe(2)
+    expect(script.self('A').memory.commitIndex).toBe(2)
     script.act('A', { kind: 'answer', request })
     expect(sentences(script)).toContain(ONLY_ON_LEADER)
     expect(witnessErrors(script)).toEqual([])

@@ -6,22 +6,22 @@ import { playWithStudents } from '../../debrief/students.ts'
 
 export const mission = missions['replicated-log']!
 
-/** The mission as a student plays it who commits whatever a majority has. */
-export const counting = {
+/** The mission with a wrong commit rule, which also counts the replicas of entries from earlier terms. */
+export const countingOldTerms = {
   ...mission,
   rules: { ...mission.rules, ...mission.misconceptions['counts-old-terms']!.replaces },
 } as Mission
 
-/** Figure 8 with such a student at A, and when A cuts its log. */
-export function countedInFigure8(): { recording: Recording; cutAtMs: SimMs } {
-  let cutAtMs = 0
-  const { recording } = playWithStudents(counting, {
+/** Plays Figure 8 with that rule at A. Returns the recording and the time at which A truncates its log. */
+export function countedInFigure8(): { recording: Recording; truncatedAtMs: SimMs } {
+  let truncatedAtMs = 0
+  const { recording } = playWithStudents(countingOldTerms, {
     seed: 1,
     seats: [0],
     position: 'figure-8',
     onFact(fact) {
-      if (fact.kind === 'acted' && fact.node === 'A' && fact.action.kind === 'cut') cutAtMs ||= fact.atMs
+      if (fact.kind === 'acted' && fact.node === 'A' && fact.action.kind === 'cut') truncatedAtMs ||= fact.atMs
     },
   })
-  return { recording, cutAtMs }
+  return { recording, truncatedAtMs }
 }

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { buildSliders } from '#client/model/student/sliders.ts'
 import type { ClusterInfo } from '#shared/sim/model/invariant.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { mission, node } from './node.ts'
+import { createNode, mission } from './node.ts'
 
-test('recovery counts from the heal, and only while a client waits', () => {
+test('recovery time counts from the heal, and only while a request is pending', () => {
   const recovery = mission.metrics['recovery']!
   const state = recovery.init({} as ClusterInfo)
   for (const fact of [
@@ -20,8 +20,8 @@ test('recovery counts from the heal, and only while a client waits', () => {
   expect(recovery.value(state, 90_000)).toBe(7_000)
 })
 
-test('each slider says its own price', () => {
-  expect(buildSliders(mission, node([]).self, null).map(({ note }) => note)).toEqual([
+test('each timing slider shows its own trade-off', () => {
+  expect(buildSliders(mission, createNode([]).self, null).map(({ note }) => note)).toEqual([
     'shorter: more elections',
     'shorter: more letters',
   ])

@@ -3,7 +3,7 @@ import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import { playRound, recordRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { english } from '#shared/missions/replicated-log/positions/words-en.ts'
+import { english } from '#shared/missions/replicated-log/positions/en.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PositionOutcome } from '#shared/sim/model/view/position.ts'
@@ -12,7 +12,7 @@ import { playWithStudents } from '../../debrief/students.ts'
 import type { StudentSetup } from '../../debrief/students.ts'
 import { playWatched } from '../contract/rounds.ts'
 import { inSpanish } from '../in-spanish.ts'
-import { counting, mission } from './counting.ts'
+import { countingOldTerms, mission } from './counting.ts'
 import { createFutureRunner } from '#shared/fork/futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
 import { replay } from '#shared/recording/replay.ts'
@@ -24,37 +24,37 @@ import { parRounds } from '#shared/report/par.ts'
 const positions = mission.positions!
 const { verdicts } = english.figure8
 
-interface Seen extends PositionOutcome {
-  broken: string[]
+interface Outcome extends PositionOutcome {
+  violated: string[]
 }
 
-/** How a round from a position ended. `play` plays it, and shows its facts. */
-function seen(position: string, play: (take: (fact: Fact) => void) => unknown): Seen {
+/** Returns the outcome of a round from a position. `play` must run the round and pass each fact to its argument. */
+function outcomeOf(position: string, play: (onFact: (fact: Fact) => void) => unknown): Outcome {
   const watch = positions[position]!.closing.watch()
-  const broken = new Set<string>()
+  const violated = new Set<string>()
   play(fact => {
     watch.onFact(fact)
-    if (fact.kind === 'breached') broken.add(fact.claim)
+    if (fact.kind === 'breached') violated.add(fact.claim)
   })
-  return { ...watch.outcome(), broken: [...broken] }
+  return { ...watch.outcome(), violated: [...violated] }
 }
 
-const planOf = (position: string, own: Partial<HeadlessOptions>): HeadlessOptions => ({
+const optionsFor = (position: string, overrides: Partial<HeadlessOptions>): HeadlessOptions => ({
   seed: 1,
   nodes: positions[position]!.nodes,
   durationMs: 120_000,
   rules: 'good',
   chaos: 'default',
   position,
-  ...own,
+  ...overrides,
 })
-const byBots = (position: string, own: Partial<HeadlessOptions> = {}): Seen =>
-  seen(position, take => playRound(mission, planOf(position, own), take))
-const byStudents = (who: Mission, sitting: StudentSetup): Seen =>
-  seen('figure-8', onFact => playWithStudents(who, { ...sitting, position: 'figure-8', onFact }))
+const playBots = (position: string, overrides: Partial<HeadlessOptions> = {}): Outcome =>
+  outcomeOf(position, onFact => playRound(mission, optionsFor(position, overrides), onFact))
+const playStudents = (variant: Mission, setup: StudentSetup): Outcome =>
+  outcomeOf('figure-8', onFact => playWithStudents(variant, { ...setup, position: 'figure-8', onFact }))
 
 describe.each(Object.entries(positions))('%s', (id, position) => {
-  test('has a short brief in both languages, seats that it has, and a plan that may be played', () => {
+  test('has a short briefing, a Spanish translation, valid seats and a valid fault plan', () => {
     const spanish = inSpanish[mission.id]!.positions![id]!
     expect(position.brief.split(' ').length).toBeLessThanOrEqual(60)
     expect(spanish.closing.answer).not.toBe(position.closing.answer)
@@ -70,81 +70,102 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
     expect(validatePlan(plan, { nodes: position.nodes })).toBeNull()
   })
 
-  test('from it, bots that play well break nothing under random faults', () => {
+  test('correct bots violate no invariant under random faults', () => {
     for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 300 })))
-      expect(playWatched(mission.id, planOf(id, { seed, chaos: 'random', durationMs: 300_000 })).violations).toEqual([])
+      expect(
+        playWatched(mission.id, optionsFor(id, { seed, chaos: 'random', durationMs: 300_000 })).violations,
+      ).toEqual([])
   })
 })
 
 describe('figure 8', () => {
   const SEEDS = seedsUpTo(sampleSize({ test: 1, soak: 200 }))
 
-  test('is caught with the rule that counts old terms, and passed with the right one', () => {
+  test('loses a committed entry if replicas of old terms are counted, but not with the correct rule', () => {
     for (const seed of SEEDS) {
-      const wrong = byBots('figure-8', { seed, rules: 'counts-old-terms' })
-      expect(wrong, `seed ${seed}`).toMatchObject({ verdict: verdicts.lost, lostFrom: { A: 1, B: 1, C: 1 } })
-      expect(wrong.broken).toContain('no-lost-commit')
-      expect(byBots('figure-8', { seed }), `seed ${seed}`).toMatchObject({ verdict: verdicts.waited, broken: [] })
+      const wrong = playBots('figure-8', { seed, rules: 'counts-old-terms' })
+      expect(wrong, `seed ${seed}`).toMatchObject({
+        verdict: verdicts.unsafeCommitLost,
+        lostFrom: { A: 1, B: 1, C: 1 },
+      })
+      expect(wrong.violated).toContain('no-lost-commit')
+      expect(playBots('figure-8', { seed }), `seed ${seed}`).toMatchObject({
+        verdict: verdicts.overwrittenUncommitted,
+        violated: [],
+      })
     }
   })
 
   test.each([
     ['alone with bots', [0]],
     ['among four others', [0, 1, 2, 3, 4]],
-  ])('a student at A, %s, who take 2 to 20 s for a key: the entry is cut from the own log', (_, seats) => {
+  ])('makes a student at A, %s, truncate entry 2 when each action takes 2 to 20 s', (_, seats) => {
     for (const seed of SEEDS) {
-      const sitting = { seed, seats, reactionS: [2, 20] } as const
-      const counted = byStudents(counting, sitting)
-      expect(counted, `seed ${seed}`).toMatchObject({ verdict: verdicts.lost, lostFrom: { A: 1 } })
-      expect(counted.broken).toContain('no-lost-commit')
-      expect(byStudents(mission, sitting), `seed ${seed}`).toMatchObject({ verdict: verdicts.waited, broken: [] })
+      const setup = { seed, seats, reactionS: [2, 20] } as const
+      const counted = playStudents(countingOldTerms, setup)
+      expect(counted, `seed ${seed}`).toMatchObject({ verdict: verdicts.unsafeCommitLost, lostFrom: { A: 1 } })
+      expect(counted.violated).toContain('no-lost-commit')
+      expect(playStudents(mission, setup), `seed ${seed}`).toMatchObject({
+        verdict: verdicts.overwrittenUncommitted,
+        violated: [],
+      })
     }
   })
 
-  test('comes about even where everybody takes 20 s for every key', () => {
+  test('reaches (d) even if every student takes 20 s for each action', () => {
     for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 50 })))
-      expect(byStudents(counting, { seed, seats: [0, 1, 2, 3, 4], reactionS: [20, 20] }), `seed ${seed}`).toMatchObject(
-        {
-          verdict: verdicts.lost,
-          lostFrom: { A: 1 },
-        },
-      )
+      expect(
+        playStudents(countingOldTerms, { seed, seats: [0, 1, 2, 3, 4], reactionS: [20, 20] }),
+        `seed ${seed}`,
+      ).toMatchObject({
+        verdict: verdicts.unsafeCommitLost,
+        lostFrom: { A: 1 },
+      })
   })
 
-  test('without its faults ends as (e) does: the old entry is committed with a new one, and E loses its own', () => {
-    expect(byBots('figure-8', { chaos: 'none' })).toMatchObject({ verdict: verdicts.kept, broken: [] })
-    expect(byBots('figure-8', { chaos: 'none' }).lostFrom).toEqual({ E: 1 })
-    expect(byBots('figure-8', { chaos: 'none', rules: 'counts-old-terms' }).verdict).toBe(verdicts.lucky)
+  test('ends as in (e) without faults: the old entry is committed with a new one, and E truncates its own', () => {
+    expect(playBots('figure-8', { chaos: 'none' })).toMatchObject({ verdict: verdicts.safeCommit, violated: [] })
+    expect(playBots('figure-8', { chaos: 'none' }).lostFrom).toEqual({ E: 1 })
+    expect(playBots('figure-8', { chaos: 'none', rules: 'counts-old-terms' }).verdict).toBe(
+      verdicts.unsafeCommitSurvived,
+    )
   })
 
-  test('the old entry alone may be committed once a majority has the new one', () => {
+  test('allows committing only the old entry once a majority has the new one', () => {
     const act = () => [{ kind: 'commit', index: 2 }]
-    const modest = { ...mission, rules: { ...mission.rules, commit: { ...mission.rules['commit']!, act } } }
-    const plan = planOf('figure-8', { chaos: 'none', durationMs: 30_000 })
-    expect(seen('figure-8', take => playRound(modest, plan, take)).verdict).toBe(verdicts.kept)
+    const commitsOnlyOldEntry = {
+      ...mission,
+      rules: { ...mission.rules, commit: { ...mission.rules['commit']!, act } },
+    }
+    const plan = optionsFor('figure-8', { chaos: 'none', durationMs: 30_000 })
+    expect(outcomeOf('figure-8', onFact => playRound(commitsOnlyOldEntry, plan, onFact)).verdict).toBe(
+      verdicts.safeCommit,
+    )
   })
 
-  test('is where its forks begin: the promise breaks in every future after the commit, and par has a number', () => {
-    const played = replay(recordRound(mission, planOf('figure-8', { rules: 'counts-old-terms', durationMs: 90_000 })))
+  test('can be forked: every future after the unsafe commit has a violation, and par is positive', () => {
+    const played = replay(
+      recordRound(mission, optionsFor('figure-8', { rules: 'counts-old-terms', durationMs: 90_000 })),
+    )
     const future = createFutureRunner(forkOriginOf(mission, played, 10_000), { atMs: 10_000, changes: [] })
     expect([1, 2, 3].map(n => future(n).length > 0)).toEqual([true, true, true])
     expect(parRounds(forkOriginOf(mission, played, 0))(1).total).toBeGreaterThan(0)
   })
 
-  test('with the other ending entry 3 saves entry 2, and E is never elected', () => {
+  test('commits entry 2 with entry 3 in the other ending, where E is never elected', () => {
     for (const seed of SEEDS)
       for (const seats of [[0], [0, 1, 2, 3, 4]]) {
-        const ended = seen('figure-8e', onFact =>
+        const ended = outcomeOf('figure-8e', onFact =>
           playWithStudents(mission, { seed, seats, reactionS: [2, 20], position: 'figure-8e', onFact }),
         )
-        expect(ended, `seed ${seed}`).toMatchObject({ verdict: verdicts.kept, broken: [] })
+        expect(ended, `seed ${seed}`).toMatchObject({ verdict: verdicts.safeCommit, violated: [] })
         expect(ended.lostFrom, `seed ${seed}`).toEqual({ E: 1 })
       }
   })
 
-  test('who waits is praised for it and loses no client; who commits, however late, is not praised', () => {
-    const momentsOf = (who: Mission) => {
-      const { recording } = playWithStudents(who, {
+  test('praises a student who waits, who loses no client, but not one who commits late', () => {
+    const momentsOf = (variant: Mission) => {
+      const { recording } = playWithStudents(variant, {
         seed: 1,
         seats: [0],
         reactionS: [14, 14],
@@ -160,50 +181,50 @@ describe('figure 8', () => {
     const waited = momentsOf(mission)
     expect(selectKeyMoments(waited)).toContainEqual(praise)
     expect(waited.filter(({ kind }) => kind === 'left')).toEqual([])
-    expect(momentsOf(counting)).not.toContainEqual(praise)
+    expect(momentsOf(countingOldTerms)).not.toContainEqual(praise)
   })
 
-  test('that is cut short says that nothing was settled', () => {
-    expect(byBots('figure-8', { durationMs: 10_000 })).toMatchObject({
-      verdict: verdicts.open,
+  test('reports an undecided outcome if the round ends early', () => {
+    expect(playBots('figure-8', { durationMs: 10_000 })).toMatchObject({
+      verdict: verdicts.undecided,
       story: 'In the end 3 of 5 disks had it.',
     })
   })
 })
 
 describe('figure 7', () => {
-  /** Where each node is cut, from 0, by who wins: worked out by hand from the figure. */
-  const CUT_BY: { readonly [winner: string]: PositionOutcome['lostFrom'] } = {
+  /** For each winner, the zero-based offset at which each log is truncated. Derived by hand from the figure. */
+  const TRUNCATIONS_BY_WINNER: { readonly [winner: string]: PositionOutcome['lostFrom'] } = {
     A: { D: 10, E: 10, F: 5, G: 3 },
     B: { A: 9, D: 9, E: 9, F: 5, G: 3 },
     D: { E: 10, F: 5, G: 3 },
     E: { D: 10, F: 5, G: 3 },
   }
 
-  test('is won by A, B, D and E, and by nobody else; what is cut follows from who won', () => {
+  test('elects only A, B, D or E, and the winner determines which entries are truncated', () => {
     const winners = new Set<string>()
     for (const seed of seedsUpTo(sampleSize({ test: 2, soak: 200 }), [7, 14])) {
-      const { verdict, lostFrom, story, broken } = byBots('figure-7', { seed, chaos: 'none', durationMs: 180_000 })
+      const { verdict, lostFrom, story, violated } = playBots('figure-7', { seed, chaos: 'none', durationMs: 180_000 })
       const winner = verdict.slice(0, 1)
       winners.add(winner)
-      // A leader may be replaced before its first letter has arrived: then only what every leader cuts is known.
+      // If a leader is replaced before its first AppendEntries arrives, only the truncations at F and G are certain.
       const isReplaced = story.includes('Later leaders')
       expect(
-        { verdict, lostFrom: isReplaced ? { F: lostFrom['F'], G: lostFrom['G'] } : lostFrom, broken },
+        { verdict, lostFrom: isReplaced ? { F: lostFrom['F'], G: lostFrom['G'] } : lostFrom, violated },
         `seed ${seed}`,
       ).toEqual({
         verdict: english.figure7.won(winner),
-        lostFrom: isReplaced ? { F: 5, G: 3 } : CUT_BY[winner],
-        broken: [],
+        lostFrom: isReplaced ? { F: 5, G: 3 } : TRUNCATIONS_BY_WINNER[winner],
+        violated: [],
       })
-      expect(story).toContain(english.figure7.commonKept)
+      expect(story).toContain(english.figure7.prefixSurvived)
     }
     expect([...winners].toSorted()).toEqual(['A', 'B', 'D', 'E'])
   })
 
-  test('where any log gets a vote, G wins and cuts what a majority had', () => {
-    const { verdict, story } = byBots('figure-7', { rules: 'any-log' })
+  test('elects G and loses a majority’s entries if voters do not compare logs', () => {
+    const { verdict, story } = playBots('figure-7', { rules: 'any-log' })
     expect(verdict).toBe(english.figure7.wonWrongly('G'))
-    expect(story).toContain(english.figure7.commonCut)
+    expect(story).toContain(english.figure7.prefixTruncated)
   })
 })

@@ -1,45 +1,54 @@
 import { describe, expect, test } from 'vitest'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { callsForMore } from '#shared/missions/replicated-log/actions/leader.ts'
-import { metrics } from '#shared/missions/replicated-log/figures.ts'
-import { indexOf } from '#shared/missions/replicated-log/log.ts'
-import type { Acted, Action, Append, Disk, Operation } from '#shared/missions/replicated-log/types.ts'
-import { append, mission, node } from './node.ts'
+import { findOperation, needsCatchUp } from '#shared/missions/replicated-log/protocol.ts'
+import { metrics } from '#shared/missions/replicated-log/metrics.ts'
+import { messageOf } from '#shared/missions/kit/protocol.ts'
+import type {
+  ActionInFact,
+  Action,
+  AppendEntries,
+  Disk,
+  Message,
+  Operation,
+} from '#shared/missions/replicated-log/state.ts'
+import { appendEntries, createNode, mission } from './node.ts'
 
 describe('a follower', () => {
-  const answers = (message: number): Action[] => [
+  const responses = (message: number): Action[] => [
     { kind: 'take', letter: message, durable: true },
     { kind: 'refuse', letter: message },
   ]
-  test.each<[string, number[], Append, Action['kind'], number[]]>([
-    ['takes what follows its last entry', [1, 1], append(2, [2, 1], 2), 'take', [1, 1, 2, 2]],
-    ['says no to what would leave a hole', [1], append(1, [2, 1], 1), 'refuse', [1]],
-    ['says no if the entry before is of another term', [1, 2], append(3, [2, 3], 1), 'refuse', [1, 2]],
-    ['says no to a leader of a past term', [1, 3], append(2, [1, 1], 1), 'refuse', [1, 3]],
-    ['cuts from the first entry that differs', [1, 1, 2, 2], append(3, [1, 1], 2, 1), 'cut', [1, 1, 1]],
-    ['keeps its end when a late letter comes', [1, 1, 1], append(1, [0, 0], 2), 'take', [1, 1, 1]],
-  ])('%s', (_what, terms, message, kind, after) => {
-    const a = node(terms)
-    const n = a.hears('B', message)
-    const allowed = a.allowed(...answers(n), { kind: 'cut', letter: n, durable: true })
-    // Where there is nothing to cut, to cut is to take, and has no key.
-    expect(allowed.map(one => one.kind).filter(one => one !== 'cut' || terms.length > message.prev.index)).toEqual([
-      kind,
-    ])
-    a.does(allowed[0]!)
+  test.each<[string, number[], AppendEntries, Action['kind'], number[]]>([
+    ['appends entries that follow its last one', [1, 1], appendEntries(2, [2, 1], 2), 'take', [1, 1, 2, 2]],
+    ['rejects entries that would leave a gap', [1], appendEntries(1, [2, 1], 1), 'refuse', [1]],
+    ['rejects entries if prevLogTerm does not match', [1, 2], appendEntries(3, [2, 3], 1), 'refuse', [1, 2]],
+    ['rejects entries from the leader of an earlier term', [1, 3], appendEntries(2, [1, 1], 1), 'refuse', [1, 3]],
+    ['truncates its log at the first conflict', [1, 1, 2, 2], appendEntries(3, [1, 1], 2, 1), 'cut', [1, 1, 1]],
+    ['does not truncate its log for a delayed message', [1, 1, 1], appendEntries(1, [0, 0], 2), 'take', [1, 1, 1]],
+  ])('%s', (_title, terms, message, kind, after) => {
+    const a = createNode(terms)
+    const n = a.deliver('B', message)
+    const allowed = a.allowed(...responses(n), { kind: 'cut', letter: n, durable: true })
+    // A truncation that deletes nothing equals a plain accept, and has no button.
+    expect(
+      allowed
+        .map(action => action.kind)
+        .filter(allowedKind => allowedKind !== 'cut' || terms.length > message.prev.index),
+    ).toEqual([kind])
+    a.perform(allowed[0]!)
     expect(a.terms()).toEqual(after)
   })
 
-  test('takes for committed only what the letter has shown to be the leader’s', () => {
-    const a = node([1, 2, 2])
-    a.does({ kind: 'take', letter: a.hears('B', append(3, [1, 1], 0, 3, 3)), durable: true })
-    expect([a.self.memory.commit, a.sent]).toEqual([1, [['B', { kind: 'ok', term: 3, match: 1 }]]])
+  test('advances commitIndex only over entries that are known to match the leader’s', () => {
+    const a = createNode([1, 2, 2])
+    a.perform({ kind: 'take', letter: a.deliver('B', appendEntries(3, [1, 1], 0, 3, 3)), durable: true })
+    expect([a.self.memory.commitIndex, a.sent]).toEqual([1, [['B', { kind: 'ok', term: 3, match: 1 }]]])
   })
 
-  test('sends the leader back by a whole term, or to the end of a short log', () => {
-    const a = node([1, 2, 2, 2])
-    for (const index of [4, 9]) a.does({ kind: 'refuse', letter: a.hears('B', append(3, [index, 3])) })
-    expect(a.sent.map(([, no]) => no)).toMatchObject([{ back: 1 }, { back: 4 }])
+  test('hints at the index before the conflicting term, or at the end of a short log', () => {
+    const a = createNode([1, 2, 2, 2])
+    for (const index of [4, 9]) a.perform({ kind: 'refuse', letter: a.deliver('B', appendEntries(3, [index, 3])) })
+    expect(a.sent.map(([, rejection]) => rejection)).toMatchObject([{ back: 1 }, { back: 4 }])
   })
 
   test.each([
@@ -47,80 +56,85 @@ describe('a follower', () => {
     [{ index: 3, term: 2 }, 'grant'],
     [{ index: 2, term: 2 }, 'deny'],
     [{ index: 9, term: 1 }, 'deny'],
-  ])('whose log ends in entry 3 of term 2 answers a log that ends in %o: %s', (last, kind) => {
-    const a = node([1, 2, 2])
-    const message = a.hears('B', { kind: 'ask-vote', term: 4, last })
+  ])('with last entry 3 of term 2 responds to a candidate with last entry %o: %s', (last, kind) => {
+    const a = createNode([1, 2, 2])
+    const message = a.deliver('B', { kind: 'ask-vote', term: 4, last })
     expect(a.allowed({ kind: 'grant', letter: message }, { kind: 'deny', letter: message })).toEqual([
       { kind, letter: message },
     ])
   })
 
-  test('waits anew for a candidate that may win, and not for one whose log is behind', () => {
-    const a = node([1, 1])
+  test('resets its election timer only for a candidate whose log is up to date', () => {
+    const a = createNode([1, 1])
     a.self.clockMs = 9_000
-    a.hears('B', { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
-    expect(a.self.memory.waitsSinceMs).toBe(0)
-    a.hears('C', { kind: 'ask-vote', term: 2, last: { index: 2, term: 1 } })
-    expect(a.self.memory.waitsSinceMs).toBe(9_000)
+    a.deliver('B', { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
+    expect(a.self.memory.electionTimerStartedAtMs).toBe(0)
+    a.deliver('C', { kind: 'ask-vote', term: 2, last: { index: 2, term: 1 } })
+    expect(a.self.memory.electionTimerStartedAtMs).toBe(9_000)
   })
 })
 
 describe('a leader', () => {
   const commits: Action[] = [1, 2, 3].map(index => ({ kind: 'commit', index }))
 
-  test('counts copies only of its own term, and only answers of its own term', () => {
-    const a = node([1, 2], 3)
-    a.leads()
-    for (const peer of ['B', 'C']) a.hears(peer, { kind: 'ok', term: 4, match: 2 })
-    a.hears('B', { kind: 'ok', term: 4, match: 3 })
-    a.hears('D', { kind: 'ok', term: 2, match: 3 })
+  test('counts only replicas of current-term entries, and ignores replies from earlier terms', () => {
+    const a = createNode([1, 2], 3)
+    a.winElection()
+    for (const peer of ['B', 'C']) a.deliver(peer, { kind: 'ok', term: 4, match: 2 })
+    a.deliver('B', { kind: 'ok', term: 4, match: 3 })
+    a.deliver('D', { kind: 'ok', term: 2, match: 3 })
     expect(a.allowed(...commits)).toEqual([])
-    a.hears('C', { kind: 'ok', term: 4, match: 3 })
-    // Entry 3 makes those before it safe: to commit only them is slow, and no mistake.
+    a.deliver('C', { kind: 'ok', term: 4, match: 3 })
+    // Entry 3 makes the earlier entries safe, so committing only those is slow but correct.
     expect(a.allowed(...commits)).toEqual(commits)
   })
 
-  test('brings a follower up one term at a time, and lets a no that leads nowhere wait', () => {
-    const a = node([1, 1, 2])
-    a.leads()
-    a.does({ kind: 'catch-up', letter: a.hears('B', { kind: 'no', term: 3, prev: 3, back: 0 }) })
-    a.does({ kind: 'catch-up', letter: a.hears('B', { kind: 'ok', term: 3, match: 2 }) })
-    expect(a.sent.map(([, message]) => message)).toEqual([append(3, [0, 0], 2, 1), append(3, [2, 1], 1, 2)])
-    a.hears('B', { kind: 'no', term: 3, prev: 2, back: 2 })
-    expect(callsForMore(a.self, a.self.inbox.at(-1)!)).toBe(false)
+  test('repairs a follower’s log one term at a time, and defers a rejection that hints at no earlier index', () => {
+    const a = createNode([1, 1, 2])
+    a.winElection()
+    a.perform({ kind: 'catch-up', letter: a.deliver('B', { kind: 'no', term: 3, prev: 3, back: 0 }) })
+    a.perform({ kind: 'catch-up', letter: a.deliver('B', { kind: 'ok', term: 3, match: 2 }) })
+    expect(a.sent.map(([, message]) => message)).toEqual([
+      appendEntries(3, [0, 0], 2, 1),
+      appendEntries(3, [2, 1], 1, 2),
+    ])
+    const rejection = a.deliver('B', { kind: 'no', term: 3, prev: 2, back: 2 })
+    expect(needsCatchUp(a.self, messageOf<Message, 'no'>(a.self, rejection))).toBe(false)
   })
 
-  test('finds a request in its log by its name, whatever it asks for', () => {
+  test('finds an operation in its log by client id and sequence number', () => {
     const read = (client: number, number: number): Operation => ({ kind: 'read', key: 'x', customer: client, number })
-    const log = [read(1, 1), null, read(1, 3), read(2, 1)].map((command, at) => ({ written: at + 1, term: 1, command }))
-    expect([read(1, 1), read(1, 2), read(1, 3), read(1, 4), read(3, 1)].map(one => indexOf(log, one))).toEqual([
-      1,
-      null,
-      3,
-      null,
-      null,
-    ])
+    const log = [read(1, 1), null, read(1, 3), read(2, 1)].map((command, offset) => ({
+      written: offset + 1,
+      term: 1,
+      command,
+    }))
+    expect(
+      [read(1, 1), read(1, 2), read(1, 3), read(1, 4), read(3, 1)].map(operation => findOperation(log, operation)),
+    ).toEqual([1, null, 3, null, null])
   })
 })
 
-test('under the mission’s plan entries are cut off, the metric counts them, and none is in a log twice', () => {
+test('the default fault plan causes truncations, the metric counts them, and no operation is logged twice', () => {
   const metric = metrics['cut-off']
   const state = metric.init({ nodes: [], timings: {}, majority: 3 })
   const logs = new Map<string, Disk['log']>()
-  const cutters = new Set<string>()
-  let gone = 0
+  const truncatingNodes = new Set<string>()
+  let truncatedCount = 0
   playRound(mission, { seed: 2, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }, fact => {
     metric.fold(state, fact)
-    if (fact.kind === 'acted' && (fact.action as Acted).kind === 'cut') cutters.add(fact.node)
+    if (fact.kind === 'acted' && (fact.action as ActionInFact).kind === 'cut') truncatingNodes.add(fact.node)
     if (fact.kind !== 'stored') return
     const { log } = fact.disk as Disk
-    gone += (logs.get(fact.node) ?? []).filter(({ written }, at) => log[at]?.written !== written).length
+    truncatedCount += (logs.get(fact.node) ?? []).filter(
+      ({ written }, offset) => log[offset]?.written !== written,
+    ).length
     logs.set(fact.node, log)
   })
-  expect(cutters.size).toBeGreaterThanOrEqual(2)
-  expect(metric.value(state, 300_000)).toBe(gone)
+  expect(truncatingNodes.size).toBeGreaterThanOrEqual(2)
+  expect(metric.value(state, 300_000)).toBe(truncatedCount)
   for (const log of logs.values()) {
-    const names = log.flatMap(({ command }) => (command === null ? [] : `${command.customer} ${command.number}`))
-    expect(new Set(names).size).toBe(names.length)
+    const ids = log.flatMap(({ command }) => (command === null ? [] : `${command.customer} ${command.number}`))
+    expect(new Set(ids).size).toBe(ids.length)
   }
 })

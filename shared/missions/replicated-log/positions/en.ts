@@ -1,16 +1,15 @@
+// The English text of the start positions. A briefing must not give away the mistake that its position invites.
+
 import type { Translation } from '../../../i18n/catalogue.ts'
 import { formatList } from '../../../i18n/format.ts'
 
-/** All that is said of the start positions, in English. No brief tells what its position is a trap for. */
-
-type Line = { atMs: number; cue: string }
 /** How many entries a node lost. */
-type Cut = { node: string; count: number }
+type Truncation = { node: string; count: number }
 
 export const english = {
   picture: { legend: 'The logs at the start: each entry shows its term.', lost: 'Struck out: cut in this round.' },
   figure7: {
-    told: {
+    intro: {
       title: 'Raft’s Figure 7: seven logs',
       brief:
         'Leaders came and crashed, and left seven different logs. Some lack entries. Some have entries that nobody else has. Now all nodes are back, and nobody leads. Look at the end of your log before you vote. Then help the new leader to make all logs the same. Who can win? What will be cut?',
@@ -24,27 +23,27 @@ export const english = {
           cue: 'A new leader goes back in each log until it fits, and replaces the rest. Watch F and G.',
         },
         { atMs: 90_000, cue: 'When all logs are mended, the plan crashes the leader. Ask who can be elected now.' },
-      ] as Line[],
+      ],
     },
     closing: {
       question: 'Who can be elected, what is cut, and what survives?',
       answer:
         'A, B, D or E: only they can get four votes. The last term counts first, so the long log of G is the worst. All four have entries 1 to 9, so these survive. F always loses its last two entries, and G its last eight. What becomes of entries 10 to 12 depends on who wins.',
     },
-    nobody: 'Nobody was elected.',
+    noWinner: 'Nobody was elected.',
     won: (node: string): string => `${node} was elected first.`,
     wonWrongly: (node: string): string => `${node} was elected first, against the rules.`,
-    inVain: (nodes: readonly string[]): string => `${formatList(nodes)} asked for votes, and did not win.`,
-    later: (nodes: readonly string[]): string => `Later leaders: ${nodes.join(', ')}.`,
-    cut: (cuts: readonly Cut[]): string =>
-      cuts.length === 0
+    losers: (nodes: readonly string[]): string => `${formatList(nodes)} asked for votes, and did not win.`,
+    laterLeaders: (nodes: readonly string[]): string => `Later leaders: ${nodes.join(', ')}.`,
+    truncations: (truncations: readonly Truncation[]): string =>
+      truncations.length === 0
         ? 'Nothing was cut.'
-        : `Entries cut: ${formatList(cuts.map(({ node, count }) => `${count} at ${node}`))}.`,
-    commonKept: 'Entries 1 to 9 of the majority survived.',
-    commonCut: 'Even some of the majority’s entries 1 to 9 were cut.',
+        : `Entries cut: ${formatList(truncations.map(({ node, count }) => `${count} at ${node}`))}.`,
+    prefixSurvived: 'Entries 1 to 9 of the majority survived.',
+    prefixTruncated: 'Even some of the majority’s entries 1 to 9 were cut.',
   },
   figure8: {
-    told: {
+    intro: {
       title: 'Raft’s Figure 8: an old entry',
       brief:
         'You join in term 4, after two leaders crashed. A leads now. Its log has an entry from term 2 that was never committed, and A has been copying it to the others. If you are A: decide what you commit, and when. Everybody else: vote and take entries by the rules. Watch what becomes of entry 2.',
@@ -61,7 +60,7 @@ export const english = {
           atMs: 30_000,
           cue: 'When a majority follows E, the network heals. Look at the log of A, then end the round.',
         },
-      ] as Line[],
+      ],
     },
     closing: {
       question: 'Entry 2, of an old term, is on three of five disks. Is it committed?',
@@ -69,16 +68,16 @@ export const english = {
         'No. The log of E ends in term 3, which is newer than 2. So B, C and D may elect E, and E replaces entry 2. A must first get entry 3, of its own term, onto a majority. Then E cannot win, and entry 2 is committed with entry 3: play “the other ending” to see it.',
     },
     verdicts: {
-      lost: 'Entry 2 was committed too early, and was overwritten.',
-      lucky: 'Entry 2 was committed too early. This time it stayed.',
-      waited: 'A was right to wait: entry 2 was overwritten, and nobody relied on it.',
-      kept: 'Entry 2 was committed with a newer entry, as it must be.',
-      open: 'Entry 2 was neither committed nor overwritten.',
+      unsafeCommitLost: 'Entry 2 was committed too early, and was overwritten.',
+      unsafeCommitSurvived: 'Entry 2 was committed too early. This time it stayed.',
+      overwrittenUncommitted: 'A was right to wait: entry 2 was overwritten, and nobody relied on it.',
+      safeCommit: 'Entry 2 was committed with a newer entry, as it must be.',
+      undecided: 'Entry 2 was neither committed nor overwritten.',
     },
     committed: (node: string, time: string): string => `${node} committed it at ${time}.`,
     elected: (node: string, term: number, time: string): string => `${node} won term ${term} at ${time}.`,
-    cut: (time: string): string => `At ${time} the entry lost its majority.`,
-    atEnd: (disks: number): string => `In the end ${disks} of 5 disks had it.`,
+    lostMajority: (time: string): string => `At ${time} the entry lost its majority.`,
+    finalReplicas: (replicas: number): string => `In the end ${replicas} of 5 disks had it.`,
   },
   figure8e: {
     title: 'Raft’s Figure 8: the other ending',
@@ -88,11 +87,11 @@ export const english = {
       { atMs: 0, cue: 'As before, three of five have entry 2. This time A comes back first, and E stays away.' },
       { atMs: 12_000, cue: 'A sends entry 3. Once a majority has it, one commit covers entries 2 and 3.' },
       { atMs: 60_000, cue: 'E is back, and asks for votes. Ask why it cannot win now.' },
-    ] as Line[],
+    ],
     answer:
       'Not by itself. But once entry 3, of term 4, is on a majority, those logs end in a newer term than the log of E. They deny E their votes, so every later leader has entries 2 and 3. To commit entry 3 commits entry 2 with it.',
   },
 }
 
-/** The same in any language. */
-export type PositionWords = Translation<typeof english>
+/** The text of the start positions in any language. */
+export type PositionText = Translation<typeof english>

@@ -1,13 +1,13 @@
 import { formatList } from '../../../i18n/format.ts'
-import type { PositionWords } from './words-en.ts'
+import type { PositionText } from './en.ts'
 
-export const spanish: PositionWords = {
+export const spanish: PositionText = {
   picture: {
     legend: 'Los registros al empezar: cada entrada muestra su mandato.',
     lost: 'Tachadas: cortadas en esta ronda.',
   },
   figure7: {
-    told: {
+    intro: {
       title: 'Figura 7 de Raft: siete registros',
       brief:
         'Varios líderes cayeron y dejaron siete registros distintos. A unos les faltan entradas. Otros tienen entradas que nadie más tiene. Ahora todos los nodos han vuelto y nadie manda. Mira el final de tu registro antes de votar. Luego ayuda al nuevo líder a igualar los registros. ¿Quién puede ganar? ¿Qué se cortará?',
@@ -31,23 +31,23 @@ export const spanish: PositionWords = {
       answer:
         'A, B, D o E: solo ellos pueden reunir cuatro votos. Primero cuenta el último mandato, así que el largo registro de G es el peor. Los cuatro tienen las entradas 1 a 9, que sobreviven. F siempre pierde sus dos últimas entradas, y G sus ocho últimas. La suerte de las entradas 10 a 12 depende de quién gane.',
     },
-    nobody: 'Nadie fue elegido.',
+    noWinner: 'Nadie fue elegido.',
     won: node => `${node} ganó primero.`,
     wonWrongly: node => `${node} ganó primero, contra las reglas.`,
-    inVain: nodes => `${formatList(nodes, 'y')} ${nodes.length > 1 ? 'se presentaron' : 'se presentó'} sin ganar.`,
-    later: nodes => `Líderes posteriores: ${nodes.join(', ')}.`,
-    cut: cuts =>
-      cuts.length === 0
+    losers: nodes => `${formatList(nodes, 'y')} ${nodes.length > 1 ? 'se presentaron' : 'se presentó'} sin ganar.`,
+    laterLeaders: nodes => `Líderes posteriores: ${nodes.join(', ')}.`,
+    truncations: truncations =>
+      truncations.length === 0
         ? 'No se cortó nada.'
         : `Entradas cortadas: ${formatList(
-            cuts.map(({ node, count }) => `${count} en ${node}`),
+            truncations.map(({ node, count }) => `${count} en ${node}`),
             'y',
           )}.`,
-    commonKept: 'Las entradas 1 a 9 de la mayoría sobrevivieron.',
-    commonCut: 'Se cortó incluso parte de las entradas 1 a 9 de la mayoría.',
+    prefixSurvived: 'Las entradas 1 a 9 de la mayoría sobrevivieron.',
+    prefixTruncated: 'Se cortó incluso parte de las entradas 1 a 9 de la mayoría.',
   },
   figure8: {
-    told: {
+    intro: {
       title: 'Figura 8 de Raft: una entrada antigua',
       brief:
         'Llegas en el mandato 4, tras la caída de dos líderes. Ahora manda A. Su registro tiene una entrada del mandato 2 que nunca se confirmó, y A la ha ido copiando a los demás. Si eres A, decide qué confirmas y cuándo. Los demás: votad y aceptad entradas según las reglas. ¿Qué será de la entrada 2?',
@@ -72,16 +72,16 @@ export const spanish: PositionWords = {
         'No. El registro de E acaba en el mandato 3, más reciente que el 2. Así que B, C y D pueden elegir a E, y E sustituye la entrada 2. Antes, A debe llevar a una mayoría la entrada 3, de su propio mandato. Entonces E ya no puede ganar, y la 2 se confirma con la 3: juega «el otro final» para verlo.',
     },
     verdicts: {
-      lost: 'La entrada 2 se confirmó antes de tiempo, y fue sustituida.',
-      lucky: 'La entrada 2 se confirmó antes de tiempo. Esta vez se quedó.',
-      waited: 'A hizo bien en esperar: la entrada 2 fue sustituida, y nadie contaba con ella.',
-      kept: 'La entrada 2 se confirmó con otra más reciente, como debe ser.',
-      open: 'La entrada 2 ni se confirmó ni fue sustituida.',
+      unsafeCommitLost: 'La entrada 2 se confirmó antes de tiempo, y fue sustituida.',
+      unsafeCommitSurvived: 'La entrada 2 se confirmó antes de tiempo. Esta vez se quedó.',
+      overwrittenUncommitted: 'A hizo bien en esperar: la entrada 2 fue sustituida, y nadie contaba con ella.',
+      safeCommit: 'La entrada 2 se confirmó con otra más reciente, como debe ser.',
+      undecided: 'La entrada 2 ni se confirmó ni fue sustituida.',
     },
     committed: (node, time) => `${node} la confirmó en ${time}.`,
     elected: (node, term, time) => `${node} ganó el mandato ${term} en ${time}.`,
-    cut: time => `En ${time} la entrada perdió su mayoría.`,
-    atEnd: disks => `Al final la tenían ${disks} de 5 discos.`,
+    lostMajority: time => `En ${time} la entrada perdió su mayoría.`,
+    finalReplicas: replicas => `Al final la tenían ${replicas} de 5 discos.`,
   },
   figure8e: {
     title: 'Figura 8 de Raft: el otro final',
