@@ -149,29 +149,32 @@ export const answers: MissionAnswers = {
   'replicated-log': [
     {
       option: 2,
-      why: 'A log has no holes, and an entry has one place. After your no the leader goes back and sends entry 4 too.',
+      why: 'A log has no gaps, and each entry has a fixed index. After your rejection, the leader retries from entry 4.',
     },
-    { option: 1, why: 'Only a minority had them, so they were never committed. The log of the new leader wins.' },
     {
       option: 1,
-      why: 'A high term only shows that it tried often. A leader must have every committed entry, so its log must not be behind yours.',
+      why: 'Only a minority had them, so they were never committed. The new leader’s entries replace them.',
+    },
+    {
+      option: 1,
+      why: 'A high term only shows that it started many elections. A leader must have every committed entry, so its log must be at least as up to date as yours.',
     },
     {
       option: 2,
-      why: 'They are on a majority of disks, and a majority elects the next leader. When its first entry is committed, all before it are again.',
+      why: 'A majority has persisted them, and the next leader needs a majority’s votes. Committing its no-op restores the commit index.',
     },
     {
       option: 2,
-      why: 'A client is answered only after the commit. Its request may have been done elsewhere or not at all: it cannot know.',
+      why: 'A client is answered only after the commit. Without an answer, it cannot know whether its request took effect.',
     },
     { option: 1, why: 'The last term counts first. Length decides only between logs that end in the same term.' },
     {
       option: 1,
-      why: 'A node whose log ends in term 3 could still be elected and cut it off. Once a majority has an entry of term 4, it cannot.',
+      why: 'A node whose log ends in term 3 could still be elected and overwrite the entry. Once a majority has an entry of term 4, that node cannot win.',
     },
     {
       option: 1,
-      why: 'A leader that is cut off does not know that another has written since. A committed entry proves that it still led.',
+      why: 'A partitioned leader does not know that a new leader has committed writes. Committing the read proves that it was still the leader.',
     },
   ],
   'latency-budget': [

@@ -158,20 +158,23 @@ export const answers: MissionAnswers = {
   'replicated-log': [
     {
       option: 2,
-      why: 'Un registro no tiene huecos, y cada entrada tiene un solo sitio. Tras tu rechazo, el líder retrocede y envía también la 4.',
+      why: 'Un registro no tiene huecos, y cada entrada tiene un índice fijo. Tras tu rechazo, el líder reintenta desde la entrada 4.',
     },
-    { option: 1, why: 'Solo las tenía una minoría, así que nunca se confirmaron. Gana el registro del nuevo líder.' },
     {
       option: 1,
-      why: 'Un mandato alto solo dice que lo intentó muchas veces. Un líder debe tener todo lo confirmado: su registro no puede ir por detrás del tuyo.',
+      why: 'Solo las tenía una minoría, así que nunca se confirmaron. Las entradas del nuevo líder las sustituyen.',
+    },
+    {
+      option: 1,
+      why: 'Un mandato alto solo indica que inició muchas elecciones. Un líder debe tener todas las entradas confirmadas, así que su registro debe estar al menos tan actualizado como el tuyo.',
     },
     {
       option: 2,
-      why: 'Están en una mayoría de discos, y una mayoría elige al próximo líder. Al confirmarse su primera entrada, se confirman las anteriores.',
+      why: 'Una mayoría las ha persistido, y el próximo líder necesita los votos de una mayoría. Al confirmar su no-op, recupera el índice de confirmación.',
     },
     {
       option: 2,
-      why: 'A un cliente solo se le responde tras confirmar. Su petición pudo hacerse en otro sitio o no hacerse: no puede saberlo.',
+      why: 'A un cliente solo se le responde tras confirmar. Sin respuesta, no puede saber si su petición tuvo efecto.',
     },
     {
       option: 1,
@@ -179,11 +182,11 @@ export const answers: MissionAnswers = {
     },
     {
       option: 1,
-      why: 'Un nodo cuyo registro acaba en el mandato 3 aún podría salir elegido y cortarla. Si una mayoría tiene una del mandato 4, ya no.',
+      why: 'Un nodo cuyo registro acaba en el mandato 3 aún podría salir elegido y sobrescribirla. Cuando una mayoría tiene una entrada del mandato 4, ese nodo ya no puede ganar.',
     },
     {
       option: 1,
-      why: 'Un líder aislado no sabe que otro ha escrito después. Una entrada confirmada prueba que aún mandaba.',
+      why: 'Un líder aislado por una partición no sabe que otro ha confirmado escrituras. Confirmar la lectura prueba que aún era el líder.',
     },
   ],
   'latency-budget': [

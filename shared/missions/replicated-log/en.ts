@@ -22,66 +22,62 @@ const formatLog = ({ index, term }: EntryId): string =>
   index === 0 ? 'empty' : `${formatEntryCount(index)}, last term ${term}`
 
 const formatCommand = (command: Command): string =>
-  command === null
-    ? 'an empty entry'
-    : command.kind === 'write'
-      ? `put ${command.key}=${command.value}`
-      : `get ${command.key}`
+  command === null ? 'a no-op' : command.kind === 'write' ? `put ${command.key}=${command.value}` : `get ${command.key}`
 
 const lesson: Lesson = {
   brief:
-    'Your cluster keeps one list of commands: the log. The leader adds each request as an entry and sends it to all. An entry is safe only when it is committed. Until then, a new leader may cut it off. As follower, check that entries fit, and vote with care. As leader, decide what is committed.',
+    'Your cluster replicates a log of commands with Raft. The leader appends each client request and sends it to the followers in AppendEntries messages. Until an entry is committed, a new leader may overwrite it. As a follower, check each AppendEntries against your log, and compare logs before you vote. As the leader, decide when to commit.',
   ruleCard: {
-    title: 'Rules of the log',
+    title: 'Raft’s log rules',
     rules: [
-      { strong: 'Take entries', rest: 'if you have the one before them, with the same term. If not, say no.' },
-      { strong: 'Cut only what differs:', rest: 'same index, another term.' },
-      { strong: 'Vote once a term,', rest: 'for a log with a higher last term, or the same and no shorter.' },
-      { strong: 'Commit', rest: 'an entry of your own term that a majority has.' },
+      { strong: 'Accept entries', rest: 'if you have the previous entry, with the same term. Otherwise reject.' },
+      { strong: 'Truncate only at a conflict:', rest: 'same index, different term.' },
+      { strong: 'Vote once per term,', rest: 'for a log with a higher last term, or the same term and no shorter.' },
+      { strong: 'Commit', rest: 'an entry of your current term once a majority has it.' },
     ],
   },
   runbook: [
-    { atMs: 0, cue: 'The logs are empty. The first leader begins with an empty entry, then each request becomes one.' },
+    { atMs: 0, cue: 'The logs are empty. The first leader appends a no-op, and then one entry for each request.' },
     {
       atMs: 28_000,
-      cue: 'Lose some letters of the leader.',
+      cue: 'Drop some of the leader’s messages.',
       faultType: 'loss',
       question: 'Your log ends at entry 3, and entry 5 arrives. What do you do?',
-      answers: ['Take it as entry 4', 'Take it, and leave a hole', 'Say no', 'Start an election'],
+      answers: ['Accept it as entry 4', 'Accept it and leave a gap', 'Reject it', 'Start an election'],
     },
     {
       atMs: 64_000,
-      cue: 'Cut the leader off, with a minority. It goes on appending.',
+      cue: 'Partition the leader into a minority. It keeps appending entries.',
       faultType: 'partition',
-      question: 'The other side elects a leader. What becomes of the new entries of the old one?',
-      answers: ['They are merged in', 'They are cut off', 'They are committed later', 'They move to the end'],
+      question: 'The other side elects a leader. What happens to the old leader’s new entries?',
+      answers: ['They are merged in', 'They are truncated', 'They are committed later', 'They move to the end'],
     },
-    { atMs: 118_000, cue: 'The cut has healed. Look at the logs of the minority: who loses entries?' },
+    { atMs: 118_000, cue: 'The partition has healed. Look at the minority’s logs: which nodes lose entries?' },
     {
       atMs: 140_000,
-      cue: 'Let letters overtake each other. A late letter must not shorten a log: the leader has counted the rest.',
+      cue: 'Reorder messages. A delayed AppendEntries must not shorten a log: the leader has counted the later entries.',
       faultType: 'reorder',
     },
     {
       atMs: 175_000,
-      cue: 'Cut one follower off. It will come back with a high term and a short log.',
+      cue: 'Isolate one follower. It will return with a high term and a short log.',
       faultType: 'partition',
-      question: 'It has the highest term of all, and asks for your vote. What decides?',
-      answers: ['Its term', 'The end of its log', 'Who asked first', 'How long it was away'],
+      question: 'The returning node has the highest term and requests your vote. What decides whether you grant it?',
+      answers: ['Its term', 'Its last log entry', 'Who asked first', 'How long it was away'],
     },
     {
       atMs: 234_000,
-      cue: 'Cut the power of all.',
+      cue: 'Cause a power failure on all nodes.',
       faultType: 'power-cut',
-      question: 'All nodes forget how far the log was committed. Is a committed entry lost?',
+      question: 'Every node forgets its commit index. Are any committed entries lost?',
       answers: ['Yes, all are', 'Only the last one', 'No, the next leader has them'],
     },
   ],
   questions: [
     {
-      question: 'Entries were cut off in this round. With good play, what had their clients been told?',
+      question: 'Entries were truncated in this round. If all nodes followed Raft, what had their clients been told?',
       facts: 'cut-off',
-      answers: ['That it was done', 'That it had failed', 'Nothing yet'],
+      answers: ['That the request succeeded', 'That the request failed', 'Nothing yet'],
     },
     {
       question:
@@ -90,25 +86,45 @@ const lesson: Lesson = {
       answers: ['The one with 9 entries', 'The one with last term 4', 'Neither'],
     },
     {
-      question: 'You lead term 4. An entry of term 2 is on a majority of disks. When is it committed?',
+      question: 'You lead term 4. A majority has an entry of term 2. When is it committed?',
       facts: 'no-lost-commit',
       answers: ['Now', 'With a later entry of term 4', 'When the leader of term 2 says so', 'Never'],
     },
     {
       question: 'A read changes nothing. Why did it go through the log?',
       facts: 'linearizable',
-      answers: ['To count the reads', 'The leader may be replaced', 'To make it faster', 'Followers need the value'],
+      answers: [
+        'To count the reads',
+        'The leader may have been replaced',
+        'To make it faster',
+        'Followers need the value',
+      ],
     },
   ],
   glossary: {
-    log: 'A list of commands in one order. Nodes that apply the same list end in the same state.',
-    entry: 'One command in the log, with the term of the leader that added it.',
-    index: 'The place of an entry in the log, counted from 1.',
-    committed: 'Safe for ever: every later leader will have this entry.',
-    'state machine': 'What the commands act on: here the values of x and y.',
-    'consistency check': 'A follower takes entries only if it has the entry before them, with the same term.',
-    'empty entry': 'The first entry of a new leader. When it is committed, so is all that came before. Also: no-op.',
-    Raft: 'A consensus algorithm in which an elected leader copies its log to the other nodes.',
+    log: 'An ordered list of commands. Nodes that apply the same log reach the same state.',
+    entry: 'One command in the log, with the term of the leader that appended it.',
+    index: 'The position of an entry in the log, starting at 1.',
+    term: 'A numbered period that starts with an election and has at most one leader.',
+    leader: 'The node that won the election of a term. It appends requests and replicates them to the followers.',
+    follower: 'A node that accepts entries from the leader and votes in elections.',
+    candidate: 'A node that has started an election and is requesting votes.',
+    majority: 'More than half of all nodes. Any two majorities have a node in common.',
+    RequestVote: 'A candidate’s request for a vote. It carries the index and term of the candidate’s last entry.',
+    AppendEntries:
+      'The leader’s message with new entries, the index and term of the previous entry, and its commit index.',
+    heartbeat: 'An AppendEntries without entries. It tells a follower that the leader is alive.',
+    'election timeout': 'How long a node waits without hearing from a leader before it starts an election.',
+    replica: 'One node’s copy of an entry or of the log.',
+    persist: 'To write to disk, so that the data survives a power failure.',
+    truncate: 'To delete an entry and all later ones. A follower does so when an entry conflicts with the leader’s.',
+    committed: 'Permanent: every later leader will have this entry.',
+    'commit index': 'The highest index that a node knows to be committed.',
+    'state machine':
+      'The state to which committed commands are applied, in log order. Here it is the values of x and y.',
+    'consistency check': 'A follower accepts entries only if it has the previous entry, with the same term.',
+    'no-op': 'The empty entry that a new leader appends. Committing it also commits all earlier entries.',
+    Raft: 'A consensus algorithm in which an elected leader replicates its log to the other nodes.',
   },
 }
 
@@ -120,17 +136,17 @@ const view = {
     follower: (term: number): string => `in term ${term}`,
   },
   badge: (role: Role, length: number): string => `${role}, ${formatEntryCount(length)}`,
-  statePanel: { term: 'Term', entries: 'Entries', commitIndex: 'Committed' },
+  statePanel: { term: 'Term', entries: 'Entries', commitIndex: 'Commit index' },
   electionCountdown: (term: number): string => `term ${term} ends`,
-  electionTimedOut: 'You have heard no leader for your whole timeout.',
+  electionTimedOut: 'Your election timeout has expired.',
   voteCount: (votes: number, majority: number): string => `You have ${formatProgress(votes, majority)} votes.`,
   uncommittedEntry: (isNoOp: boolean, { index, term }: EntryId, replicas: number, nodes: number): string =>
-    `${isNoOp ? 'The empty entry' : 'Entry'} ${index} of term ${term} is known to be on ${replicas} of ${nodes} disks.`,
+    `${isNoOp ? 'No-op entry' : 'Entry'} ${index} of term ${term} is known to be on ${replicas} of ${nodes} disks.`,
   oldTermHint: (index: number, term: number): string =>
-    `Entry ${index} is of an older term: its copies prove nothing. Wait until a majority has an entry of term ${term}.`,
-  commitLost: (index: number): string => `For you entry ${index} was committed. It is gone.`,
+    `Entry ${index} is from an earlier term: do not count its replicas. Wait until a majority has an entry of term ${term}.`,
+  commitLost: (index: number): string => `Entry ${index} was committed here, and is now lost.`,
   writeLost: (operation: Operation): string =>
-    `You told a client that “${formatCommand(operation)}” was done. It is gone.`,
+    `You told a client that “${formatCommand(operation)}” succeeded. It is lost.`,
   staleTerm: (term: number): string => `Term ${term} is over.`,
   requestVote: (node: string, term: number): string => `${node} asks for your vote in term ${term}`,
   compareLogs: (node: string, candidate: EntryId, local: EntryId): string =>
@@ -145,16 +161,16 @@ const view = {
   prevEntry: ({ index, term }: EntryId): string => `It comes after entry ${index} of term ${term}.`,
   localEntry: (index: number, term: number): string => `Your entry ${index} is of term ${term}.`,
   logEndsAt: (length: number): string => (length === 0 ? 'Your log is empty.' : `Your log ends at ${length}.`),
-  alreadyRejected: 'Your no covers this one too.',
-  superseded: 'You have all of it by now.',
+  alreadyRejected: 'Your last rejection covers this one too.',
+  superseded: 'You already have these entries.',
   appendAccepted: (node: string, matchIndex: number): string => `${node} has your log up to entry ${matchIndex}`,
-  retryFrom: (node: string, index: number): string => `${node} says no: send again from entry ${index}`,
-  appendRejected: (node: string, term: number): string => `${node} says no: it is in term ${term}`,
+  retryFrom: (node: string, index: number): string => `${node} rejects: resend from entry ${index}`,
+  appendRejected: (node: string, term: number): string => `${node} rejects: it is in term ${term}`,
   command: formatCommand,
   notInLog: 'It is not in your log.',
   noLeader: 'You know of no leader.',
   believedLeader: (node: string): string => `You believe ${node} leads.`,
-  requestUncommitted: (index: number): string => `Your entry ${index}. It waits to be committed.`,
+  requestUncommitted: (index: number): string => `Your entry ${index}. It is not committed yet.`,
   requestCommitted: (index: number): string => `Your entry ${index}. It is committed.`,
   reply: ({ operation, value, index }: Reply): string =>
     `${formatCommand(operation)}: ${operation.kind === 'write' ? 'ok' : (value ?? 0)}, ${index === null ? 'no entry' : `entry ${index}`}`,
@@ -165,12 +181,12 @@ const drawing = {
   you: 'you',
   term: (term: number): string => `term ${term}`,
   shortTerm: (term: number): string => `T${term}`,
-  command: (command: Command): string => (command === null ? 'empty' : formatCommand(command)),
-  committedLost: 'was committed, is gone',
+  command: (command: Command): string => (command === null ? 'no-op' : formatCommand(command)),
+  committedLost: 'committed, then lost',
   logEnd: 'ends',
   committed: (index: number): string => (index === 0 ? 'no commit known' : `committed up to ${index}`),
   missingAt: (node: string): string => `not in the log of ${node}`,
-  truncated: (length: number): string => `you cut off ${formatEntryCount(length)} here`,
+  truncated: (length: number): string => `you truncated ${formatEntryCount(length)} here`,
   summary: (last: EntryId, commitIndex: number): string =>
     `Your log: ${formatLog(last)}. Known to be committed: ${formatEntryCount(commitIndex)}.`,
 }
@@ -186,17 +202,17 @@ const buttons = {
   warnLeaderAlive: (node: string): string => `You heard ${node} not long ago. Press again to start an election anyway.`,
   requestAgain: 'Ask again',
   missingVoters: 'those who have not answered',
-  setTiming: 'Set the times',
-  timeoutField: 'Least wait for a leader',
-  heartbeatField: 'Heartbeat every',
-  timingTradeoff: { timeoutMs: 'shorter: more elections', beatMs: 'shorter: more letters' },
-  accept: 'Take',
-  reject: 'Say no',
-  truncate: 'Cut and take',
+  setTiming: 'Set the timers',
+  timeoutField: 'Minimum election timeout',
+  heartbeatField: 'Heartbeat interval',
+  timingTradeoff: { timeoutMs: 'shorter: more elections', beatMs: 'shorter: more messages' },
+  accept: 'Accept',
+  reject: 'Reject',
+  truncate: 'Truncate and accept',
   entriesLost: (first: number, last: number): string => `you lose ${formatRange(first, last)}`,
   warnNoPrevEntry: ({ index, term }: EntryId): string =>
-    `You have no entry ${index} of term ${term}. Press again to take anyway.`,
-  warnConflict: (index: number): string => `Your entry ${index} is another one. Press again to keep it and say ok.`,
+    `You have no entry ${index} of term ${term}. Press again to accept anyway.`,
+  warnConflict: (index: number): string => `Your entry ${index} conflicts. Press again to keep it and acknowledge.`,
   lead: 'Lead',
   leadWith: (votes: number, majority: number): string => `with ${formatProgress(votes, majority)} votes`,
   warnNoMajority: (votes: number, majority: number): string =>
@@ -205,7 +221,7 @@ const buttons = {
   asEntry: (index: number): string => `as entry ${index}`,
   heartbeat: 'Send heartbeat',
   withEntries: 'with new entries',
-  catchUp: 'Send what it lacks',
+  catchUp: 'Send missing entries',
   indexField: 'Entry',
   commit: 'Commit',
   commitUpTo: (index: number): string => `Commit up to ${index}`,
@@ -217,37 +233,37 @@ const buttons = {
   reply: 'Answer',
   isApplied: 'its entry is applied',
   withoutLog: 'without the log',
-  warnNotApplied: 'No committed entry stands behind this answer. Press again to give it anyway.',
+  warnNotApplied: 'This request is not committed and applied. Press again to answer anyway.',
   redirect: 'Redirect',
 }
 
 function formatMessage(message: Message): string {
   switch (message.kind) {
     case 'ask-vote':
-      return `a request for a vote in term ${message.term} (its log: ${formatLog(message.last)})`
+      return `a RequestVote for term ${message.term} (candidate’s log: ${formatLog(message.last)})`
     case 'vote':
-      return `${message.granted ? 'a vote' : 'a denial'} in term ${message.term}`
+      return `${message.granted ? 'a vote' : 'a vote denial'} in term ${message.term}`
     case 'append':
       return message.commands.length === 0
-        ? `a heartbeat of term ${message.term}, after entry ${message.prev.index}`
-        : `${formatRange(message.prev.index + 1, lastNewIndex(message))} of term ${message.of}, as leader of term ${message.term}`
+        ? `a heartbeat for term ${message.term}, after index ${message.prev.index}`
+        : `an AppendEntries for term ${message.term}, with ${formatRange(message.prev.index + 1, lastNewIndex(message))} of term ${message.of}`
     case 'ok':
-      return `an ok up to entry ${message.match}`
+      return `an acknowledgement up to index ${message.match}`
     case 'no':
-      return `a no to what follows entry ${message.prev}`
+      return `a rejection of the AppendEntries after index ${message.prev}`
   }
 }
 
 const actionPhrases = {
   stand: 'starts an election',
-  'ask-again': 'asks again for votes',
+  'ask-again': 'resends RequestVote',
   grant: 'grants its vote',
   deny: 'denies its vote',
-  beat: 'sends its heartbeat',
-  take: 'says ok, and adds what lies beyond the end of its log',
-  cut: 'makes its log end as the letter does',
-  refuse: 'says no to the letter',
-  'catch-up': 'sends what the follower lacks',
+  beat: 'sends AppendEntries to all peers',
+  take: 'accepts the AppendEntries without truncating its log',
+  cut: 'accepts the AppendEntries and truncates any other entries from there on',
+  refuse: 'rejects the AppendEntries',
+  'catch-up': 'sends the follower its missing entries',
   append: 'appends the request to its log',
   answer: 'answers the client',
 }
@@ -256,7 +272,7 @@ const facts: FactText<FactTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'lead':
-        return `${node} takes the lead of term ${action.term}, and appends an empty entry.`
+        return `${node} becomes the leader of term ${action.term} and appends a no-op.`
       case 'commit':
         return `${node} commits its log up to entry ${action.index} of term ${action.term}.`
       case 'apply':
@@ -266,16 +282,16 @@ const facts: FactText<FactTypes> = {
       case 'redirect':
         return `${node} redirects the client to ${action.to}.`
       case 'set-timing':
-        return `${node} will wait at least ${formatSecondsWithUnit(action.timeoutMs)} for a leader, and beat every ${formatSecondsWithUnit(action.beatMs)}.`
+        return `${node} sets its minimum election timeout to ${formatSecondsWithUnit(action.timeoutMs)} and its heartbeat interval to ${formatSecondsWithUnit(action.beatMs)}.`
       default:
         return `${node} ${actionPhrases[action.kind]}.`
     }
   },
   sent: (from, to, message) => `${from} sends ${to} ${formatMessage(message)}.`,
-  delivered: (to, from, message) => `${to} gets from ${from} ${formatMessage(message)}.`,
+  delivered: (to, from, message) => `${to} receives from ${from} ${formatMessage(message)}.`,
   timerFired: (node, timer) =>
     timer === 'commit'
-      ? `${node} sees that a majority has more of its log.`
+      ? `${node} learns that a majority has uncommitted entries of its log.`
       : timer === 'apply'
         ? `${node} has committed entries to apply.`
         : null,
@@ -296,52 +312,52 @@ const debrief = {
   decision: {
     grant: (node: string, last: EntryId): string => `You voted for ${node} (${formatLog(last)}).`,
     deny: (node: string, last: EntryId): string => `You denied ${node} your vote (${formatLog(last)}).`,
-    accept: (node: string, first: number, last: number): string => `You took ${formatAppend(node, first, last)}.`,
-    reject: (node: string, first: number, last: number): string => `You said no to ${formatAppend(node, first, last)}.`,
-    truncate: (first: number, last: number): string => `You cut off your ${formatRange(first, last)}.`,
+    accept: (node: string, first: number, last: number): string => `You accepted ${formatAppend(node, first, last)}.`,
+    reject: (node: string, first: number, last: number): string => `You rejected ${formatAppend(node, first, last)}.`,
+    truncate: (first: number, last: number): string => `You truncated your ${formatRange(first, last)}.`,
     commit: ({ index, term }: EntryId): string => `You committed entry ${index} of term ${term}.`,
     withholdCommit: ({ index, term }: EntryId): string => `You did not commit entry ${index} of term ${term}.`,
     startElection: (term: number): string => `You started an election for term ${term}.`,
-    lead: (term: number): string => `You took the lead of term ${term}.`,
+    lead: (term: number): string => `You became the leader of term ${term}.`,
     reply: (operation: Operation): string => `You answered “${formatCommand(operation)}”.`,
     setTiming: (timeout: string, interval: string): string =>
-      `You set a wait of ${timeout}, and a heartbeat every ${interval}.`,
+      `You set a timeout of ${timeout} and a heartbeat every ${interval}.`,
   },
   actual: {
     staleTerm: (term: number): string => `Term ${term} was over.`,
     alreadyVoted: (node: string): string => `${node} had your vote already.`,
     moreUpToDate: (local: EntryId): string => `Your log was more up to date: ${formatLog(local)}.`,
     lackedCommitted: (node: string, index: number): string => `${node} lacked the committed entry ${index}.`,
-    hadAllCommitted: (node: string): string => `${node} had all that was committed.`,
-    noPrevEntry: ({ index, term }: EntryId): string => `You did not have the entry before: ${index} of term ${term}.`,
+    hadAllCommitted: (node: string): string => `${node} had every committed entry.`,
+    noPrevEntry: ({ index, term }: EntryId): string => `You lacked the previous entry: ${index} of term ${term}.`,
     conflict: (index: number, node: string, replicas: number, nodes: number): string =>
-      `${node} had another entry ${index}. Yours was on ${replicas} of ${nodes} disks.`,
+      `${node} had a different entry ${index}. Yours was on ${replicas} of ${nodes} disks.`,
     delayedMessage: (node: string): string =>
-      `The letter was late, and nothing differed. ${node} may count on what follows it.`,
-    matched: 'It fitted your log.',
+      `The message was late, with no conflict. ${node} may rely on your later entries.`,
+    matched: 'It matched your log.',
     replicaCount: (replicas: number, nodes: number): string => `It was on ${replicas} of ${nodes} disks.`,
-    oldTerm: (term: number): string => `But you led term ${term}: copies of an older entry prove nothing.`,
-    rival: (node: string): string => `But ${node} ended in a later term without it, and might yet be elected.`,
+    oldTerm: (term: number): string => `But you led term ${term}: replicas of an older entry do not commit it.`,
+    rival: (node: string): string => `But ${node} lacked it, had a higher last term, and could still be elected.`,
     leader: (node: string, term: number): string => `${node} led term ${term}.`,
     noLeader: 'Nobody led.',
     elected: 'A majority had voted for you.',
     notElected: 'No majority had voted for you.',
     applied: 'Its entry was committed.',
-    notApplied: 'No committed entry stood behind it.',
+    notApplied: 'The request was not committed and applied.',
     survived: 'It was still there.',
-    truncated: 'It was gone.',
+    truncated: 'It had been truncated.',
     longestLog: (length: number): string => `The longest log had ${formatEntryCount(length)}.`,
     peerLog: (last: EntryId, isLeader: boolean): string => `${isLeader ? 'It led. ' : ''}Its log: ${formatLog(last)}.`,
   },
   /** Each returns two sentences: what the node believed, and what was true. */
   surprises: {
     unsafeCommit: (index: number, replicas: number, nodes: number) => [
-      `For you entry ${index} was committed.`,
+      `You saw entry ${index} as committed.`,
       `Only ${replicas} of ${nodes} had it.`,
     ],
     differentCommand: (index: number, node: string) => [
       `Your entry ${index} looked like that of ${node}.`,
-      'It held another command.',
+      'It held a different command.',
     ],
     missingAtLeader: (first: number, last: number, node: string) => [
       `You kept your ${formatRange(first, last)}.`,
@@ -356,15 +372,15 @@ const debrief = {
     grant: 'I vote for it.',
     deny: 'I deny my vote.',
     appendEntries: (prev: EntryId, last: number, local: EntryId): string =>
-      `A letter goes from after entry ${prev.index} of term ${prev.term} up to ${last}. My log: ${formatLog(local)}.`,
-    accept: 'I take it, save it, and say ok.',
-    acceptWithoutSync: 'I take it, and say ok at once.',
-    truncate: (length: number): string => `I cut off ${formatEntryCount(length)}, and say ok.`,
-    reject: 'I say no.',
+      `An AppendEntries follows entry ${prev.index} of term ${prev.term} and ends at ${last}. My log: ${formatLog(local)}.`,
+    accept: 'I accept it, persist it, and acknowledge.',
+    acceptWithoutSync: 'I accept it and acknowledge at once.',
+    truncate: (length: number): string => `I truncate ${formatEntryCount(length)} and acknowledge.`,
+    reject: 'I reject it.',
     commit: ({ index, term }: EntryId, replicas: number, leaderTerm: number): string =>
-      `I lead term ${leaderTerm}. Copies of entry ${index} of term ${term}: ${replicas}. I commit it.`,
+      `I lead term ${leaderTerm}. Replicas of entry ${index} of term ${term}: ${replicas}. I commit it.`,
     reply: (operation: Operation, index: number | null): string =>
-      `I answer “${formatCommand(operation)}” ${index === null ? 'from my own copy' : `by entry ${index}`}.`,
+      `I answer “${formatCommand(operation)}” ${index === null ? 'from my own replica' : `with entry ${index}`}.`,
   },
 }
 
@@ -381,31 +397,41 @@ const invariantText: Record<InvariantId, InvariantText> = {
   // The shared invariants bring their English text.
   ...invariants,
   'log-matching': {
-    ...invariants['log-matching'],
+    statement: 'If two logs have an entry with the same index and term, they are identical up to that entry.',
+    prevention:
+      'Accept entries only if you have the previous entry, with the same term. As leader, write each index only once.',
     sentence: values =>
       values['firstBefore'] === values['secondBefore']
         ? `Entry ${values['index']} of term ${values['term']} was ${quoteCommand(values['firstCommand'], values['secondCommand'])} at ${values['first']}, and ${quoteCommand(values['secondCommand'], values['firstCommand'])} at ${values['second']}.`
         : invariants['log-matching'].sentence(values),
   },
+  'leader-completeness': {
+    ...invariants['leader-completeness'],
+    statement: 'An entry committed in one term is in the log of every leader of a later term.',
+    prevention:
+      'Vote only for a log that is at least as up to date as yours, and count replicas only for entries of your current term.',
+  },
   'no-lost-commit': {
-    ...invariants['no-lost-commit'],
+    statement: 'A committed entry stays on the disks of a majority, and is never replaced.',
+    prevention:
+      'Commit an entry of your current term only once a majority has persisted it. Persist before you acknowledge.',
     // “A committed entry 7” would read as if A were an article.
     sentence: values => `Node ${invariants['no-lost-commit'].sentence(values)}`,
   },
   'state-machine-safety': {
     ...invariants['state-machine-safety'],
     sentence: values =>
-      `As entry ${values['index']}, ${values['first']} applied ${quoteCommand(values['firstCommand'], values['secondCommand'])}, and later ${values['second']} applied ${quoteCommand(values['secondCommand'], values['firstCommand'])}.`,
+      `At index ${values['index']}, ${values['first']} applied ${quoteCommand(values['firstCommand'], values['secondCommand'])}, and later ${values['second']} applied ${quoteCommand(values['secondCommand'], values['firstCommand'])}.`,
   },
   linearizable: {
     ...invariants.linearizable,
-    prevention: 'Answer only by an entry that is safely committed: for reads as for writes.',
+    prevention: 'Answer a request, even a read, only after its entry is safely committed.',
   },
 }
 
 const refusals: MissionRefusalFormatters<ReplicatedLog['refusal']> = {
-  'not-standing': () => 'You are no candidate.',
-  'not-leading': () => 'You do not lead.',
+  'not-standing': () => 'You are not a candidate.',
+  'not-leading': () => 'You are not the leader.',
   'no-such-entry': ({ count: length }) => `Choose an entry that is not committed yet. Your log ends at ${length}.`,
 }
 
@@ -419,49 +445,51 @@ export const english = {
   timers: { beat: 'next heartbeat', ask: 'asks again' },
   progressUnit: 'entries',
   misconceptions: {
-    'any-log': 'The first who asks gets my vote. Its log is its own business.',
-    'cuts-always': 'The leader is right, so my log ends where its letter ends.',
-    'takes-all': 'A follower takes what the leader sends. Why look at the entry before?',
-    'ack-before-disk': 'I have the entry, so I say ok. The disk can wait.',
-    'commits-alone': 'I am the leader. What I have written is decided.',
-    'counts-old-terms': 'What a majority has is committed, whatever its term.',
-    'reads-alone': 'A read changes nothing, so the leader can answer it from its own copy.',
+    'any-log': 'The first candidate to ask gets my vote, whatever its log contains.',
+    'cuts-always': 'The leader is right, so my log ends where its message ends.',
+    'takes-all': 'A follower accepts whatever the leader sends. Why check the previous entry?',
+    'ack-before-disk': 'I have the entry, so I acknowledge it. I can persist it later.',
+    'commits-alone': 'I am the leader. Whatever I append is committed.',
+    'counts-old-terms': 'An entry on a majority is committed, whatever its term.',
+    'reads-alone': 'A read changes nothing, so the leader can answer it from its own replica.',
   },
   rules: {
-    'grant-again': 'If the candidate that has your vote asks again, say yes again.',
-    'deny-plain': 'Deny your vote for a term that is over, and in a term in which you are a candidate yourself.',
-    grant: 'Vote once a term, for a log whose last term is higher than yours, or the same with no fewer entries.',
-    deny: 'Deny if your vote is given, or if your log is more up to date: a higher last term, or the same and more entries.',
-    lead: 'Lead when a majority has voted for you, and begin with an empty entry of your term.',
-    'take-plain': 'Say ok to a heartbeat that fits your log, and to entries that you have just taken.',
-    'refuse-plain': 'Say no to the leader of a term that is over.',
-    'refuse-again': 'Once you have said no, say no again until a letter fits.',
-    take: 'If you have the entry before them, with the same term, take the entries. Cut nothing: the leader counts on each ok.',
-    cut: 'If the entry before fits, but one of yours has another term than the leader’s: cut there, and take.',
-    refuse: 'If you lack the entry before them, or yours has another term, say no. The leader will go back.',
-    'catch-up': 'Send a follower what it lacks, one term at a time. After a no, begin further back.',
-    append: 'As leader, append each request to your log once, reads too.',
-    commit: 'Commit an entry of your own term when a majority has it. All entries before it are committed with it.',
-    apply: 'Apply what is committed, in the order of the log.',
-    answer: 'Answer a client when its entry is applied.',
-    redirect: 'If you do not lead, send the client to the leader, unless its request is in your log.',
+    'grant-again': 'If the candidate that you voted for resends its RequestVote, grant it again.',
+    'deny-plain': 'Deny a RequestVote from an earlier term, or from a term in which you voted for yourself.',
+    grant: 'Vote once per term, for a log whose last term is higher than yours, or the same with no fewer entries.',
+    deny: 'Deny if you have voted, or if your log is more up to date: a higher last term, or the same and more entries.',
+    lead: 'Become the leader when a majority has voted for you, and append a no-op.',
+    'take-plain': 'Acknowledge a heartbeat that matches your log, and entries that you have just accepted.',
+    'refuse-plain': 'Reject an AppendEntries from an earlier term.',
+    'refuse-again': 'After a rejection, keep rejecting until an AppendEntries matches your log.',
+    take: 'If you have the previous entry, with the same term, accept. Do not truncate: the leader counts acknowledged entries.',
+    cut: 'If the previous entry matches but a later one has a different term, truncate your log there and accept.',
+    refuse:
+      'If you lack the previous entry, or yours has a different term, reject. The leader retries from an earlier index.',
+    'catch-up':
+      'Send a follower its missing entries, one term at a time. After a rejection, start from an earlier index.',
+    append: 'As leader, append each request to your log once, including reads.',
+    commit: 'Commit an entry of your current term once a majority has it. That also commits all earlier entries.',
+    apply: 'Apply committed entries in log order.',
+    answer: 'Answer a client once its entry is applied.',
+    redirect: 'As a follower, redirect the client to the leader, unless its request is in your log.',
     beat: (duration: DurationFormatter) =>
-      `A leader sends a heartbeat every ${duration('heartbeatIntervalMs')}. New entries go with it.`,
+      `A leader sends AppendEntries every ${duration('heartbeatIntervalMs')}, with any new entries or as a heartbeat.`,
     'ask-again': (duration: DurationFormatter) =>
-      `A candidate asks again every ${duration('heartbeatIntervalMs')}: messages get lost.`,
+      `A candidate resends RequestVote every ${duration('heartbeatIntervalMs')}, because messages can be lost.`,
     stand: (duration: DurationFormatter) =>
-      `No leader heard for your timeout, which is at least ${duration('timeoutMinMs')}: start an election.`,
+      `Start an election if you hear from no leader within your election timeout (at least ${duration('timeoutMinMs')}).`,
   },
   invariants: invariantText,
   facts,
   positions,
   debrief,
   metrics: {
-    'answer-time': 'Time to an answer',
+    'answer-time': 'Median latency',
     elections: 'Elections started',
-    'cut-off': 'Entries cut off',
-    behind: 'Most entries behind',
-    recovery: 'From repair to answer',
+    'cut-off': 'Entries truncated',
+    behind: 'Maximum lag in entries',
+    recovery: 'Recovery time',
   },
 }
 

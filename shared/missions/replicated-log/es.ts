@@ -22,77 +22,80 @@ const formatLog = ({ index, term }: EntryId): string =>
 
 const formatCommand = (command: Command): string =>
   command === null
-    ? 'una entrada vacía'
+    ? 'un no-op'
     : command.kind === 'write'
       ? `pon ${command.key}=${command.value}`
       : `lee ${command.key}`
 
 const lesson: Lesson = {
   brief:
-    'Tu clúster lleva una sola lista de órdenes: el registro. El líder añade cada petición como una entrada y la envía a todos. Una entrada solo está a salvo cuando se confirma. Hasta entonces, otro líder puede cortarla. Como seguidor, comprueba que las entradas encajan y vota con cuidado. Como líder, decide qué se confirma.',
+    'Tu clúster replica un registro de comandos con Raft. El líder añade cada petición y la envía a los seguidores en mensajes AppendEntries. Mientras una entrada no esté confirmada, otro líder puede sobrescribirla. Como seguidor, coteja cada AppendEntries con tu registro y compara los registros antes de votar. Como líder, decide cuándo confirmar.',
   ruleCard: {
     title: 'Reglas del registro',
     rules: [
       { strong: 'Acepta entradas', rest: 'si tienes la anterior, con el mismo mandato. Si no, rechaza.' },
-      { strong: 'Corta solo lo que difiere:', rest: 'mismo índice, otro mandato.' },
+      { strong: 'Trunca solo si hay conflicto:', rest: 'mismo índice, distinto mandato.' },
       { strong: 'Un voto por mandato:', rest: 'a un último mandato mayor, o igual y sin menos entradas.' },
-      { strong: 'Confirma', rest: 'una entrada de tu mandato que tenga una mayoría.' },
+      { strong: 'Confirma', rest: 'una entrada de tu mandato cuando esté en una mayoría.' },
     ],
   },
   runbook: [
     {
       atMs: 0,
-      cue: 'Los registros están vacíos. El primer líder empieza con una entrada vacía; luego, una por petición.',
+      cue: 'Los registros están vacíos. El primer líder añade un no-op y, después, una entrada por petición.',
     },
     {
       atMs: 28_000,
-      cue: 'Pierde algunas cartas del líder.',
+      cue: 'Descarta algunos mensajes del líder.',
       faultType: 'loss',
       question: 'Tu registro acaba en la entrada 3, y llega la 5. ¿Qué haces?',
-      answers: ['La acepto como entrada 4', 'La acepto y dejo un hueco', 'La rechazo', 'Me presento'],
+      answers: ['La acepto como entrada 4', 'La acepto y dejo un hueco', 'La rechazo', 'Inicio una elección'],
     },
     {
       atMs: 64_000,
-      cue: 'Aísla al líder con una minoría. Seguirá añadiendo entradas.',
+      cue: 'Crea una partición que deje al líder en minoría. Seguirá añadiendo entradas.',
       faultType: 'partition',
       question: 'El otro lado elige un líder. ¿Qué pasa con las entradas nuevas del antiguo?',
-      answers: ['Se mezclan', 'Se cortan', 'Se confirman más tarde', 'Pasan al final'],
+      answers: ['Se mezclan', 'Se truncan', 'Se confirman más tarde', 'Pasan al final'],
     },
-    { atMs: 118_000, cue: 'El corte se ha curado. Mirad los registros de la minoría: ¿quién pierde entradas?' },
+    {
+      atMs: 118_000,
+      cue: 'La partición ha terminado. Mirad los registros de la minoría: ¿qué nodos pierden entradas?',
+    },
     {
       atMs: 140_000,
-      cue: 'Deja que unas cartas adelanten a otras. Una carta tardía no debe acortar un registro.',
+      cue: 'Reordena los mensajes. Un AppendEntries retrasado no debe acortar un registro: el líder ya contó el resto.',
       faultType: 'reorder',
     },
     {
       atMs: 175_000,
       cue: 'Aísla a un seguidor. Volverá con un mandato alto y un registro corto.',
       faultType: 'partition',
-      question: 'Tiene el mandato más alto de todos, y pide tu voto. ¿Qué decide?',
-      answers: ['Su mandato', 'El final de su registro', 'Quién pidió primero', 'Cuánto tiempo faltó'],
+      question: 'El nodo que vuelve tiene el mandato más alto y pide tu voto. ¿De qué depende que se lo concedas?',
+      answers: ['De su mandato', 'De su última entrada', 'De quién pidió primero', 'De cuánto tiempo faltó'],
     },
     {
       atMs: 234_000,
-      cue: 'Corta la luz a todos.',
+      cue: 'Provoca un corte de energía en todos los nodos.',
       faultType: 'power-cut',
-      question: 'Todos olvidan hasta dónde estaba confirmado el registro. ¿Se pierde alguna entrada confirmada?',
+      question: 'Todos los nodos olvidan su índice de confirmación. ¿Se pierde alguna entrada confirmada?',
       answers: ['Sí, todas', 'Solo la última', 'No, el próximo líder las tiene'],
     },
   ],
   questions: [
     {
-      question: 'En esta ronda se cortaron entradas. Jugando bien, ¿qué se había dicho a sus clientes?',
+      question: 'En esta ronda se truncaron entradas. Si todos siguieron Raft, ¿qué se había dicho a sus clientes?',
       facts: 'cut-off',
-      answers: ['Que estaba hecho', 'Que había fallado', 'Todavía nada'],
+      answers: ['Que la petición tuvo éxito', 'Que la petición falló', 'Todavía nada'],
     },
     {
       question:
-        'Un registro tiene 9 entradas y último mandato 3. Otro tiene 8 y último mandato 4. ¿Cuál va por delante?',
+        'Un registro tiene 9 entradas y último mandato 3. Otro tiene 8 y último mandato 4. ¿Cuál está más actualizado?',
       facts: 'leader-completeness',
       answers: ['El de 9 entradas', 'El del último mandato 4', 'Ninguno'],
     },
     {
-      question: 'Mandas en el mandato 4. Una entrada del mandato 2 está en una mayoría de discos. ¿Cuándo se confirma?',
+      question: 'Eres el líder del mandato 4. Una mayoría tiene una entrada del mandato 2. ¿Cuándo se confirma?',
       facts: 'no-lost-commit',
       answers: ['Ahora', 'Con una posterior del mandato 4', 'Cuando lo diga el líder del 2', 'Nunca'],
     },
@@ -108,15 +111,29 @@ const lesson: Lesson = {
     },
   ],
   glossary: {
-    registro: 'Una lista de órdenes en un solo orden. Los nodos que aplican la misma lista acaban en el mismo estado.',
-    entrada: 'Una orden del registro, con el mandato del líder que la añadió.',
-    índice: 'El lugar de una entrada en el registro, contado desde 1.',
-    confirmada: 'A salvo para siempre: todo líder posterior tendrá esta entrada.',
-    'máquina de estados': 'Aquello sobre lo que actúan las órdenes: aquí, los valores de x e y.',
-    'prueba de consistencia': 'Un seguidor acepta entradas solo si tiene la anterior, con el mismo mandato.',
-    'entrada vacía':
-      'La primera entrada de un líder nuevo. Al confirmarse, se confirma todo lo anterior. También: no-op.',
-    Raft: 'Un algoritmo de consenso en el que un líder elegido copia su registro a los demás nodos.',
+    registro: 'Una lista ordenada de comandos (log). Los nodos que aplican el mismo registro llegan al mismo estado.',
+    entrada: 'Un comando del registro, con el mandato del líder que lo añadió.',
+    índice: 'La posición de una entrada en el registro, a partir de 1.',
+    mandato: 'Un periodo numerado (term) que empieza con una elección y tiene como mucho un líder.',
+    líder: 'El nodo que ganó la elección de un mandato. Añade las peticiones y las replica en los seguidores.',
+    seguidor: 'Un nodo que acepta entradas del líder y vota en las elecciones.',
+    candidato: 'Un nodo que ha iniciado una elección y está pidiendo votos.',
+    mayoría: 'Más de la mitad de los nodos. Dos mayorías siempre tienen un nodo en común.',
+    RequestVote: 'La petición de voto de un candidato. Lleva el índice y el mandato de su última entrada.',
+    AppendEntries:
+      'El mensaje del líder con entradas nuevas, el índice y el mandato de la anterior, y su índice de confirmación.',
+    latido: 'Un AppendEntries sin entradas. Indica a un seguidor que el líder sigue vivo.',
+    'tiempo de espera': 'Cuánto espera un nodo sin noticias de un líder antes de iniciar una elección.',
+    réplica: 'La copia de una entrada o del registro que tiene un nodo.',
+    persistir: 'Escribir en disco, para que los datos sobrevivan a un corte de energía.',
+    truncar: 'Borrar una entrada y todas las posteriores. Un seguidor lo hace si está en conflicto con la del líder.',
+    confirmada: 'Permanente: todo líder posterior tendrá esta entrada.',
+    'índice de confirmación': 'El índice más alto que un nodo sabe que está confirmado (commit index).',
+    'máquina de estados':
+      'El estado al que se aplican, en orden, los comandos confirmados. Aquí son los valores de x e y.',
+    'comprobación de consistencia': 'Un seguidor acepta entradas solo si tiene la anterior, con el mismo mandato.',
+    'no-op': 'La entrada vacía que añade un líder nuevo. Al confirmarla se confirman también todas las anteriores.',
+    Raft: 'Un algoritmo de consenso en el que un líder elegido replica su registro en los demás nodos.',
   },
 }
 
@@ -125,21 +142,21 @@ const roles = { follower: 'seguidor', candidate: 'candidato', leader: 'líder' }
 const view: ReplicatedLogText['view'] = {
   role: (role, term) => `${roles[role]} en el mandato ${term}`,
   peerRole: {
-    leader: term => `manda en ${term}`,
-    candidate: term => `se presenta en ${term}`,
+    leader: term => `líder en ${term}`,
+    candidate: term => `candidato en ${term}`,
     follower: term => `en el mandato ${term}`,
   },
   badge: (role, length) => `${roles[role]}, ${formatEntryCount(length)}`,
   statePanel: { term: 'Mandato', entries: 'Entradas', commitIndex: 'Confirmadas' },
   electionCountdown: term => `fin del mandato ${term}`,
-  electionTimedOut: 'No has oído a ningún líder en toda tu espera.',
+  electionTimedOut: 'Tu tiempo de espera ha vencido.',
   voteCount: (votes, majority) => `Tienes ${formatProgress(votes, majority, 'de')} votos.`,
   uncommittedEntry: (isNoOp, { index, term }, replicas, nodes) =>
-    `Entrada ${isNoOp ? 'vacía ' : ''}${index}, mandato ${term}: consta en ${replicas} de ${nodes} discos.`,
+    `Entrada ${isNoOp ? 'no-op ' : ''}${index}, mandato ${term}: consta en ${replicas} de ${nodes} discos.`,
   oldTermHint: (index, term) =>
-    `La entrada ${index} es de un mandato anterior: sus copias no prueban nada. Espera a que una mayoría tenga una del ${term}.`,
-  commitLost: index => `Para ti la entrada ${index} estaba confirmada. Ya no está.`,
-  writeLost: operation => `Dijiste a un cliente que «${formatCommand(operation)}» estaba hecho. Ya no está.`,
+    `La entrada ${index} es de un mandato anterior: no cuentes sus réplicas. Espera a que una mayoría tenga una del ${term}.`,
+  commitLost: index => `La entrada ${index} estaba confirmada aquí, y se ha perdido.`,
+  writeLost: operation => `Dijiste a un cliente que «${formatCommand(operation)}» tuvo éxito. Se ha perdido.`,
   staleTerm: term => `El mandato ${term} ha acabado.`,
   requestVote: (node, term) => `${node} pide tu voto en el mandato ${term}`,
   compareLogs: (node, candidate, local) =>
@@ -153,15 +170,15 @@ const view: ReplicatedLogText['view'] = {
   prevEntry: ({ index, term }) => `Va tras la entrada ${index} del mandato ${term}.`,
   localEntry: (index, term) => `Tu entrada ${index} es del mandato ${term}.`,
   logEndsAt: length => (length === 0 ? 'Tu registro está vacío.' : `Tu registro acaba en la ${length}.`),
-  alreadyRejected: 'Tu rechazo vale también para esta.',
-  superseded: 'Ya lo tienes todo.',
+  alreadyRejected: 'Tu rechazo vale también para este.',
+  superseded: 'Ya tienes estas entradas.',
   appendAccepted: (node, matchIndex) => `${node} tiene tu registro hasta la entrada ${matchIndex}`,
   retryFrom: (node, index) => `${node} rechaza: reenvía desde la entrada ${index}`,
   appendRejected: (node, term) => `${node} rechaza: está en el mandato ${term}`,
   command: formatCommand,
   notInLog: 'No está en tu registro.',
   noLeader: 'No conoces a ningún líder.',
-  believedLeader: node => `Crees que manda ${node}.`,
+  believedLeader: node => `Crees que el líder es ${node}.`,
   requestUncommitted: index => `Tu entrada ${index}. Aún sin confirmar.`,
   requestCommitted: index => `Tu entrada ${index}. Está confirmada.`,
   reply: ({ operation, value, index }) =>
@@ -173,12 +190,12 @@ const drawing: ReplicatedLogText['drawing'] = {
   you: 'tú',
   term: term => `mand. ${term}`,
   shortTerm: term => `M${term}`,
-  command: command => (command === null ? 'vacía' : `lee ${command.key}`),
+  command: command => (command === null ? 'no-op' : `lee ${command.key}`),
   committedLost: 'confirmado, y perdido',
   logEnd: 'fin',
   committed: index => (index === 0 ? 'ninguna confirmación' : `confirmado hasta ${index}`),
   missingAt: node => `no está en el registro de ${node}`,
-  truncated: length => `aquí cortaste ${formatEntryCount(length)}`,
+  truncated: length => `aquí truncaste ${formatEntryCount(length)}`,
   summary: (last, commitIndex) =>
     `Tu registro: ${formatLog(last)}. Confirmado, que sepas: ${formatEntryCount(commitIndex)}.`,
 }
@@ -193,20 +210,20 @@ const buttons: ReplicatedLogText['buttons'] = {
   warnLeaderAlive: node => `Oíste a ${node} hace poco. Pulsa otra vez para presentarte igualmente.`,
   requestAgain: 'Pedir otra vez',
   missingVoters: 'a quienes no han respondido',
-  setTiming: 'Ajustar los tiempos',
-  timeoutField: 'Espera mínima a un líder',
-  heartbeatField: 'Un latido cada',
-  timingTradeoff: { timeoutMs: 'menos: más elecciones', beatMs: 'menos: más cartas' },
+  setTiming: 'Ajustar temporizadores',
+  timeoutField: 'Tiempo de espera mínimo',
+  heartbeatField: 'Intervalo de latidos',
+  timingTradeoff: { timeoutMs: 'menos: más elecciones', beatMs: 'menos: más mensajes' },
   accept: 'Aceptar',
   reject: 'Rechazar',
-  truncate: 'Cortar y aceptar',
+  truncate: 'Truncar y aceptar',
   entriesLost: (first, last) => `pierdes ${formatRange(first, last)}`,
   warnNoPrevEntry: ({ index, term }) =>
     `No tienes la entrada ${index} del mandato ${term}. Pulsa otra vez para aceptar.`,
-  warnConflict: index => `Tu entrada ${index} es otra. Pulsa otra vez para quedártela y decir que sí.`,
-  lead: 'Mandar',
+  warnConflict: index => `Tu entrada ${index} está en conflicto. Pulsa otra vez para conservarla y aceptar.`,
+  lead: 'Liderar',
   leadWith: (votes, majority) => `con ${formatProgress(votes, majority, 'de')} votos`,
-  warnNoMajority: (votes, majority) => `Tienes ${votes} de ${majority} votos. Pulsa otra vez para mandar igualmente.`,
+  warnNoMajority: (votes, majority) => `Tienes ${votes} de ${majority} votos. Pulsa otra vez para liderar igualmente.`,
   append: 'Añadir',
   asEntry: index => `como entrada ${index}`,
   heartbeat: 'Enviar latido',
@@ -222,37 +239,37 @@ const buttons: ReplicatedLogText['buttons'] = {
   reply: 'Responder',
   isApplied: 'su entrada está aplicada',
   withoutLog: 'sin el registro',
-  warnNotApplied: 'Ninguna entrada confirmada respalda esta respuesta. Pulsa otra vez para darla.',
+  warnNotApplied: 'La petición no está confirmada y aplicada. Pulsa otra vez para responder.',
   redirect: 'Redirigir',
 }
 
 function formatMessage(message: Message): string {
   switch (message.kind) {
     case 'ask-vote':
-      return `una petición de voto en el mandato ${message.term} (su registro: ${formatLog(message.last)})`
+      return `un RequestVote del mandato ${message.term} (registro del candidato: ${formatLog(message.last)})`
     case 'vote':
-      return `${message.granted ? 'un voto' : 'una negativa'} en el mandato ${message.term}`
+      return `${message.granted ? 'un voto' : 'un voto denegado'} en el mandato ${message.term}`
     case 'append':
       return message.commands.length === 0
-        ? `un latido del mandato ${message.term}, tras la entrada ${message.prev.index}`
-        : `${formatRange(message.prev.index + 1, lastNewIndex(message))} del mandato ${message.of}, como líder del mandato ${message.term}`
+        ? `un latido del mandato ${message.term}, tras el índice ${message.prev.index}`
+        : `un AppendEntries del mandato ${message.term}, con ${formatRange(message.prev.index + 1, lastNewIndex(message))} del mandato ${message.of}`
     case 'ok':
-      return `un sí hasta la entrada ${message.match}`
+      return `un acuse de recibo hasta el índice ${message.match}`
     case 'no':
-      return `una negativa a lo que sigue a la entrada ${message.prev}`
+      return `un rechazo del AppendEntries posterior al índice ${message.prev}`
   }
 }
 
 const actionPhrases = {
-  stand: 'se presenta',
-  'ask-again': 'pide votos otra vez',
+  stand: 'inicia una elección',
+  'ask-again': 'reenvía RequestVote',
   grant: 'concede su voto',
   deny: 'niega su voto',
-  beat: 'envía su latido',
-  take: 'dice que sí, y añade lo que va más allá del final de su registro',
-  cut: 'hace que su registro acabe como la carta',
-  refuse: 'rechaza la carta',
-  'catch-up': 'envía lo que le falta al seguidor',
+  beat: 'envía AppendEntries a todos los demás',
+  take: 'acepta el AppendEntries sin truncar su registro',
+  cut: 'acepta el AppendEntries y trunca las demás entradas a partir de ahí',
+  refuse: 'rechaza el AppendEntries',
+  'catch-up': 'envía al seguidor las entradas que le faltan',
   append: 'añade la petición a su registro',
   answer: 'responde al cliente',
 }
@@ -261,7 +278,7 @@ const facts: FactText<FactTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'lead':
-        return `${node} toma el mando en el mandato ${action.term}, y añade una entrada vacía.`
+        return `${node} pasa a ser el líder del mandato ${action.term} y añade un no-op.`
       case 'commit':
         return `${node} confirma su registro hasta la entrada ${action.index} del mandato ${action.term}.`
       case 'apply':
@@ -269,9 +286,9 @@ const facts: FactText<FactTypes> = {
           ? `${node} no tiene nada que aplicar.`
           : `${node} aplica ${formatRange(action.after + 1, action.after + action.commands.length)}.`
       case 'redirect':
-        return `${node} envía al cliente a ${action.to}.`
+        return `${node} redirige al cliente a ${action.to}.`
       case 'set-timing':
-        return `${node} esperará al menos ${formatSecondsWithUnit(action.timeoutMs)} a un líder, y latirá cada ${formatSecondsWithUnit(action.beatMs)}.`
+        return `${node} fija su tiempo de espera mínimo en ${formatSecondsWithUnit(action.timeoutMs)} y su intervalo de latidos en ${formatSecondsWithUnit(action.beatMs)}.`
       default:
         return `${node} ${actionPhrases[action.kind]}.`
     }
@@ -280,7 +297,7 @@ const facts: FactText<FactTypes> = {
   delivered: (to, from, message) => `${to} recibe de ${from} ${formatMessage(message)}.`,
   timerFired: (node, timer) =>
     timer === 'commit'
-      ? `${node} ve que una mayoría tiene más de su registro.`
+      ? `${node} ve que una mayoría tiene entradas de su registro aún sin confirmar.`
       : timer === 'apply'
         ? `${node} tiene entradas confirmadas por aplicar.`
         : null,
@@ -294,7 +311,7 @@ const debrief: ReplicatedLogText['debrief'] = {
     survives: (index, seconds) => `¿Seguirá tu entrada ${index} en tu registro dentro de ${seconds} s?`,
     onMajority: index => `¿Tiene ahora una mayoría tu entrada ${index}?`,
     longerLog: length => `Tienes ${formatEntryCount(length)}. ¿Tiene alguien más que tú?`,
-    leader: 'No conoces a ningún líder. ¿Manda alguien ahora?',
+    leader: 'No conoces a ningún líder. ¿Hay alguno ahora?',
     noYes: ['No', 'Sí'],
   },
   decision: {
@@ -302,50 +319,50 @@ const debrief: ReplicatedLogText['debrief'] = {
     deny: (node, last) => `Negaste tu voto a ${node} (${formatLog(last)}).`,
     accept: (node, first, last) => `Aceptaste ${formatAppend(node, first, last)}.`,
     reject: (node, first, last) => `Rechazaste ${formatAppend(node, first, last)}.`,
-    truncate: (first, last) => `Cortaste ${formatRange(first, last)}.`,
+    truncate: (first, last) => `Truncaste ${formatRange(first, last)}.`,
     commit: ({ index, term }) => `Confirmaste la entrada ${index} del mandato ${term}.`,
     withholdCommit: ({ index, term }) => `No confirmaste la entrada ${index} del mandato ${term}.`,
     startElection: term => `Te presentaste para el mandato ${term}.`,
-    lead: term => `Tomaste el mando en el mandato ${term}.`,
+    lead: term => `Pasaste a liderar el mandato ${term}.`,
     reply: operation => `Respondiste a «${formatCommand(operation)}».`,
-    setTiming: (timeout, interval) => `Pusiste una espera de ${timeout}, y un latido cada ${interval}.`,
+    setTiming: (timeout, interval) => `Fijaste un tiempo de espera de ${timeout} y un latido cada ${interval}.`,
   },
   actual: {
     staleTerm: term => `El mandato ${term} había acabado.`,
     alreadyVoted: node => `${node} ya tenía tu voto.`,
-    moreUpToDate: local => `Tu registro iba por delante: ${formatLog(local)}.`,
+    moreUpToDate: local => `Tu registro estaba más actualizado: ${formatLog(local)}.`,
     lackedCommitted: (node, index) => `A ${node} le faltaba la entrada confirmada ${index}.`,
     hadAllCommitted: node => `${node} tenía todo lo confirmado.`,
     noPrevEntry: ({ index, term }) => `No tenías la entrada anterior: la ${index} del mandato ${term}.`,
     conflict: (index, node, replicas, nodes) =>
       `${node} tenía otra entrada ${index}. La tuya estaba en ${replicas} de ${nodes} discos.`,
-    delayedMessage: node => `La carta llegó tarde, y nada difería. ${node} puede contar con lo que la sigue.`,
-    matched: 'Encajaba en tu registro.',
+    delayedMessage: node => `El mensaje llegó tarde, sin conflicto. ${node} puede contar con las posteriores.`,
+    matched: 'Coincidía con tu registro.',
     replicaCount: (replicas, nodes) => `Estaba en ${replicas} de ${nodes} discos.`,
-    oldTerm: term => `Pero tu mandato era el ${term}: las copias de una entrada anterior no prueban nada.`,
-    rival: node => `Pero ${node} acababa en un mandato posterior sin ella, y aún podía salir elegido.`,
-    leader: (node, term) => `${node} mandaba en el mandato ${term}.`,
-    noLeader: 'No mandaba nadie.',
+    oldTerm: term => `Pero tu mandato era el ${term}: las réplicas de una entrada anterior no la confirman.`,
+    rival: node => `Pero ${node} no la tenía, su último mandato era mayor y aún podía ganar.`,
+    leader: (node, term) => `${node} lideraba el mandato ${term}.`,
+    noLeader: 'No había líder.',
     elected: 'Una mayoría había votado por ti.',
     notElected: 'Ninguna mayoría había votado por ti.',
     applied: 'Su entrada estaba confirmada.',
-    notApplied: 'Ninguna entrada confirmada lo respaldaba.',
+    notApplied: 'La petición no estaba confirmada y aplicada.',
     survived: 'Seguía ahí.',
-    truncated: 'Ya no estaba.',
+    truncated: 'Se había truncado.',
     longestLog: length => `El registro más largo tenía ${formatEntryCount(length)}.`,
-    peerLog: (last, isLeader) => `${isLeader ? 'Mandaba. ' : ''}Su registro: ${formatLog(last)}.`,
+    peerLog: (last, isLeader) => `${isLeader ? 'Era el líder. ' : ''}Su registro: ${formatLog(last)}.`,
   },
   surprises: {
     unsafeCommit: (index, replicas, nodes) => [
       `Para ti la entrada ${index} estaba confirmada.`,
       `Solo estaba en ${replicas} de ${nodes}.`,
     ],
-    differentCommand: (index, node) => [`Tu entrada ${index} parecía la de ${node}.`, 'Llevaba otra orden.'],
+    differentCommand: (index, node) => [`Tu entrada ${index} parecía la de ${node}.`, 'Llevaba otro comando.'],
     missingAtLeader: (first, last, node) => [
       `Guardabas ${formatRange(first, last)}.`,
-      `${node} mandaba sin ${first === last ? 'ella' : 'ellas'}.`,
+      `${node} lideraba sin ${first === last ? 'ella' : 'ellas'}.`,
     ],
-    replaced: (term, node) => [`Aún mandabas en el mandato ${term}.`, `${node} te había sustituido.`],
+    replaced: (term, node) => [`Aún liderabas el mandato ${term}.`, `${node} te había sustituido.`],
     behind: (length, index) => [`Tenías ${formatEntryCount(length)}.`, `Había ${index} confirmadas.`],
   },
   botLog: {
@@ -353,15 +370,15 @@ const debrief: ReplicatedLogText['debrief'] = {
     grant: 'Voto por él.',
     deny: 'Niego mi voto.',
     appendEntries: (prev, last, local) =>
-      `Una carta va tras la entrada ${prev.index} del mandato ${prev.term}, hasta la ${last}. Mi registro: ${formatLog(local)}.`,
-    accept: 'La acepto, la guardo y digo que sí.',
-    acceptWithoutSync: 'La acepto y digo que sí en el acto.',
-    truncate: length => `Corto ${formatEntryCount(length)} y digo que sí.`,
-    reject: 'La rechazo.',
+      `Un AppendEntries va tras la entrada ${prev.index} del mandato ${prev.term}, hasta la ${last}. Mi registro: ${formatLog(local)}.`,
+    accept: 'Lo acepto, lo persisto y acuso recibo.',
+    acceptWithoutSync: 'Lo acepto y acuso recibo en el acto.',
+    truncate: length => `Trunco ${formatEntryCount(length)} y acuso recibo.`,
+    reject: 'Lo rechazo.',
     commit: ({ index, term }, replicas, leaderTerm) =>
-      `Mando en el mandato ${leaderTerm}. Copias de la entrada ${index} del mandato ${term}: ${replicas}. La confirmo.`,
+      `Lidero el mandato ${leaderTerm}. Réplicas de la entrada ${index} del mandato ${term}: ${replicas}. La confirmo.`,
     reply: (operation, index) =>
-      `Respondo a «${formatCommand(operation)}» ${index === null ? 'con mi propia copia' : `por la entrada ${index}`}.`,
+      `Respondo a «${formatCommand(operation)}» ${index === null ? 'con mi propia réplica' : `por la entrada ${index}`}.`,
   },
 }
 
@@ -377,28 +394,28 @@ function quoteCommand(value: Json | undefined, other: Json | undefined): string 
 const invariantText: Record<InvariantId, InvariantText> = {
   ...votingInvariantsInSpanish,
   'log-matching': {
-    statement: 'Dos registros que tienen una entrada con el mismo índice y mandato son iguales hasta ahí.',
+    statement: 'Si dos registros tienen una entrada con el mismo índice y mandato, son idénticos hasta esa entrada.',
     prevention:
-      'Acepta entradas solo si tu registro tiene la anterior, con el mismo mandato; y un líder escribe una sola entrada en cada sitio.',
+      'Acepta entradas solo si tu registro tiene la anterior, con el mismo mandato. Como líder, escribe cada índice una sola vez.',
     sentence: values =>
       values['firstBefore'] === values['secondBefore']
         ? `La entrada ${values['index']} del mandato ${values['term']} era ${quoteCommand(values['firstCommand'], values['secondCommand'])} en ${values['first']}, y ${quoteCommand(values['secondCommand'], values['firstCommand'])} en ${values['second']}.`
         : `La entrada ${values['index']} del mandato ${values['term']} seguía a una del mandato ${values['firstBefore']} en ${values['first']}, y a una del mandato ${values['secondBefore']} en ${values['second']}.`,
   },
   'leader-completeness': {
-    statement: 'Lo que se confirmó en un mandato está en el registro de todo líder de un mandato posterior.',
+    statement: 'Una entrada confirmada en un mandato está en el registro de todo líder de un mandato posterior.',
     prevention:
-      'Vota solo por registros tan al día como el tuyo, y cuenta copias solo de entradas de tu propio mandato.',
+      'Vota solo por un registro al menos tan actualizado como el tuyo, y cuenta réplicas solo de entradas de tu mandato actual.',
     sentence: values =>
-      `${values['node']} mandó en el mandato ${values['term']} sin la entrada ${values['index']} del mandato ${values['of']}, que ${values['by']} confirmó como líder del mandato ${values['led']}: ` +
+      `${values['node']} lideró el mandato ${values['term']} sin la entrada ${values['index']} del mandato ${values['of']}, que ${values['by']} confirmó como líder del mandato ${values['led']}: ` +
       (values['instead'] === null
         ? `el registro de ${values['node']} acababa antes.`
         : `${values['node']} tenía en su lugar una del mandato ${values['instead']}.`),
   },
   'no-lost-commit': {
-    statement: 'Una entrada confirmada está en los discos de una mayoría, para siempre, y ninguna otra ocupa su lugar.',
+    statement: 'Una entrada confirmada permanece en los discos de una mayoría y nunca se sustituye.',
     prevention:
-      'Confirma una entrada de tu mandato cuando una mayoría la tenga en disco; di que la tienes solo cuando esté en tu disco.',
+      'Confirma una entrada de tu mandato actual solo cuando una mayoría la haya persistido. Persiste antes de acusar recibo.',
     sentence: values =>
       `${values['by']} confirmó la entrada ${values['index']} del mandato ${values['term']}, ` +
       (values['instead'] === null
@@ -406,14 +423,15 @@ const invariantText: Record<InvariantId, InvariantText> = {
         : `y ${values['also']} confirmó en su lugar una del mandato ${values['instead']}.`),
   },
   'state-machine-safety': {
-    statement: 'Todos los nodos aplican la misma orden en el mismo índice.',
+    statement: 'Todos los nodos aplican el mismo comando en el mismo índice.',
     prevention: 'Aplica solo lo confirmado, en el orden del registro.',
     sentence: values =>
-      `Como entrada ${values['index']}, ${values['first']} aplicó ${quoteCommand(values['firstCommand'], values['secondCommand'])}, y después ${values['second']} aplicó ${quoteCommand(values['secondCommand'], values['firstCommand'])}.`,
+      `En el índice ${values['index']}, ${values['first']} aplicó ${quoteCommand(values['firstCommand'], values['secondCommand'])}, y después ${values['second']} aplicó ${quoteCommand(values['secondCommand'], values['firstCommand'])}.`,
   },
   linearizable: {
     ...linearizableInSpanish,
-    prevention: 'Responde solo con una entrada bien confirmada: tanto a lecturas como a escrituras.',
+    prevention:
+      'Responde a una petición, aunque sea una lectura, solo cuando su entrada esté confirmada de forma segura.',
   },
 }
 
@@ -425,55 +443,57 @@ export const spanish: ReplicatedLogText = {
   buttons,
   refusals: {
     'not-standing': () => 'No eres candidato.',
-    'not-leading': () => 'No mandas.',
+    'not-leading': () => 'No eres el líder.',
     'no-such-entry': ({ count: length }) => `Elige una entrada aún sin confirmar. Tu registro acaba en la ${length}.`,
   },
   timers: { beat: 'próximo latido', ask: 'pide otra vez' },
   progressUnit: 'entradas',
   misconceptions: {
-    'any-log': 'Voto por el primero que lo pide. Su registro es cosa suya.',
-    'cuts-always': 'El líder tiene razón, así que mi registro acaba donde acaba su carta.',
+    'any-log': 'Voto por el primer candidato que lo pide, sea cual sea su registro.',
+    'cuts-always': 'El líder tiene razón, así que mi registro acaba donde acaba su mensaje.',
     'takes-all': 'Un seguidor acepta lo que envía el líder. ¿Para qué mirar la entrada anterior?',
-    'ack-before-disk': 'Tengo la entrada, así que digo que sí. El disco puede esperar.',
-    'commits-alone': 'Soy el líder. Lo que he escrito está decidido.',
-    'counts-old-terms': 'Lo que tiene una mayoría está confirmado, sea cual sea su mandato.',
-    'reads-alone': 'Una lectura no cambia nada, así que el líder puede responderla con su propia copia.',
+    'ack-before-disk': 'Tengo la entrada, así que acuso recibo. Ya la persistiré después.',
+    'commits-alone': 'Soy el líder. Todo lo que añado queda confirmado.',
+    'counts-old-terms': 'Una entrada que está en una mayoría está confirmada, sea cual sea su mandato.',
+    'reads-alone': 'Una lectura no cambia nada, así que el líder puede responderla con su propia réplica.',
   },
   rules: {
-    'grant-again': 'Si el candidato que tiene tu voto lo pide otra vez, di otra vez que sí.',
-    'deny-plain': 'Niega tu voto para un mandato que ha acabado, y en uno en el que tú te presentas.',
+    'grant-again': 'Si el candidato al que votaste reenvía su RequestVote, concédele el voto otra vez.',
+    'deny-plain': 'Niega el voto a un RequestVote de un mandato anterior, o de uno en el que votaste por ti.',
     grant: 'Vota una vez por mandato, por un registro con un último mandato mayor, o igual y sin menos entradas.',
-    deny: 'Niega si ya votaste, o si tu registro va por delante: un último mandato mayor, o igual y más entradas.',
-    lead: 'Manda cuando una mayoría haya votado por ti, y empieza con una entrada vacía de tu mandato.',
-    'take-plain': 'Di que sí a un latido que encaja en tu registro, y a entradas que acabas de aceptar.',
-    'refuse-plain': 'Rechaza al líder de un mandato que ha acabado.',
-    'refuse-again': 'Tras un rechazo, sigue rechazando hasta que una carta encaje.',
-    take: 'Si tienes la entrada anterior, con el mismo mandato, acepta. No cortes nada: el líder cuenta con cada sí.',
-    cut: 'Si la anterior encaja, pero una tuya tiene otro mandato que la del líder: corta ahí, y acepta.',
-    refuse: 'Si te falta la entrada anterior, o la tuya tiene otro mandato, rechaza. El líder irá más atrás.',
-    'catch-up': 'Envía a un seguidor lo que le falta, mandato a mandato. Tras un rechazo, empieza más atrás.',
+    deny: 'Niega si ya votaste, o si tu registro está más actualizado: un último mandato mayor, o igual y más entradas.',
+    lead: 'Pasa a ser el líder cuando una mayoría haya votado por ti, y añade un no-op.',
+    'take-plain': 'Acusa recibo de un latido que coincide con tu registro, y de las entradas que acabas de aceptar.',
+    'refuse-plain': 'Rechaza un AppendEntries de un mandato anterior.',
+    'refuse-again': 'Tras un rechazo, sigue rechazando hasta que un AppendEntries coincida con tu registro.',
+    take: 'Si tienes la entrada anterior, con el mismo mandato, acepta. No trunques: el líder cuenta con las entradas aceptadas.',
+    cut: 'Si la entrada anterior coincide pero una posterior tiene distinto mandato, trunca ahí tu registro y acepta.',
+    refuse:
+      'Si te falta la entrada anterior, o la tuya tiene otro mandato, rechaza. El líder reintentará desde un índice anterior.',
+    'catch-up':
+      'Envía a un seguidor las entradas que le faltan, mandato a mandato. Tras un rechazo, empieza en un índice anterior.',
     append: 'Como líder, añade cada petición una vez a tu registro, también las lecturas.',
     commit:
       'Confirma una entrada de tu propio mandato cuando la tenga una mayoría. Con ella se confirman las anteriores.',
     apply: 'Aplica lo confirmado, en el orden del registro.',
     answer: 'Responde a un cliente cuando su entrada esté aplicada.',
-    redirect: 'Si no mandas, envía al cliente al líder, salvo que su petición esté en tu registro.',
+    redirect: 'Como seguidor, redirige al cliente al líder, salvo que su petición esté en tu registro.',
     beat: duration =>
-      `Un líder envía un latido cada ${duration('heartbeatIntervalMs')}. Las entradas nuevas van con él.`,
+      `Un líder envía AppendEntries cada ${duration('heartbeatIntervalMs')}, con las entradas nuevas o como latido.`,
     'ask-again': duration =>
-      `Un candidato pide otra vez cada ${duration('heartbeatIntervalMs')}: los mensajes se pierden.`,
+      `Un candidato reenvía RequestVote cada ${duration('heartbeatIntervalMs')}, porque los mensajes pueden perderse.`,
     stand: duration =>
-      `Si no oyes a un líder en tu espera, que es de al menos ${duration('timeoutMinMs')}, preséntate.`,
+      `Inicia una elección si no sabes de ningún líder durante tu tiempo de espera (al menos ${duration('timeoutMinMs')}).`,
   },
   invariants: invariantText,
   facts,
   positions,
   debrief,
   metrics: {
-    'answer-time': 'Tiempo de respuesta',
+    'answer-time': 'Latencia mediana',
     elections: 'Elecciones iniciadas',
-    'cut-off': 'Entradas cortadas',
-    behind: 'Mayor retraso en entradas',
-    recovery: 'De la cura a la respuesta',
+    'cut-off': 'Entradas truncadas',
+    behind: 'Retraso máximo en entradas',
+    recovery: 'Tiempo de recuperación',
   },
 }

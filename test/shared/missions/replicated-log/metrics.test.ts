@@ -23,6 +23,6 @@ test('recovery time counts from the heal, and only while a request is pending', 
 test('each timing slider shows its own trade-off', () => {
   expect(buildSliders(mission, createNode([]).self, null).map(({ note }) => note)).toEqual([
     'shorter: more elections',
-    'shorter: more letters',
+    'shorter: more messages',
   ])
 })

@@ -30,9 +30,9 @@ describe('the action panel', () => {
       const a = createNode([1, 1, 1, 1])
       a.deliver('B', message)
       expect(a.panel().cards[0]?.buttons.map(({ label, consequence }) => [label, consequence])).toEqual([
-        ['Take', null],
-        ['Say no', null],
-        ['Cut and take', 'you lose entries 3 to 4'],
+        ['Accept', null],
+        ['Reject', null],
+        ['Truncate and accept', 'you lose entries 3 to 4'],
       ])
     }
   })
@@ -97,12 +97,12 @@ describe('the action panel', () => {
     expect(a.panel().view).toMatchObject(
       truncateAt === 2
         ? {
-            prompt: 'You told a client that “put x=59” was done. It is gone.',
+            prompt: 'You told a client that “put x=59” succeeded. It is lost.',
             incorrectReplies: ['put x=59: ok, entry 2'],
           }
         : { prompt: null, incorrectReplies: [] },
     )
-    expect(textsOf(a.self).includes('was committed, is gone')).toBe(truncateAt === 2)
+    expect(textsOf(a.self).includes('committed, then lost')).toBe(truncateAt === 2)
   })
 })
 
@@ -118,9 +118,9 @@ describe('the drawing', () => {
   test('reports a truncation for a limited time', () => {
     const a = createNode([1, 1, 1])
     a.perform({ kind: 'cut', letter: a.deliver('B', appendEntries(2, [1, 1], 1)), durable: true })
-    expect(textsOf(a.self)).toContain('you cut off 2 entries here')
+    expect(textsOf(a.self)).toContain('you truncated 2 entries here')
     a.self.clockMs += 13_000
-    expect(textsOf(a.self).join()).not.toContain('cut off')
+    expect(textsOf(a.self).join()).not.toContain('truncated')
   })
 
   test('compares the log with that of the candidate whose card is selected', () => {
