@@ -1,0 +1,497 @@
+import { formatProgress, formatSecondsWithUnit } from '../../i18n/format.ts'
+import type { InvariantText } from '../../sim/model/invariant.ts'
+import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
+import type { Json } from '../../sim/model/types.ts'
+import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
+import type { TranslatedText } from '../kit/define-mission.ts'
+import type { Role } from '../kit/raft.ts'
+import type { FactText } from '../kit/view.ts'
+import { asCommand, invariants } from './invariants.ts'
+import type { InvariantId } from './invariants.ts'
+import { english as positions } from './positions/en.ts'
+import { lastNewIndex } from './protocol.ts'
+import type { Command, EntryId, FactTypes, Message, Operation, ReplicatedLog, Reply } from './state.ts'
+
+const formatRange = (first: number, last: number): string =>
+  first === last ? `entry ${first}` : `entries ${first} to ${last}`
+
+const formatEntryCount = (length: number): string => `${length} ${length === 1 ? 'entry' : 'entries'}`
+
+/** Describes a log by its last entry, which is what voters compare. */
+const formatLog = ({ index, term }: EntryId): string =>
+  index === 0 ? 'empty' : `${formatEntryCount(index)}, last term ${term}`
+
+const formatCommand = (command: Command): string =>
+  command === null ? 'a no-op' : command.kind === 'write' ? `put ${command.key}=${command.value}` : `get ${command.key}`
+
+const lesson: Lesson = {
+  brief:
+    'Your cluster replicates a log of commands with Raft. The leader appends each client request and sends it to the followers in AppendEntries messages. Until an entry is committed, a new leader may overwrite it. As a follower, check each AppendEntries against your log, and compare logs before you vote. As the leader, decide when to commit.',
+  ruleCard: {
+    title: 'Raft’s log rules',
+    rules: [
+      { strong: 'Accept entries', rest: 'if you have the previous entry, with the same term. Otherwise reject.' },
+      { strong: 'Truncate only at a conflict:', rest: 'same index, different term.' },
+      { strong: 'Vote once per term,', rest: 'for a log with a higher last term, or the same term and no shorter.' },
+      { strong: 'Commit', rest: 'an entry of your current term once a majority has it.' },
+    ],
+  },
+  runbook: [
+    { atMs: 0, cue: 'The logs are empty. The first leader appends a no-op, and then one entry for each request.' },
+    {
+      atMs: 28_000,
+      cue: 'Drop some of the leader’s messages.',
+      faultType: 'loss',
+      question: 'Your log ends at entry 3, and entry 5 arrives. What do you do?',
+      answers: ['Accept it as entry 4', 'Accept it and leave a gap', 'Reject it', 'Start an election'],
+    },
+    {
+      atMs: 64_000,
+      cue: 'Partition the leader into a minority. It keeps appending entries.',
+      faultType: 'partition',
+      question: 'The other side elects a leader. What happens to the old leader’s new entries?',
+      answers: ['They are merged in', 'They are truncated', 'They are committed later', 'They move to the end'],
+    },
+    { atMs: 118_000, cue: 'The partition has healed. Look at the minority’s logs: which nodes lose entries?' },
+    {
+      atMs: 140_000,
+      cue: 'Reorder messages. A delayed AppendEntries must not shorten a log: the leader has counted the later entries.',
+      faultType: 'reorder',
+    },
+    {
+      atMs: 175_000,
+      cue: 'Isolate one follower. It will return with a high term and a short log.',
+      faultType: 'partition',
+      question: 'The returning node has the highest term and requests your vote. What decides whether you grant it?',
+      answers: ['Its term', 'Its last log entry', 'Who asked first', 'How long it was away'],
+    },
+    {
+      atMs: 234_000,
+      cue: 'Cause a power failure on all nodes.',
+      faultType: 'power-cut',
+      question: 'Every node forgets its commit index. Are any committed entries lost?',
+      answers: ['Yes, all are', 'Only the last one', 'No, the next leader has them'],
+    },
+  ],
+  questions: [
+    {
+      question: 'Entries were truncated in this round. If all nodes followed Raft, what had their clients been told?',
+      facts: 'cut-off',
+      answers: ['That the request succeeded', 'That the request failed', 'Nothing yet'],
+    },
+    {
+      question:
+        'One log has 9 entries and last term 3. Another has 8 entries and last term 4. Which is more up to date?',
+      facts: 'leader-completeness',
+      answers: ['The one with 9 entries', 'The one with last term 4', 'Neither'],
+    },
+    {
+      question: 'You lead term 4. A majority has an entry of term 2. When is it committed?',
+      facts: 'no-lost-commit',
+      answers: ['Now', 'With a later entry of term 4', 'When the leader of term 2 says so', 'Never'],
+    },
+    {
+      question: 'A read changes nothing. Why did it go through the log?',
+      facts: 'linearizable',
+      answers: [
+        'To count the reads',
+        'The leader may have been replaced',
+        'To make it faster',
+        'Followers need the value',
+      ],
+    },
+  ],
+  glossary: {
+    log: 'An ordered list of commands. Nodes that apply the same log reach the same state.',
+    entry: 'One command in the log, with the term of the leader that appended it.',
+    index: 'The position of an entry in the log, starting at 1.',
+    term: 'A numbered period that starts with an election and has at most one leader.',
+    leader: 'The node that won the election of a term. It appends requests and replicates them to the followers.',
+    follower: 'A node that accepts entries from the leader and votes in elections.',
+    candidate: 'A node that has started an election and is requesting votes.',
+    majority: 'More than half of all nodes. Any two majorities have a node in common.',
+    RequestVote: 'A candidate’s request for a vote. It carries the index and term of the candidate’s last entry.',
+    AppendEntries:
+      'The leader’s message with new entries, the index and term of the previous entry, and its commit index.',
+    heartbeat: 'An AppendEntries without entries. It tells a follower that the leader is alive.',
+    'election timeout': 'How long a node waits without hearing from a leader before it starts an election.',
+    replica: 'One node’s copy of an entry or of the log.',
+    persist: 'To write to disk, so that the data survives a power failure.',
+    truncate: 'To delete an entry and all later ones. A follower does so when an entry conflicts with the leader’s.',
+    committed: 'Permanent: every later leader will have this entry.',
+    'commit index': 'The highest index that a node knows to be committed.',
+    'state machine':
+      'The state to which committed commands are applied, in log order. Here it is the values of x and y.',
+    'consistency check': 'A follower accepts entries only if it has the previous entry, with the same term.',
+    'no-op': 'The empty entry that a new leader appends. Committing it also commits all earlier entries.',
+    Raft: 'A consensus algorithm in which an elected leader replicates its log to the other nodes.',
+  },
+}
+
+const view = {
+  role: (role: Role, term: number): string => `${role} in term ${term}`,
+  peerRole: {
+    leader: (term: number): string => `leads term ${term}`,
+    candidate: (term: number): string => `candidate, term ${term}`,
+    follower: (term: number): string => `in term ${term}`,
+  },
+  badge: (role: Role, length: number): string => `${role}, ${formatEntryCount(length)}`,
+  statePanel: { term: 'Term', entries: 'Entries', commitIndex: 'Commit index' },
+  electionCountdown: (term: number): string => `term ${term} ends`,
+  electionTimedOut: 'Your election timeout has expired.',
+  voteCount: (votes: number, majority: number): string => `You have ${formatProgress(votes, majority)} votes.`,
+  uncommittedEntry: (isNoOp: boolean, { index, term }: EntryId, replicas: number, nodes: number): string =>
+    `${isNoOp ? 'No-op entry' : 'Entry'} ${index} of term ${term} is known to be on ${replicas} of ${nodes} disks.`,
+  oldTermHint: (index: number, term: number): string =>
+    `Entry ${index} is from an earlier term: do not count its replicas. Wait until a majority has an entry of term ${term}.`,
+  commitLost: (index: number): string => `Entry ${index} was committed here, and is now lost.`,
+  writeLost: (operation: Operation): string =>
+    `You told a client that “${formatCommand(operation)}” succeeded. It is lost.`,
+  staleTerm: (term: number): string => `Term ${term} is over.`,
+  requestVote: (node: string, term: number): string => `${node} asks for your vote in term ${term}`,
+  compareLogs: (node: string, candidate: EntryId, local: EntryId): string =>
+    `Log of ${node}: ${formatLog(candidate)}. Yours: ${formatLog(local)}.`,
+  alreadyVoted: (node: string | null): string => `You voted for ${node ?? 'yourself'} in this term.`,
+  voteGranted: (node: string): string => `${node} votes for you`,
+  voteDenied: (node: string): string => `${node} denies you its vote`,
+  heartbeat: (node: string): string => `${node} sends a heartbeat`,
+  appendEntries: (node: string, first: number, last: number, term: number): string =>
+    `${node} sends ${formatRange(first, last)} of term ${term}`,
+  noPrevEntry: 'From the start of the log.',
+  prevEntry: ({ index, term }: EntryId): string => `It comes after entry ${index} of term ${term}.`,
+  localEntry: (index: number, term: number): string => `Your entry ${index} is of term ${term}.`,
+  logEndsAt: (length: number): string => (length === 0 ? 'Your log is empty.' : `Your log ends at ${length}.`),
+  alreadyRejected: 'Your last rejection covers this one too.',
+  superseded: 'You already have these entries.',
+  appendAccepted: (node: string, matchIndex: number): string => `${node} has your log up to entry ${matchIndex}`,
+  retryFrom: (node: string, index: number): string => `${node} rejects: resend from entry ${index}`,
+  appendRejected: (node: string, term: number): string => `${node} rejects: it is in term ${term}`,
+  command: formatCommand,
+  notInLog: 'It is not in your log.',
+  noLeader: 'You know of no leader.',
+  believedLeader: (node: string): string => `You believe ${node} leads.`,
+  requestUncommitted: (index: number): string => `Your entry ${index}. It is not committed yet.`,
+  requestCommitted: (index: number): string => `Your entry ${index}. It is committed.`,
+  reply: ({ operation, value, index }: Reply): string =>
+    `${formatCommand(operation)}: ${operation.kind === 'write' ? 'ok' : (value ?? 0)}, ${index === null ? 'no entry' : `entry ${index}`}`,
+}
+
+const drawing = {
+  entry: 'entry',
+  you: 'you',
+  term: (term: number): string => `term ${term}`,
+  shortTerm: (term: number): string => `T${term}`,
+  command: (command: Command): string => (command === null ? 'no-op' : formatCommand(command)),
+  committedLost: 'committed, then lost',
+  logEnd: 'ends',
+  committed: (index: number): string => (index === 0 ? 'no commit known' : `committed up to ${index}`),
+  missingAt: (node: string): string => `not in the log of ${node}`,
+  truncated: (length: number): string => `you truncated ${formatEntryCount(length)} here`,
+  summary: (last: EntryId, commitIndex: number): string =>
+    `Your log: ${formatLog(last)}. Known to be committed: ${formatEntryCount(commitIndex)}.`,
+}
+
+const buttons = {
+  grant: 'Grant',
+  deny: 'Deny',
+  warnStaleTerm: (term: number): string => `Term ${term} is over. Press again to do it anyway.`,
+  warnSecondVote: (node: string, term: number): string =>
+    `You voted for ${node} in term ${term}. Press again to vote twice.`,
+  startElection: 'Start an election',
+  forTerm: (term: number): string => `for term ${term}`,
+  warnLeaderAlive: (node: string): string => `You heard ${node} not long ago. Press again to start an election anyway.`,
+  requestAgain: 'Ask again',
+  missingVoters: 'those who have not answered',
+  setTiming: 'Set the timers',
+  timeoutField: 'Minimum election timeout',
+  heartbeatField: 'Heartbeat interval',
+  timingTradeoff: { timeoutMs: 'shorter: more elections', beatMs: 'shorter: more messages' },
+  accept: 'Accept',
+  reject: 'Reject',
+  truncate: 'Truncate and accept',
+  entriesLost: (first: number, last: number): string => `you lose ${formatRange(first, last)}`,
+  warnNoPrevEntry: ({ index, term }: EntryId): string =>
+    `You have no entry ${index} of term ${term}. Press again to accept anyway.`,
+  warnConflict: (index: number): string => `Your entry ${index} conflicts. Press again to keep it and acknowledge.`,
+  lead: 'Lead',
+  leadWith: (votes: number, majority: number): string => `with ${formatProgress(votes, majority)} votes`,
+  warnNoMajority: (votes: number, majority: number): string =>
+    `You have ${votes} of ${majority} votes. Press again to lead anyway.`,
+  append: 'Append',
+  asEntry: (index: number): string => `as entry ${index}`,
+  heartbeat: 'Send heartbeat',
+  withEntries: 'with new entries',
+  catchUp: 'Send missing entries',
+  indexField: 'Entry',
+  commit: 'Commit',
+  commitUpTo: (index: number): string => `Commit up to ${index}`,
+  replicaCount: (term: number, replicas: number, nodes: number): string => `term ${term}, on ${replicas} of ${nodes}`,
+  warnTooFewReplicas: (replicas: number, nodes: number): string =>
+    `Only ${replicas} of ${nodes} known. Press again to commit.`,
+  apply: 'Apply',
+  upTo: (index: number): string => `up to entry ${index}`,
+  reply: 'Answer',
+  isApplied: 'its entry is applied',
+  withoutLog: 'without the log',
+  warnNotApplied: 'This request is not committed and applied. Press again to answer anyway.',
+  redirect: 'Redirect',
+}
+
+function formatMessage(message: Message): string {
+  switch (message.kind) {
+    case 'ask-vote':
+      return `a RequestVote for term ${message.term} (candidate’s log: ${formatLog(message.last)})`
+    case 'vote':
+      return `${message.granted ? 'a vote' : 'a vote denial'} in term ${message.term}`
+    case 'append':
+      return message.commands.length === 0
+        ? `a heartbeat for term ${message.term}, after index ${message.prev.index}`
+        : `an AppendEntries for term ${message.term}, with ${formatRange(message.prev.index + 1, lastNewIndex(message))} of term ${message.of}`
+    case 'ok':
+      return `an acknowledgement up to index ${message.match}`
+    case 'no':
+      return `a rejection of the AppendEntries after index ${message.prev}`
+  }
+}
+
+const actionPhrases = {
+  stand: 'starts an election',
+  'ask-again': 'resends RequestVote',
+  grant: 'grants its vote',
+  deny: 'denies its vote',
+  beat: 'sends AppendEntries to all peers',
+  take: 'accepts the AppendEntries without truncating its log',
+  cut: 'accepts the AppendEntries and truncates any other entries from there on',
+  refuse: 'rejects the AppendEntries',
+  'catch-up': 'sends the follower its missing entries',
+  append: 'appends the request to its log',
+  answer: 'answers the client',
+}
+
+const facts: FactText<FactTypes> = {
+  acted(node, action) {
+    switch (action.kind) {
+      case 'lead':
+        return `${node} becomes the leader of term ${action.term} and appends a no-op.`
+      case 'commit':
+        return `${node} commits its log up to entry ${action.index} of term ${action.term}.`
+      case 'apply':
+        return action.commands.length === 0
+          ? `${node} has nothing to apply.`
+          : `${node} applies ${formatRange(action.after + 1, action.after + action.commands.length)}.`
+      case 'redirect':
+        return `${node} redirects the client to ${action.to}.`
+      case 'set-timing':
+        return `${node} sets its minimum election timeout to ${formatSecondsWithUnit(action.timeoutMs)} and its heartbeat interval to ${formatSecondsWithUnit(action.beatMs)}.`
+      default:
+        return `${node} ${actionPhrases[action.kind]}.`
+    }
+  },
+  sent: (from, to, message) => `${from} sends ${to} ${formatMessage(message)}.`,
+  delivered: (to, from, message) => `${to} receives from ${from} ${formatMessage(message)}.`,
+  timerFired: (node, timer) =>
+    timer === 'commit'
+      ? `${node} learns that a majority has uncommitted entries of its log.`
+      : timer === 'apply'
+        ? `${node} has committed entries to apply.`
+        : null,
+}
+
+const formatAppend = (node: string, first: number, last: number): string =>
+  `${last < first ? 'a heartbeat' : formatRange(first, last)} from ${node}`
+
+const debrief = {
+  bets: {
+    survives: (index: number, seconds: number): string =>
+      `Will your entry ${index} still be in your log in ${seconds} s?`,
+    onMajority: (index: number): string => `Does a majority have your entry ${index} now?`,
+    longerLog: (length: number): string => `You have ${formatEntryCount(length)}. Does anybody have more?`,
+    leader: 'You know of no leader. Does anybody lead now?',
+    noYes: ['No', 'Yes'],
+  },
+  decision: {
+    grant: (node: string, last: EntryId): string => `You voted for ${node} (${formatLog(last)}).`,
+    deny: (node: string, last: EntryId): string => `You denied ${node} your vote (${formatLog(last)}).`,
+    accept: (node: string, first: number, last: number): string => `You accepted ${formatAppend(node, first, last)}.`,
+    reject: (node: string, first: number, last: number): string => `You rejected ${formatAppend(node, first, last)}.`,
+    truncate: (first: number, last: number): string => `You truncated your ${formatRange(first, last)}.`,
+    commit: ({ index, term }: EntryId): string => `You committed entry ${index} of term ${term}.`,
+    withholdCommit: ({ index, term }: EntryId): string => `You did not commit entry ${index} of term ${term}.`,
+    startElection: (term: number): string => `You started an election for term ${term}.`,
+    lead: (term: number): string => `You became the leader of term ${term}.`,
+    reply: (operation: Operation): string => `You answered “${formatCommand(operation)}”.`,
+    setTiming: (timeout: string, interval: string): string =>
+      `You set a timeout of ${timeout} and a heartbeat every ${interval}.`,
+  },
+  actual: {
+    staleTerm: (term: number): string => `Term ${term} was over.`,
+    alreadyVoted: (node: string): string => `${node} had your vote already.`,
+    moreUpToDate: (local: EntryId): string => `Your log was more up to date: ${formatLog(local)}.`,
+    lackedCommitted: (node: string, index: number): string => `${node} lacked the committed entry ${index}.`,
+    hadAllCommitted: (node: string): string => `${node} had every committed entry.`,
+    noPrevEntry: ({ index, term }: EntryId): string => `You lacked the previous entry: ${index} of term ${term}.`,
+    conflict: (index: number, node: string, replicas: number, nodes: number): string =>
+      `${node} had a different entry ${index}. Yours was on ${replicas} of ${nodes} disks.`,
+    delayedMessage: (node: string): string =>
+      `The message was late, with no conflict. ${node} may rely on your later entries.`,
+    matched: 'It matched your log.',
+    replicaCount: (replicas: number, nodes: number): string => `It was on ${replicas} of ${nodes} disks.`,
+    oldTerm: (term: number): string => `But you led term ${term}: replicas of an older entry do not commit it.`,
+    rival: (node: string): string => `But ${node} lacked it, had a higher last term, and could still be elected.`,
+    leader: (node: string, term: number): string => `${node} led term ${term}.`,
+    noLeader: 'Nobody led.',
+    elected: 'A majority had voted for you.',
+    notElected: 'No majority had voted for you.',
+    applied: 'Its entry was committed.',
+    notApplied: 'The request was not committed and applied.',
+    survived: 'It was still there.',
+    truncated: 'It had been truncated.',
+    longestLog: (length: number): string => `The longest log had ${formatEntryCount(length)}.`,
+    peerLog: (last: EntryId, isLeader: boolean): string => `${isLeader ? 'It led. ' : ''}Its log: ${formatLog(last)}.`,
+  },
+  /** Each returns two sentences: what the node believed, and what was true. */
+  surprises: {
+    unsafeCommit: (index: number, replicas: number, nodes: number) => [
+      `You saw entry ${index} as committed.`,
+      `Only ${replicas} of ${nodes} had it.`,
+    ],
+    differentCommand: (index: number, node: string) => [
+      `Your entry ${index} looked like that of ${node}.`,
+      'It held a different command.',
+    ],
+    missingAtLeader: (first: number, last: number, node: string) => [
+      `You kept your ${formatRange(first, last)}.`,
+      `${node} led without ${first === last ? 'it' : 'them'}.`,
+    ],
+    replaced: (term: number, node: string) => [`You still led term ${term}.`, `${node} had replaced you.`],
+    behind: (length: number, index: number) => [`You had ${formatEntryCount(length)}.`, `${index} were committed.`],
+  },
+  botLog: {
+    compareLogs: (node: string, last: EntryId, local: EntryId): string =>
+      `The log of ${node}: ${formatLog(last)}. Mine: ${formatLog(local)}.`,
+    grant: 'I vote for it.',
+    deny: 'I deny my vote.',
+    appendEntries: (prev: EntryId, last: number, local: EntryId): string =>
+      `An AppendEntries follows entry ${prev.index} of term ${prev.term} and ends at ${last}. My log: ${formatLog(local)}.`,
+    accept: 'I accept it, persist it, and acknowledge.',
+    acceptWithoutSync: 'I accept it and acknowledge at once.',
+    truncate: (length: number): string => `I truncate ${formatEntryCount(length)} and acknowledge.`,
+    reject: 'I reject it.',
+    commit: ({ index, term }: EntryId, replicas: number, leaderTerm: number): string =>
+      `I lead term ${leaderTerm}. Replicas of entry ${index} of term ${term}: ${replicas}. I commit it.`,
+    reply: (operation: Operation, index: number | null): string =>
+      `I answer “${formatCommand(operation)}” ${index === null ? 'from my own replica' : `with entry ${index}`}.`,
+  },
+}
+
+/** Quotes a command from a violation. Adds its client if it would look the same as `other`, as two reads can. */
+function quoteCommand(value: Json | undefined, other: Json | undefined): string {
+  const command = asCommand(value)
+  const text = formatCommand(command)
+  if (command === null) return text
+  const isAmbiguous = text === formatCommand(asCommand(other))
+  return isAmbiguous ? `“${text}” (request ${command.number} of client ${command.customer})` : `“${text}”`
+}
+
+const invariantText: Record<InvariantId, InvariantText> = {
+  // The shared invariants bring their English text.
+  ...invariants,
+  'log-matching': {
+    statement: 'If two logs have an entry with the same index and term, they are identical up to that entry.',
+    prevention:
+      'Accept entries only if you have the previous entry, with the same term. As leader, write each index only once.',
+    sentence: values =>
+      values['firstBefore'] === values['secondBefore']
+        ? `Entry ${values['index']} of term ${values['term']} was ${quoteCommand(values['firstCommand'], values['secondCommand'])} at ${values['first']}, and ${quoteCommand(values['secondCommand'], values['firstCommand'])} at ${values['second']}.`
+        : invariants['log-matching'].sentence(values),
+  },
+  'leader-completeness': {
+    ...invariants['leader-completeness'],
+    statement: 'An entry committed in one term is in the log of every leader of a later term.',
+    prevention:
+      'Vote only for a log that is at least as up to date as yours, and count replicas only for entries of your current term.',
+  },
+  'no-lost-commit': {
+    statement: 'A committed entry stays on the disks of a majority, and is never replaced.',
+    prevention:
+      'Commit an entry of your current term only once a majority has persisted it. Persist before you acknowledge.',
+    // “A committed entry 7” would read as if A were an article.
+    sentence: values => `Node ${invariants['no-lost-commit'].sentence(values)}`,
+  },
+  'state-machine-safety': {
+    ...invariants['state-machine-safety'],
+    sentence: values =>
+      `At index ${values['index']}, ${values['first']} applied ${quoteCommand(values['firstCommand'], values['secondCommand'])}, and later ${values['second']} applied ${quoteCommand(values['secondCommand'], values['firstCommand'])}.`,
+  },
+  linearizable: {
+    ...invariants.linearizable,
+    prevention: 'Answer a request, even a read, only after its entry is safely committed.',
+  },
+}
+
+const refusals: MissionRefusalFormatters<ReplicatedLog['refusal']> = {
+  'not-standing': () => 'You are not a candidate.',
+  'not-leading': () => 'You are not the leader.',
+  'no-such-entry': ({ count: length }) => `Choose an entry that is not committed yet. Your log ends at ${length}.`,
+}
+
+export const english = {
+  title: 'What is committed?',
+  lesson,
+  view,
+  drawing,
+  buttons,
+  refusals,
+  timers: { beat: 'next heartbeat', ask: 'asks again' },
+  progressUnit: 'entries',
+  misconceptions: {
+    'any-log': 'The first candidate to ask gets my vote, whatever its log contains.',
+    'cuts-always': 'The leader is right, so my log ends where its message ends.',
+    'takes-all': 'A follower accepts whatever the leader sends. Why check the previous entry?',
+    'ack-before-disk': 'I have the entry, so I acknowledge it. I can persist it later.',
+    'commits-alone': 'I am the leader. Whatever I append is committed.',
+    'counts-old-terms': 'An entry on a majority is committed, whatever its term.',
+    'reads-alone': 'A read changes nothing, so the leader can answer it from its own replica.',
+  },
+  rules: {
+    'grant-again': 'If the candidate that you voted for resends its RequestVote, grant it again.',
+    'deny-plain': 'Deny a RequestVote from an earlier term, or from a term in which you voted for yourself.',
+    grant: 'Vote once per term, for a log whose last term is higher than yours, or the same with no fewer entries.',
+    deny: 'Deny if you have voted, or if your log is more up to date: a higher last term, or the same and more entries.',
+    lead: 'Become the leader when a majority has voted for you, and append a no-op.',
+    'take-plain': 'Acknowledge a heartbeat that matches your log, and entries that you have just accepted.',
+    'refuse-plain': 'Reject an AppendEntries from an earlier term.',
+    'refuse-again': 'After a rejection, keep rejecting until an AppendEntries matches your log.',
+    take: 'If you have the previous entry, with the same term, accept. Do not truncate: the leader counts acknowledged entries.',
+    cut: 'If the previous entry matches but a later one has a different term, truncate your log there and accept.',
+    refuse:
+      'If you lack the previous entry, or yours has a different term, reject. The leader retries from an earlier index.',
+    'catch-up':
+      'Send a follower its missing entries, one term at a time. After a rejection, start from an earlier index.',
+    append: 'As leader, append each request to your log once, including reads.',
+    commit: 'Commit an entry of your current term once a majority has it. That also commits all earlier entries.',
+    apply: 'Apply committed entries in log order.',
+    answer: 'Answer a client once its entry is applied.',
+    redirect: 'As a follower, redirect the client to the leader, unless its request is in your log.',
+    beat: (duration: DurationFormatter) =>
+      `A leader sends AppendEntries every ${duration('heartbeatIntervalMs')}, with any new entries or as a heartbeat.`,
+    'ask-again': (duration: DurationFormatter) =>
+      `A candidate resends RequestVote every ${duration('heartbeatIntervalMs')}, because messages can be lost.`,
+    stand: (duration: DurationFormatter) =>
+      `Start an election if you hear from no leader within your election timeout (at least ${duration('timeoutMinMs')}).`,
+  },
+  invariants: invariantText,
+  facts,
+  positions,
+  debrief,
+  metrics: {
+    'answer-time': 'Median latency',
+    elections: 'Elections started',
+    'cut-off': 'Entries truncated',
+    behind: 'Maximum lag in entries',
+    recovery: 'Recovery time',
+  },
+}
+
+/** The text of the mission in any language. */
+export type ReplicatedLogText = TranslatedText<typeof english>

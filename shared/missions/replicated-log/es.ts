@@ -1,0 +1,499 @@
+import { formatProgress, formatSecondsWithUnit } from '../../i18n/format.ts'
+import type { InvariantText } from '../../sim/model/invariant.ts'
+import type { Json } from '../../sim/model/types.ts'
+import type { Lesson } from '../../sim/model/view/screen.ts'
+import { linearizableInSpanish, votingInvariantsInSpanish } from '../kit/invariants-es.ts'
+import type { FactText } from '../kit/view.ts'
+import type { ReplicatedLogText } from './en.ts'
+import { asCommand } from './invariants.ts'
+import type { InvariantId } from './invariants.ts'
+import { spanish as positions } from './positions/es.ts'
+import { lastNewIndex } from './protocol.ts'
+import type { Command, EntryId, FactTypes, Message } from './state.ts'
+
+const formatRange = (first: number, last: number): string =>
+  first === last ? `la entrada ${first}` : `las entradas ${first} a ${last}`
+
+const formatEntryCount = (length: number): string => `${length} ${length === 1 ? 'entrada' : 'entradas'}`
+
+/** Describes a log by its last entry, which is what voters compare. */
+const formatLog = ({ index, term }: EntryId): string =>
+  index === 0 ? 'vacío' : `${formatEntryCount(index)}, último mandato ${term}`
+
+const formatCommand = (command: Command): string =>
+  command === null
+    ? 'un no-op'
+    : command.kind === 'write'
+      ? `pon ${command.key}=${command.value}`
+      : `lee ${command.key}`
+
+const lesson: Lesson = {
+  brief:
+    'Tu clúster replica un registro de comandos con Raft. El líder añade cada petición y la envía a los seguidores en mensajes AppendEntries. Mientras una entrada no esté confirmada, otro líder puede sobrescribirla. Como seguidor, coteja cada AppendEntries con tu registro y compara los registros antes de votar. Como líder, decide cuándo confirmar.',
+  ruleCard: {
+    title: 'Reglas del registro',
+    rules: [
+      { strong: 'Acepta entradas', rest: 'si tienes la anterior, con el mismo mandato. Si no, rechaza.' },
+      { strong: 'Trunca solo si hay conflicto:', rest: 'mismo índice, distinto mandato.' },
+      { strong: 'Un voto por mandato:', rest: 'a un último mandato mayor, o igual y sin menos entradas.' },
+      { strong: 'Confirma', rest: 'una entrada de tu mandato cuando esté en una mayoría.' },
+    ],
+  },
+  runbook: [
+    {
+      atMs: 0,
+      cue: 'Los registros están vacíos. El primer líder añade un no-op y, después, una entrada por petición.',
+    },
+    {
+      atMs: 28_000,
+      cue: 'Descarta algunos mensajes del líder.',
+      faultType: 'loss',
+      question: 'Tu registro acaba en la entrada 3, y llega la 5. ¿Qué haces?',
+      answers: ['La acepto como entrada 4', 'La acepto y dejo un hueco', 'La rechazo', 'Inicio una elección'],
+    },
+    {
+      atMs: 64_000,
+      cue: 'Crea una partición que deje al líder en minoría. Seguirá añadiendo entradas.',
+      faultType: 'partition',
+      question: 'El otro lado elige un líder. ¿Qué pasa con las entradas nuevas del antiguo?',
+      answers: ['Se mezclan', 'Se truncan', 'Se confirman más tarde', 'Pasan al final'],
+    },
+    {
+      atMs: 118_000,
+      cue: 'La partición ha terminado. Mirad los registros de la minoría: ¿qué nodos pierden entradas?',
+    },
+    {
+      atMs: 140_000,
+      cue: 'Reordena los mensajes. Un AppendEntries retrasado no debe acortar un registro: el líder ya contó el resto.',
+      faultType: 'reorder',
+    },
+    {
+      atMs: 175_000,
+      cue: 'Aísla a un seguidor. Volverá con un mandato alto y un registro corto.',
+      faultType: 'partition',
+      question: 'El nodo que vuelve tiene el mandato más alto y pide tu voto. ¿De qué depende que se lo concedas?',
+      answers: ['De su mandato', 'De su última entrada', 'De quién pidió primero', 'De cuánto tiempo faltó'],
+    },
+    {
+      atMs: 234_000,
+      cue: 'Provoca un corte de energía en todos los nodos.',
+      faultType: 'power-cut',
+      question: 'Todos los nodos olvidan su índice de confirmación. ¿Se pierde alguna entrada confirmada?',
+      answers: ['Sí, todas', 'Solo la última', 'No, el próximo líder las tiene'],
+    },
+  ],
+  questions: [
+    {
+      question: 'En esta ronda se truncaron entradas. Si todos siguieron Raft, ¿qué se había dicho a sus clientes?',
+      facts: 'cut-off',
+      answers: ['Que la petición tuvo éxito', 'Que la petición falló', 'Todavía nada'],
+    },
+    {
+      question:
+        'Un registro tiene 9 entradas y último mandato 3. Otro tiene 8 y último mandato 4. ¿Cuál está más actualizado?',
+      facts: 'leader-completeness',
+      answers: ['El de 9 entradas', 'El del último mandato 4', 'Ninguno'],
+    },
+    {
+      question: 'Eres el líder del mandato 4. Una mayoría tiene una entrada del mandato 2. ¿Cuándo se confirma?',
+      facts: 'no-lost-commit',
+      answers: ['Ahora', 'Con una posterior del mandato 4', 'Cuando lo diga el líder del 2', 'Nunca'],
+    },
+    {
+      question: 'Una lectura no cambia nada. ¿Por qué pasó por el registro?',
+      facts: 'linearizable',
+      answers: [
+        'Para contar las lecturas',
+        'Puede haber ya otro líder',
+        'Para ir más rápido',
+        'Los seguidores la necesitan',
+      ],
+    },
+  ],
+  glossary: {
+    registro: 'Una lista ordenada de comandos (log). Los nodos que aplican el mismo registro llegan al mismo estado.',
+    entrada: 'Un comando del registro, con el mandato del líder que lo añadió.',
+    índice: 'La posición de una entrada en el registro, a partir de 1.',
+    mandato: 'Un periodo numerado (term) que empieza con una elección y tiene como mucho un líder.',
+    líder: 'El nodo que ganó la elección de un mandato. Añade las peticiones y las replica en los seguidores.',
+    seguidor: 'Un nodo que acepta entradas del líder y vota en las elecciones.',
+    candidato: 'Un nodo que ha iniciado una elección y está pidiendo votos.',
+    mayoría: 'Más de la mitad de los nodos. Dos mayorías siempre tienen un nodo en común.',
+    RequestVote: 'La petición de voto de un candidato. Lleva el índice y el mandato de su última entrada.',
+    AppendEntries:
+      'El mensaje del líder con entradas nuevas, el índice y el mandato de la anterior, y su índice de confirmación.',
+    latido: 'Un AppendEntries sin entradas. Indica a un seguidor que el líder sigue vivo.',
+    'tiempo de espera': 'Cuánto espera un nodo sin noticias de un líder antes de iniciar una elección.',
+    réplica: 'La copia de una entrada o del registro que tiene un nodo.',
+    persistir: 'Escribir en disco, para que los datos sobrevivan a un corte de energía.',
+    truncar: 'Borrar una entrada y todas las posteriores. Un seguidor lo hace si está en conflicto con la del líder.',
+    confirmada: 'Permanente: todo líder posterior tendrá esta entrada.',
+    'índice de confirmación': 'El índice más alto que un nodo sabe que está confirmado (commit index).',
+    'máquina de estados':
+      'El estado al que se aplican, en orden, los comandos confirmados. Aquí son los valores de x e y.',
+    'comprobación de consistencia': 'Un seguidor acepta entradas solo si tiene la anterior, con el mismo mandato.',
+    'no-op': 'La entrada vacía que añade un líder nuevo. Al confirmarla se confirman también todas las anteriores.',
+    Raft: 'Un algoritmo de consenso en el que un líder elegido replica su registro en los demás nodos.',
+  },
+}
+
+const roles = { follower: 'seguidor', candidate: 'candidato', leader: 'líder' }
+
+const view: ReplicatedLogText['view'] = {
+  role: (role, term) => `${roles[role]} en el mandato ${term}`,
+  peerRole: {
+    leader: term => `líder en ${term}`,
+    candidate: term => `candidato en ${term}`,
+    follower: term => `en el mandato ${term}`,
+  },
+  badge: (role, length) => `${roles[role]}, ${formatEntryCount(length)}`,
+  statePanel: { term: 'Mandato', entries: 'Entradas', commitIndex: 'Confirmadas' },
+  electionCountdown: term => `fin del mandato ${term}`,
+  electionTimedOut: 'Tu tiempo de espera ha vencido.',
+  voteCount: (votes, majority) => `Tienes ${formatProgress(votes, majority, 'de')} votos.`,
+  uncommittedEntry: (isNoOp, { index, term }, replicas, nodes) =>
+    `Entrada ${isNoOp ? 'no-op ' : ''}${index}, mandato ${term}: consta en ${replicas} de ${nodes} discos.`,
+  oldTermHint: (index, term) =>
+    `La entrada ${index} es de un mandato anterior: no cuentes sus réplicas. Espera a que una mayoría tenga una del ${term}.`,
+  commitLost: index => `La entrada ${index} estaba confirmada aquí, y se ha perdido.`,
+  writeLost: operation => `Dijiste a un cliente que «${formatCommand(operation)}» tuvo éxito. Se ha perdido.`,
+  staleTerm: term => `El mandato ${term} ha acabado.`,
+  requestVote: (node, term) => `${node} pide tu voto en el mandato ${term}`,
+  compareLogs: (node, candidate, local) =>
+    `Registro de ${node}: ${formatLog(candidate)}. El tuyo: ${formatLog(local)}.`,
+  alreadyVoted: node => `Votaste por ${node ?? 'ti'} en este mandato.`,
+  voteGranted: node => `${node} vota por ti`,
+  voteDenied: node => `${node} te niega su voto`,
+  heartbeat: node => `${node} envía un latido`,
+  appendEntries: (node, first, last, term) => `${node} envía ${formatRange(first, last)} del mandato ${term}`,
+  noPrevEntry: 'Desde el principio del registro.',
+  prevEntry: ({ index, term }) => `Va tras la entrada ${index} del mandato ${term}.`,
+  localEntry: (index, term) => `Tu entrada ${index} es del mandato ${term}.`,
+  logEndsAt: length => (length === 0 ? 'Tu registro está vacío.' : `Tu registro acaba en la ${length}.`),
+  alreadyRejected: 'Tu rechazo vale también para este.',
+  superseded: 'Ya tienes estas entradas.',
+  appendAccepted: (node, matchIndex) => `${node} tiene tu registro hasta la entrada ${matchIndex}`,
+  retryFrom: (node, index) => `${node} rechaza: reenvía desde la entrada ${index}`,
+  appendRejected: (node, term) => `${node} rechaza: está en el mandato ${term}`,
+  command: formatCommand,
+  notInLog: 'No está en tu registro.',
+  noLeader: 'No conoces a ningún líder.',
+  believedLeader: node => `Crees que el líder es ${node}.`,
+  requestUncommitted: index => `Tu entrada ${index}. Aún sin confirmar.`,
+  requestCommitted: index => `Tu entrada ${index}. Está confirmada.`,
+  reply: ({ operation, value, index }) =>
+    `${formatCommand(operation)}: ${operation.kind === 'write' ? 'hecho' : (value ?? 0)}, ${index === null ? 'sin entrada' : `entrada ${index}`}`,
+}
+
+const drawing: ReplicatedLogText['drawing'] = {
+  entry: 'entrada',
+  you: 'tú',
+  term: term => `mand. ${term}`,
+  shortTerm: term => `M${term}`,
+  command: command => (command === null ? 'no-op' : `lee ${command.key}`),
+  committedLost: 'confirmado, y perdido',
+  logEnd: 'fin',
+  committed: index => (index === 0 ? 'ninguna confirmación' : `confirmado hasta ${index}`),
+  missingAt: node => `no está en el registro de ${node}`,
+  truncated: length => `aquí truncaste ${formatEntryCount(length)}`,
+  summary: (last, commitIndex) =>
+    `Tu registro: ${formatLog(last)}. Confirmado, que sepas: ${formatEntryCount(commitIndex)}.`,
+}
+
+const buttons: ReplicatedLogText['buttons'] = {
+  grant: 'Conceder',
+  deny: 'Negar',
+  warnStaleTerm: term => `El mandato ${term} ha acabado. Pulsa otra vez para hacerlo igualmente.`,
+  warnSecondVote: (node, term) => `Votaste por ${node} en el mandato ${term}. Pulsa otra vez para votar dos veces.`,
+  startElection: 'Presentarse',
+  forTerm: term => `al mandato ${term}`,
+  warnLeaderAlive: node => `Oíste a ${node} hace poco. Pulsa otra vez para presentarte igualmente.`,
+  requestAgain: 'Pedir otra vez',
+  missingVoters: 'a quienes no han respondido',
+  setTiming: 'Ajustar temporizadores',
+  timeoutField: 'Tiempo de espera mínimo',
+  heartbeatField: 'Intervalo de latidos',
+  timingTradeoff: { timeoutMs: 'menos: más elecciones', beatMs: 'menos: más mensajes' },
+  accept: 'Aceptar',
+  reject: 'Rechazar',
+  truncate: 'Truncar y aceptar',
+  entriesLost: (first, last) => `pierdes ${formatRange(first, last)}`,
+  warnNoPrevEntry: ({ index, term }) =>
+    `No tienes la entrada ${index} del mandato ${term}. Pulsa otra vez para aceptar.`,
+  warnConflict: index => `Tu entrada ${index} está en conflicto. Pulsa otra vez para conservarla y aceptar.`,
+  lead: 'Liderar',
+  leadWith: (votes, majority) => `con ${formatProgress(votes, majority, 'de')} votos`,
+  warnNoMajority: (votes, majority) => `Tienes ${votes} de ${majority} votos. Pulsa otra vez para liderar igualmente.`,
+  append: 'Añadir',
+  asEntry: index => `como entrada ${index}`,
+  heartbeat: 'Enviar latido',
+  withEntries: 'con las entradas nuevas',
+  catchUp: 'Enviar lo que falta',
+  indexField: 'Entrada',
+  commit: 'Confirmar',
+  commitUpTo: index => `Confirmar la ${index}`,
+  replicaCount: (term, replicas, nodes) => `mand. ${term}: ${replicas} de ${nodes}`,
+  warnTooFewReplicas: (replicas, nodes) => `Solo consta en ${replicas} de ${nodes}. Pulsa otra vez para confirmar.`,
+  apply: 'Aplicar',
+  upTo: index => `hasta la entrada ${index}`,
+  reply: 'Responder',
+  isApplied: 'su entrada está aplicada',
+  withoutLog: 'sin el registro',
+  warnNotApplied: 'La petición no está confirmada y aplicada. Pulsa otra vez para responder.',
+  redirect: 'Redirigir',
+}
+
+function formatMessage(message: Message): string {
+  switch (message.kind) {
+    case 'ask-vote':
+      return `un RequestVote del mandato ${message.term} (registro del candidato: ${formatLog(message.last)})`
+    case 'vote':
+      return `${message.granted ? 'un voto' : 'un voto denegado'} en el mandato ${message.term}`
+    case 'append':
+      return message.commands.length === 0
+        ? `un latido del mandato ${message.term}, tras el índice ${message.prev.index}`
+        : `un AppendEntries del mandato ${message.term}, con ${formatRange(message.prev.index + 1, lastNewIndex(message))} del mandato ${message.of}`
+    case 'ok':
+      return `un acuse de recibo hasta el índice ${message.match}`
+    case 'no':
+      return `un rechazo del AppendEntries posterior al índice ${message.prev}`
+  }
+}
+
+const actionPhrases = {
+  stand: 'inicia una elección',
+  'ask-again': 'reenvía RequestVote',
+  grant: 'concede su voto',
+  deny: 'niega su voto',
+  beat: 'envía AppendEntries a todos los demás',
+  take: 'acepta el AppendEntries sin truncar su registro',
+  cut: 'acepta el AppendEntries y trunca las demás entradas a partir de ahí',
+  refuse: 'rechaza el AppendEntries',
+  'catch-up': 'envía al seguidor las entradas que le faltan',
+  append: 'añade la petición a su registro',
+  answer: 'responde al cliente',
+}
+
+const facts: FactText<FactTypes> = {
+  acted(node, action) {
+    switch (action.kind) {
+      case 'lead':
+        return `${node} pasa a ser el líder del mandato ${action.term} y añade un no-op.`
+      case 'commit':
+        return `${node} confirma su registro hasta la entrada ${action.index} del mandato ${action.term}.`
+      case 'apply':
+        return action.commands.length === 0
+          ? `${node} no tiene nada que aplicar.`
+          : `${node} aplica ${formatRange(action.after + 1, action.after + action.commands.length)}.`
+      case 'redirect':
+        return `${node} redirige al cliente a ${action.to}.`
+      case 'set-timing':
+        return `${node} fija su tiempo de espera mínimo en ${formatSecondsWithUnit(action.timeoutMs)} y su intervalo de latidos en ${formatSecondsWithUnit(action.beatMs)}.`
+      default:
+        return `${node} ${actionPhrases[action.kind]}.`
+    }
+  },
+  sent: (from, to, message) => `${from} envía a ${to} ${formatMessage(message)}.`,
+  delivered: (to, from, message) => `${to} recibe de ${from} ${formatMessage(message)}.`,
+  timerFired: (node, timer) =>
+    timer === 'commit'
+      ? `${node} ve que una mayoría tiene entradas de su registro aún sin confirmar.`
+      : timer === 'apply'
+        ? `${node} tiene entradas confirmadas por aplicar.`
+        : null,
+}
+
+const formatAppend = (node: string, first: number, last: number): string =>
+  `${last < first ? 'un latido' : formatRange(first, last)} de ${node}`
+
+const debrief: ReplicatedLogText['debrief'] = {
+  bets: {
+    survives: (index, seconds) => `¿Seguirá tu entrada ${index} en tu registro dentro de ${seconds} s?`,
+    onMajority: index => `¿Tiene ahora una mayoría tu entrada ${index}?`,
+    longerLog: length => `Tienes ${formatEntryCount(length)}. ¿Tiene alguien más que tú?`,
+    leader: 'No conoces a ningún líder. ¿Hay alguno ahora?',
+    noYes: ['No', 'Sí'],
+  },
+  decision: {
+    grant: (node, last) => `Votaste por ${node} (${formatLog(last)}).`,
+    deny: (node, last) => `Negaste tu voto a ${node} (${formatLog(last)}).`,
+    accept: (node, first, last) => `Aceptaste ${formatAppend(node, first, last)}.`,
+    reject: (node, first, last) => `Rechazaste ${formatAppend(node, first, last)}.`,
+    truncate: (first, last) => `Truncaste ${formatRange(first, last)}.`,
+    commit: ({ index, term }) => `Confirmaste la entrada ${index} del mandato ${term}.`,
+    withholdCommit: ({ index, term }) => `No confirmaste la entrada ${index} del mandato ${term}.`,
+    startElection: term => `Te presentaste para el mandato ${term}.`,
+    lead: term => `Pasaste a liderar el mandato ${term}.`,
+    reply: operation => `Respondiste a «${formatCommand(operation)}».`,
+    setTiming: (timeout, interval) => `Fijaste un tiempo de espera de ${timeout} y un latido cada ${interval}.`,
+  },
+  actual: {
+    staleTerm: term => `El mandato ${term} había acabado.`,
+    alreadyVoted: node => `${node} ya tenía tu voto.`,
+    moreUpToDate: local => `Tu registro estaba más actualizado: ${formatLog(local)}.`,
+    lackedCommitted: (node, index) => `A ${node} le faltaba la entrada confirmada ${index}.`,
+    hadAllCommitted: node => `${node} tenía todo lo confirmado.`,
+    noPrevEntry: ({ index, term }) => `No tenías la entrada anterior: la ${index} del mandato ${term}.`,
+    conflict: (index, node, replicas, nodes) =>
+      `${node} tenía otra entrada ${index}. La tuya estaba en ${replicas} de ${nodes} discos.`,
+    delayedMessage: node => `El mensaje llegó tarde, sin conflicto. ${node} puede contar con las posteriores.`,
+    matched: 'Coincidía con tu registro.',
+    replicaCount: (replicas, nodes) => `Estaba en ${replicas} de ${nodes} discos.`,
+    oldTerm: term => `Pero tu mandato era el ${term}: las réplicas de una entrada anterior no la confirman.`,
+    rival: node => `Pero ${node} no la tenía, su último mandato era mayor y aún podía ganar.`,
+    leader: (node, term) => `${node} lideraba el mandato ${term}.`,
+    noLeader: 'No había líder.',
+    elected: 'Una mayoría había votado por ti.',
+    notElected: 'Ninguna mayoría había votado por ti.',
+    applied: 'Su entrada estaba confirmada.',
+    notApplied: 'La petición no estaba confirmada y aplicada.',
+    survived: 'Seguía ahí.',
+    truncated: 'Se había truncado.',
+    longestLog: length => `El registro más largo tenía ${formatEntryCount(length)}.`,
+    peerLog: (last, isLeader) => `${isLeader ? 'Era el líder. ' : ''}Su registro: ${formatLog(last)}.`,
+  },
+  surprises: {
+    unsafeCommit: (index, replicas, nodes) => [
+      `Para ti la entrada ${index} estaba confirmada.`,
+      `Solo estaba en ${replicas} de ${nodes}.`,
+    ],
+    differentCommand: (index, node) => [`Tu entrada ${index} parecía la de ${node}.`, 'Llevaba otro comando.'],
+    missingAtLeader: (first, last, node) => [
+      `Guardabas ${formatRange(first, last)}.`,
+      `${node} lideraba sin ${first === last ? 'ella' : 'ellas'}.`,
+    ],
+    replaced: (term, node) => [`Aún liderabas el mandato ${term}.`, `${node} te había sustituido.`],
+    behind: (length, index) => [`Tenías ${formatEntryCount(length)}.`, `Había ${index} confirmadas.`],
+  },
+  botLog: {
+    compareLogs: (node, last, local) => `El registro de ${node}: ${formatLog(last)}. El mío: ${formatLog(local)}.`,
+    grant: 'Voto por él.',
+    deny: 'Niego mi voto.',
+    appendEntries: (prev, last, local) =>
+      `Un AppendEntries va tras la entrada ${prev.index} del mandato ${prev.term}, hasta la ${last}. Mi registro: ${formatLog(local)}.`,
+    accept: 'Lo acepto, lo persisto y acuso recibo.',
+    acceptWithoutSync: 'Lo acepto y acuso recibo en el acto.',
+    truncate: length => `Trunco ${formatEntryCount(length)} y acuso recibo.`,
+    reject: 'Lo rechazo.',
+    commit: ({ index, term }, replicas, leaderTerm) =>
+      `Lidero el mandato ${leaderTerm}. Réplicas de la entrada ${index} del mandato ${term}: ${replicas}. La confirmo.`,
+    reply: (operation, index) =>
+      `Respondo a «${formatCommand(operation)}» ${index === null ? 'con mi propia réplica' : `por la entrada ${index}`}.`,
+  },
+}
+
+/** Quotes a command from a violation. Adds its client if it would look the same as `other`, as two reads can. */
+function quoteCommand(value: Json | undefined, other: Json | undefined): string {
+  const command = asCommand(value)
+  const text = formatCommand(command)
+  if (command === null) return text
+  const isAmbiguous = text === formatCommand(asCommand(other))
+  return isAmbiguous ? `«${text}» (petición ${command.number} del cliente ${command.customer})` : `«${text}»`
+}
+
+const invariantText: Record<InvariantId, InvariantText> = {
+  ...votingInvariantsInSpanish,
+  'log-matching': {
+    statement: 'Si dos registros tienen una entrada con el mismo índice y mandato, son idénticos hasta esa entrada.',
+    prevention:
+      'Acepta entradas solo si tu registro tiene la anterior, con el mismo mandato. Como líder, escribe cada índice una sola vez.',
+    sentence: values =>
+      values['firstBefore'] === values['secondBefore']
+        ? `La entrada ${values['index']} del mandato ${values['term']} era ${quoteCommand(values['firstCommand'], values['secondCommand'])} en ${values['first']}, y ${quoteCommand(values['secondCommand'], values['firstCommand'])} en ${values['second']}.`
+        : `La entrada ${values['index']} del mandato ${values['term']} seguía a una del mandato ${values['firstBefore']} en ${values['first']}, y a una del mandato ${values['secondBefore']} en ${values['second']}.`,
+  },
+  'leader-completeness': {
+    statement: 'Una entrada confirmada en un mandato está en el registro de todo líder de un mandato posterior.',
+    prevention:
+      'Vota solo por un registro al menos tan actualizado como el tuyo, y cuenta réplicas solo de entradas de tu mandato actual.',
+    sentence: values =>
+      `${values['node']} lideró el mandato ${values['term']} sin la entrada ${values['index']} del mandato ${values['of']}, que ${values['by']} confirmó como líder del mandato ${values['led']}: ` +
+      (values['instead'] === null
+        ? `el registro de ${values['node']} acababa antes.`
+        : `${values['node']} tenía en su lugar una del mandato ${values['instead']}.`),
+  },
+  'no-lost-commit': {
+    statement: 'Una entrada confirmada permanece en los discos de una mayoría y nunca se sustituye.',
+    prevention:
+      'Confirma una entrada de tu mandato actual solo cuando una mayoría la haya persistido. Persiste antes de acusar recibo.',
+    sentence: values =>
+      `${values['by']} confirmó la entrada ${values['index']} del mandato ${values['term']}, ` +
+      (values['instead'] === null
+        ? `pero los discos de ${String(values['without']).replace(' and ', ' y ')} no la tenían: como mucho la tenían ${values['most']} de ${values['nodes']}. Hacen falta ${values['majority']}.`
+        : `y ${values['also']} confirmó en su lugar una del mandato ${values['instead']}.`),
+  },
+  'state-machine-safety': {
+    statement: 'Todos los nodos aplican el mismo comando en el mismo índice.',
+    prevention: 'Aplica solo lo confirmado, en el orden del registro.',
+    sentence: values =>
+      `En el índice ${values['index']}, ${values['first']} aplicó ${quoteCommand(values['firstCommand'], values['secondCommand'])}, y después ${values['second']} aplicó ${quoteCommand(values['secondCommand'], values['firstCommand'])}.`,
+  },
+  linearizable: {
+    ...linearizableInSpanish,
+    prevention:
+      'Responde a una petición, aunque sea una lectura, solo cuando su entrada esté confirmada de forma segura.',
+  },
+}
+
+export const spanish: ReplicatedLogText = {
+  title: '¿Qué está confirmado?',
+  lesson,
+  view,
+  drawing,
+  buttons,
+  refusals: {
+    'not-standing': () => 'No eres candidato.',
+    'not-leading': () => 'No eres el líder.',
+    'no-such-entry': ({ count: length }) => `Elige una entrada aún sin confirmar. Tu registro acaba en la ${length}.`,
+  },
+  timers: { beat: 'próximo latido', ask: 'pide otra vez' },
+  progressUnit: 'entradas',
+  misconceptions: {
+    'any-log': 'Voto por el primer candidato que lo pide, sea cual sea su registro.',
+    'cuts-always': 'El líder tiene razón, así que mi registro acaba donde acaba su mensaje.',
+    'takes-all': 'Un seguidor acepta lo que envía el líder. ¿Para qué mirar la entrada anterior?',
+    'ack-before-disk': 'Tengo la entrada, así que acuso recibo. Ya la persistiré después.',
+    'commits-alone': 'Soy el líder. Todo lo que añado queda confirmado.',
+    'counts-old-terms': 'Una entrada que está en una mayoría está confirmada, sea cual sea su mandato.',
+    'reads-alone': 'Una lectura no cambia nada, así que el líder puede responderla con su propia réplica.',
+  },
+  rules: {
+    'grant-again': 'Si el candidato al que votaste reenvía su RequestVote, concédele el voto otra vez.',
+    'deny-plain': 'Niega el voto a un RequestVote de un mandato anterior, o de uno en el que votaste por ti.',
+    grant: 'Vota una vez por mandato, por un registro con un último mandato mayor, o igual y sin menos entradas.',
+    deny: 'Niega si ya votaste, o si tu registro está más actualizado: un último mandato mayor, o igual y más entradas.',
+    lead: 'Pasa a ser el líder cuando una mayoría haya votado por ti, y añade un no-op.',
+    'take-plain': 'Acusa recibo de un latido que coincide con tu registro, y de las entradas que acabas de aceptar.',
+    'refuse-plain': 'Rechaza un AppendEntries de un mandato anterior.',
+    'refuse-again': 'Tras un rechazo, sigue rechazando hasta que un AppendEntries coincida con tu registro.',
+    take: 'Si tienes la entrada anterior, con el mismo mandato, acepta. No trunques: el líder cuenta con las entradas aceptadas.',
+    cut: 'Si la entrada anterior coincide pero una posterior tiene distinto mandato, trunca ahí tu registro y acepta.',
+    refuse:
+      'Si te falta la entrada anterior, o la tuya tiene otro mandato, rechaza. El líder reintentará desde un índice anterior.',
+    'catch-up':
+      'Envía a un seguidor las entradas que le faltan, mandato a mandato. Tras un rechazo, empieza en un índice anterior.',
+    append: 'Como líder, añade cada petición una vez a tu registro, también las lecturas.',
+    commit:
+      'Confirma una entrada de tu propio mandato cuando la tenga una mayoría. Con ella se confirman las anteriores.',
+    apply: 'Aplica lo confirmado, en el orden del registro.',
+    answer: 'Responde a un cliente cuando su entrada esté aplicada.',
+    redirect: 'Como seguidor, redirige al cliente al líder, salvo que su petición esté en tu registro.',
+    beat: duration =>
+      `Un líder envía AppendEntries cada ${duration('heartbeatIntervalMs')}, con las entradas nuevas o como latido.`,
+    'ask-again': duration =>
+      `Un candidato reenvía RequestVote cada ${duration('heartbeatIntervalMs')}, porque los mensajes pueden perderse.`,
+    stand: duration =>
+      `Inicia una elección si no sabes de ningún líder durante tu tiempo de espera (al menos ${duration('timeoutMinMs')}).`,
+  },
+  invariants: invariantText,
+  facts,
+  positions,
+  debrief,
+  metrics: {
+    'answer-time': 'Latencia mediana',
+    elections: 'Elecciones iniciadas',
+    'cut-off': 'Entradas truncadas',
+    behind: 'Retraso máximo en entradas',
+    recovery: 'Tiempo de recuperación',
+  },
+}
