@@ -77,7 +77,7 @@ function MapTile({
   selectedId,
   minutesOf,
   onChoose,
-}: CourseMapProps & { stop: Stop; area: string }) {
+}: CourseMapProps & { stop: CourseEntry; area: string }) {
   const status = getMissionStatus(stop, progress)
   const number = stopsInCourse(courseEntries, progress.course).indexOf(stop) + 1
   const { name, question } = getCourseEntryText(stop)
@@ -119,7 +119,7 @@ function describePrerequisites({ needs }: CourseEntry, { played }: CourseProgres
 }
 
 /** Shows the selected mission and its prerequisites below the map. */
-export function SelectedMissionSummary({ stop, progress }: { stop: Stop; progress: CourseProgress }) {
+export function SelectedMissionSummary({ stop, progress }: { stop: CourseEntry; progress: CourseProgress }) {
   const { name, question } = getCourseEntryText(stop)
   const next = nextStop(courseEntries, progress)
   return (

@@ -10,7 +10,7 @@ export const getMissionStatus = (stop: CourseEntry, progress: CourseProgress): M
   progress.played.has(stop.id) ? 'played' : stop === nextStop(courseEntries, progress) ? 'next' : 'ahead'
 
 /** A mission's icon on a tile, or an empty tile if no mission is given. */
-export function MissionIcon({ stop, status }: { stop?: Stop; status: MissionStatus }) {
+export function MissionIcon({ stop, status }: { stop?: CourseEntry; status: MissionStatus }) {
   return (
     <svg class={`mission-mark is-${status}`} viewBox="-23 -23 46 46" aria-hidden="true">
       <path d={stop?.mark.line} fill="none" stroke="currentColor" stroke-width="2.6" />
