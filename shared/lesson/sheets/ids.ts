@@ -9,12 +9,12 @@ interface SheetInfo {
 const sheetInfo = {
   'partition-table': {
     missions: ['quorum-store'],
-    title: { en: 'What the cut left behind', es: 'Lo que dejó el corte' },
+    title: { en: 'Replicas after a partition', es: 'Réplicas tras una partición' },
   },
   'time-budget': { missions: 'any', title: { en: 'Where does the time go?', es: '¿En qué se va el tiempo?' } },
   'leader-map': {
     missions: ['election'],
-    title: { en: 'Five ways in which a leader goes wrong', es: 'Cinco formas en que falla un líder' },
+    title: { en: 'Five ways a leader can fail', es: 'Cinco formas en que falla un líder' },
   },
   stamps: {
     missions: ['logical-clocks'],

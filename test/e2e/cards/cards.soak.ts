@@ -65,7 +65,7 @@ describe('the cards page', () => {
       student.waitForEvent('popup'),
       student.getByRole('dialog').getByRole('link', { name: 'Quorums' }).click(),
     ])
-    await tab.getByText('Five copies. A write waits for 4.').waitFor()
+    await tab.getByText('Five replicas. A write waits for 4.').waitFor()
     await tab.close()
     await expectOk(instructor.command({ kind: 'end' }))
     expect(await student.locator('.debrief').getByRole('link', { name: 'Leases' }).getAttribute('href')).toBe(

@@ -40,7 +40,7 @@ describe('the term table', () => {
       return readFileSync(await file.path(), 'utf8')
     }
     await page.locator(`a[href="/replay/${recordings[0]}"]`).first().waitFor()
-    await press('Mean of points')
+    await press('Mean points')
     await expect
       .poll(async () =>
         (await rows()).map(row =>

@@ -57,14 +57,14 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
     const page = await openReport('instructor')
     const line = (label: string): Promise<string> =>
       page.locator('.report-lines > div', { hasText: label }).locator('dd').innerText()
-    expect(await line('Requests asked')).toBe(String(heron.metrics.clients?.asked))
+    expect(await line('Requests made')).toBe(String(heron.metrics.clients?.asked))
     // Par appears beside the score, and the score's breakdown below.
     const { right, wrong, total } = heron.metrics.earned
     expect(await page.locator('.report-glance').innerText()).toMatch(
       new RegExp(`Earned\\s+${total}\\s+par \\d+, by luck \\d+ to \\d+`),
     )
     await page.getByText(`Earned: ${right} clients served right, less 30 for each of ${wrong}`).waitFor()
-    expect(await line('99 of 100 within')).toBe(
+    expect(await line('99th percentile')).toBe(
       formatMetricValue({ value: heron.metrics.clients?.latencyMs['99'] ?? null, unit: 'ms' }),
     )
     expect(await page.locator('.report-table tr', { hasText: 'Without a leader' }).innerText()).toContain('met')

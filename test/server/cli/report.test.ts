@@ -36,11 +36,11 @@ describe('netsplit report', () => {
     const { metrics, seats, violations } = expectedReport()
     expect([status, err]).toEqual([0, ''])
     expect(out).toMatch(/^Who leads\? \(election\), cluster Headless, round 1: 5 nodes, seed 7, level L2, 05:00\.0\n/)
-    expect(out).toMatch(new RegExp(`Requests asked +${metrics.clients?.asked}\n`))
+    expect(out).toMatch(new RegExp(`Requests made +${metrics.clients?.asked}\n`))
     expect(out).toMatch(/Time without a leader +181\.8 s\n/)
     expect(out).toMatch(/Without a leader +\d\d% +met +\(at most 80%\)\n/)
     expect(out).toContain('- (no student played)')
-    expect(out).toMatch(new RegExp(`Letters received +${seats.map(({ messages }) => messages.received).join(' +')}\n`))
+    expect(out).toMatch(new RegExp(`Messages received +${seats.map(({ messages }) => messages.received).join(' +')}\n`))
     expect(out).toContain(
       `04:20.2  quorum-to-lead (severe)\n  ${violations[0]?.sentence}\n  Prevented by: ${violations[0]?.prevention}\n`,
     )

@@ -47,7 +47,7 @@ describe('reportCsv', () => {
       for (const row of body) expect(row).toHaveLength(head?.length ?? -1)
     }
     const [clusterHead = [], cluster = []] = parts[0] ?? []
-    expect(cluster[clusterHead.indexOf('99 of 100 within (p99) [ms]')]).toBe(
+    expect(cluster[clusterHead.indexOf('99th percentile (p99) [ms]')]).toBe(
       String(report.metrics.clients?.latencyMs['99']),
     )
     expect(cluster[clusterHead.indexOf('Time without a leader [ms]')]).toBe(String(report.metrics.leaderless?.ms))
@@ -187,9 +187,9 @@ describe('name visibility in a report', () => {
     // The cluster's row has the combined decision quality of all five.
     expect(clusters.slice(0, 2)).toEqual(allClusters.slice(0, 2))
     expect([seats.length, allSeats.length, seats[1]?.[1]]).toEqual([2, 6, 'B'])
-    expect([
-      violations[0]?.includes('Nodes with a part in it'),
-      allViolations[0]?.includes('Nodes with a part in it'),
-    ]).toEqual([false, true])
+    expect([violations[0]?.includes('Nodes involved'), allViolations[0]?.includes('Nodes involved')]).toEqual([
+      false,
+      true,
+    ])
   })
 })

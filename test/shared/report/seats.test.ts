@@ -140,7 +140,7 @@ describe('seat reports', () => {
       factsOnly: true,
       seats: report.seats.map(seat => ({ ...seat, quality: null })),
     })
-    expect(metricValuesOf([fromCachedFacts])['quality']).toBe('only the facts were kept')
+    expect(metricValuesOf([fromCachedFacts])['quality']).toBe('only the facts were stored')
   })
 
   test('cover a damaged recording up to the damage, and describe it', () => {
@@ -215,8 +215,8 @@ test('every metric has either a value or a reason for its absence', () => {
     asked: 'no clients in this mission',
     p99: 'no clients in this mission',
     timeout: 'no clients in this mission',
-    leaderless: 'nobody leads in this mission',
-    behindMax: 'this mission counts no lag',
+    leaderless: 'no leader in this mission',
+    behindMax: 'this mission does not measure lag',
     quality: 'no student played',
   })
   expect(metricValuesOf([clocks])['missedBeats']).toBe('no heartbeats in this mission')
@@ -240,7 +240,7 @@ test('seat rows include latency percentiles, or say that the node served nobody'
   expect(latencyRows(seat)).toEqual([seat.latencyMs['50'], seat.latencyMs['95'], seat.latencyMs['99']])
   expect(seat.latencyMs['50']).toBeGreaterThan(0)
   expect(latencyRows({ ...seat, latencyMs: { 50: null, 95: null, 99: null, 99.9: null } })).toEqual(
-    Array.from({ length: 3 }, () => 'this node answered nobody'),
+    Array.from({ length: 3 }, () => 'this node answered no requests'),
   )
   const heartbeat = botRound(1, 'heartbeat')
   expect(

@@ -2,7 +2,7 @@ import type { SheetText } from '../worksheet.ts'
 import type { Answers, Belief, CriterionCode, LinkState, PeerState } from './schema.ts'
 
 const common: SheetText<Answers, CriterionCode> = {
-  task: 'What can your node believe about one peer? Name these states. Then say for each arrow what changes its mind.',
+  task: 'What can your node believe about one peer? Name these states. Then say for each arrow what triggers the transition.',
   prefillDescription: 'From your round it takes what your node believed about one peer.',
   rubric: {
     minimum: 'Two states, trusted and suspected, and an arrow each way.',
@@ -35,12 +35,12 @@ const common: SheetText<Answers, CriterionCode> = {
 const timelineStates: { [state in Belief | PeerState | LinkState]: string } = {
   trusted: 'trusted',
   suspected: 'suspected',
-  away: 'was out',
+  away: 'was down',
   runs: 'ran',
   crashed: 'crashed',
-  paused: 'stood still',
+  paused: 'paused',
   open: 'open',
-  cut: 'cut',
+  cut: 'partitioned',
   held: 'held back',
   loses: 'some lost',
   delays: 'some late',
@@ -49,9 +49,9 @@ const timelineStates: { [state in Belief | PeerState | LinkState]: string } = {
 export const text = {
   ...common,
   about: (node: string, peer: string) => `What ${node} believed about ${peer}, and what was true.`,
-  heartbeatsReceived: (node: string) => `${node} heard`,
+  heartbeatsReceived: (node: string) => `${node} received`,
   believed: (node: string) => `${node} believed`,
-  truth: (peer: string) => `${peer} in truth`,
+  truth: (peer: string) => `${peer} actually`,
   link: (peer: string, node: string) => `link ${peer} to ${node}`,
   heartbeatCount: (count: number) => `${count} heartbeats`,
   horizon: (node: string) => `${node} could not see what is below the dashes.`,
@@ -65,12 +65,12 @@ export const text = {
   when: 'When',
   whenHint: 'When? What does your node see?',
   ofArrow: (field: string, arrow: number) => `${field}, arrow ${arrow}`,
-  addArrow: 'One more arrow',
+  addArrow: 'Add an arrow',
   arrowsFull: (max: number) => `There is room for ${max} arrows.`,
   removeArrow: 'Remove',
   drawnHere: 'Type your states. The page draws them here.',
   drawHere: 'Draw two to six states, and the arrows between them.',
   arrow: (from: string, to: string, when: string) => `From ${from} to ${to}: ${when}`,
-  unfinished: 'Arrows that lack an end:',
+  unfinished: 'Incomplete arrows:',
 }
 export type DetectorText = typeof text

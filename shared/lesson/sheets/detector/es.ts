@@ -1,13 +1,13 @@
 import type { DetectorText } from './en.ts'
 
 export const text: DetectorText = {
-  task: '¿Qué puede creer tu nodo de un compañero? Nombra esos estados. Luego di en cada flecha qué le hace cambiar de opinión.',
+  task: '¿Qué puede creer tu nodo de un compañero? Nombra esos estados. Luego di en cada flecha qué provoca la transición.',
   prefillDescription: 'De tu ronda toma lo que tu nodo creía de un compañero.',
   rubric: {
     minimum: 'Dos estados, de confianza y sospechoso, y una flecha en cada sentido.',
     target: 'Tres estados o más. Cada flecha depende solo de lo que el nodo puede saber.',
     excellent:
-      'Un estado para el compañero que ha vuelto pero le faltan datos. O una espera que crece si los latidos van lentos.',
+      'Un estado para el compañero que ha vuelto pero le faltan datos. O un tiempo de espera que crece si los latidos van lentos.',
   },
   criteria: {
     ways: ({ actual, isMet }) =>
@@ -28,14 +28,14 @@ export const text: DetectorText = {
     states: ['de confianza', 'sospechoso', 'sustituido', 'poniéndose al día', '', ''],
     arrows: [
       { from: 0, to: 1, when: 'ningún latido nuevo en 18 s' },
-      { from: 1, to: 0, when: 'un latido nuevo; la espera se alarga' },
+      { from: 1, to: 0, when: 'un latido nuevo; el tiempo de espera aumenta' },
       { from: 1, to: 2, when: '60 s de silencio' },
       { from: 2, to: 3, when: 'pide volver' },
       { from: 3, to: 0, when: 'dice que tiene todos los datos' },
     ],
   },
   about: (node, peer) => `Lo que ${node} creía de ${peer}, y lo que era verdad.`,
-  heartbeatsReceived: node => `${node} oyó`,
+  heartbeatsReceived: node => `${node} recibió`,
   believed: node => `${node} creía`,
   truth: peer => `${peer} en realidad`,
   link: (peer, node) => `enlace de ${peer} a ${node}`,
@@ -47,9 +47,9 @@ export const text: DetectorText = {
     away: 'ausente',
     runs: 'en marcha',
     crashed: 'caído',
-    paused: 'parado',
+    paused: 'en pausa',
     open: 'abierto',
-    cut: 'cortado',
+    cut: 'partición',
     held: 'retenido',
     loses: 'con pérdidas',
     delays: 'con retrasos',

@@ -3,11 +3,11 @@ import type { ExplainText } from './en.ts'
 
 export const text: ExplainText = {
   task: 'Explica la diferencia con un producto que conozcas. Usa 200 palabras como mucho.',
-  prefillDescription: 'De tu ronda toma lo que las copias o los fragmentos hicieron por los clientes.',
+  prefillDescription: 'De tu ronda toma lo que las réplicas o los fragmentos hicieron por los clientes.',
   rubric: {
     minimum: 'Los dos términos están bien usados.',
     target: 'Dice qué da cada uno, y qué cuesta, en este producto.',
-    excellent: 'Dice qué ve quien lee una copia atrasada, o cuándo no serviría repartir.',
+    excellent: 'Dice qué ve quien lee una réplica atrasada, o cuándo no serviría fragmentar.',
   },
   criteria: {
     terms: ({ actual, required }) => `${actual} de ${required} términos usados`,
@@ -19,20 +19,20 @@ export const text: ExplainText = {
   },
   example: {
     product: 'Un servicio de fotos',
-    text: 'Un servicio de fotos guarda cada foto en tres máquinas. Si una muere, quedan dos copias, y los lectores se reparten entre ellas. Pero cada foto nueva hay que copiarla tres veces. Eso es replicación. Todas las fotos juntas no caben en una máquina. Así que las de los usuarios de la A a la M están en un grupo de máquinas, y las demás en otro. Eso es fragmentación. Da espacio, no seguridad: sin copias, una máquina muerta se llevaría sus fotos. Por eso el servicio hace las dos cosas.',
+    text: 'Un servicio de fotos guarda cada foto en tres máquinas. Si una falla, quedan dos réplicas, y los lectores se reparten entre ellas. Pero cada foto nueva hay que copiarla tres veces. Eso es replicación. Todas las fotos juntas no caben en una máquina. Así que las de los usuarios de la A a la M están en un grupo de máquinas, y las demás en otro. Eso es fragmentación. Da capacidad, no tolerancia a fallos: sin réplicas, una máquina averiada se llevaría sus fotos. Por eso el servicio hace las dos cosas.',
   },
   product: 'El producto',
   productHint: 'Una tienda, un chat, un juego ...',
   text: 'Tu explicación',
-  textHint: '¿Qué copia, y por qué? ¿Qué reparte, y por qué? Usa las palabras «replicación» y «fragmentación».',
-  replicas: nodes => `Cada uno de los ${nodes} nodos tenía una copia de todas las claves.`,
-  read: ms => `Una lectura normal tardó ${formatSecondsWithUnit(ms, 'short', ',')}.`,
-  write: ms => `Una escritura normal tardó ${formatSecondsWithUnit(ms, 'short', ',')}.`,
+  textHint: '¿Qué replica, y por qué? ¿Qué fragmenta, y por qué? Usa las palabras «replicación» y «fragmentación».',
+  replicas: nodes => `Cada uno de los ${nodes} nodos tenía una réplica de todas las claves.`,
+  read: ms => `Una lectura típica tardó ${formatSecondsWithUnit(ms, 'short', ',')}.`,
+  write: ms => `Una escritura típica tardó ${formatSecondsWithUnit(ms, 'short', ',')}.`,
   partition: (outOfReach, nodes) =>
-    `En un corte, ${outOfReach} de las ${nodes} copias ${outOfReach === 1 ? 'quedó' : 'quedaron'} fuera de alcance.`,
-  shards: (nodes, ranges) => `${nodes} nodos se repartían ${ranges} rangos de claves, sin copias.`,
+    `En una partición, ${outOfReach} de las ${nodes} réplicas ${outOfReach === 1 ? 'quedó' : 'quedaron'} fuera de alcance.`,
+  shards: (nodes, ranges) => `${nodes} nodos se repartían ${ranges} fragmentos, sin replicación.`,
   unserved: ranges =>
     ranges.length === 0
-      ? 'Ningún cliente esperó en vano.'
-      : `Hubo clientes que esperaron en vano por ${ranges.length === 1 ? 'el rango' : 'los rangos'} ${formatList(ranges, 'y')}.`,
+      ? 'Ningún cliente agotó su tiempo de espera.'
+      : `Hubo clientes que agotaron su tiempo de espera en ${ranges.length === 1 ? 'el fragmento' : 'los fragmentos'} ${formatList(ranges, 'y')}.`,
 }

@@ -3,16 +3,16 @@ import type { SheetText } from '../worksheet.ts'
 import type { Answers, CriterionCode, Leadership } from './schema.ts'
 
 const common: SheetText<Answers, CriterionCode> = {
-  task: 'Name five ways in which a cluster with a leader can go wrong. For each, name one sign by which a machine could notice.',
-  prefillDescription: 'From your round it takes the moments at which a leader went wrong.',
+  task: 'Name five ways in which a cluster with a leader can fail. For each, name one symptom that a machine could detect.',
+  prefillDescription: 'From your round it takes the moments at which a leader failed.',
   rubric: {
-    minimum: 'Five different ways, each with a sign.',
-    target: 'Each sign can be measured, and belongs to this way more than to the others.',
-    excellent: 'Says for one sign when it gives a false alarm, or why the leader itself cannot see it.',
+    minimum: 'Five different ways, each with a symptom.',
+    target: 'Each symptom can be measured, and points to this failure more than to the others.',
+    excellent: 'Says for one symptom when it gives a false alarm, or why the leader itself cannot see it.',
   },
   criteria: {
     ways: ({ actual, required }) => `${actual} of ${required} different ways`,
-    signs: ({ actual, required }) => `${actual} of ${required} with a sign`,
+    signs: ({ actual, required }) => `${actual} of ${required} with a symptom`,
     watchers: ({ actual, required }) => `${actual} of ${required} say who sees it`,
   },
   example: {
@@ -26,7 +26,7 @@ const common: SheetText<Answers, CriterionCode> = {
       {
         failureMode: 'slow-leader',
         other: '',
-        symptom: 'Heartbeats come in time, but p99 of the answers doubles.',
+        symptom: 'Heartbeats come in time, but p99 latency doubles.',
         observer: 'operator',
       },
       {
@@ -54,11 +54,11 @@ const common: SheetText<Answers, CriterionCode> = {
 const invariants: { [invariant in InvariantId]: string } = {
   'one-vote': 'A node voted twice in one term.',
   'election-safety': 'Two nodes led the same term.',
-  'term-monotonic': 'The term of a node went back.',
+  'term-monotonic': 'The term of a node decreased.',
   'quorum-to-lead': 'A node led without a majority of the votes.',
-  'steps-down': 'A leader heard of a higher term, and went on.',
-  'no-stale-serve': 'An old leader answered a client after the new one had.',
-  'leader-returns': 'The network was whole again, and for too long nobody could serve.',
+  'steps-down': 'A leader saw a higher term and did not step down.',
+  'no-stale-serve': 'An old leader served a request after the new one had.',
+  'leader-returns': 'The network had healed, but for too long no leader could serve requests.',
 }
 
 export const text = {
@@ -66,24 +66,24 @@ export const text = {
   twoLeaders: (old: Leadership, next: Leadership) =>
     `${next.node} led term ${next.term}, while ${old.node} still thought that it led term ${old.term}.`,
   cutOffFrom: 'cut off from',
-  paused: ({ node, term }: Leadership) => `${node} led term ${term}, and stood still without knowing it.`,
+  paused: ({ node, term }: Leadership) => `${node} led term ${term}, and was paused without knowing it.`,
   crashed: ({ node, term }: Leadership) => `${node} led term ${term}, and crashed.`,
   expired: (times: number) =>
-    times === 1 ? 'A client waited in vain.' : `A client waited in vain. That happened ${times} times.`,
+    times === 1 ? 'A client timed out.' : `A client timed out. That happened ${times} times.`,
   violated: (invariant: string) =>
-    Object.entries(invariants).find(([id]) => id === invariant)?.[1] ?? 'A guarantee broke.',
+    Object.entries(invariants).find(([id]) => id === invariant)?.[1] ?? 'An invariant was violated.',
   noMoment: 'Think of a way that did not happen here.',
   what: 'What goes wrong',
   ways: {
     'two-leaders': 'two leaders',
     'slow-leader': 'slow leader',
     'lost-write': 'lost write',
-    'old-copies': 'old copies',
+    'old-copies': 'stale replicas',
     'wrong-clock': 'wrong clock',
     other: 'other',
   },
   other: 'Which other way?',
-  sign: 'Sign',
+  sign: 'Symptom',
   signHint: 'What could a machine measure? One sentence.',
   seenBy: 'Seen by',
   watchers: { peer: 'a peer', leader: 'the leader', customer: 'a client', operator: 'an operator' },

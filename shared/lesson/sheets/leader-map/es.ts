@@ -6,23 +6,23 @@ const invariants: { [invariant in InvariantId]: string } = {
   'election-safety': 'Dos nodos lideraron el mismo mandato.',
   'term-monotonic': 'El mandato de un nodo retrocedió.',
   'quorum-to-lead': 'Un nodo lideró sin la mayoría de los votos.',
-  'steps-down': 'Un líder supo de un mandato más alto, y siguió.',
-  'no-stale-serve': 'Un líder antiguo respondió a un cliente después que el nuevo.',
-  'leader-returns': 'La red volvió a estar entera, y durante demasiado tiempo nadie pudo atender.',
+  'steps-down': 'Un líder supo de un mandato más alto, y no renunció.',
+  'no-stale-serve': 'Un líder antiguo atendió una petición después que el nuevo.',
+  'leader-returns': 'La red se recuperó, pero durante demasiado tiempo ningún líder pudo atender peticiones.',
 }
 
 export const text: LeaderMapText = {
-  task: 'Nombra cinco formas en que puede fallar un clúster con líder. Para cada una, di una señal por la que una máquina podría notarlo.',
+  task: 'Nombra cinco formas en que puede fallar un clúster con líder. Para cada una, di un síntoma que una máquina podría detectar.',
   prefillDescription: 'De tu ronda toma los momentos en que falló un líder.',
   rubric: {
-    minimum: 'Cinco formas distintas, cada una con su señal.',
-    target: 'Cada señal se puede medir, y es más propia de esa forma que de las demás.',
-    excellent: 'Dice de una señal cuándo da una falsa alarma, o por qué el propio líder no puede verla.',
+    minimum: 'Cinco formas distintas, cada una con su síntoma.',
+    target: 'Cada síntoma se puede medir, y es más propio de esa forma que de las demás.',
+    excellent: 'Dice de un síntoma cuándo da una falsa alarma, o por qué el propio líder no puede verlo.',
   },
   criteria: {
     ways: ({ actual, required }) => `${actual} de ${required} formas distintas`,
-    signs: ({ actual, required }) => `${actual} de ${required} con señal`,
-    watchers: ({ actual, required }) => `${actual} de ${required} dicen quién la ve`,
+    signs: ({ actual, required }) => `${actual} de ${required} con síntoma`,
+    watchers: ({ actual, required }) => `${actual} de ${required} dicen quién lo ve`,
   },
   example: {
     rows: [
@@ -61,24 +61,27 @@ export const text: LeaderMapText = {
   twoLeaders: (old, next) =>
     `${next.node} lideraba el mandato ${next.term}, y ${old.node} aún creía liderar el ${old.term}.`,
   cutOffFrom: 'separado de',
-  paused: ({ node, term }) => `${node} lideraba el mandato ${term}, y se quedó parado sin saberlo.`,
+  paused: ({ node, term }) => `${node} lideraba el mandato ${term}, y quedó en pausa sin saberlo.`,
   crashed: ({ node, term }) => `${node} lideraba el mandato ${term}, y se cayó.`,
-  expired: times => (times === 1 ? 'Un cliente esperó en vano.' : `Un cliente esperó en vano. Pasó ${times} veces.`),
-  violated: invariant => Object.entries(invariants).find(([id]) => id === invariant)?.[1] ?? 'Se rompió una garantía.',
+  expired: times =>
+    times === 1
+      ? 'Un cliente agotó su tiempo de espera.'
+      : `Un cliente agotó su tiempo de espera. Pasó ${times} veces.`,
+  violated: invariant => Object.entries(invariants).find(([id]) => id === invariant)?.[1] ?? 'Se violó un invariante.',
   noMoment: 'Piensa en una forma que aquí no se dio.',
   what: 'Qué falla',
   ways: {
     'two-leaders': 'dos líderes',
     'slow-leader': 'líder lento',
     'lost-write': 'escritura perdida',
-    'old-copies': 'copias atrasadas',
+    'old-copies': 'réplicas atrasadas',
     'wrong-clock': 'reloj erróneo',
     other: 'otra',
   },
   other: '¿Qué otra forma?',
-  sign: 'Señal',
+  sign: 'Síntoma',
   signHint: '¿Qué podría medir una máquina? Una frase.',
-  seenBy: 'La ve',
+  seenBy: 'Lo ve',
   watchers: { peer: 'un compañero', leader: 'el líder', customer: 'un cliente', operator: 'un operador' },
   ofRow: (field, row) => `${field}, fila ${row}`,
 }

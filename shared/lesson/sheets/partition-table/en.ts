@@ -4,15 +4,15 @@ import { holdersOf } from './schema.ts'
 import type { Answers, CriterionCode, StateKind, ReplicaState } from './schema.ts'
 
 const common: SheetText<Answers, CriterionCode> = {
-  task: 'Four moments of a cut. Mark each row, and say how you would repair it, or why nobody has to.',
-  prefillDescription: 'From your round it takes the writes that were made during a cut.',
+  task: 'Four moments in a partition. Classify each row, and say how you would repair it, or why it needs no repair.',
+  prefillDescription: 'From your round it takes the writes that were made during a partition.',
   rubric: {
-    minimum: 'Four different states, each with a mark.',
+    minimum: 'Four different states, each classified.',
     target: 'Each repair would work, and says who does it and when.',
     excellent: 'One row says what a read during the repair returns, or which of two repairs must come first.',
   },
   criteria: {
-    marked: ({ actual, required }) => `${formatProgress(actual, required)} states marked`,
+    marked: ({ actual, required }) => `${formatProgress(actual, required)} states classified`,
     explained: ({ actual, required }) => `${formatProgress(actual, required)} with a repair or a reason`,
   },
   example: {
@@ -20,7 +20,8 @@ const common: SheetText<Answers, CriterionCode> = {
       {
         state: '',
         verdict: 'safe',
-        explanation: 'Nothing was promised yet. B goes on sending 2 until three disks have it, and only then answers.',
+        explanation:
+          'Nothing was acknowledged yet. B keeps sending 2 until three disks have it, and only then answers.',
       },
       {
         state: '',
@@ -31,13 +32,13 @@ const common: SheetText<Answers, CriterionCode> = {
       {
         state: '',
         verdict: 'safe',
-        explanation: 'Every read meets 2, so the copies need nothing. The client must read y before they write again.',
+        explanation: 'Every read sees 2, so the replicas need nothing. The client must read y before it writes again.',
       },
       {
         state: '',
         verdict: 'repair',
         explanation:
-          'Reads are right, but one lost disk leaves only two copies of 5. D sends it to C and E now that it can.',
+          'Reads are right, but one lost disk leaves only two replicas of 5. D sends it to C and E now that it can.',
       },
     ],
   },
@@ -67,8 +68,8 @@ function describeState(state: ReplicaState, own: string | null): string {
     ],
     'done-untold': [`${names(have)} had ${value}.`, unserved],
     'under-way': [`so far ${only}`, 'the client was still waiting.'],
-    nowhere: [`${name(subject.coordinator)} had to write ${value}, but no disk took it.`, unserved],
-    healed: ['the cut had just ended.', `${names(have)} had ${value}; ${names(lack)} still did not.`],
+    nowhere: [`${name(subject.coordinator)} had to write ${value}, but no replica stored it.`, unserved],
+    healed: ['the partition had just ended.', `${names(have)} had ${value}; ${names(lack)} still did not.`],
   }
   return sentences[state.kind].map(capitalize).join(' ')
 }
@@ -76,16 +77,18 @@ function describeState(state: ReplicaState, own: string | null): string {
 /** Model answers for graders, by kind of state. */
 const modelAnswers: { [kind in StateKind]: string } = {
   behind:
-    'Safe if R + W > N: every read meets the new value. Read repair or anti-entropy updates the rest after the cut.',
-  'too-few': 'Repair: a read can miss what was promised. A holder sends it to more nodes as soon as it can.',
-  'old-read': 'Repair: the promise is already broken. Spread the newer value, and choose R + W > N.',
+    'Safe if R + W > N: every read sees the new value. Read repair or anti-entropy updates the rest after the partition.',
+  'too-few':
+    'Repair: a read can miss what was acknowledged. A replica that has it sends it to more nodes as soon as it can.',
+  'old-read': 'Repair: consistency is already violated. Propagate the newer value, and choose R + W > N.',
   'half-done':
-    'Repair: some reads see it and others do not. A read that meets it writes it to W nodes before it answers.',
-  rivals: 'Repair: after the cut all nodes keep the higher version, and one write is lost. Or keep both, and merge.',
-  'done-untold': 'The copies are safe. The client does not know it, and must read before they write again.',
-  'under-way': 'Safe for now: nothing was promised. The coordinator goes on sending until W disks have it.',
-  nowhere: 'Safe: no copy changed, and nothing was promised. The client tries again.',
-  healed: 'Safe for reads if R + W > N. A holder should now send it to the rest, before a disk is lost.',
+    'Repair: some reads see it and others do not. A read that sees it writes it to W nodes before it answers.',
+  rivals:
+    'Repair: after the partition all nodes keep the higher version, and one write is lost. Or keep both, and merge.',
+  'done-untold': 'The replicas are safe. The client does not know it, and must read before it writes again.',
+  'under-way': 'Safe for now: nothing was acknowledged. The coordinator keeps sending until W disks have it.',
+  nowhere: 'Safe: no replica changed, and nothing was acknowledged. The client retries.',
+  healed: 'Safe for reads if R + W > N. A replica that has it should now send it to the rest, before a disk is lost.',
 }
 
 export const text = {
@@ -94,19 +97,20 @@ export const text = {
   modelAnswers,
   modelTitle: 'A good answer:',
   valuesOf: 'values of',
-  legend: 'Under each node stands the value on its disk. The newest is in a box.',
-  tooFew: (own: number) => `Your round had only ${own} such ${own === 1 ? 'moment' : 'moments'}, so examples fill up.`,
+  legend: 'Under each node is the value on its disk. The newest is in a box.',
+  tooFew: (own: number) =>
+    `Your round had only ${own} such ${own === 1 ? 'moment' : 'moments'}, so the rest are examples.`,
   verdicts: { safe: 'Safe to leave', repair: 'To be repaired' },
   row: (n: number) => `Row ${n}`,
   how: 'Your repair, or your reason:',
   howHint: 'One sentence: why is it safe, or how do you repair it? Then press Enter.',
   change: 'change',
-  partition: 'the cut',
+  partition: 'the partition',
   replica: (node: string, value: string | null) => `${node} has ${value ?? 'nothing'}`,
   newest: 'the newest',
   add: 'Add a state of your own',
   state: 'Your state',
-  stateHint: 'Who has what, and what did the client hear?',
+  stateHint: 'Who has what, and what was the client told?',
   remove: 'remove this row',
 }
 export type PartitionText = typeof text

@@ -29,21 +29,21 @@ function describeState(state: ReplicaState, own: string | null): string {
     'done-untold': [`${value} estaba en ${names(have)}.`, unserved],
     'under-way': [`de momento ${only}`, 'el cliente seguía esperando.'],
     nowhere: [`${name(subject.coordinator)} debía escribir ${value}, pero no llegó a ningún disco.`, unserved],
-    healed: ['el corte acababa de terminar.', `${value} estaba en ${names(have)}; en ${names(lack)} todavía no.`],
+    healed: ['la partición acababa de terminar.', `${value} estaba en ${names(have)}; en ${names(lack)} todavía no.`],
   }
   return sentences[state.kind].map(capitalize).join(' ')
 }
 
 export const text: PartitionText = {
-  task: 'Cuatro momentos de un corte. Marca cada fila, y di cómo la repararías, o por qué no hace falta.',
-  prefillDescription: 'De tu ronda toma las escrituras hechas durante un corte.',
+  task: 'Cuatro momentos de una partición. Clasifica cada fila, y di cómo la repararías, o por qué no hace falta.',
+  prefillDescription: 'De tu ronda toma las escrituras hechas durante una partición.',
   rubric: {
-    minimum: 'Cuatro estados distintos, cada uno con su marca.',
+    minimum: 'Cuatro estados distintos, todos clasificados.',
     target: 'Cada reparación funcionaría, y dice quién la hace y cuándo.',
     excellent: 'Una fila dice qué devuelve una lectura durante la reparación, o cuál de dos reparaciones va primero.',
   },
   criteria: {
-    marked: ({ actual, required }) => `${formatProgress(actual, required, 'de')} estados marcados`,
+    marked: ({ actual, required }) => `${formatProgress(actual, required, 'de')} estados clasificados`,
     explained: ({ actual, required }) => `${formatProgress(actual, required, 'de')} con reparación o motivo`,
   },
   example: {
@@ -52,7 +52,7 @@ export const text: PartitionText = {
         state: '',
         verdict: 'safe',
         explanation:
-          'Aún no se prometió nada. B sigue enviando 2 hasta que lo tengan tres discos, y solo entonces responde.',
+          'Aún no se confirmó nada. B sigue enviando 2 hasta que lo tengan tres discos, y solo entonces responde.',
       },
       {
         state: '',
@@ -64,32 +64,33 @@ export const text: PartitionText = {
         state: '',
         verdict: 'safe',
         explanation:
-          'Toda lectura da con 2, así que las copias no necesitan nada. El cliente debe leer la clave antes de volver a escribir.',
+          'Toda lectura ve 2, así que las réplicas no necesitan nada. El cliente debe leer la clave antes de volver a escribir.',
       },
       {
         state: '',
         verdict: 'repair',
         explanation:
-          'Las lecturas aciertan, pero si se pierde un disco solo quedan dos copias de 5. D lo envía a C y E ahora que puede.',
+          'Las lecturas aciertan, pero si se pierde un disco solo quedan dos réplicas de 5. D lo envía a C y E ahora que puede.',
       },
     ],
   },
   describeState,
   modelAnswers: {
     behind:
-      'Puede quedar así si R + W > N: toda lectura da con el valor nuevo. Tras el corte, la reparación en lectura o la antientropía actualiza el resto.',
-    'too-few': 'Reparar: una lectura puede no ver lo prometido. Quien lo tiene lo envía a más nodos en cuanto puede.',
-    'old-read': 'Reparar: la promesa ya se rompió. Difundir el valor más nuevo, y elegir R + W > N.',
+      'Puede quedar así si R + W > N: toda lectura ve el valor nuevo. Tras la partición, la reparación en lectura o la antientropía actualiza el resto.',
+    'too-few':
+      'Reparar: una lectura puede no ver una escritura confirmada. Una réplica que lo tiene lo envía a más nodos en cuanto puede.',
+    'old-read': 'Reparar: ya se violó la consistencia. Difundir el valor más nuevo, y elegir R + W > N.',
     'half-done':
-      'Reparar: unas lecturas lo ven y otras no. La lectura que da con él lo escribe en W nodos antes de responder.',
+      'Reparar: unas lecturas lo ven y otras no. La lectura que lo ve lo escribe en W nodos antes de responder.',
     rivals:
-      'Reparar: tras el corte todos guardan la versión más alta, y se pierde una escritura. O guardar ambas y fusionarlas.',
-    'done-untold': 'Las copias están bien. El cliente no lo sabe, y debe leer antes de volver a escribir.',
+      'Reparar: tras la partición todos guardan la versión más alta, y se pierde una escritura. O guardar ambas y fusionarlas.',
+    'done-untold': 'Las réplicas están bien. El cliente no lo sabe, y debe leer antes de volver a escribir.',
     'under-way':
-      'De momento puede quedar así: no se prometió nada. El coordinador sigue enviando hasta que lo tengan W discos.',
-    nowhere: 'Puede quedar así: no cambió ninguna copia, ni se prometió nada. El cliente lo intenta de nuevo.',
+      'De momento puede quedar así: no se confirmó nada. El coordinador sigue enviando hasta que lo tengan W discos.',
+    nowhere: 'Puede quedar así: no cambió ninguna réplica, ni se confirmó nada. El cliente lo intenta de nuevo.',
     healed:
-      'Las lecturas aciertan si R + W > N. Quien lo tiene debería enviarlo ya al resto, antes de que se pierda un disco.',
+      'Las lecturas aciertan si R + W > N. Una réplica que lo tiene debería enviarlo ya al resto, antes de que se pierda un disco.',
   },
   modelTitle: 'Una buena respuesta:',
   valuesOf: 'valores de',
@@ -101,10 +102,10 @@ export const text: PartitionText = {
   how: 'Tu reparación, o tu motivo:',
   howHint: 'Una frase: ¿por qué puede quedar así, o cómo lo reparas? Luego pulsa Intro.',
   change: 'cambiar',
-  partition: 'el corte',
+  partition: 'la partición',
   replica: (node, value) => (value === null ? `${node} no tiene nada` : `${node} tiene ${value}`),
   add: 'Añadir un estado tuyo',
   state: 'Tu estado',
-  stateHint: '¿Quién tiene qué, y qué oyó el cliente?',
+  stateHint: '¿Quién tiene qué, y qué se le dijo al cliente?',
   remove: 'quitar esta fila',
 }

@@ -4,7 +4,7 @@ import type { Answers, CriterionCode, ReflectionQuestion } from './schema.ts'
 
 const common: SheetText<Answers, CriterionCode> = {
   task: 'Choose one question. Answer it with one example from your round or your own work, in 50 to 150 words.',
-  prefillDescription: 'From your round it takes the worst moment: a broken guarantee, or a client who left.',
+  prefillDescription: 'From your round it takes the worst moment: an invariant violation, or a client that timed out.',
   rubric: {
     minimum: 'An answer with a reason.',
     target: 'A concrete example, and what the choice costs.',
@@ -26,11 +26,11 @@ const common: SheetText<Answers, CriterionCode> = {
 }
 
 const questions: { [question in ReflectionQuestion]: string } = {
-  weaken: 'A new feature opens worldwide: which promise do you weaken first, always right, always there, or fast?',
-  notice: 'A cut begins and no alarm rings: how could you notice before clients do?',
-  'old-value': 'Where does an old value do no harm, and where is it dangerous?',
-  order: 'Where did your program need an order that nobody had promised?',
-  measure: 'A new service with copies starts tomorrow: what do you measure first?',
+  weaken: 'A new feature launches worldwide: which do you weaken first, consistency, availability or latency?',
+  notice: 'A partition begins and no alert fires: how could you notice before clients do?',
+  'old-value': 'Where does a stale value do no harm, and where is it dangerous?',
+  order: 'Where did your program need an order that nothing guaranteed?',
+  measure: 'A new replicated service starts tomorrow: what do you measure first?',
 }
 
 export const text = {
@@ -39,12 +39,12 @@ export const text = {
   question: 'Your question',
   text: 'Your answer',
   textHint: 'What happened, why, and what would you do?',
-  moment: 'The most expensive moment',
-  violation: 'A guarantee broke:',
-  left: (node: string) => `A client waited at ${node}, and left without an answer.`,
+  moment: 'The worst moment',
+  violation: 'An invariant was violated:',
+  left: (node: string) => `A client timed out waiting at ${node}.`,
   was: {
     running: (node: string) => `What ${node} had last heard from the others:`,
-    paused: (node: string) => `${node} stood still. What it had last heard from the others:`,
+    paused: (node: string) => `${node} was paused. What it had last heard from the others:`,
     crashed: (node: string) => `${node} was down. What it had last heard from the others:`,
   },
   ago: (ms: number | null) => (ms === null ? 'nothing yet' : `${formatSecondsWithUnit(ms, 'running')} ago`),

@@ -3,7 +3,8 @@ import type { ReflectionText } from './en.ts'
 
 export const text: ReflectionText = {
   task: 'Elige una pregunta. Respóndela con un ejemplo de tu ronda o de tu propio trabajo, en 50 a 150 palabras.',
-  prefillDescription: 'De tu ronda toma el peor momento: una garantía rota, o un cliente que se fue.',
+  prefillDescription:
+    'De tu ronda toma el peor momento: la violación de un invariante, o un cliente que agotó su tiempo de espera.',
   rubric: {
     minimum: 'Una respuesta con un motivo.',
     target: 'Un ejemplo concreto, y lo que cuesta la decisión.',
@@ -24,21 +25,21 @@ export const text: ReflectionText = {
   },
   questions: {
     weaken:
-      'Una función nueva se abre en todo el mundo: ¿qué promesa rebajas primero, siempre correcta, siempre disponible o rápida?',
-    notice: 'Empieza un corte y no suena ninguna alarma: ¿cómo podrías notarlo antes que los clientes?',
-    'old-value': '¿Dónde no hace daño un valor viejo, y dónde es peligroso?',
-    order: '¿Dónde necesitó tu programa un orden que nadie había prometido?',
-    measure: 'Mañana arranca un servicio nuevo con copias: ¿qué mides primero?',
+      'Una función nueva se lanza en todo el mundo: ¿qué relajas primero, la consistencia, la disponibilidad o la latencia?',
+    notice: 'Empieza una partición y no salta ninguna alerta: ¿cómo podrías notarlo antes que los clientes?',
+    'old-value': '¿Dónde no hace daño un valor obsoleto, y dónde es peligroso?',
+    order: '¿Dónde necesitó tu programa un orden que nada garantizaba?',
+    measure: 'Mañana arranca un nuevo servicio replicado: ¿qué mides primero?',
   },
   question: 'Tu pregunta',
   text: 'Tu respuesta',
   textHint: '¿Qué pasó, por qué, y qué harías tú?',
-  moment: 'El momento más caro',
-  violation: 'Se rompió una garantía:',
-  left: node => `Un cliente esperó en ${node}, y se fue sin respuesta.`,
+  moment: 'El peor momento',
+  violation: 'Se violó un invariante:',
+  left: node => `Un cliente agotó su tiempo de espera en ${node}.`,
   was: {
     running: node => `Lo último que ${node} había oído de los demás:`,
-    paused: node => `${node} estaba parado. Lo último que había oído de los demás:`,
+    paused: node => `${node} estaba en pausa. Lo último que había oído de los demás:`,
     crashed: node => `${node} estaba caído. Lo último que había oído de los demás:`,
   },
   ago: ms => (ms === null ? 'nada aún' : `hace ${formatSecondsWithUnit(ms, 'running', ',')}`),

@@ -3,7 +3,7 @@ import type { SheetText } from '../worksheet.ts'
 import type { Answers, CriterionCode, RequestPhase } from './schema.ts'
 
 const common: SheetText<Answers, CriterionCode> = {
-  task: 'Plan the time of a real request: its steps, a limit for each, and how often each is late. Then improve the worst step.',
+  task: 'Write a latency budget for a real request: its steps, a limit for each, and how often each is late. Then improve the worst step.',
   prefillDescription: "From your round it takes your node's slowest answer to a client.",
   rubric: {
     minimum: 'Three steps with limits, and one change.',
@@ -30,7 +30,7 @@ const common: SheetText<Answers, CriterionCode> = {
     ],
     worst: 3,
     change:
-      'The caches make 3 of 7 late calls. Clear them after the answer. A reader may see the old price for a second.',
+      'The caches cause 3 of 7 late calls. Clear them after the answer. A reader may see the old price for a second.',
   },
 }
 
@@ -42,17 +42,17 @@ export const text = {
     way: (node: string) => `gets to ${node}`,
     wait: (node: string) => `waits at ${node}`,
     disk: (node: string) => `disk of ${node}`,
-    question: (node: string) => `question to ${node}`,
-    answer: (node: string) => `answer from ${node}`,
+    question: (node: string) => `request to ${node}`,
+    answer: (node: string) => `response from ${node}`,
   } satisfies { [kind in RequestPhase['kind']]: unknown },
   seconds: (ms: number) => formatSecondsWithUnit(ms, ms < 100 ? 'hundredths' : 'tenths'),
   objective: '99 of 100 requests within',
-  guess: 'Think of opening a page of a shop. Guess the numbers.',
+  guess: 'Think of opening a page of a shop. Estimate the numbers.',
   columns: {
     name: 'Step',
     limitMs: 'Limit in ms',
     lateOneIn: 'Late: 1 call in ...',
-    calls: 'Calls at once',
+    calls: 'Parallel calls',
     worst: 'Worst',
   },
   ofStep: (column: string, step: number) => `${column}, step ${step}`,
@@ -60,14 +60,14 @@ export const text = {
   numberHints: { limitMs: 'e.g. 80', lateOneIn: 'e.g. 1000' },
   tooOftenLate: (oneIn: number) =>
     `Too many requests are late. It fits if each step is late for only 1 call in ${oneIn}. A higher limit makes a step late less often.`,
-  addStep: 'One more step',
+  addStep: 'Add a step',
   stepsFull: (max: number) => `A budget has at most ${max} steps.`,
   change: 'One change to the worst step',
   changeHint: 'What do you change, and what does it cost?',
   budget: (sumMs: number, objectiveMs: number) =>
     sumMs > objectiveMs
       ? `${sumMs} ms: ${sumMs - objectiveMs} ms more than the objective.`
-      : `${sumMs} of ${objectiveMs} ms are given out.`,
+      : `${sumMs} of ${objectiveMs} ms are allocated.`,
   why: 'A call is late when it takes longer than its limit. Late calls add up: three steps, each late for 1 call in 100, can make 3 of 100 requests late. Only 1 of 100 may be.',
 }
 export type TimeBudgetText = typeof text

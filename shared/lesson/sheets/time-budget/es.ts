@@ -2,7 +2,7 @@ import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { TimeBudgetText } from './en.ts'
 
 export const text: TimeBudgetText = {
-  task: 'Planifica el tiempo de una petición real: sus pasos, un límite para cada uno y cuántas veces se retrasa. Luego mejora el peor.',
+  task: 'Haz el presupuesto de latencia de una petición real: sus pasos, un límite para cada uno y cuántas veces se retrasa. Luego mejora el peor.',
   prefillDescription: 'De tu ronda toma la respuesta más lenta de tu nodo a un cliente.',
   rubric: {
     minimum: 'Tres pasos con límite, y un cambio.',
@@ -40,7 +40,7 @@ export const text: TimeBudgetText = {
     way: node => `llega hasta ${node}`,
     wait: node => `espera en ${node}`,
     disk: node => `disco de ${node}`,
-    question: node => `pregunta a ${node}`,
+    question: node => `petición a ${node}`,
     answer: node => `respuesta de ${node}`,
   },
   seconds: ms => formatSecondsWithUnit(ms, ms < 100 ? 'hundredths' : 'tenths', ','),

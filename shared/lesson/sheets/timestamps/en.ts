@@ -3,11 +3,11 @@ import { EXAMPLE_SOLUTION } from './schema.ts'
 import type { Answers, CriterionCode } from './schema.ts'
 
 const common: SheetText<Answers, CriterionCode> = {
-  task: 'Give each of the four requests its Lamport clock and its vector. Then mark the pairs that are concurrent.',
+  task: 'Give each of the four requests its Lamport timestamp and its vector. Then mark the pairs that are concurrent.',
   prefillDescription: 'From your round it takes four requests about one order, some of them concurrent.',
   rubric: {
-    minimum: 'All clocks grow from cause to effect.',
-    target: 'All stamps and pairs are right.',
+    minimum: 'All clocks increase from cause to effect.',
+    target: 'All timestamps and pairs are right.',
     excellent: 'The note says what the shop should do when two requests that conflict are concurrent.',
   },
   criteria: {
@@ -16,12 +16,13 @@ const common: SheetText<Answers, CriterionCode> = {
     pairs: ({ actual }) =>
       actual === 0 ? 'no pair marked yet' : `${actual} ${actual === 1 ? 'pair' : 'pairs'} marked`,
     note: ({ isMet }) => (isMet ? 'a note' : 'no note'),
-    grow: ({ isMet }) => (isMet ? 'clocks grow from cause to effect' : 'not all clocks grow from cause to effect'),
+    grow: ({ isMet }) =>
+      isMet ? 'clocks increase from cause to effect' : 'not all clocks increase from cause to effect',
     points: ({ actual, required }) => `${actual} of ${required} points`,
   },
   example: {
     ...EXAMPLE_SOLUTION,
-    note: 'Cancel has the lower clock, but ship did not know of it. The parcel has left: keep ship, and offer the buyer a free return.',
+    note: 'Cancel has the lower clock, but ship did not know of it. The order has shipped: keep ship, and offer the buyer a free return.',
   },
 }
 
@@ -32,10 +33,10 @@ export const text = {
   again: (verb: string, nth: number) => `${['2nd', '3rd', '4th'][nth - 2]} ${verb}`,
   about: (order: number) =>
     `A shop gets four requests, all about one purchase (order no. ${order}). Time runs to the right.`,
-  timestampsIt: 'stamps a request',
+  timestampsIt: 'timestamps a request',
   appliesIt: 'applies it',
   rule: 'Both count as events. All counters begin at 0, and only what is drawn here counts.',
-  stamped: (node: string, request: string) => `${node} stamps ${request}.`,
+  stamped: (node: string, request: string) => `${node} timestamps ${request}.`,
   applied: (node: string, request: string) => `${node} applies ${request}.`,
   request: 'Request',
   clock: 'Lamport clock',
@@ -47,7 +48,7 @@ export const text = {
   note: 'Note',
   noteHint: 'Two requests conflict, and neither knew of the other. What should the shop do?',
   wrong: 'Wrong. It should be',
-  carried: 'Follows from an earlier slip, and has its point. It should be',
+  carried: 'Follows from an earlier mistake, so it still gets the point. It should be',
   relations: { concurrent: 'concurrent', ordered: 'ordered' },
 }
 export type TimestampsText = typeof text

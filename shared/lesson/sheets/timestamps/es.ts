@@ -2,11 +2,11 @@ import type { TimestampsText } from './en.ts'
 import { EXAMPLE_SOLUTION } from './schema.ts'
 
 export const text: TimestampsText = {
-  task: 'Da a cada una de las cuatro peticiones su reloj de Lamport y su vector. Luego marca los pares que son concurrentes.',
+  task: 'Da a cada una de las cuatro peticiones su marca de tiempo de Lamport y su vector. Luego marca los pares que son concurrentes.',
   prefillDescription: 'De tu ronda toma cuatro peticiones sobre un pedido, algunas concurrentes.',
   rubric: {
     minimum: 'Todos los relojes crecen de la causa al efecto.',
-    target: 'Todos los sellos y los pares están bien.',
+    target: 'Todas las marcas de tiempo y los pares están bien.',
     excellent: 'La nota dice qué debe hacer la tienda cuando dos peticiones en conflicto son concurrentes.',
   },
   criteria: {
@@ -27,10 +27,10 @@ export const text: TimestampsText = {
   again: (verb, nth) => `${nth}.º ${verb}`,
   about: order =>
     `Una tienda recibe cuatro peticiones, todas sobre una compra (pedido n.º ${order}). El tiempo avanza hacia la derecha.`,
-  timestampsIt: 'sella una petición',
+  timestampsIt: 'pone marca de tiempo a una petición',
   appliesIt: 'la aplica',
-  rule: 'Las dos cosas cuentan como sucesos. Todos los contadores empiezan en 0, y solo cuenta lo que está dibujado.',
-  stamped: (node, request) => `${node} sella ${request}.`,
+  rule: 'Las dos cosas cuentan como eventos. Todos los contadores empiezan en 0, y solo cuenta lo que está dibujado.',
+  stamped: (node, request) => `${node} pone marca de tiempo a ${request}.`,
   applied: (node, request) => `${node} aplica ${request}.`,
   request: 'Petición',
   clock: 'Reloj de Lamport',
@@ -40,8 +40,8 @@ export const text: TimestampsText = {
   concurrent: '¿Qué pares son concurrentes?',
   pair: (first, second) => `${first} y ${second}`,
   note: 'Nota',
-  noteHint: 'Dos peticiones chocan, y ninguna sabía de la otra. ¿Qué debe hacer la tienda?',
+  noteHint: 'Dos peticiones entran en conflicto, y ninguna sabía de la otra. ¿Qué debe hacer la tienda?',
   wrong: 'Mal. Lo correcto es',
-  carried: 'Arrastra un error anterior, y tiene su punto. Lo correcto es',
+  carried: 'Arrastra un error anterior, así que conserva el punto. Lo correcto es',
   relations: { concurrent: 'concurrente', ordered: 'ordenado' },
 }

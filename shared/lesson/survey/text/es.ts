@@ -5,18 +5,18 @@ export const surveyText: SurveyText = {
     question: 'A lleva un minuto sin saber nada de B. ¿Qué sabe A?',
     options: [
       'B se ha caído.',
-      'B está muerto o va lento.',
+      'B se ha caído o va lento.',
       'Solo que no ha llegado nada.',
-      'El enlace está cortado: un B muerto habría avisado.',
+      'Hay una partición: un B caído habría avisado.',
     ],
   },
   cap: {
     question: 'La red funciona. Según CAP, ¿a qué debe renunciar ahora una base de datos?',
     options: [
       'A algo de disponibilidad, si es consistente.',
-      'A nada: sin corte no hay que elegir.',
+      'A nada: no hay partición.',
       'A una de las tres, la que eligieron sus autores.',
-      'A nada, ni ahora ni en un corte, si es moderna.',
+      'A nada, ni ahora ni en una partición, si es moderna.',
     ],
   },
   copies: {
@@ -31,20 +31,20 @@ export const surveyText: SurveyText = {
   },
   lamport: {
     question: 'El evento x tiene reloj de Lamport 4, y el evento y tiene 7. ¿Qué se deduce?',
-    options: ['x causó y.', 'y no causó x.', 'x fue antes según el reloj de la pared.', 'Nada en absoluto.'],
+    options: ['x causó y.', 'y no causó x.', 'x fue antes en tiempo real.', 'Nada en absoluto.'],
   },
   stamps: {
     question:
       'Dos nodos escriben la misma clave. El almacén guarda la escritura con la marca de tiempo más tardía. ¿Qué puede pasar?',
     options: [
       'Nada malo: más tarde es más nuevo.',
-      'Nada malo, si los relojes se ajustan cada hora.',
+      'Nada malo, si los relojes se sincronizan cada hora.',
       'Se pierde la escritura más nueva.',
       'El almacén avisa del conflicto.',
     ],
   },
   payment: {
-    question: 'Pagas en una tienda en la web. La página dice «sin respuesta a tiempo». ¿Has pagado?',
+    question: 'Pagas en una tienda en la web. La página dice «tiempo de espera agotado». ¿Has pagado?',
     options: [
       'Quizá: solo el banco lo sabe.',
       'No, ha fallado.',
@@ -53,17 +53,17 @@ export const surveyText: SurveyText = {
     ],
   },
   lock: {
-    question: 'A tiene un cerrojo por 20 s. Justo antes de escribir se queda parado 45 s. ¿Qué protege el archivo?',
+    question: 'A tiene un cerrojo por 20 s. Justo antes de escribir queda en pausa 45 s. ¿Qué protege el archivo?',
     options: [
       'El cerrojo, porque solo un nodo lo tiene.',
       'A mira la hora antes de escribir.',
-      'A nota que está parado.',
-      'El servidor del archivo rechaza el número viejo de A.',
+      'A nota que está en pausa.',
+      'El servidor de archivos rechaza el token viejo de A.',
     ],
   },
   tail: {
     question:
-      'Cada uno de 100 servidores va lento una de cada 100 veces, cada cual en su momento. Una página necesita los 100. ¿Cuántas páginas van lentas?',
+      'Cada uno de 100 servidores va lento una de cada 100 veces, de forma independiente. Una página necesita los 100. ¿Cuántas páginas van lentas?',
     options: ['1 de cada 100.', 'Unas 63 de cada 100.', 'Todas.', 'Casi ninguna: 99 son rápidos.'],
   },
 }

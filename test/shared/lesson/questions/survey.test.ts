@@ -39,12 +39,12 @@ describe('survey', () => {
   test('the answer key points at the correct options', () => {
     expect(SURVEY_QUESTIONS.map((id, index) => surveyText[id].options[CORRECT_OPTIONS[index]!])).toEqual([
       'Only that nothing arrived.',
-      'Nothing: no cut, no choice.',
+      'Nothing: there is no partition.',
       'The number of reads that can be served.',
       'y did not cause x.',
       'The newer write is lost.',
       'Perhaps: only the bank can tell.',
-      'The file’s server refuses A’s old number.',
+      'The file server rejects A’s old token.',
       'About 63 in 100.',
     ])
   })

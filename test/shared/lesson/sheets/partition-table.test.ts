@@ -95,7 +95,7 @@ function isRowAccurate(state: ReplicaState, facts: readonly Fact[], nodes: reado
     [/^The client got no answer$/, () => outcomeOf(about) === 'expired'],
     [/^The client was still waiting$/, () => outcomeOf(about) === undefined],
     [
-      /^(.) had to write (\d+), but no disk took it$/,
+      /^(.) had to write (\d+), but no replica stored it$/,
       (who, value) => requestOf(value)?.node === who && !stored.map(valueIn).includes(value),
     ],
     [
@@ -128,7 +128,7 @@ function isRowAccurate(state: ReplicaState, facts: readonly Fact[], nodes: reado
         }),
     ],
     [
-      /^The cut had just ended$/,
+      /^The partition had just ended$/,
       () => factsOfKind(facts, 'fault-ended').some(({ type, atMs }) => type === 'partition' && atMs === state.atMs),
     ],
   ]

@@ -147,8 +147,8 @@ describe('termCsv', () => {
       "'Jan 2,1,Election,absent,,,,,,,,,,,",
     ])
     expect(lines('work', 'en').slice(2, 5)).toEqual([
-      'José Ñúñez,Homework 1,Election,marked,Excellent,10,,late,75,-4,20',
-      "Zoë Müller,After round 2,Replication or sharding?,marked,Not yet,0,'1/2,,,,",
+      'José Ñúñez,Homework 1,Election,graded,Excellent,10,,late,75,-4,20',
+      "Zoë Müller,After round 2,Replication or sharding?,graded,Not yet,0,'1/2,,,,",
       'Zoë Müller,Homework 1,Election,not handed in,,,,,,,',
     ])
   })

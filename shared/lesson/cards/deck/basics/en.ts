@@ -2,11 +2,12 @@ import type { DeckPartText } from '../../card.ts'
 
 export const english = {
   definition: {
-    idea: ['Each node can fail alone, and sees only a part.', 'Together they keep one promise.'],
-    speakerNotes: 'Nobody in the cluster knows how the cluster is. Each node knows what has reached it.',
+    idea: ['Nodes fail independently and see only a part.', 'Together they provide one service.'],
+    speakerNotes:
+      'No node knows the global state. Each node knows only its own state and the messages it has received.',
     question: 'One program with two threads on one laptop. Is it distributed?',
     answer:
-      'No. The threads share memory, and they die together. Two programs that only send messages, and can crash one by one, are a distributed system, even on one laptop.',
+      'No. The threads share memory, and they fail together. Two programs that only send messages, and can crash independently, are a distributed system, even on one laptop.',
     vote: { options: ['Yes: two things run at once', 'No', 'Only if the laptop has two cores'], correctOption: 1 },
     commonResponses: [
       {
@@ -20,21 +21,21 @@ export const english = {
     ],
     sources: { 'lamport-1978': 'opening section' },
     summary:
-      'Five nodes in fog, each in a small clearing. C has crashed and E is paused. Two packets are on their way, and a client waits at A.',
-    labels: { buy: 'buy a book', customer: 'customer', crashed: 'crashed', paused: 'paused' },
+      'Five nodes, each seeing only its own surroundings. C has crashed and E is paused. Two messages are in flight, and a client waits at A.',
+    labels: { buy: 'buy a book', customer: 'client', crashed: 'crashed', paused: 'paused' },
   },
   illusions: {
     idea: ['Fast memory, one clock, one order, no failure:', 'a network gives you none of them.'],
     speakerNotes:
-      'Think of a band that plays over bad telephone lines. Each player hears the others late, or not at all, and the song must go on.',
+      'A local program relies on all four. Over a network, messages are delayed, reordered or lost, clocks differ, and nodes fail independently.',
     question: 'A program reads x. Now x is on another machine. What can go wrong?',
     answer:
-      'The value can come late, be old when it comes, or never come. The network can delay or lose a message, and x can change while its value travels.',
+      'The value can arrive late, be stale when it arrives, or never arrive. The network can delay or lose a message, and x can change while its value travels.',
     vote: {
       options: [
-        'It can only come late',
-        'It can be late or old, but it comes',
-        'It can be late, old, or never come',
+        'It can only arrive late',
+        'It can be late or stale, but it arrives',
+        'It can be late, stale, or never arrive',
         'Nothing, if we use TCP',
       ],
       correctOption: 2,
@@ -42,14 +43,14 @@ export const english = {
     commonResponses: [
       { response: 'Our network is fast.', reply: 'Most of the time. A design must also survive the other times.' },
       {
-        response: 'TCP repairs that.',
+        response: 'TCP solves that.',
         reply:
-          'TCP repeats and sorts the bytes of one connection. It cannot tell you whether the other program did the work.',
+          'TCP retransmits and orders the bytes of one connection. It cannot tell you whether the other program did the work.',
       },
     ],
     sources: { 'waldo-1994': '', 'saltzer-1984': 'on TCP' },
     summary:
-      'Left: one machine holds node A and the value x. Right: A is alone in its machine, and asks through fog for x, which is on the machine of B.',
+      'Left: one machine holds node A and the value x. Right: A is alone in its machine, and requests x over the network from B’s machine.',
     labels: { one: 'One machine', two: 'Two machines', network: 'network' },
   },
 } satisfies DeckPartText

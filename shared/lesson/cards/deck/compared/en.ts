@@ -20,7 +20,7 @@ const table: CardTable = {
             'Linearizable if R+W>N and reads write back. No compare-and-set',
             'One value, chosen for ever: consensus',
             'One order of all commands: enough for compare-and-set',
-            'At most one leader a term. It serves under a lease',
+            'At most one leader per term. It serves under a lease',
             'One valid lease at a time. Its token stops old holders',
           ],
         },
@@ -38,9 +38,9 @@ const table: CardTable = {
         },
         {
           name: 'links',
-          cells: [[5, 'They may lose, delay, repeat and reorder messages, but not change or invent them']],
+          cells: [[5, 'They may lose, delay, duplicate and reorder messages, but not change or invent them']],
         },
-        { name: 'nodes', cells: [[5, 'They may pause, crash and come back, but not lie, and not lose their disk']] },
+        { name: 'nodes', cells: [[5, 'They may pause, crash and restart, but not lie, and not lose their disk']] },
         {
           name: 'on disk',
           cells: ['Value, version', 'Promised, accepted', 'Term, vote, log', 'Term, vote', 'Grant, highest token'],
@@ -48,7 +48,7 @@ const table: CardTable = {
       ],
     },
     {
-      name: 'Progress needs',
+      name: 'Liveness needs',
       rows: [
         {
           cells: [
@@ -71,7 +71,7 @@ const table: CardTable = {
             'One decision that must stand',
             'Changes that depend on what came before',
             'One coordinator that can be replaced',
-            'One worker on an outside resource',
+            'One worker on an external resource',
           ],
         },
       ],
@@ -83,23 +83,23 @@ export const english = {
   compared: {
     idea: ['Quorums are safe without clocks.', 'Leases are not.'],
     speakerNotes:
-      'Safety: nothing wrong happens. Progress: things get done. The left three are safe because quorums share a node (the store: R + W > N, and readers write back). A lease trusts clocks, so as not to ask each time.',
+      'Safety: nothing wrong happens. Liveness: requests eventually complete. The left three are safe because quorums share a node (the store: R + W > N, and readers write back). A lease trusts clocks, to avoid a round trip.',
     question: 'Each message now takes a minute. Which of the five become unsafe?',
     answer:
-      'None. They get slow, or stop: timeouts keep interrupting proposers and leaders, and a lease is over before it arrives.',
+      'None. They get slow, or stop: timeouts keep interrupting proposers and leaders, and a lease expires before it arrives.',
     vote: { options: ['None', 'Election and lease', 'Paxos and the log', 'All five'], correctOption: 0 },
     commonResponses: [
       {
         response: 'With good clocks a lease is enough.',
         reply:
-          'The holder can pause after its last look at the clock. Only the file can stop that write, by its token.',
+          'The holder can pause after its last clock check. Only the file server can reject that write, by its fencing token.',
       },
       {
         response: 'Read, then write: that is compare-and-set.',
         reply: 'Two can read the same value, and both write. To let only one win is consensus.',
       },
       {
-        response: 'Raft needs no lease. Why has our election one?',
+        response: 'Raft needs no lease. Why does our election have one?',
         reply: 'Its leader answers alone. In our log even a read is an entry, and waits for a majority.',
       },
     ],

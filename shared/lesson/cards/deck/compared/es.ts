@@ -20,8 +20,8 @@ const table: CardTable = {
             'Linealizable si R+W>N y leer reescribe. Sin compare-and-set',
             'Un valor, elegido para siempre: consenso',
             'Un solo orden de comandos: basta para compare-and-set',
-            'A lo sumo un líder por mandato. Atiende con un permiso',
-            'Un solo permiso válido. Su número frena al titular viejo',
+            'A lo sumo un líder por mandato. Atiende con concesión',
+            'Una sola concesión válida. Su token frena al titular viejo',
           ],
         },
       ],
@@ -33,12 +33,12 @@ const table: CardTable = {
           name: 'relojes',
           cells: [
             [3, 'Nada: un reloj que va mal solo cuesta tiempo'],
-            [2, 'Un permiso: deriva acotada y sin saltos.\nMandatos y números de barrera: nada'],
+            [2, 'Una concesión: deriva acotada y sin saltos.\nMandatos y tokens de fencing: nada'],
           ],
         },
         {
           name: 'enlaces',
-          cells: [[5, 'Pueden perder, retrasar, repetir y desordenar mensajes, pero no cambiarlos ni inventarlos']],
+          cells: [[5, 'Pueden perder, retrasar, duplicar y desordenar mensajes, pero no cambiarlos ni inventarlos']],
         },
         { name: 'nodos', cells: [[5, 'Pueden detenerse, caer y volver, pero no mentir ni perder su disco']] },
         {
@@ -48,7 +48,7 @@ const table: CardTable = {
             'Promesa, aceptado',
             'Mandato, voto, registro',
             'Mandato, voto',
-            'Titular, mayor número',
+            'Titular, mayor token',
           ],
         },
       ],
@@ -87,24 +87,25 @@ const table: CardTable = {
 
 export const spanish: typeof english = {
   compared: {
-    idea: ['Un quórum es seguro sin relojes.', 'Un permiso, no.'],
+    idea: ['Un quórum es seguro sin relojes.', 'Una concesión, no.'],
     speakerNotes:
-      'Seguridad: nada sale mal. Progreso: algo se hace. Los tres primeros son seguros porque los quórums se tocan (el almacén: R + W > N, y quien lee reescribe). Un permiso se fía del reloj para no preguntar cada vez.',
+      'Seguridad: nada sale mal. Vivacidad: todo acaba. Los tres primeros son seguros porque los quórums se solapan (el almacén: R + W > N, y quien lee reescribe). Una concesión se fía del reloj para no preguntar cada vez.',
     question: 'Cada mensaje tarda ahora un minuto. ¿Cuáles dejan de ser seguros?',
     answer:
-      'Ninguno. Van lentos o se paran: las esperas vencidas interrumpen a proponentes y líderes, y un permiso caduca antes de llegar.',
-    vote: { options: ['Ninguno', 'La elección y el permiso', 'Paxos y el registro', 'Los cinco'], correctOption: 0 },
+      'Ninguno. Van lentos o se paran: los tiempos de espera interrumpen a proponentes y líderes, y una concesión caduca antes de llegar.',
+    vote: { options: ['Ninguno', 'La elección y la concesión', 'Paxos y el registro', 'Los cinco'], correctOption: 0 },
     commonResponses: [
       {
-        response: 'Con buenos relojes basta un permiso.',
-        reply: 'El titular puede detenerse tras mirar el reloj. Solo el archivo frena esa escritura, por su número.',
+        response: 'Con buenos relojes basta una concesión.',
+        reply:
+          'El titular puede detenerse tras mirar el reloj. Solo el servidor de archivos rechaza esa escritura, por su token.',
       },
       {
         response: 'Leer y luego escribir ya es compare-and-set.',
         reply: 'Dos pueden leer lo mismo y escribir ambos. Que gane solo uno es consenso.',
       },
       {
-        response: 'Raft no necesita permiso. ¿Por qué nuestra elección sí?',
+        response: 'Raft no necesita concesión. ¿Por qué nuestra elección sí?',
         reply: 'Su líder responde solo. En nuestro registro hasta leer es una entrada, y espera a una mayoría.',
       },
     ],
@@ -116,13 +117,13 @@ export const spanish: typeof english = {
       'burrows-2006': '',
     },
     summary:
-      'Cinco misiones encabezan las columnas de una tabla. Con promesas, las dos fases del quórum se vuelven Paxos. Muchas decisiones en orden son un registro. La elección da su líder al registro, y un permiso deja que un líder responda solo. Un registro puede guardar el cerrojo que da los permisos; el nuestro es un solo nodo.',
+      'Cinco misiones encabezan las columnas de una tabla. Con promesas, las dos fases del quórum se vuelven Paxos. Muchas decisiones en orden son un registro. La elección da su líder al registro, y una concesión deja que un líder responda solo. Un registro puede guardar el cerrojo que da las concesiones; el nuestro es un solo nodo.',
     labels: {
       ...missions,
       storeIs: 'ABD, no Dynamo',
       paxosIs: 'de un solo decreto',
       logIs: 'el de Raft',
-      electionIs: 'de Raft, con permiso',
+      electionIs: 'Raft, con concesión',
       leaseIs: 'como en Chubby',
       promises: 'añade promesas',
       many: 'muchos, en orden',

@@ -2,42 +2,47 @@ import type { english } from './en.ts'
 
 export const spanish: typeof english = {
   ladder: {
-    idea: ['Unir, permiso o acuerdo: cada paso cuesta más.', 'Toma el más bajo que cumpla tu promesa.'],
+    idea: ['Fusión, concesión, consenso: el coste sube.', 'Usa lo más barato que mantenga tu invariante.'],
     speakerNotes:
-      'Une cuando cualquier orden de los cambios dé un buen resultado. Usa un permiso cuando el trabajo deba hacerlo un solo nodo cada vez. Acuerda cuando dos respuestas romperían una promesa para siempre.',
+      'Fusiona cuando cualquier orden de los cambios dé un buen resultado. Usa una concesión cuando deba trabajar un solo nodo cada vez. Usa consenso cuando dos respuestas distintas violarían un invariante para siempre.',
     question: 'Una tarea nocturna, un nombre único, los «me gusta». ¿Qué paso usas?',
     answer:
-      'La tarea: permiso, con número de barrera si dos ejecuciones harían daño. El nombre: acuerdo. Los «me gusta»: unir.',
+      'La tarea: concesión, con token de fencing si dos ejecuciones harían daño. El nombre: consenso. Los «me gusta»: fusión.',
     vote: {
-      options: ['Acuerdo, permiso, unir', 'Permiso, unir, acuerdo', 'Permiso, acuerdo, unir', 'Acuerdo para los tres'],
+      options: [
+        'Consenso, concesión, fusión',
+        'Concesión, fusión, consenso',
+        'Concesión, consenso, fusión',
+        'Consenso para los tres',
+      ],
       correctOption: 2,
     },
     commonResponses: [
       {
-        response: 'Acordemos todo, por si acaso.',
+        response: 'Usemos consenso para todo, por si acaso.',
         reply: 'Entonces cada escritura espera a una mayoría, y el lado que no la tiene se para.',
       },
       {
-        response: 'No acordemos nunca, es lento.',
-        reply: 'Entonces dos personas reciben el mismo nombre, y ninguna unión lo repara sin quitárselo a una.',
+        response: 'No usemos nunca consenso, es lento.',
+        reply: 'Entonces dos personas reciben el mismo nombre, y ninguna fusión lo repara sin quitárselo a una.',
       },
     ],
     sources: { 'bailis-2014b': '' },
     summary:
-      'Tres escalones. Unir: dos nodos intercambian sus novedades. Permiso: un nodo con un anillo que se agota. Acuerdo: cinco nodos, tres de ellos sobre una barra. Bajo cada escalón la espera es más larga.',
-    labels: { merge: 'Unir', lease: 'Permiso', agree: 'Acuerdo', majority: '3 de 5' },
+      'Tres escalones. Fusión: dos nodos intercambian sus cambios. Concesión: un nodo con un anillo que se agota. Consenso: cinco nodos, tres de ellos sobre una barra. Bajo cada escalón la espera es más larga.',
+    labels: { merge: 'Fusión', lease: 'Concesión', agree: 'Consenso', majority: '3 de 5' },
   },
   quorum: {
-    idea: ['Cada lectura y escritura comparten una copia.', 'Esa copia sabe la última escritura acabada.'],
+    idea: ['Lectura y escritura comparten una réplica.', 'Esa réplica tiene la última escritura completa.'],
     speakerNotes:
-      'Con N copias, una lectura pregunta a R y una escritura espera a W. Los grupos siempre se tocan si R + W es mayor que N.',
-    question: 'Cinco copias. Una escritura espera a 4. ¿Cuántas hay que leer?',
-    answer: '2. Con R + W > N cada lectura toca la última escritura acabada, y 2 + 4 > 5.',
+      'Con N réplicas, una lectura pregunta a R y una escritura espera a W. Los quórums siempre se solapan si R + W es mayor que N.',
+    question: 'Cinco réplicas. Una escritura espera a 4. ¿Cuántas hay que leer?',
+    answer: '2. Con R + W > N cada lectura ve la última escritura completada, y 2 + 4 > 5.',
     vote: { options: ['Al menos 1', 'Al menos 2', 'Al menos 3', 'Al menos 4'], correctOption: 1 },
     commonResponses: [
       {
         response: 'Un quórum es una mayoría.',
-        reply: 'A menudo, porque 3 y 3 tratan igual a las dos. 2 y 4 también se tocan.',
+        reply: 'A menudo, porque 3 y 3 tratan igual lecturas y escrituras. Pero 2 y 4 también se solapan.',
       },
       {
         response: 'Entonces toda lectura es correcta.',
@@ -47,68 +52,69 @@ export const spanish: typeof english = {
     ],
     sources: { 'gifford-1979': '', 'attiya-1995': 'reescribir' },
     summary:
-      'Cinco nodos en fila. Una barra, escribir, está bajo cuatro de ellos. Otra barra, leer, espera junto a la fila, y su longitud está abierta.',
-    labels: { copies: 'N = 5 copias', write: 'escribir: W = 4', read: 'leer: R = ?' },
+      'Cinco nodos en fila. Una barra, escribir, está bajo cuatro de ellos. Otra barra, leer, espera junto a la fila, y su longitud es desconocida.',
+    labels: { copies: 'N = 5 réplicas', write: 'escribir: W = 4', read: 'leer: R = ?' },
   },
   lease: {
-    idea: ['Un permiso se acaba solo.', 'Nadie tiene que alcanzar a quien lo tiene.'],
+    idea: ['Una concesión es un cerrojo que caduca.', 'No hace falta contactar con su titular.'],
     speakerNotes:
-      'Quien lo tiene cuenta desde que lo pidió. Quien lo da cuenta desde que lo dio. Así quien lo tiene para primero. Un semáforo en verde también es un permiso.',
-    question: 'Quien lo tiene está aislado. ¿Cuándo puede otro tomar el cerrojo?',
+      'El titular cuenta desde que envió la petición. El servicio de cerrojos cuenta desde que la concedió. Así el titular se detiene primero.',
+    question: 'El titular está aislado. ¿Cuándo puede otro tomar el cerrojo?',
     answer:
-      'Cuando el permiso acaba según el reloj de quien lo dio, y un poco después: los dos relojes pueden ir a distinto ritmo.',
+      'Cuando la concesión caduca según el reloj del servicio de cerrojos, y un poco después: los dos relojes pueden ir a distinto ritmo.',
     vote: {
       options: [
         'Enseguida',
-        'Justo cuando acaba el permiso',
-        'Un poco después de que acabe el permiso',
-        'Solo cuando lo devuelva',
+        'Justo cuando caduca la concesión',
+        'Un poco después de que caduque',
+        'Solo cuando el titular lo libere',
       ],
       correctOption: 2,
     },
     commonResponses: [
-      { response: 'Dile que pare.', reply: 'Está aislado y no oye nada.' },
+      { response: 'Dile que pare.', reply: 'Está aislado y el mensaje no le llega.' },
       {
-        response: 'Que mire su permiso y luego escriba.',
-        reply: 'Puede detenerse entre las dos cosas. De eso trata la tarjeta de los números de barrera.',
+        response: 'Que compruebe su concesión y luego escriba.',
+        reply: 'Puede detenerse entre las dos cosas. De eso trata la tarjeta de los tokens de fencing.',
       },
     ],
     sources: { 'gray-1989': '' },
     summary:
-      'El líder A, al que le queda un tercio de su permiso, está solo dentro de un corte cerrado. Fuera hay cuatro nodos y un cliente que pregunta: ¿quién tiene el cerrojo?',
-    labels: { left: '1/3 del permiso', who: '¿Quién tiene el cerrojo?' },
+      'El líder A, al que le queda un tercio de su concesión, está aislado por una partición. Al otro lado hay cuatro nodos y un cliente que pregunta: ¿quién tiene el cerrojo?',
+    labels: { left: '1/3 de concesión', who: '¿Quién tiene el cerrojo?' },
   },
   fencing: {
-    idea: ['Cada permiso nuevo tiene un número mayor.', 'El almacén rechaza los menores que el ya visto.'],
-    speakerNotes: 'Quien tuvo el permiso puede no saber que ya no lo tiene. Así que debe saberlo el almacén.',
+    idea: ['Cada concesión lleva un token de fencing mayor.', 'El almacén rechaza los menores que el ya visto.'],
+    speakerNotes:
+      'El titular anterior puede no saber que su concesión caducó, así que el almacén debe comprobar el token.',
     question: 'B tiene el 34, pero aún no lo ha usado. ¿Se acepta la escritura de A?',
     answer:
       'Sí, porque el almacén no ha visto el 34. No hace daño si B muestra su 34 al leer: B ve entonces la escritura de A, y desde ahí el 33 se rechaza.',
-    vote: { options: ['Sí', 'No: 33 es menor que 34', 'No: el permiso de A se acabó'], correctOption: 0 },
+    vote: { options: ['Sí', 'No: 33 es menor que 34', 'No: la concesión de A caducó'], correctOption: 0 },
     commonResponses: [
       {
-        response: 'El servidor de cerrojos puede rechazar a A.',
+        response: 'El servicio de cerrojos puede rechazar a A.',
         reply: 'La escritura de A no va allí, solo al almacén.',
       },
-      { response: 'A puede mirar su permiso otra vez.', reply: 'Y detenerse después de mirarlo.' },
+      { response: 'A puede comprobar su concesión otra vez.', reply: 'Y detenerse después de comprobarla.' },
     ],
     sources: { 'kleppmann-2016': '', 'burrows-2006': 'allí se llama sequencer' },
     summary:
-      'Tres líneas de tiempo: A, B y el almacén. A recibe el permiso 33 y se detiene. B recibe el permiso 34. A despierta, y su escritura con el 33 va camino del almacén.',
+      'Tres líneas de tiempo: A, B y el almacén. A recibe la concesión 33 y se detiene. B recibe la concesión 34. A se reanuda, y su escritura con el 33 va camino del almacén.',
     labels: {
-      first: 'permiso 33',
-      second: 'permiso 34',
-      paused: 'A se detiene',
+      first: 'token 33',
+      second: 'token 34',
+      paused: 'A en pausa',
       write: 'escribe, 33',
       store: 'almacén',
     },
   },
   idempotency: {
-    idea: ['Si hacerlo dos veces es como hacerlo una,', 'puedes reintentar sin miedo.'],
+    idea: ['Si hacerlo dos veces es como hacerlo una,', 'es idempotente, y puedes reintentar.'],
     speakerNotes: 'Sin respuesta no quiere decir «no hecho». Así que decide pronto qué peticiones se pueden repetir.',
     question: '«Pon el precio a 20» o «suma 20»: ¿cuál puedes enviar dos veces?',
     answer:
-      '«Pon», si nadie más lo cambia entre medias. «Suma» necesita una clave, y el banco anota cada clave una vez.',
+      '«Pon», si nadie más lo cambia entre medias. «Suma» necesita una clave de idempotencia, y el banco aplica cada clave una vez.',
     vote: { options: ['«Pon el precio a 20»', '«Suma 20»', 'Los dos', 'Ninguno'], correctOption: 0 },
     commonResponses: [
       {
@@ -116,8 +122,8 @@ export const spanish: typeof english = {
         reply: 'Puede que la respuesta se perdiera, y el dinero ya no esté.',
       },
       {
-        response: 'Un intento nuevo lleva una clave nueva.',
-        reply: 'Entonces el banco anota los dos. La clave es de la compra, no del intento.',
+        response: 'Un reintento lleva una clave nueva.',
+        reply: 'Entonces el banco cobra dos veces. La clave es de la compra, no del intento.',
       },
     ],
     sources: { 'rfc-9110': 'sección 9.2.2' },
@@ -126,10 +132,10 @@ export const spanish: typeof english = {
     labels: { till: 'caja', bank: 'banco', pay: 'pagar 20', order: 'pagar 20, clave k7', lost: 'respuesta perdida' },
   },
   backpressure: {
-    idea: ['El trabajo que llega tarde no ayuda a nadie.', 'Di «ocupado» pronto, para que envíen menos.'],
+    idea: ['Con sobrecarga, limita la cola: descarta carga', 'o frena a los emisores con contrapresión.'],
     speakerNotes:
       'Rechazar trabajo es descarte de carga. Hacer que quien envía frene es contrapresión. Necesitas las dos cosas.',
-    question: 'Una petición tarda 3 s. Los clientes se van a los 30 s. ¿Cuánta cola?',
+    question: 'Una petición tarda 3 s. El cliente espera 30 s. ¿Cuánta cola?',
     answer:
       'Diez como mucho, contando al que está siendo atendido: el undécimo acabaría a los 33 s. Mejor menos, porque los mensajes también tardan.',
     vote: {
@@ -139,21 +145,22 @@ export const spanish: typeof english = {
     commonResponses: [
       {
         response: 'Con una cola más larga no se pierde a nadie.',
-        reply: 'Se pierden más tarde, tras trabajar para otros que ya se habían ido.',
+        reply: 'Se pierden más tarde, tras trabajar para otros que ya habían agotado su tiempo de espera.',
       },
       { response: 'Añade máquinas.', reply: 'Sí, ¿y hasta que arranquen? Una cola crece en segundos.' },
     ],
     sources: { 'beyer-2016': 'capítulos 21 y 22' },
     summary:
-      'Una cola de clientes ante el nodo A. Cada uno muestra los segundos hasta que se va, menos cuanto más adelante. Llega uno nuevo con 30 segundos.',
-    labels: { left: 'Segundos hasta que el cliente se va', each: '3 s cada uno', arrives: 'nuevo' },
+      'Una cola de clientes ante el nodo A. Cada uno muestra los segundos que le quedan de espera, menos cuanto más adelante. Llega uno nuevo con 30 segundos.',
+    labels: { left: 'Segundos de espera que le quedan', each: '3 s cada uno', arrives: 'nuevo' },
   },
   'circuit-breaker': {
     idea: ['Tras muchos fallos, deja de llamar un rato.', 'Luego deja pasar una llamada de prueba.'],
     speakerNotes:
-      'Ayuda a los dos lados. Tus clientes no esperan en vano, y el servicio enfermo tiene tiempo de recuperarse.',
+      'Ayuda a los dos lados. Tus clientes no esperan en vano, y el servicio que falla tiene tiempo de recuperarse.',
     question: 'Has dejado de llamar. ¿Qué reciben ahora tus clientes?',
-    answer: 'Algo al instante: un valor más antiguo, la página sin esa parte, o «ahora no». Elígelo antes del fallo.',
+    answer:
+      'Una alternativa inmediata: un valor obsoleto, la página sin esa parte, o un error. Elígela antes del fallo.',
     vote: null,
     commonResponses: [
       {

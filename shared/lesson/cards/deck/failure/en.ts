@@ -2,8 +2,8 @@ import type { DeckPartText } from '../../card.ts'
 
 export const english = {
   silence: {
-    idea: ['A silent node is dead, or slow,', 'or its messages do not arrive.'],
-    speakerNotes: 'From where you stand, all three look the same.',
+    idea: ['A silent node has crashed, or is slow,', 'or its messages do not arrive.'],
+    speakerNotes: 'Another node cannot distinguish these three cases.',
     question: 'You call a friend. No answer. What do you know for sure?',
     answer:
       'Only that no answer has reached you so far. A lost call, a busy friend and a lost answer all look the same from here.',
@@ -20,38 +20,41 @@ export const english = {
       { response: 'Call again.', reply: 'Good, but more silence has the same three causes.' },
       {
         response: 'Ask somebody else to call.',
-        reply: 'Better. If the other one gets an answer, your friend lives. If not, you still do not know.',
+        reply: 'Better. If the other one gets an answer, your friend is there. If not, you still do not know.',
       },
     ],
     sources: { 'fischer-1985': '', 'chandra-1996': '', 'das-2002': 'on asking others' },
     summary:
-      'Three rows. In each, A waits before fog. Behind the fog B has crashed, or is paused, or is whole behind a cut.',
-    labels: { waits: 'A waits', behind: 'Behind the fog', dead: 'dead', slow: 'slow', cut: 'cut off' },
+      'Three rows. In each, A waits and cannot see B. B has crashed, or is paused, or is running on the other side of a partition.',
+    labels: { waits: 'A waits', behind: 'Hidden from A', dead: 'crashed', slow: 'slow', cut: 'partitioned' },
   },
   'slow-or-dead': {
-    idea: ['Wait too short, and you suspect the living.', 'Wait too long, and you trust the dead.'],
+    idea: ['A short timeout suspects healthy nodes.', 'A long timeout detects crashes late.'],
     speakerNotes: 'No timeout avoids both errors. Choose the error that costs you less.',
-    question: 'Beats come every 6 s, one took 14 s. How long do you wait?',
+    question: 'Heartbeats come every 6 s; one took 14 s. Which timeout?',
     answer:
-      'More than 14 s, for example 18 s. A false alarm that costs much asks for more; a dead node that costs much asks for less.',
+      'More than 14 s, for example 18 s. Raise the timeout if false suspicions are costly; lower it if an undetected crash is.',
     vote: { options: ['7 s', '12 s', '18 s', '5 min'], correctOption: 2 },
     commonResponses: [
       {
         response: 'Then find the right number.',
-        reply: 'It changes with the network, so measure the gaps and follow them.',
+        reply: 'It changes with the network, so measure the intervals and adapt the timeout.',
       },
-      { response: 'Suspected means dead.', reply: 'It is a belief, so your node must be able to take it back.' },
+      {
+        response: 'Suspected means dead.',
+        reply: 'A suspicion can be wrong, so your node must be able to withdraw it.',
+      },
     ],
     sources: { 'chen-2002': '' },
     summary:
-      'A line of time with four heartbeats, 6, 14 and 6 seconds apart. Then fog, and in it two marks: a short timeout and a long one.',
+      'A timeline with four heartbeats, 6, 14 and 6 seconds apart. In the unknown future are two marks: a short timeout and a long one.',
     labels: { heard: 'Heartbeats from B', short: 'short timeout', long: 'long timeout', time: 'time' },
   },
   failures: {
-    idea: ['Name a failure by what the others see:', 'silence, gaps, late answers, or wrong answers.'],
+    idea: ['Classify a failure by what other nodes see:', 'silence, gaps, late answers, or wrong answers.'],
     speakerNotes:
       'The four names are crash, omission, timing and Byzantine failure. The name says nothing about the cause.',
-    question: 'A node stands still for 45 s, then goes on. Which kind is it?',
+    question: 'A node pauses for 45 s, then resumes. Which kind is it?',
     answer: 'Timing: its answers come, but too late. While the pause lasts, the others cannot tell it from a crash.',
     vote: { options: ['Crash', 'Omission', 'Timing', 'Byzantine'], correctOption: 2 },
     commonResponses: [
@@ -59,7 +62,7 @@ export const english = {
       {
         response: 'Our nodes never lie.',
         reply:
-          'A message that was damaged on its way looks like a lie. A checksum finds nearly all of these, and then they are only lost.',
+          'A message that was corrupted in transit looks like a lie. A checksum detects nearly all of these, which turns them into omissions.',
       },
     ],
     sources: { 'cristian-1991': '', 'lamport-1982': '' },

@@ -2,11 +2,11 @@ import type { english } from './en.ts'
 
 export const spanish: typeof english = {
   silence: {
-    idea: ['Un nodo callado está muerto, o va lento,', 'o sus mensajes no llegan.'],
-    speakerNotes: 'Desde donde estás, los tres casos se ven igual.',
+    idea: ['Un nodo que calla se ha caído, o va lento,', 'o sus mensajes no llegan.'],
+    speakerNotes: 'Otro nodo no puede distinguir los tres casos.',
     question: 'Llamas a una amiga. No contesta. ¿Qué sabes con certeza?',
     answer:
-      'Solo que hasta ahora no te ha llegado ninguna respuesta. Una llamada perdida, un amigo ocupado y una respuesta perdida se ven igual desde aquí.',
+      'Solo que hasta ahora no te ha llegado ninguna respuesta. Una llamada perdida, una amiga ocupada y una respuesta perdida se ven igual desde aquí.',
     vote: {
       options: [
         'El teléfono está apagado',
@@ -20,31 +20,38 @@ export const spanish: typeof english = {
       { response: 'Vuelve a llamar.', reply: 'Bien, pero más silencio tiene las mismas tres causas.' },
       {
         response: 'Pide a otro que llame.',
-        reply: 'Mejor. Si al otro le contesta, tu amiga vive. Si no, sigues sin saberlo.',
+        reply: 'Mejor. Si al otro le contesta, tu amiga está ahí. Si no, sigues sin saberlo.',
       },
     ],
     sources: { 'fischer-1985': '', 'chandra-1996': '', 'das-2002': 'sobre preguntar a otros' },
     summary:
-      'Tres filas. En cada una, A espera ante la niebla. Tras ella B se ha caído, o está en pausa, o está entero tras un corte.',
-    labels: { waits: 'A espera', behind: 'Tras la niebla', dead: 'muerto', slow: 'lento', cut: 'aislado' },
+      'Tres filas. En cada una, A espera sin ver a B. B se ha caído, o está en pausa, o funciona al otro lado de una partición.',
+    labels: { waits: 'A espera', behind: 'Oculto para A', dead: 'caído', slow: 'lento', cut: 'aislado' },
   },
   'slow-or-dead': {
-    idea: ['Si esperas poco, sospechas de los vivos.', 'Si esperas mucho, confías en los muertos.'],
-    speakerNotes: 'Ninguna espera evita los dos errores. Elige el que te cueste menos.',
+    idea: ['Esperar poco hace sospechar de nodos sanos.', 'Esperar mucho detecta tarde las caídas.'],
+    speakerNotes: 'Ningún tiempo de espera evita los dos errores. Elige el que te cueste menos.',
     question: 'Hay un latido cada 6 s, y uno tardó 14 s. ¿Cuánto esperas?',
-    answer: 'Más de 14 s, por ejemplo 18 s. Una falsa alarma cara pide más; un nodo muerto que sale caro pide menos.',
+    answer:
+      'Más de 14 s, por ejemplo 18 s. Sube el tiempo de espera si una sospecha falsa sale cara; bájalo si sale cara una caída sin detectar.',
     vote: { options: ['7 s', '12 s', '18 s', '5 min'], correctOption: 2 },
     commonResponses: [
-      { response: 'Pues busca el número correcto.', reply: 'Cambia con la red, así que mide los huecos y síguelos.' },
-      { response: 'Sospechoso quiere decir muerto.', reply: 'Es una creencia, así que tu nodo debe poder retirarla.' },
+      {
+        response: 'Pues busca el número correcto.',
+        reply: 'Cambia con la red, así que mide los intervalos y adapta el tiempo de espera.',
+      },
+      {
+        response: 'Sospechoso quiere decir muerto.',
+        reply: 'Una sospecha puede ser falsa, así que tu nodo debe poder retirarla.',
+      },
     ],
     sources: { 'chen-2002': '' },
     summary:
-      'Una línea de tiempo con cuatro latidos, separados por 6, 14 y 6 segundos. Luego niebla, y en ella dos marcas: una espera corta y una larga.',
+      'Una línea de tiempo con cuatro latidos, separados por 6, 14 y 6 segundos. En el futuro, aún desconocido, hay dos marcas: un tiempo de espera corto y uno largo.',
     labels: { heard: 'Latidos de B', short: 'espera corta', long: 'espera larga', time: 'tiempo' },
   },
   failures: {
-    idea: ['Nombra un fallo por lo que ven los demás:', 'silencio, huecos, retrasos o respuestas falsas.'],
+    idea: ['Clasifica un fallo por lo que ven los demás:', 'silencio, huecos, retrasos o respuestas falsas.'],
     speakerNotes:
       'Los cuatro nombres son fallo por caída, por omisión, de tiempo y bizantino. El nombre no dice nada de la causa.',
     question: 'Un nodo se detiene 45 s y luego sigue. ¿Qué clase de fallo es?',
@@ -59,7 +66,7 @@ export const spanish: typeof english = {
       {
         response: 'Nuestros nodos nunca mienten.',
         reply:
-          'Un mensaje dañado por el camino parece una mentira. Una suma de control los descubre casi todos, y entonces solo se pierden.',
+          'Un mensaje dañado por el camino parece una mentira. Una suma de control detecta casi todos, y los convierte en omisiones.',
       },
     ],
     sources: { 'cristian-1991': '', 'lamport-1982': '' },

@@ -2,12 +2,12 @@ import type { DeckPartText } from '../../card.ts'
 
 export const english = {
   truetime: {
-    idea: ['A clock that knows its greatest error', 'can wait until the doubt is over.'],
+    idea: ['A clock that knows its maximum error', 'can wait out its uncertainty.'],
     speakerNotes:
-      'Three questions for a seller of “exact order, worldwide, in 5 ms”: whose clock, which majority, and what happens in a cut? Light in a glass fibre needs at least 57 ms from Paris to New York and back.',
-    question: 'Your clock is wrong by 4 ms at most. When is 12:00 surely past?',
+      'Three questions for a vendor of “exact order, worldwide, in 5 ms”: whose clock, which majority, and what happens in a partition? Light in optical fibre needs at least 57 ms from Paris to New York and back.',
+    question: 'Your clock is wrong by 4 ms at most. When is 12:00 certainly past?',
     answer:
-      'When it shows more than 4 ms after 12:00. Spanner stamps a write with the latest time that it can be now, so it waits about twice the error before it answers.',
+      'When it shows more than 4 ms after 12:00. Spanner timestamps a write with the latest possible current time, so it waits about twice the error before it answers.',
     vote: {
       options: [
         'When it shows 12:00',
@@ -18,18 +18,19 @@ export const english = {
       correctOption: 1,
     },
     commonResponses: [
-      { response: 'Atomic clocks solve it.', reply: 'They make the doubt small. The waiting does the rest.' },
+      { response: 'Atomic clocks solve it.', reply: 'They make the uncertainty small. Commit wait does the rest.' },
       {
         response: 'So Spanner beats CAP.',
-        reply: 'No, in a cut the side without a majority cannot write. Google’s own network makes cuts rare.',
+        reply:
+          'No, in a partition the side without a majority cannot write. Google’s own network makes partitions rare.',
       },
     ],
     sources: { 'corbett-2012': 'sections 3 and 4', 'brewer-2017': '' },
     summary:
-      'Two lines of time. On each, the events x and y are bars from their earliest to their latest time. On the first the bars overlap, and their order is in doubt. On the second there is a gap, and x came first.',
+      'Two timelines. On each, the events x and y are bars from their earliest to their latest time. On the first the bars overlap, and their order is uncertain. On the second there is a gap, and x came first.',
     labels: {
       overlap: 'They overlap',
-      doubt: 'the order is in doubt',
+      doubt: 'the order is uncertain',
       gap: 'A gap',
       sure: 'x came first',
       earliest: 'earliest',
@@ -39,29 +40,30 @@ export const english = {
   },
   crdt: {
     idea: ['Choose data that can be merged in any order,', 'with the same result for everybody.'],
-    speakerNotes: 'Nobody waits for anybody. The price is paid in the design of the data.',
+    speakerNotes: 'No replica waits for another. The cost is in the design of the data type.',
     question: 'Only one list has milk. Was it removed here, or added there?',
     answer:
-      'The two lists alone cannot tell. Each added item needs a name of its own, and each side must remember which names it has known.',
+      'The two lists alone cannot tell. Each added item needs a unique id, and each side must remember which ids it has seen.',
     vote: { options: ['A added it', 'B removed it', 'The two lists cannot tell'], correctOption: 2 },
     commonResponses: [
       { response: 'Figma works like that.', reply: 'It borrows ideas from CRDTs, but one server decides the order.' },
       {
         response: 'Then we never need a majority.',
-        reply: 'A merge alone cannot keep “only one” or “never below zero”.',
+        reply: 'A merge alone cannot keep invariants such as “only one” or “never below zero”.',
       },
     ],
     sources: { 'shapiro-2011': '', 'wallace-2019': '', 'bailis-2014b': '' },
-    summary: 'A cut between A and B, each with a shopping list. A has milk, eggs and bread. B has eggs and bread.',
+    summary:
+      'A partition between A and B, each with a shopping list. A has milk, eggs and bread. B has eggs and bread.',
     labels: { list: 'Shopping list', milk: 'milk', eggs: 'eggs', bread: 'bread' },
   },
   kafka: {
-    idea: ['A message can come twice.', 'Its effect can still count once.'],
+    idea: ['A message can be delivered twice.', 'It can still take effect exactly once.'],
     speakerNotes:
-      'There is no magic here. Each message has a number. A message whose number was seen before is dropped. Messages that belong together are written together, or not at all.',
-    question: 'A Kafka program mails each buyer. Can a buyer get two mails?',
+      'Each message has a sequence number, and Kafka drops a message whose number it has already seen. Related messages are written in one transaction: all or none.',
+    question: 'A Kafka program emails each buyer. Can a buyer get two emails?',
     answer:
-      'Yes. Kafka makes the effect count once where input and output are both in Kafka, in one transaction. A mail is outside, and needs its own key.',
+      'Yes. Kafka makes the effect count once where input and output are both in Kafka, in one transaction. An email is outside Kafka, and needs its own idempotency key.',
     vote: { options: ['Yes', 'No: Kafka says exactly once', 'Only if Kafka has a bug'], correctOption: 0 },
     commonResponses: [
       {
@@ -72,7 +74,7 @@ export const english = {
       {
         response: 'The old program is gone.',
         reply:
-          'Perhaps it only paused. The new one gets a higher number, and Kafka refuses the old one. That is fencing.',
+          'Perhaps it only paused. The new one gets a higher epoch, and Kafka rejects the old one. That is fencing.',
       },
     ],
     sources: { kafka: '“Message delivery semantics”', 'kip-98': '' },
@@ -80,21 +82,22 @@ export const english = {
     labels: { log: 'The log of B' },
   },
   dynamo: {
-    idea: ['Take every write, even in a cut.', 'Put the versions together when somebody reads.'],
+    idea: ['Accept every write, even in a partition.', 'Reconcile the versions when a client reads.'],
     speakerNotes:
-      'Amazon wanted a cart that always takes one more item. Cassandra took over much of the design, but keeps the value with the latest time.',
+      'Amazon wanted a cart that always accepts one more item. Cassandra adopted much of the design, but keeps the value with the latest timestamp.',
     question: 'You took a book out of your cart. Later it is back. Why?',
     answer:
       'Two versions were merged, and the merge kept whatever was in either. Amazon accepted that, so that no added item is lost.',
     vote: null,
     commonResponses: [
       {
-        response: 'R + W above N makes it exact.',
-        reply: 'In Dynamo other nodes stand in for those that cannot be reached, so the groups may not meet.',
+        response: 'R + W > N makes it consistent.',
+        reply:
+          'In Dynamo other nodes stand in for those that cannot be reached, so the quorums may not overlap (sloppy quorums).',
       },
       {
         response: 'That is DynamoDB.',
-        reply: 'No, DynamoDB has a leader for each group of copies, elected with Paxos.',
+        reply: 'No, DynamoDB has a leader for each group of replicas, elected with Paxos.',
       },
     ],
     sources: { 'decandia-2007': 'sections 4.4 to 4.6', cassandra: '', 'elhemali-2022': '' },

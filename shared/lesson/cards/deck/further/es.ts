@@ -2,12 +2,12 @@ import type { english } from './en.ts'
 
 export const spanish: typeof english = {
   truetime: {
-    idea: ['Un reloj que conoce su error máximo', 'puede esperar a que pase la duda.'],
+    idea: ['Un reloj que conoce su error máximo', 'puede esperar a que pase la incertidumbre.'],
     speakerNotes:
-      'Tres preguntas para quien venda «orden exacto, mundial, en 5 ms»: ¿qué reloj, qué mayoría, y qué pasa en un corte? La luz en una fibra necesita al menos 57 ms para ir de París a Nueva York y volver.',
+      'Tres preguntas para quien venda «orden exacto, mundial, en 5 ms»: ¿qué reloj, qué mayoría, y qué pasa en una partición? La luz en una fibra necesita al menos 57 ms para ir de París a Nueva York y volver.',
     question: 'Tu reloj falla en 4 ms como mucho. ¿Cuándo pasaron seguro las 12:00?',
     answer:
-      'Cuando marca más de 4 ms después de las 12:00. Spanner sella una escritura con la hora más tardía que puede ser ahora, así que espera cerca del doble del error antes de responder.',
+      'Cuando marca más de 4 ms después de las 12:00. Spanner da a una escritura la marca de tiempo más tardía posible en ese momento, así que espera cerca del doble del error antes de responder.',
     vote: {
       options: [
         'Cuando marca las 12:00',
@@ -18,18 +18,22 @@ export const spanish: typeof english = {
       correctOption: 1,
     },
     commonResponses: [
-      { response: 'Los relojes atómicos lo resuelven.', reply: 'Hacen pequeña la duda. La espera hace el resto.' },
+      {
+        response: 'Los relojes atómicos lo resuelven.',
+        reply: 'Reducen la incertidumbre. La espera de confirmación hace el resto.',
+      },
       {
         response: 'Entonces Spanner vence a CAP.',
-        reply: 'No, en un corte el lado sin mayoría no puede escribir. La red propia de Google hace raros los cortes.',
+        reply:
+          'No, en una partición el lado sin mayoría no puede escribir. La red propia de Google hace raras las particiones.',
       },
     ],
     sources: { 'corbett-2012': 'secciones 3 y 4', 'brewer-2017': '' },
     summary:
-      'Dos líneas de tiempo. En cada una, los sucesos x e y son barras desde su hora más temprana hasta la más tardía. En la primera se solapan, y su orden es dudoso. En la segunda hay un hueco, y x fue primero.',
+      'Dos líneas de tiempo. En cada una, los eventos x e y son barras desde su hora más temprana hasta la más tardía. En la primera se solapan, y su orden es incierto. En la segunda hay un hueco, y x fue primero.',
     labels: {
       overlap: 'Se solapan',
-      doubt: 'el orden es dudoso',
+      doubt: 'el orden es incierto',
       gap: 'Un hueco',
       sure: 'x fue primero',
       earliest: 'como pronto',
@@ -38,31 +42,31 @@ export const spanish: typeof english = {
     },
   },
   crdt: {
-    idea: ['Elige datos que se unan en cualquier orden,', 'con el mismo resultado para todos.'],
-    speakerNotes: 'Nadie espera a nadie. El precio se paga en el diseño de los datos.',
+    idea: ['Elige datos que se fusionen en cualquier orden,', 'con el mismo resultado para todos.'],
+    speakerNotes: 'Ninguna réplica espera a otra. El coste está en el diseño del tipo de datos.',
     question: 'Solo una lista tiene leche. ¿Se quitó aquí, o se añadió allí?',
     answer:
-      'Las dos listas solas no lo dicen. Cada cosa añadida necesita un nombre propio, y cada lado debe recordar qué nombres ha conocido.',
+      'Las dos listas solas no lo dicen. Cada cosa añadida necesita un identificador único, y cada lado debe recordar cuáles ha visto.',
     vote: { options: ['A la añadió', 'B la quitó', 'Las dos listas no lo dicen'], correctOption: 2 },
     commonResponses: [
       { response: 'Figma funciona así.', reply: 'Toma ideas de los CRDT, pero un servidor decide el orden.' },
       {
         response: 'Entonces nunca hace falta una mayoría.',
-        reply: 'Una unión sola no puede cumplir «solo uno» ni «nunca bajo cero».',
+        reply: 'Una fusión sola no mantiene invariantes como «solo uno» ni «nunca bajo cero».',
       },
     ],
     sources: { 'shapiro-2011': '', 'wallace-2019': '', 'bailis-2014b': '' },
     summary:
-      'Un corte entre A y B, cada uno con una lista de la compra. A tiene leche, huevos y pan. B tiene huevos y pan.',
+      'Una partición entre A y B, cada uno con una lista de la compra. A tiene leche, huevos y pan. B tiene huevos y pan.',
     labels: { list: 'Lista de la compra', milk: 'leche', eggs: 'huevos', bread: 'pan' },
   },
   kafka: {
-    idea: ['Un mensaje puede llegar dos veces.', 'Aun así, su efecto puede contar una.'],
+    idea: ['Un mensaje puede llegar dos veces.', 'Aun así, puede tener efecto una sola vez.'],
     speakerNotes:
-      'Aquí no hay magia. Cada mensaje tiene un número. Un mensaje cuyo número ya se vio se descarta. Los mensajes que van juntos se escriben juntos, o no se escriben.',
+      'Cada mensaje tiene un número de secuencia, y Kafka descarta los que ya ha visto. Los mensajes relacionados se escriben en una transacción: todos o ninguno.',
     question: 'Un programa de Kafka manda un correo por compra. ¿Pueden llegar dos?',
     answer:
-      'Sí. Kafka hace que el efecto cuente una vez cuando la entrada y la salida están en Kafka, en una transacción. Un correo queda fuera, y necesita su propia clave.',
+      'Sí. Kafka hace que el efecto cuente una vez cuando la entrada y la salida están en Kafka, en una transacción. Un correo queda fuera, y necesita su propia clave de idempotencia.',
     vote: { options: ['Sí', 'No: Kafka dice exactamente una vez', 'Solo si Kafka tiene un error'], correctOption: 0 },
     commonResponses: [
       {
@@ -72,8 +76,7 @@ export const spanish: typeof english = {
       },
       {
         response: 'El programa viejo ya no está.',
-        reply:
-          'Quizá solo se detuvo. El nuevo recibe un número mayor, y Kafka rechaza al viejo. Eso es un número de barrera.',
+        reply: 'Quizá solo se detuvo. El nuevo recibe una época mayor, y Kafka rechaza al viejo. Eso es fencing.',
       },
     ],
     sources: { kafka: '«Message delivery semantics»', 'kip-98': '' },
@@ -82,21 +85,22 @@ export const spanish: typeof english = {
     labels: { log: 'El registro de B' },
   },
   dynamo: {
-    idea: ['Acepta cada escritura, incluso en un corte.', 'Junta las versiones cuando alguien lea.'],
+    idea: ['Acepta toda escritura, aun en una partición.', 'Reconcilia las versiones al leer.'],
     speakerNotes:
-      'Amazon quería un carrito que siempre aceptara una cosa más. Cassandra heredó gran parte del diseño, pero guarda el valor con la hora más tardía.',
+      'Amazon quería un carrito que siempre aceptara una cosa más. Cassandra heredó gran parte del diseño, pero guarda el valor con la marca de tiempo más tardía.',
     question: 'Sacaste un libro de tu carrito. Más tarde ha vuelto. ¿Por qué?',
     answer:
-      'Se unieron dos versiones, y la unión conservó lo que había en cualquiera de ellas. Amazon lo aceptó para no perder nada añadido.',
+      'Se fusionaron dos versiones, y la fusión conservó lo que había en cualquiera de ellas. Amazon lo aceptó para no perder nada añadido.',
     vote: null,
     commonResponses: [
       {
-        response: 'Con R + W mayor que N es exacto.',
-        reply: 'En Dynamo otros nodos sustituyen a los que no se alcanzan, así que los grupos pueden no tocarse.',
+        response: 'Con R + W mayor que N es consistente.',
+        reply:
+          'En Dynamo otros nodos sustituyen a los que no se alcanzan, así que los quórums pueden no solaparse (sloppy quorums).',
       },
       {
         response: 'Eso es DynamoDB.',
-        reply: 'No, DynamoDB tiene un líder por cada grupo de copias, elegido con Paxos.',
+        reply: 'No, DynamoDB tiene un líder por cada grupo de réplicas, elegido con Paxos.',
       },
     ],
     sources: { 'decandia-2007': 'secciones 4.4 a 4.6', cassandra: '', 'elhemali-2022': '' },

@@ -12,48 +12,44 @@ export const english = {
       { response: 'One in 100 is rare.', reply: 'After 69 requests, half of your clients have met one.' },
       {
         response: 'Ask two nodes, take the first answer.',
-        reply: 'Good, but ask the second only when the first is late. Else you double the work.',
+        reply:
+          'Good, but ask the second only when the first is late. That is a hedged request. Otherwise you double the work.',
       },
     ],
     sources: { 'dean-2013': '' },
-    summary: 'One page asks 100 nodes, which stand ten by ten. One of them is slow.',
+    summary: 'One page asks 100 nodes in a ten-by-ten grid. One of them is slow.',
     labels: { page: 'one page', slow: 'slow' },
   },
   'measure-first': {
-    idea: ['First measure what clients get.', 'Then measure what can explain it.'],
+    idea: ['First measure what clients experience.', 'Then measure what can explain it.'],
     speakerNotes:
-      'What explains it: errors by cause, how far copies are behind, waiting requests, missed heartbeats, clocks that differ.',
+      'Explanatory metrics: errors by cause, replication lag, queue length, missed heartbeats and clock skew.',
     question: 'You may measure one thing on the first day. Which one?',
     answer:
-      'The share of requests that were answered rightly and in time. A time alone is not enough: “failed” is a very fast answer.',
+      'The share of requests answered correctly and in time. Latency alone is not enough: an error is a very fast response.',
     vote: {
-      options: [
-        'The load of the processors',
-        'The average time of an answer',
-        'The share of right answers in time',
-        'The number of nodes that run',
-      ],
+      options: ['CPU load', 'Average latency', 'The share of correct answers in time', 'The number of running nodes'],
       correctOption: 2,
     },
     commonResponses: [
       {
-        response: 'The load of the processors.',
+        response: 'CPU load.',
         reply: 'Clients do not feel it, and idle nodes can still answer nobody.',
       },
-      { response: 'The average time.', reply: 'One very slow answer in 100 hardly moves it.' },
+      { response: 'Average latency.', reply: 'One very slow answer in 100 hardly moves it.' },
     ],
     sources: { 'beyer-2016': 'chapters 4 and 6' },
     summary:
-      'Six curves without names over a line of time with one fault. One curve rises as soon as the fault begins, three rise later, and two do not move.',
+      'Six unlabelled curves over a timeline with one fault. One curve rises as soon as the fault begins, three rise later, and two do not move.',
     labels: { fault: 'a fault', time: 'time' },
   },
   loop: {
     idea: ['Detect, decide, converge, recover.', 'Look for these four steps in each protocol.'],
     speakerNotes:
-      'Somebody notices. Enough nodes decide. All nodes come to the same state. What was broken comes back and catches up. Your body does the same when it is too hot.',
+      'A node detects the failure. A quorum decides what to do. All nodes converge on the same state. The failed node recovers and catches up.',
     question: 'In our election a leader crashes. Which of the four steps takes longest?',
     answer:
-      'Mostly “detect”: nodes wait 18 to 40 s before they stand, and a vote needs about two messages. Check it in the replay.',
+      'Mostly “detect”: nodes wait 18 to 40 s before they start an election, and a vote needs about two messages. Check it in the replay.',
     vote: { options: ['Detect', 'Decide', 'Converge', 'Recover'], correctOption: 0 },
     commonResponses: [
       {
@@ -64,7 +60,7 @@ export const english = {
     ],
     sources: { 'github-2018': '' },
     summary:
-      'Three lines of time, not to scale. A leads and crashes. After a silence B asks C for its vote, and gets it. B leads and tells C. A comes back, and B tells it too. Below are four brackets without names or times.',
+      'Three timelines, not to scale. A leads and crashes. After a silence B asks C for its vote, and gets it. B leads and tells C. A comes back, and B tells it too. Below are four unlabelled brackets.',
     labels: { leads: 'leads', crashed: 'crashed', scale: 'not to scale' },
   },
 } satisfies DeckPartText

@@ -11,7 +11,8 @@ export const spanish: typeof english = {
       { response: 'Una de 100 es poco.', reply: 'Tras 69 peticiones, la mitad de tus clientes se ha topado con una.' },
       {
         response: 'Pregunta a dos nodos y toma la primera respuesta.',
-        reply: 'Bien, pero pregunta al segundo solo si el primero tarda. Si no, duplicas el trabajo.',
+        reply:
+          'Bien, pero pregunta al segundo solo si el primero tarda: es una petición de respaldo. Si no, duplicas el trabajo.',
       },
     ],
     sources: { 'dean-2013': '' },
@@ -21,25 +22,25 @@ export const spanish: typeof english = {
   'measure-first': {
     idea: ['Mide primero lo que reciben los clientes.', 'Luego mide lo que puede explicarlo.'],
     speakerNotes:
-      'Lo que lo explica: errores por causa, el retraso de las copias, peticiones en cola, latidos perdidos, relojes que difieren.',
+      'Métricas que lo explican: errores por causa, retraso de réplica, longitud de las colas, latidos perdidos y desfase de relojes.',
     question: 'El primer día puedes medir una sola cosa. ¿Cuál?',
     answer:
-      'La parte de las peticiones respondidas bien y a tiempo. Un tiempo solo no basta: «falló» es una respuesta muy rápida.',
+      'La proporción de peticiones respondidas bien y a tiempo. La latencia sola no basta: un error es una respuesta muy rápida.',
     vote: {
       options: [
-        'La carga de los procesadores',
-        'El tiempo medio de una respuesta',
-        'La parte de respuestas correctas y a tiempo',
+        'La carga de CPU',
+        'La latencia media',
+        'La tasa de respuestas correctas y a tiempo',
         'El número de nodos que funcionan',
       ],
       correctOption: 2,
     },
     commonResponses: [
       {
-        response: 'La carga de los procesadores.',
+        response: 'La carga de CPU.',
         reply: 'Los clientes no la notan, y unos nodos ociosos pueden no responder a nadie.',
       },
-      { response: 'El tiempo medio.', reply: 'Una respuesta muy lenta de cada 100 apenas lo mueve.' },
+      { response: 'La latencia media.', reply: 'Una respuesta muy lenta de cada 100 apenas la cambia.' },
     ],
     sources: { 'beyer-2016': 'capítulos 4 y 6' },
     summary:
@@ -49,10 +50,10 @@ export const spanish: typeof english = {
   loop: {
     idea: ['Detectar, decidir, converger, recuperarse.', 'Busca estos cuatro pasos en cada protocolo.'],
     speakerNotes:
-      'Alguien lo nota. Deciden bastantes nodos. Todos llegan al mismo estado. Lo que se rompió vuelve y se pone al día. Tu cuerpo hace lo mismo cuando tiene calor.',
+      'Un nodo detecta el fallo. Un quórum decide qué hacer. Todos convergen al mismo estado. El nodo que falló se recupera y se pone al día.',
     question: 'En nuestra elección cae un líder. ¿Cuál de los cuatro pasos dura más?',
     answer:
-      'Casi siempre «detectar»: los nodos esperan de 18 a 40 s antes de presentarse, y un voto necesita unos dos mensajes. Compruébalo en la repetición.',
+      'Casi siempre «detectar»: los nodos esperan de 18 a 40 s antes de iniciar una elección, y un voto necesita unos dos mensajes. Compruébalo en la repetición.',
     vote: { options: ['Detectar', 'Decidir', 'Converger', 'Recuperarse'], correctOption: 0 },
     commonResponses: [
       {
@@ -64,7 +65,7 @@ export const spanish: typeof english = {
     ],
     sources: { 'github-2018': '' },
     summary:
-      'Tres líneas de tiempo, sin escala. A manda y se cae. Tras un silencio B pide el voto a C, y lo recibe. B manda y avisa a C. A vuelve, y B le avisa también. Debajo hay cuatro llaves sin nombre ni duración.',
-    labels: { leads: 'manda', crashed: 'caído', scale: 'sin escala' },
+      'Tres líneas de tiempo, sin escala. A lidera y se cae. Tras un silencio B pide el voto a C, y lo recibe. B lidera y avisa a C. A vuelve, y B le avisa también. Debajo hay cuatro llaves sin nombre ni duración.',
+    labels: { leads: 'lidera', crashed: 'caído', scale: 'sin escala' },
   },
 }

@@ -3,8 +3,8 @@ import type { english } from './en.ts'
 export const spanish: typeof english = {
   'replication-sharding': {
     idea: ['La replicación copia las mismas claves.', 'La fragmentación las reparte.'],
-    speakerNotes: 'Copia, porque los nodos mueren. Parte, porque los datos crecen.',
-    question: 'B muere. ¿Qué claves no puede leer nadie?',
+    speakerNotes: 'Replica porque los nodos fallan. Fragmenta porque los datos crecen.',
+    question: 'B se cae. ¿Qué claves no puede leer nadie?',
     answer: 'Izquierda: ninguna, porque A y C también tienen todas. Derecha: 3 y 4, porque solo las tenía B.',
     vote: {
       options: [
@@ -17,7 +17,7 @@ export const spanish: typeof english = {
     },
     commonResponses: [
       {
-        response: 'Entonces copiar es mejor.',
+        response: 'Entonces replicar es mejor.',
         reply: 'Mira los huecos. ¿Dónde iría la clave 7 a la izquierda, si todos los nodos están llenos?',
       },
       {
@@ -31,23 +31,23 @@ export const spanish: typeof english = {
     labels: { replication: 'Replicación', sharding: 'Fragmentación' },
   },
   'copy-or-split': {
-    idea: ['Copia primero, porque los nodos mueren.', 'Parte cuando una máquina se quede pequeña.'],
+    idea: ['Replica primero, porque los nodos fallan.', 'Fragmenta cuando una máquina no baste.'],
     speakerNotes:
-      'Partir cuesta desde el principio: las peticiones deben hallar su fragmento, los datos deben moverse, y una clave popular aún puede llenar una máquina. Casi todos los sistemas grandes parten, y copian cada parte.',
-    question: 'Una tienda: 10 GB, muchos leen, pocos escriben. ¿Copiar o partir?',
+      'Fragmentar cuesta desde el principio: las peticiones deben hallar su fragmento, los datos deben moverse, y una clave caliente aún puede saturar una máquina. Casi todos los sistemas grandes fragmentan, y replican cada fragmento.',
+    question: 'Una tienda: 10 GB, muchos leen, pocos escriben. ¿Replicar o fragmentar?',
     answer:
-      'Copiar. Los datos caben en una máquina, y las copias se reparten las lecturas. Parte cuando los datos o las escrituras sean demasiado para una máquina.',
-    vote: { options: ['Copiar', 'Partir', 'Las dos cosas'], correctOption: 0 },
+      'Replicar. Los datos caben en una máquina, y las réplicas se reparten las lecturas. Fragmenta cuando los datos o las escrituras sean demasiado para una máquina.',
+    vote: { options: ['Replicar', 'Fragmentar', 'Las dos cosas'], correctOption: 0 },
     commonResponses: [
-      { response: 'Con más copias se escribe más rápido.', reply: 'No, cada copia debe hacer cada escritura.' },
+      { response: 'Con más réplicas se escribe más rápido.', reply: 'No, cada réplica debe hacer cada escritura.' },
       {
-        response: 'Cada copia muestra el valor más nuevo.',
-        reply: 'No si se actualiza después de la respuesta. Entonces una lectura puede ser antigua.',
+        response: 'Cada réplica muestra el valor más nuevo.',
+        reply: 'No si se actualiza de forma asíncrona. Entonces una lectura puede ser obsoleta.',
       },
     ],
     sources: { 'kleppmann-2017': 'capítulos 5 y 6' },
     summary:
       'Izquierda: A, B y C están llenos con las claves 1 a 3, y la clave 4 no cabe en ninguno. Derecha: A, B y C tienen 1 y 2; D, E y F tienen 3 y 4; a cada uno le queda un sitio.',
-    labels: { copies: 'Copias', both: 'Dos fragmentos, cada uno con copias', full: 'no cabe' },
+    labels: { copies: 'Réplicas', both: 'Dos fragmentos, ambos replicados', full: 'no cabe' },
   },
 }

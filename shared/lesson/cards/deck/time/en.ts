@@ -2,9 +2,9 @@ import type { DeckPartText } from '../../card.ts'
 
 export const english = {
   clocks: {
-    idea: ['No two clocks agree exactly.', 'So times alone cannot prove what came first.'],
-    speakerNotes: 'A clock is good for people and for timeouts. For order, use a counter.',
-    question: 'The store keeps the later time. Which colour stays? Is that right?',
+    idea: ['No two clocks agree exactly.', 'So timestamps cannot prove what came first.'],
+    speakerNotes: 'Physical clocks suit people and timeouts. To order events, use a logical clock.',
+    question: 'The later timestamp wins. Which colour stays? Is that right?',
     answer: 'Red stays. That is wrong: B knew of red when it wrote blue.',
     vote: {
       options: [
@@ -17,8 +17,8 @@ export const english = {
     },
     commonResponses: [
       {
-        response: 'Set the clocks by the network.',
-        reply: 'That makes the difference small, not zero, and a machine can write many times in a millisecond.',
+        response: 'Synchronise the clocks over the network.',
+        reply: 'That makes the skew small, not zero, and a machine can write many times in a millisecond.',
       },
       {
         response: 'Let one server tell the time.',
@@ -27,7 +27,7 @@ export const english = {
     ],
     sources: { 'lamport-1978': '', 'kleppmann-2017': 'chapter 8' },
     summary:
-      'Two lines of time. A writes red at 12:05 by its clock, and tells B. After that B writes blue, at 12:03 by its own clock.',
+      'Two timelines. A writes red at 12:05 by its clock, and tells B. After that B writes blue, at 12:03 by its own clock.',
     labels: {
       red: 'write red',
       blue: 'write blue',
@@ -37,38 +37,38 @@ export const english = {
     },
   },
   lamport: {
-    idea: ['Count your events. If a message brings', 'a higher count, go on from there.'],
-    speakerNotes: 'So an effect always has a higher number than its cause.',
+    idea: ['Count your events. If a message carries', 'a higher timestamp, continue from there.'],
+    speakerNotes: 'So an effect always has a higher timestamp than its cause.',
     question: 'One event has 3, another has 5. Did the first cause the second?',
     answer:
-      'The numbers alone do not tell. The boxes are A 3, B 3 and 4, C 1 and 5: B’s 3 led to the 5, A’s 3 did not. Sure is only that the event with 5 caused neither.',
+      'The numbers alone do not tell. The boxes are A 3, B 3 and 4, C 1 and 5: B’s 3 led to the 5, A’s 3 did not. We know only that the event with 5 caused neither.',
     vote: { options: ['Yes', 'No', 'The numbers alone do not tell'], correctOption: 2 },
     commonResponses: [
       {
         response: 'Lower means earlier.',
-        reply: 'Two nodes that never talk both count from 1. The numbers say nothing about their hours.',
+        reply: 'Two nodes that never communicate both count from 1. The numbers say nothing about real time.',
       },
       {
         response: 'Then it is useless.',
-        reply: 'All nodes can sort by it, with the node’s name for ties, and no effect comes before its cause.',
+        reply: 'All nodes can sort by it, breaking ties by node id, and no effect comes before its cause.',
       },
     ],
     sources: { 'lamport-1978': '' },
     summary:
-      'Three lines of time with a box for each event. A has three: 1, 2 and an empty one; its second sends to B. B receives that, then sends to C. C has one event, then receives from B. The boxes of B and C are empty.',
+      'Three timelines with a box for each event. A has three: 1, 2 and an empty one; its second sends to B. B receives that, then sends to C. C has one event, then receives from B. The boxes of B and C are empty.',
     labels: {},
   },
   vectors: {
-    idea: ['Keep one count for each node.', 'Then you see if one event knew of the other.'],
+    idea: ['Keep one counter for each node.', 'They show if one event happened before another.'],
     speakerNotes:
-      'Compare place by place. If each stamp is higher somewhere, neither event knew of the other: they are concurrent.',
-    question: '(2 1 0) and (1 1 3): did one of the two know of the other?',
+      'Compare entry by entry. If each vector is higher in some entry, neither event happened before the other: they are concurrent.',
+    question: '(2 1 0) and (1 1 3): did one happen before the other?',
     answer: 'No. The first is higher for A, the second for C. They are concurrent.',
     vote: {
       options: [
-        'The first knew of the second',
-        'The second knew of the first',
-        'Neither knew of the other',
+        'The first happened before the second',
+        'The second happened before the first',
+        'Neither happened before the other',
         'The numbers do not tell',
       ],
       correctOption: 2,
@@ -77,7 +77,7 @@ export const english = {
       {
         response: 'So use vectors everywhere.',
         reply:
-          'A vector has a number for each node that writes, and in general no shorter one will do. Dynamo drops the oldest entries of a long one, and may then see a conflict where none was.',
+          'A vector has a number for each node that writes, and in general no shorter one will do. Dynamo drops the oldest entries of a long one, and may then see a conflict where there was none.',
       },
       { response: 'Which of the two is later?', reply: 'Neither. You need a rule or a merge.' },
     ],
@@ -87,7 +87,8 @@ export const english = {
       'charron-bost-1991': 'the length',
       'decandia-2007': 'section 4.4, on dropping',
     },
-    summary: 'Two stamps, each with a count for A, B and C. An event at A has 2 1 0. An event at C has 1 1 3.',
+    summary:
+      'Two vector timestamps, each with a counter for A, B and C. An event at A has 2 1 0. An event at C has 1 1 3.',
     labels: { atA: 'An event at A', atC: 'An event at C', ofA: 'events of A', ofB: 'events of B', ofC: 'events of C' },
   },
 } satisfies DeckPartText
