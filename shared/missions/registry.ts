@@ -45,7 +45,7 @@ export const missionRegistry: { readonly [id: string]: MissionEntry } = {
   ),
   'logical-clocks': register(
     () => import('./logical-clocks/index.ts'),
-    () => import('./logical-clocks/words/es.ts'),
+    () => import('./logical-clocks/es.ts'),
     logicalClocks,
   ),
   'quorum-store': register(

@@ -1,6 +1,6 @@
 import { CausalHistory } from '../../../analysis/causality/causal-past.ts'
-import { ORDERS } from '../../../missions/logical-clocks/types.ts'
-import type { Action, Message, Operation, Verb } from '../../../missions/logical-clocks/types.ts'
+import { ORDERS } from '../../../missions/logical-clocks/state.ts'
+import type { Action, Message, Operation, Verb } from '../../../missions/logical-clocks/state.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { OwnRound } from '../worksheet.ts'

@@ -1,4 +1,4 @@
-import type { Verb } from '../../../missions/logical-clocks/types.ts'
+import type { Verb } from '../../../missions/logical-clocks/state.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 
 export const REQUEST_COUNT = 4

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { ORDERS, VERBS } from '../../../missions/logical-clocks/types.ts'
+import { ORDERS, VERBS } from '../../../missions/logical-clocks/state.ts'
 import { nodeId, timeMs, boundedText, boundedInt } from '../field-schemas.ts'
 import { LANE_COUNT, PAIRS, REQUEST_COUNT } from './history.ts'
 

@@ -6,8 +6,8 @@ import { checkTimestamps } from '#shared/lesson/sheets/timestamps/check-answers.
 import { EXAMPLE_SOLUTION } from '#shared/lesson/sheets/timestamps/schema.ts'
 import type { Answers } from '#shared/lesson/sheets/timestamps/schema.ts'
 import { timestamps } from '#shared/lesson/sheets/timestamps/sheet.ts'
-import { relationOf } from '#shared/missions/logical-clocks/state.ts'
-import type { Entry, Reply } from '#shared/missions/logical-clocks/types.ts'
+import { compareVectors } from '#shared/missions/logical-clocks/protocol.ts'
+import type { Entry, Reply } from '#shared/missions/logical-clocks/state.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playedRound } from './played-round.ts'
@@ -118,7 +118,7 @@ describe('selectFourRequests', () => {
       const drawn = concurrentPairs(computeTimestamps(prefill))
       expect(drawn).toContain(true)
       expect(drawn).toEqual(
-        PAIRS.map(([a, b]) => relationOf(creations[a]!.stamp, creations[b]!.stamp) === 'concurrent'),
+        PAIRS.map(([a, b]) => compareVectors(creations[a]!.stamp, creations[b]!.stamp) === 'concurrent'),
       )
       expect(drawn).toEqual(PAIRS.map(([a, b]) => !knowledge.isInPast(creations[a]!.n, creations[b]!.n)))
     }

@@ -1,22 +1,26 @@
 import { expect, test } from 'vitest'
-import { metrics } from '#shared/missions/logical-clocks/figures.ts'
+import type { MetricDefinition } from '#shared/missions/kit/checks.ts'
+import { metrics } from '#shared/missions/logical-clocks/metrics.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
-import type { Metric } from '#shared/sim/model/metric.ts'
-import { entry } from './laid.ts'
+import { entry } from './fixtures.ts'
 
 const cluster = { nodes: nodeIds(3), timings: logicalClocks.timings('L2'), majority: 2 }
 
-/** The value of a figure at a time, from facts made by hand, in a cluster of three. */
-function valueOf(metric: Metric, drafts: readonly [atMs: number, draft: object][], nowMs: number): number | null {
+/** Returns the value of a metric at `nowMs`, after the given facts in a three-node cluster. */
+function valueOf(
+  metric: MetricDefinition,
+  drafts: readonly [atMs: number, draft: object][],
+  nowMs: number,
+): number | null {
   const state = metric.init(cluster)
   drafts.forEach(([atMs, draft], n) =>
     metric.fold(state, { ...(draft as FactDraft), before: [], because: [], n, atMs } as Fact),
   )
   return metric.value(state, nowMs)
 }
-const does = (node: string, action: object, message: string | null = null): object => ({
+const acted = (node: string, action: object, message: string | null = null): object => ({
   kind: 'acted',
   node,
   action,
@@ -24,10 +28,10 @@ const does = (node: string, action: object, message: string | null = null): obje
   message,
   request: null,
 })
-const makes = (node: string, request: number): object => does(node, { kind: 'stamp', request, stamp: [1, 1, 1, 1] })
-const applies = (node: string, what: string): object =>
-  does(node, { kind: 'apply', letter: 1, stamp: [1, 1, 1, 1] }, `${what.charAt(0)}>${node} op ${what} #1`)
-const answers = (reply: object): object => ({
+const creates = (node: string, request: number): object => acted(node, { kind: 'stamp', request, stamp: [1, 1, 1, 1] })
+const applies = (node: string, name: string): object =>
+  acted(node, { kind: 'apply', letter: 1, stamp: [1, 1, 1, 1] }, `${name.charAt(0)}>${node} op ${name} #1`)
+const replied = (reply: object): object => ({
   kind: 'replied',
   node: 'A',
   request: 'c0/1',
@@ -36,8 +40,8 @@ const answers = (reply: object): object => ({
   reply,
   tookMs: 0,
 })
-const says = (body: object): object => ({ kind: 'sent', node: 'A', to: 'B', body, message: 'm', arrivals: [] })
-const starts = (fault: string): object => ({
+const sent = (body: object): object => ({ kind: 'sent', node: 'A', to: 'B', body, message: 'm', arrivals: [] })
+const faultStarted = (fault: string): object => ({
   kind: 'fault-started',
   node: null,
   fault,
@@ -47,21 +51,21 @@ const starts = (fault: string): object => ({
   nodes: [],
   links: [],
 })
-const ends = (fault: string): object => ({ kind: 'fault-ended', node: null, fault, type: 'loss', healed: true })
+const faultEnded = (fault: string): object => ({ kind: 'fault-ended', node: null, fault, type: 'loss', healed: true })
 
-test('until it is everywhere: the mean from the making to the last of all nodes; what some node lacks is not counted yet', () => {
+test('replication lag is the mean time until the last node applies an operation, and omits pending ones', () => {
   expect(
     valueOf(
       metrics.spreading,
       [
-        [1_000, makes('A', 1)],
+        [1_000, creates('A', 1)],
         [4_000, applies('B', 'A1')],
       ],
       60_000,
     ),
   ).toBeNull()
   const first: [number, object][] = [
-    [1_000, makes('A', 1)],
+    [1_000, creates('A', 1)],
     [4_000, applies('B', 'A1')],
     [7_000, applies('C', 'A1')],
   ]
@@ -69,18 +73,18 @@ test('until it is everywhere: the mean from the making to the last of all nodes;
   expect(
     valueOf(
       metrics.spreading,
-      [...first, [10_000, makes('B', 1)], [12_000, applies('A', 'B1')], [20_000, applies('C', 'B1')]],
+      [...first, [10_000, creates('B', 1)], [12_000, applies('A', 'B1')], [20_000, applies('C', 'B1')]],
       60_000,
     ),
   ).toBe(8_000)
 })
 
-test('until it is everywhere: a node that applies it twice counts once', () => {
+test('replication lag counts a node that applies an operation twice only once', () => {
   expect(
     valueOf(
       metrics.spreading,
       [
-        [1_000, makes('A', 1)],
+        [1_000, creates('A', 1)],
         [4_000, applies('B', 'A1')],
         [7_000, applies('B', 'A1')],
       ],
@@ -89,71 +93,78 @@ test('until it is everywhere: a node that applies it twice counts once', () => {
   ).toBeNull()
 })
 
-test('until all books agree: from the last heal until all that was made before it is everywhere; null while something is broken', () => {
-  const broken: [number, object][] = [
-    [10_000, starts('f')],
-    [12_000, makes('A', 1)],
+test('convergence time runs from the last heal until all earlier operations are replicated, and is null during a fault', () => {
+  const duringFault: [number, object][] = [
+    [10_000, faultStarted('f')],
+    [12_000, creates('A', 1)],
     [14_000, applies('B', 'A1')],
   ]
-  expect(valueOf(metrics.settled, broken, 60_000)).toBeNull()
-  const healed: [number, object][] = [...broken, [30_000, ends('f')]]
+  expect(valueOf(metrics.settled, duringFault, 60_000)).toBeNull()
+  const healed: [number, object][] = [...duringFault, [30_000, faultEnded('f')]]
   expect([valueOf(metrics.settled, healed, 60_000), valueOf(metrics.settled, healed, 151_000)]).toEqual([null, 121_000])
-  // What is made after the heal is not waited for.
-  expect(valueOf(metrics.settled, [...healed, [33_000, makes('B', 1)], [37_000, applies('C', 'A1')]], 90_000)).toBe(
+  // An operation created after the heal does not count.
+  expect(valueOf(metrics.settled, [...healed, [33_000, creates('B', 1)], [37_000, applies('C', 'A1')]], 90_000)).toBe(
     7_000,
   )
-  // Nothing was missing when it healed.
-  expect(valueOf(metrics.settled, [...broken, [16_000, applies('C', 'A1')], [30_000, ends('f')]], 90_000)).toBe(0)
+  // Every node had the operation before the heal.
+  expect(
+    valueOf(metrics.settled, [...duringFault, [16_000, applies('C', 'A1')], [30_000, faultEnded('f')]], 90_000),
+  ).toBe(0)
 })
 
-test('until all books agree: the last of two faults that overlap is the heal, and a new one begins anew', () => {
+test('convergence time starts when the last overlapping fault ends, and is reset by a new fault', () => {
   const two: [number, object][] = [
-    [5_000, makes('A', 1)],
-    [10_000, starts('f')],
-    [11_000, starts('g')],
-    [20_000, ends('f')],
+    [5_000, creates('A', 1)],
+    [10_000, faultStarted('f')],
+    [11_000, faultStarted('g')],
+    [20_000, faultEnded('f')],
     [21_000, applies('B', 'A1')],
     [22_000, applies('C', 'A1')],
   ]
   expect(valueOf(metrics.settled, two, 60_000)).toBeNull()
-  expect(valueOf(metrics.settled, [...two, [40_000, ends('g')]], 60_000)).toBe(0)
-  const again: [number, object][] = [...two, [40_000, ends('g')], [50_000, starts('h')], [55_000, makes('B', 1)]]
+  expect(valueOf(metrics.settled, [...two, [40_000, faultEnded('g')]], 60_000)).toBe(0)
+  const again: [number, object][] = [
+    ...two,
+    [40_000, faultEnded('g')],
+    [50_000, faultStarted('h')],
+    [55_000, creates('B', 1)],
+  ]
   expect([
     valueOf(metrics.settled, again, 60_000),
-    valueOf(metrics.settled, [...again, [60_000, ends('h')]], 90_000),
+    valueOf(metrics.settled, [...again, [60_000, faultEnded('h')]], 90_000),
   ]).toEqual([null, null])
 })
 
-test('messages an operation: operations sent, acknowledgements not, for each that a client placed', () => {
+test('messages per operation counts retransmissions but not acknowledgements', () => {
   const operation = { kind: 'op', entry: entry('A1', [1, 1, 0, 0]) }
-  expect(valueOf(metrics.messages, [[1_000, says(operation)]], 60_000)).toBeNull()
+  expect(valueOf(metrics.messages, [[1_000, sent(operation)]], 60_000)).toBeNull()
   expect(
     valueOf(
       metrics.messages,
       [
-        [1_000, says(operation)],
-        [1_000, says(operation)],
-        [2_000, answers({ kind: 'placed', entry: operation.entry })],
-        [9_000, says(operation)],
-        [9_500, says({ kind: 'got', name: 'B1' })],
-        [10_000, answers({ kind: 'placed', entry: operation.entry })],
+        [1_000, sent(operation)],
+        [1_000, sent(operation)],
+        [2_000, replied({ kind: 'placed', entry: operation.entry })],
+        [9_000, sent(operation)],
+        [9_500, sent({ kind: 'got', name: 'B1' })],
+        [10_000, replied({ kind: 'placed', entry: operation.entry })],
       ],
       60_000,
     ),
   ).toBe(1.5)
 })
 
-test('called concurrent: of the pairs that were answered; "too few" is no answer', () => {
-  const said = (relation: string): object => answers({ kind: 'relation', first: 'A1', second: 'B1', relation })
-  expect(valueOf(metrics.concurrent, [[1_000, answers({ kind: 'too-few' })]], 60_000)).toBeNull()
+test('the share of concurrent answers ignores too-few replies', () => {
+  const answered = (relation: string): object => replied({ kind: 'relation', first: 'A1', second: 'B1', relation })
+  expect(valueOf(metrics.concurrent, [[1_000, replied({ kind: 'too-few' })]], 60_000)).toBeNull()
   expect(
     valueOf(
       metrics.concurrent,
       [
-        [1_000, said('concurrent')],
-        [2_000, said('before')],
-        [3_000, said('before')],
-        [4_000, answers({ kind: 'too-few' })],
+        [1_000, answered('concurrent')],
+        [2_000, answered('before')],
+        [3_000, answered('before')],
+        [4_000, replied({ kind: 'too-few' })],
       ],
       60_000,
     ),

@@ -1,11 +1,12 @@
-import type { Action, Message, Operation, Reply } from '#shared/missions/logical-clocks/types.ts'
+import type { Action, Message, Operation, Reply } from '#shared/missions/logical-clocks/state.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 
 /**
- * An event that counts, with what its node wrote on it. `past`: all that happened before it, by place in the history.
+ * An event and the timestamp that its node gave it. `edges` and `past` are the indexes of its direct and of all its
+ * predecessors.
  */
-export interface Happened {
+export interface HistoryEvent {
   node: NodeId
   stamp: readonly number[]
   fact: FactNo
@@ -13,44 +14,43 @@ export interface Happened {
   edges: readonly number[]
 }
 export const INVARIANTS = ['clock-condition', 'vector-exactness'] as const
-export type Judged = (typeof INVARIANTS)[number]
+export type ClockInvariant = (typeof INVARIANTS)[number]
 
-/** The vector of the first is nowhere above that of the second, and they are not the same. */
-const below = (first: readonly number[], second: readonly number[]): boolean =>
-  first.every((value, at) => at === 0 || value <= (second[at] ?? 0)) &&
-  first.some((value, at) => at > 0 && value !== second[at])
+/** Returns whether no component of the first vector exceeds the second, and the two differ. */
+const isVectorLess = (first: readonly number[], second: readonly number[]): boolean =>
+  first.every((value, i) => i === 0 || value <= (second[i] ?? 0)) &&
+  first.some((value, i) => i > 0 && value !== second[i])
 
 /**
- * What happened before what in a round of this mission, found the slow way: the events are the stamps and the
- * applyings, and from each the edges are followed back, to the one before it at its node, to the stamping of what it
- * applies, and to that of what its customer brings along. It keeps no clock and no vector, and shares nothing with the
- * mission or its claims.
+ * A deliberately naive model of happened-before, which uses no clocks and shares no code with the mission. An event has
+ * an edge to the previous event at its node, to the creation of the operation that it applies, and to the creation of
+ * its client's previous operation.
  */
 export class History {
-  readonly all: Happened[] = []
+  readonly events: HistoryEvent[] = []
   readonly #nodes: readonly NodeId[]
-  /** Operations by name, and by maker and number; what is in a message, and what a request brings along. */
-  readonly #names = new Map<string, string>()
-  readonly #made = new Map<string, number>()
+  /** Maps the name of an operation to its origin and sequence number, which are the key of `#creations`. */
+  readonly #keyByName = new Map<string, string>()
+  readonly #creations = new Map<string, number>()
   readonly #bodies = new Map<string, Message>()
-  readonly #asked = new Map<string, Operation>()
+  readonly #requests = new Map<string, Operation>()
 
   constructor(nodes: readonly NodeId[]) {
     this.#nodes = nodes
   }
 
-  /** Takes in a fact. Returns the place of the event that it is; null if it is none. */
+  /** Records a fact. Returns the index of its event, or null if it is not an event. */
   take(fact: Fact): number | null {
     switch (fact.kind) {
       case 'sent':
         this.#bodies.set(fact.message, fact.body as Message)
         return null
       case 'requested':
-        this.#asked.set(fact.request, fact.operation as Operation)
+        this.#requests.set(fact.request, fact.operation as Operation)
         return null
       case 'replied': {
         const reply = fact.reply as Reply
-        if (reply.kind === 'placed') this.#names.set(reply.entry.name, `${reply.entry.node} ${reply.entry.nth}`)
+        if (reply.kind === 'placed') this.#keyByName.set(reply.entry.name, `${reply.entry.node} ${reply.entry.nth}`)
         return null
       }
       case 'acted':
@@ -62,65 +62,65 @@ export class History {
 
   #acted(fact: FactOf<'acted'>): number | null {
     const action = fact.action as Action
-    const place = this.all.length
+    const index = this.events.length
     if (action.kind !== 'stamp' && action.kind !== 'apply') return null
     const edges = [this.lastOf(fact.node)]
     if (action.kind === 'apply') {
       const body = this.#bodies.get(fact.message ?? '')
-      if (body?.kind === 'op') edges.push(this.#made.get(`${body.entry.node} ${body.entry.nth}`) ?? -1)
+      if (body?.kind === 'op') edges.push(this.#creations.get(`${body.entry.node} ${body.entry.nth}`) ?? -1)
     } else {
-      const asked = this.#asked.get(fact.request ?? '')
-      if (asked?.kind === 'place' && asked.after !== null)
-        edges.push(this.#made.get(this.#names.get(asked.after.name) ?? '') ?? -1)
-      this.#made.set(
-        `${fact.node} ${[...this.#made.keys()].filter(key => key.startsWith(fact.node)).length + 1}`,
-        place,
+      const operation = this.#requests.get(fact.request ?? '')
+      if (operation?.kind === 'place' && operation.after !== null)
+        edges.push(this.#creations.get(this.#keyByName.get(operation.after.name) ?? '') ?? -1)
+      this.#creations.set(
+        `${fact.node} ${[...this.#creations.keys()].filter(key => key.startsWith(fact.node)).length + 1}`,
+        index,
       )
     }
-    const known = edges.filter(at => at >= 0)
-    this.all.push({ node: fact.node, stamp: action.stamp, fact: fact.n, past: this.#reached(known), edges: known })
-    return place
+    const known = edges.filter(i => i >= 0)
+    this.events.push({ node: fact.node, stamp: action.stamp, fact: fact.n, past: this.#ancestors(known), edges: known })
+    return index
   }
 
-  /** Everything that edges lead back to. */
-  #reached(edges: readonly number[]): Set<number> {
+  /** Returns the transitive closure of `edges`. */
+  #ancestors(edges: readonly number[]): Set<number> {
     const found = new Set(edges)
-    for (const at of found) for (const next of this.all[at]?.edges ?? []) found.add(next)
+    for (const i of found) for (const next of this.events[i]?.edges ?? []) found.add(next)
     return found
   }
 
-  /** The place of the last event of a node; -1 for none. */
+  /** Returns the index of a node's latest event, or -1 if it has none. */
   lastOf(node: NodeId): number {
-    return this.all.findLastIndex(one => one.node === node)
+    return this.events.findLastIndex(item => item.node === node)
   }
 
   /**
-   * What the stamp of an event is in a round in which nobody errs: the length of the longest way to it, and how many
-   * events of each node are in its past, itself included.
+   * Returns the correct timestamp of an event: the length of the longest path to it, and the number of events of each
+   * node in its past, itself included.
    */
-  truth(place: number, depths: Map<number, number> = new Map()): number[] {
-    const known = this.all[place]
-    if (known === undefined) throw new Error(`no event ${place}`)
-    const depth = (at: number): number => {
-      const found = depths.get(at) ?? 1 + Math.max(0, ...(this.all[at]?.edges ?? []).map(depth))
-      depths.set(at, found)
+  trueTimestamp(index: number, depths: Map<number, number> = new Map()): number[] {
+    const known = this.events[index]
+    if (known === undefined) throw new Error(`no event ${index}`)
+    const depth = (i: number): number => {
+      const found = depths.get(i) ?? 1 + Math.max(0, ...(this.events[i]?.edges ?? []).map(depth))
+      depths.set(i, found)
       return found
     }
-    const counted = [...known.past, place].map(at => this.all[at]?.node)
-    return [depth(place), ...this.#nodes.map(node => counted.filter(one => one === node).length)]
+    const counted = [...known.past, index].map(i => this.events[i]?.node)
+    return [depth(index), ...this.#nodes.map(node => counted.filter(item => item === node).length)]
   }
 
-  /** Earlier events that together with this one break a claim, by the words of its definition. */
-  broken(invariant: Judged, place: number): number[] {
-    const f = this.all[place]
-    if (f === undefined) throw new Error(`no event ${place}`)
-    return this.all.slice(0, place).flatMap((e, at) => {
-      const before = f.past.has(at)
-      const isBroken =
+  /** Returns the earlier events that violate the definition of `invariant` together with this one. */
+  violatingEvents(invariant: ClockInvariant, index: number): number[] {
+    const f = this.events[index]
+    if (f === undefined) throw new Error(`no event ${index}`)
+    return this.events.slice(0, index).flatMap((e, i) => {
+      const before = f.past.has(i)
+      const isViolated =
         invariant === 'clock-condition'
           ? before && (e.stamp[0] ?? 0) >= (f.stamp[0] ?? 0)
-          : below(e.stamp, f.stamp) !== before || below(f.stamp, e.stamp)
-      return isBroken ? [at] : []
+          : isVectorLess(e.stamp, f.stamp) !== before || isVectorLess(f.stamp, e.stamp)
+      return isViolated ? [i] : []
     })
   }
 }

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 
-test('"which came first?" keeps its two operations while the book grows', () => {
+test('a compare request keeps its two operations while the log grows', () => {
   const mission = missions['logical-clocks']!
-  const asked = new Map<number, { commands: Set<string>; books: Set<string> }>()
+  const byRequest = new Map<number, { commands: Set<string>; logLengths: Set<string> }>()
   playWithStudents(mission, {
     seed: 1,
     seats: [0],
@@ -13,12 +13,12 @@ test('"which came first?" keeps its two operations while the book grows', () => 
       const self = sim.self(0)
       const request = self.requests.find(({ operation }) => operation.kind === 'compare')
       if (request === undefined || atMs < 30_000 || sim.world.nodes[0]?.isUp !== true) return
-      const seen = asked.get(request.n) ?? { commands: new Set(), books: new Set() }
+      const seen = byRequest.get(request.n) ?? { commands: new Set(), logLengths: new Set() }
       seen.commands.add(mission.describeRequest(self, request).command)
-      seen.books.add(mission.view(self).role)
-      asked.set(request.n, seen)
+      seen.logLengths.add(mission.view(self).role)
+      byRequest.set(request.n, seen)
     },
   })
-  expect([...asked.values()].some(({ books }) => books.size > 1)).toBe(true)
-  expect([...asked.values()].filter(({ commands }) => commands.size > 1)).toEqual([])
+  expect([...byRequest.values()].some(({ logLengths }) => logLengths.size > 1)).toBe(true)
+  expect([...byRequest.values()].filter(({ commands }) => commands.size > 1)).toEqual([])
 })

@@ -1,71 +1,74 @@
 import { describe, expect, test } from 'vitest'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
-import { nextAtMs } from '#shared/missions/logical-clocks/rules.ts'
-import type { Action, LogicalClocks, Message, Operation, Reply, Self } from '#shared/missions/logical-clocks/types.ts'
+import { backlogDueAtMs } from '#shared/missions/logical-clocks/protocol.ts'
+import type { Action, LogicalClocks, Message, Operation, Reply, Self } from '#shared/missions/logical-clocks/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { InboxMessage, NodeEvent, PendingRequest } from '#shared/sim/model/types.ts'
-import { compare, decides, entry, got, node, op, perform, place } from './laid.ts'
+import { compare, runRule, entry, got, node, op, perform, place } from './fixtures.ts'
 
-/** When a node that plays well acts, what it chooses, and which choices the judge of decisions lets pass. */
 type Event = NodeEvent<LogicalClocks>
-const came = (message: InboxMessage<Message>): Event => ({ on: 'message', message })
-const asked = (request: PendingRequest<Operation>): Event => ({ on: 'request', request })
-const rang = (name: string): Event => ({ on: 'timer', name, dueMs: 100_000 })
+const messageEvent = (message: InboxMessage<Message>): Event => ({ on: 'message', message })
+const requestEvent = (request: PendingRequest<Operation>): Event => ({ on: 'request', request })
+const timerEvent = (name: string): Event => ({ on: 'timer', name, dueMs: 100_000 })
 
 const A1 = entry('A1', [1, 1, 0, 0])
 const B1 = entry('B1', [4, 0, 4, 0])
 const C1 = entry('C1', [7, 0, 4, 3], { rests: [0, 1, 0] })
-const before = { name: 'B1', stamp: B1.stamp }
+const session = { name: 'B1', stamp: B1.stamp }
 
-describe('a bot', () => {
-  test('holds back what rests on something that it lacks, and applies it once that is there', () => {
+describe('rules', () => {
+  test('hold back an operation until its dependencies are applied', () => {
     const self = node({ inbox: [op(1, 'C', C1)] })
-    expect(decides(self, 'apply', came(op(1, 'C', C1)))).toBeNull()
+    expect(runRule(self, 'apply', messageEvent(op(1, 'C', C1)))).toBeNull()
     self.inbox.push(op(2, 'B', B1))
-    expect(decides(self, 'apply', came(op(2, 'B', B1)))).toEqual([{ kind: 'apply', letter: 2, stamp: [5, 1, 4, 0] }])
+    expect(runRule(self, 'apply', messageEvent(op(2, 'B', B1)))).toEqual([
+      { kind: 'apply', letter: 2, stamp: [5, 1, 4, 0] },
+    ])
     self.disk = { ...self.disk, stamp: [5, 1, 4, 0], log: [B1] }
-    expect(decides(self, 'apply', rang('next'))).toEqual([{ kind: 'apply', letter: 1, stamp: [8, 2, 4, 3] }])
+    expect(runRule(self, 'apply', timerEvent('next'))).toEqual([{ kind: 'apply', letter: 1, stamp: [8, 2, 4, 3] }])
   })
 
-  test('applies no answered letter and nothing twice; what comes again it acknowledges', () => {
+  test('skip handled messages, and acknowledge a duplicate instead of applying it', () => {
     const self = node({
       log: [B1],
       inbox: [op(1, 'B', B1), op(2, 'C', entry('C2', [1, 0, 0, 1], { nth: 1 }), { handled: true })],
     })
-    expect(decides(self, 'apply', rang('next'))).toBeNull()
-    expect(decides(self, 'ack', came(op(1, 'B', B1)))).toEqual([{ kind: 'ack', letter: 1 }])
-    expect(decides(node(), 'ack', came(op(1, 'B', B1)))).toBeNull()
+    expect(runRule(self, 'apply', timerEvent('next'))).toBeNull()
+    expect(runRule(self, 'ack', messageEvent(op(1, 'B', B1)))).toEqual([{ kind: 'ack', letter: 1 }])
+    expect(runRule(node(), 'ack', messageEvent(op(1, 'B', B1)))).toBeNull()
   })
 
-  test('lets a client wait for what it builds on, and files it then with a stamp above what it brought', () => {
-    const self = node({ requests: [place(1, before), place(2)] })
-    const [waits, free] = self.requests as [PendingRequest<Operation>, PendingRequest<Operation>]
-    expect(decides(self, 'stamp', asked(waits))).toBeNull()
-    expect(decides(self, 'stamp', asked(free))).toEqual([{ kind: 'stamp', request: 2, stamp: [1, 1, 0, 0] }])
+  test("delay a request until the client's previous operation is applied, then give it a higher timestamp", () => {
+    const self = node({ requests: [place(1, session), place(2)] })
+    const [blocked, unblocked] = self.requests as [PendingRequest<Operation>, PendingRequest<Operation>]
+    expect(runRule(self, 'stamp', requestEvent(blocked))).toBeNull()
+    expect(runRule(self, 'stamp', requestEvent(unblocked))).toEqual([
+      { kind: 'stamp', request: 2, stamp: [1, 1, 0, 0] },
+    ])
     self.disk = { ...self.disk, stamp: [3, 1, 1, 0], log: [B1] }
-    expect(decides(self, 'stamp', rang('next'))).toEqual([{ kind: 'stamp', request: 1, stamp: [5, 2, 4, 0] }])
+    expect(runRule(self, 'stamp', timerEvent('next'))).toEqual([{ kind: 'stamp', request: 1, stamp: [5, 2, 4, 0] }])
   })
 
-  test('answers by the vectors, in all three ways, and says so when it knows too few', () => {
-    const told = (log: Self['disk']['log']): unknown => {
+  test('answer a comparison by the vectors, or with too-few if there is no pair', () => {
+    const answerFor = (log: Self['disk']['log']): unknown => {
       const self = node({ log, requests: [compare(1)] })
-      return decides(self, 'answer', asked(compare(1)))
+      return runRule(self, 'answer', requestEvent(compare(1)))
     }
-    expect(told([B1, C1])).toEqual([{ kind: 'answer', request: 1, relation: 'before' }])
-    expect(told([A1, B1])).toEqual([{ kind: 'answer', request: 1, relation: 'concurrent' }])
-    // Where somebody stamped wrongly, the log may have a cause behind its effect.
-    expect(told([entry('C1', [2, 0, 4, 3]), B1])).toEqual([{ kind: 'answer', request: 1, relation: 'after' }])
-    expect(told([B1])).toEqual([{ kind: 'too-few', request: 1 }])
+    expect(answerFor([B1, C1])).toEqual([{ kind: 'answer', request: 1, relation: 'before' }])
+    expect(answerFor([A1, B1])).toEqual([{ kind: 'answer', request: 1, relation: 'concurrent' }])
+    // After a wrong timestamp, a cause can follow its effect in the log.
+    expect(answerFor([entry('C1', [2, 0, 4, 3]), B1])).toEqual([{ kind: 'answer', request: 1, relation: 'after' }])
+    expect(answerFor([B1])).toEqual([{ kind: 'too-few', request: 1 }])
   })
 
-  test('sends again 8 s after it last did, 16 s where all is done by hand, or when its student said, and only while something is not everywhere', () => {
-    const waiting = node({ log: [A1], outbox: [{ name: 'A1', acks: [] }], sentAtMs: 92_000 })
+  test('retransmit a non-empty outbox after 8 s, 16 s at L0, or the interval that a student set', () => {
+    const waiting = node({ log: [A1], outbox: [{ name: 'A1', acks: [] }], retransmitTimerStartedAtMs: 92_000 })
     expect(logicalClocks.timers(waiting)).toMatchObject({ repeat: 100_000 })
-    expect(decides(waiting, 'repeat', rang('repeat'))).toEqual([{ kind: 'repeat' }])
-    expect(decides({ ...waiting, clockMs: 99_999 }, 'repeat', rang('repeat'))).toBeNull()
+    expect(runRule(waiting, 'repeat', timerEvent('repeat'))).toEqual([{ kind: 'repeat' }])
+    expect(runRule({ ...waiting, clockMs: 99_999 }, 'repeat', timerEvent('repeat'))).toBeNull()
     for (const [level, repeatMs] of [
       ['L0', 16_000],
       ['L2', 8_000],
@@ -80,15 +83,15 @@ describe('a bot', () => {
     expect(logicalClocks.timers(node())).toEqual({ repeat: null, next: null })
   })
 
-  test('looks again shortly after something came that can go on, and not for what cannot', () => {
-    expect(nextAtMs(node({ inbox: [op(7, 'C', C1)], requests: [place(1, before)] }))).toBeNull()
-    expect(nextAtMs(node({ inbox: [op(7, 'C', C1), op(8, 'B', B1)] }))).toBe(90_108)
-    expect(nextAtMs(node({ log: [B1], requests: [place(3, before)] }))).toBe(90_103)
-    expect(nextAtMs(node({ requests: [compare(4)] }))).toBe(90_104)
+  test('set the backlog timer only for a message or request that is not blocked', () => {
+    expect(backlogDueAtMs(node({ inbox: [op(7, 'C', C1)], requests: [place(1, session)] }))).toBeNull()
+    expect(backlogDueAtMs(node({ inbox: [op(7, 'C', C1), op(8, 'B', B1)] }))).toBe(90_108)
+    expect(backlogDueAtMs(node({ log: [B1], requests: [place(3, session)] }))).toBe(90_103)
+    expect(backlogDueAtMs(node({ requests: [compare(4)] }))).toBe(90_104)
   })
 })
 
-test("chores run by themselves from L1, the applying from L2; stamps and answers are a student's until L3", () => {
+test('automates routines from L1, apply from L2, and timestamps and answers at L3', () => {
   expect(logicalClocks.levels).toEqual({
     L0: [],
     L1: ['ack', 'note', 'repeat'],
@@ -97,55 +100,59 @@ test("chores run by themselves from L1, the applying from L2; stamps and answers
   })
 })
 
-describe('a decision', () => {
+describe('allows', () => {
   const allows = (self: Self, event: Event, action: Action | 'nothing'): boolean =>
     logicalClocks.allows(self, event, action)
-  /** The right stamp, and every one that has one of its numbers by one too high or too low. */
-  const wrong = (right: readonly number[]): number[][] =>
-    right.flatMap((_, at) => [-1, 1].map(by => right.map((value, place) => (place === at ? value + by : value))))
+  /** Returns every timestamp that differs from the correct one by 1 in a single component. */
+  const offByOne = (correct: readonly number[]): number[][] =>
+    correct.flatMap((_, i) => [-1, 1].map(by => correct.map((value, j) => (j === i ? value + by : value))))
 
-  test('to stamp is good with the next stamp alone: off by one in any number is not', () => {
-    const self = node({ stamp: [5, 1, 4, 2], log: [B1], requests: [place(1, before)] })
-    const event = asked(place(1, before))
+  test('accepts stamp only with exactly the next timestamp', () => {
+    const self = node({ stamp: [5, 1, 4, 2], log: [B1], requests: [place(1, session)] })
+    const event = requestEvent(place(1, session))
     expect(allows(self, event, { kind: 'stamp', request: 1, stamp: [6, 2, 4, 2] })).toBe(true)
-    expect(wrong([6, 2, 4, 2]).filter(stamp => allows(self, event, { kind: 'stamp', request: 1, stamp }))).toEqual([])
+    expect(offByOne([6, 2, 4, 2]).filter(stamp => allows(self, event, { kind: 'stamp', request: 1, stamp }))).toEqual(
+      [],
+    )
     expect(allows({ ...self, requests: [] }, event, { kind: 'stamp', request: 1, stamp: [6, 2, 4, 2] })).toBe(false)
   })
 
-  test('to apply is good with the maximum plus one: the own count alone, or the one that was told, is not', () => {
+  test('accepts apply only with the maximum of both timestamps, incremented', () => {
     const self = node({ stamp: [5, 5, 0, 2], inbox: [op(1, 'B', B1)] })
-    const event = came(op(1, 'B', B1))
+    const event = messageEvent(op(1, 'B', B1))
     expect(allows(self, event, { kind: 'apply', letter: 1, stamp: [6, 6, 4, 2] })).toBe(true)
     expect(
-      [...wrong([6, 6, 4, 2]), [6, 6, 0, 2], [4, 0, 4, 0], [5, 5, 0, 2]].filter(stamp =>
+      [...offByOne([6, 6, 4, 2]), [6, 6, 0, 2], [4, 0, 4, 0], [5, 5, 0, 2]].filter(stamp =>
         allows(self, event, { kind: 'apply', letter: 1, stamp }),
       ),
     ).toEqual([])
   })
 
-  test('to apply too early, or once more, is not good however well it is stamped', () => {
+  test('rejects applying too early or twice, even with the correct timestamp', () => {
     const early = node({ inbox: [op(1, 'C', C1)] })
     const again = node({ stamp: [5, 1, 4, 0], log: [B1], inbox: [op(1, 'B', B1)] })
-    expect(allows(early, came(op(1, 'C', C1)), { kind: 'apply', letter: 1, stamp: [8, 1, 4, 3] })).toBe(false)
-    expect(allows(again, came(op(1, 'B', B1)), { kind: 'apply', letter: 1, stamp: [6, 2, 4, 0] })).toBe(false)
+    expect(allows(early, messageEvent(op(1, 'C', C1)), { kind: 'apply', letter: 1, stamp: [8, 1, 4, 3] })).toBe(false)
+    expect(allows(again, messageEvent(op(1, 'B', B1)), { kind: 'apply', letter: 1, stamp: [6, 2, 4, 0] })).toBe(false)
   })
 
-  test('to do nothing is good for what must be held back, and for nothing that can go on', () => {
-    expect(allows(node({ inbox: [op(1, 'C', C1)] }), came(op(1, 'C', C1)), 'nothing')).toBe(true)
-    expect(allows(node({ inbox: [op(1, 'B', B1)] }), came(op(1, 'B', B1)), 'nothing')).toBe(false)
-    expect(allows(node(), came(got(1, 'B', 'A1')), 'nothing')).toBe(true)
-    expect(allows(node({ requests: [place(1, before)] }), asked(place(1, before)), 'nothing')).toBe(true)
-    expect(allows(node({ log: [B1], requests: [place(1, before)] }), asked(place(1, before)), 'nothing')).toBe(false)
-    expect(allows(node({ requests: [compare(1)] }), asked(compare(1)), 'nothing')).toBe(false)
+  test('accepts doing nothing only if nothing can proceed', () => {
+    expect(allows(node({ inbox: [op(1, 'C', C1)] }), messageEvent(op(1, 'C', C1)), 'nothing')).toBe(true)
+    expect(allows(node({ inbox: [op(1, 'B', B1)] }), messageEvent(op(1, 'B', B1)), 'nothing')).toBe(false)
+    expect(allows(node(), messageEvent(got(1, 'B', 'A1')), 'nothing')).toBe(true)
+    expect(allows(node({ requests: [place(1, session)] }), requestEvent(place(1, session)), 'nothing')).toBe(true)
+    expect(allows(node({ log: [B1], requests: [place(1, session)] }), requestEvent(place(1, session)), 'nothing')).toBe(
+      false,
+    )
+    expect(allows(node({ requests: [compare(1)] }), requestEvent(compare(1)), 'nothing')).toBe(false)
     expect([
-      allows(node(), rang('next'), 'nothing'),
-      allows(node({ inbox: [op(1, 'B', B1)] }), rang('next'), 'nothing'),
+      allows(node(), timerEvent('next'), 'nothing'),
+      allows(node({ inbox: [op(1, 'B', B1)] }), timerEvent('next'), 'nothing'),
     ]).toEqual([true, false])
   })
 
-  test('to answer is good with the truth of the vectors alone, and "too few" only where it is so', () => {
+  test('accepts only the answer that the vectors give, and too-few only without a pair', () => {
     const self = node({ log: [A1, B1], requests: [compare(1)] })
-    const event = asked(compare(1))
+    const event = requestEvent(compare(1))
     expect(
       (['before', 'after', 'concurrent'] as const).map(relation =>
         allows(self, event, { kind: 'answer', request: 1, relation }),
@@ -156,7 +163,7 @@ describe('a decision', () => {
   })
 })
 
-test('a client brings along the operation that it placed last, with its stamp, over whatever was asked since', () => {
+test('a client sends its last placed operation and its timestamp, even after comparisons in between', () => {
   const last = new Map<number, object>()
   const seen = { nothing: 0, carried: 0, questions: 0 }
   for (let seed = 1; seed <= 10; seed++) {

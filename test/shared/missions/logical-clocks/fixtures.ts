@@ -1,23 +1,23 @@
+// Builders for nodes, messages and requests, and helpers that run one action or rule without a simulation.
+
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
-import type { Refusal } from '#shared/missions/logical-clocks/types.ts'
 import type {
   Action,
   Entry,
   LogicalClocks,
   Message,
   Operation,
+  Refusal,
   Self,
-  Stamp,
-} from '#shared/missions/logical-clocks/types.ts'
+  Timestamp,
+} from '#shared/missions/logical-clocks/state.ts'
 import { MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { ActionSpec, Effects } from '#shared/sim/model/mission.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { InboxMessage, NodeEvent, PendingRequest } from '#shared/sim/model/types.ts'
 
-/** Nodes of this mission as a test lays them out, and what comes of their actions. */
-
-/** An operation: its name says its maker and the how manyth of it this one is. */
-export function entry(name: string, stamp: Stamp, change: Partial<Entry> = {}): Entry {
+/** Builds a log entry. The name gives its origin and its sequence number. */
+export function entry(name: string, stamp: Timestamp, overrides: Partial<Entry> = {}): Entry {
   return {
     name,
     node: name.charAt(0),
@@ -26,21 +26,21 @@ export function entry(name: string, stamp: Stamp, change: Partial<Entry> = {}): 
     order: 1,
     stamp,
     rests: stamp.slice(1).map(() => 0),
-    ...change,
+    ...overrides,
   }
 }
 export const op = (
   n: number,
   from: string,
-  one: Entry,
-  change: Partial<InboxMessage<Message>> = {},
+  logEntry: Entry,
+  overrides: Partial<InboxMessage<Message>> = {},
 ): InboxMessage<Message> => ({
   n,
   from,
-  body: { kind: 'op', entry: one },
+  body: { kind: 'op', entry: logEntry },
   atMs: 90_000,
   handled: false,
-  ...change,
+  ...overrides,
 })
 export const got = (n: number, from: string, name: string): InboxMessage<Message> => ({
   n,
@@ -65,10 +65,10 @@ export const compare = (n: number): PendingRequest<Operation> => ({
   deadlineAtMs: 130_000,
 })
 
-type Change = Partial<Pick<Self, 'id' | 'clockMs' | 'inbox' | 'requests'>> &
-  Partial<LogicalClocks['disk']> & { sentAtMs?: number }
+type NodeOverrides = Partial<Pick<Self, 'id' | 'clockMs' | 'inbox' | 'requests'>> &
+  Partial<LogicalClocks['disk']> & { retransmitTimerStartedAtMs?: number }
 
-/** A node of a cluster of three, at 100 s by its clock, A unless said otherwise. */
+/** Builds a node of a three-node cluster. By default it is A, and its physical clock reads 100 s. */
 export function node({
   id = 'A',
   clockMs = 100_000,
@@ -78,62 +78,64 @@ export function node({
   log = [],
   outbox = [],
   repeatMs = 8_000,
-  sentAtMs = 99_000,
-}: Change = {}): Self {
+  retransmitTimerStartedAtMs = 99_000,
+}: NodeOverrides = {}): Self {
   return {
     id,
-    peers: NODE_IDS.slice(0, 3).filter(one => one !== id),
+    peers: NODE_IDS.slice(0, 3).filter(peer => peer !== id),
     clockMs,
     timings: logicalClocks.timings('L2'),
     disk: { stamp, log, outbox, repeatMs },
-    memory: { sentAtMs, heardAtMs: Object.fromEntries(inbox.map(({ from, atMs }) => [from, atMs])) },
+    memory: { retransmitTimerStartedAtMs, lastHeard: Object.fromEntries(inbox.map(({ from, atMs }) => [from, atMs])) },
     inbox,
     requests,
   }
 }
 
-/** What an action did to the world, in order. */
-export type Done = 'sync' | [to: string, message: Message] | [request: number, reply: LogicalClocks['reply']]
+/** An fsync, a message or a reply. */
+export type Effect = 'sync' | [to: string, message: Message] | [request: number, reply: LogicalClocks['reply']]
 const specOf = (action: Action): ActionSpec<LogicalClocks, Action> =>
   logicalClocks.actions[action.kind] as unknown as ActionSpec<LogicalClocks, Action>
 
-/** Performs an action, whatever its refusal says. */
-export function perform(self: Self, action: Action): Done[] {
-  const done: Done[] = []
+/** Performs an action without checking its refusal, and returns its effects in order. */
+export function perform(self: Self, action: Action): Effect[] {
+  const effects: Effect[] = []
   const out: Effects<LogicalClocks> = {
     send: (to, message) => {
-      done.push([to, message])
+      effects.push([to, message])
     },
     sync: () => {
-      done.push('sync')
+      effects.push('sync')
     },
     choose: () => {
-      throw new Error('nothing is chosen here')
+      throw new Error('this mission has no cluster-wide parameters')
     },
     redirect: () => {
-      throw new Error('nobody is sent on in this mission')
+      throw new Error('this mission never redirects a client')
     },
     reply: (request, reply) => {
-      done.push([request.n, reply])
+      effects.push([request.n, reply])
       self.requests.splice(self.requests.indexOf(request), 1)
     },
   }
   specOf(action).perform(self, action, out)
-  return done
+  return effects
 }
 export const refusal = (self: Self, action: Action): Refusal | null => specOf(action).refusal?.(self, action) ?? null
 export const warning = (self: Self, action: Action): string | null => specOf(action).warning?.(self, action) ?? null
-export const filled = (
+export const autofill = (
   self: Self,
   kind: Action['kind'],
-  on: InboxMessage<Message> | PendingRequest<Operation>,
-): object | undefined => specOf({ kind } as Action).autofill?.(self, on)
-/** Kinds of actions that a card, a request or (null) the dock offers. */
-export const offers = (self: Self, on: InboxMessage<Message> | PendingRequest<Operation> | null): string[] =>
-  Object.keys(logicalClocks.actions).filter(kind => specOf({ kind } as Action).isOffered(self, on))
+  subject: InboxMessage<Message> | PendingRequest<Operation>,
+): object | undefined => specOf({ kind } as Action).autofill?.(self, subject)
+/** Returns the kinds of action that are offered on a message, on a request or (null) in the dock. */
+export const offeredActions = (
+  self: Self,
+  subject: InboxMessage<Message> | PendingRequest<Operation> | null,
+): string[] => Object.keys(logicalClocks.actions).filter(kind => specOf({ kind } as Action).isOffered(self, subject))
 
-/** What a rule decides at an event; null if it is not its turn. */
-export function decides(
+/** Returns the actions that a rule takes on an event, or null if its condition does not hold. */
+export function runRule(
   self: Self,
   rule: keyof typeof logicalClocks.rules & string,
   event: NodeEvent<LogicalClocks>,
@@ -142,4 +144,4 @@ export function decides(
   if (found === undefined) throw new Error(`no rule ${rule}`)
   return found.when(self, event) ? found.act(self, event, MIN_RNG) : null
 }
-export const names = (self: Self): string[] => self.disk.log.map(({ name }) => name)
+export const logNames = (self: Self): string[] => self.disk.log.map(({ name }) => name)

@@ -1,3 +1,5 @@
+// A power failure can lose a timestamp and set a clock back, for which a correct node would be blamed.
+
 import { expect, test } from 'vitest'
 import { faultRefusalText } from '#client/model/faults/preview.ts'
 import { faults } from '#shared/faults/index.ts'
@@ -11,7 +13,6 @@ import { checkFaultAllowed, validateFaultStart } from '#shared/sim/validate-faul
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 
-/** A disk that forgets a stamp makes a clock go back, and whoever plays well would be accused. */
 const mission = missions['logical-clocks'] as Mission
 const all = { nodes: ['A', 'B', 'C', 'D', 'E'] }
 const steps = Array.from({ length: 40 }, (_, n): PlanStep => ({
@@ -23,17 +24,17 @@ const steps = Array.from({ length: 40 }, (_, n): PlanStep => ({
 }))
 const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Power cuts', scenario: null, seed: null, steps }
 const refusal = { code: 'lost-writes' }
-const words = 'In this mission nothing that was written is lost: its nodes count on from what their disks have.'
+const refusalText = 'In this mission nothing that was written is lost: its nodes count on from what their disks have.'
 
-test('power cuts make bots that play well break clock-condition, so neither a person nor a plan can cut the power', () => {
-  const broken = new Set<string>()
+test('refuses power failures, because they make correct bots violate clock-condition', () => {
+  const violated = new Set<string>()
   for (let seed = 1; seed <= 2; seed++)
     playRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: plan }, fact => {
-      if (fact.kind === 'breached') broken.add(fact.claim)
+      if (fact.kind === 'breached') violated.add(fact.claim)
     })
-  expect(broken).toContain('clock-condition')
+  expect(violated).toContain('clock-condition')
   expect(validateFaultStart(faults['power-cut'], all, 2_000, all.nodes, mission)).toEqual(refusal)
-  expect(faultRefusalText(faults['power-cut'], all, all.nodes, mission)).toBe(words)
+  expect(faultRefusalText(faults['power-cut'], all, all.nodes, mission)).toBe(refusalText)
   expect(parsePlan(plan, { mission })).toEqual({
     ok: false,
     error: { code: 'refused', path: 'steps[0].type', refusal },
@@ -45,7 +46,7 @@ test('power cuts make bots that play well break clock-condition, so neither a pe
   ).toEqual(['logical-clocks'])
 })
 
-test('one that was recorded before plays as it was, and a plan for no mission opens', () => {
+test('replays a recorded power failure, and parses a plan with one if it names no mission', () => {
   const kinds = new Set<string>()
   const recording = recordRound(mission, { seed: 1, nodes: 5, durationMs: 60_000, rules: 'good', chaos: plan })
   for (const fact of replay(recording).facts)

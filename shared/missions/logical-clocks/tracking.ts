@@ -1,0 +1,57 @@
+// Extracts the protocol's events from the facts of a run, for the invariants and the metrics.
+
+import type { Delivery } from '../../invariants/causality/causal-delivery.ts'
+import type { LamportEvent } from '../../invariants/causality/clock-condition.ts'
+import type { VectorEvent } from '../../invariants/causality/vector-exactness.ts'
+import type { Extractor } from '../../invariants/common/extractors.ts'
+import type { FactOf } from '../../sim/model/facts.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import { lamportClock, vectorClock } from './state.ts'
+import type { LogicalClocks, Timestamp } from './state.ts'
+
+/**
+ * The creation or the application of an operation. A client's session adds no edge to happened-before, because a node
+ * has applied the client's previous operation before it creates the next one.
+ */
+interface ClockEvent {
+  name: string
+  node: NodeId
+  /** The name of the operation that the event applies, or null if it creates one. */
+  applies: string | null
+  timestamp: Timestamp
+}
+
+function eventOf({ node, action, message }: FactOf<'acted', LogicalClocks>): ClockEvent | null {
+  if (action.kind === 'stamp') return { name: `${node}${action.request}`, node, applies: null, timestamp: action.stamp }
+  if (action.kind !== 'apply') return null
+  // The third word of a message id, as in `A>B op A3 #1`, is the name of the operation.
+  const applies = message?.split(' ')[2]
+  return applies === undefined ? null : { name: `${applies} at ${node}`, node, applies, timestamp: action.stamp }
+}
+
+const mapEvents = <E>(map: (event: ClockEvent) => E): Extractor<E, LogicalClocks> => ({
+  acted(fact) {
+    const event = eventOf(fact)
+    return event === null ? null : map(event)
+  },
+})
+
+export const lamportEvents = mapEvents<LamportEvent>(({ name, node, applies, timestamp }) => ({
+  name,
+  node,
+  after: applies === null ? [] : [applies],
+  clock: lamportClock(timestamp),
+}))
+
+export const vectorEvents = mapEvents<VectorEvent>(({ name, node, applies, timestamp }) => ({
+  name,
+  node,
+  after: applies === null ? [] : [applies],
+  vector: vectorClock(timestamp),
+}))
+
+export const deliveries = mapEvents<Delivery>(({ name, node, applies }) =>
+  applies === null
+    ? { change: 'made', operation: name, node, after: [], held: false }
+    : { change: 'applied', operation: applies, node },
+)
