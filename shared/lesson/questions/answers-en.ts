@@ -60,10 +60,13 @@ export const answers: MissionAnswers = {
   ],
   'logical-clocks': [
     { option: 2, why: 'Neither knew of the other, so neither happened before the other. They are concurrent.' },
-    { option: 0, why: 'Each side gets the operations of the other, and all nodes sort them by the same rule.' },
     {
       option: 0,
-      why: 'If neither vector is at least as high as the other in every place, the two are concurrent. One number cannot show that.',
+      why: 'Each side receives the operations of the other, and all nodes sort them by Lamport clock, with ties broken by node.',
+    },
+    {
+      option: 0,
+      why: 'If neither vector clock is at least as high as the other in every entry, the operations are concurrent. A Lamport clock cannot show that.',
     },
     null,
     null,

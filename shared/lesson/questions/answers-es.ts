@@ -63,10 +63,13 @@ export const answers: MissionAnswers = {
   ],
   'logical-clocks': [
     { option: 2, why: 'Ninguno sabía del otro, así que ninguno ocurrió antes que el otro. Son concurrentes.' },
-    { option: 0, why: 'Cada lado recibe las operaciones del otro, y todos los nodos las ordenan con la misma regla.' },
     {
       option: 0,
-      why: 'Si ningún vector es al menos tan alto como el otro en cada posición, las dos son concurrentes. Un solo número no puede mostrarlo.',
+      why: 'Cada lado recibe las operaciones del otro, y todos los nodos las ordenan por reloj de Lamport y desempatan por nodo.',
+    },
+    {
+      option: 0,
+      why: 'Si ningún reloj vectorial es al menos tan alto como el otro en cada componente, las operaciones son concurrentes. Un reloj de Lamport no puede mostrarlo.',
     },
     null,
     null,

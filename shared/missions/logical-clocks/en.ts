@@ -2,6 +2,7 @@ import type { Translation } from '../../i18n/catalogue.ts'
 import { formatSeconds } from '../../i18n/format.ts'
 import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
+import type { Json } from '../../sim/model/types.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
 import type { FactText } from '../kit/view.ts'
@@ -11,141 +12,159 @@ import type { LogicalClocks, Refusal, Relation } from './state.ts'
 
 const lesson: Lesson = {
   brief:
-    'You keep an order book together: create, pay, ship, cancel. Every node gets some operations from its clients and the rest from its peers, in any order. Your wall clocks disagree. Use a counter instead: add 1 for every event. Never apply an operation before the operations that it depends on.',
+    'Your nodes replicate an order book: a log of operations that create, pay, ship or cancel orders. Operations come from clients and from peers, in any order. Your wall clocks disagree, so timestamp each event with a logical clock instead. Never apply an operation before the operations that it depends on.',
   ruleCard: {
-    title: 'Rules of the clocks',
+    title: 'Rules of logical clocks',
     rules: [
       {
-        strong: 'Count every event:',
-        rest: 'an operation that you stamp, and one that you apply. What you hold back does not count yet.',
+        strong: 'Add 1 to your clock at every event:',
+        rest: 'when you timestamp a new operation, and when you apply one. Holding one back is not an event.',
       },
-      { strong: 'Told of something?', rest: 'Take the maximum of both clocks first, then add one.' },
+      { strong: 'When you receive a timestamp,', rest: 'take the maximum of its clock and yours, then add 1.' },
       {
-        strong: 'The vector',
-        rest: 'counts for each node how many of its events you know of. Add one to your own entry, take the maximum of the others.',
+        strong: 'The vector clock',
+        rest: 'counts the events that you know of at each node. Take the maximum of each entry, then add 1 to yours.',
       },
-      { strong: 'Hold back', rest: 'what depends on operations that you have not applied yet.' },
-      { strong: 'Send again', rest: 'until every peer has it. Messages get lost.' },
+      { strong: 'Hold back', rest: 'an operation until you have applied all its dependencies.' },
+      { strong: 'Retransmit', rest: 'each operation until every peer acknowledges it. Messages get lost.' },
       {
-        strong: 'A lower clock only proves that the other was not before it.',
-        rest: 'Compare vectors: if neither is below the other, they are concurrent.',
+        strong: 'A lower Lamport clock does not prove "happened before".',
+        rest: 'Compare the vectors: if neither is below the other, the events are concurrent.',
       },
     ],
   },
   runbook: [
     {
       atMs: 0,
-      cue: 'Watch the clocks on top: all differ. Ask whose time the book should use.',
-      question: 'Two nodes stamp at the same moment, and neither has heard of the other. Which came first?',
+      cue: 'Point out that the wall clocks all differ. Ask whose time should order the log.',
+      question:
+        'Two nodes each timestamp an operation at the same moment, and neither knows of the other operation. Which happened first?',
       answers: ['The lower node', 'The faster clock', 'Neither', 'It cannot be known'],
     },
     {
       atMs: 55_000,
-      cue: 'Let messages get lost and overtake each other. Who holds something back, and for what?',
+      cue: 'Drop and reorder messages. Ask who is holding back an operation, and which dependency is missing.',
       faultType: 'loss',
     },
     {
       atMs: 135_000,
-      cue: 'Cut the cluster in halves. Both sides go on: nobody needs the other to count.',
+      cue: 'Partition the cluster into halves. Both sides continue, because logical clocks need no coordination.',
       faultType: 'partition',
-      question: 'What will the two books look like after the cut heals?',
+      question: 'What will the logs of the two sides look like after the partition heals?',
       answers: ['The same', 'Like the larger side', 'Like the later one', 'They stay apart'],
     },
-    { atMs: 185_000, cue: 'Healed. Let them send what the others lack, and compare the books.' },
-    { atMs: 250_000, cue: 'Ask for two operations with different clocks that are concurrent.' },
+    { atMs: 185_000, cue: 'The partition has healed. Let the nodes retransmit, then compare their logs.' },
+    { atMs: 250_000, cue: 'Ask for two concurrent operations with different Lamport clocks.' },
   ],
   questions: [
     {
-      question: 'Find two operations where the lower clock did not cause the other. How could you tell?',
+      question:
+        'Find two operations where the one with the lower Lamport clock did not happen before the other. How can you tell?',
       facts: 'right-answer',
-      answers: ['By their vectors', 'By their Lamport clocks', 'By the time of day', 'Nobody could tell'],
+      answers: ['By their vector clocks', 'By their Lamport clocks', 'By the wall clock', 'Nobody could tell'],
     },
     {
-      question: 'Where did a clock stand still or go back? What should have been counted?',
+      question: 'Where did a Lamport clock stand still or go back? Which event was counted wrongly?',
       facts: 'clock-condition',
-      answers: ['An operation of its own', 'One that it applied', 'No clock did'],
+      answers: ['Timestamping a new operation', 'Applying a received operation', 'No clock did'],
     },
     {
-      question: 'What had to be held back, and what was it waiting for?',
+      question: 'Which operation was held back, and what was it waiting for?',
       facts: 'causal-delivery',
-      answers: ['For an operation before it', 'For an answer', 'For a lower clock', 'Nothing was held back'],
+      answers: [
+        'For an operation that it depends on',
+        'For an acknowledgement',
+        'For a lower clock',
+        'Nothing was held back',
+      ],
     },
     {
-      question: 'How long did it take until all books were the same again?',
+      question: 'After the last fault ended, how long did the logs take to converge?',
       facts: 'settled',
-      answers: ['Less than 10 s', 'Less than a minute', 'Longer', 'They never were'],
+      answers: ['Less than 10 s', 'Less than a minute', 'Longer', 'They never converged'],
     },
   ],
   glossary: {
     'happened before':
-      'The first event could have had an influence on the second: earlier at the same node, or through messages.',
-    concurrent: 'Neither happened before the other: no chain of messages led from one to the other.',
-    'Lamport clock': 'A counter that grows at every event, and jumps ahead when a message has a higher one.',
-    vector: 'One number for each node: how many of its events are known here.',
-    stamp: 'The clock and the vector that an event gets.',
-    apply: 'To take an operation into your own book.',
-    'hold back': 'To keep an operation and not apply it yet.',
-    'causal order': 'Nothing is applied before what it depends on.',
+      'One event happened before another if it could have influenced it: it came earlier at the same node, or a chain of messages links them.',
+    concurrent: 'Two events are concurrent if neither happened before the other.',
+    event: 'A step at one node: timestamping a new operation, or applying a received one.',
+    'wall clock': 'The physical clock of a node. The wall clocks of different nodes disagree.',
+    'logical clock':
+      'A counter that orders events without measuring time. Lamport clocks and vector clocks are logical clocks.',
+    'Lamport clock': 'A counter that grows at every event, and jumps ahead when a message carries a higher value.',
+    'vector clock':
+      'One counter per node: how many events of that node are known here. A vector is below another if they differ and none of its entries is higher.',
+    timestamp: 'The Lamport clock and the vector clock of an event, written as 7 [0 4 3].',
+    log: 'The operations that a node has applied, sorted by Lamport clock. It determines the status of each order.',
+    apply: 'To add an operation to your log.',
+    dependency: 'An operation that happened before another, and so must be applied first.',
+    'hold back': 'To leave an operation in your inbox until you have applied its dependencies.',
+    'causal order': 'An order in which every operation comes after its dependencies.',
+    acknowledgement: 'A message that confirms that an operation was applied. Ack for short.',
+    retransmit: 'To send a message again because no acknowledgement has arrived.',
+    'replication lag': 'The time from the creation of an operation until every node has applied it.',
+    converge: 'Nodes have converged when their logs hold the same operations.',
   },
 }
 
 const view = {
-  emptyLog: 'an empty book',
-  logLength: (count: number): string => `${count} in the book`,
+  emptyLog: 'an empty log',
+  logLength: (count: number): string => `${count} in the log`,
   verbs: { create: 'create', pay: 'pay', ship: 'ship', cancel: 'cancel' },
   command: (verb: string, order: number): string => `${verb} order ${order}`,
   /** For a row of the log, which must also fit a whole timestamp. */
   shortCommand: (verb: string, order: number): string => `${verb} ${order}`,
   statuses: { none: 'none', open: 'open', paid: 'paid', shipped: 'shipped', cancelled: 'cancelled' },
-  statePanel: { clock: 'Your clock', order: (order: number): string => `Order ${order}`, outbox: 'Not everywhere' },
-  vector: 'Your vector',
+  statePanel: { clock: 'Lamport clock', order: (order: number): string => `Order ${order}`, outbox: 'Unacknowledged' },
+  vector: 'Your vector clock',
   log: {
-    title: 'Your book, newest first',
+    title: 'Your log, newest first',
     name: 'Name',
-    operation: 'What, order',
-    timestamp: 'Stamp',
+    operation: 'Operation',
+    timestamp: 'Timestamp',
     empty: 'Nothing yet.',
   },
   mayLack: (count: number): string => `may lack ${count}`,
-  retransmit: 'send again',
+  retransmit: 'retransmit',
   readyToApply: (count: number): string =>
     `${count} ${count === 1 ? 'operation waits' : 'operations wait'} to be applied.`,
   heldBack: (count: number): string =>
-    `You hold back ${count} ${count === 1 ? 'operation' : 'operations'}: something before ${count === 1 ? 'it' : 'them'} has not arrived.`,
+    `You hold back ${count} ${count === 1 ? 'operation' : 'operations'}: a dependency has not arrived.`,
   operationMessage: (peer: string, name: string, command: string): string => `${peer} sends ${name}: ${command}`,
-  deliverable: (timestamp: string): string => `Stamped ${timestamp}.`,
-  missingDependency: (timestamp: string): string => `Stamped ${timestamp}. It depends on something that you lack.`,
+  deliverable: (timestamp: string): string => `Timestamp ${timestamp}.`,
+  missingDependency: (timestamp: string): string => `Timestamp ${timestamp}. A dependency is missing.`,
   duplicate: 'You have it already.',
   ackMessage: (peer: string, name: string): string => `${peer} has ${name}`,
   compare: 'which came first?',
   comparePair: (first: string, second: string): string => `${first} or ${second} first?`,
-  noDependency: 'It depends on nothing before it.',
-  dependsOn: (name: string, timestamp: string): string => `After ${name}, stamped ${timestamp}.`,
+  noDependency: 'It has no dependency.',
+  dependsOn: (name: string, timestamp: string): string => `After ${name}, timestamp ${timestamp}.`,
   blockedOn: (name: string): string => `After ${name}, which you do not have yet.`,
   comparedEntry: (name: string, command: string, timestamp: string): string => `${name}, ${command}: ${timestamp}`,
   tooFew: 'too few operations are known',
-  placed: (name: string, timestamp: string): string => `${name}, stamped ${timestamp}`,
+  placed: (name: string, timestamp: string): string => `${name}, timestamp ${timestamp}`,
   relation: (first: string, second: string, relation: Relation): string =>
     relation === 'concurrent' ? `${first} and ${second} are concurrent` : `${first} is ${relation} ${second}`,
 }
 
 const buttons = {
-  timestampAndSend: 'Stamp and send',
-  timestampField: 'Stamp',
+  timestampAndSend: 'Timestamp and send',
+  timestampField: 'Timestamp',
   newClock: (clock: number): string => `clock ${clock}`,
   apply: 'Apply',
-  missingDependency: 'it depends on what you lack',
+  missingDependency: 'a dependency is missing',
   warnMissingDependency: (name: string): string =>
     `${name} depends on operations that you lack. Press again to apply it anyway.`,
-  acknowledge: 'Say you have it',
+  acknowledge: 'Acknowledge',
   to: (peer: string): string => `to ${peer}`,
-  recordAck: 'Note it',
+  recordAck: 'Record the ack',
   peerHasIt: (peer: string): string => `${peer} has it`,
-  changeInterval: 'Send again every',
+  changeInterval: 'Retransmit every',
   intervalField: 'Every',
   currentInterval: (seconds: number): string => `now ${seconds} s`,
-  retransmit: 'Send again',
-  unacknowledged: (count: number): string => `${count} not everywhere`,
+  retransmit: 'Retransmit',
+  unacknowledged: (count: number): string => `${count} unacknowledged`,
   answer: 'Answer',
   relationField: 'The first is',
   before: 'before',
@@ -163,18 +182,38 @@ const buttons = {
 const refusals: MissionRefusalFormatters<Refusal> = {
   'asks-which-first': () => 'This client asks which came first.',
   'places-order': () => 'This client places an order.',
-  'not-in-book': ({ name }) => `It builds on ${name}, which is not in your book yet.`,
-  'in-book': () => 'It is in your book already.',
+  'not-in-book': ({ name }) => `It depends on ${name}, which is not in your log yet.`,
+  'in-book': () => 'It is in your log already.',
   'too-few-operations': () => 'Two operations of two nodes are needed.',
 }
 
+const describeRelation = (v: { readonly [name: string]: Json }, key: 'said' | 'truth'): string =>
+  v[key] === 'concurrent'
+    ? `${v['first']} and ${v['second']} were concurrent`
+    : `${v['first']} happened ${v[key]} ${v['second']}`
+
 const invariantText: { readonly [Id in InvariantId]: InvariantText } = {
   ...invariants,
+  'clock-condition': {
+    ...invariants['clock-condition'],
+    statement: 'If one event happened before another, it has the lower Lamport clock.',
+    prevention: 'Add 1 at every event. When you receive a timestamp, first take the maximum of both clocks.',
+  },
+  'vector-exactness': {
+    ...invariants['vector-exactness'],
+    prevention:
+      'At every event, take the maximum of each entry of your vector and the received one, then add 1 to your entry.',
+  },
+  'causal-delivery': {
+    ...invariants['causal-delivery'],
+    prevention: 'Hold back an operation until you have applied all its dependencies.',
+  },
   'right-answer': {
-    statement: 'Whoever asks which of two operations came first is told the truth: before, after, or concurrent.',
-    prevention: 'Compare the vectors. A lower Lamport stamp does not mean that it happened before.',
+    statement:
+      'A client that asks how two operations are ordered gets the correct answer: before, after or concurrent.',
+    prevention: 'Compare the vector clocks. A lower Lamport clock does not mean that an event happened before another.',
     sentence: v =>
-      `${v['node']} said that ${v['first']} ${v['said'] === 'concurrent' ? 'and' : `happened ${v['said']}`} ${v['second']}${v['said'] === 'concurrent' ? ' were concurrent' : ''}. In truth ${v['truth'] === 'concurrent' ? 'neither happened before the other' : `${v['first']} happened ${v['truth']} ${v['second']}`}.`,
+      `${v['node']} answered that ${describeRelation(v, 'said')}. In fact ${v['truth'] === 'concurrent' ? 'neither happened before the other' : describeRelation(v, 'truth')}.`,
   },
 }
 
@@ -182,17 +221,17 @@ const facts: FactText<LogicalClocks> = {
   acted(node, action) {
     switch (action.kind) {
       case 'stamp':
-        return `${node} stamps an operation with ${action.stamp[0]} and sends it to all.`
+        return `${node} timestamps an operation with clock ${action.stamp[0]} and broadcasts it.`
       case 'apply':
-        return `${node} applies an operation; its clock is ${action.stamp[0]} now.`
+        return `${node} applies an operation; its clock is now ${action.stamp[0]}.`
       case 'ack':
-        return `${node} says that it has that operation already.`
+        return `${node} acknowledges a duplicate operation.`
       case 'note':
-        return `${node} notes who has its operation.`
+        return `${node} records an acknowledgement.`
       case 'repeat':
-        return `${node} sends again what was not acknowledged.`
+        return `${node} retransmits its unacknowledged operations.`
       case 'set-repeat':
-        return `${node} will send again every ${formatSeconds(action.repeatMs, 'whole')} s.`
+        return `${node} will retransmit every ${formatSeconds(action.repeatMs, 'whole')} s.`
       case 'answer':
         return `${node} answers: ${action.relation}.`
       case 'too-few':
@@ -202,13 +241,13 @@ const facts: FactText<LogicalClocks> = {
   sent: (from, to, message) =>
     message.kind === 'op'
       ? `${from} sends ${to} the operation ${message.entry.name}: ${message.entry.verb} order ${message.entry.order}.`
-      : `${from} tells ${to} that it has ${message.name}.`,
+      : `${from} sends ${to} an acknowledgement of ${message.name}.`,
   delivered: (to, from, message) =>
     message.kind === 'op'
       ? `${message.entry.name} reaches ${to} from ${from}: ${message.entry.verb} order ${message.entry.order}.`
-      : `${to} hears that ${from} has ${message.name}.`,
+      : `${to} receives ${from}'s acknowledgement of ${message.name}.`,
   timerFired: (node, timer) =>
-    timer === 'repeat' ? `${node} has waited long enough for acknowledgements.` : `${node} looks again at what waited.`,
+    timer === 'repeat' ? `${node}'s retransmission timer fires.` : `${node} checks its waiting messages and requests.`,
 }
 
 const operations = (count: number): string => `${count} ${count === 1 ? 'operation' : 'operations'}`
@@ -216,12 +255,12 @@ const operations = (count: number): string => `${count} ${count === 1 ? 'operati
 const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
-    held: (node: string): string => `You hold back an operation of ${node}. Will it be in your book in 10 s?`,
-    more: (count: number): string => `Operations in your book: ${count}. Does any book have more?`,
-    spread: 'Not all peers have confirmed your last operation. Is it in every book?',
+    held: (node: string): string => `You hold back an operation from ${node}. Will it be in your log in 10 s?`,
+    more: (count: number): string => `Operations in your log: ${count}. Does any log have more?`,
+    spread: 'Not all peers have acknowledged your last operation. Is it in every log?',
   },
   decision: {
-    create: (clock: number): string => `You stamped an order with clock ${clock}.`,
+    create: (clock: number): string => `You timestamped an operation with clock ${clock}.`,
     apply: (name: string, clock: number): string => `You applied ${name} with clock ${clock}.`,
     before: (first: string, second: string): string => `You said that ${first} happened before ${second}.`,
     concurrent: (first: string, second: string): string => `You said that ${first} and ${second} were concurrent.`,
@@ -230,16 +269,16 @@ const debrief = {
     logLength: (count: number): string => `You knew ${operations(count)}.`,
   },
   actual: {
-    applied: 'It was in your book.',
-    notApplied: 'It was still not in your book.',
-    longestLog: (count: number): string => `The longest book had ${count}.`,
-    replicas: (count: number, nodes: number): string => `It was in ${count} of ${nodes} books.`,
+    applied: 'It was in your log.',
+    notApplied: 'It was still not in your log.',
+    longestLog: (count: number): string => `The longest log had ${count}.`,
+    replicas: (count: number, nodes: number): string => `It was in ${count} of ${nodes} logs.`,
     total: (count: number): string => `There were ${count}.`,
     concurrentWith: (count: number): string =>
       count === 0 ? 'You knew every operation so far.' : `It was concurrent with ${operations(count)} that you lacked.`,
     correctTimestamp: (timestamp: string): string => `The rule gives ${timestamp}.`,
     missingDependency: 'It had to wait for an operation that you lacked.',
-    deliverable: 'You had all that it depended on.',
+    deliverable: 'You had applied all its dependencies.',
     happenedBefore: (node: string, first: string, second: string): string =>
       `${node} knew of ${first} when it made ${second}.`,
     concurrent: (first: number, second: number): string =>
@@ -251,8 +290,8 @@ const debrief = {
     apply: (current: number, received: number, next: number): string =>
       `My clock is ${current}. A message has ${received}. I set my clock to ${next}.`,
     applyEarly: (name: string): string => `${name} depends on something that I lack. I apply it.`,
-    before: (first: string, second: string): string => `I say: ${first} happened before ${second}.`,
-    concurrent: (first: string, second: string): string => `I say: ${first} and ${second} are concurrent.`,
+    before: (first: string, second: string): string => `I answer: ${first} happened before ${second}.`,
+    concurrent: (first: string, second: string): string => `I answer: ${first} and ${second} are concurrent.`,
   },
 }
 
@@ -267,28 +306,29 @@ export const english = {
   progressUnit: 'operations',
   misconceptions: {
     'wall-clock': 'My clock tells the time. What else would a timestamp be?',
-    'no-max': 'I count my own events. What others count is their business.',
-    'no-tick': 'Only what I do myself counts. Taking in what others did is no event.',
-    'arrival-order': 'What comes first is done first.',
-    'total-means-causal': 'The lower stamp came first, so it caused the other.',
+    'no-max': 'I count my own events. The clocks of other nodes do not affect mine.',
+    'no-tick': 'Only my own operations are events. Applying a received one does not add to my clock.',
+    'arrival-order': 'I apply operations in the order in which they arrive.',
+    'total-means-causal': 'The operation with the lower Lamport clock happened before the other.',
   },
   rules: {
-    apply: 'Apply an operation once everything that it depends on has been applied: take the maximum, and count it.',
-    ack: 'When an operation comes again, say that you have it.',
-    note: 'Note who has which of your operations.',
-    stamp: 'Give each new order the next clock and vector. Then send it to all nodes.',
-    answer: 'Asked which came first, compare the vectors.',
+    apply:
+      'Apply an operation once you have applied its dependencies. Take the maximum of both timestamps, then add 1.',
+    ack: 'When you receive a duplicate operation, acknowledge it again.',
+    note: 'Record which peers have acknowledged each of your operations.',
+    stamp: 'Give each new operation the next timestamp. Then send it to all peers.',
+    answer: 'When a client asks which operation came first, compare the vector clocks.',
     repeat: (time: DurationFormatter) =>
-      `Send again what some peer has not acknowledged: every ${time('repeatMs')}, or as often as you set.`,
+      `Retransmit unacknowledged operations every ${time('retransmitIntervalMs')}, or at the interval that you set.`,
   },
   invariants: invariantText,
   facts,
   debrief,
   metrics: {
-    spreading: 'Until it is everywhere',
-    settled: 'Until all books agree',
-    messages: 'Messages an operation',
-    concurrent: 'Called concurrent',
+    spreading: 'Replication lag',
+    settled: 'Time to converge',
+    messages: 'Messages per operation',
+    concurrent: 'Answered as concurrent',
   },
 }
 

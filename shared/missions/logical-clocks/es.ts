@@ -12,15 +12,14 @@ const comparisons: { readonly [relation: string]: string } = { before: 'antes qu
 
 const invariants: LogicalClocksText['invariants'] = {
   'clock-condition': {
-    statement: 'Lo que sucedió antes tiene el sello de Lamport menor.',
-    prevention: 'Cuenta cada suceso, y de lo que te dicen toma antes el máximo de los dos relojes.',
+    statement: 'Si un suceso ocurrió antes que otro, tiene el reloj de Lamport menor.',
+    prevention: 'Suma 1 en cada suceso. Al recibir una marca de tiempo, toma primero el máximo de los dos relojes.',
     sentence: v =>
-      `${describeEvent(v, 'first')} sucedió antes que ${describeEvent(v, 'second')}, pero sus sellos son ${v['firstClock']} y ${v['secondClock']}.`,
+      `${describeEvent(v, 'first')} sucedió antes que ${describeEvent(v, 'second')}, pero sus relojes de Lamport son ${v['firstClock']} y ${v['secondClock']}.`,
   },
   'vector-exactness': {
     statement: 'Un vector está por debajo de otro justo cuando su suceso fue antes que el otro.',
-    prevention:
-      'Sube tu propia cifra en cada suceso, y de cada otra toma el máximo de lo que tienes y lo que te dicen.',
+    prevention: 'En cada suceso, toma el máximo de cada componente de tu vector y del recibido, y suma 1 a la tuya.',
     sentence(v) {
       if (v['happened'] === 'before')
         return `${describeEvent(v, 'first')} sucedió antes que ${describeEvent(v, 'second')}, pero su vector ${v['firstVector']} no está por debajo de ${v['secondVector']}.`
@@ -30,28 +29,30 @@ const invariants: LogicalClocksText['invariants'] = {
   },
   'causal-delivery': {
     statement: 'Ninguna operación se aplica en un nodo antes que otra de su pasado causal.',
-    prevention: 'Retén una operación hasta que aquí se haya aplicado todo lo que conocía quien la hizo.',
+    prevention: 'Retén una operación hasta que hayas aplicado todas sus dependencias.',
     sentence: v =>
       `«${eventName(v['lacks'])}» (${seconds(v['knownMs'])}) fue antes de que ${v['maker']} hiciera «${eventName(v['operation'])}» (${seconds(v['madeMs'])}), y ${v['node']} aplicó «${eventName(v['operation'])}» a los ${seconds(v['atMs'])} sin haber aplicado «${eventName(v['lacks'])}».`,
   },
   'same-outcome': {
-    statement: 'Los nodos que recibieron las mismas operaciones tienen el mismo libro.',
-    prevention: 'Une de modo que no importe el orden en que llegan las operaciones, ni cuántas veces.',
+    statement: 'Los nodos que recibieron las mismas operaciones tienen el mismo estado.',
+    prevention: 'Combina las operaciones de modo que no importe en qué orden llegan, ni cuántas veces.',
     sentence: v =>
-      `${v['first']} a los ${seconds(v['firstMs'])} y ${v['second']} a los ${seconds(v['secondMs'])} tenían las mismas operaciones (${v['updates'] === '' ? 'ninguna' : v['updates']}), pero no el mismo libro.`,
+      `${v['first']} a los ${seconds(v['firstMs'])} y ${v['second']} a los ${seconds(v['secondMs'])} tenían las mismas operaciones (${v['updates'] === '' ? 'ninguna' : v['updates']}), pero no el mismo estado.`,
   },
   'applied-everywhere': {
-    statement: 'Todo nodo aplica toda operación en 60 s, o en ese tiempo desde la última cura.',
-    prevention: 'Envía una operación otra vez hasta que todos la confirmen, o compara de vez en cuando con los demás.',
+    statement: 'Todo nodo aplica cada operación en 60 s desde su creación o desde el final del último fallo.',
+    prevention:
+      'Retransmite cada operación hasta que todos la confirmen, o compara periódicamente tu registro con los demás.',
     sentence: v =>
-      `${v['maker']} hizo «${eventName(v['operation'])}» a los ${seconds(v['madeMs'])}${v['healedMs'] === null ? '' : `, y todo se curó a los ${seconds(v['healedMs'])}`}; ${seconds(v['withinMs'])} después ${v['node']} no la había aplicado.`,
+      `${v['maker']} hizo «${eventName(v['operation'])}» a los ${seconds(v['madeMs'])}${v['healedMs'] === null ? '' : `, y el último fallo terminó a los ${seconds(v['healedMs'])}`}; ${seconds(v['withinMs'])} después ${v['node']} no la había aplicado.`,
   },
   'right-answer': {
     statement:
-      'A quien pregunta cuál de dos operaciones fue antes se le dice la verdad: antes, después o concurrentes.',
-    prevention: 'Compara los vectores. Un sello de Lamport menor no significa que sucediera antes.',
+      'El cliente que pregunta por el orden de dos operaciones recibe la respuesta correcta: antes, después o concurrentes.',
+    prevention:
+      'Compara los relojes vectoriales. Un reloj de Lamport menor no significa que un suceso ocurriera antes que otro.',
     sentence: v =>
-      `${v['node']} dijo que ${v['said'] === 'concurrent' ? `${v['first']} y ${v['second']} eran concurrentes` : `${v['first']} sucedió ${comparisons[String(v['said'])]} ${v['second']}`}. En verdad ${v['truth'] === 'concurrent' ? 'ninguna sucedió antes que la otra' : `${v['first']} sucedió ${comparisons[String(v['truth'])]} ${v['second']}`}.`,
+      `${v['node']} respondió que ${v['said'] === 'concurrent' ? `${v['first']} y ${v['second']} eran concurrentes` : `${v['first']} sucedió ${comparisons[String(v['said'])]} ${v['second']}`}. En realidad ${v['truth'] === 'concurrent' ? 'ninguna sucedió antes que la otra' : `${v['first']} sucedió ${comparisons[String(v['truth'])]} ${v['second']}`}.`,
   },
 }
 
@@ -67,17 +68,17 @@ const facts: LogicalClocksText['facts'] = {
   acted(node, action) {
     switch (action.kind) {
       case 'stamp':
-        return `${node} sella una operación con ${action.stamp[0]} y la envía a todos.`
+        return `${node} marca una operación con el reloj ${action.stamp[0]} y la envía a todos.`
       case 'apply':
         return `${node} aplica una operación; su reloj es ahora ${action.stamp[0]}.`
       case 'ack':
-        return `${node} dice que ya tiene esa operación.`
+        return `${node} confirma una operación duplicada.`
       case 'note':
-        return `${node} anota quién tiene su operación.`
+        return `${node} anota una confirmación.`
       case 'repeat':
-        return `${node} envía otra vez lo que no se confirmó.`
+        return `${node} retransmite sus operaciones sin confirmar.`
       case 'set-repeat':
-        return `${node} enviará otra vez cada ${formatSeconds(action.repeatMs, 'whole')} s.`
+        return `${node} retransmitirá cada ${formatSeconds(action.repeatMs, 'whole')} s.`
       case 'answer':
         return `${node} responde: ${relations[action.relation]}.`
       case 'too-few':
@@ -87,13 +88,15 @@ const facts: LogicalClocksText['facts'] = {
   sent: (from, to, message) =>
     message.kind === 'op'
       ? `${from} envía a ${to} la operación ${message.entry.name}: ${verbs[message.entry.verb]} el pedido ${message.entry.order}.`
-      : `${from} dice a ${to} que tiene ${message.name}.`,
+      : `${from} envía a ${to} la confirmación de ${message.name}.`,
   delivered: (to, from, message) =>
     message.kind === 'op'
       ? `${message.entry.name} llega a ${to} desde ${from}: ${verbs[message.entry.verb]} el pedido ${message.entry.order}.`
-      : `${to} oye que ${from} tiene ${message.name}.`,
+      : `${to} recibe de ${from} la confirmación de ${message.name}.`,
   timerFired: (node, timer) =>
-    timer === 'repeat' ? `${node} ya esperó bastante las confirmaciones.` : `${node} mira otra vez lo que esperaba.`,
+    timer === 'repeat'
+      ? `Vence el temporizador de retransmisión de ${node}.`
+      : `${node} revisa sus mensajes y peticiones en espera.`,
 }
 
 const operations = (count: number): string => `${count} ${count === 1 ? 'operación' : 'operaciones'}`
@@ -101,30 +104,30 @@ const operations = (count: number): string => `${count} ${count === 1 ? 'operaci
 const debrief: DebriefText = {
   bets: {
     noYes: ['No', 'Sí'],
-    held: node => `Retienes una operación de ${node}. ¿Estará en tu libro dentro de 10 s?`,
-    more: count => `Operaciones en tu libro: ${count}. ¿Tiene más algún libro?`,
-    spread: 'No todos han confirmado tu última operación. ¿Está en todos los libros?',
+    held: node => `Retienes una operación de ${node}. ¿Estará en tu registro dentro de 10 s?`,
+    more: count => `Operaciones en tu registro: ${count}. ¿Tiene más algún registro?`,
+    spread: 'No todos han confirmado tu última operación. ¿Está en todos los registros?',
   },
   decision: {
-    create: clock => `Sellaste un pedido con el reloj ${clock}.`,
+    create: clock => `Marcaste una operación con el reloj ${clock}.`,
     apply: (name, clock) => `Aplicaste ${name} con el reloj ${clock}.`,
-    before: (first, second) => `Dijiste que ${first} ocurrió antes que ${second}.`,
+    before: (first, second) => `Dijiste que ${first} sucedió antes que ${second}.`,
     concurrent: (first, second) => `Dijiste que ${first} y ${second} eran concurrentes.`,
   },
   believed: {
     logLength: count => `Conocías ${operations(count)}.`,
   },
   actual: {
-    applied: 'Estaba en tu libro.',
-    notApplied: 'Aún no estaba en tu libro.',
-    longestLog: count => `El libro más largo tenía ${count}.`,
-    replicas: (count, nodes) => `Estaba en ${count} de ${nodes} libros.`,
+    applied: 'Estaba en tu registro.',
+    notApplied: 'Aún no estaba en tu registro.',
+    longestLog: count => `El registro más largo tenía ${count}.`,
+    replicas: (count, nodes) => `Estaba en ${count} de ${nodes} registros.`,
     total: count => `Había ${count}.`,
     concurrentWith: count =>
       count === 0 ? 'Conocías todas las operaciones.' : `Era concurrente con ${operations(count)} que no tenías.`,
     correctTimestamp: timestamp => `La regla da ${timestamp}.`,
     missingDependency: 'Debía esperar a una operación que te faltaba.',
-    deliverable: 'Tenías todo aquello de lo que dependía.',
+    deliverable: 'Habías aplicado todas sus dependencias.',
     happenedBefore: (node, first, second) => `${node} sabía de ${first} cuando hizo ${second}.`,
     concurrent: (first, second) => `Ninguna sabía de la otra, con relojes ${first} y ${second}.`,
     peerAhead: count => (count === 0 ? 'No tenía nada nuevo para ti.' : `Tenía ${operations(count)} que tú no tenías.`),
@@ -133,8 +136,8 @@ const debrief: DebriefText = {
     apply: (current, received, next) =>
       `Mi reloj marca ${current}. Un mensaje trae ${received}. Pongo mi reloj en ${next}.`,
     applyEarly: name => `${name} depende de algo que me falta. La aplico.`,
-    before: (first, second) => `Digo: ${first} ocurrió antes que ${second}.`,
-    concurrent: (first, second) => `Digo: ${first} y ${second} son concurrentes.`,
+    before: (first, second) => `Respondo: ${first} sucedió antes que ${second}.`,
+    concurrent: (first, second) => `Respondo: ${first} y ${second} son concurrentes.`,
   },
 }
 
@@ -142,138 +145,157 @@ export const spanish: LogicalClocksText = {
   title: '¿Qué suceso fue antes?',
   lesson: {
     brief:
-      'Lleváis juntos un libro de pedidos: crear, pagar, enviar, anular. Cada nodo recibe unas operaciones de sus clientes y las demás de sus compañeros, en cualquier orden. Vuestros relojes no coinciden. Usad un contador: suma 1 por cada suceso. Nunca apliques una operación antes que aquellas de las que depende.',
+      'Vuestros nodos replican un libro de pedidos: un registro de operaciones que crean, pagan, envían o anulan pedidos. Las operaciones llegan de clientes y de otros nodos, en cualquier orden. Vuestros relojes físicos no coinciden, así que marcad cada suceso con un reloj lógico. Nunca apliquéis una operación antes que sus dependencias.',
     ruleCard: {
-      title: 'Reglas de los relojes',
+      title: 'Reglas de los relojes lógicos',
       rules: [
         {
-          strong: 'Cuenta cada suceso:',
-          rest: 'una operación que sellas, y una que aplicas. Lo que retienes aún no cuenta.',
+          strong: 'Suma 1 a tu reloj en cada suceso:',
+          rest: 'al marcar una operación nueva y al aplicar una. Retenerla no es un suceso.',
         },
-        { strong: '¿Te dicen algo?', rest: 'Toma antes el máximo de los dos relojes, y suma uno.' },
+        { strong: 'Al recibir una marca de tiempo,', rest: 'toma el máximo de su reloj y el tuyo, y suma 1.' },
         {
-          strong: 'El vector',
-          rest: 'cuenta cuántos sucesos de cada nodo conoces. Suma uno a tu cifra; de las demás toma el máximo.',
+          strong: 'El reloj vectorial',
+          rest: 'cuenta los sucesos que conoces de cada nodo. Toma el máximo de cada componente, y suma 1 a la tuya.',
         },
-        { strong: 'Retén', rest: 'lo que se apoya en operaciones que aún no aplicaste.' },
-        { strong: 'Envía otra vez', rest: 'hasta que todos la tengan. Los mensajes se pierden.' },
+        { strong: 'Retén', rest: 'una operación hasta que hayas aplicado todas sus dependencias.' },
+        { strong: 'Retransmite', rest: 'cada operación hasta que todos la confirmen. Los mensajes se pierden.' },
         {
-          strong: 'Un reloj menor solo prueba que el otro no fue antes.',
-          rest: 'Compara vectores: si ninguno está por debajo, son concurrentes.',
+          strong: 'Un reloj de Lamport menor no prueba «sucedió antes».',
+          rest: 'Compara los vectores: si ninguno está por debajo del otro, los sucesos son concurrentes.',
         },
       ],
     },
     runbook: [
       {
         atMs: 0,
-        cue: 'Mirad los relojes de arriba: todos difieren. Pregunta de quién es la hora que debe usar el libro.',
-        question: 'Dos nodos sellan en el mismo momento, y ninguno ha oído del otro. ¿Cuál fue antes?',
+        cue: 'Señala que todos los relojes físicos difieren. Pregunta qué hora debería ordenar el registro.',
+        question:
+          'Dos nodos marcan cada uno una operación en el mismo momento, y ninguno conoce la del otro. ¿Cuál sucedió antes?',
         answers: ['El nodo menor', 'El reloj adelantado', 'Ninguno', 'No se puede saber'],
       },
       {
         atMs: 55_000,
-        cue: 'Haz que se pierdan mensajes y se adelanten unos a otros. ¿Quién retiene algo, y a qué espera?',
+        cue: 'Haz que se pierdan y se reordenen mensajes. Pregunta quién retiene una operación, y qué dependencia le falta.',
         faultType: 'loss',
       },
       {
         atMs: 135_000,
-        cue: 'Parte el grupo en dos. Los dos lados siguen: nadie necesita al otro para contar.',
+        cue: 'Divide el clúster con una partición. Los dos lados siguen, porque los relojes lógicos no necesitan coordinación.',
         faultType: 'partition',
-        question: '¿Cómo serán los dos libros cuando se cure el corte?',
+        question: '¿Cómo serán los registros de los dos lados cuando termine la partición?',
         answers: ['Iguales', 'Como el del lado mayor', 'Como el último', 'Seguirán distintos'],
       },
-      { atMs: 185_000, cue: 'Curado. Que envíen lo que les falta a los demás, y comparen los libros.' },
-      { atMs: 250_000, cue: 'Pide dos operaciones con relojes distintos que sean concurrentes.' },
+      { atMs: 185_000, cue: 'La partición ha terminado. Deja que los nodos retransmitan, y compara sus registros.' },
+      { atMs: 250_000, cue: 'Pide dos operaciones concurrentes con relojes de Lamport distintos.' },
     ],
     questions: [
       {
-        question: 'Busca dos operaciones en que el reloj menor no causó la otra. ¿Cómo se podía saber?',
+        question:
+          'Busca dos operaciones en las que la de reloj de Lamport menor no sucedió antes que la otra. ¿Cómo se sabe?',
         facts: 'right-answer',
-        answers: ['Por sus vectores', 'Por sus relojes de Lamport', 'Por la hora', 'Nadie podía saberlo'],
+        answers: [
+          'Por sus relojes vectoriales',
+          'Por sus relojes de Lamport',
+          'Por el reloj físico',
+          'Nadie podía saberlo',
+        ],
       },
       {
-        question: '¿Dónde se paró o retrocedió un reloj? ¿Qué había que contar?',
+        question: '¿Dónde se paró o retrocedió un reloj de Lamport? ¿Qué suceso se contó mal?',
         facts: 'clock-condition',
-        answers: ['Una operación propia', 'Una que aplicó', 'Ningún reloj lo hizo'],
+        answers: ['Marcar una operación nueva', 'Aplicar una operación recibida', 'Ningún reloj lo hizo'],
       },
       {
-        question: '¿Qué hubo que retener, y a qué esperaba?',
+        question: '¿Qué operación se retuvo, y a qué esperaba?',
         facts: 'causal-delivery',
-        answers: ['A una operación anterior', 'A una respuesta', 'A un reloj menor', 'No se retuvo nada'],
+        answers: ['A una operación de la que depende', 'A una confirmación', 'A un reloj menor', 'No se retuvo nada'],
       },
       {
-        question: '¿Cuánto tardaron todos los libros en volver a ser iguales?',
+        question: 'Tras el último fallo, ¿cuánto tardaron los registros en converger?',
         facts: 'settled',
-        answers: ['Menos de 10 s', 'Menos de un minuto', 'Más', 'Nunca lo fueron'],
+        answers: ['Menos de 10 s', 'Menos de un minuto', 'Más', 'Nunca convergieron'],
       },
     ],
     glossary: {
-      'sucedió antes': 'El primer suceso pudo influir en el segundo: antes en el mismo nodo, o a través de mensajes.',
-      concurrentes: 'Ninguno sucedió antes que el otro: ninguna cadena de mensajes llevó de uno a otro.',
-      'reloj de Lamport': 'Un contador que crece en cada suceso, y salta cuando un mensaje trae uno mayor.',
-      vector: 'Una cifra por nodo: cuántos de sus sucesos se conocen aquí.',
-      sello: 'El reloj y el vector que recibe un suceso.',
-      aplicar: 'Tomar una operación en tu propio libro.',
-      retener: 'Guardar una operación y no aplicarla todavía.',
-      'orden causal': 'Nada se aplica antes que aquello en que se apoya.',
+      'sucedió antes':
+        'Un suceso precede a otro si pudo influir en él: ocurrió antes en el mismo nodo, o los une una cadena de mensajes.',
+      concurrentes: 'Dos sucesos son concurrentes si ninguno sucedió antes que el otro.',
+      suceso: 'Un paso en un nodo: marcar una operación nueva, o aplicar una recibida.',
+      'reloj físico': 'El reloj que da la hora en un nodo. Los relojes físicos de nodos distintos no coinciden.',
+      'reloj lógico':
+        'Un contador que ordena sucesos sin medir el tiempo. Los relojes de Lamport y los vectoriales son relojes lógicos.',
+      'reloj de Lamport': 'Un contador que crece en cada suceso, y salta cuando un mensaje trae un valor mayor.',
+      'reloj vectorial':
+        'Un contador por nodo: cuántos de sus sucesos se conocen aquí. Un vector está por debajo de otro si difieren y ninguna de sus componentes es mayor.',
+      'marca de tiempo': 'El reloj de Lamport y el reloj vectorial de un suceso, escritos como 7 [0 4 3].',
+      registro:
+        'Las operaciones que un nodo ha aplicado, ordenadas por reloj de Lamport. Determina el estado de cada pedido.',
+      aplicar: 'Añadir una operación a tu registro.',
+      dependencia: 'Una operación que sucedió antes que otra, y que por eso debe aplicarse primero.',
+      retener: 'Dejar una operación en tu bandeja hasta haber aplicado sus dependencias.',
+      'orden causal': 'Un orden en el que cada operación va después de sus dependencias.',
+      confirmación: 'Un mensaje que indica que una operación se ha aplicado.',
+      retransmitir: 'Enviar un mensaje otra vez porque no ha llegado su confirmación.',
+      'retraso de replicación': 'El tiempo desde que se crea una operación hasta que todos los nodos la han aplicado.',
+      converger: 'Los nodos han convergido cuando sus registros tienen las mismas operaciones.',
     },
   },
   view: {
-    emptyLog: 'un libro vacío',
-    logLength: count => `${count} en su libro`,
+    emptyLog: 'un registro vacío',
+    logLength: count => `${count} en su registro`,
     verbs,
     command: (verb, order) => `${verb} el pedido ${order}`,
     shortCommand: (verb, order) => `${verb} ${order}`,
     statuses: { none: 'nada', open: 'abierto', paid: 'pagado', shipped: 'enviado', cancelled: 'anulado' },
-    statePanel: { clock: 'Tu reloj', order: order => `Pedido ${order}`, outbox: 'No en todos' },
-    vector: 'Tu vector propio',
+    statePanel: { clock: 'Reloj de Lamport', order: order => `Pedido ${order}`, outbox: 'Sin confirmar' },
+    vector: 'Tu reloj vectorial',
     log: {
-      title: 'Tu libro, lo último primero',
+      title: 'Tu registro, lo último primero',
       name: 'Nombre',
-      operation: 'Qué, pedido',
-      timestamp: 'Sello',
+      operation: 'Operación',
+      timestamp: 'Marca de tiempo',
       empty: 'Todavía nada.',
     },
     mayLack: count => `quizá le faltan ${count}`,
-    retransmit: 'enviar otra vez',
-    heldBack: count =>
-      `Retienes ${count} ${count === 1 ? 'operación' : 'operaciones'}: falta por llegar algo anterior.`,
+    retransmit: 'retransmitir',
+    heldBack: count => `Retienes ${count} ${count === 1 ? 'operación' : 'operaciones'}: falta una dependencia.`,
     readyToApply: count => `${count} ${count === 1 ? 'operación espera' : 'operaciones esperan'} a ser aplicadas.`,
     operationMessage: (peer, name, command) => `${peer} envía ${name}: ${command}`,
-    deliverable: timestamp => `Sello ${timestamp}.`,
-    missingDependency: timestamp => `Sello ${timestamp}. Se apoya en algo que te falta.`,
+    deliverable: timestamp => `Marca de tiempo ${timestamp}.`,
+    missingDependency: timestamp => `Marca de tiempo ${timestamp}. Falta una dependencia.`,
     duplicate: 'Ya la tienes.',
     ackMessage: (peer, name) => `${peer} tiene ${name}`,
     compare: '¿cuál fue antes?',
     comparePair: (first, second) => `¿${first} o ${second} antes?`,
-    noDependency: 'No depende de nada anterior.',
-    dependsOn: (name, timestamp) => `Después de ${name}, sello ${timestamp}.`,
+    noDependency: 'No tiene dependencias.',
+    dependsOn: (name, timestamp) => `Después de ${name}, marca de tiempo ${timestamp}.`,
     blockedOn: name => `Después de ${name}, que aún no tienes.`,
     comparedEntry: (name, command, timestamp) => `${name}, ${command}: ${timestamp}`,
     tooFew: 'se conocen pocas operaciones',
-    placed: (name, timestamp) => `${name}, sello ${timestamp}`,
+    placed: (name, timestamp) => `${name}, marca de tiempo ${timestamp}`,
     relation: (first, second, relation) =>
       relation === 'concurrent'
         ? `${first} y ${second} son concurrentes`
         : `${first} fue ${relation === 'before' ? 'antes' : 'después'} que ${second}`,
   },
   buttons: {
-    timestampAndSend: 'Sellar y enviar',
-    timestampField: 'Sello',
+    timestampAndSend: 'Marcar y enviar',
+    timestampField: 'Marca de tiempo',
     newClock: clock => `reloj ${clock}`,
     apply: 'Aplicar',
-    missingDependency: 'se apoya en lo que te falta',
+    missingDependency: 'falta una dependencia',
     warnMissingDependency: name =>
-      `${name} se apoya en operaciones que te faltan. Pulsa otra vez para aplicarla igualmente.`,
-    acknowledge: 'Decir que la tienes',
+      `${name} depende de operaciones que te faltan. Pulsa otra vez para aplicarla igualmente.`,
+    acknowledge: 'Confirmar',
     to: peer => `a ${peer}`,
-    recordAck: 'Anotarlo',
+    recordAck: 'Anotar confirmación',
     peerHasIt: peer => `${peer} la tiene`,
-    changeInterval: 'Enviar otra vez cada',
+    changeInterval: 'Retransmitir cada',
     intervalField: 'Cada',
     currentInterval: seconds => `ahora ${seconds} s`,
-    retransmit: 'Enviar otra vez',
-    unacknowledged: count => `${count} no en todos`,
+    retransmit: 'Retransmitir',
+    unacknowledged: count => `${count} sin confirmar`,
     answer: 'Responder',
     relationField: 'La primera fue',
     before: 'antes',
@@ -290,33 +312,35 @@ export const spanish: LogicalClocksText = {
   refusals: {
     'asks-which-first': () => 'Este cliente pregunta cuál fue antes.',
     'places-order': () => 'Este cliente hace un pedido.',
-    'not-in-book': ({ name }) => `Se apoya en ${name}, que aún no está en tu libro.`,
-    'in-book': () => 'Ya está en tu libro.',
+    'not-in-book': ({ name }) => `Depende de ${name}, que aún no está en tu registro.`,
+    'in-book': () => 'Ya está en tu registro.',
     'too-few-operations': () => 'Hacen falta dos operaciones de dos nodos.',
   },
   progressUnit: 'operaciones',
   misconceptions: {
-    'wall-clock': 'Mi reloj dice la hora. ¿Qué otra cosa sería un sello?',
-    'no-max': 'Cuento mis propios sucesos. Lo que cuenten los demás es cosa suya.',
-    'no-tick': 'Solo cuenta lo que hago yo. Recoger lo que hicieron otros no es un suceso.',
-    'arrival-order': 'Lo que llega primero se hace primero.',
-    'total-means-causal': 'El sello menor fue antes, así que causó el otro.',
+    'wall-clock': 'Mi reloj dice la hora. ¿Qué otra cosa sería una marca de tiempo?',
+    'no-max': 'Cuento mis propios sucesos. Los relojes de otros nodos no afectan al mío.',
+    'no-tick': 'Solo mis operaciones son sucesos. Aplicar una recibida no suma nada a mi reloj.',
+    'arrival-order': 'Aplico las operaciones en el orden en que llegan.',
+    'total-means-causal': 'La operación con el reloj de Lamport menor sucedió antes que la otra.',
   },
   rules: {
-    apply: 'Aplica una operación cuando se haya aplicado todo en que se apoya: toma el máximo, y cuéntala.',
-    ack: 'Cuando una operación llegue otra vez, di que la tienes.',
-    note: 'Anota quién tiene cuáles de tus operaciones.',
-    stamp: 'Sella lo que pide un cliente con el reloj y el vector siguientes, y envíalo a todos.',
-    answer: 'Si preguntan cuál fue antes, compara los vectores.',
-    repeat: time => `Envía otra vez lo que alguien no confirmó: cada ${time('repeatMs')}, o tan a menudo como pongas.`,
+    apply:
+      'Aplica una operación cuando hayas aplicado sus dependencias. Toma el máximo de las dos marcas de tiempo, y suma 1.',
+    ack: 'Cuando recibas una operación duplicada, confírmala otra vez.',
+    note: 'Anota qué nodos han confirmado cada una de tus operaciones.',
+    stamp: 'Da a cada operación nueva la siguiente marca de tiempo, y envíala a todos.',
+    answer: 'Cuando un cliente pregunte qué operación fue antes, compara los relojes vectoriales.',
+    repeat: time =>
+      `Retransmite las operaciones sin confirmar cada ${time('retransmitIntervalMs')}, o con el intervalo que elijas.`,
   },
   invariants,
   facts,
   debrief,
   metrics: {
-    spreading: 'Hasta estar en todos',
-    settled: 'Hasta coincidir los libros',
+    spreading: 'Retraso de replicación',
+    settled: 'Tiempo hasta converger',
     messages: 'Mensajes por operación',
-    concurrent: 'Llamadas concurrentes',
+    concurrent: 'Respuestas «concurrentes»',
   },
 }

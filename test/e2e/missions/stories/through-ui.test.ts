@@ -124,7 +124,7 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
       } = await begin('logical-clocks', 'L2', 3)
       if (ada === undefined || bo === undefined) throw new Error('two students')
       const activeTicket = (page: Page) => page.locator('.ticket-hot')
-      const timestampButton = (page: Page) => activeTicket(page).getByRole('button', { name: /Stamp and send/ })
+      const timestampButton = (page: Page) => activeTicket(page).getByRole('button', { name: /Timestamp and send/ })
       const answerButtons = (page: Page) => activeTicket(page).locator('.key-in-row')
       await instructor.getByRole('radio', { name: '4x' }).click()
       /**

@@ -193,10 +193,10 @@ describe('right-answer', () => {
 
   test('describes the answer and the true relation', () => {
     expect(answerWith('C1', 'B1', 'before').run.verdicts[0]?.sentence).toBe(
-      'C said that C1 happened before B1. In truth neither happened before the other.',
+      'C answered that C1 happened before B1. In fact neither happened before the other.',
     )
     expect(answerWith('A1', 'B1', 'concurrent').run.verdicts[0]?.sentence).toBe(
-      'C said that A1 and B1 were concurrent. In truth A1 happened before B1.',
+      'C answered that A1 and B1 were concurrent. In fact A1 happened before B1.',
     )
   })
 

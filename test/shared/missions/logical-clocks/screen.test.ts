@@ -18,13 +18,13 @@ describe('the student view', () => {
     const { statePanel, role } = logicalClocks.view(
       node({ stamp: [5, 2, 4, 0], log: [A1, B1], outbox: [{ name: 'A1', acks: ['B'] }] }),
     )
-    expect(role).toBe('2 in the book')
+    expect(role).toBe('2 in the log')
     expect(statePanel.map(({ label, value }) => `${label}: ${value}`)).toEqual([
-      'Your clock: 5',
+      'Lamport clock: 5',
       'Order 1: paid',
       'Order 2: none',
       'Order 3: none',
-      'Not everywhere: 1',
+      'Unacknowledged: 1',
     ])
     expect(statePanel.every(({ where }) => where === 'disk')).toBe(true)
   })
@@ -33,7 +33,7 @@ describe('the student view', () => {
     const vectorPanel = (self: Self): unknown => logicalClocks.view(self).panels?.find(({ kind }) => kind === 'vector')
     expect(vectorPanel(node({ id: 'B', stamp: [9, 2, 5, 1] }))).toEqual({
       kind: 'vector',
-      title: 'Your vector',
+      title: 'Your vector clock',
       of: [
         { node: 'A', value: 2, own: false },
         { node: 'B', value: 5, own: true },
@@ -74,8 +74,8 @@ describe('the student view', () => {
       { note: 'may lack 1', belief: 'alive', lastHeardAtMs: 90_000 },
       { note: 'may lack 2', belief: 'silent', lastHeardAtMs: null },
     ])
-    expect(countdown).toEqual({ label: 'send again', fromMs: 99_000, dueMs: 107_000 })
-    expect(logicalClocks.view(node())).toMatchObject({ role: 'an empty book', countdown: null, prompt: null })
+    expect(countdown).toEqual({ label: 'retransmit', fromMs: 99_000, dueMs: 107_000 })
+    expect(logicalClocks.view(node())).toMatchObject({ role: 'an empty log', countdown: null, prompt: null })
   })
 
   test('counts deliverable operations, but not duplicates, handled messages or held-back operations', () => {
@@ -91,8 +91,8 @@ describe('a message card', () => {
     const textOf = (self: Self, logEntry = C1): string | null =>
       logicalClocks.describeMessage(self, op(1, 'C', logEntry)).why
     expect([textOf(node()), textOf(node({ log: [B1] })), textOf(node({ log: [B1, C1] }))]).toEqual([
-      'Stamped 7 [0 4 3]. It depends on something that you lack.',
-      'Stamped 7 [0 4 3].',
+      'Timestamp 7 [0 4 3]. A dependency is missing.',
+      'Timestamp 7 [0 4 3].',
       'You have it already.',
     ])
   })
@@ -109,10 +109,10 @@ describe('a message card', () => {
 describe('a request card', () => {
   const textOf = (self: Self, request: ReturnType<typeof place>): object => logicalClocks.describeRequest(self, request)
   test("shows the client's timestamp, or that its previous operation is missing", () => {
-    expect(textOf(node(), place(1))).toEqual({ command: 'pay order 2', waitReason: 'It depends on nothing before it.' })
+    expect(textOf(node(), place(1))).toEqual({ command: 'pay order 2', waitReason: 'It has no dependency.' })
     expect(textOf(node({ log: [B1] }), place(1, session))).toEqual({
       command: 'pay order 2',
-      waitReason: 'After B1, stamped 4 [0 4 0].',
+      waitReason: 'After B1, timestamp 4 [0 4 0].',
     })
     expect(textOf(node(), place(1, session))).toEqual({
       command: 'pay order 2',
@@ -176,7 +176,7 @@ describe('the buttons', () => {
 
   test('refuse a request whose dependency is missing', () => {
     expect(buttonFor(node({ requests: [place(1, session)] }), 'L1', 'stamp')?.refusal).toBe(
-      'It builds on B1, which is not in your book yet.',
+      'It depends on B1, which is not in your log yet.',
     )
   })
 
