@@ -132,8 +132,8 @@ export const cardRegistry: { readonly [Id in CardId]: CardInfo } = {
     part: 'time',
     minutes: 3,
     missions: ['logical-clocks'],
-    en: { title: 'Vector clocks', terms: ['vector clock', 'vector', 'concurrent'] },
-    es: { title: 'Relojes vectoriales', terms: ['reloj vectorial', 'vector', 'concurrentes'] },
+    en: { title: 'Vector clocks', terms: ['vector clock', 'concurrent'] },
+    es: { title: 'Relojes vectoriales', terms: ['reloj vectorial', 'concurrentes'] },
   },
   ladder: {
     part: 'coordination',
