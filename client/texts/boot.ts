@@ -5,11 +5,11 @@ import { language } from './language.ts'
 export const english = {
   missingFeatures: (names: string): string => `This browser lacks what Netsplit needs: ${names}.`,
   supportedBrowsers: (chrome: number, firefox: number, safari: number): string =>
-    `Take Chrome or Edge ${chrome}, Firefox ${firefox}, Safari ${safari}, or a newer one.`,
+    `Use Chrome or Edge ${chrome}, Firefox ${firefox}, Safari ${safari}, or a newer one.`,
   failed:
-    'Something on this page has failed. Load it anew: you keep your seat or your class. If it fails again, report this:',
-  missing: 'A file of this page did not arrive. Check your network, then load the page anew.',
-  reload: 'Load anew',
+    'Something on this page has failed. Reload it: you keep your seat or your class. If it fails again, report this:',
+  missing: 'Part of this page did not load. Check your network, then reload the page.',
+  reload: 'Reload',
   close: 'Close',
 }
 

@@ -8,10 +8,10 @@ export const english = {
   lead: 'One idea, one picture, one question. Choose a card, then go on with Space.',
   views: { all: 'Cards', reading: 'To read', terms: 'Glossary' },
   viewsLabel: 'Parts of this page',
-  parts: { basics: 'What it is', further: 'Further on' },
+  parts: { basics: 'What it is', further: 'Going further' },
   minutes: (minutes: number) => `${minutes} min`,
   notes: {
-    title: 'Notes for the lecturer',
+    title: 'Notes for the instructor',
     talkingPoint: 'Say',
     question: 'Ask, then count to ten',
     answer: 'Answer',
@@ -48,7 +48,7 @@ export const english = {
     resultCount: (count: number) => (count === 1 ? '1 term' : `${count} terms`),
     none: (query: string) => `No term has “${query}” in it. Try a shorter word.`,
     inMissions: (names: string) => `In ${names}.`,
-    loading: 'The terms of the missions are on their way.',
+    loading: 'Loading the terms of the missions.',
     failed: 'The terms of the missions did not load. Check your network, and load the page again.',
   },
 }

@@ -10,7 +10,7 @@ export const english = {
   sum: {
     right: (right: number): string => `${right} ${right === 1 ? 'point' : 'points'}`,
     wrong: (cost: number, count: number): string =>
-      `${cost} for ${count === 1 ? 'a broken guarantee' : `${count} broken guarantees`}`,
+      `${cost} for ${count === 1 ? 'a violation' : `${count} violations`}`,
     degraded: (cost: number): string => `${cost} for poorer answers`,
     idle: (cost: number): string => `${cost} by bots`,
   },
@@ -21,20 +21,20 @@ export const english = {
   forfeited: (count: number): string => `Not counted: ${count} that bots earned for idle or absent students.`,
   /** Why the server cannot show a round. */
   loadState: {
-    reading: 'The round is being read from its recording.',
+    reading: 'Loading the round from its recording.',
     'no-room':
-      'The server has no memory for this round now. Nothing is lost: it is back when there is room, and has its replay once it is ended.',
-    unreadable: 'This version of Netsplit cannot work out the results of this round. Its replay is kept.',
+      'The server has too little memory to load this round now. Nothing is lost: it loads when memory is free, and has a replay once it is ended.',
+    unreadable: 'This version of Netsplit cannot compute the results of this round. Its replay is still available.',
   },
   /** Help levels, named by what the student still does. */
   levels: { L0: 'L0 Manual', L1: 'L1 Messages', L2: 'L2 Decisions', L3: 'L3 Numbers' },
   /** The status of an invariant. */
   invariantStatus: {
-    kept: (times: number): string => `kept ${timesText(times)}`,
-    broken: (times: number): string => `broken ${timesText(times)}`,
+    kept: (times: number): string => `held ${timesText(times)}`,
+    broken: (times: number): string => `violated ${timesText(times)}`,
     due: 'not due yet',
     dueIn: (time: string): string => `due in ${time}`,
-    untried: 'not tried',
+    untried: 'not exercised',
   },
   untilHealed: 'until healed',
   stop: (title: string): string => `Stop: ${title}`,
@@ -53,15 +53,15 @@ export const english = {
   timeline: 'Timeline',
   andMore: (label: string, more: number): string => `${label}, and ${more} more`,
   missing: {
-    title: 'There is nothing here.',
-    note: 'No page has this address. The code of a class has six letters and digits; type it on the start page.',
+    title: 'Page not found.',
+    note: 'Check the address. To join a class, type its code of six letters and digits on the start page.',
     start: 'To the start page',
   },
   close: 'Close',
-  copyLink: { copy: 'Copy', copied: 'Copied.', select: 'Marked. Press Ctrl and C.' },
+  copyLink: { copy: 'Copy', copied: 'Copied.', select: 'Selected. Press Ctrl+C.' },
   /** Text for the list of classes whose keys this browser has saved. */
   storageUnavailable:
-    'This browser keeps nothing: are cookies blocked? The key of your class stays in the address bar. Bookmark that page, and do not project it. Reports will have no names.',
+    'This browser cannot store data: are cookies blocked? The key of your class stays in the address bar. Bookmark that page, and do not project it. Reports will have no names.',
   savedClasses: 'Opened in this browser',
   rounds: {
     round: (n: number): string => `Round ${n}`,
@@ -69,11 +69,11 @@ export const english = {
     report: 'Report',
     replayOf: (cluster: string, n: number): string => `Replay of ${cluster}, round ${n}`,
     reportOf: (cluster: string, n: number): string => `Report on ${cluster}, round ${n}`,
-    silent: 'The server does not tell which rounds were played.',
+    silent: 'The list of rounds could not be loaded.',
     again: 'Try again',
     deleted: 'This class and its rounds were deleted.',
   },
-  packets: { beat: 'beat', ask: 'ask', answer: 'answer', order: 'order', bot: 'bot' },
+  packets: { beat: 'heartbeat', ask: 'ask', answer: 'answer', order: 'order', bot: 'bot' },
   stage: {
     cluster: 'The cluster',
     asList: (label: string): string => `${label}, as a list`,
@@ -81,28 +81,28 @@ export const english = {
     own: (node: string): string => `${node}, you`,
     bot: 'bot',
     leads: 'leads',
-    cut: 'cut',
+    cut: 'partition',
     unknown: 'greyed out: not known',
     states: { silent: 'never heard', idle: 'idle', suspected: 'suspected', crashed: 'crashed', paused: 'paused' },
     describePartition: (one: string, other: string, oneWay: boolean): string =>
-      `Cut: ${one} ${oneWay ? 'to' : 'from'} ${other}`,
+      `Partition: ${one} ${oneWay ? 'to' : 'from'} ${other}`,
   },
   /** Why a page cannot reconnect, and connection errors. */
   link: {
-    noClass: 'This code has no class. Check the projector.',
+    noClass: 'No class has this code. Check the projector.',
     replaced: 'This seat was opened in another tab, and is played there now.',
-    removed: 'Your instructor took you out of this class.',
+    removed: 'Your instructor removed you from this class.',
     ended: 'The class is over.',
-    badToken: 'This class does not know your seat any more. Join again with a name.',
+    badToken: 'Your seat in this class is no longer valid. Join again with a name.',
     refused: 'The class did not let you in.',
     noAnswer: 'The server does not answer.',
     noAnswerTry: 'The server does not answer. Check your network, then try again.',
-    tooMuch: 'Too much is waiting for your network. Nothing was sent.',
+    tooMuch: 'Your connection is congested. Nothing was sent.',
     left: 'You left the class.',
   },
   proxy: {
     changesInstructor: (own: string, receivedHost: string): string =>
-      `A proxy changes the address ${own} to ${receivedHost}, so the server refuses this page. Ask whoever runs the server to pass the Host header on as it came.`,
+      `A proxy changes the address ${own} to ${receivedHost}, so the server refuses this page. Ask whoever runs the server to pass the Host header on unchanged.`,
     noServer: (status: number): string =>
       `A proxy answers (${status}), but the server behind it does not. If this lasts, tell whoever runs the server.`,
     inItsPlace: (status: number): string =>
@@ -114,10 +114,10 @@ export const english = {
     why: 'Pages arrive from the server, but the WebSocket connection that the game needs does not open. A proxy or a filter stops it. If this laptop uses a VPN, switch it off first.',
     ask: {
       student: 'If that does not help, show this to your instructor, or to whoever runs the network:',
-      instructor: 'If that does not help, hand this on to whoever runs the network:',
+      instructor: 'If that does not help, forward this to whoever runs the network:',
     },
     request: (hostname: string): string => `Please allow WebSocket connections to ${hostname}.`,
-    waits: 'Leave this page open. It comes in by itself as soon as it can.',
+    waits: 'Leave this page open. It connects as soon as it can.',
     test: 'Test this laptop',
     short: (hostname: string): string =>
       `This network blocks the game. Ask whoever runs it to allow WebSocket connections to ${hostname}. This page tries again by itself.`,

@@ -5,22 +5,22 @@ import type { Translation } from './language.ts'
 export const english = {
   title: 'Map of the course',
   parts: {
-    replication: 'Copies and shards',
+    replication: 'Replication and sharding',
     consistency: 'Consistency and CAP',
     time: 'Logical time',
     failure: 'Failure',
     coordination: 'Coordination',
-    observability: 'Observing',
+    observability: 'Observability',
   },
   minutes: (minutes: number) => `${minutes} min`,
   played: 'played',
   isNext: 'Next in your course.',
-  legend: { played: 'your class has played it', next: 'next in your course', ahead: 'still in the fog' },
+  legend: { played: 'your class has played it', next: 'next in your course', ahead: 'not played yet' },
   ready: 'Ready courses',
   courses: {
-    hour: { name: 'One hour', about: 'A first lesson: copies, and what a cut does to them.' },
+    hour: { name: 'One hour', about: 'A first lesson: replicas, and what a partition does to them.' },
     weeks: { name: 'Three weeks', about: 'That lesson, then the core. Up to three classes a week.' },
-    term: { name: 'A term', about: 'All of it, one a week, each after what it needs.' },
+    term: { name: 'A term', about: 'All missions, one a week, each after its prerequisites.' },
   },
   missions: (count: number) => (count === 1 ? '1 mission' : `${count} missions`),
   playedOf: (played: number, all: number) => `${played} of ${all} played`,
@@ -37,7 +37,7 @@ export const english = {
   },
   anyTime: '“Session” in the bar has the steps. You can play any mission at any time.',
   take: 'Play this next',
-  unknown: 'The server does not say what this class has played.',
+  unknown: 'The missions that this class has played could not be loaded.',
 }
 
 export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/course.ts')).texts

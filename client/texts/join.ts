@@ -5,15 +5,15 @@ import type { Translation } from './language.ts'
 export const english = {
   joinPageTitle: 'Netsplit: join a class',
   joinTitle: 'You are one machine of five.',
-  joinLead: 'Keep a promise together, on a network that delays, drops and splits.',
+  joinLead: 'Keep a system correct together, despite delays, message loss and partitions.',
   codeLabel: 'Code on the projector',
   lookAlike: (chars: string) =>
     `No code has ${[...chars].join(' or ')}. Codes leave out 0, O, 1, I and L, which look alike.`,
   otherScript: (chars: string) => `Your keyboard writes another script (${chars}). Switch it to the letters A to Z.`,
   codeHint: 'Six letters and digits. Your instructor shows them.',
   looking: 'Looking for this class.',
-  soon: 'You go in as soon as it is found.',
-  noClass: 'This code has no class. Check the projector.',
+  soon: 'You join as soon as it is found.',
+  noClass: 'No class has this code. Check the projector.',
   noAnswer: 'The server does not answer. Check your network; this page tries again.',
   classOver: 'This class is over.',
   classFound: (here: number) =>
@@ -36,7 +36,7 @@ export const english = {
   teachOpening: 'Opening the class',
   teachNeedsTitle: 'Give the class a name first.',
   student: 'I am a student: join a class',
-  practise: 'Play the 90 seconds',
+  practise: 'Play the tutorial',
   ownRounds: 'Your rounds',
 }
 

@@ -21,8 +21,7 @@ export const english = {
   poll: {
     button: 'Freeze and ask',
     title: 'Freeze and ask',
-    description:
-      'The world goes on until you ask. Then it stands still, with the question on all screens and on the projector.',
+    description: 'Asking pauses the round and shows the question on all screens and on the projector.',
     ready: 'Questions at hand',
     own: 'A question of your own',
     question: 'Question',
@@ -42,12 +41,12 @@ export const english = {
     answered: (answered: number, total: number): string => `${answered} of ${total} have answered`,
     show: 'Show the class',
     goOn: 'Go on with the round',
-    closeAndStayPaused: 'Take it off, stay still',
+    closeAndStayPaused: 'Close and stay paused',
     /** Variants for questions outside a round. */
     this: 'Ask on all screens',
     descriptionOutsideRound: 'The question goes to all screens and to the projector.',
     sendAfter: 'Ask the class',
-    takeOff: 'Take it off',
+    takeOff: 'Close the question',
   },
   people: {
     title: 'Students',
@@ -60,7 +59,7 @@ export const english = {
       yes: 'allowed',
     },
     standIn: {
-      label: 'Who lets things wait',
+      label: 'Idle timeout',
       description: 'After this long their node plays by its rules, until they press a key.',
       after: (seconds: number): string => (seconds === 0 ? 'never' : `${seconds} s`),
     },
@@ -86,7 +85,7 @@ export const english = {
     giveBack: 'Give the node back',
     remove: 'Remove',
     reallyRemove: (name: string): string => `Yes, remove ${name}`,
-    workGoes: 'Their worksheets, homework and marks are deleted too.',
+    workGoes: 'Their worksheets, homework and grades are deleted too.',
     reallyRemoveAlike: (names: number, here: number): string =>
       names === 1 ? 'No other is like it. Remove it?' : `Remove ${names} names, ${here} of them here?`,
     removeAlike: 'And all like it',
@@ -98,15 +97,15 @@ export const english = {
     title: 'Share',
     button: 'Share links',
     join: 'Students join here',
-    projector: 'The projector, for a projector: no names, nothing to click',
+    projector: 'The projector view: no names, no controls',
     openProjector: 'Open the projector',
     co: 'A co-instructor: all but ending the class',
     own: 'Yourself, on a second device',
-    ownNote: 'Whoever has this link is you. Show it to nobody.',
+    ownNote: 'This link gives full control. Keep it private.',
     showOwn: 'Show it',
     pages: (pages: number): string =>
       pages === 1 ? 'You are the only instructor here.' : `${pages} pages of instructors are open.`,
-    onlyInstructor: 'Only the host of the class hands out its other links.',
+    onlyInstructor: 'Only the instructor who opened the class can share its other links.',
   },
   scores: {
     label: "Safety and p99 on students' screens and the projector",

@@ -3,7 +3,7 @@ import type { Translation } from './language.ts'
 
 /** Text of the privacy page, and of the controls for a class's retention and deletion. */
 export const english = {
-  pageTitle: 'What Netsplit keeps',
+  pageTitle: 'What Netsplit stores',
   lead: 'You need no account and no e-mail address. Nothing counts your visits, and no other company is told of them: all that a page loads comes from this server.',
   days: (days: number): string => (days === 1 ? '1 day' : `${days} days`),
   unknownDays: 'some time',
@@ -15,19 +15,19 @@ export const english = {
     ],
     rounds: [
       'Your rounds',
-      'What each node did and when, what you foresaw or bet on, and what you answered to questions. No name stands in a round, unless your instructor wrote one into a question; the list of the class says who had which node.',
+      'What each node did and when, what you predicted or bet on, and what you answered to questions. A round contains no names, unless your instructor wrote one into a question; the list of the class says who had which node.',
     ],
     work: [
       'Your worksheets and homework',
-      'With your name: your drafts, what you hand in and when, the moves of a round that you hand in as homework, your marks, and the lines that your instructor writes back. They go when you are taken off the list, when the names are removed, and with the class.',
+      'With your name: your drafts, what you hand in and when, the moves of a round that you hand in as homework, your grades, and your instructor’s comments. They are deleted when you are taken off the list, when the names are removed, and with the class.',
     ],
     survey: [
       'The questions before and after a course',
-      'Only sums of the whole class, and a receipt that somebody has answered. Only the key in your browser tells that it is yours. Your instructor sees sums of five students or more.',
+      'Only totals of the whole class, and a receipt that somebody has answered. Only the key in your browser tells that it is yours. Your instructor sees totals of five students or more.',
     ],
     address: [
-      "Your network's address",
-      "In memory, until the server restarts, so that nobody can try out codes without end, or fill a class with invented names: those can be told by it, and removed. When somebody tries far too many, the address is written into the server's log.",
+      'Your IP address',
+      "Held in memory until the server restarts, to limit attempts at guessing codes and to identify and remove floods of invented names. After far too many attempts, the address is written to the server's log.",
     ],
   },
   until: {
@@ -35,18 +35,18 @@ export const english = {
     description: (days: string): string =>
       `A class is deleted ${days} after its last use, with its names, its work, its rounds and all links to them.`,
     withWork: (days: string): string =>
-      `Once work was handed in, that is ${days}, so that it lasts a term. Each draft, hand-in and mark is a use.`,
+      `Once work was handed in, that is ${days}, so that it lasts a term. Each draft, submission and grade counts as a use.`,
     back: 'For a week whoever opened it can bring it back, and nobody else finds it. Then it is gone for good. A server whose date is in doubt, after long holidays say, waits some days longer.',
     instructor:
       'Whoever opened the class can delete it at once, take out the names alone, or keep it for longer. A class with homework stays until a week after its last day at least.',
     earlyDeletion: 'Do you want to have yours deleted sooner? Ask your instructor.',
     backups:
-      'Files that somebody has saved, and copies that the owner of the server makes of its disk, are not deleted with it.',
+      'Files that somebody has saved, and backups that the owner of the server makes of its disk, are not deleted with it.',
   },
   who: {
     title: 'Who can see it',
     instructor: 'Your instructors see all names, with what each of you did.',
-    work: 'They see what you hand in, but no draft. They can make a new link to your seat: whoever opens it sees all your work, and your browser loses the seat. No other student sees your work or your marks.',
+    work: 'They see what you hand in, but no draft. They can make a new link to your seat: whoever opens it sees all your work, and your browser loses the seat. No other student sees your work or your grades.',
     you: 'You see your own rounds, with your own name.',
     links:
       'An instructor can make a link to a round, with or without names. It ends after 90 days at the latest, and until then the class is kept. Whoever has the address of a round can watch it without names.',
@@ -59,10 +59,10 @@ export const english = {
       'your name and your seat in each class, so that you find your way back',
       'language, colours, sound, which course you follow, and what you have practised',
       'what you typed on a worksheet: in a class until the server has it, without a class for good',
-      'your homework: the name that you typed, your tries, and what you wrote',
-      'the moments that you marked in a replay, with your notes',
-      'if you teach: the keys of your classes, where your lesson stands, your session plans, and who breaks the network',
-      'if you open the table of the term: its metrics, your points, and who is who on your learning platform, as numbers without names. They go with the key of the class, and when you remove its names here',
+      'your homework: the name that you typed, your attempts, and what you wrote',
+      'the moments that you bookmarked in a replay, with your notes',
+      'if you teach: the keys of your classes, where your lesson stands, your session plans, and who injects faults',
+      'if you open the term overview: its metrics, your points, and who is who on your learning platform, as numbers without names. They go with the key of the class, and when you remove its names here',
       'until you close the tab: your practice round, your answer during a pause, a round that one page hands to another, and the key of the projector',
     ],
     forget: "It stays until you delete the data of this site in your browser's settings.",
@@ -80,7 +80,7 @@ export const english = {
     unused: (date: string): string =>
       `Its names, rounds and links are deleted on ${date}, unless the class is used again. For a week after that you can bring it back.`,
     wasDeleted: (until: string): string =>
-      `Nobody used it for long. Until ${until} you can bring it back, with its names and rounds.`,
+      `It was unused for too long. Until ${until} you can bring it back, with its names and rounds.`,
     wasDeletedTitle: 'This class was deleted',
     bringBack: 'Bring the class back',
     doubt: (clockDate: string, ran: string): string =>
@@ -96,14 +96,14 @@ export const english = {
     sureNames: {
       title: 'Remove all names for good?',
       description:
-        "Gone will be: the name of every student, the name of the class, all worksheets, homework and marks, the questions you asked, and the co-instructor's link. Students no longer find their own rounds. Replays and reports stay, and call everybody by the letter of their node.",
+        "This deletes the name of every student, the name of the class, all worksheets, homework and grades, the questions you asked, and the co-instructor's link. Students no longer find their own rounds. Replays and reports stay, and call everybody by the letter of their node.",
       yes: 'Yes, remove the names',
       no: 'Leave them',
     },
     sureAll: {
       title: 'Delete the whole class for good?',
       description:
-        'Gone will be: all names, all work with its marks, all rounds with their replays and reports, and every link to them, for you and for your students. Nobody can bring them back.',
+        'This deletes all names, all work with its grades, all rounds with their replays and reports, and every link to them, for you and for your students. This cannot be undone.',
       yes: 'Yes, delete everything',
       no: 'Do not delete',
     },

@@ -39,7 +39,7 @@ export const english = {
     blank: 'A blank projector',
     sentences: 'The five sentences',
     terms: 'The terms',
-    home: 'What is for home',
+    home: 'Homework',
   } satisfies { [Kind in Cue['kind']]: string },
   results: {
     moment: 'The worst moment',
@@ -50,7 +50,7 @@ export const english = {
   sheet: (title: string): string => `Sheet: ${title}`,
   faults: {
     mission: "The mission's own plan",
-    cut: 'A cut after one minute',
+    cut: 'A partition after one minute',
     'leader-paused': 'The leader paused after one minute',
     none: 'No faults',
   } satisfies { [Faults in SessionFaults]: string },
@@ -58,17 +58,20 @@ export const english = {
   scripts: {
     join: ['Join, and type a name.', 'You will be one node. You know only what reaches you.'],
     'first-concepts': ['Answer on their screens.', 'Vote alone first. We talk afterwards.'],
-    'first-round': ['One minute of rules, then the round.', 'If the network is cut, watch what the smaller side does.'],
+    'first-round': [
+      'One minute of rules, then the round.',
+      'If the network is partitioned, watch what the smaller side does.',
+    ],
     'first-debrief': [
       'Answer the question on the projector, then see the answer.',
       'Look at the projector. I count to ten before I take an answer.',
     ],
     'time-concepts': [
-      'Stamp the events of the Lamport card on paper.',
+      'Timestamp the events of the Lamport card on paper.',
       'Which of the four failures have you seen at work?',
     ],
     pairs: [
-      'Three minutes in pairs: in an app you use, which request waits in a cut?',
+      'Three minutes in pairs: in an app you use, which request waits in a partition?',
       'Name the request, not the database.',
     ],
     sentences: ['Choose one question to take home.', 'Which sentence was new to you?'],
@@ -113,7 +116,7 @@ export const english = {
     votes: 'Show the votes',
     answer: 'Show the answer',
     dismiss: 'Take the question off',
-    grades: 'Go to the marks',
+    grades: 'Go to the grades',
     takeOff: 'Take it off the projector',
   },
   late: {
@@ -143,7 +146,7 @@ export const english = {
     here: (count: number): string => `${count} here`,
     openReplay: (cluster: string): string => `Open the replay of ${cluster}`,
     openLab: 'Open the lab',
-    grades: 'What students hand in waits for you under Marks. The class stays open for their work at home.',
+    grades: 'What students hand in is under Grades. The class stays open for their work at home.',
   },
   choose: {
     offer: 'New here? A session plan leads you through the class with the space bar.',
@@ -162,7 +165,7 @@ export const english = {
     stop: 'End the session',
     card: 'Put a card on the projector',
     sheet: 'Put a sheet on all screens',
-    comesAlong: 'A session plan comes along with your link. Open a class, or go back to one, and it is offered there.',
+    comesAlong: 'Your link includes a session plan. Open a class, or return to one, to use it.',
     brought: 'The plan that you opened',
     ofStop: (n: number): string => `Run class ${n} as a session`,
   },
@@ -172,7 +175,7 @@ export const english = {
     mission: 'Mission',
     level: 'Help level',
     faults: 'Faults',
-    sameLuck: 'Same luck for all',
+    sameLuck: 'Same seed for all',
     step: (n: number): string => `Step ${n}`,
     kind: 'Name',
     minutes: 'Minutes',
@@ -204,8 +207,8 @@ export const english = {
   wrong: {
     unreadable: 'It could not be read.',
     brokenLink: 'This link is damaged or cut off. Ask for the whole link, or for the plan as a file.',
-    'not-json': 'This is no session plan: a file of JSON was expected, as "Save as a file" writes it.',
-    'not-a-plan': (format: string): string => `This is no session plan: its "format" must be "${format}".`,
+    'not-json': 'This is not a session plan: a JSON file was expected, as "Save as a file" writes it.',
+    'not-a-plan': (format: string): string => `This is not a session plan: its "format" must be "${format}".`,
     'too-large': (bytes: number): string =>
       `This plan is too large: it may have ${bytes} bytes. Use fewer steps or fewer words.`,
     unknown: (what: string, value: string, known: string): string =>

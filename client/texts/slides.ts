@@ -16,13 +16,13 @@ export const english = {
     saved: 'It opens in a new tab. What you type is saved.',
   },
   sentences: {
-    title: 'To take with you',
+    title: 'Takeaways',
     all: [
-      'You pay for each promise with time, money or work.',
-      'Copies survive a dead node; shards make room.',
-      'CAP asks only in a cut: which requests go on?',
-      'Counters keep causes before effects; clocks cannot.',
-      'The slowest answers decide how a service feels.',
+      'Every guarantee costs time, money or work.',
+      'Replicas survive a crash; shards add capacity.',
+      'CAP applies in a partition: which requests proceed?',
+      'Logical clocks order causes first; wall clocks cannot.',
+      'Tail latency decides how a service feels.',
     ],
   },
   terms: {
@@ -33,7 +33,7 @@ export const english = {
     key: ['quorum', 'lease', 'replication', 'shard', 'partial failure', 'eventual consistency'],
   },
   home: {
-    title: 'For home',
+    title: 'Homework',
     nothing: 'Nothing today. Thank you for playing.',
     where: (address: string): string => `On your screen, and later at ${address}`,
     bookmarkHint: 'Open each sheet now and keep its address. At home, use the same browser.',

@@ -123,8 +123,8 @@ export async function expectLayoutFits(
 
 /** Draws a partition on the instructor view's stage: a slightly slanted line left of the centre. */
 export async function drawPartition(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Draw a cut' }).click()
-  await page.getByText('Press, draw a line').waitFor()
+  await page.getByRole('button', { name: 'Draw a partition' }).click()
+  await page.getByText('Drag a line').waitFor()
   const stage = await page.locator('.stage-container').boundingBox()
   if (stage === null) throw new Error('no stage')
   await page.mouse.move(stage.x + stage.width * 0.44, stage.y + 20)

@@ -127,7 +127,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
       await page.waitForTimeout(SHORTCUT_GUARD_MS)
       await page.keyboard.press('2')
       await page.getByText('Answered.').waitFor()
-      await page.locator('.now', { hasText: 'The world stands still until your instructor goes on.' }).waitFor()
+      await page.locator('.now', { hasText: 'The round is paused until your instructor resumes it.' }).waitFor()
       await expectOk(instructor.command({ kind: 'resume' }))
       await expectOk(instructor.command({ kind: 'end' }))
       await page.getByText('Watch your cluster from above').waitFor()

@@ -12,7 +12,7 @@ describe.skipIf(isMissing('chromium'))('the lab', () => {
     await page.getByRole('heading', { name: 'Lab: heartbeats and timeouts' }).waitFor()
     expect([await metric(0), await page.locator('.lab-metrics small').innerText()]).toEqual([
       '2.2%',
-      'Calculus says 2.2%.',
+      'Theory predicts 2.2%.',
     ])
     await expect.poll(() => page.locator('.strip-beat').count()).toBeGreaterThan(100)
     const before = {

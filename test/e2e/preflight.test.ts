@@ -21,12 +21,12 @@ describe.skipIf(isMissing('chromium'))('the preflight page', () => {
 
   test('reports its measurements on a good network, also as copyable text', async () => {
     const page = await app.visit('/preflight?seconds=10')
-    await part(page, 'Connection').getByText('there and back').waitFor()
+    await part(page, 'Connection').getByText('round trip').waitFor()
     const text = await result(page)
     expect(text).toMatch(
-      /^Connection: good\. The connection opened and stayed open\. \(\d+ ms there and back, \d+ ms at worst\)$/m,
+      /^Connection: good\. The connection opened and stayed open\. \(\d+ ms round trip, \d+ ms at worst\)$/m,
     )
-    expect(text).toMatch(/^Picture: .+ \(\d+ frames a second, .+Canvas\)\)$/m)
+    expect(text).toMatch(/^Graphics: .+ \(\d+ frames a second, .+Canvas\)\)$/m)
     expect(text).toMatch(/^Clock: .+ \([01] s from the server's clock\)$/m)
     expect(text).toContain(new URL(app.served.url).host)
     await page.getByRole('button', { name: 'Copy the result' }).click()
@@ -69,7 +69,7 @@ describe.skipIf(isMissing('chromium'))('the preflight page', () => {
   test('does not blame the network for a server restart', async () => {
     const page = await app.visit('/preflight?seconds=10')
     const { port } = app.served.running
-    await part(page, 'Connection').getByText('there and back').waitFor()
+    await part(page, 'Connection').getByText('round trip').waitFor()
     await app.served.stop()
     await part(page, 'Connection').getByText('It is being opened once more.').waitFor()
     app.served = await startTestServer({ folder: app.folder, port })

@@ -174,7 +174,7 @@ async function gradeSheets({ code, classmates, instructor }: Classroom, recordin
     await instructor.locator('.marking-sheet .ws-paper').waitFor()
     await instructor.keyboard.press(key)
   }
-  await instructor.getByText('All marks are saved.').waitFor()
+  await instructor.getByText('All grades are saved.').waitFor()
   await capture('grading', instructor)
 }
 

@@ -47,7 +47,7 @@ async function tourSoloDebrief({ visit, capture }: TourContext, mission: Mission
   const betPage = await visit('/solo')
   const page = await visit('/solo')
   await resumeSoloRound(betPage, mission, quiet?.recording ?? recording, quiet?.fromMs ?? 0)
-  await betPage.getByRole('button', { name: 'Go on' }).click()
+  await betPage.getByRole('button', { name: 'Resume' }).click()
   await betPage.locator('.bet .key').first().waitFor({ timeout: 120_000 })
   await betPage.getByRole('button', { name: 'Pause' }).click()
   await capture(`bet-${mission.id}`, betPage, true)

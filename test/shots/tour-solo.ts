@@ -31,7 +31,7 @@ export async function tourSolo({ capture, visit }: TourContext): Promise<void> {
     await step(until)
   }
   await capture('tutorial-doubt', practice, true)
-  await practice.getByRole('button', { name: 'Doubt' }).click()
+  await practice.getByRole('button', { name: 'Suspect' }).click()
   await step(7)
   await practice.getByRole('button', { name: 'Trust again' }).click()
   await step(9)

@@ -35,7 +35,7 @@ export async function tourStandalonePages({ url, capture, visit, browser }: Tour
   await lab.locator('.curve').first().waitFor()
   await capture('lab', lab)
   const preflight = await visit('/preflight?seconds=10')
-  await preflight.getByText('there and back').waitFor()
+  await preflight.getByText('round trip').waitFor()
   await capture('preflight', preflight)
   await preflight.getByRole('button', { name: 'Copy the result' }).waitFor()
   await capture('preflight-done', preflight)
@@ -76,7 +76,7 @@ async function tourClassDeletion({
   await capture('instructor-end', page)
   await page.goto(`${url}/privacy#${code}`)
   await page.getByRole('button', { name: 'Delete the class' }).click()
-  await page.getByText('Gone will be').waitFor()
+  await page.getByText('This deletes').waitFor()
   await capture('privacy-sure', page)
 }
 

@@ -54,7 +54,7 @@ export async function tourVariants({ browser, url, capture, visit }: TourContext
     await capture('debrief-spanish', student)
     await secondTab.getByText('The round is over.').waitFor()
     await capture('debrief-light', secondTab)
-    await instructorView.getByText('Garantías rotas').waitFor()
+    await instructorView.getByText('Violaciones', { exact: true }).waitFor()
     await capture('instructor-debrief-spanish', instructorView)
     const replay = await visit(`${(await student.locator('.debrief a.button').getAttribute('href')) ?? ''}?lang=es`)
     await replay.locator('.replay').waitFor()

@@ -75,7 +75,7 @@ export function CardSamples() {
           command="put color=red"
           secondsLeft={4}
           secondsTotal={18}
-          localState="Next in line."
+          localState="Next in the queue."
           onPick={noop}
         />
         <h3>Faults</h3>
@@ -91,12 +91,12 @@ export function CardSamples() {
           invariant="no-stale-serve"
           severity="severe"
           time="Heron 02:36.2"
-          sentence="A, cut off since 02:14, answered blue to get color."
+          sentence="A, partitioned since 02:14, answered blue to get color."
           witnessLabel="Show the witness, 5 facts"
           onWitness={noop}
         />
-        <h3>Rift</h3>
-        <PartitionGlyph label="a cut" />
+        <h3>Partition</h3>
+        <PartitionGlyph label="a partition" />
         <h3>Tally</h3>
         <Tally
           label="What the class thinks"

@@ -37,7 +37,7 @@ const noop = () => undefined
 export function ControlSamples() {
   return (
     <section data-part="keys">
-      <h3>Keys</h3>
+      <h3>Shortcut buttons</h3>
       <div class="guide-row">
         <ShortcutButton shortcut={1} label="Grant" state="hot" onPress={noop} />
         <ShortcutButton shortcut={2} label="Deny" state="hot" onPress={noop} />
@@ -166,9 +166,9 @@ export function StageSamples({ theme }: { theme: 'dark' | 'light' }) {
           isDrawingPartition.value = !isDrawingPartition.value
         }}
       >
-        Draw a cut
+        Draw a partition
       </Button>{' '}
-      <span class="quiet">Cut: {lastPartition.value}</span>
+      <span class="quiet">Partition: {lastPartition.value}</span>
     </>
   )
 }
@@ -231,10 +231,10 @@ export function SymbolSamples() {
             { id: 'E', shape: 'circle', fill: 'empty', isLeader: false, state: 'crashed' },
           ]}
         />
-        <h3>Lamps</h3>
-        <InvariantStatus state="kept" invariant="one-vote" note="kept 5 times" />
-        <InvariantStatus state="untried" invariant="steps-down" note="not tried" />
-        <InvariantStatus state="broken" invariant="no-stale-serve" note="broken once" />
+        <h3>Invariant status</h3>
+        <InvariantStatus state="kept" invariant="one-vote" note="held 5 times" />
+        <InvariantStatus state="untried" invariant="steps-down" note="not exercised" />
+        <InvariantStatus state="broken" invariant="no-stale-serve" note="violated once" />
         <InvariantStatus state="due" invariant="leader-returns" note="due in 0:30" />
       </div>
     </section>
@@ -291,14 +291,14 @@ function StyleGuide({ theme }: { theme: 'dark' | 'light' }) {
             cursorMs.value = value
           }}
           window={{ fromMs: 120_000, toMs: 165_000 }}
-          violations={[{ key: 'one', atMs: 156_000, label: 'no-stale-serve broke at 02:36' }]}
+          violations={[{ key: 'one', atMs: 156_000, label: 'no-stale-serve violated at 02:36' }]}
           ticks={[
             { atMs: 60_000, label: '1:00' },
             { atMs: 180_000, label: '3:00' },
           ]}
           bands={[
             { key: 'a', label: 'loss 10%', fromMs: 40_000, toMs: 90_000, kind: 'ran' },
-            { key: 'b', label: 'cut', fromMs: 134_000, toMs: 180_000, kind: 'ran' },
+            { key: 'b', label: 'partition', fromMs: 134_000, toMs: 180_000, kind: 'ran' },
             { key: 'c', label: 'pause leader', fromMs: 200_000, toMs: 240_000, kind: 'planned' },
             { key: 'd', label: 'crash E', fromMs: 150_000, toMs: 170_000, kind: 'ran' },
           ]}

@@ -10,7 +10,7 @@ export const texts: Translation<typeof english> = {
   parts: { basics: 'Qué es', further: 'Para ir más allá' },
   minutes: minutes => `${minutes} min`,
   notes: {
-    title: 'Notas para quien enseña',
+    title: 'Notas para el docente',
     talkingPoint: 'Di',
     question: 'Pregunta, y cuenta hasta diez',
     answer: 'Respuesta',

@@ -20,7 +20,7 @@ export const texts: Translation<typeof english> = {
     level: 'Cuánto hacen',
     sheets: max => `Hojas de trabajo, ${max} como máximo`,
     done: 'Esta clase ya la ha hecho.',
-    seedNote: 'Toda la clase se encuentra con la misma red.',
+    seedNote: 'Toda la clase juega con la misma semilla.',
     set: 'Ponerla y ver su dirección',
   },
   results: {
@@ -84,10 +84,10 @@ export const texts: Translation<typeof english> = {
   },
   refusals: {
     cutOff: {
-      beginning: 'Está cortado: falta su principio, NSPLIT. Pide el código entero, o el archivo.',
-      end: 'Está cortado: falta su final, TILPSN. Pide el código entero, o el archivo.',
+      beginning: 'Está truncado: falta su principio, NSPLIT. Pide el código entero, o el archivo.',
+      end: 'Está truncado: falta su final, TILPSN. Pide el código entero, o el archivo.',
     },
-    changed: 'Se cambió una letra, o faltan algunas: su suma de control no cuadra. Pídelo otra vez.',
+    changed: 'Se cambió un carácter, o faltan algunos: su suma de control no cuadra. Pídelo otra vez.',
     'too-long': 'Es más largo de lo que puede ser un código.',
     'other-exercise': 'Es de otro ejercicio: de ninguno que tenga esta clase.',
     'other-version': 'Lo hizo otra versión del juego. Hay que recargar la página de la tarea y jugar otra vez.',

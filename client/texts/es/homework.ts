@@ -27,7 +27,7 @@ export const texts: Translation<typeof english> = {
   notYou: '¿No eres tú? Abre esta dirección en una ventana privada.',
   start: 'Empezar la ronda',
   again: 'Jugarla otra vez',
-  triesNote: 'Inténtalo cuantas veces quieras: la red es siempre la misma. Tú eliges qué intento entregas.',
+  triesNote: 'Inténtalo cuantas veces quieras: la semilla es siempre la misma. Tú eliges qué intento entregas.',
   whichTry: 'El intento que entregas',
   earned: (earned, par) => (par === null ? `Ganaste ${earned}.` : `Ganaste ${earned}; el par es ${par}.`),
   goOn: { sheets: 'Seguir con las hojas', handIn: 'Seguir con la entrega' },
@@ -58,7 +58,7 @@ export const texts: Translation<typeof english> = {
     close: 'Cerrar',
   },
   open: {
-    title: 'Tareas y notas',
+    title: 'Tareas y calificaciones',
     withComment: 'con un comentario de tu docente',
     due: when => `hasta ${when}`,
     overdue: 'fuera de plazo',

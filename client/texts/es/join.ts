@@ -4,15 +4,15 @@ import type { Translation } from '../language.ts'
 export const texts: Translation<typeof english> = {
   joinPageTitle: 'Netsplit: entrar en una clase',
   joinTitle: 'Eres una máquina de cinco.',
-  joinLead: 'Cumplid juntos una promesa, en una red que retrasa, pierde y se parte.',
-  codeLabel: 'Código del muro',
+  joinLead: 'Mantened correcto un sistema, pese a retrasos, pérdidas y particiones.',
+  codeLabel: 'Código del proyector',
   lookAlike: chars =>
     `Ningún código tiene ${[...chars].join(' ni ')}. Los códigos no usan 0, O, 1, I ni L, que se parecen.`,
   otherScript: chars => `Tu teclado escribe con otro alfabeto (${chars}). Cámbialo a las letras de la A a la Z.`,
-  codeHint: 'Seis letras y cifras. Las enseña quien dirige la clase.',
+  codeHint: 'Seis letras y cifras. Las enseña el docente.',
   looking: 'Buscando esta clase.',
   soon: 'Entras en cuanto aparezca.',
-  noClass: 'Este código no tiene clase. Mira el muro.',
+  noClass: 'Ninguna clase tiene este código. Mira el proyector.',
   noAnswer: 'El servidor no responde. Revisa tu red; la página lo intenta de nuevo.',
   classOver: 'Esta clase ha terminado.',
   classFound: here =>
@@ -21,7 +21,7 @@ export const texts: Translation<typeof english> = {
   nameNote: 'inventado para ti; escribe otro si quieres',
   anotherName: 'Otro nombre',
   join: 'Entrar en la clase',
-  needCode: 'Escribe primero el código del muro.',
+  needCode: 'Escribe primero el código del proyector.',
   back: name => `Volver a tu puesto, ${name}`,
   backNote: name => `Este navegador guarda el puesto de ${name}.`,
   somebodyElse: 'Soy otra persona',
@@ -35,6 +35,6 @@ export const texts: Translation<typeof english> = {
   teachOpening: 'Abriendo la clase',
   teachNeedsTitle: 'Pon primero un nombre a la clase.',
   student: 'Soy estudiante: entrar en una clase',
-  practise: 'Juega los 90 segundos',
+  practise: 'Juega el tutorial',
   ownRounds: 'Tus rondas',
 }

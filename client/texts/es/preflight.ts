@@ -12,7 +12,7 @@ export const texts: Translation<typeof english> = {
     untested: 'No se pudo probar todo.',
     bad: 'El juego aún no funciona aquí.',
   },
-  parts: { line: 'Conexión', join: 'Entrada', picture: 'Imagen', clock: 'Reloj' },
+  parts: { line: 'Conexión', join: 'Entrada', picture: 'Gráficos', clock: 'Reloj' },
   verdicts: {
     measuring: 'probando',
     good: 'bien',
@@ -45,7 +45,7 @@ export const texts: Translation<typeof english> = {
     metrics: (median, worst) => `${median} ms de ida y vuelta, ${worst} ms en el peor caso`,
     silent: 'El servidor no responde.',
     silentAdvice: hostname =>
-      `Mira que este portátil esté en la red correcta y sin VPN. Si es así, pregunta a quien dirige la clase si el servidor funciona en ${hostname}.`,
+      `Mira que este portátil esté en la red correcta y sin VPN. Si es así, pregunta al docente si el servidor funciona en ${hostname}.`,
     shut: 'Las páginas llegan, pero esta red bloquea la conexión WebSocket que el juego necesita.',
     blockedAdvice: hostname =>
       `Pide a quien administra la red que permita las conexiones WebSocket a ${hostname}. Si este portátil usa una VPN, apágala primero.`,
@@ -55,7 +55,7 @@ export const texts: Translation<typeof english> = {
     tryingAgain: seconds => `La conexión se cortó a los ${seconds} s. Se está abriendo otra vez.`,
     back: seconds =>
       `La conexión se perdió una vez, a los ${seconds} s, y volvió: el servidor se reinició, o la red faltó un momento.`,
-    reconnectedAdvice: 'El juego vuelve solo después de esto. Si pasa una y otra vez, díselo a quien dirige la clase.',
+    reconnectedAdvice: 'El juego vuelve solo después de esto. Si pasa una y otra vez, díselo al docente.',
     mute: 'La conexión se abrió, pero nada vuelve por ella.',
     muteAdvice: hostname =>
       `Pide a quien administra la red que deje pasar los mensajes de las conexiones WebSocket a ${hostname}, no solo su comienzo.`,

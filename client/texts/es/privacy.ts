@@ -11,18 +11,18 @@ export const texts: Translation<typeof english> = {
     name: ['Tu nombre', 'Como lo escribes al entrar. No tiene que ser el verdadero. En la clase lo ven todos.'],
     rounds: [
       'Tus rondas',
-      'Qué hizo cada nodo y cuándo, qué previste o apostaste y qué respondiste a las preguntas. En una ronda no hay ningún nombre, salvo que quien dirige lo escriba en una pregunta; la lista de la clase dice quién tuvo qué nodo.',
+      'Qué hizo cada nodo y cuándo, qué previste o apostaste y qué respondiste a las preguntas. En una ronda no hay ningún nombre, salvo que el docente lo escriba en una pregunta; la lista de la clase dice quién tuvo qué nodo.',
     ],
     work: [
       'Tus hojas y tus tareas',
-      'Con tu nombre: tus borradores, qué entregas y cuándo, las jugadas de una ronda que entregas como tarea, tus notas y los comentarios de quien dirige. Desaparecen si te quitan de la lista, si se quitan los nombres, y con la clase.',
+      'Con tu nombre: tus borradores, qué entregas y cuándo, las jugadas de una ronda que entregas como tarea, tus calificaciones y los comentarios del docente. Desaparecen si te quitan de la lista, si se quitan los nombres, y con la clase.',
     ],
     survey: [
       'Las preguntas antes y después de un curso',
-      'Solo sumas de toda la clase, y un recibo de que alguien ha respondido. Solo la clave de tu navegador dice que es tuyo. Quien dirige ve sumas de cinco estudiantes o más.',
+      'Solo totales de toda la clase, y un recibo de que alguien ha respondido. Solo la clave de tu navegador dice que es tuyo. El docente ve totales de cinco estudiantes o más.',
     ],
     address: [
-      'La dirección de tu red',
+      'Tu dirección IP',
       'En la memoria, hasta que el servidor se reinicie, para que nadie pruebe códigos sin fin ni llene una clase de nombres inventados: por ella se reconocen, y se quitan. Si alguien prueba demasiados, la dirección se escribe en el registro del servidor.',
     ],
   },
@@ -31,21 +31,21 @@ export const texts: Translation<typeof english> = {
     description: days =>
       `Una clase se borra ${days} después de su último uso, con sus nombres, sus trabajos, sus rondas y todos los enlaces a ellas.`,
     withWork: days =>
-      `Si se ha entregado algún trabajo son ${days}, para que dure un semestre. Cada borrador, entrega o nota es un uso.`,
+      `Si se ha entregado algún trabajo son ${days}, para que dure un semestre. Cada borrador, entrega o calificación es un uso.`,
     back: 'Durante una semana quien la abrió puede recuperarla, y nadie más la encuentra. Después desaparece para siempre. Un servidor con una fecha dudosa, tras unas vacaciones largas por ejemplo, espera unos días más.',
     instructor:
       'Quien abrió la clase puede borrarla en el acto, quitar solo los nombres, o guardarla más tiempo. Una clase con tareas se queda al menos hasta una semana después del último día de entrega.',
-    earlyDeletion: '¿Quieres que lo tuyo se borre antes? Pídelo a quien dirige.',
+    earlyDeletion: '¿Quieres que lo tuyo se borre antes? Pídelo al docente.',
     backups:
       'Los archivos que alguien haya guardado, y las copias que el dueño del servidor haga de su disco, no se borran con ella.',
   },
   who: {
     title: 'Quién puede verlo',
-    instructor: 'Quienes dirigen ven todos los nombres, con lo que hizo cada cual.',
-    work: 'Ven lo que entregas, pero ningún borrador. Pueden crear un enlace nuevo a tu puesto: quien lo abre ve todo tu trabajo, y tu navegador pierde el puesto. Nadie más de la clase ve tus trabajos ni tus notas.',
+    instructor: 'Los docentes ven todos los nombres, con lo que hizo cada cual.',
+    work: 'Ven lo que entregas, pero ningún borrador. Pueden crear un enlace nuevo a tu puesto: quien lo abre ve todo tu trabajo, y tu navegador pierde el puesto. Nadie más de la clase ve tus trabajos ni tus calificaciones.',
     you: 'Tú ves tus propias rondas, con tu propio nombre.',
     links:
-      'Quien dirige puede hacer un enlace a una ronda, con nombres o sin ellos. Caduca a los 90 días como mucho, y hasta entonces se guarda la clase. Quien tenga la dirección de una ronda puede verla sin nombres.',
+      'El docente puede hacer un enlace a una ronda, con nombres o sin ellos. Caduca a los 90 días como mucho, y hasta entonces se guarda la clase. Quien tenga la dirección de una ronda puede verla sin nombres.',
     owner: 'Quien lleva este servidor puede leer todo lo que hay en él.',
   },
   browser: {
@@ -57,9 +57,9 @@ export const texts: Translation<typeof english> = {
       'lo que escribiste en una ficha: en una clase hasta que lo tenga el servidor, sin clase para siempre',
       'tus tareas: el nombre que escribiste, tus intentos y tus respuestas',
       'los momentos que marcaste en una repetición, con tus notas',
-      'si das clase: las claves de tus clases, por dónde va tu lección, tus planes de sesión, y quién rompe la red',
-      'si abres la tabla del curso: sus cifras, tus puntos, y quién es quién en tu plataforma, como números sin nombres. Se van con la clave de la clase, y cuando quitas aquí sus nombres',
-      'hasta que cierres la pestaña: tu ronda de práctica, tu respuesta durante una pausa, una ronda que una página pasa a otra, y la clave del muro',
+      'si das clase: las claves de tus clases, por dónde va tu lección, tus planes de sesión, y quién inyecta fallos',
+      'si abres la tabla del curso: sus métricas, tus puntos, y quién es quién en tu plataforma, como números sin nombres. Se van con la clave de la clase, y cuando quitas aquí sus nombres',
+      'hasta que cierres la pestaña: tu ronda de práctica, tu respuesta durante una pausa, una ronda que una página pasa a otra, y la clave del proyector',
     ],
     forget: 'Se queda hasta que borres los datos de este sitio en los ajustes del navegador.',
   },
@@ -91,14 +91,14 @@ export const texts: Translation<typeof english> = {
     sureNames: {
       title: '¿Quitar todos los nombres para siempre?',
       description:
-        'Desaparecen: el nombre de cada estudiante, el nombre de la clase, todas las hojas, tareas y notas, las preguntas que hiciste y el enlace de quien te ayuda. Tus estudiantes ya no encuentran sus propias rondas. Las repeticiones y los informes se quedan, y llaman a cada cual por la letra de su nodo.',
+        'Desaparecen: el nombre de cada estudiante, el nombre de la clase, todas las hojas, tareas y calificaciones, las preguntas que hiciste y el enlace de quien te ayuda. Tus estudiantes ya no encuentran sus propias rondas. Las repeticiones y los informes se quedan, y llaman a cada cual por la letra de su nodo.',
       yes: 'Sí, quitar los nombres',
       no: 'Dejarlos',
     },
     sureAll: {
       title: '¿Borrar la clase entera para siempre?',
       description:
-        'Desaparecen: todos los nombres, todos los trabajos con sus notas, todas las rondas con sus repeticiones e informes, y cada enlace a ellas, para ti y para tus estudiantes. Nadie puede recuperarlos.',
+        'Desaparecen: todos los nombres, todos los trabajos con sus calificaciones, todas las rondas con sus repeticiones e informes, y cada enlace a ellas, para ti y para tus estudiantes. Nadie puede recuperarlos.',
       yes: 'Sí, borrar todo',
       no: 'No borrar',
     },

@@ -75,9 +75,9 @@ export const texts: Translation<typeof english> = {
     changed: 'La has cambiado después.',
   },
   grade: {
-    title: 'Tu nota:',
+    title: 'Tu calificación:',
     levels: { 'not-yet': 'Todavía no', minimum: 'Mínimo', target: 'Objetivo', excellent: 'Excelente' },
-    short: 'Tu nota',
+    short: 'Tu calificación',
     corrections: 'Correcciones',
     earlier: 'de lo que entregaste antes',
   },

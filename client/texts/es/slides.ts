@@ -3,7 +3,7 @@ import type { Translation } from '../language.ts'
 
 export const texts: Translation<typeof english> = {
   join: hostname => `Únete en ${hostname} con`,
-  blank: 'El muro está en negro.',
+  blank: 'El proyector está en negro.',
   sheet: {
     kicker: 'Ficha',
     onScreen: 'Está en tu pantalla.',
@@ -15,12 +15,12 @@ export const texts: Translation<typeof english> = {
     saved: 'Se abre en otra pestaña. Lo que escribes se guarda.',
   },
   sentences: {
-    title: 'Para llevar',
+    title: 'Ideas clave',
     all: [
-      'Cada promesa se paga con tiempo, dinero o trabajo.',
-      'Las copias sobreviven a un nodo caído; los fragmentos hacen sitio.',
-      'CAP solo pregunta en un corte: ¿qué peticiones siguen?',
-      'Los contadores ponen la causa antes del efecto; los relojes no pueden.',
+      'Cada garantía cuesta tiempo, dinero o trabajo.',
+      'Las réplicas toleran caídas; los fragmentos añaden capacidad.',
+      'CAP solo se aplica en una partición: ¿qué peticiones siguen?',
+      'Los relojes lógicos respetan la causalidad; los físicos, no.',
       'Las respuestas más lentas deciden cómo se percibe un servicio.',
     ],
   },
@@ -28,7 +28,7 @@ export const texts: Translation<typeof english> = {
     title: '¿Qué palabra no está clara todavía?',
     more: 'Todos los términos están en tu pantalla.',
     open: 'Buscar un término',
-    key: ['quórum', 'permiso', 'replicación', 'fragmento', 'fallo parcial', 'consistencia eventual'],
+    key: ['quórum', 'concesión', 'replicación', 'fragmento', 'fallo parcial', 'consistencia eventual'],
   },
   home: {
     title: 'Para casa',
@@ -37,7 +37,7 @@ export const texts: Translation<typeof english> = {
     bookmarkHint: 'Abre ahora cada ficha y guarda su dirección. En casa, usa el mismo navegador.',
   },
   demo: {
-    title: 'Un grupo de bots',
+    title: 'Un clúster de bots',
     note: 'Tú lo ves todo. Cada nodo solo ve lo que le llega.',
   },
   student: {

@@ -6,7 +6,7 @@ export const texts: Translation<typeof english> = {
   times: { before: 'Antes del curso', after: 'Después del curso' },
   student: {
     title: count => `${count} preguntas`,
-    private: 'Sin nombre y sin nota: quien dirige solo ve sumas de toda la clase. Tómate tu tiempo.',
+    private: 'Sin nombre y sin calificación: el docente solo ve totales de toda la clase. Tómate tu tiempo.',
     place: (n, count) => `Pregunta ${n} de ${count}`,
     unknown: 'No lo sé.',
     back: 'Atrás',
@@ -26,12 +26,12 @@ export const texts: Translation<typeof english> = {
     notBegun: 'Sin empezar.',
     open: answered => `Abiertas. Respuestas hasta ahora: ${answered}.`,
     closed: answered => `Cerradas. Respuestas: ${answered}.`,
-    tooFew: min => `Las sumas se muestran al cerrar, con ${min} respuestas o más.`,
+    tooFew: min => `Los totales se muestran al cerrar, con ${min} respuestas o más.`,
     start: 'Abrir',
     reopen: 'Abrir otra vez',
     end: 'Cerrarlas',
     sure: {
-      before: '¿Cerrarlas y ver las sumas?',
+      before: '¿Cerrarlas y ver los totales?',
       after: '¿Cerrarlas para siempre y mostrar a la clase las respuestas correctas?',
     },
     yes: 'Sí, cerrarlas',
@@ -39,7 +39,7 @@ export const texts: Translation<typeof english> = {
     results: 'Ver los resultados',
   },
   results: {
-    start: 'Se abren y se cierran en la cabina: Preguntar, y luego Antes y después.',
+    start: 'Se abren y se cierran en la vista del docente: Preguntar, y luego Antes y después.',
     before: 'Antes',
     after: 'Después',
     right: percent => `${percent}% de aciertos`,
@@ -48,7 +48,7 @@ export const texts: Translation<typeof english> = {
       'La parte que la clase ha aprendido de lo que quedaba por aprender: (después − antes) / (1 − antes).',
     bands: 'Hake (1998) llama baja a una ganancia menor de 0,3, y alta a una desde 0,7.',
     noGain: 'Antes ya eran correctas todas las respuestas, así que no había nada que ganar.',
-    notYet: 'Hacen falta las sumas de las dos veces.',
+    notYet: 'Hacen falta los totales de las dos veces.',
     others: (before, after) =>
       `Antes respondieron ${before} estudiantes, y después ${after}. Se comparan proporciones. Parte de un cambio puede deberse a quién participó.`,
     misconceptions: 'Ideas erróneas',

@@ -225,7 +225,7 @@ describe('room connection', () => {
     for (let n = 0; n < 20; n++) room.refusals.push(new DialError('', 522))
     room.events?.closed(1006, '')
     await advance(60_000)
-    expect(link.refusal.value).toBe('This code has no class. Check the projector.')
+    expect(link.refusal.value).toBe('No class has this code. Check the projector.')
   })
 
   test('distinguishes blocked WebSockets from a network outage or a restart', async () => {

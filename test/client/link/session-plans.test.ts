@@ -26,7 +26,7 @@ test('a plan round-trips through a file and a link', async () => {
 })
 
 test.each([
-  ['a picture', '\u0089PNG', 'a file of JSON was expected'],
+  ['a picture', '\u0089PNG', 'a JSON file was expected'],
   ['a chaos plan', '{"format":"netsplit-plan/1"}', 'its "format" must be "netsplit-session/1"'],
   ['nothing', 'null', 'its "format" must be'],
   ['no steps', JSON.stringify({ ...lesson, steps: [] }), 'The plan: "steps" must have at least 1 entry.'],

@@ -248,7 +248,7 @@ describe('gzipped recording', () => {
     const maxMb = RECORDING_CHARS_MAX / 1_000_000
     expect(await load(new File([gzipSync(Buffer.alloc(RECORDING_CHARS_MAX + 1))], 'bomb.jsonl.gz'))).toEqual({
       state: 'failed',
-      statusText: `This file holds more than ${maxMb} MB once it is unpacked. No recording does, so it was not opened.`,
+      statusText: `This file exceeds ${maxMb} MB when decompressed. No recording is that large, so it was not opened.`,
       canRetry: false,
     })
   })

@@ -35,15 +35,15 @@ describe('preflight findings', () => {
     ['no server', { state: 'silent', roundTripsMs: [] }, 'bad', /does not answer/],
     ['blocked', { state: 'shut', roundTripsMs: [] }, 'bad', /blocks the WebSocket/],
     ['never opened', { state: 'opening', roundTripsMs: [] }, 'bad', /blocks the WebSocket/],
-    ['cut off', { state: 'cut', openMs: 30_400 }, 'bad', /cut after 30 s/],
+    ['cut off', { state: 'cut', openMs: 30_400 }, 'bad', /closed after 30 s/],
     ['nothing comes back', { roundTripsMs: [], oldestPendingMs: 9_000 }, 'bad', /nothing comes back/],
     ['stands still', { oldestPendingMs: 5_200 }, 'fair', /up to 5 s/],
     ['slow', { roundTripsMs: [500, 510, 20] }, 'fair', /slow/],
     ['full', { state: 'busy', roundTripsMs: [] }, 'untested', /Too many/],
     ['lost once', { droppedAfterMs: 12_000 }, 'fair', /lost once, after 12 s, and came back: the server restarted/],
-    ['cut twice', { state: 'cut', droppedAfterMs: 30_400, openMs: 30_100 }, 'bad', /cut after 30 s/],
-    ['back, but mute', { droppedAfterMs: 12_000, oldestPendingMs: 9_000 }, 'fair', /stood still/],
-    ['cut and never back', { state: 'opening', droppedAfterMs: 12_000, openMs: 0 }, 'bad', /cut after 12 s/],
+    ['cut twice', { state: 'cut', droppedAfterMs: 30_400, openMs: 30_100 }, 'bad', /closed after 30 s/],
+    ['back, but mute', { droppedAfterMs: 12_000, oldestPendingMs: 9_000 }, 'fair', /stalled/],
+    ['cut and never back', { state: 'opening', droppedAfterMs: 12_000, openMs: 0 }, 'bad', /closed after 12 s/],
   ])('connection: %s', (_what, change, verdict, expectedText) => {
     const finding = assessConnection({ ...connection, ...change }, 'school:2567', true)
     expect(finding).toMatchObject({ verdict, summary: expect.stringMatching(expectedText) })
@@ -65,7 +65,7 @@ describe('preflight findings', () => {
     ['fine', {}, /right/],
     ['an hour behind', { clockOffsetMs: -3_600_000 }, /is wrong/],
     ['slept', { jumpedMs: 20_000, longestStallMs: 20_000 }, /jumped by 20 s/],
-    ['throttled', { longestStallMs: 4_000 }, /held this page up for 4 s/],
+    ['throttled', { longestStallMs: 4_000 }, /stalled this page for 4 s/],
     ['looked away', { wasHidden: true, longestStallMs: 4_000 }, /not in front/],
   ])('clock: %s', (_what, change, expectedText) =>
     expect(assessClock({ ...clock, ...change }, true).summary).toMatch(expectedText),
@@ -126,7 +126,7 @@ describe('preflight findings', () => {
       for (const n of [...sentProbes]) opened[0]?.onmessage?.({ data: encodeProbe(n).buffer })
       await vi.advanceTimersByTimeAsync(1_000)
       expect(sentProbes.length).toBe(15)
-      expect(assessConnection(connectionProbe.measurement(), 'h', true).summary).toMatch(/stood still for up to 8 s/)
+      expect(assessConnection(connectionProbe.measurement(), 'h', true).summary).toMatch(/stalled for up to 8 s/)
       connectionProbe.stop()
     })
   })
@@ -158,7 +158,7 @@ describe('preflight findings', () => {
         'Connection: does not work. Pages arrive, but this network blocks the WebSocket connection that the game needs.',
         "  Ask your network's administrator to allow WebSocket connections to school:2567. If this laptop uses a VPN, switch it off first.",
         'Joining: good. This browser can join a class.',
-        'Picture: good. The picture moves smoothly. (60 frames a second, by the graphics card (WebGL))',
+        'Graphics: good. The animation is smooth. (60 frames a second, by the graphics card (WebGL))',
         "Clock: good. The clock is right and runs evenly. (0 s from the server's clock)",
         '',
         'Browser: Browser 1',
@@ -173,7 +173,7 @@ test.each([
   [{ state: 'proxy', errorText: 'A proxy changes the address' }, 'bad', 'A proxy changes the address'],
   [{ state: 'unreached' }, 'bad', 'joining fails'],
   [{ state: 'joining' }, 'untested', 'Test again'],
-  [{ isStorageBlocked: true }, 'fair', 'keeps nothing'],
+  [{ isStorageBlocked: true }, 'fair', 'cannot store data'],
 ] as const)('a good connection is not enough when the join is %j', (overrides, verdict, expectedText) => {
   const findings = assessAll(
     { line: connection, join: { ...join, ...overrides }, picture: rendering, clock },

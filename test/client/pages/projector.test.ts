@@ -32,10 +32,10 @@ const rendered = (overrides: Partial<ProjectorCluster>): string => {
 }
 
 test('says when no invariant was exercised, on the projector and on student pages', () => {
-  expect(rendered({ score: scoreWith(false) })).toContain('No guarantee broke.')
-  expect(rendered({ score: scoreWith(false, null) })).toContain('Nothing tried a guarantee.')
-  expect(rendered({ score: scoreWith(false, null) })).not.toContain('No guarantee broke.')
-  expect(JSON.stringify(Scores({ score: scoreWith(false, null), hasClients: true }))).toContain('not tried')
+  expect(rendered({ score: scoreWith(false) })).toContain('No invariant violated.')
+  expect(rendered({ score: scoreWith(false, null) })).toContain('No invariant exercised.')
+  expect(rendered({ score: scoreWith(false, null) })).not.toContain('No invariant violated.')
+  expect(JSON.stringify(Scores({ score: scoreWith(false, null), hasClients: true }))).toContain('not exercised')
 })
 
 test('shows the p99 with enough responses, and the slowest response otherwise', () => {

@@ -24,7 +24,7 @@ export async function tourTerm({ url, capture, visit }: TourContext): Promise<vo
   await capture('term-gradebook-matches', page)
   await page.evaluate(() => localStorage.setItem('netsplit-language', 'es'))
   await page.reload()
-  await page.getByRole('radio', { name: 'Grupo frente al par' }).click()
+  await page.getByRole('radio', { name: 'Clúster frente al par' }).click()
   await page.evaluate(() => (document.documentElement.dataset['theme'] = 'light'))
   await capture('term-par-spanish', page, true)
 }

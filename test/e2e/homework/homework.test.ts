@@ -28,10 +28,10 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
       instructor,
       `Ben wrote:\n> ${withTypo(code)}\n\nAna wrote:\n> ${code.replaceAll(' ', '\n> ')}\nRegards`,
     )
-    await instructor.getByText('Put in: 1. Refused: 1.').waitFor()
+    await instructor.getByText('Imported: 1. Refused: 1.').waitFor()
     expect(await instructor.locator('.homework-codes li p').allInnerTexts()).toEqual([
-      expect.stringContaining('Refused. A letter of it was changed'),
-      expect.stringContaining(`earned ${read.ok && read.solution.reported.earned}, 1 worksheet. Put in.`),
+      expect.stringContaining('Refused. Characters were changed'),
+      expect.stringContaining(`earned ${read.ok && read.solution.reported.earned}, 1 worksheet. Imported.`),
     ])
     await instructor.locator('.homework-entry').click()
     await instructor.getByRole('button', { name: 'Watch: Ana' }).waitFor()

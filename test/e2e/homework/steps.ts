@@ -47,14 +47,14 @@ export async function beginAndSuspect(page: Page, name: string): Promise<void> {
 export async function endAndWrite(page: Page, text: string): Promise<void> {
   await press(page, 'Skip the rest')
   await page.locator('.summary .result').waitFor()
-  await press(page, 'Go on to the worksheets')
+  await press(page, 'Continue to the worksheets')
   await page.locator('.ws-form textarea').first().fill(text)
 }
 
 export async function pasteCodes(instructor: Page, text: string): Promise<void> {
   await press(instructor, 'Homework done offline')
   await instructor.getByLabel('Codes from students').fill(text)
-  await press(instructor, 'Check and put in')
+  await press(instructor, 'Check and import')
 }
 
 /** Changes one character of a code. */

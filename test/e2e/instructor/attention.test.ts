@@ -79,7 +79,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's attention bar", ()
     await startRound(instructor, 7, false, { mission: 'heartbeat', level: 'L2' })
     await expectOk(instructor.command({ kind: 'speed', speed: 1 }))
     const page = await app.visit(`/instructor?renderer=canvas#${opened.code}.${opened.secret}`)
-    const bar = page.getByRole('group', { name: 'A message in your hand' })
+    const bar = page.getByRole('group', { name: 'Intercepted message' })
     await expect
       .poll(async () => {
         await page.keyboard.press('m')

@@ -113,8 +113,8 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     const page = await startRoundInBrowser()
     await page.getByRole('button', { name: 'Pause all' }).click()
     await page.getByText('All clusters stand still.').waitFor()
-    await page.getByRole('button', { name: 'Draw a cut' }).click()
-    await page.getByText('Press, draw a line').waitFor()
+    await page.getByRole('button', { name: 'Draw a partition' }).click()
+    await page.getByText('Drag a line').waitFor()
     const box = await page.locator('.stage-container').boundingBox()
     if (box === null) throw new Error('no stage')
     // Capture only the nodes on the left, away from the line.
@@ -124,13 +124,13 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await page.mouse.move(box.x + box.width * 0.42, box.y + 60)
     await page.mouse.down()
     await page.mouse.move(box.x + box.width * 0.42, box.y + box.height * 0.6, { steps: 4 })
-    await page.getByText('Let go to cut A E off from B C D.').waitFor()
+    await page.getByText('Release to partition A E from B C D.').waitFor()
     await expect
       .poll(async () => difference(await left(), plain), { message: 'whom it would part is marked' })
       .toBeGreaterThan(NOISE_PIXELS)
     await page.keyboard.press('Escape')
     await page.mouse.up()
-    await page.getByRole('button', { name: 'Draw a cut' }).waitFor()
+    await page.getByRole('button', { name: 'Draw a partition' }).waitFor()
     await expect
       .poll(async () => difference(await left(), plain), { message: 'nothing is marked any more' })
       .toBeLessThan(NOISE_PIXELS)
@@ -150,8 +150,8 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await page.getByText('Baseline restored').waitFor()
     await drawPartition(page)
     await expect.poll(() => tiles(/1 fault/).count()).toBe(2)
-    await page.getByRole('button', { name: 'Draw a cut' }).click()
-    await page.getByText('All clusters are cut so.').waitFor()
+    await page.getByRole('button', { name: 'Draw a partition' }).click()
+    await page.getByText('This partitions all clusters.').waitFor()
     await page.keyboard.press('Escape')
     const file = join(app.folder, 'ring.json')
     writeFileSync(
@@ -221,13 +221,13 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await planned.first().focus()
     await page.keyboard.press('Enter')
     // The partition's start time is random.
-    const second = Number(/0:(\d\d)/.exec(await page.getByText(/Cut at 0:\d\d/).innerText())?.[1])
+    const second = Number(/0:(\d\d)/.exec(await page.getByText(/Partition at 0:\d\d/).innerText())?.[1])
     for (let n = 0; n < 2; n++) await page.keyboard.press('Shift+ArrowLeft')
-    await page.getByText(`Cut at 0:${second - 20}`).waitFor()
+    await page.getByText(`Partition at 0:${second - 20}`).waitFor()
     await expect.poll(async () => (await bandPositions())[0]).toBeLessThan(first[0]! - 20)
     await expect.poll(() => planned.first().evaluate(band => band === document.activeElement)).toBe(true)
     await page.getByRole('button', { name: 'Later' }).click()
-    await page.getByText(`Cut at 0:${second - 10}`).waitFor()
+    await page.getByText(`Partition at 0:${second - 10}`).waitFor()
     const last = await planned.last().boundingBox()
     if (last === null) throw new Error('no band')
     await page.mouse.move(last.x + last.width / 2, last.y + 6)
@@ -268,7 +268,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
   })
 
   test('plans and then injects random faults when they are chosen before the round', async () => {
-    const page = await startRoundInBrowser('A monkey')
+    const page = await startRoundInBrowser('Random')
     await expect.poll(() => page.locator('.band-planned').count()).toBeGreaterThan(5)
     await page.getByRole('radio', { name: '4x' }).click()
     await page.locator('.fault-chip').first().waitFor()

@@ -71,9 +71,9 @@ describe.skipIf(isMissing('chromium'))('a full class session', () => {
     await instructor.getByRole('dialog').waitFor({ state: 'detached' })
 
     await drawPartition(instructor)
-    const partitionText = (await instructor.locator('.stage-twin li', { hasText: 'Cut:' }).textContent()) ?? ''
+    const partitionText = (await instructor.locator('.stage-twin li', { hasText: 'Partition:' }).textContent()) ?? ''
     const sides =
-      /^Cut: ([A-G ]+) from ([A-G ]+),/
+      /^Partition: ([A-G ]+) from ([A-G ]+),/
         .exec(partitionText)
         ?.slice(1, 3)
         .map(side => side.split(' ')) ?? []

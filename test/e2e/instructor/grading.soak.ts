@@ -24,8 +24,8 @@ describe.skipIf(isMissing('chromium'))('grading a whole class', () => {
       await page.getByText(`Sheet ${n}.`).waitFor()
       await page.keyboard.press(n % 3 === 0 ? '4' : '2')
     }
-    await page.getByText('All are marked.').waitFor()
-    await page.getByText('All marks are saved.').waitFor()
+    await page.getByText('All are graded.').waitFor()
+    await page.getByText('All grades are saved.').waitFor()
     console.log(`${STUDENTS} sheets were shown, marked and saved in ${Math.round(performance.now() - startedAtMs)} ms`)
     const { pieces } = await unwrap(fetchClassWork(instructor))
     expect(students.map(({ id }) => pieces.find(({ student }) => student === id)?.grade?.level)).toEqual(
@@ -50,7 +50,7 @@ describe.skipIf(isMissing('chromium'))('grading a whole class', () => {
     )
     const page = await app.visit(`/instructor#${code}.${instructor.key}`)
     await page.getByText('The class is over').waitFor()
-    await page.goto(app.served.url + (await page.getByRole('link', { name: 'Marks' }).getAttribute('href')))
+    await page.goto(app.served.url + (await page.getByRole('link', { name: 'Grades' }).getAttribute('href')))
     await page.getByRole('radio', { name: 'Students' }).click()
     await page.getByRole('button', { name: 'Give the seat back' }).click()
     await page.getByRole('button', { name: 'Make the link' }).click()

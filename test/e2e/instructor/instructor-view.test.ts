@@ -52,10 +52,10 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
     await page.keyboard.press('Tab')
     await page.keyboard.press('Enter')
     for (let n = 0; n < 4; n++) await page.keyboard.press('Tab')
-    expect(await focused(page)).toBe('Cut A B off')
+    expect(await focused(page)).toBe('Partition A B')
     await page.keyboard.press('Enter')
     await page
-      .locator('.stage-twin li', { hasText: /Cut: (?:A B from C D E|C D E from A B)/ })
+      .locator('.stage-twin li', { hasText: /Partition: (?:A B from C D E|C D E from A B)/ })
       .waitFor({ state: 'attached' })
 
     await node(page, 'C').focus()
@@ -79,10 +79,10 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
     await page.locator('.stage-eyes', { hasText: 'What C knows' }).waitFor()
     // The partition disappears from the stage and its list, because C cannot know about it.
     await page.locator('.stage-twin li', { hasText: 'C, you' }).waitFor({ state: 'attached' })
-    expect(await page.locator('.stage-twin li', { hasText: 'Cut:' }).count()).toBe(0)
+    expect(await page.locator('.stage-twin li', { hasText: 'Partition:' }).count()).toBe(0)
     expect(await findAxeViolations(page)).toEqual([])
     await page.keyboard.press('Escape')
-    await page.locator('.stage-twin li', { hasText: 'Cut:' }).waitFor({ state: 'attached' })
+    await page.locator('.stage-twin li', { hasText: 'Partition:' }).waitFor({ state: 'attached' })
     await page.keyboard.press('e')
     await page.locator('.stage-eyes', { hasText: 'What A knows' }).waitFor()
     await page.keyboard.press('e')
@@ -99,7 +99,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
       .getByRole('button', { name: /^Show the witness/ })
     await open.focus()
     await page.keyboard.press('Enter')
-    const panel = page.getByRole('region', { name: 'Why election-safety broke' })
+    const panel = page.getByRole('region', { name: 'Why election-safety was violated' })
     await panel
       .getByText(/leads term \d/)
       .first()
@@ -231,7 +231,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
     await page.getByRole('button', { name: 'Show the class' }).click()
     await projector.getByText('Never by some').waitFor()
     await student.getByText('your answer').waitFor()
-    await page.getByRole('button', { name: 'Take it off' }).click()
+    await page.getByRole('button', { name: 'Close the question' }).click()
     await student.getByRole('heading', { name: 'Talk about it' }).waitFor()
   })
 })

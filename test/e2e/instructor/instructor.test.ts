@@ -98,9 +98,11 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     const { page } = await startRoundInBrowser(5)
     await drawPartition(page)
     await page.locator('.fault-chip', { hasText: 'Cut the network' }).waitFor()
-    const partitionText = await page.locator('.stage-twin li', { hasText: 'Cut:' }).textContent()
+    const partitionText = await page.locator('.stage-twin li', { hasText: 'Partition:' }).textContent()
     // Two nodes are left of the line and three are right of it.
-    expect(partitionText).toMatch(/^Cut: (A E from B C D|B C D from A E), cut since \d\d:\d\d, heals in 0:\d\d$/)
+    expect(partitionText).toMatch(
+      /^Partition: (A E from B C D|B C D from A E), partitioned since \d\d:\d\d, heals in 0:\d\d$/,
+    )
     await page.getByRole('button', { name: /^Heron.*1 fault/ }).waitFor()
     await page.getByRole('button', { name: 'Stop: Cut the network' }).click()
     await page.getByText('Baseline restored').waitFor()
@@ -156,7 +158,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     const { page, joined } = await startRoundInBrowser(5)
     const first = joined[0]
     if (first === undefined) throw new Error('nobody joined')
-    await page.getByText('Nothing has tried an invariant yet.').waitFor()
+    await page.getByText('No invariant exercised yet.').waitFor()
     await expect.poll(async () => (await clock(page)) > '00:02', { timeout: WAIT_MS }).toBe(true)
     await first.act({ kind: 'stand' })
     await first.act({ kind: 'lead' })

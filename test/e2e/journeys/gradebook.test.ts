@@ -53,7 +53,7 @@ describe('the term table', () => {
       .toEqual([
         'Student 2|1 of 1|–|1 of 1|80|Target|no decisions',
         'Late Lia|0 of 1|–|0 of 1|–|–|absent',
-        'Student 1|1 of 1|–|1 of 1|–|to mark|no decisions',
+        'Student 1|1 of 1|–|1 of 1|–|to grade|no decisions',
       ])
 
     await page.getByRole('button', { name: 'Points', exact: true }).click()

@@ -39,7 +39,7 @@ describe('the grading page', () => {
     await page.getByRole('button', { name: 'Read the new one' }).click()
     await page.getByText('Better now').waitFor()
     await press('4', 'The third text')
-    await press('1', 'All are marked.')
+    await press('1', 'All are graded.')
     await expect.poll(fetchGrades).toMatchObject([
       { level: 'target', line: 'Say 1 cost' },
       { level: 'excellent', line: '', of: 2 },

@@ -45,16 +45,16 @@ describe('an instructor', () => {
     await page.getByLabel('Lasts').selectOption('until healed')
     await page.getByRole('button', { name: 'Start', exact: true }).click()
     await page.locator('.fault-chip', { hasText: 'until healed' }).waitFor()
-    await page.locator('.stage-twin li', { hasText: 'Cut:' }).waitFor({ state: 'attached' })
+    await page.locator('.stage-twin li', { hasText: 'Partition:' }).waitFor({ state: 'attached' })
     await page.getByRole('button', { name: 'Undo last' }).click()
     await page.getByText('Baseline restored').waitFor()
-    await page.locator('.stage-twin li', { hasText: 'Cut:' }).waitFor({ state: 'detached' })
+    await page.locator('.stage-twin li', { hasText: 'Partition:' }).waitFor({ state: 'detached' })
   })
 
   test('sees the violation when a student leads without a majority, and opens it in the replay', async () => {
     const { page, students } = await startRound()
     const sentence = 'A led term 1 with 1 of 3 votes: only its own. It takes 2.'
-    await page.getByText('Nothing has tried an invariant yet.').waitFor()
+    await page.getByText('No invariant exercised yet.').waitFor()
     await expectOk(students[0]!.act({ kind: 'stand' }))
     await expectOk(students[0]!.act({ kind: 'lead' }))
     await page.locator('.feed .violation', { hasText: sentence }).waitFor()

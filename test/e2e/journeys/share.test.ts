@@ -44,7 +44,7 @@ describe('a shared round', () => {
     await page.getByLabel('Choose a recording').setInputFiles(bomb)
     await page
       .getByRole('alert')
-      .getByText(`This file holds more than ${RECORDING_CHARS_MAX / 1_000_000} MB once it is unpacked.`)
+      .getByText(`This file exceeds ${RECORDING_CHARS_MAX / 1_000_000} MB when decompressed.`)
       .waitFor()
     await page.getByLabel('Choose a recording').setInputFiles(file)
     await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()

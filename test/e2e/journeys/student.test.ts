@@ -67,11 +67,11 @@ describe('a student', () => {
     await statePanelValue(page, 'Role').getByText('Candidate').waitFor()
     const { port } = app.served.running
     await app.served.stop()
-    await page.getByText('Your network is gone, or the server restarts.').waitFor()
+    await page.getByText('You are offline, or the server is restarting.').waitFor()
     expect(await page.locator('.dock .key').first().getAttribute('aria-disabled')).toBe('true')
     app.served = await startTestServer({ folder: app.folder, port, gracePeriodMs: DROP_MS })
     await page.getByText('You are back. Nothing you did was lost.').waitFor()
-    await page.getByText('The world stands still. Your instructor will set it going.').waitFor()
+    await page.getByText('The round is paused until your instructor resumes it.').waitFor()
     await statePanelValue(page, 'Role').getByText('Candidate').waitFor()
     expect(Number(await statePanelValue(page, 'Term').textContent())).toBeGreaterThanOrEqual(1)
     const reconnectedHost = await joinAt(app.served.url, code, { role: 'instructor', secret })
@@ -102,12 +102,12 @@ describe('a student', () => {
     const { code, instructor } = opened
     const wrong = await app.laptop()
     await wrong.goto(`${app.served.url}/?code=222222`)
-    await wrong.getByText('This code has no class. Check the projector.').waitFor()
+    await wrong.getByText('No class has this code. Check the projector.').waitFor()
     expect(await findAxeViolations(wrong)).toEqual([])
     await wrong.getByRole('button', { name: 'Join the class' }).click()
     expect(new URL(wrong.url()).pathname).toBe('/')
     // The error appears once, and the code field has the focus again.
-    expect(await wrong.getByText('This code has no class.').count()).toBe(1)
+    expect(await wrong.getByText('No class has this code.').count()).toBe(1)
     expect(await wrong.getByLabel('Code on the projector').evaluate(field => field === document.activeElement)).toBe(
       true,
     )
@@ -117,7 +117,7 @@ describe('a student', () => {
       [...instructor.lobby.clusters].flatMap(cluster => [...cluster.seats]).find(seat => seat.name === 'Brisk Otter')
         ?.student ?? ''
     await expectOk(instructor.command({ kind: 'remove', student: otter }))
-    await page.getByText('Your instructor took you out of this class.').waitFor()
+    await page.getByText('Your instructor removed you from this class.').waitFor()
     await page.getByRole('button', { name: 'Join again' }).click()
     await page.getByRole('button', { name: 'Join the class' }).waitFor()
     await expectOk(instructor.command({ kind: 'close' }))

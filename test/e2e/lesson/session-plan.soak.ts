@@ -14,7 +14,7 @@ describe.skipIf(isMissing('chromium'))('a session plan', () => {
       .getByRole('dialog')
       .locator('input[type=file]')
       .setInputFiles({ name: 'old.json', mimeType: 'application/json', buffer: Buffer.from('{"steps":[]}') })
-    await page.getByText('old.json: This is no session plan').waitFor()
+    await page.getByText('old.json: This is not a session plan').waitFor()
     await page.getByRole('button', { name: 'Change: The lesson, 60 minutes' }).click()
     await page.getByLabel('Title').fill('Tuesday')
     await page.getByRole('button', { name: 'Remove: Step 1' }).click()
@@ -30,7 +30,7 @@ describe.skipIf(isMissing('chromium'))('a session plan', () => {
 
     const other = await app.visit(`/instructor${hash}`)
     await other.waitForURL(({ hash: now }) => now === '')
-    await other.getByText('A session plan comes along').waitFor()
+    await other.getByText('Your link includes a session plan').waitFor()
     await other.goto(`${app.served.url}/instructor#${theirs.code}.${theirs.secret}`)
     await other.getByRole('button', { name: 'Start: Tuesday, 55 minutes' }).click()
     await other.getByText('Good morning.').waitFor()

@@ -182,7 +182,7 @@ describe.skipIf(isMissing('chromium'))('the 60-minute lesson', () => {
     const openSheetPage = await openSheet(ada, 'Open the sheet')
     await openSheetPage.getByRole('timer').waitFor()
     await cards('Concepts 2', 'clocks')
-    await openSheetPage.getByText('The class has gone on.').waitFor()
+    await openSheetPage.getByText('The class has moved on.').waitFor()
     expect(await openSheetPage.getByRole('timer').count()).toBe(0)
     await instructorView.keyboard.press('a')
     await openSheetPage.getByText('A question is open.').waitFor()
@@ -199,26 +199,26 @@ describe.skipIf(isMissing('chromium'))('the 60-minute lesson', () => {
     await onScreens('.slide-blank', [instructorView, projector])
     await shoot('pairs')
     await next('The five sentences')
-    await Promise.all([projector, ada].map(page => page.getByText(/^The slowest answers decide/).waitFor()))
+    await Promise.all([projector, ada].map(page => page.getByText(/^Tail latency decides/).waitFor()))
     await shoot('sentences')
     await next(sheetTitle('reflection', 'en'))
     await submit('reflection', 'Open the sheet')
     await next('The terms')
     await expect.poll(() => projector.locator('.slide-terms dt').count()).toBe(6)
     await shoot('terms')
-    await next('What is for home')
+    await next('Homework')
     await projector.getByText(sheetTitle('time-budget', 'en')).waitFor()
     await shoot('home')
     for (const sheet of ['time-budget', 'explain'] as const) await submit(sheet, sheetTitle(sheet, 'en'))
 
-    const [gradingPage] = await Promise.all([instructorView.context().waitForEvent('page'), next('Go to the marks')])
+    const [gradingPage] = await Promise.all([instructorView.context().waitForEvent('page'), next('Go to the grades')])
     for (const sheet of DELIVERABLES) {
       const sheetSelect = gradingPage.locator('.marking-head select')
       await sheetSelect.selectOption(`sheet.${sheet}.r1`)
       for (const [index, level] of LEVELS.entries()) {
         await gradingPage.locator('.marking-keys .key:not(.key-refused)', { hasText: new RegExp(level, 'i') }).click()
         await sheetSelect
-          .locator(':checked', { hasText: index === 0 ? /1 to mark/ : /all marked/ })
+          .locator(':checked', { hasText: index === 0 ? /1 to grade/ : /all graded/ })
           .waitFor({ state: 'attached' })
       }
       await shoot(`marked-${sheet}`, { gradingPage })
@@ -232,7 +232,7 @@ describe.skipIf(isMissing('chromium'))('the 60-minute lesson', () => {
       .toEqual(DELIVERABLES.flatMap(sheet => LEVELS.map(level => `${sheet} ${level}`)).toSorted())
 
     await gradingPage.goto(`${url}/grades?class=${code}&tab=term`)
-    const table = gradingPage.getByRole('table', { name: 'Table of the term' }).first()
+    const table = gradingPage.getByRole('table', { name: 'Term overview' }).first()
     for (const sheet of DELIVERABLES) await table.getByRole('columnheader', { name: sheetTitle(sheet, 'en') }).waitFor()
     expect(await table.locator('tbody tr').count()).toBe(students.length)
     for (const level of LEVELS)

@@ -39,7 +39,7 @@ export async function tourSession({ url, capture, visit }: TourContext): Promise
   await instructorView.getByText('El peor momento').first().waitFor()
   await capture('session-debrief-es', instructorView)
   await expectOk(instructor.command({ kind: 'show', slide: { kind: 'demo', scenario: 'election' } }))
-  await instructorView.getByText('Ahora en el muro').waitFor()
+  await instructorView.getByText('Ahora en el proyector').waitFor()
   await instructorView.keyboard.press('w')
   await instructorView.locator('.one-screen canvas').waitFor()
   // A fullscreen window cannot be resized.

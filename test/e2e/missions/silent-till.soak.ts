@@ -11,7 +11,7 @@ test('a till that has received nothing is offered a bet before its first client 
   const { recording } = playWithStudents(mission, { seed: 1, seats: [0], durationMs: 120_000, mistakePercent: 'idle' })
   const page = await app.visit('/solo')
   await resumeSoloRound(page, mission, recording, 0)
-  await page.getByRole('button', { name: 'Go on' }).click()
+  await page.getByRole('button', { name: 'Resume' }).click()
   await page.locator('.bet .key').first().waitFor()
   expect(await page.locator('.ticket').count()).toBe(0)
 })

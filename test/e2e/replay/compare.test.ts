@@ -39,24 +39,24 @@ describe.skipIf(isMissing('chromium'))('comparing clusters', () => {
     await page.locator('.replay-branch').waitFor()
     expect(await page.locator('.fact-list h3').allTextContents()).toEqual([
       expect.stringMatching(/^Heron/),
-      expect.stringMatching(/^Otter, with the same luck/),
+      expect.stringMatching(/^Otter, with the same seed/),
     ])
     const both = page.getByRole('region', { name: 'Heron and Otter' })
-    await both.getByRole('row', { name: /^Invariants broken 0 [1-9]/ }).waitFor()
+    await both.getByRole('row', { name: /^Violations 0 [1-9]/ }).waitFor()
     expect(await both.getByRole('columnheader').allTextContents()).toEqual(['Heron', 'Otter'])
-    await both.getByText('Heron breaks no invariant.').waitFor()
+    await both.getByText('Heron violates no invariant.').waitFor()
     const violation = both.getByRole('button', { name: /one-vote A voted for/ })
     const clock = await violation.locator('time').innerText()
     await violation.focus()
     await keyboard.press('Enter')
     await expect.poll(() => page.locator('.scrub-clock time').innerText()).toBe(clock)
     await page
-      .getByRole('heading', { name: /with the same luck/ })
+      .getByRole('heading', { name: /with the same seed/ })
       .first()
       .waitFor()
     await page.getByRole('button', { name: /^First decision that differs: A at / }).focus()
     await keyboard.press('Enter')
-    await both.getByRole('button', { name: /^They part at / }).waitFor()
+    await both.getByRole('button', { name: /^They diverge at / }).waitFor()
     await expectLayoutFits(page, [LAPTOP_VIEWPORT, SHORT_VIEWPORT, small, wide])
     expect(await findAxeViolations(page)).toEqual([])
     await keyboard.press('Escape')
@@ -86,10 +86,10 @@ describe.skipIf(isMissing('chromium'))('comparing clusters', () => {
     )
     await page.goto(`${app.served.url}/replay/${ids[0]}`)
     await page.getByRole('button', { name: 'Compare', exact: true }).click()
-    await page.getByRole('dialog').getByText('the same luck as this one').first().waitFor()
+    await page.getByRole('dialog').getByText('the same seed as this one').first().waitFor()
     await page.getByRole('dialog').locator('.compare-list button').first().click()
     await page
-      .getByRole('heading', { name: /with the same luck/ })
+      .getByRole('heading', { name: /with the same seed/ })
       .first()
       .waitFor()
   })

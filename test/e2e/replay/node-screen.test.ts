@@ -56,7 +56,7 @@ describe.skipIf(isMissing('chromium'))("a node's screen", () => {
     await ada.locator('.side-list .slip, .view-panel tbody tr').first().waitFor({ timeout: 60_000 })
     await ada.waitForTimeout(4_000)
     await expectOk(instructor.command({ kind: 'pause' }))
-    await ada.getByText('has stopped the world').first().waitFor()
+    await ada.getByText('has paused the round').first().waitFor()
     // Timer rings and ages update only a few times a second.
     await ada.waitForTimeout(800)
     const liveTexts = await read(ada)

@@ -188,7 +188,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
       .poll(() => page.locator('.walk-rule').textContent())
       .toContain('lead only with more than half of all nodes')
     await expect.poll(() => page.locator('.replay-stage .witness-mark').count()).toBe(violation.because.length)
-    await page.getByRole('button', { name: 'Step before, of these facts' }).click()
+    await page.getByRole('button', { name: 'Previous step of the witness' }).click()
     await expect
       .poll(() => page.locator('.walk-steps .is-current i').textContent())
       .toBe(String(violation.because.length))
@@ -302,7 +302,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     await page.getByRole('radio', { name: 'B', exact: true }).click()
     const known = page.getByRole('region', { name: 'What B knew' })
     await expect.poll(() => known.textContent()).toContain('Leader')
-    await expect.poll(() => page.locator('.fact-list h3').textContent()).toContain('What B lived through')
+    await expect.poll(() => page.locator('.fact-list h3').textContent()).toContain('What B observed')
     const nodes = await page.locator('.fact-list i').allTextContents()
     expect(new Set(nodes)).toEqual(new Set(['B']))
     await page.keyboard.press('Escape')
@@ -332,10 +332,10 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     await page.getByText('Only the facts of this round were kept').waitFor()
     await expect.poll(() => page.locator('.replay-walk, .walk').first().textContent()).toContain('quorum-to-lead')
     const bare = await app.visit('/replay/older-bare')
-    await bare.getByText('it need not give the same facts').waitFor()
+    await bare.getByText('Its replay may produce different facts').waitFor()
     for (const tab of [page, bare]) {
       await tab.keyboard.press('w')
-      await tab.getByText('it cannot be played on').waitFor()
+      await tab.getByText('but not forked').waitFor()
       expect(await tab.locator('.what-if').count()).toBe(0)
     }
   })
@@ -351,7 +351,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     await page.keyboard.press('w')
     await page
       .getByText(
-        `(simulation 0, mission ${missionVersion}; this page has simulation ${simVersion}, mission ${missionVersion}). It can be watched, but it cannot be played on.`,
+        `(simulation 0, mission ${missionVersion}; this page has simulation ${simVersion}, mission ${missionVersion}). It can be watched, but not forked.`,
       )
       .waitFor()
     expect(await page.locator('.what-if').count()).toBe(0)
@@ -359,7 +359,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
 
   test('reports no violations for a correct round', async () => {
     const page = await app.visit('/replay/recording-1')
-    await page.getByText('No invariant is broken.').waitFor()
+    await page.getByText('No invariant was violated.').waitFor()
   })
 
   test('explains an unknown recording id and offers to open a file', async () => {

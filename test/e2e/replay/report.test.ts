@@ -116,7 +116,7 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
     expect(await student.getByRole('radiogroup', { name: 'What is shown' }).getByRole('radio').allInnerTexts()).toEqual(
       ['The cluster', 'A'],
     )
-    await student.getByText('Each student reads of their own decisions alone.').waitFor()
+    await student.getByText('Students see only their own decisions.').waitFor()
     expect(await student.locator('.report-glance').innerText()).toContain('Decision quality')
     expect((JSON.parse(await download(student, 'JSON')) as Report).seats.map(({ node }) => node)).toEqual(['A'])
     expect(await findAxeViolations(student)).toEqual([])

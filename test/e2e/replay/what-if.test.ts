@@ -53,7 +53,7 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
     await page.keyboard.press('Enter')
     const other = page.getByRole('region', { name: 'What if: All play by the rules', exact: true })
     await other.first().waitFor()
-    expect(await page.getByText(/^They part at \d\d:\d\d\.\d$/).count()).toBe(1)
+    expect(await page.getByText(/^They diverge at \d\d:\d\d\.\d$/).count()).toBe(1)
     // The first difference is highlighted in both fact lists and on the timeline.
     await page.keyboard.press('n')
     await expect
@@ -61,7 +61,7 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
       .toBe(2)
     const [original = '', forked = ''] = await page.locator('.fact-list .is-parting').allInnerTexts()
     expect(original).not.toBe(forked)
-    expect(await page.locator('.timeline-parts').getAttribute('aria-label')).toMatch(/^They part at /)
+    expect(await page.locator('.timeline-parts').getAttribute('aria-label')).toMatch(/^They diverge at /)
     expect(await findAxeViolations(page)).toEqual([])
     await page.keyboard.press('Escape')
     await page.locator('.what-if').waitFor()
@@ -119,7 +119,7 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
     await expect.poll(() => chosen(page).locator('b').innerText(), { timeout: 60_000 }).toMatch(/^\d+$/)
     await page.getByRole('button', { name: 'Show this history' }).focus()
     await keyboard.press('Enter')
-    await page.getByText(/^They part at/).waitFor()
+    await page.getByText(/^They diverge at/).waitFor()
     const downloading = page.waitForEvent('download')
     await page.getByRole('button', { name: 'Save', exact: true }).focus()
     await keyboard.press('Enter')
@@ -142,11 +142,11 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
     await keyboard.press('w')
     await button.focus()
     await keyboard.press('Enter')
-    await expect.poll(() => button.innerText()).toBe('Go on')
+    await expect.poll(() => button.innerText()).toBe('Resume')
     const drawn = await page.locator('.future-path').getAttribute('d')
-    const invariant = page.getByRole('combobox', { name: 'Futures that break' })
+    const invariant = page.getByRole('combobox', { name: 'Futures that violate' })
     const violatingCount = async (): Promise<number> =>
-      Number(/^(\d+) break/.exec(await page.locator('.what-if-grid p').innerText())?.[1] ?? -1)
+      Number(/^(\d+) violate/.exec(await page.locator('.what-if-grid p').innerText())?.[1] ?? -1)
     const selectedText = (): Promise<string> =>
       invariant.evaluate((select: HTMLSelectElement) => select.selectedOptions[0]?.textContent ?? '')
     await expect
@@ -250,7 +250,7 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
     }
     await expect.poll(async () => Math.abs((await nowMs()) - atMs)).toBeLessThan(500)
     const sums = async (): Promise<number[]> =>
-      /(\d+) break, (\d+) hold/
+      /(\d+) violate, (\d+) hold/
         .exec(await page.locator('.what-if-grid').innerText())
         ?.slice(1)
         .map(Number) ?? []
@@ -360,7 +360,7 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
     await expect.poll(() => chosen(page).locator('span').innerText()).toBe('All play by the rules')
     await expect
       .poll(() => page.locator('.what-if-grid').innerText(), { timeout: 60_000 })
-      .toContain('0 break, 100 hold')
+      .toContain('0 violate, 100 hold')
   })
 
   test('replays a saved fork like any other recording', async () => {

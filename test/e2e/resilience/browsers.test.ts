@@ -120,7 +120,7 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
       .getByText(/[2-5] of \d/)
       .first()
       .waitFor()
-    await page.getByText('has stopped the world').first().waitFor()
+    await page.getByText('has paused the round').first().waitFor()
     expect(await page.locator('.rules-list font').count()).toBeGreaterThan(3)
     const translated = await visibleTexts()
     await page.reload()

@@ -40,7 +40,7 @@ describe.skipIf(isMissing('chromium'))('seat tokens and instructor keys in URLs'
   test('warns the instructor about blocked storage, and keeps class and seat across a reload', async () => {
     const page = await newIsolatedPage(app.browser, blockStorage)
     await page.goto(`${app.served.url}/instructor`)
-    await page.getByText('This browser keeps nothing').waitFor()
+    await page.getByText('This browser cannot store data').waitFor()
     await press(page, 'Open the class')
     await waitForInstructorView(page)
     await page.reload()

@@ -59,7 +59,7 @@ export async function playFullRound(
   await browser.goto(`${url}/replay/${id}#t=1000`)
   await expectText('.stage-container canvas')
   await browser.press('w')
-  await expectText('.what-if', /\d break, \d+ hold/)
+  await expectText('.what-if', /\d violate, \d+ hold/)
   await browser.goto(`${url}/report/${id}`)
   await expectText('main table')
   await browser.goto(`${url}/projector#${code}.${(await instructor.first('instructorWelcome')).links?.projector}`)

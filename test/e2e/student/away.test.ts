@@ -53,11 +53,11 @@ describe.skipIf(isMissing('chromium'))('a disconnected or backgrounded page', ()
       if (type === 'pause') await page.locator('.asleep').waitFor()
       // A simulated fault is never reported as a network problem.
       expect(await page.getByText(/^Your network is (?:fine|slow)$/).count()).toBe(1)
-      const alert = page.getByRole('alert').filter({ hasNotText: 'stands still' })
+      const alert = page.getByRole('alert').filter({ hasNotText: 'is paused' })
       expect(await alert.count()).toBe(0)
       proxy.goOffline()
       await waitForDisconnect(page)
-      expect(await alert.textContent()).toContain('That is real, and no part of the game.')
+      expect(await alert.textContent()).toContain('This is not part of the game.')
       // The two notices do not overlap.
       expect(await crashed.count()).toBe(type === 'crash' ? 1 : 0)
       const [alertBox, headingBox] = [await alert.boundingBox(), type === 'crash' ? await crashed.boundingBox() : null]

@@ -54,7 +54,7 @@ describe.skipIf(isMissing('chromium'))('a network that blocks WebSockets', () =>
     const { code, secret } = await openClassAt(app.served.url)
     proxy = await BlockingProxy.start(app.served.url, 'refused')
     const page = await visit(app.browser, `${proxy.url}/instructor#${code}.${secret}`)
-    await page.getByText('hand this on to whoever runs the network').waitFor({ timeout: REFUSED_NOTICE_MS_MAX })
+    await page.getByText('forward this to whoever runs the network').waitFor({ timeout: REFUSED_NOTICE_MS_MAX })
     proxy.socketMode = 'open'
     await page.getByRole('button', { name: 'Close the class' }).waitFor()
     await page.context().close()

@@ -59,7 +59,7 @@ describe.skipIf(isMissing('chromium'))('a paused node', () => {
     await page.keyboard.press('5')
     await role.waitFor()
     await page.reload()
-    await page.getByRole('button', { name: 'Go on' }).waitFor()
+    await page.getByRole('button', { name: 'Resume' }).waitFor()
     await role.waitFor()
   })
 

@@ -11,7 +11,7 @@ export async function tourGrading({ url, capture, visit }: TourContext): Promise
   const { opened, tokens, recordings } = await playedClass(url, STUDENTS)
   const { code, secret } = opened
   const page = await visit(`/instructor#${code}.${secret}`)
-  const gradingLink = page.getByRole('link', { name: 'Marks' })
+  const gradingLink = page.getByRole('link', { name: 'Grades' })
   await gradingLink.waitFor()
   await capture('grades-way', page)
   await page.goto(url + ((await gradingLink.getAttribute('href')) ?? ''))
@@ -37,7 +37,7 @@ export async function tourGrading({ url, capture, visit }: TourContext): Promise
   await page.evaluate(() => localStorage.setItem('netsplit-theme', 'light'))
   await page.goto(`${url}/grades?class=${code}&lang=es`)
   await page.getByRole('button', { name: 'Atrás' }).click()
-  await page.getByText('El grupo ganó').waitFor()
+  await page.getByText('El clúster ganó').waitFor()
   await capture('grades-sheet-light-es', page, true)
   await page.getByRole('radio', { name: 'Estudiantes' }).click()
   await page.getByRole('button', { name: 'Devolver el puesto' }).first().click()
@@ -45,6 +45,6 @@ export async function tourGrading({ url, capture, visit }: TourContext): Promise
   await page.getByText('Se muestra una sola vez').waitFor()
   await capture('grades-seat', page)
   await page.goto(`${url}/instructor?lang=es#${code}`)
-  await page.getByRole('link', { name: 'Notas' }).waitFor()
+  await page.getByRole('link', { name: 'Calificaciones' }).waitFor()
   await capture('grades-way-es', page)
 }

@@ -25,7 +25,7 @@ async function tourSoloPositions({ visit, capture }: TourContext): Promise<void>
     ['7-start', seven, 8_000],
   ] as const) {
     await resumeSoloRound(page, mission, recording, atMs)
-    await page.getByRole('button', { name: 'Go on' }).waitFor()
+    await page.getByRole('button', { name: 'Resume' }).waitFor()
     await capture(`position-alone-${name}`, page, true)
     await page.goto(new URL('/', page.url()).href)
   }

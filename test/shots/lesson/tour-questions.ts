@@ -43,7 +43,7 @@ export async function tourQuestions({ url, capture, visit }: TourContext): Promi
   await capture('asking-answer', student, true)
   await capture('asking-answer-projector', projector, true)
   await capture('asking-answer-host', instructorView)
-  await press('Take it off')
+  await press('Close the question')
 
   await expectOk(instructor.command({ kind: 'show', slide: { kind: 'card', card: 'silence' } }))
   await instructorView.locator('.presenter').waitFor()

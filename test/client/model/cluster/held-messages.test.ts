@@ -329,7 +329,7 @@ describe('fault statistics on a chip', () => {
     const observer = observe(started(0, 'flapping', { side: ['A'], everyMs: 5_000 }, links), phaseChange)
     const fault = observer.faults[0]
     expect([4_999, 5_000].map(nowMs => fault && describeFaultState(fault, nowMs, () => 0))).toEqual([
-      'cut now',
+      'blocked now',
       'open now',
     ])
     expect([1_000, 4_999, 5_400].map(nowMs => observer.sceneAt(nowMs, [], {}).partitions.length)).toEqual([1, 1, 0])
@@ -347,7 +347,7 @@ describe('fault statistics on a chip', () => {
       healed: true,
     })
     expect([8_999, 9_000].map(nowMs => observer.nodesAt(nowMs, [], {})[1])).toMatchObject([
-      { slow: true, labelLines: ['slow: 3 s a thing'] },
+      { slow: true, labelLines: ['slow: 3 s per event'] },
       { slow: false, labelLines: [] },
     ])
   })
@@ -397,7 +397,7 @@ describe('clock offsets', () => {
     expect([9_999, 10_000, 60_000, 79_000].map(nowMs => observer.skewMs('A', nowMs))).toEqual([0, 10_000, 10_000, 0])
     expect(observer.skewMs('B', 60_000)).toBe(0)
     const bump = observer.faults[0]
-    expect(bump && describeFaultState(bump, 12_000, observer.skewMs)).toBe('A bent by +10.0 s, C bent by +10.0 s')
+    expect(bump && describeFaultState(bump, 12_000, observer.skewMs)).toBe('A skewed by +10.0 s, C skewed by +10.0 s')
   })
 })
 

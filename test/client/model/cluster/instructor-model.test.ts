@@ -141,16 +141,20 @@ describe('InstructorModel', () => {
       }
     }
     expect(actual([])).toMatchObject({
-      invariantStatuses: { 'one-vote': 'not tried', 'quorum-to-lead': 'not tried', 'leader-returns': 'due in 3:00' },
-      safety: 'not tried',
+      invariantStatuses: {
+        'one-vote': 'not exercised',
+        'quorum-to-lead': 'not exercised',
+        'leader-returns': 'due in 3:00',
+      },
+      safety: 'not exercised',
     })
     const ended: Fact = { n: 0, atMs: 5, kind: 'ended', node: null, before: [], because: [] }
     expect(actual([ended])).toMatchObject({
       invariantStatuses: { 'leader-returns': 'not due yet' },
-      safety: 'not tried',
+      safety: 'not exercised',
     })
     expect(actual(simulate(1))).toMatchObject({
-      invariantStatuses: { 'quorum-to-lead': expect.stringMatching(/^kept (once|twice|\d+ times)$/) as string },
+      invariantStatuses: { 'quorum-to-lead': expect.stringMatching(/^held (once|twice|\d+ times)$/) as string },
       safety: '100',
     })
   })

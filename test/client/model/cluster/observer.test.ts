@@ -144,7 +144,12 @@ describe('ClusterObserver', () => {
     expect(open?.sides.map(ids => ids.join()).toSorted()).toEqual(
       [side.join(), ids.filter(id => !side.includes(id)).join()].toSorted(),
     )
-    expect(open).toMatchObject({ oneWay: false, progress: 1, label: 'cut since 00:47', sublabel: 'heals in 0:39' })
+    expect(open).toMatchObject({
+      oneWay: false,
+      progress: 1,
+      label: 'partitioned since 00:47',
+      sublabel: 'heals in 0:39',
+    })
     expect(observer.sceneAt(47_090, badges, options).partitions[0]?.progress).toBeCloseTo(0.25)
     expect(observer.sceneAt(47_000, badges, { isPaused: true }).partitions[0]?.progress).toBe(1)
     expect(observer.sceneAt(87_090, badges, options).partitions[0]?.progress).toBeCloseTo(0.75)

@@ -94,7 +94,7 @@ test('lists clocks that remain skewed after a fault ends, and resets them with o
   const renderAt = (atMs: number) => SkewedClocksNotice({ session, cluster, atMs })
   expect([renderAt(4_000), renderAt(9_000)]).toEqual([null, null])
   const notice = renderAt(20_000)
-  expect(textOf(notice)).toBe('Clocks are still bent: B −4.0 s Set clocks right')
+  expect(textOf(notice)).toBe('Clocks still skewed: B −4.0 s Set clocks right')
   const press = (): void =>
     descendants(notice)
       .filter(isNode)

@@ -203,7 +203,7 @@ describe('replay warnings', () => {
   test('report a replay at the fact limit as full, not as damaged', () => {
     const all = Array.from({ length: REPLAY_FACTS_MAX }, () => facts[0]!)
     expect(replayWarnings({ ...intact, facts: all, damage: 'It has more facts.', closed: false })).toEqual([
-      expect.stringContaining('This replay is full'),
+      expect.stringContaining('This round is too large to replay in full'),
     ])
   })
 
@@ -220,7 +220,7 @@ describe('replay warnings', () => {
     } as const
     const versions = `(simulation 2, mission 1; this page has simulation ${header.simVersion}, mission ${header.scenarioVersion})`
     expect(replayWarnings({ ...older, digestsCompared: 0 })).toEqual([
-      `This round was recorded by another version of Netsplit ${versions}. Played again, it need not give the same facts.`,
+      `This round was recorded by another version of Netsplit ${versions}. Its replay may produce different facts.`,
     ])
     expect(replayWarnings({ ...older, fromCache: true })).toEqual([
       `This round was recorded by another version of Netsplit ${versions}, and comes out differently here. It is shown from the facts that were kept with it.`,
@@ -228,7 +228,7 @@ describe('replay warnings', () => {
     // All digests match to the end, so the version does not matter.
     expect(replayWarnings(older)).toEqual([])
     expect(replayWarnings({ ...older, closed: false })).toHaveLength(2)
-    expect(replayWarnings({ ...intact, closed: false })[0]).toContain('not brought to its end')
+    expect(replayWarnings({ ...intact, closed: false })[0]).toContain('not finished')
     expect(describeDigest({ ...intact, digestOk: false })).toContain('not the recorded one')
     expect(describeDigest({ ...intact, fromCache: true })).toContain('facts that were kept')
     expect(describeDigest({ ...intact, digestsCompared: 0 })).toContain('none in the recording to compare with')

@@ -28,7 +28,7 @@ describe('comparing two clusters', () => {
   test('finds the first differing fact and decision under the same seed', () => {
     const other = createRound(play(election, { seed: 7, level: 'L1', strategy: 'double-voter' }).recording, 'Otter')
     const { firstDifference, decision, title, fork } = compareWith(other)
-    expect([title, fork]).toEqual(['Otter, with the same luck', null])
+    expect([title, fork]).toEqual(['Otter, with the same seed', null])
     const ours = heron.replayed.facts
     const theirs = other.replayed.facts
     const first = firstDifference?.own ?? -1
@@ -57,7 +57,7 @@ describe('comparing two clusters', () => {
     })
     expect(
       compareWith(createRound(play(election, { seed: 6, level: 'L1', strategy: 'good' }).recording, 'Otter')).title,
-    ).toBe('Otter, with other luck')
+    ).toBe('Otter, with another seed')
     const plan = { seed: 5, durationMs: 30_000, rules: 'good', chaos: 'none' } as const
     expect(
       compareRounds(heron, createRound(recordRound(missions['heartbeat']!, { ...plan, nodes: 5 }), 'Otter')),

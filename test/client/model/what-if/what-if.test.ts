@@ -200,8 +200,8 @@ test('suggests valid alternatives for faults, the next decision and correct play
     (ms, seat) => otherHistory.at(ms).selves[seat] ?? null,
   )
   expect(inFault[0]).toEqual({ key: 'as played', label: 'As played', changes: [] })
-  expect(inFault.map(({ label }) => label).find(label => label.startsWith('No more: cut'))).toBeDefined()
-  expect(before.map(({ label }) => label).find(label => label.startsWith('Never: cut'))).toBeDefined()
+  expect(inFault.map(({ label }) => label).find(label => label.startsWith('No more: partition'))).toBeDefined()
+  expect(before.map(({ label }) => label).find(label => label.startsWith('Never: partition'))).toBeDefined()
   expect(deciding.map(({ label }) => label)).toEqual(
     expect.arrayContaining(['A does not: Grant', 'A: Deny, not Grant', 'A plays by the rules']),
   )

@@ -182,7 +182,7 @@ describe('the screen', () => {
     does({ kind: 'ask', request: 1 })
     expect([15_000, 30_000].map(clockMs => lineOf({ ...self, clockMs })[0])).toEqual([
       'Page 40 has 15 s of its budget left.',
-      'Page 40 runs out in 30 s.',
+      'Page 40 times out in 30 s.',
     ])
   })
 
