@@ -60,7 +60,7 @@ export const missionRegistry: { readonly [id: string]: MissionEntry } = {
   ),
   cap: register(
     () => import('./cap/index.ts'),
-    () => import('./cap/words/es.ts'),
+    () => import('./cap/es.ts'),
     cap,
   ),
   sharding: register(

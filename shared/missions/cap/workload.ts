@@ -1,55 +1,72 @@
-import type { Rng, Workload } from '../../sim/model/mission.ts'
-import { DEPTHS, TOPICS } from './chat.ts'
-import type { Cap, Operation, Post } from './types.ts'
+// The clients of the mission: two chat users, and one bank client for each node.
 
-/** The first customers chat; all others go to the bank. */
-const CHATTERS = 2
+import type { Rng } from '../../sim/model/mission.ts'
+import type { Json } from '../../sim/model/types.ts'
+import type { WorkloadDefinition } from '../kit/define-mission.ts'
+import type { Cap, Operation, Post, Reply } from './state.ts'
 
-/** What a customer has from its last answer: cash that it will bring back, or the last post that it read. */
-type Carried = { cash?: number; read?: Post | null }
+const CHAT_CLIENTS = 2
+/** The text catalogues have this many conversations, each of `THREAD_LENGTH` posts. */
+const TOPICS = 5
+const THREAD_LENGTH = 4
 
-/** Reads and writes in turn. A post answers what was read, maybe at a node that has not heard of that. */
-function atTheChat(author: number, n: number, rng: Rng, { read = null }: Carried): Operation {
+type LastRead = Pick<Post, 'id' | 'thread' | 'topic' | 'depth'>
+
+/** A bank client's session is the cash that it holds. A chat client's is the last post that it read, as a tuple. */
+function sessionFrom(reply: Reply): Json | null {
+  switch (reply.kind) {
+    case 'paid':
+      return reply.amount
+    case 'deposited':
+      return 0
+    case 'thread': {
+      const post = reply.posts.at(-1)
+      return post === undefined ? [] : [post.id, post.thread, post.topic, post.depth]
+    }
+    default:
+      return null
+  }
+}
+
+function parseLastRead(session: Json | null): LastRead | null {
+  if (!Array.isArray(session) || session.length === 0) return null
+  const [id, thread, topic, depth] = session
+  return { id: String(id), thread: String(thread), topic: Number(topic), depth: Number(depth) }
+}
+
+/** Alternates reads and posts. A post replies to the last one read, possibly at a node that lacks it. */
+function chatOperation(author: number, n: number, rng: Rng, parent: LastRead | null): Operation {
   if ((author + n) % 2 === 0) return { kind: 'read' }
   const id = `${author + 1}-${n}`
   return {
     kind: 'post',
     post:
-      read === null || read.depth + 1 === DEPTHS
+      parent === null || parent.depth + 1 === THREAD_LENGTH
         ? { id, author, parent: null, thread: id, topic: rng.between('topic', id, 0, TOPICS - 1), depth: 0 }
-        : { id, author, parent: read.id, thread: read.thread, topic: read.topic, depth: read.depth + 1 },
+        : { id, author, parent: parent.id, thread: parent.thread, topic: parent.topic, depth: parent.depth + 1 },
   }
 }
 
 /**
- * One visit in three asks for the balance. What was withdrawn is brought back, to another node: the account neither
- * runs dry nor grows, however long a round is, and its parts are never where they are needed.
+ * Reads the balance once in three requests, and otherwise withdraws money and deposits it again at another node. The
+ * balance therefore stays level in a round of any length, while the shares drift away from where they are needed.
  */
-function atTheBank(client: number, n: number, rng: Rng, { cash = 0 }: Carried): Operation {
+function bankOperation(client: number, n: number, rng: Rng, cash: number): Operation {
   if (n % 3 === rng.between('balance', `${client} ${Math.floor(n / 3)}`, 0, 2)) return { kind: 'balance' }
   return cash > 0
     ? { kind: 'deposit', amount: cash }
     : { kind: 'withdraw', amount: 5 * rng.between('amount', `${client} ${n}`, 2, 7) }
 }
 
-export const workload: Workload<Cap> = {
-  clientCount: nodes => CHATTERS + nodes,
+export const workload: WorkloadDefinition<Cap> = {
+  clientCount: nodes => CHAT_CLIENTS + nodes,
   thinkTimeMs: level => (level === 'L0' ? [14_000, 22_000] : [10_000, 16_000]),
   deadlineMs: 30_000,
-  operation: (client, n, rng, carried) =>
-    (client < CHATTERS ? atTheChat : atTheBank)(client, n, rng, (carried ?? {}) as Carried),
-  sessionFrom(reply) {
-    switch (reply.kind) {
-      case 'paid':
-        return { cash: reply.amount }
-      case 'deposited':
-        return { cash: 0 }
-      case 'thread': {
-        const last = reply.posts.at(-1)
-        return { read: last === undefined ? null : { ...last } }
-      }
-      default:
-        return null
-    }
-  },
+  operation: (client, n, rng, session) =>
+    client < CHAT_CLIENTS
+      ? chatOperation(client, n, rng, parseLastRead(session))
+      : bankOperation(client, n, rng, typeof session === 'number' ? session : 0),
+  sessionFrom,
+  dependencies: () => 'itself',
+  outcome: ({ kind }) => (kind === 'refused' ? 'refused' : 'served'),
 }

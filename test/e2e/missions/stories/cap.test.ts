@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
-import type { Reply } from '#shared/missions/cap/types.ts'
+import type { Reply } from '#shared/missions/cap/state.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import { isMissing } from '../../../needs.ts'
 import { expectOk, factsOf, joinAt, openClassAt, until } from '../../../server/harness/classroom.ts'

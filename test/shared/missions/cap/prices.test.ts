@@ -7,45 +7,47 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 
-const NIGHTS = sampleSize({ test: 2, soak: 200 })
-const NIGHT_MS = 300_000
+const RUNS = sampleSize({ test: 2, soak: 200 })
+const RUN_MS = 300_000
 const mission = cap as unknown as Mission
 
-/** What a class may choose. The second is the one that the runbook suggests. */
+/** Prices that a class may choose. The runbook suggests the second set. */
 const PRICES = {
-  usual: {},
-  'refusing is dear': { refusedCosts: 5, wrongCosts: 2 },
-  'old news is dear': { refusedCosts: 1, markedCosts: 6 },
+  default: {},
+  'refusing is expensive': { refusedCosts: 5, wrongCosts: 2 },
+  'a marked balance is expensive': { refusedCosts: 1, markedCosts: 6 },
 } as const
 
-/** Good rules refuse a balance where its mark costs more; so each way is played at the prices that bring it out. */
-const WAYS: { readonly [way: string]: Pick<HeadlessOptions, 'rules' | 'parameters'> } = {
+/** Correct rules refuse a balance only if marking it costs more, so that strategy is played at such prices. */
+const STRATEGIES: { readonly [strategy: string]: Pick<HeadlessOptions, 'rules' | 'parameters'> } = {
   marks: { rules: 'good' },
   'pays everybody': { rules: 'pays-everywhere' },
-  'is sure or refuses': { rules: 'good', parameters: PRICES['old news is dear'] },
+  'is sure or refuses': { rules: 'good', parameters: PRICES['a marked balance is expensive'] },
 }
 
-/** What the nights of one way earn at each set of prices, in their order. */
-function earnedBy(way: Pick<HeadlessOptions, 'rules' | 'parameters'>): number[] {
-  const nights = seedsUpTo(NIGHTS).map(seed => {
+/** Returns the mean score of a strategy at each set of prices, in the order of `PRICES`. */
+function earnedBy(strategy: Pick<HeadlessOptions, 'rules' | 'parameters'>): number[] {
+  const runs = seedsUpTo(RUNS).map(seed => {
     const watches = Object.values(PRICES).map(parameters =>
       watchEarned(mission, roundStartOf({ seed, nodes: 5, parameters })),
     )
-    playRound(mission, { ...way, seed, nodes: 5, durationMs: NIGHT_MS, chaos: 'default' }, fact => {
+    playRound(mission, { ...strategy, seed, nodes: 5, durationMs: RUN_MS, chaos: 'default' }, fact => {
       for (const watch of watches) watch.onFact(fact)
     })
-    return watches.map(watch => watch.result(NIGHT_MS).total)
+    return watches.map(watch => watch.result(RUN_MS).total)
   })
-  return Object.keys(PRICES).map((_, at) => nights.reduce((sum, night) => sum + night[at]!, 0) / NIGHTS)
+  return Object.keys(PRICES).map((_, index) => runs.reduce((sum, run) => sum + run[index]!, 0) / RUNS)
 }
 
-test('under the same cuts each set of prices has another winner', () => {
-  const earned = Object.entries(WAYS).map(([way, plan]) => ({ way, totals: earnedBy(plan) }))
-  const winners = Object.keys(PRICES).map((_, at) => earned.toSorted((a, b) => b.totals[at]! - a.totals[at]!)[0]?.way)
+test('has a different best strategy for each set of prices, under the same partitions', () => {
+  const earned = Object.entries(STRATEGIES).map(([strategy, plan]) => ({ strategy, totals: earnedBy(plan) }))
+  const winners = Object.keys(PRICES).map(
+    (_, index) => earned.toSorted((a, b) => b.totals[index]! - a.totals[index]!)[0]?.strategy,
+  )
   expect(winners).toEqual(['marks', 'pays everybody', 'is sure or refuses'])
 })
 
-test('each answer costs its seat the price that was chosen, and silence costs more than a refusal', () => {
+test('charges each reply its chosen price, and a timeout more than a refusal', () => {
   const parameters = { refusedCosts: 4, markedCosts: 3, wrongCosts: 7 }
   const watch = watchEarned(mission, roundStartOf({ seed: 1, nodes: 5, parameters }))
   const facts = [
@@ -59,9 +61,9 @@ test('each answer costs its seat the price that was chosen, and silence costs mo
   expect(watch.result(1_000)).toMatchObject({ right: 2, degraded: 12, total: -17, seats: [1, -2, -4, -5, -7] })
 })
 
-test('with a whole network no balance needs a mark', () => {
+test('marks no balance when there is no partition', () => {
   const marks: boolean[] = []
-  playRound(mission, { seed: 1, nodes: 5, durationMs: NIGHT_MS, rules: 'good', chaos: 'none' }, fact => {
+  playRound(mission, { seed: 1, nodes: 5, durationMs: RUN_MS, rules: 'good', chaos: 'none' }, fact => {
     if (fact.kind === 'replied' && 'isSure' in fact.reply) marks.push(fact.reply.isSure !== true)
   })
   expect(marks.length).toBeGreaterThan(20)

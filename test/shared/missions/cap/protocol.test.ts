@@ -1,0 +1,120 @@
+import { describe, expect, test } from 'vitest'
+import { cap } from '#shared/missions/cap/index.ts'
+import { balanceOf, localShare, nextStep } from '#shared/missions/cap/protocol.ts'
+import type { Post } from '#shared/missions/cap/state.ts'
+import { createNode, gossip } from './test-node.ts'
+import type { TestNode } from './test-node.ts'
+
+describe('the bank', () => {
+  test('persists a loan before it replies, and lends nothing more on a duplicate request', () => {
+    const [a, b] = [createNode('A'), createNode('B')]
+    const request = a.addRequest({ kind: 'withdraw', amount: 25 })
+    a.perform({ kind: 'borrow', request: request.n, from: 'B' })
+    b.perform({ kind: 'lend', letter: b.receiveFrom(a) })
+    b.perform({ kind: 'lend', letter: b.receiveFrom(a) })
+    expect([localShare(a.self), localShare(b.self), nextStep(a.self, request)]).toEqual([20, 15, null])
+    expect(b.sent.map(({ isAfterSync }) => isAfterSync)).toEqual([true, true])
+    a.perform({ kind: 'merge', letter: a.receiveFrom(b) })
+    expect([localShare(a.self), balanceOf(a.self.disk.lists), nextStep(a.self, request)]).toEqual([25, 60, 'pay'])
+  })
+
+  test('reserves money for its own pending withdrawal before it lends', () => {
+    const [a, b] = [createNode('A'), createNode('B')]
+    b.addRequest({ kind: 'withdraw', amount: 15 })
+    a.perform({ kind: 'borrow', request: a.addRequest({ kind: 'withdraw', amount: 35 }).n, from: 'B' })
+    b.perform({ kind: 'lend', letter: b.receiveFrom(a) })
+    expect(localShare(b.self)).toBe(15)
+  })
+
+  test('pays from its share when isolated, and refuses more unless it has a credit', () => {
+    const { self, addRequest, perform } = createNode('A')
+    self.clockMs = 60_000
+    const steps = () => [20, 30, 35].map(amount => nextStep(self, addRequest({ kind: 'withdraw', amount })))
+    expect(steps()).toEqual(['pay', 'refuse', 'refuse'])
+    perform({ kind: 'set-policy', patienceMs: 15_000, credit: 10 })
+    expect(steps()).toEqual(['pay', 'pay', 'refuse'])
+  })
+
+  test('does not count gossip as an answer to a balance query, because it may be older', () => {
+    const [a, b, c] = [createNode('A'), createNode('B'), createNode('C')]
+    const request = a.addRequest({ kind: 'balance' })
+    const answerQuery = (peer: TestNode): void => {
+      peer.perform({ kind: 'tell', letter: peer.receiveFrom(a) })
+      a.perform({ kind: 'merge', letter: a.receiveFrom(peer) })
+    }
+    a.perform({ kind: 'ask-all', request: request.n })
+    answerQuery(b)
+    gossip(c, a)
+    expect(nextStep(a.self, request)).toBeNull()
+    answerQuery(c)
+    expect(nextStep(a.self, request)).toBe('say-sure')
+  })
+
+  test.each([
+    [{}, 'say-so-far', ['−60 if wrong', 'earns 0', 'costs 2']],
+    [{ markedCosts: 6, refusedCosts: 1, wrongCosts: 3 }, 'refuse', ['−3 if wrong', 'costs 5', 'costs 1']],
+  ] as const)(
+    'at the prices %o, allows only %s during a partition, and shows each price on its button',
+    (chosen, best, consequences) => {
+      const { self, addRequest, perform } = createNode('A', chosen)
+      const request = addRequest({ kind: 'balance' })
+      const buttons = ['say-sure', 'say-so-far', 'refuse'] as const
+      perform({ kind: 'ask-all', request: request.n })
+      self.clockMs = 15_000
+      expect(
+        buttons.filter(kind => cap.allows(self, { on: 'request', request }, { kind, request: request.n })),
+      ).toEqual([best])
+      expect(buttons.map(kind => cap.actions[kind].consequence?.(self, request))).toEqual(consequences)
+    },
+  )
+
+  test('ignores an older ledger that arrives late', () => {
+    const [a, b] = [createNode('A'), createNode('B')]
+    b.perform({ kind: 'news' })
+    const late = a.receiveFrom(b)
+    b.perform({ kind: 'pay', request: b.addRequest({ kind: 'withdraw', amount: 15 }).n })
+    gossip(b, a)
+    a.perform({ kind: 'merge', letter: late })
+    expect(balanceOf(a.self.disk.lists)).toBe(45)
+  })
+})
+
+describe('the chat', () => {
+  const question: Post = { id: '1-1', author: 0, parent: null, thread: '1-1', topic: 0, depth: 0 }
+  const reply: Post = { ...question, id: '2-2', author: 1, parent: '1-1', depth: 1 }
+  const publish = (at: TestNode, post: Post): void =>
+    at.perform({ kind: 'post', request: at.addRequest({ kind: 'post', post }).n })
+  const panelOf = ({ self }: TestNode) => cap.view(self).panels?.[0]
+
+  test('holds a reply back until its parent arrives', () => {
+    const [a, b] = [createNode('A'), createNode('B')]
+    publish(a, question)
+    publish(b, reply)
+    expect(panelOf(b)).toMatchObject({
+      posts: [
+        { author: null, depth: 0 },
+        { author: 'Leo', isHeld: true },
+      ],
+    })
+    b.perform({ kind: 'hold-back', request: b.addRequest({ kind: 'read' }).n })
+    expect(b.replies.at(-1)).toEqual({ kind: 'thread', posts: [], held: 1 })
+    gossip(a, b)
+    expect(panelOf(b)).toMatchObject({ note: null, posts: [{ author: 'Mia' }, { author: 'Leo', isHeld: false }] })
+    b.perform({ kind: 'show', request: b.addRequest({ kind: 'read' }).n })
+    expect(b.replies.at(-1)).toEqual({ kind: 'thread', posts: [question, reply], held: 0 })
+  })
+
+  test('resends a post until the peer is known to have it, and stores it only once', () => {
+    const [a, b] = [createNode('A'), createNode('B')]
+    publish(a, question)
+    gossip(a, b)
+    gossip(a, b)
+    expect(b.self.disk.posts).toHaveLength(1)
+    gossip(b, a)
+    a.perform({ kind: 'news' })
+    expect(a.sent.slice(-2)).toMatchObject([
+      { to: 'B', message: { posts: [] } },
+      { to: 'C', message: { posts: [question] } },
+    ])
+  })
+})

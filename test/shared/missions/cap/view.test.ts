@@ -1,0 +1,142 @@
+import { expect, test } from 'vitest'
+import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
+import type { Moment } from '#shared/debrief/moments.ts'
+import { cap } from '#shared/missions/cap/index.ts'
+import { balanceOf, localShare } from '#shared/missions/cap/protocol.ts'
+import type { Cap, Post } from '#shared/missions/cap/state.ts'
+import { CANVASES } from '#shared/sim/model/view/drawing.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { GlobalState } from '#shared/sim/model/view/screen.ts'
+import { inSpanish } from '../in-spanish.ts'
+import { misfitsIn } from '../misfits.ts'
+import { createNode, gossip } from './test-node.ts'
+import type { TestNode } from './test-node.ts'
+
+const cardsOf = ({ self }: TestNode): string[] => self.inbox.map(message => cap.describeMessage(self, message).text)
+const drawingOf = ({ self }: TestNode): string => JSON.stringify(cap.drawing?.(self, CANVASES[0], null).marks)
+
+function borrow(requester: TestNode, lender: TestNode, amount: number): void {
+  requester.perform({
+    kind: 'borrow',
+    request: requester.addRequest({ kind: 'withdraw', amount }).n,
+    from: lender.self.id,
+  })
+  lender.perform({ kind: 'lend', letter: lender.receiveFrom(requester) })
+  lender.self.inbox.at(-1)!.handled = true
+  requester.perform({ kind: 'merge', letter: requester.receiveFrom(lender) })
+}
+
+test('shows a lender what it lent, and quotes no share of a peer on a card', () => {
+  const [a, b, c] = [createNode('A'), createNode('B'), createNode('C')]
+  borrow(b, a, 35)
+  borrow(c, a, 30)
+  expect(cardsOf(a)).toEqual(['B asked for 15: you lent 15', 'C asked for 10: you lent 5'])
+  expect(drawingOf(a)).toContain('you just lent 20')
+  a.self.clockMs = 15_000
+  borrow(b, a, 45)
+  expect(cardsOf(a)).toEqual([
+    'B asked for a loan of 15',
+    'C asked for 10: you lent 5',
+    'B asked for 10: none to spare',
+  ])
+  expect(drawingOf(a)).not.toContain('lent')
+  gossip(a, b)
+  expect(cardsOf(b).join(' ')).not.toMatch(/\d/)
+})
+
+test('advises waiting for a balance while all peers can answer, but not during a partition', () => {
+  const all = [createNode('A'), createNode('B'), createNode('C')] as const
+  const [a, b, c] = all
+  for (const peer of [b, c]) gossip(peer, a)
+  const request = a.addRequest({ kind: 'balance' })
+  const screenTexts = (link: ReturnType<GlobalState['link']>) => {
+    const global: GlobalState<Cap> = { nodes: all.map(({ self }) => ({ self, state: 'ok' })), link: () => link }
+    return [
+      cap.describeRequest(a.self, request).waitReason,
+      cap.view(a.self).prompt,
+      cap.debrief?.review(a.self, { kind: 'say-so-far', request: request.n }, global)?.actual,
+    ]
+  }
+  a.perform({ kind: 'ask-all', request: request.n })
+  expect(screenTexts('open')).toEqual([
+    'You count 60. Wait: B and C may still answer.',
+    'You hear all. With no cut, CAP makes you give up nothing',
+    'Nothing was cut: you could wait, and be sure.',
+  ])
+  a.self.clockMs = 19_000
+  expect(screenTexts('cut')).toEqual([
+    'You count 60. No answer from B and C.',
+    'B and C are silent',
+    'You could reach 1 of 3 nodes.',
+  ])
+})
+
+test('suggests the richest lender, unless its gossip is late and that of another is not', () => {
+  const [a, b, c] = [createNode('A'), createNode('B'), createNode('C')]
+  c.perform({ kind: 'deposit', request: c.addRequest({ kind: 'deposit', amount: 10 }).n })
+  for (const peer of [b, c]) gossip(peer, a)
+  a.addRequest({ kind: 'withdraw', amount: 25 })
+  expect(cap.view(a.self).defaultTarget).toBe('C')
+  a.self.clockMs = 15_000
+  gossip(b, a)
+  expect(cap.view(a.self).defaultTarget).toBe('B')
+})
+
+test('shows a held reply below its parent, even if a newer thread arrives with the parent', () => {
+  const [a, b] = [createNode('A'), createNode('B')]
+  const first: Post = { id: '1-1', author: 0, parent: null, thread: '1-1', topic: 1, depth: 0 }
+  const publish = (at: TestNode, post: Post): void =>
+    at.perform({ kind: 'post', request: at.addRequest({ kind: 'post', post }).n })
+  publish(a, { ...first, id: '2-2', parent: '1-1', depth: 1 })
+  publish(b, first)
+  publish(b, { ...first, id: '1-3', thread: '1-3', topic: 4 })
+  gossip(b, a)
+  expect(cap.view(a.self).panels?.[0]).toMatchObject({
+    posts: [{ text: 'I lost my cat.' }, { text: 'Found her!', depth: 1, isHeld: false }, { text: 'The build is red.' }],
+  })
+})
+
+test('ranks a timed-out client above slow answers in the debrief only if the timeout cost points', () => {
+  const slow = ['Pay', 'Borrow', 'Refuse'].map((buttonLabel, at): Moment => ({
+    kind: 'passed',
+    atMs: at * 20_000,
+    verdict: 'mistake',
+    cost: 0,
+    subject: 'withdraw',
+    buttonLabel,
+  }))
+  const isSelected = (price: number): boolean =>
+    selectKeyMoments([
+      ...slow,
+      {
+        kind: 'left',
+        atMs: 90_000,
+        verdict: null,
+        cost: 0,
+        price,
+        command: 'withdraw',
+        hold: '',
+        buttonLabel: null,
+        isByRule: false,
+      },
+    ]).some(({ kind }) => kind === 'left')
+  expect([isSelected(3), isSelected(0)]).toEqual([true, false])
+})
+
+test('fits the label of a withdrawal inside the drawing, whatever the share of the node', () => {
+  const missions = [cap, inSpanish['cap'] as unknown as Mission<Cap>]
+  const [a, ...lenders] = [createNode('A'), createNode('B'), createNode('C')]
+  for (let loans = 0; loans < 8; loans++) {
+    for (let amount = 10; amount <= 95; amount += 5) {
+      const request = a.addRequest({ kind: 'withdraw', amount })
+      for (const mission of missions)
+        for (const canvas of CANVASES) {
+          const { marks } = mission.drawing!(a.self, canvas, request)
+          expect(misfitsIn(marks, canvas)).toEqual([])
+          expect(JSON.stringify(marks)).toMatch(new RegExp(`(wants|pide) ${amount}"`))
+        }
+    }
+    borrow(a, lenders[loans % 2]!, localShare(a.self) + 5)
+  }
+  expect(localShare(a.self)).toBe(balanceOf(a.self.disk.lists))
+})
