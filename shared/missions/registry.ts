@@ -40,7 +40,7 @@ const register = <Words>(
 export const missionRegistry: { readonly [id: string]: MissionEntry } = {
   heartbeat: register(
     () => import('./heartbeat/index.ts'),
-    () => import('./heartbeat/words/es.ts'),
+    () => import('./heartbeat/es.ts'),
     heartbeat,
   ),
   'logical-clocks': register(

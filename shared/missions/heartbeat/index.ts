@@ -1,122 +1,128 @@
-import { factsIn } from '../tell-facts.ts'
-import { wordedIn } from '../worded.ts'
-import type { Mission } from '../../sim/model/mission.ts'
-import { actionsIn } from './actions.ts'
-import { chaos, chaosLimits } from './chaos.ts'
-import { invariants } from './claims/index.ts'
-import { metrics } from './figures.ts'
-import { misconceptions } from './misconceptions.ts'
-import { levels, rules, senderOf } from './rules.ts'
-import { arrive, doubtAtMs, doubtName, knownOf, silentMs, state, timing, timings, usualGapMs, waitMs } from './state.ts'
-import { tellingIn } from './view.ts'
-import type { Action, Heartbeat, Self } from './types.ts'
-import { english } from './words/en.ts'
-import type { HeartbeatWords } from './words/en.ts'
-import type { ClockMs } from '../../sim/model/types.ts'
-import { usualPace } from '../usual/pace.ts'
-import { betsIn } from './bets.ts'
-import { botLogIn } from './diary.ts'
-import { debriefIn } from './hindsight.ts'
+// The mission `heartbeat`: failure detection with heartbeats and timeouts. Start reading at protocol.ts.
+
+import type { Mission, RandomFaultLimits } from '../../sim/model/mission.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
+import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
+import { defineMission } from '../kit/define-mission.ts'
+import { createButtons } from './buttons.ts'
+import { createDebrief } from './debrief.ts'
+import { english } from './en.ts'
+import type { HeartbeatText } from './en.ts'
+import { invariants } from './invariants.ts'
+import { metrics } from './metrics.ts'
+import { protocol } from './protocol.ts'
+import { timings } from './state.ts'
+import type { Heartbeat } from './state.ts'
+import { createView } from './view.ts'
 
 /**
- * Dead, slow or cut off? A failure detector of heartbeats and timeouts (after Chandra and Toueg, 1996).
+ * Throughout the round, one heartbeat in five is delayed by one to four seconds, and B's links to A and C are much
+ * slower than the others. About every half minute a node falls silent, because its messages are held, it crashes, it is
+ * partitioned in one direction, or it is paused. Its peers cannot distinguish these causes.
  */
-const base: Omit<
-  Mission<Heartbeat>,
-  | 'title'
-  | 'lesson'
-  | 'actions'
-  | 'refusals'
-  | 'view'
-  | 'describeMessage'
-  | 'describeRequest'
-  | 'describeReply'
-  | 'badge'
-> = {
-  id: 'heartbeat',
-  version: 7,
-  nodes: { min: 3, defaultCount: 5, max: 7 },
-  timings,
-  ...usualPace,
-  initialState: state,
-  messages: { beat: { glyph: 'H', family: 'beat', name: 'HEARTBEAT', subject: message => `${message.beat}` } },
-  onDelivery: arrive,
-  timers(self) {
-    const { memory } = self
-    const timers: { [name: string]: ClockMs | null } = {
-      beat: memory.beatAtMs === null ? memory.wokeAtMs : memory.beatAtMs + self.disk.intervalMs,
-    }
-    for (const peer of self.peers) timers[doubtName(peer)] = doubtAtMs(self, peer)
-    return timers
+const plan: readonly MissionStep[] = [
+  {
+    do: 'fault',
+    atMs: 0,
+    type: 'latency',
+    params: {
+      from: ['all'],
+      to: ['all'],
+      extraMs: 2_500,
+      spreadMs: 1_500,
+      share: 20,
+      shape: 'uniform',
+      correlation: 0,
+    },
+    durationMs: 290_000,
   },
-  rules,
-  levels,
-  misconceptions,
-  // Nobody asks this cluster for anything: what it does is to watch itself.
-  workload: {
-    clientCount: () => 0,
-    thinkTimeMs: () => [8_000, 16_000],
-    deadlineMs: 20_000,
-    operation: () => ({ kind: 'none' }),
+  {
+    do: 'fault',
+    atMs: 5_000,
+    type: 'latency',
+    params: {
+      from: ['B'],
+      to: ['A', 'C'],
+      extraMs: 8_000,
+      spreadMs: 7_500,
+      share: 60,
+      shape: 'uniform',
+      correlation: 0,
+    },
+    durationMs: 285_000,
   },
-  pay: { wrongCosts: 10, metric: 'accuracy', payer: ({ values }) => String(values['node']) },
-  invariants,
-  metrics,
-  allowsClockFaults: false,
-  faultPlan: chaos,
-  randomFaultLimits: chaosLimits,
-  allows,
+  {
+    do: 'fault',
+    atMs: 1_000,
+    jitterMs: 2_000,
+    type: 'hold',
+    params: { from: ['any'], to: ['all'] },
+    durationMs: 22_000,
+  },
+  { do: 'fault', atMs: 32_000, jitterMs: 5_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 24_000 },
+  { do: 'fault', atMs: 66_000, jitterMs: 8_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 30_000 },
+  {
+    do: 'fault',
+    atMs: 102_000,
+    jitterMs: 6_000,
+    type: 'one-way',
+    params: { from: ['any'], to: ['all'] },
+    durationMs: 24_000,
+  },
+  { do: 'fault', atMs: 126_000, jitterMs: 8_000, type: 'pause', params: { nodes: ['any'] }, durationMs: 30_000 },
+  { do: 'fault', atMs: 166_000, jitterMs: 6_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 24_000 },
+  {
+    do: 'fault',
+    atMs: 201_000,
+    jitterMs: 8_000,
+    type: 'one-way',
+    params: { from: ['any'], to: ['half'] },
+    durationMs: 35_000,
+  },
+  { do: 'fault', atMs: 222_000, jitterMs: 6_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 24_000 },
+  {
+    do: 'fault',
+    atMs: 252_000,
+    jitterMs: 6_000,
+    type: 'hold',
+    params: { from: ['any'], to: ['all'] },
+    durationMs: 24_000,
+  },
+]
+
+const { 'slow-node': _slowNode, ...otherLimits } = DEFAULT_FAULT_LIMITS
+
+/** Excludes slow nodes: their timers fire late, so the invariants would exempt them for the whole fault. */
+const randomLimits: RandomFaultLimits = {
+  ...otherLimits,
+  latency: { ...DEFAULT_FAULT_LIMITS.latency, ...lastsUpTo(90_000) },
+  rate: { ...lastsUpTo(60_000), params: { perMinute: [6, 60], queue: [0, 12] } },
 }
 
-/** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function heartbeatIn(words: HeartbeatWords): Mission<Heartbeat> {
-  return {
-    ...base,
-    ...wordedIn(base, words),
-    title: words.title,
-    lesson: words.lesson,
-    actions: actionsIn(words.keys),
-    refusals: {},
-    timerNames: words.timers,
-    bets: betsIn(words.debrief),
-    debrief: debriefIn(words.debrief),
-    botLog: botLogIn(words.debrief),
-    describeFact: factsIn(words.facts),
-    ...tellingIn(words.screen),
-  }
-}
+export const createMission = (t: HeartbeatText): Mission<Heartbeat> =>
+  defineMission<Heartbeat>(t, {
+    id: 'heartbeat',
+    version: 7,
+    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
+    protocol,
+    // The cluster has no clients: it only monitors itself.
+    workload: {
+      clientCount: () => 0,
+      thinkTimeMs: () => [8_000, 16_000],
+      deadlineMs: 20_000,
+      operation: () => ({ kind: 'none' }),
+    },
+    // Nodes measure silence on their own clocks, and the invariants assume that those are accurate.
+    faults: { plan, randomLimits, allowsClockFaults: false },
+    scoring: {
+      invariants,
+      metrics,
+      pay: { wrongCosts: 10, metric: 'accuracy', payer: ({ values }) => String(values['node']) },
+    },
+    buttons: createButtons(t.buttons),
+    view: createView(t),
+    debrief: createDebrief(t.debrief),
+  })
 
-export const heartbeat = heartbeatIn(english)
-export { heartbeat as mission, heartbeatIn as createMission }
-
-/** What a node that plays well could have done, with what it knew. */
-function allows(self: Self, event: Parameters<Mission<Heartbeat>['allows']>[1], action: Action | 'nothing'): boolean {
-  const kind = action === 'nothing' ? 'nothing' : action.kind
-  // Numbers may be set to whatever one likes; what comes of them is judged by the figures.
-  if (kind === 'set-timeout' || kind === 'set-all' || kind === 'set-interval' || kind === 'tune' || kind === 'beat')
-    return true
-  // Who is believed alive, and was not heard for longer than usual gaps, may be suspected: the timeout could have been
-  // as short. To go by the timeout that the mission itself has set is never held against anybody.
-  if (action !== 'nothing' && action.kind === 'suspect')
-    return (
-      knownOf(self, action.peer)?.belief === 'alive' &&
-      silentMs(self, action.peer) >=
-        Math.min(usualGapMs(self, action.peer), Math.max(timing(self, 'timeoutUsualMs'), waitMs(self, action.peer)))
-    )
-  switch (event.on) {
-    case 'message': {
-      const peer = senderOf(event) ?? ''
-      const suspected = knownOf(self, peer)?.belief === 'suspected'
-      return kind === 'trust' ? suspected : kind === 'nothing' ? !suspected : false
-    }
-    case 'timer': {
-      return (
-        kind === 'nothing' &&
-        self.peers.every(peer => doubtAtMs(self, peer) === null || silentMs(self, peer) < timing(self, 'tuneMostMs'))
-      )
-    }
-    case 'request':
-    case 'start':
-      return kind === 'nothing'
-  }
-}
+export const heartbeat = createMission(english)
+export { heartbeat as mission }

@@ -1,5 +1,13 @@
 import { blocksLink } from '../../../faults/effects.ts'
-import { foldActed, foldCrashed, foldDelivered, newWatch } from '../../../missions/heartbeat/claims/watch.ts'
+import type { Heartbeat } from '../../../missions/heartbeat/state.ts'
+import {
+  createDetectors,
+  isSuspected,
+  trackAction,
+  trackCrash,
+  trackDelivery,
+} from '../../../missions/heartbeat/tracking.ts'
+import type { Fact } from '../../../sim/model/facts.ts'
 import type { LinkEffect } from '../../../sim/model/fault.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import { watchLinks } from '../link-watch.ts'
@@ -27,25 +35,26 @@ function linkStateOf(effects: readonly LinkEffect[]): LinkState {
 
 /** Builds the timelines of the whole round for one peer. */
 function buildTimelines({ facts, node, header }: OwnRound, peer: NodeId): Prefill {
-  const watch = newWatch()
+  const detectors = createDetectors()
   const links = watchLinks(header.nodes)
   const states = new Map<NodeId, PeerState>()
   const whole: Prefill = { node, peer, fromMs: 0, toMs: 0, heartbeatTimesMs: [], belief: [], truth: [], link: [] }
   recordState(whole.belief, 0, 'trusted')
   recordState(whole.truth, 0, 'runs')
   recordState(whole.link, 0, 'open')
-  for (const fact of facts) {
+  // This worksheet is filled in only from rounds of `heartbeat`.
+  for (const fact of facts as readonly Fact<Heartbeat>[]) {
     whole.toMs = fact.atMs
     if (links.onFact(fact)) recordState(whole.link, fact.atMs, linkStateOf(links.effects(peer, node)))
     if (fact.node !== node && fact.node !== peer) continue
     if (fact.kind === 'crashed' || fact.kind === 'paused') states.set(fact.node, fact.kind)
     if (fact.kind === 'restarted' || fact.kind === 'resumed') states.delete(fact.node)
-    if (fact.kind === 'crashed') foldCrashed(watch, fact)
-    if (fact.kind === 'acted') foldActed(watch, fact)
-    if (fact.kind === 'delivered') foldDelivered(watch, fact)
+    if (fact.kind === 'crashed') trackCrash(detectors, fact)
+    if (fact.kind === 'acted') trackAction(detectors, fact)
+    if (fact.kind === 'delivered') trackDelivery(detectors, fact)
     if (fact.kind === 'delivered' && fact.from === peer && whole.heartbeatTimesMs.at(-1) !== fact.atMs)
       whole.heartbeatTimesMs.push(fact.atMs)
-    const belief = watch.suspects[node]?.[peer] === undefined ? 'trusted' : 'suspected'
+    const belief = isSuspected(detectors, node, peer) ? 'suspected' : 'trusted'
     recordState(whole.belief, fact.atMs, states.has(node) ? 'away' : belief)
     recordState(whole.truth, fact.atMs, states.get(peer) ?? 'runs')
   }

@@ -2,25 +2,29 @@ import { expect, test } from 'vitest'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { buildReport } from '#shared/report/index.ts'
-import { metrics } from '#shared/missions/heartbeat/figures.ts'
+import { metrics } from '#shared/missions/heartbeat/metrics.ts'
+import type { MetricDefinition } from '#shared/missions/kit/checks.ts'
 import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { Metric } from '#shared/sim/model/metric.ts'
 
 const heartbeat = missions['heartbeat'] as Mission
 const cluster = { nodes: nodeIds(3), timings: heartbeat.timings('L2'), majority: 2 }
 
-/** The value of a figure at a time, from facts made by hand, in a cluster of three. */
-function valueOf(metric: Metric, drafts: readonly [atMs: number, draft: object][], nowMs: number): number | null {
+/** Returns the value of a metric at `nowMs`, after the given facts in a cluster of three. */
+function valueOf(
+  metric: MetricDefinition,
+  drafts: readonly [atMs: number, draft: object][],
+  nowMs: number,
+): number | null {
   const state = metric.init(cluster)
   drafts.forEach(([atMs, draft], n) =>
     metric.fold(state, { ...(draft as FactDraft), before: [], because: [], n, atMs } as Fact),
   )
   return metric.value(state, nowMs)
 }
-const does = (node: string, action: object): object => ({
+const acted = (node: string, action: object): object => ({
   kind: 'acted',
   node,
   action,
@@ -28,7 +32,7 @@ const does = (node: string, action: object): object => ({
   message: null,
   request: null,
 })
-const suspects = (node: string, peer: string): object => does(node, { kind: 'suspect', peer })
+const suspects = (node: string, peer: string): object => acted(node, { kind: 'suspect', peer })
 const hears = (node: string, from: string, message: number): object => ({
   kind: 'delivered',
   node,
@@ -38,7 +42,7 @@ const hears = (node: string, from: string, message: number): object => ({
   copy: 0,
   body: { kind: 'beat', beat: message },
 })
-const trusts = (node: string, message: number): object => does(node, { kind: 'trust', letter: message })
+const trusts = (node: string, message: number): object => acted(node, { kind: 'trust', letter: message })
 const crashes = (node: string): object => ({ kind: 'crashed', node, lostWrite: false })
 const restarts = (node: string): object => ({ kind: 'restarted', node })
 const starts = (fault: string): object => ({
@@ -53,7 +57,7 @@ const starts = (fault: string): object => ({
 })
 const ends = (fault: string): object => ({ kind: 'fault-ended', node: null, fault, type: 'loss', healed: true })
 
-test('detection: the mean over observers from the crash to their suspicion; who suspected it already took none', () => {
+test('detection: is the mean time from a crash to each suspicion, and zero for an earlier suspicion', () => {
   expect(valueOf(metrics.detection, [], 60_000)).toBeNull()
   expect(
     valueOf(
@@ -77,7 +81,7 @@ test('detection: the mean over observers from the crash to their suspicion; who 
       60_000,
     ),
   ).toBe(8_000)
-  // Back before anybody noticed: nothing was detected.
+  // The node restarted before anybody suspected it, so nothing was detected.
   expect(
     valueOf(
       metrics.detection,
@@ -91,7 +95,7 @@ test('detection: the mean over observers from the crash to their suspicion; who 
   ).toBeNull()
 })
 
-test('detection: until a dead node is suspected for good; a late heartbeat may make somebody trust it again', () => {
+test('detection: counts only the final suspicion, if a late heartbeat restores trust in a crashed node', () => {
   const facts: [number, object][] = [
     [10_000, crashes('C')],
     [18_000, suspects('A', 'C')],
@@ -105,7 +109,7 @@ test('detection: until a dead node is suspected for good; a late heartbeat may m
   )
 })
 
-test('detection: a crash that one node did not notice in time is not hidden by those who did', () => {
+test('detection: becomes the longest undetected time once completeness is violated', () => {
   const late = {
     kind: 'breached',
     node: null,
@@ -123,12 +127,12 @@ test('detection: a crash that one node did not notice in time is not hidden by t
   expect(valueOf(metrics.detection, [...facts, [40_000, late]], 60_000)).toBe(50_000)
   for (const end of [suspects('B', 'C'), restarts('C'), crashes('B')])
     expect(valueOf(metrics.detection, [...facts, [40_000, late], [45_000, end]], 60_000)).toBe(35_000)
-  // Back, but B has not heard it: the judge holds it to its crash all the same.
+  // C has restarted, but B has not heard from it, so the violation still counts.
   expect(valueOf(metrics.detection, [...facts, [20_000, restarts('C')], [40_000, late]], 60_000)).toBe(30_000)
 })
 
-test('detection: in whole rounds no crash that was noticed too late leaves the objective met', () => {
-  const told = [1, 2, 3, 4, 5, 6].flatMap(seed => {
+test('detection: misses its objective in every round that violates completeness', () => {
+  const objectivesMet = [1, 2, 3, 4, 5, 6].flatMap(seed => {
     const { violations, missionMetrics } = buildReport(
       replay(recordRound(heartbeat, { seed, nodes: 5, durationMs: 300_000, rules: 'trusting', chaos: 'default' })),
       heartbeat,
@@ -137,24 +141,24 @@ test('detection: in whole rounds no crash that was noticed too late leaves the o
       ? [missionMetrics.find(({ id }) => id === 'detection')?.met]
       : []
   })
-  expect(told.length).toBeGreaterThan(0)
-  expect(new Set(told)).toEqual(new Set([false]))
+  expect(objectivesMet.length).toBeGreaterThan(0)
+  expect(new Set(objectivesMet)).toEqual(new Set([false]))
 })
 
-const hasty: [number, object][] = [
+const earlySuspicion: [number, object][] = [
   [10_000, hears('A', 'B', 1)],
   [24_000, suspects('A', 'B')],
 ]
 
-test('mistakes: suspicions a minute that the longest usual timeout, 22 s, would have spared', () => {
-  expect(valueOf(metrics.mistakes, [...hasty, [32_000, hears('A', 'B', 2)]], 59_000)).toBeNull()
-  expect(valueOf(metrics.mistakes, [...hasty, [32_000, hears('A', 'B', 2)]], 120_000)).toBe(0.5)
-  expect(valueOf(metrics.mistakes, [...hasty, [32_001, hears('A', 'B', 2)]], 120_000)).toBe(0)
-  expect(valueOf(metrics.mistakes, hasty, 120_000)).toBe(0)
+test('mistakes: counts, per minute, the suspicions that the longest adaptive timeout (22 s) would have prevented', () => {
+  expect(valueOf(metrics.mistakes, [...earlySuspicion, [32_000, hears('A', 'B', 2)]], 59_000)).toBeNull()
+  expect(valueOf(metrics.mistakes, [...earlySuspicion, [32_000, hears('A', 'B', 2)]], 120_000)).toBe(0.5)
+  expect(valueOf(metrics.mistakes, [...earlySuspicion, [32_001, hears('A', 'B', 2)]], 120_000)).toBe(0)
+  expect(valueOf(metrics.mistakes, earlySuspicion, 120_000)).toBe(0)
 })
 
-test('mistakes: a suspicion counts once, however many beats come before it is taken back', () => {
-  const once: [number, object][] = [...hasty, [26_000, hears('A', 'B', 2)], [30_000, hears('A', 'B', 3)]]
+test('mistakes: counts a suspicion once, however many heartbeats arrive before it is retracted', () => {
+  const once: [number, object][] = [...earlySuspicion, [26_000, hears('A', 'B', 2)], [30_000, hears('A', 'B', 3)]]
   expect(valueOf(metrics.mistakes, once, 60_000)).toBe(1)
   const again: [number, object][] = [
     [31_000, trusts('A', 3)],
@@ -164,7 +168,7 @@ test('mistakes: a suspicion counts once, however many beats come before it is ta
   expect(valueOf(metrics.mistakes, [...once, ...again], 60_000)).toBe(2)
 })
 
-test('mistakes: to suspect the dead is none, though they are back soon', () => {
+test('mistakes: does not count the suspicion of a crashed node that restarts soon', () => {
   const facts: [number, object][] = [
     [10_000, hears('A', 'B', 1)],
     [11_000, crashes('B')],
@@ -175,7 +179,7 @@ test('mistakes: to suspect the dead is none, though they are back soon', () => {
   expect(valueOf(metrics.mistakes, facts, 60_000)).toBe(0)
 })
 
-test('mistake time: until it is taken back, or comes true', () => {
+test('mistake-time: lasts until the suspicion is retracted or the peer crashes', () => {
   expect(
     valueOf(
       metrics['mistake-time'],
@@ -200,15 +204,15 @@ test('mistake time: until it is taken back, or comes true', () => {
   expect(valueOf(metrics['mistake-time'], [[10_000, suspects('A', 'B')]], 60_000)).toBe(50_000)
 })
 
-test('accuracy: the share of all pairs and times in which a belief was right; who is down is not asked', () => {
+test('accuracy: is the percentage of correct beliefs over all pairs and times, excluding crashed observers', () => {
   expect(valueOf(metrics.accuracy, [], 60_000)).toBe(100)
-  // One pair of six wrong for half the time.
+  // One pair of six is wrong for half the time.
   expect(valueOf(metrics.accuracy, [[30_000, suspects('A', 'B')]], 60_000)).toBe(91)
-  // C is down from 30 s on: two observers of two peers, both wrong about C until the end.
+  // C is down from 30 s on. Two observers with two peers each are both wrong about C until the end.
   expect(valueOf(metrics.accuracy, [[30_000, crashes('C')]], 60_000)).toBe(80)
 })
 
-test('agreement: from the last heal until all beliefs are right; nothing while something is broken', () => {
+test('agreement: is the time from the last heal until all beliefs are correct, and has no value during a fault', () => {
   expect(
     valueOf(
       metrics.agreement,

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { botSettings } from '#shared/recording/play-headless.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { tunedMs } from '#shared/missions/heartbeat/state.ts'
-import type { Self } from '#shared/missions/heartbeat/types.ts'
+import { estimateTimeoutMs } from '#shared/missions/heartbeat/protocol.ts'
+import type { Self } from '#shared/missions/heartbeat/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -11,8 +11,8 @@ import { buildActionPanel } from '#client/model/student/actions.ts'
 
 const heartbeat = missions['heartbeat'] as Mission
 
-/** A cluster of three that nothing disturbs, after so long. */
-function calm(untilMs: number): { self: Self } {
+/** Returns the first node of three, after a run without faults. */
+function afterFaultFreeRun(untilMs: number): { self: Self } {
   const sim = startSimulation(
     { mission: heartbeat, faults, sink: () => undefined },
     3,
@@ -22,36 +22,36 @@ function calm(untilMs: number): { self: Self } {
   return { self: sim.self(0) as unknown as Self }
 }
 const withGaps = (self: Self, gapsMs: number[]): Self => {
-  const made = structuredClone(self)
-  const known = made.memory.of['B']
-  if (known !== undefined) known.gapsMs = gapsMs
-  return made
+  const copy = structuredClone(self)
+  const peer = copy.memory.peers['B']
+  if (peer !== undefined) peer.gapsMs = gapsMs
+  return copy
 }
 
-test('a timeout is a quarter and 2 s above the longest gap, never below 13 s nor above 22 s, and waits for three gaps', () => {
-  const { self } = calm(30_000)
-  expect(tunedMs(withGaps(self, [6_000, 6_000]), 'B')).toBeNull()
-  expect(tunedMs(withGaps(self, [6_000, 12_000, 7_000]), 'B')).toBe(17_000)
-  expect(tunedMs(withGaps(self, [3_000, 3_000, 3_000]), 'B')).toBe(13_000)
-  expect(tunedMs(withGaps(self, [6_000, 40_000, 3_000]), 'B')).toBe(22_000)
+test('estimates a timeout of 1.25 times the longest gap plus 2 s, from 13 to 22 s, once it has three gaps', () => {
+  const { self } = afterFaultFreeRun(30_000)
+  expect(estimateTimeoutMs(withGaps(self, [6_000, 6_000]), 'B')).toBeNull()
+  expect(estimateTimeoutMs(withGaps(self, [6_000, 12_000, 7_000]), 'B')).toBe(17_000)
+  expect(estimateTimeoutMs(withGaps(self, [3_000, 3_000, 3_000]), 'B')).toBe(13_000)
+  expect(estimateTimeoutMs(withGaps(self, [6_000, 40_000, 3_000]), 'B')).toBe(22_000)
 })
 
-test('in a calm cluster nobody is suspected, and the timeouts come down to the pace of the links', () => {
-  const { self } = calm(200_000)
-  expect(Object.values(self.memory.of).map(({ belief }) => belief)).toEqual(['alive', 'alive'])
-  for (const { timeoutMs } of Object.values(self.memory.of)) expect(timeoutMs).toBeLessThan(18_000)
+test('suspects nobody without faults, and adapts the timeouts to the links', () => {
+  const { self } = afterFaultFreeRun(200_000)
+  expect(Object.values(self.memory.peers).map(({ belief }) => belief)).toEqual(['alive', 'alive'])
+  for (const { adaptiveTimeoutMs } of Object.values(self.memory.peers)) expect(adaptiveTimeoutMs).toBeLessThan(18_000)
 })
 
-test('the keys aim at whom the silence is longest for, or whom the student picked, and say so', () => {
-  const { self } = calm(60_000)
-  const made = structuredClone(self)
-  const known = made.memory.of['C']
-  if (known?.heardAtMs === null || known === undefined) throw new Error('C was not heard')
-  known.heardAtMs -= 40_000
+test('targets the selected peer with its buttons, or else the first to time out', () => {
+  const { self } = afterFaultFreeRun(60_000)
+  const copy = structuredClone(self)
+  const peer = copy.memory.peers['C']
+  if (peer?.lastHeardAtMs === null || peer === undefined) throw new Error('C was not heard')
+  peer.lastHeardAtMs -= 40_000
   const labels = (target: string | null): (string | null)[] =>
     buildActionPanel(
       heartbeat,
-      made as never,
+      copy as never,
       'L1',
       { message: null, request: null, pinnedMessage: null, lastColumn: null },
       target,
@@ -61,8 +61,8 @@ test('the keys aim at whom the silence is longest for, or whom the student picke
   expect(labels('B')[1]).toBe('set it for B')
 })
 
-test('a suspicion within 12 s of a heartbeat is warned of at L1, and can be made all the same', () => {
-  const { self } = calm(60_000)
+test('warns at L1 about a suspicion within 12 s of a heartbeat, but does not refuse it', () => {
+  const { self } = afterFaultFreeRun(60_000)
   const suspect = buildActionPanel(
     heartbeat,
     self as never,
@@ -74,13 +74,13 @@ test('a suspicion within 12 s of a heartbeat is warned of at L1, and can be made
   expect(suspect?.warning).toMatch(/^You heard B \d s ago/)
 })
 
-test('what was heard before a suspicion says nothing against it; the next heartbeat does', () => {
+test('offers to trust a suspect only on a heartbeat that arrived after the suspicion', () => {
   const sim = startSimulation(
     { mission: heartbeat, faults, sink: () => undefined },
     3,
     createSettings(heartbeat, 3, 3, 300_000, 'L1', ['student', 'bot', 'bot']),
   )
-  /** What the letters of B offer, and whether they say why. */
+  /** Returns the actions on the cards of B, plus `?` for each card that has an explanation. */
   const offers = (): string[] =>
     buildActionPanel(
       heartbeat,
@@ -97,7 +97,7 @@ test('what was heard before a suspicion says nothing against it; the next heartb
   sim.runUntil(60_000)
   sim.submit({ kind: 'act', atMs: 60_000, seat: 0, action: { kind: 'suspect', peer: 'B' } })
   sim.runUntil(60_010)
-  expect((sim.self(0) as unknown as Self).memory.of['B']?.belief).toBe('suspected')
+  expect((sim.self(0) as unknown as Self).memory.peers['B']?.belief).toBe('suspected')
   expect(offers()).toEqual([])
   sim.runUntil(75_000)
   expect(offers().slice(0, 2)).toEqual(['trust', '?'])

@@ -11,13 +11,13 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import { court } from '../court.ts'
 import type { Court } from '../court.ts'
 
-/** Whoever is paused or slow is late through no fault of its own, and is not blamed for it. */
+/** A paused or slow node is late because of the fault, so the invariants do not blame it. */
 const heartbeat = missions['heartbeat'] as Mission
 const suspect = (peer: string): { kind: 'suspect'; peer: string } => ({ kind: 'suspect', peer })
 const beat: { kind: 'beat'; beat: number } = { kind: 'beat', beat: 1 }
 const empty = { before: [], because: [], node: null } as const
-const slows = (one: Court, atMs: number, node: string): unknown =>
-  one.lay(atMs, {
+const startSlowFault = (history: Court, atMs: number, node: string): unknown =>
+  history.lay(atMs, {
     ...empty,
     kind: 'fault-started',
     fault: 's',
@@ -27,11 +27,11 @@ const slows = (one: Court, atMs: number, node: string): unknown =>
     nodes: [node],
     links: [],
   })
-const quickens = (one: Court, atMs: number): unknown =>
-  one.lay(atMs, { ...empty, kind: 'fault-ended', fault: 's', type: 'slow-node', healed: true })
+const endSlowFault = (history: Court, atMs: number): unknown =>
+  history.lay(atMs, { ...empty, kind: 'fault-ended', fault: 's', type: 'slow-node', healed: true })
 
 describe('strong-completeness', () => {
-  /** One node is slow all the time, and others crash. */
+  /** A is slow throughout, and B crashes repeatedly. */
   const steps: PlanStep[] = [
     { do: 'fault', atMs: 5_000, type: 'slow-node', params: { nodes: ['A'], workMs: 8_000 }, durationMs: null },
     ...[30_000, 80_000, 130_000, 180_000].map((atMs): PlanStep => ({
@@ -52,42 +52,42 @@ describe('strong-completeness', () => {
     return found
   }
 
-  test('does not blame who is itself too slow to notice a crash, and still blames the others', () => {
+  test('exempts a slow observer, but not the others', () => {
     expect([...blamed('good')]).toEqual([])
     expect([...blamed('trusting')].toSorted()).toEqual(['C', 'D', 'E'])
   })
 
-  test('holds who is quick again to the next crash', () => {
-    const one = court(heartbeat, 'strong-completeness', 2)
-    slows(one, 5_000, 'A')
-    one.crashes(10_000, 'B')
-    one.restarts(30_000, 'B')
-    quickens(one, 50_000)
-    one.hears(51_000, 'A', 'B', beat)
-    one.crashes(60_000, 'B')
-    one.wait(89_999)
-    expect(one.verdicts).toEqual([])
-    one.wait(90_000)
-    expect(one.verdicts).toHaveLength(1)
+  test('applies again to the next crash once the observer is no longer slow', () => {
+    const history = court(heartbeat, 'strong-completeness', 2)
+    startSlowFault(history, 5_000, 'A')
+    history.crashes(10_000, 'B')
+    history.restarts(30_000, 'B')
+    endSlowFault(history, 50_000)
+    history.hears(51_000, 'A', 'B', beat)
+    history.crashes(60_000, 'B')
+    history.wait(89_999)
+    expect(history.verdicts).toEqual([])
+    history.wait(90_000)
+    expect(history.verdicts).toHaveLength(1)
   })
 })
 
-test('accuracy-returns counts no time in which the observer is slow, also while it is paused as well', () => {
-  const one = court(heartbeat, 'accuracy-returns', 2)
-  one.does(20_000, 'A', suspect('B'))
-  one.hears(25_000, 'A', 'B', beat)
-  slows(one, 30_000, 'A')
-  one.pauses(40_000, 'A')
-  quickens(one, 50_000)
-  one.wakes(60_000, 'A', 20_000)
-  one.wait(64_999)
-  expect(one.verdicts).toEqual([])
-  one.wait(65_000)
-  expect(one.verdicts).toHaveLength(1)
+test('accuracy-returns does not count time during which the observer is slow, paused or both', () => {
+  const history = court(heartbeat, 'accuracy-returns', 2)
+  history.does(20_000, 'A', suspect('B'))
+  history.hears(25_000, 'A', 'B', beat)
+  startSlowFault(history, 30_000, 'A')
+  history.pauses(40_000, 'A')
+  endSlowFault(history, 50_000)
+  history.wakes(60_000, 'A', 20_000)
+  history.wait(64_999)
+  expect(history.verdicts).toEqual([])
+  history.wait(65_000)
+  expect(history.verdicts).toHaveLength(1)
 })
 
 describe('suspicion-earned', () => {
-  test('does not blame a student whose node was paused, to whom all were silent: the click waits behind their heartbeats', () => {
+  test('exempts a student whose action was queued behind heartbeats during a pause', () => {
     const kinds: string[] = []
     const sim = startSimulation(
       {
@@ -107,17 +107,17 @@ describe('suspicion-earned', () => {
     expect(kinds).not.toContain('breached')
   })
 
-  test('blames haste once the node is free again, and a rule at any time', () => {
-    const hasty = court(heartbeat, 'suspicion-earned', 2)
-    hasty.pauses(10_000, 'A')
-    hasty.wakes(20_000, 'A', 10_000)
-    hasty.hears(20_000, 'A', 'B', beat)
-    hasty.does(20_500, 'A', suspect('B'))
-    expect(hasty.verdicts).toHaveLength(1)
-    const ruled = court(heartbeat, 'suspicion-earned', 2)
-    slows(ruled, 5_000, 'A')
-    ruled.hears(20_000, 'A', 'B', beat)
-    ruled.lay(21_000, {
+  test('blames a student after the pause has ended, and a rule at any time', () => {
+    const byStudent = court(heartbeat, 'suspicion-earned', 2)
+    byStudent.pauses(10_000, 'A')
+    byStudent.wakes(20_000, 'A', 10_000)
+    byStudent.hears(20_000, 'A', 'B', beat)
+    byStudent.does(20_500, 'A', suspect('B'))
+    expect(byStudent.verdicts).toHaveLength(1)
+    const byRule = court(heartbeat, 'suspicion-earned', 2)
+    startSlowFault(byRule, 5_000, 'A')
+    byRule.hears(20_000, 'A', 'B', beat)
+    byRule.lay(21_000, {
       before: [],
       because: [],
       kind: 'acted',
@@ -127,6 +127,6 @@ describe('suspicion-earned', () => {
       message: null,
       request: null,
     })
-    expect(ruled.verdicts).toHaveLength(1)
+    expect(byRule.verdicts).toHaveLength(1)
   })
 })

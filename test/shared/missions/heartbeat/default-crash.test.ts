@@ -4,9 +4,9 @@ import { faults } from '#shared/faults/index.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 
-/** In how many of twenty rounds it shows that one node never suspects a peer, where another crashes for so long. */
-function shown(durationMs: number): number {
-  const broken = new Set<number>()
+/** Returns in how many of 20 runs a crash of this duration exposes a node that never suspects its peers. */
+function violatingRuns(durationMs: number): number {
+  const seeds = new Set<number>()
   for (let seed = 1; seed <= 20; seed++)
     playRound(
       missions['heartbeat']!,
@@ -24,13 +24,13 @@ function shown(durationMs: number): number {
         },
       },
       fact => {
-        if (fact.kind === 'breached' && fact.claim === 'strong-completeness') broken.add(seed)
+        if (fact.kind === 'breached' && fact.claim === 'strong-completeness') seeds.add(seed)
       },
     )
-  return broken.size
+  return seeds.size
 }
 
-test('a crash of its usual length lasts long enough to show who never suspects anybody; one of 20 s never does', () => {
-  expect(shown(faults.crash.defaultDurationMs)).toBeGreaterThan(5)
-  expect(shown(20_000)).toBe(0)
+test('a crash of the default duration exposes a node that never suspects, but one of 20 s does not', () => {
+  expect(violatingRuns(faults.crash.defaultDurationMs)).toBeGreaterThan(5)
+  expect(violatingRuns(20_000)).toBe(0)
 })

@@ -1,0 +1,101 @@
+// Reconstructs the state of every node's failure detector from the facts, for the invariants, the metrics and the
+// worksheet. An observer is the node that receives heartbeats and suspects. The state is plain JSON, and each fact
+// takes constant time for a cluster of fixed size.
+
+import type { FactOf } from '../../sim/model/facts.ts'
+import { INBOX_MAX } from '../../sim/model/limits.ts'
+import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
+import type { Heartbeat } from './state.ts'
+
+/** A fact and its time. */
+export interface TimedFact {
+  atMs: SimMs
+  fact: FactNo
+}
+
+export type ByObserverAndPeer<T> = { [observer: NodeId]: { [peer: NodeId]: T } }
+
+export interface Detectors {
+  /** The start of each current suspicion. */
+  suspicions: ByObserverAndPeer<TimedFact>
+  /** The latest delivery of any heartbeat. */
+  lastHeartbeat: ByObserverAndPeer<TimedFact>
+  /** The latest delivery of a fresh heartbeat, as `trackDelivery` defines it. */
+  lastFreshHeartbeat: ByObserverAndPeer<TimedFact & { seq: number }>
+  /** The heartbeat interval of each node that has changed it. */
+  intervalMs: { [node: NodeId]: SimMs }
+  /** The crash of each node that is down. */
+  crashes: { [node: NodeId]: TimedFact }
+  /** The sender of each message in each inbox. A `trust` action names only the message. */
+  senders: { [node: NodeId]: { [inboxNumber: string]: NodeId } }
+}
+
+export const createDetectors = (): Detectors => ({
+  suspicions: {},
+  lastHeartbeat: {},
+  lastFreshHeartbeat: {},
+  intervalMs: {},
+  crashes: {},
+  senders: {},
+})
+
+export const isSuspected = ({ suspicions }: Detectors, observer: NodeId, peer: NodeId): boolean =>
+  suspicions[observer]?.[peer] !== undefined
+
+export interface BeliefChange {
+  observer: NodeId
+  peer: NodeId
+  belief: 'suspected' | 'alive'
+}
+
+/** Records an action, and returns the change of belief that it caused, if any. */
+export function trackAction(detectors: Detectors, fact: FactOf<'acted', Heartbeat>): BeliefChange | null {
+  const { action, node: observer } = fact
+  const suspicions = (detectors.suspicions[observer] ??= {})
+  if (action.kind === 'suspect') {
+    if (suspicions[action.peer] !== undefined) return null
+    suspicions[action.peer] = { atMs: fact.atMs, fact: fact.n }
+    return { observer, peer: action.peer, belief: 'suspected' }
+  }
+  if (action.kind === 'set-interval') detectors.intervalMs[observer] = action.intervalMs
+  if (action.kind !== 'trust') return null
+  const peer = detectors.senders[observer]?.[action.letter] ?? ''
+  if (suspicions[peer] === undefined) return null
+  delete suspicions[peer]
+  return { observer, peer, belief: 'alive' }
+}
+
+/**
+ * Records a heartbeat, and returns whether it is fresh: its sequence number is the highest received since its sender
+ * last started. A duplicate or an overtaken heartbeat carries no new information (Chen, Toueg and Aguilera, 2002).
+ */
+export function trackDelivery(detectors: Detectors, fact: FactOf<'delivered', Heartbeat>): boolean {
+  const delivery = { atMs: fact.atMs, fact: fact.n }
+  const seq = fact.body.beat
+  const lastFresh = (detectors.lastFreshHeartbeat[fact.node] ??= {})
+  const isFresh = seq > (lastFresh[fact.from]?.seq ?? 0)
+  if (isFresh) lastFresh[fact.from] = { ...delivery, seq }
+  ;(detectors.lastHeartbeat[fact.node] ??= {})[fact.from] = delivery
+  const senders = (detectors.senders[fact.node] ??= {})
+  senders[fact.letter] = fact.from
+  delete senders[fact.letter - INBOX_MAX]
+  return isFresh
+}
+
+/** Records a crash, which erases the node's observations and suspicions. */
+export function trackCrash(detectors: Detectors, { node, atMs, n }: FactOf<'crashed'>): void {
+  detectors.crashes[node] = { atMs, fact: n }
+  delete detectors.suspicions[node]
+  delete detectors.lastHeartbeat[node]
+  delete detectors.lastFreshHeartbeat[node]
+  delete detectors.senders[node]
+}
+
+/** Records a restart, after which the node numbers its heartbeats from 1 again. */
+export function trackRestart(detectors: Detectors, { node }: FactOf<'restarted'>): void {
+  delete detectors.crashes[node]
+  for (const byPeer of Object.values(detectors.lastFreshHeartbeat)) {
+    const heartbeat = byPeer[node]
+    if (heartbeat !== undefined) heartbeat.seq = 0
+  }
+}
