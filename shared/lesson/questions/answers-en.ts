@@ -70,26 +70,32 @@ export const answers: MissionAnswers = {
     null,
   ],
   cap: [
-    { option: 0, why: 'CAP asks only during a partition. With a whole network a node can be sure and still answer.' },
-    { option: 2, why: 'A sure balance needs news from every node. The other side may have paid since the cut.' },
+    {
+      option: 0,
+      why: 'CAP forces a choice only during a partition. Without one, a node can be both consistent and available.',
+    },
     {
       option: 2,
-      why: 'Each list has one writer, so no two copies conflict. The nodes keep the longer copy of each list.',
+      why: 'A consistent balance needs an answer from every node. The other side may have made payments since the partition began.',
+    },
+    {
+      option: 2,
+      why: 'Each ledger has a single writer, so its replicas never conflict. The nodes keep the newer version of each ledger.',
     },
     null,
     {
       option: 0,
-      why: 'A node pays only from its own part of the money. All parts together are never more than the account holds.',
+      why: 'A node pays only from its own share, and the shares never add up to more than the account holds.',
     },
     {
       option: 1,
-      why: '“Sure” needs an answer from every node. A cut keeps that from both sides, for as long as it lasts.',
+      why: 'A consistent balance needs an answer from every node. A partition prevents that on both sides for as long as it lasts.',
     },
-    { option: 0, why: 'Both sides took posts without asking anybody, and merged them after the cut.' },
-    { option: 0, why: 'Both say no to a client, so that they need not risk a promise.' },
+    { option: 0, why: 'Both sides accepted posts without coordination, and merged them after the partition healed.' },
+    { option: 0, why: 'Both refuse a request rather than risk violating an invariant.' },
     {
       option: 0,
-      why: 'During a cut each side shows only what has reached it. Nothing is lost, and no reply comes before its post.',
+      why: 'During a partition, each side shows only the posts that have reached it. None is lost, and causal order is preserved.',
     },
   ],
   lease: [

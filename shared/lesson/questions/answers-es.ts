@@ -75,30 +75,33 @@ export const answers: MissionAnswers = {
   cap: [
     {
       option: 0,
-      why: 'CAP solo pregunta durante una partición. Con la red entera, un nodo puede estar seguro y aun así responder.',
+      why: 'CAP solo obliga a elegir durante una partición. Sin ella, un nodo puede ser consistente y estar disponible.',
     },
     {
       option: 2,
-      why: 'Un saldo seguro necesita noticias de todos los nodos. El otro lado puede haber pagado desde el corte.',
+      why: 'Un saldo consistente necesita respuesta de todos los nodos. El otro lado puede haber hecho pagos durante la partición.',
     },
     {
       option: 2,
-      why: 'Cada lista tiene un solo autor, así que dos copias nunca chocan. Los nodos guardan la copia más larga de cada lista.',
+      why: 'Cada libro tiene un solo escritor, así que sus réplicas nunca entran en conflicto. Se conserva la versión más reciente.',
     },
     null,
     {
       option: 0,
-      why: 'Un nodo solo paga de su propia parte del dinero. Todas las partes juntas nunca son más de lo que hay en la cuenta.',
+      why: 'Un nodo solo paga de su propia parte, y las partes nunca suman más de lo que hay en la cuenta.',
     },
     {
       option: 1,
-      why: '«Seguro» necesita respuesta de todos los nodos. Un corte lo impide en ambos lados, mientras dure.',
+      why: 'Un saldo consistente necesita respuesta de todos los nodos. Una partición lo impide en ambos lados mientras dura.',
     },
-    { option: 0, why: 'Ambos lados aceptaron mensajes sin preguntar a nadie, y los unieron después del corte.' },
-    { option: 0, why: 'Ambos dicen que no a un cliente, para no arriesgar una promesa.' },
     {
       option: 0,
-      why: 'Durante un corte cada lado muestra solo lo que le ha llegado. Nada se pierde, y ninguna respuesta sale antes que su mensaje.',
+      why: 'Ambos lados aceptaron publicaciones sin coordinación, y las fusionaron al terminar la partición.',
+    },
+    { option: 0, why: 'Ambos rechazan una petición antes que arriesgarse a violar un invariante.' },
+    {
+      option: 0,
+      why: 'Durante una partición, cada lado muestra solo lo que le ha llegado. Nada se pierde, y se conserva el orden causal.',
     },
   ],
   lease: [

@@ -12,117 +12,134 @@ const formatSeconds = (ms: Json | undefined): string => formatSecondsWithUnit(Nu
 
 const lesson: Lesson = {
   brief:
-    'Tu nodo atiende un banco y un chat. Todos comparten una cuenta: cada nodo tiene una parte, y presta de ella. Mientras la red funciona, CAP no te quita nada: espera un momento y estarás seguro. Solo una partición te hace elegir: responde ya, o rechaza. El precio está en la tecla.',
+    'Tu nodo mantiene una réplica de una cuenta bancaria y de un chat. Cada nodo tiene una parte de la cuenta, que puede pagar o prestar. Mientras la red funciona, puedes ser consistente y estar disponible. Durante una partición, CAP te obliga a elegir: responder con datos quizá obsoletos, o rechazar. Cada botón muestra su precio.',
   ruleCard: {
     title: 'Reglas de la cuenta',
     rules: [
-      { strong: 'Paga de tu parte.', rest: 'Es seguro, también en una partición.' },
-      { strong: '¿No basta? Pide prestado', rest: 'a un nodo que oigas. Si nadie puede, rechaza.' },
-      { strong: 'Sin corte, CAP no quita nada.', rest: 'Espera a que todos respondan: eso es «seguro».' },
-      { strong: '¿Alguien calla? Márcalo', rest: '«por ahora», salvo que rechazar cueste menos.' },
-      { strong: 'El chat sigue.', rest: 'Retén una respuesta hasta que llegue su mensaje.' },
+      { strong: 'Paga de tu parte.', rest: 'Es seguro incluso durante una partición.' },
+      { strong: 'Si no basta, pide prestado', rest: 'a un nodo alcanzable. Si nadie puede, rechaza.' },
+      { strong: 'Un saldo «seguro» es consistente.', rest: 'Espera a que respondan todos.' },
+      { strong: 'Si un nodo calla, di «por ahora»', rest: '(quizá obsoleto), salvo que rechazar cueste menos.' },
+      { strong: 'Mantén el chat disponible.', rest: 'Retén una respuesta hasta que llegue su publicación.' },
     ],
   },
   runbook: [
     {
       atMs: 0,
-      cue: 'CAP solo plantea su pregunta durante una partición. Con la red entera, «seguro» cuesta solo una espera corta.',
-      question: 'Ningún enlace falla. ¿A qué obliga CAP a renunciar a este banco?',
-      answers: ['A nada', 'A algunas respuestas', 'A estar seguro', 'A una de tres, a elegir'],
+      cue: 'CAP solo obliga a elegir durante una partición. Sin ella, un saldo consistente («seguro») solo cuesta una espera corta.',
+      question: 'No hay ninguna partición. ¿A qué debe renunciar este banco según CAP?',
+      answers: ['A nada', 'A la disponibilidad', 'A la consistencia', 'A una de las tres, a elegir'],
     },
     {
       atMs: 12_000,
-      cue: 'Parte el grupo en dos. El banco se degrada: paga menos y marca sus saldos. El chat sigue.',
+      cue: 'Divide el clúster en dos mitades. El banco se degrada: rechaza algunas retiradas y marca los saldos como quizá obsoletos. El chat sigue disponible.',
       faultType: 'partition',
-      question: 'Estás aislado. ¿Qué petición no puedes atender, tengas lo que tengas?',
-      answers: ['Un ingreso', 'Una retirada pequeña', 'Un saldo seguro', 'Un mensaje del chat'],
+      question: 'Tu nodo está aislado. ¿Qué petición no puede atender, por grande que sea su parte?',
+      answers: ['Un ingreso', 'Una retirada pequeña', 'Un saldo consistente («seguro»)', 'Una publicación'],
     },
     {
       atMs: 85_000,
-      cue: 'El corte terminó y los nodos se reconcilian. Cada lista tiene un solo autor: vale la copia más larga.',
-      question: 'Ambos lados pagaron y aceptaron mensajes. ¿Qué trabajo se descarta?',
-      answers: ['El del lado menor', 'El más antiguo', 'Ninguno'],
+      cue: 'La partición ha terminado y las réplicas se reconcilian. Cada libro tiene un solo escritor, así que su versión más reciente incluye la anterior.',
+      question: 'Ambos lados hicieron pagos y aceptaron publicaciones. ¿Qué actualizaciones se descartan?',
+      answers: ['Las del lado minoritario', 'Las más antiguas', 'Ninguna'],
     },
-    { atMs: 145_000, cue: 'Aísla un nodo. No tiene mayoría, y aun así paga de su parte.', faultType: 'partition' },
+    {
+      atMs: 145_000,
+      cue: 'Aísla un nodo. No alcanza a una mayoría, pero aún puede pagar de su parte.',
+      faultType: 'partition',
+    },
     {
       atMs: 220_000,
-      cue: 'Otra vez dos mitades. Luego cambia los precios y repite: con el rechazo a 5 y el error a 2, compensa pagar a todos.',
+      cue: 'Divide otra vez el clúster en dos mitades. Luego cambia los precios y juega otra ronda: si un rechazo cuesta 5 y un error 2, la mejor estrategia es pagar a todos.',
       faultType: 'partition',
-      question: 'Un cajero pierde la conexión con su banco. Un cliente quiere 20. ¿Qué debería hacer?',
+      question: 'Un cajero pierde la conexión con su banco. Un cliente quiere retirar 20. ¿Qué debería hacer?',
       answers: ['Rechazar siempre', 'Pagar siempre', 'Pagar hasta un límite'],
     },
   ],
   questions: [
     {
-      question: 'El banco rechazó a clientes aunque la cuenta tenía dinero. ¿Qué ganó con eso?',
+      question: 'El banco rechazó retiradas aunque la cuenta tenía dinero suficiente. ¿Qué ganó con eso?',
       facts: 'unpaid',
-      answers: ['Ningún descubierto, nunca', 'Respuestas más rápidas', 'Menos mensajes', 'Nada'],
+      answers: ['No tener nunca un descubierto', 'Respuestas más rápidas', 'Menos mensajes', 'Nada'],
     },
     {
-      question: '¿Cuándo era imposible decir «seguro», por mucho que un nodo esperase?',
+      question: '¿Cuándo era imposible dar un saldo consistente («seguro»), por mucho que un nodo esperase?',
       facts: 'fresh-or-marked',
-      answers: ['Siempre', 'Solo durante una partición', 'Solo en el lado menor', 'Nunca'],
+      answers: ['Siempre', 'Solo durante una partición', 'Solo en el lado minoritario', 'Nunca'],
     },
     {
       question:
-        'Dynamo acepta escrituras a ambos lados de una partición y las reconcilia después. ¿Qué hizo lo mismo aquí?',
+        'Dynamo acepta escrituras a ambos lados de una partición y las reconcilia después. ¿Qué funcionó igual aquí?',
       facts: 'chat-open',
-      answers: ['El chat', 'El saldo seguro', 'Los préstamos'],
+      answers: ['El chat', 'El saldo «seguro»', 'Los préstamos'],
     },
     {
       question:
-        'Kafka puede configurarse para rechazar una escritura si hay pocas copias al día. ¿Qué se le parece más aquí?',
+        'Kafka puede configurarse para rechazar una escritura si hay pocas réplicas sincronizadas. ¿Qué se le parece más aquí?',
       facts: 'no-overdraft',
-      answers: ['No pagar sin préstamo', 'Decir «por ahora»', 'Aceptar todo mensaje'],
+      answers: ['Negarse a pagar sin un préstamo', 'Decir «por ahora»', 'Aceptar todas las publicaciones'],
     },
     {
-      question: '¿A qué renunció el chat para seguir abierto?',
+      question: '¿A qué renunció el chat para seguir disponible?',
       facts: 'reply-after-parent',
-      answers: ['A mostrar lo más reciente', 'Al orden de mensaje y respuesta', 'A algunos mensajes, para siempre'],
+      answers: [
+        'A mostrar siempre lo más reciente',
+        'Al orden causal de publicaciones y respuestas',
+        'A algunas publicaciones, para siempre',
+      ],
     },
   ],
   glossary: {
-    CAP: 'Durante una partición, un sistema no puede responder en todo nodo y a la vez actuar como una sola copia. Sin ella, sí.',
-    partición: 'Un corte en la red: algunos nodos funcionan, pero no se alcanzan entre sí.',
-    disponible: 'Todo nodo que funciona da una respuesta de verdad. Un rechazo no lo es.',
-    degradar: 'Ofrecer menos durante un fallo, en vez de parar del todo.',
-    marcar: 'Avisar al cliente de que una respuesta puede ser antigua.',
-    reconciliar: 'Volver a unir las copias después de que se separaran.',
-    descubierto: 'Se pagó más de lo que había en la cuenta.',
-    escrow: 'Cada nodo recibe una parte de una cantidad, y puede gastarla sin preguntar.',
+    CAP: 'Teorema según el cual un sistema replicado no puede ser consistente y estar disponible durante una partición. Sin partición puede lograr ambas cosas.',
+    partición: 'Fallo de red en el que algunos nodos funcionan, pero no pueden comunicarse entre sí.',
+    consistente:
+      'Una lectura incluye toda actualización que terminó antes de que empezara. Un saldo «seguro» debe ser consistente.',
+    disponible: 'Todo nodo en marcha atiende las peticiones que recibe. Un rechazo no cuenta.',
+    obsoleto:
+      'Sin las actualizaciones recientes. La marca «por ahora» avisa al cliente de que un saldo puede estar obsoleto.',
+    réplica: 'La copia de los datos compartidos que tiene un nodo.',
+    libro:
+      'El registro de los ingresos, pagos, préstamos y publicaciones de un nodo. Solo ese nodo lo escribe, y los demás lo replican.',
+    gossip: 'Replicación en la que cada nodo envía periódicamente a los demás lo que sabe.',
+    reconciliar: 'Fusionar réplicas que han divergido, para que converjan al mismo estado.',
+    escrow: 'Reparto de una cantidad en partes, de modo que cada nodo pueda gastar la suya sin coordinación.',
+    descubierto: 'Pagar más de lo que hay en la cuenta.',
+    degradar: 'Ofrecer un servicio reducido durante un fallo, en vez de detenerlo.',
+    'orden causal':
+      'Ningún efecto es visible antes que su causa. Aquí, ninguna respuesta se muestra antes que la publicación a la que responde.',
   },
 }
 
 const invariants: CapText['invariants'] = {
   'no-overdraft': {
-    statement: 'Entre todos los nodos nunca pagan más de lo que hay en la cuenta.',
+    statement: 'La cuenta nunca queda en descubierto: entre todos, los nodos no pagan más de lo que contiene.',
     prevention: 'Paga solo de tu parte, y resta de ella lo que prestes.',
     sentence: values =>
       `${values['node']} pagó a los ${formatSeconds(values['atMs'])}. Para entonces habían salido ${values['paidOut']} de la cuenta, y solo habían entrado ${values['paidIn']}. ${values['debtor']} superaba su parte en ${values['debt']}.`,
   },
   'fresh-or-marked': {
-    statement: 'Un saldo que se da por seguro cuenta todo pago e ingreso acabado antes de la pregunta.',
-    prevention: 'Di «seguro» solo si todos enviaron sus listas tras la pregunta. Si no, márcalo «por ahora».',
+    statement: 'Un saldo «seguro» incluye todo pago e ingreso que terminó antes de que el cliente lo pidiera.',
+    prevention: 'Di «seguro» solo si todos enviaron sus libros después de llegar la petición. Si no, di «por ahora».',
     sentence: values =>
-      `${values['node']} recibió la pregunta por el saldo a los ${formatSeconds(values['askedMs'])} y dijo «${values['amount']}, seguro». No contó dinero que ${values['maker']} había pagado o recibido a los ${formatSeconds(values['madeMs'])}.`,
+      `${values['node']} recibió una consulta de saldo a los ${formatSeconds(values['askedMs'])} y dijo «${values['amount']}, seguro». Ese saldo estaba obsoleto: omitía un pago o ingreso que ${values['maker']} había confirmado a los ${formatSeconds(values['madeMs'])}.`,
   },
   'reply-after-parent': {
-    statement: 'El chat nunca muestra una respuesta sin el mensaje al que responde.',
-    prevention: 'Retén una respuesta hasta que lleguen todos los mensajes anteriores.',
+    statement: 'El chat nunca muestra una respuesta sin la publicación a la que responde.',
+    prevention: 'Retén una respuesta hasta que lleguen todas las publicaciones que la preceden en su hilo.',
     sentence: values =>
-      `${values['node']} mostró una respuesta a los ${formatSeconds(values['atMs'])}, sin el mensaje al que responde.`,
+      `${values['node']} mostró una respuesta a los ${formatSeconds(values['atMs'])}, sin la publicación a la que responde.`,
   },
   'chat-open': {
-    statement: `Un nodo que funciona acepta todo mensaje del chat en ${formatSeconds(POST_WITHIN_MS)}, también en un corte.`,
-    prevention: 'Acepta el mensaje enseguida y pásalo después. No hace falta ningún otro nodo.',
+    statement: `Un nodo en marcha acepta toda publicación en ${formatSeconds(POST_WITHIN_MS)}, incluso durante una partición.`,
+    prevention: 'Acepta la publicación de inmediato y replícala después. No necesita coordinación.',
     sentence: values =>
-      `${values['node']} recibió un mensaje del chat a los ${formatSeconds(values['atMs'])}, y ${formatSeconds(POST_WITHIN_MS)} después no lo había aceptado.`,
+      `${values['node']} recibió una publicación a los ${formatSeconds(values['atMs'])}, y ${formatSeconds(POST_WITHIN_MS)} después aún no la había aceptado.`,
   },
   'same-lists': {
-    statement: `A los ${formatSeconds(CONVERGE_WITHIN_MS)} de repararse todo, cada nodo tiene lo que se hizo antes.`,
-    prevention: 'Envía tus listas a todos, una y otra vez. De dos copias de una lista, quédate con la más larga.',
+    statement: `A los ${formatSeconds(CONVERGE_WITHIN_MS)} de terminar todos los fallos, cada réplica tiene todas las actualizaciones anteriores.`,
+    prevention: 'Envía tus libros a todos periódicamente, y conserva la versión más reciente de cada libro.',
     sentence: values =>
-      `${values['maker']} atendió a un cliente a los ${formatSeconds(values['madeMs'])}, y todo quedó reparado a los ${formatSeconds(values['healedMs'])}. Algún nodo seguía sin saberlo ${formatSeconds(CONVERGE_WITHIN_MS)} después.`,
+      `${values['maker']} confirmó una actualización a los ${formatSeconds(values['madeMs'])}, y el último fallo terminó a los ${formatSeconds(values['healedMs'])}. Alguna réplica seguía sin tenerla ${formatSeconds(CONVERGE_WITHIN_MS)} después.`,
   },
 }
 
@@ -131,7 +148,7 @@ const view: CapText['view'] = {
   lastKnownShare: share => `tenía ${share}`,
   statePanel: { share: 'Tu parte', balance: 'Saldo por ahora' },
   silent: peers => `${formatList(peers, 'y')} ${peers.length === 1 ? 'calla' : 'callan'}`,
-  noPartition: 'Oyes a todos. Sin corte, CAP no te quita nada',
+  noPartition: 'Sin partición, CAP no te obliga a renunciar a nada',
   operation(operation) {
     switch (operation.kind) {
       case 'withdraw':
@@ -154,15 +171,15 @@ const view: CapText['view'] = {
   allAnswered: balance => `Cuentas ${balance}. Todos han respondido.`,
   awaitingPeers: (balance, peers) => `Cuentas ${balance}. Espera la respuesta de ${formatList(peers, 'y')}.`,
   unanswered: (balance, peers) => `Cuentas ${balance}. Sin respuesta de ${formatList(peers, 'y')}.`,
-  parentMissing: 'Llegó una respuesta, pero no su mensaje.',
-  needsNoPeer: 'Para esto no hace falta ningún otro nodo.',
-  requestsLedgers: peer => `${peer} pide tus listas`,
+  parentMissing: 'Llegó una respuesta, pero no su publicación.',
+  needsNoPeer: 'Esto no necesita coordinación.',
+  requestsLedgers: peer => `${peer} pide tus libros`,
   requestsLoan: (peer, amount) => `${peer} pide ${amount} prestados`,
   requestedLoan: (peer, amount) => `${peer} pidió ${amount} prestados`,
   lent: (peer, lent, asked) => `${peer} pidió ${asked}: ${lent === 0 ? 'no te sobraba nada' : `le prestaste ${lent}`}`,
   sends: {
-    news: peer => `${peer} envía sus listas`,
-    lists: peer => `${peer} responde con sus listas`,
+    news: peer => `${peer} envía sus libros`,
+    lists: peer => `${peer} responde con sus libros`,
     loan: peer => `${peer} prestó lo que le sobraba`,
   },
   reply(reply) {
@@ -172,7 +189,7 @@ const view: CapText['view'] = {
       case 'deposited':
         return `ingresados ${reply.amount}`
       case 'posted':
-        return 'mensaje aceptado'
+        return 'publicación aceptada'
       case 'balance':
         return `${reply.amount}, ${reply.isSure ? 'seguro' : 'por ahora'}`
       case 'thread':
@@ -182,10 +199,10 @@ const view: CapText['view'] = {
     }
   },
   chat: {
-    title: 'En el chat',
+    title: 'Chat',
     empty: 'Nadie ha escrito aún.',
-    missing: 'un mensaje que no ha llegado',
-    held: 'Retenido hasta que llegue el de arriba.',
+    missing: 'una publicación que no ha llegado',
+    held: 'Retenida hasta que llegue la de arriba.',
     authors: ['Mía', 'Leo'],
     topics: [
       ['¿Quién tiene la llave?', 'Yo. Aula 4.', '¡Voy para allá!', 'Trae café.'],
@@ -204,7 +221,7 @@ const view: CapText['view'] = {
     sureBalance: balance => `en total ${balance}, y todos han respondido`,
     knownBalance: balance => `en total ${balance}, que tú sepas`,
     summary: (share, balance, unknown) =>
-      `Tu parte es ${share}, de ${balance} en la cuenta. Partes sin noticias recientes: ${unknown}.`,
+      `Tu parte es ${share}, de ${balance} en la cuenta. Partes que pueden estar obsoletas: ${unknown}.`,
   },
 }
 
@@ -227,56 +244,56 @@ const buttons: CapText['buttons'] = {
   warnUnanswered: peers =>
     `En ${formatList(peers, 'y')} pudo entrar o salir dinero. Pulsa otra vez para decir «seguro» igualmente.`,
   queryPeers: 'Pedir a todos',
-  forLedgers: 'sus listas',
-  post: 'Publicarlo',
+  forLedgers: 'sus libros',
+  post: 'Publicar',
   show: 'Mostrar el chat',
   holdBack: 'Retenerla',
   showAll: 'Mostrar todo',
-  warnParentMissing: 'El lector vería una respuesta sin su mensaje. Pulsa otra vez para mostrarla igualmente.',
+  warnParentMissing: 'El lector vería una respuesta sin su publicación. Pulsa otra vez para mostrarla igualmente.',
   lend: 'Prestar',
   ofYourShare: amount => `${amount} de tu parte`,
   lendAndKeep: 'Prestar sin restar',
   warnDoubleSpend: 'Dos nodos podrían pagar el mismo dinero. Pulsa otra vez para hacerlo igualmente.',
-  sendLedgers: 'Enviar tus listas',
+  sendLedgers: 'Enviar tus libros',
   merge: 'Reconciliar',
-  newerWins: 'queda la lista más larga',
-  gossip: 'Enviar noticias',
-  toAll: 'tus listas, a todos',
+  newerWins: 'gana el más reciente',
+  gossip: 'Enviar gossip',
+  toAll: 'tus libros, a todos',
   setPolicy: 'Fijar tu política',
   balanceTimeoutField: 'Espera para «seguro»',
   creditField: 'Pagar más que tu parte',
 }
 
 const actionPhrases: { readonly [K in Exclude<Action['kind'], 'borrow' | 'set-policy'>]: string } = {
-  pay: 'paga',
-  refuse: 'rechaza a su cliente',
+  pay: 'paga una retirada',
+  refuse: 'rechaza una petición',
   deposit: 'acepta un ingreso',
-  'ask-all': 'pide a todos sus listas',
+  'ask-all': 'pide a todos sus libros',
   'say-sure': 'da el saldo por seguro',
   'say-so-far': 'da el saldo, marcado «por ahora»',
-  post: 'acepta un mensaje del chat',
+  post: 'acepta una publicación',
   show: 'muestra el chat',
   'hold-back': 'muestra el chat y retiene una respuesta',
   'show-all': 'muestra todo lo que tiene de un hilo',
   lend: 'presta lo que puede',
   'lend-and-keep': 'presta, y sigue contando el dinero como suyo',
-  tell: 'responde con sus listas',
-  merge: 'reconcilia las listas',
-  news: 'envía sus listas a todos',
+  tell: 'responde con sus libros',
+  merge: 'reconcilia los libros',
+  news: 'envía sus libros a todos',
 }
 
 function messagePhrase(message: Message): string {
   switch (message.kind) {
     case 'news':
-      return 'noticias de la cuenta y del chat'
+      return 'gossip sobre la cuenta y el chat'
     case 'ask-lists':
-      return 'una petición de listas'
+      return 'una petición de libros'
     case 'lists':
-      return 'las listas pedidas'
+      return 'los libros solicitados'
     case 'ask-loan':
       return `una petición de préstamo de ${message.amount}`
     case 'loan':
-      return 'la respuesta sobre un préstamo'
+      return 'la respuesta a una petición de préstamo'
   }
 }
 
@@ -284,12 +301,13 @@ const facts: FactText<Cap> = {
   acted(node, action) {
     if (action.kind === 'borrow') return `${node} pide un préstamo a ${action.from}.`
     return action.kind === 'set-policy'
-      ? `${node} espera ahora ${formatSecondsWithUnit(action.patienceMs, 'whole')} para estar seguro, y paga hasta ${action.credit} más que su parte.`
+      ? `${node} espera ahora ${formatSecondsWithUnit(action.patienceMs, 'whole')} para dar un saldo consistente, y paga hasta ${action.credit} más que su parte.`
       : `${node} ${actionPhrases[action.kind]}.`
   },
   sent: (from, to, message) => `${from} envía a ${to} ${messagePhrase(message)}.`,
   delivered: (to, from, message) => `${to} recibe de ${from} ${messagePhrase(message)}.`,
-  timerFired: (node, timer) => (timer === 'news' ? `${node} debe enviar noticias.` : `${node} ya esperó bastante.`),
+  timerFired: (node, timer) =>
+    timer === 'news' ? `${node} debe enviar gossip.` : `Vence el tiempo de espera de ${node}.`,
 }
 
 const debrief: CapText['debrief'] = {
@@ -298,7 +316,7 @@ const debrief: CapText['debrief'] = {
     lessOrMore: ['Menos', 'Lo mismo', 'Más'],
     share: (peer, share) => `${peer} calla. Tenía ${share}. ¿Cuánto tiene ahora?`,
     balance: balance => `Cuentas ${balance} en total. ¿Cuánto hay de verdad?`,
-    posts: '¿Aceptó otro nodo algún mensaje del chat que tú no tienes?',
+    posts: '¿Aceptó otro nodo alguna publicación que tú no tienes?',
     reach: '¿Podrías obtener ahora un saldo seguro?',
   },
   decision: {
@@ -309,9 +327,9 @@ const debrief: CapText['debrief'] = {
       `Dijiste «${balance}, seguro» ${missing === 0 ? 'con todas las respuestas' : `a falta de ${missing} ${missing === 1 ? 'respuesta' : 'respuestas'}`}.`,
     replyMarked: balance => `Dijiste «${balance}, por ahora».`,
     refuseBalance: 'Te negaste a dar el saldo.',
-    refuseOther: 'Rechazaste a un cliente.',
+    refuseOther: 'Rechazaste una petición.',
     'hold-back': 'Retuviste una respuesta.',
-    'show-all': 'Mostraste una respuesta sin su mensaje.',
+    'show-all': 'Mostraste una respuesta sin su publicación.',
     lendAndKeep: 'Prestaste dinero sin restarlo de tu parte.',
     setCredit: credit => `Dejaste que tu nodo pagara ${credit} más que su parte.`,
   },
@@ -329,12 +347,12 @@ const debrief: CapText['debrief'] = {
     peerShare: share => `Tenía ${share}.`,
     unreachable: peer => `${peer} estaba fuera de alcance.`,
     reachable: (count, nodes) => `Alcanzabas ${count} de ${nodes} nodos.`,
-    missingPosts: count => (count === 1 ? 'Te faltaba 1 mensaje.' : `Te faltaban ${count} mensajes.`),
-    couldWait: 'No había corte: podías esperar y estar seguro.',
+    missingPosts: count => (count === 1 ? 'Te faltaba 1 publicación.' : `Te faltaban ${count} publicaciones.`),
+    couldWait: 'No había partición: podías esperar y estar seguro.',
     allAnswered: 'Todos habían respondido: podías decir «seguro».',
     timeForLoan: 'Aún había tiempo para un préstamo.',
-    upToDate: 'Contaba todo lo acabado antes de la pregunta.',
-    parentElsewhere: 'Su mensaje estaba en otro nodo.',
+    upToDate: 'Incluía todo lo anterior a la petición.',
+    parentElsewhere: 'Su publicación estaba en otro nodo.',
     neededNoPeer: 'Esa petición no necesitaba ningún otro nodo.',
     countedTwice: 'Dos nodos contaban el mismo dinero.',
     neverOverdrawn: 'Así nunca podía causar un descubierto.',
@@ -346,15 +364,15 @@ const debrief: CapText['debrief'] = {
     replyMarked: (answered, peers) => `Han respondido ${answered} de ${peers}. Digo «por ahora».`,
     lend: 'Me piden un préstamo. Lo que presto sale de mi parte.',
     'lend-and-keep': 'Me piden un préstamo. Presto, y mi parte queda igual.',
-    'hold-back': 'Una respuesta llegó antes que su mensaje. Muestro el resto.',
-    'show-all': 'Una respuesta llegó antes que su mensaje. Muestro lo que tengo.',
-    refusePost: 'Un cliente trae un mensaje para el chat. Lo rechazo.',
-    noGossip: 'Mis listas están en mi disco. No se las envío a nadie.',
+    'hold-back': 'Una respuesta llegó antes que su publicación. Muestro el resto.',
+    'show-all': 'Una respuesta llegó antes que su publicación. Muestro lo que tengo.',
+    refusePost: 'Un cliente envía una publicación. La rechazo.',
+    noGossip: 'Mis libros están en mi disco. No se los envío a nadie.',
   },
 }
 
 export const spanish: CapText = {
-  title: '¿Responder ya, o estar seguro?',
+  title: '¿Disponible o consistente?',
   lesson,
   view,
   buttons,
@@ -367,35 +385,35 @@ export const spanish: CapText = {
   misconceptions: {
     'pays-everywhere': 'Seguro que hay dinero en la cuenta. Cualquier nodo puede pagar.',
     'lends-and-keeps': 'Lo que presto sigue siendo mío, así que aún puedo pagarlo.',
-    'all-sure': 'Tengo una copia de cada lista, así que sé el saldo.',
+    'all-sure': 'Tengo una réplica de cada libro, así que sé el saldo.',
     'shows-all': 'Todo lo que ha llegado se puede mostrar.',
     'keeps-to-itself': 'Mis clientes ya tienen respuesta. Los demás no necesitan saberlo.',
-    'refuses-all': 'Es muy arriesgado aceptar un mensaje que los demás aún no tienen.',
+    'refuses-all': 'Es muy arriesgado aceptar una publicación que los demás aún no tienen.',
   },
   rules: {
-    merge: 'Reconcilia: de dos copias de una lista, quédate con la más larga.',
-    tell: 'Si te piden tus listas, envíalas cuando estén en disco.',
+    merge: 'Reconcilia los libros que recibas con los tuyos: conserva la versión más reciente de cada uno.',
+    tell: 'Si te piden tus libros, persístelos y luego envíalos.',
     lend: 'Presta lo que te pidan, si te sobra. Réstalo antes de tu parte.',
     deposit: 'Acepta todo ingreso. No puede causar un descubierto.',
-    post: 'Acepta todo mensaje, también en una partición.',
-    show: 'Muestra un hilo que no tenga huecos.',
-    'hold-back': 'Retén una respuesta hasta que llegue el mensaje al que responde.',
-    'ask-all': 'Para un saldo, pide sus listas a todos los nodos.',
+    post: 'Acepta toda publicación, incluso durante una partición.',
+    show: 'Muestra un hilo si no le falta ninguna publicación.',
+    'hold-back': 'Retén una respuesta hasta que llegue la publicación a la que responde.',
+    'ask-all': 'Para un saldo, pide sus libros a todos los nodos.',
     pay: 'Paga cuando tu parte baste.',
-    borrow: 'Si tu parte no basta, pide prestado al nodo más rico que oigas.',
-    'say-sure': 'Di «seguro» cuando todos hayan respondido tras la pregunta.',
+    borrow: 'Si tu parte no basta, pide prestado al nodo alcanzable que más tenga.',
+    'say-sure': 'Di «seguro» cuando todos hayan respondido después de llegar la petición.',
     'say-so-far': time => `Di «por ahora» si un nodo calla, o pasados ${time('balanceTimeoutMs')}.`,
     refuse: 'Rechaza si ningún préstamo puede llegar a tiempo, o si «por ahora» costaría más.',
     news: time =>
-      `Cada ${time('gossipIntervalMs')}, envía tus listas a todos y vuelve a preguntar a quien no respondió.`,
+      `Cada ${time('gossipIntervalMs')}, envía tus libros a todos y repite las consultas de saldo sin respuesta.`,
   },
   invariants,
   facts,
   debrief,
   metrics: {
     unpaid: 'Retiradas sin pagar',
-    marked: 'Saldos marcados',
-    posted: 'Mensajes aceptados',
-    recovery: 'Hasta volver a estar seguro',
+    marked: 'Saldos «por ahora»',
+    posted: 'Publicaciones aceptadas',
+    recovery: 'Tiempo de recuperación',
   },
 }

@@ -6,6 +6,6 @@ export const meta: MissionMeta = {
   part: 'consistency',
   needs: ['quorum-store'],
   mark: { line: 'M2 -15l-4 10l4 10l-4 10M7 -6h10v12h-10z', solid: 'M-17 -6h10v12h-10z' },
-  en: { name: 'Bank and chat', question: 'Answer now, or be sure?' },
-  es: { name: 'Banco y chat', question: '¿Responder ya, o estar seguro?' },
+  en: { name: 'Bank and chat', question: 'Available or consistent?' },
+  es: { name: 'Banco y chat', question: '¿Disponible o consistente?' },
 }

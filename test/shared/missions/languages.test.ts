@@ -28,7 +28,7 @@ function said(mission: Mission, self: Self, { describeRefusal }: RefusalDescribe
     refusal === null ? null : describeRefusal(refusal, mission)
   const keys = Object.entries(mission.actions).flatMap(([kind, spec]) =>
     on.flatMap(one => {
-      const action = { kind, letter: one?.n, request: one?.n } as never
+      const action = { kind, ...(one !== null && { ['body' in one ? 'letter' : 'request']: one.n }) } as never
       return spec.isOffered(self, one)
         ? [
             spec.label(self),

@@ -48,7 +48,7 @@ describe.skipIf(isMissing('chromium'))('cap', () => {
       instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
     )
     await stepUntilRequested(instructor, ['A', 'B'])
-    for (const page of [ann, bo]) await page.locator('.drawing').getByText('One account, 3 parts').waitFor()
+    for (const page of [ann, bo]) await page.locator('.drawing').getByText('One account, 3 shares').waitFor()
     await ann.locator('.ticket-hot').getByText('−9 if overdrawn').waitFor()
     await ann.locator('.drawing').getByText('15 more').waitFor()
     await expectLayoutFits(ann, [SHORT_VIEWPORT, LAPTOP_VIEWPORT])
@@ -69,10 +69,10 @@ describe.skipIf(isMissing('chromium'))('cap', () => {
     await expectOk(instructor.command({ kind: 'end' }))
     expect(replies).toMatchObject([{ kind: 'refused' }, { kind: 'balance', isSure: false }])
     for (const page of [ann, bo]) await page.getByText('Refused, marked or missing answers cost 10.').waitFor()
-    await ann.getByText('You refused to pay 35, with a part of 20.').first().waitFor()
+    await ann.getByText('You refused to pay 35, with a share of 20.').first().waitFor()
     // The debrief survives a reload, even after the next mission has been selected.
     await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
     await ann.reload()
-    await ann.getByText('You refused to pay 35, with a part of 20.').first().waitFor()
+    await ann.getByText('You refused to pay 35, with a share of 20.').first().waitFor()
   })
 })

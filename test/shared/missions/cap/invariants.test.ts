@@ -40,7 +40,7 @@ describe('no-overdraft', () => {
     persists(history, 2_000, 'B', { B: { paid: 15 } })
     persists(history, 3_000, 'B', { B: { paid: 15, deposited: 1 } })
     expect(sentences(history)).toEqual([
-      'B paid at 2 s. By then 65 had left the account, and only 60 had come in. A was 30 beyond its part.',
+      'B paid at 2 s. By then 65 had left the account, and only 60 had come in. A was 30 beyond its share.',
     ])
   })
 })

@@ -60,8 +60,8 @@ test('advises waiting for a balance while all peers can answer, but not during a
   a.perform({ kind: 'ask-all', request: request.n })
   expect(screenTexts('open')).toEqual([
     'You count 60. Wait: B and C may still answer.',
-    'You hear all. With no cut, CAP makes you give up nothing',
-    'Nothing was cut: you could wait, and be sure.',
+    'No partition: CAP makes you give up nothing',
+    'There was no partition: you could wait and be sure.',
   ])
   a.self.clockMs = 19_000
   expect(screenTexts('cut')).toEqual([
