@@ -55,7 +55,7 @@ export const cardRegistry: { readonly [Id in CardId]: CardInfo } = {
     },
     es: {
       title: '¿Lento o muerto?',
-      terms: ['detector de fallos', 'tiempo de detección', 'acierto', 'completitud', 'espera'],
+      terms: ['detector de fallos', 'tiempo de detección', 'precisión', 'completitud', 'espera'],
     },
   },
   failures: {

@@ -5,20 +5,20 @@ export const answers: MissionAnswers = {
     null,
     {
       option: 3,
-      why: 'All that reaches you is silence. A crashed node, a slow node and a cut link give the same silence.',
+      why: 'A peer observes only silence, which is the same for a crashed, a slow and a partitioned node.',
     },
     {
       option: 0,
-      why: 'The heartbeats waited in its inbox. It reads them first, so each peer that beats is fresh again before a timer is looked at.',
+      why: 'The heartbeats were queued during the pause. The node handles them first, so they reset its timeouts before any can expire.',
     },
     {
       option: 2,
-      why: 'While a silence lasts, a crash looks like a slow node or a cut link. Only what comes later tells them apart.',
+      why: 'While a silence lasts, a crash looks like a slow node or a partition. Only later events distinguish them.',
     },
     null,
     {
       option: 0,
-      why: 'A shorter timeout ends sooner in every silence: in that of a dead node, and in that of a slow one.',
+      why: 'A shorter timeout expires sooner in every silence, whether the peer has crashed or is only slow.',
     },
     null,
   ],

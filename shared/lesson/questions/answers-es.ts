@@ -5,20 +5,20 @@ export const answers: MissionAnswers = {
     null,
     {
       option: 3,
-      why: 'Solo te llega silencio. Un nodo caído, un nodo lento y un enlace cortado dan el mismo silencio.',
+      why: 'Los demás solo observan silencio, que es igual para un nodo caído, uno lento y uno aislado.',
     },
     {
       option: 0,
-      why: 'Los latidos esperaban en su buzón. Los lee primero, así que cada compañero que late está al día antes de que mire un temporizador.',
+      why: 'Los latidos quedaron en cola durante la pausa. El nodo los procesa primero, así que reinician sus temporizadores antes de que venzan.',
     },
     {
       option: 2,
-      why: 'Mientras dura un silencio, una caída parece un nodo lento o un enlace cortado. Solo lo que llega después los distingue.',
+      why: 'Mientras dura un silencio, una caída parece un nodo lento o una partición. Solo lo que ocurre después los distingue.',
     },
     null,
     {
       option: 0,
-      why: 'Una espera más corta acaba antes en todo silencio: en el de un nodo muerto y en el de uno lento.',
+      why: 'Un tiempo de espera más corto vence antes en todo silencio, tanto si el nodo ha caído como si solo es lento.',
     },
     null,
   ],

@@ -12,110 +12,118 @@ import type { Heartbeat } from './state.ts'
 
 const lesson: Lesson = {
   brief:
-    'Every node sends heartbeats. They may arrive late, or never. When a node falls silent, decide: is it dead, slow, or cut off? Suspect it too soon, and you may be wrong. Wait too long, and nobody notices a dead node. When a suspect beats again, take it back. You never know for certain.',
+    'You are your node’s failure detector. Every node sends heartbeats, which may arrive late or never. When a peer falls silent, you cannot tell whether it is crashed, slow or partitioned. If you suspect it too soon, you may be wrong. If you wait too long, a crash goes undetected. Trust a suspect again when its next heartbeat arrives.',
   ruleCard: {
-    title: 'Rules of suspicion',
+    title: 'Rules of failure detection',
     rules: [
       {
         strong: time => `A heartbeat every ${time('heartbeatIntervalMs')}`,
-        rest: 'says: I am here. Nothing else does.',
+        rest: 'is the only sign that a node is alive.',
       },
-      { strong: 'Silence has three causes:', rest: 'dead, slow, or cut off. You cannot tell which.' },
+      { strong: 'A silent peer may be', rest: 'crashed, slow or partitioned. You cannot tell which.' },
       {
-        strong: 'When the timeout runs out,',
-        rest: time => `suspect. A crash must be noticed within ${time('detectWithinMs')}.`,
+        strong: 'When a timeout expires,',
+        rest: time => `suspect the peer. Detect every crash within ${time('detectWithinMs')}.`,
       },
-      {
-        strong: time => `Not within ${time('normalGapMs')}`,
-        rest: 'of a heartbeat that you heard: such gaps are usual.',
-      },
-      {
-        strong: 'A suspect that beats',
-        rest: time => `lived when it sent that. Trust it again within ${time('trustWithinMs')}.`,
-      },
-      { strong: 'Each link has its own pace.', rest: 'Give a slow one a longer timeout.' },
+      { strong: time => `Wait at least ${time('normalGapMs')}`, rest: 'after a heartbeat. Shorter gaps are normal.' },
+      { strong: 'If a suspect sends a heartbeat,', rest: time => `trust it again within ${time('trustWithinMs')}.` },
+      { strong: 'Links differ in latency.', rest: 'Give a slow link a longer timeout.' },
     ],
   },
   runbook: [
     {
       atMs: 0,
-      cue: 'All beat, with uneven gaps. With the plan of the mission, a node falls silent every half minute.',
-      question: 'How long after the last heartbeat would you give up on a peer?',
+      cue: 'All nodes send heartbeats, which arrive at uneven intervals. In the default fault plan, a node falls silent every half minute.',
+      question: 'How long after its last heartbeat would you suspect a peer?',
       answers: ['6 s', '12 s', '20 s', 'Never'],
     },
     {
       atMs: 66_000,
       cue: 'Crash one node for half a minute.',
       faultType: 'crash',
-      question: 'What does a crashed node look like from where you are?',
-      answers: ['It says so', 'Like a slow node', 'Like a cut link', 'Slow or cut off: no difference'],
+      question: 'What does a crashed node look like to its peers?',
+      answers: [
+        'It announces its crash',
+        'Like a slow node',
+        'Like a partitioned node',
+        'Like a slow or a partitioned node',
+      ],
     },
     {
       atMs: 126_000,
-      cue: 'Pause one node for 30 seconds. A real process may wake, look at its timers first, and suspect everybody.',
+      cue: 'Pause one node for 30 seconds. A real process that resumes may check its timers first, and suspect all its peers.',
       faultType: 'pause',
-      question: 'Our node wakes, and looks at its letters before its timers. Whom does it suspect?',
-      answers: ['Nobody who beats', 'Everybody', 'Only who crashed', 'It cannot know'],
+      question: 'Our node resumes, and handles its messages before its timers. Which peers does it suspect?',
+      answers: ['None that sent heartbeats', 'All of them', 'Only those that crashed', 'It cannot know'],
     },
     {
       atMs: 201_000,
-      cue: 'Make one link one way only. Two nodes now disagree about each other, and both are right by what they heard.',
+      cue: 'Partition one link in one direction only. Its two nodes now disagree about each other, and each is right given the messages that it received.',
       faultType: 'one-way',
     },
-    { atMs: 282_000, cue: 'Heal everything, and count how long they need to trust each other again.' },
+    { atMs: 282_000, cue: 'Heal all faults, and measure how long the nodes take to trust each other again.' },
   ],
   questions: [
     {
-      question: 'Which silence was a crash and which was not? Could anybody have known at the time?',
+      question: 'Some silences were crashes and others were not. Could the peers tell them apart at the time?',
       facts: 'mistake-time',
-      answers: ['Yes', 'Only some nodes', 'Nobody'],
+      answers: ['Yes, all of them could', 'Only some could', 'None could'],
     },
     {
-      question: 'How soon was the crash noticed, and by whom last?',
+      question: 'Did the nodes detect each crash in time?',
       facts: 'detection',
-      answers: ['In time, by all', 'Too late by some', 'Never by some'],
+      answers: ['All did', 'Some detected it too late', 'Some never detected it'],
     },
     {
       question: 'What would a shorter timeout have gained, and what would it have cost?',
       facts: 'accuracy',
-      answers: ['Sooner alarms, more mistakes', 'Sooner alarms, at no cost', 'Fewer mistakes, later alarms', 'Nothing'],
+      answers: [
+        'Faster detection, more false suspicions',
+        'Faster detection, at no cost',
+        'Fewer false suspicions, slower detection',
+        'Nothing',
+      ],
     },
     {
-      question: 'Did anybody suspect too soon? What gap had they seen before?',
+      question: 'Did any node suspect a peer too soon? How did that gap compare with earlier ones?',
       facts: 'suspicion-earned',
-      answers: ['Nobody did', 'Yes, after a usual gap', 'Yes, after a gap like none before'],
+      answers: ['No node did', 'Yes, after a normal gap', 'Yes, after an unusually long gap'],
     },
   ],
   glossary: {
-    heartbeat: 'A short message that says: I am still here.',
-    timeout: 'How long you wait for a heartbeat before you suspect its sender.',
-    'failure detector': 'What tells a node which of its peers it should believe dead. It can be wrong.',
-    suspect: 'To believe that a node is dead. It may be taken back.',
-    completeness: 'In the end every node that lives suspects every node that crashed, for good.',
-    accuracy: 'Nodes that live are not suspected, or not for long.',
-    'detection time': 'From a crash to the moment when the node is suspected for good.',
+    heartbeat: 'A short message that a node sends periodically to show that it is alive.',
+    gap: 'The time between the arrivals of two consecutive heartbeats from a peer.',
+    timeout:
+      'How long a node waits for a heartbeat before it suspects the peer. An adaptive timeout follows the recent gaps.',
+    'failure detector': 'The component that tells a node which peers seem to have crashed. It can be wrong.',
+    suspect: 'To believe that a peer has crashed. A node can retract a suspicion and trust the peer again.',
+    'false suspicion': 'A suspicion of a peer that has not crashed.',
+    completeness: 'Every crashed node is eventually and permanently suspected by every live node.',
+    accuracy: 'Live nodes are not suspected, or not for long.',
+    'detection time': 'The time from a crash until the node is permanently suspected.',
+    partition: 'A network fault in which some nodes are running but cannot reach each other.',
     'one-way link': 'A link that carries messages in one direction only.',
   },
 }
 
 const invariants: { readonly [Id in InvariantId]: InvariantText } = {
   'strong-completeness': {
-    statement: 'A crashed node is suspected within 30 s (60 s at L0) by every node that runs.',
-    prevention: 'When a timeout runs out, say that you suspect. You may take it back.',
+    statement: 'Every running node suspects a crashed node within 30 s (60 s at L0).',
+    prevention: 'Suspect a peer when its timeout expires. You can retract the suspicion later.',
     sentence: values =>
       `${values['peer']} crashed at ${formatClock(Number(values['crashMs']), 'm:ss')}${values['heardMs'] === null ? '' : `, its last heartbeat reached ${values['node']} at ${formatClock(Number(values['heardMs']), 'm:ss')}`}, and ${formatSeconds(Number(values['withinMs']), 'whole')} s later ${values['node']} still believed that it was alive.`,
   },
   'accuracy-returns': {
-    statement: 'If you suspect a node and then hear from it, trust it again within 10 s (20 s at L0).',
-    prevention: 'A heartbeat proves that its sender lived when it sent it. Take the suspicion back.',
+    statement: 'A node that receives a new heartbeat from a suspect trusts it again within 10 s (20 s at L0).',
+    prevention: 'A heartbeat proves that its sender was alive when it sent it. Retract the suspicion.',
     sentence: values =>
-      `${values['node']} suspected ${values['peer']} at ${formatClock(Number(values['suspectedMs']), 'm:ss')}, then heard its heartbeat, and ${formatSeconds(Number(values['withinMs']), 'whole')} s later still suspected it.`,
+      `${values['node']} suspected ${values['peer']} at ${formatClock(Number(values['suspectedMs']), 'm:ss')}, then received its heartbeat, and ${formatSeconds(Number(values['withinMs']), 'whole')} s later still suspected it.`,
   },
   'suspicion-earned': {
-    statement: 'After you hear a heartbeat, wait at least 12 s (24 s at L0) before you suspect its sender.',
-    prevention: 'Wait longer than a usual gap between two heartbeats, and longer still where they come unevenly.',
+    statement: 'No node suspects a peer within 12 s (24 s at L0) of a new heartbeat from it.',
+    prevention: 'Use a timeout longer than a normal gap between heartbeats, and longer still if the gaps vary.',
     sentence: values =>
-      `${values['node']} suspected ${values['peer']} only ${formatSecondsWithUnit(Number(values['afterMs']), 'tenths')} after it had heard its heartbeat. A gap of up to ${formatSeconds(Number(values['leastMs']), 'whole')} s is usual.`,
+      `${values['node']} suspected ${values['peer']} only ${formatSecondsWithUnit(Number(values['afterMs']), 'tenths')} after receiving its heartbeat. A gap of up to ${formatSeconds(Number(values['leastMs']), 'whole')} s is normal.`,
   },
 }
 
@@ -124,23 +132,23 @@ const view = {
   suspects: (peers: string): string => `suspects ${peers}`,
   nobody: 'nobody',
   sameForAll: 'the same for all',
-  setManually: (peers: string): string => `${peers} by hand`,
+  setManually: (peers: string): string => `${peers} set manually`,
   statePanel: {
     suspected: 'You suspect',
     timeouts: 'Timeouts',
-    interval: 'You beat every',
-    heartbeatsSent: 'Beats sent',
+    interval: 'Heartbeat every',
+    heartbeatsSent: 'Heartbeats sent',
   },
-  panel: { title: 'The last silences', earlier: 'earlier', now: 'now', limit: 'your timeout' },
-  peerTimeout: (time: string): string => `you wait ${time}`,
+  panel: { title: 'Gaps between heartbeats', earlier: 'earlier', now: 'now', limit: 'your timeout' },
+  peerTimeout: (time: string): string => `timeout ${time}`,
   countdown: (peer: string): string => `suspect ${peer}`,
   timedOut: (peers: readonly string[]): string =>
     peers.length === 1
       ? `${formatList(peers)} has been silent for your whole timeout. Will you suspect it?`
-      : `${formatList(peers)} have been silent for longer than you wait. Will you suspect them?`,
-  heartbeat: (peer: string, seq: number): string => `${peer} beats (${seq})`,
-  heartbeatFromSuspect: (peer: string): string => `${peer} beats again. Will you trust it?`,
-  youSuspect: (peer: string): string => `You suspect ${peer}. It lived when it sent this.`,
+      : `${formatList(peers)} have been silent for their whole timeouts. Will you suspect them?`,
+  heartbeat: (peer: string, seq: number): string => `Heartbeat ${seq} from ${peer}`,
+  heartbeatFromSuspect: (peer: string): string => `${peer} sent a heartbeat. Will you trust it?`,
+  youSuspect: (peer: string): string => `You suspect ${peer}. It was alive when it sent this.`,
 }
 
 const buttons = {
@@ -150,17 +158,17 @@ const buttons = {
   silentFor: (peer: string, seconds: number): string => `${peer}, silent for ${seconds} s`,
   allSuspected: 'nobody is left',
   warnTooSoon: (peer: string, seconds: number): string =>
-    `You heard ${peer} ${seconds} s ago: such a gap is usual. Press again to suspect it anyway.`,
+    `You heard ${peer} ${seconds} s ago: such a gap is normal. Press again to suspect it anyway.`,
   trust: 'Trust again',
   stopSuspecting: (peer: string): string => `stop suspecting ${peer}`,
   setTimeout: 'One timeout',
-  timeoutField: 'Wait',
+  timeoutField: 'Timeout',
   forAPeer: 'a timeout for one peer',
   forPeer: (peer: string): string => `set it for ${peer}`,
   setAllTimeouts: 'All timeouts',
   forAll: 'set them alike',
-  adaptTimeout: 'Follow the gaps',
-  setInterval: 'Beat every',
+  adaptTimeout: 'Adapt timeout',
+  setInterval: 'Send interval',
   intervalField: 'Every',
   currentInterval: (seconds: number): string => `now ${seconds} s`,
 }
@@ -173,22 +181,22 @@ const facts: FactText<Heartbeat> = {
       case 'suspect':
         return `${node} suspects ${action.peer}.`
       case 'trust':
-        return `${node} takes its suspicion back.`
+        return `${node} retracts its suspicion.`
       case 'set-timeout':
-        return `${node} will wait ${formatSeconds(action.timeoutMs, 'whole')} s for ${action.peer}.`
+        return `${node} sets its timeout for ${action.peer} to ${formatSeconds(action.timeoutMs, 'whole')} s.`
       case 'set-all':
-        return `${node} will wait ${formatSeconds(action.timeoutMs, 'whole')} s for everybody.`
+        return `${node} sets all its timeouts to ${formatSeconds(action.timeoutMs, 'whole')} s.`
       case 'tune':
-        return `${node} waits ${formatSeconds(action.timeoutMs, 'whole')} s for ${action.peer} now, by the gaps that it has seen.`
+        return `${node} adapts its timeout for ${action.peer} to ${formatSeconds(action.timeoutMs, 'whole')} s.`
       case 'set-interval':
-        return `${node} will beat every ${formatSeconds(action.intervalMs, 'whole')} s.`
+        return `${node} will send a heartbeat every ${formatSeconds(action.intervalMs, 'whole')} s.`
     }
   },
-  sent: (from, to, message) => `${from} tells ${to} that it is there (heartbeat ${message.beat}).`,
-  delivered: (to, from, message) => `${to} hears heartbeat ${message.beat} of ${from}.`,
+  sent: (from, to, message) => `${from} sends heartbeat ${message.beat} to ${to}.`,
+  delivered: (to, from, message) => `${to} receives heartbeat ${message.beat} from ${from}.`,
   timerFired: (node, timer) => {
     const peer = peerOfTimer(timer)
-    return peer === null ? null : `${peer} has been silent for as long as ${node} waits.`
+    return peer === null ? null : `The timeout of ${node} for ${peer} expires.`
   },
 }
 
@@ -196,8 +204,8 @@ const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
     silence: (peer: string, seconds: number): string =>
-      `${peer} has been silent for ${seconds} s. Dead, slow, or cut off?`,
-    causes: ['Dead', 'Slow', 'Cut off'],
+      `${peer} has been silent for ${seconds} s. Crashed, slow or partitioned?`,
+    causes: ['Crashed', 'Slow', 'Partitioned'],
     suspected: 'Does any peer suspect you?',
     agreed: 'Do all running nodes suspect the same nodes as you?',
   },
@@ -212,7 +220,7 @@ const debrief = {
   actual: {
     crashed: (peer: string): string => `${peer} had crashed.`,
     paused: (peer: string): string => `${peer} was alive, but paused.`,
-    cut: (peer: string): string => `${peer} was alive, but cut off from you.`,
+    cut: (peer: string): string => `${peer} was alive, but partitioned from you.`,
     held: (peer: string): string => `${peer} was alive. The network held its heartbeats back.`,
     open: (peer: string): string => `${peer} was running, and its link was open.`,
     late: (peer: string): string => `${peer} was running at that moment.`,
@@ -227,39 +235,39 @@ const debrief = {
   botLog: {
     suspect: (peer: string, time: string): string => `${peer} has been silent for ${time}. I suspect it.`,
     stillTrust: (peer: string, time: string): string => `${peer} has been silent for ${time}. I still trust it.`,
-    trust: (peer: string): string => `${peer} beats again. I trust it.`,
-    stillSuspect: (peer: string): string => `${peer} beats again. I still suspect it.`,
+    trust: (peer: string): string => `${peer} sent a heartbeat. I trust it.`,
+    stillSuspect: (peer: string): string => `${peer} sent a heartbeat. I still suspect it.`,
   },
 }
 
 export const english = {
-  title: 'Dead, slow or cut off?',
+  title: 'Crashed, slow or partitioned?',
   lesson,
   view,
   buttons,
   refusals: {},
   timers: { beat: 'next heartbeat' },
   misconceptions: {
-    impatient: 'Whoever misses one heartbeat is dead. Waiting longer only costs time.',
-    trusting: 'It will be back in a moment. Networks are slow.',
+    impatient: 'A node that misses one heartbeat has crashed. Waiting longer only wastes time.',
+    trusting: 'A silent node will be back in a moment. Networks are slow.',
     'one-size': 'One good timeout is enough for all links.',
-    'no-forgiveness': 'Who was gone once is gone for good.',
+    'no-forgiveness': 'A node that has failed once never comes back.',
   },
   rules: {
     beat: (time: DurationFormatter) => `Send a heartbeat every ${time('heartbeatIntervalMs')}.`,
-    trust: 'A suspect that beats lived when it sent that: trust it again.',
-    tune: 'Set a timeout somewhat above the longest gap that you have seen from that peer, unless it was set by hand.',
+    trust: 'When a heartbeat arrives from a suspect, trust it again: it was alive when it sent it.',
+    tune: 'Set a peer’s timeout somewhat above its longest recent gap, unless the timeout was set manually.',
     suspect: 'When a peer is silent for its whole timeout, suspect it.',
   },
   invariants,
   facts,
   debrief,
   metrics: {
-    detection: 'Until a crash is noticed',
-    mistakes: 'False alarms a minute',
-    'mistake-time': 'A mistake lasts',
-    accuracy: 'Right beliefs',
-    agreement: 'Until all trust again',
+    detection: 'Detection time',
+    mistakes: 'False suspicions a minute',
+    'mistake-time': 'False suspicion duration',
+    accuracy: 'Correct beliefs',
+    agreement: 'Recovery time',
   },
 }
 

@@ -9,135 +9,148 @@ import type { Heartbeat } from './state.ts'
 
 const lesson: Lesson = {
   brief:
-    'Cada nodo envía latidos. Pueden llegar tarde, o nunca. Cuando un nodo calla, decide: ¿está muerto, lento o aislado? Si sospechas pronto, puedes equivocarte. Si esperas mucho, nadie nota una caída. Si un sospechoso late otra vez, retira la sospecha. Nunca lo sabrás con seguridad.',
+    'Eres el detector de fallos de tu nodo. Cada nodo envía latidos, que pueden llegar tarde o nunca. Si un nodo calla, no puedes saber si está caído, lento o aislado por una partición. Si sospechas demasiado pronto, puedes equivocarte. Si esperas demasiado, una caída pasa inadvertida. Vuelve a confiar en un sospechoso cuando llegue su próximo latido.',
   ruleCard: {
-    title: 'Reglas de la sospecha',
+    title: 'Reglas de detección de fallos',
     rules: [
       {
         strong: time => `Un latido cada ${time('heartbeatIntervalMs')}`,
-        rest: 'dice: estoy aquí. Nada más lo dice.',
+        rest: 'es la única señal de que un nodo está vivo.',
       },
-      { strong: 'El silencio tiene tres causas:', rest: 'muerto, lento o aislado. No puedes saber cuál.' },
+      { strong: 'Un nodo que calla puede estar', rest: 'caído, lento o aislado. No puedes distinguirlo.' },
       {
-        strong: 'Cuando se acaba la espera,',
-        rest: time => `sospecha. Una caída debe notarse en ${time('detectWithinMs')}.`,
-      },
-      {
-        strong: time => `No antes de ${time('normalGapMs')}`,
-        rest: 'desde un latido que oíste: esos huecos son normales.',
+        strong: 'Si vence el tiempo de espera,',
+        rest: time => `sospecha. Detecta toda caída en ${time('detectWithinMs')}.`,
       },
       {
-        strong: 'Un sospechoso que late',
-        rest: time => `vivía al enviarlo. Vuelve a fiarte en ${time('trustWithinMs')}.`,
+        strong: time => `Espera al menos ${time('normalGapMs')}`,
+        rest: 'tras un latido. Un intervalo menor es normal.',
       },
-      { strong: 'Cada enlace tiene su ritmo.', rest: 'Dale a uno lento una espera mayor.' },
+      {
+        strong: 'Si un sospechoso envía un latido,',
+        rest: time => `vuelve a confiar en él en ${time('trustWithinMs')}.`,
+      },
+      { strong: 'Cada enlace tiene su latencia.', rest: 'Da más tiempo de espera a uno lento.' },
     ],
   },
   runbook: [
     {
       atMs: 0,
-      cue: 'Todos laten, con huecos desiguales. Con el plan de la misión, cada medio minuto calla un nodo.',
-      question: '¿Cuánto después del último latido darías por perdido a un compañero?',
+      cue: 'Todos los nodos envían latidos, que llegan a intervalos irregulares. Con el plan de fallos predeterminado, cada medio minuto calla un nodo.',
+      question: '¿Cuánto tiempo después de su último latido sospecharías de un nodo?',
       answers: ['6 segundos', '12 segundos', '20 segundos', 'Nunca'],
     },
     {
       atMs: 66_000,
-      cue: 'Tira un nodo medio minuto.',
+      cue: 'Provoca la caída de un nodo durante medio minuto.',
       faultType: 'crash',
-      question: '¿Cómo se ve un nodo caído desde donde estás?',
-      answers: ['Lo dice él', 'Como uno lento', 'Como un enlace cortado', 'Lento o cortado: igual'],
+      question: '¿Cómo ven los demás a un nodo caído?',
+      answers: ['Anuncia su caída', 'Como un nodo lento', 'Como un nodo aislado', 'Como un nodo lento o aislado'],
     },
     {
       atMs: 126_000,
-      cue: 'Pausa un nodo 30 segundos. Un proceso real puede despertar, mirar antes sus relojes y sospechar de todos.',
+      cue: 'Pausa un nodo 30 segundos. Al reanudarse, un proceso real puede revisar primero sus temporizadores y sospechar de todos.',
       faultType: 'pause',
-      question: 'Nuestro nodo despierta, y mira sus cartas antes que sus relojes. ¿De quién sospecha?',
-      answers: ['De nadie que lata', 'De todos', 'Solo de quien cayó', 'No puede saberlo'],
+      question: 'Nuestro nodo se reanuda y procesa sus mensajes antes que sus temporizadores. ¿De quién sospecha?',
+      answers: ['De nadie que haya enviado latidos', 'De todos', 'Solo de los nodos caídos', 'No puede saberlo'],
     },
     {
       atMs: 201_000,
-      cue: 'Deja un enlace en un solo sentido. Ahora dos nodos discrepan uno del otro, y ambos aciertan por lo que oyeron.',
+      cue: 'Crea una partición en un solo sentido de un enlace. Sus dos nodos discrepan ahora, y cada uno tiene razón según los mensajes que recibió.',
       faultType: 'one-way',
     },
-    { atMs: 282_000, cue: 'Cúralo todo, y cuenta cuánto tardan en volver a fiarse.' },
+    {
+      atMs: 282_000,
+      cue: 'Repara todos los fallos, y mide cuánto tardan los nodos en volver a confiar unos en otros.',
+    },
   ],
   questions: [
     {
-      question: '¿Qué silencio fue una caída y cuál no? ¿Pudo saberlo alguien en ese momento?',
+      question: 'Algunos silencios fueron caídas y otros no. ¿Podían distinguirlos los demás nodos en ese momento?',
       facts: 'mistake-time',
-      answers: ['Sí', 'Solo algunos nodos', 'Nadie'],
+      answers: ['Sí, todos', 'Solo algunos', 'Ninguno'],
     },
     {
-      question: '¿Cuánto se tardó en notar la caída, y quién fue el último?',
+      question: '¿Detectaron los nodos cada caída a tiempo?',
       facts: 'detection',
-      answers: ['A tiempo, por todos', 'Demasiado tarde por algunos', 'Nunca por algunos'],
+      answers: ['Sí, todos', 'Algunos la detectaron tarde', 'Algunos nunca la detectaron'],
     },
     {
-      question: '¿Qué habría ganado una espera más corta, y qué habría costado?',
+      question: '¿Qué se habría ganado con un tiempo de espera más corto, y qué habría costado?',
       facts: 'accuracy',
-      answers: ['Alarmas antes, más errores', 'Alarmas antes, sin coste', 'Menos errores, alarmas más tarde', 'Nada'],
+      answers: [
+        'Detección más rápida, más falsas sospechas',
+        'Detección más rápida, sin coste',
+        'Menos falsas sospechas, detección más lenta',
+        'Nada',
+      ],
     },
     {
-      question: '¿Sospechó alguien demasiado pronto? ¿Qué hueco había visto antes?',
+      question: '¿Sospechó algún nodo demasiado pronto? ¿Cómo era ese intervalo frente a los anteriores?',
       facts: 'suspicion-earned',
-      answers: ['Nadie', 'Sí, tras un hueco normal', 'Sí, tras un hueco como ninguno antes'],
+      answers: ['Ninguno', 'Sí, tras un intervalo normal', 'Sí, tras un intervalo inusualmente largo'],
     },
   ],
   glossary: {
-    latido: 'Un mensaje corto que dice: sigo aquí.',
-    espera: 'Cuánto aguardas un latido antes de sospechar de quien lo envía.',
-    'detector de fallos': 'Lo que dice a un nodo a cuáles de los demás creer muertos. Puede equivocarse.',
-    sospechar: 'Creer que un nodo está muerto. Se puede retirar.',
-    completitud: 'Al final todo nodo vivo sospecha para siempre de todo nodo caído.',
-    acierto: 'De los nodos vivos no se sospecha, o no por mucho tiempo.',
-    'tiempo de detección': 'Desde una caída hasta que se sospecha para siempre.',
-    'enlace de un sentido': 'Un enlace que lleva mensajes en una sola dirección.',
+    latido: 'Mensaje corto que un nodo envía periódicamente para indicar que está vivo.',
+    intervalo: 'El tiempo entre las llegadas de dos latidos consecutivos de un nodo.',
+    'tiempo de espera':
+      'Cuánto espera un nodo un latido antes de sospechar. Un tiempo de espera adaptativo sigue los intervalos recientes.',
+    'detector de fallos': 'El componente que indica a un nodo qué otros nodos parecen caídos. Puede equivocarse.',
+    sospechar: 'Creer que un nodo ha caído. La sospecha se puede retirar, para volver a confiar en él.',
+    'falsa sospecha': 'Una sospecha sobre un nodo que no ha caído.',
+    completitud: 'Todo nodo vivo acaba sospechando de forma permanente de todo nodo caído.',
+    precisión: 'No se sospecha de los nodos vivos, o no por mucho tiempo.',
+    'tiempo de detección': 'El tiempo desde una caída hasta que se sospecha del nodo de forma permanente.',
+    partición: 'Fallo de red en el que algunos nodos funcionan, pero quedan aislados de otros.',
+    'enlace de un sentido': 'Un enlace que transporta mensajes en una sola dirección.',
   },
 }
 
 const invariants: HeartbeatText['invariants'] = {
   'strong-completeness': {
-    statement: 'De un nodo caído sospecha en 30 s (60 s en L0) todo nodo que funciona.',
-    prevention: 'Cuando se acabe la espera, di que sospechas. Puedes retirarlo.',
+    statement: 'Todo nodo en marcha sospecha de un nodo caído en 30 s (60 s en L0).',
+    prevention: 'Sospecha de un nodo cuando venza su tiempo de espera. Puedes retirar la sospecha después.',
     sentence: values =>
       `${values['peer']} cayó a los ${formatClock(Number(values['crashMs']), 'm:ss')}${values['heardMs'] === null ? '' : `, su último latido llegó a ${values['node']} a los ${formatClock(Number(values['heardMs']), 'm:ss')}`}, y ${formatSeconds(Number(values['withinMs']), 'whole')} s después ${values['node']} aún lo creía vivo.`,
   },
   'accuracy-returns': {
-    statement: 'Si sospechas de un nodo y luego lo oyes, vuelve a fiarte en 10 s (20 s en L0).',
-    prevention: 'Un latido prueba que quien lo envió vivía entonces. Retira la sospecha.',
+    statement: 'Un nodo que recibe un latido nuevo de un sospechoso vuelve a confiar en él en 10 s (20 s en L0).',
+    prevention: 'Un latido prueba que su emisor estaba vivo al enviarlo. Retira la sospecha.',
     sentence: values =>
-      `${values['node']} sospechó de ${values['peer']} a los ${formatClock(Number(values['suspectedMs']), 'm:ss')}, luego oyó su latido, y ${formatSeconds(Number(values['withinMs']), 'whole')} s después aún sospechaba.`,
+      `${values['node']} sospechó de ${values['peer']} a los ${formatClock(Number(values['suspectedMs']), 'm:ss')}, luego recibió su latido, y ${formatSeconds(Number(values['withinMs']), 'whole')} s después aún sospechaba.`,
   },
   'suspicion-earned': {
-    statement: 'Tras oír un latido, espera al menos 12 s (24 s en L0) antes de sospechar de quien lo envió.',
-    prevention: 'Espera más que un hueco normal entre dos latidos, y aún más donde llegan desiguales.',
+    statement: 'Ningún nodo sospecha de otro en los 12 s (24 s en L0) siguientes a un latido nuevo suyo.',
+    prevention:
+      'Usa un tiempo de espera mayor que un intervalo normal entre latidos, y aún mayor si los intervalos varían.',
     sentence: values =>
-      `${values['node']} sospechó de ${values['peer']} solo ${formatSecondsWithUnit(Number(values['afterMs']), 'tenths', ',')} después de oír su latido. Un hueco de hasta ${formatSeconds(Number(values['leastMs']), 'whole')} s es normal.`,
+      `${values['node']} sospechó de ${values['peer']} solo ${formatSecondsWithUnit(Number(values['afterMs']), 'tenths', ',')} después de recibir su latido. Un intervalo de hasta ${formatSeconds(Number(values['leastMs']), 'whole')} s es normal.`,
   },
 }
 
 const view: HeartbeatText['view'] = {
-  trustsAll: 'se fía de todos',
+  trustsAll: 'confía en todos',
   suspects: peers => `sospecha de ${peers}`,
   nobody: 'nadie',
   sameForAll: 'igual para todos',
   setManually: peers => `${peers} a mano`,
   statePanel: {
     suspected: 'Sospechas de',
-    timeouts: 'Esperas',
-    interval: 'Lates cada',
+    timeouts: 'Tiempos de espera',
+    interval: 'Latido cada',
     heartbeatsSent: 'Latidos enviados',
   },
-  panel: { title: 'Los últimos silencios', earlier: 'antes', now: 'ahora', limit: 'tu espera' },
+  panel: { title: 'Intervalos entre latidos', earlier: 'antes', now: 'ahora', limit: 'tu espera' },
   peerTimeout: time => `esperas ${time}`,
-  countdown: peer => `duda de ${peer}`,
+  countdown: peer => `sospechar de ${peer}`,
   timedOut: peers =>
     peers.length === 1
-      ? `${formatList(peers, 'y')} lleva callado toda tu espera. ¿Sospechas?`
-      : `${formatList(peers, 'y')} llevan callados más de lo que esperas. ¿Sospechas?`,
-  heartbeat: (peer, seq) => `${peer} late (${seq})`,
-  heartbeatFromSuspect: peer => `${peer} vuelve a latir. ¿Te fías?`,
-  youSuspect: peer => `Sospechas de ${peer}. Vivía cuando lo envió.`,
+      ? `${formatList(peers, 'y')} agotó tu tiempo de espera. ¿Sospechas?`
+      : `${formatList(peers, 'y')} agotaron tu tiempo de espera. ¿Sospechas?`,
+  heartbeat: (peer, seq) => `Latido ${seq} de ${peer}`,
+  heartbeatFromSuspect: peer => `${peer} envió un latido. ¿Confías en él?`,
+  youSuspect: peer => `Sospechas de ${peer}. Estaba vivo cuando lo envió.`,
 }
 
 const buttons: HeartbeatText['buttons'] = {
@@ -147,17 +160,17 @@ const buttons: HeartbeatText['buttons'] = {
   silentFor: (peer, seconds) => `${peer}, callado ${seconds} s`,
   allSuspected: 'no queda nadie',
   warnTooSoon: (peer, seconds) =>
-    `Oíste a ${peer} hace ${seconds} s: ese hueco es normal. Pulsa otra vez para sospechar igualmente.`,
-  trust: 'Volver a fiarse',
+    `Oíste a ${peer} hace ${seconds} s: ese intervalo es normal. Pulsa otra vez para sospechar igualmente.`,
+  trust: 'Volver a confiar',
   stopSuspecting: peer => `dejar de sospechar de ${peer}`,
   setTimeout: 'Esperar a uno',
-  timeoutField: 'Espera',
-  forAPeer: 'una espera para un compañero',
+  timeoutField: 'Tiempo de espera',
+  forAPeer: 'una espera para un nodo',
   forPeer: peer => `una espera para ${peer}`,
   setAllTimeouts: 'Esperar a todos',
   forAll: 'una espera para todos',
-  adaptTimeout: 'Seguir los huecos',
-  setInterval: 'Latir cada',
+  adaptTimeout: 'Adaptar la espera',
+  setInterval: 'Latido cada',
   intervalField: 'Cada',
   currentInterval: seconds => `ahora ${seconds} s`,
 }
@@ -172,34 +185,34 @@ const facts: FactText<Heartbeat> = {
       case 'trust':
         return `${node} retira su sospecha.`
       case 'set-timeout':
-        return `${node} esperará ${formatSeconds(action.timeoutMs, 'whole')} s a ${action.peer}.`
+        return `${node} fija su tiempo de espera para ${action.peer} en ${formatSeconds(action.timeoutMs, 'whole')} s.`
       case 'set-all':
-        return `${node} esperará ${formatSeconds(action.timeoutMs, 'whole')} s a todos.`
+        return `${node} fija todos sus tiempos de espera en ${formatSeconds(action.timeoutMs, 'whole')} s.`
       case 'tune':
-        return `${node} espera ahora ${formatSeconds(action.timeoutMs, 'whole')} s a ${action.peer}, según los huecos que ha visto.`
+        return `${node} adapta su tiempo de espera para ${action.peer} a ${formatSeconds(action.timeoutMs, 'whole')} s.`
       case 'set-interval':
-        return `${node} latirá cada ${formatSeconds(action.intervalMs, 'whole')} s.`
+        return `${node} enviará un latido cada ${formatSeconds(action.intervalMs, 'whole')} s.`
     }
   },
-  sent: (from, to, message) => `${from} dice a ${to} que está ahí (latido ${message.beat}).`,
-  delivered: (to, from, message) => `${to} oye el latido ${message.beat} de ${from}.`,
+  sent: (from, to, message) => `${from} envía el latido ${message.beat} a ${to}.`,
+  delivered: (to, from, message) => `${to} recibe el latido ${message.beat} de ${from}.`,
   timerFired: (node, timer) => {
     const peer = peerOfTimer(timer)
-    return peer === null ? `A ${node} le toca enviar un latido.` : `${peer} lleva callado tanto como espera ${node}.`
+    return peer === null ? `A ${node} le toca enviar un latido.` : `Vence el tiempo de espera de ${node} para ${peer}.`
   },
 }
 
 const debrief: HeartbeatText['debrief'] = {
   bets: {
     noYes: ['No', 'Sí'],
-    silence: (peer, seconds) => `${peer} lleva ${seconds} s callado. ¿Muerto, lento o aislado?`,
-    causes: ['Muerto', 'Lento', 'Aislado'],
-    suspected: '¿Sospecha de ti algún compañero?',
+    silence: (peer, seconds) => `${peer} lleva ${seconds} s callado. ¿Caído, lento o aislado?`,
+    causes: ['Caído', 'Lento', 'Aislado'],
+    suspected: '¿Sospecha de ti algún nodo?',
     agreed: '¿Sospechan todos los nodos en marcha de los mismos que tú?',
   },
   decision: {
     suspect: (peer, time) => `Sospechaste de ${peer} tras ${time} de silencio.`,
-    trust: (peer, time) => `Volviste a fiarte de ${peer}, ${time} después de su latido.`,
+    trust: (peer, time) => `Volviste a confiar en ${peer}, ${time} después de su latido.`,
   },
   believed: {
     suspected: peer => `Sospechabas de ${peer}.`,
@@ -218,43 +231,43 @@ const debrief: HeartbeatText['debrief'] = {
     disagreed: peers =>
       `${peers.length === 0 ? 'Nadie' : formatList(peers, 'y')} tenía${peers.length > 1 ? 'n' : ''} otra lista de sospechosos.`,
     suspectedYou: 'Sospechaba de ti.',
-    trustedYou: 'Se fiaba de ti.',
+    trustedYou: 'Confiaba en ti.',
   },
   botLog: {
     suspect: (peer, time) => `${peer} lleva ${time} callado. Sospecho de él.`,
-    stillTrust: (peer, time) => `${peer} lleva ${time} callado. Aún me fío de él.`,
-    trust: peer => `${peer} vuelve a latir. Me fío de él.`,
-    stillSuspect: peer => `${peer} vuelve a latir. Aún sospecho de él.`,
+    stillTrust: (peer, time) => `${peer} lleva ${time} callado. Aún confío en él.`,
+    trust: peer => `${peer} envió un latido. Confío en él.`,
+    stillSuspect: peer => `${peer} envió un latido. Aún sospecho de él.`,
   },
 }
 
 export const spanish: HeartbeatText = {
-  title: '¿Muerto, lento o aislado?',
+  title: '¿Caído, lento o aislado?',
   lesson,
   view,
   buttons,
   refusals: {},
   timers: { beat: 'próximo latido' },
   misconceptions: {
-    impatient: 'Quien pierde un latido está muerto. Esperar más solo cuesta tiempo.',
-    trusting: 'Ya volverá. Las redes son lentas.',
+    impatient: 'Si falta un latido, el nodo ha caído. Esperar más es perder el tiempo.',
+    trusting: 'Un nodo que calla volverá enseguida. Las redes son lentas.',
     'one-size': 'Un buen tiempo de espera sirve para todos los enlaces.',
-    'no-forgiveness': 'Quien se fue una vez se fue para siempre.',
+    'no-forgiveness': 'Un nodo que ha fallado una vez nunca vuelve.',
   },
   rules: {
     beat: time => `Envía un latido cada ${time('heartbeatIntervalMs')}.`,
-    trust: 'Un sospechoso que late vivía al enviarlo: vuelve a fiarte.',
-    tune: 'Pon una espera algo mayor que el hueco más largo que has visto de ese compañero, salvo si se puso a mano.',
-    suspect: 'Cuando un compañero calla toda su espera, sospecha de él.',
+    trust: 'Si llega un latido de un sospechoso, vuelve a confiar en él: estaba vivo al enviarlo.',
+    tune: 'Fija el tiempo de espera de un nodo algo por encima de su mayor intervalo reciente, salvo que se haya fijado a mano.',
+    suspect: 'Cuando un nodo calla durante todo su tiempo de espera, sospecha de él.',
   },
   invariants,
   facts,
   debrief,
   metrics: {
-    detection: 'Hasta notar una caída',
-    mistakes: 'Falsas alarmas por minuto',
-    'mistake-time': 'Un error dura',
-    accuracy: 'Creencias acertadas',
-    agreement: 'Hasta volver a fiarse todos',
+    detection: 'Tiempo de detección',
+    mistakes: 'Falsas sospechas por minuto',
+    'mistake-time': 'Duración de falsa sospecha',
+    accuracy: 'Creencias correctas',
+    agreement: 'Tiempo de recuperación',
   },
 }

@@ -6,6 +6,6 @@ export const meta: MissionMeta = {
   part: 'failure',
   needs: [],
   mark: { line: 'M0 -14A14 14 0 1 1 -13.2 4.8', solid: 'M-6 0a6 6 0 1 0 12 0a6 6 0 1 0 -12 0' },
-  en: { name: 'Heartbeat', question: 'Dead, slow or cut off?' },
-  es: { name: 'Latido', question: '¿Muerto, lento o aislado?' },
+  en: { name: 'Heartbeat', question: 'Crashed, slow or partitioned?' },
+  es: { name: 'Latido', question: '¿Caído, lento o aislado?' },
 }

@@ -20,7 +20,7 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
       instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
     )
     await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
-    await page.locator('.bet').getByText('Dead, slow, or cut off?').waitFor()
+    await page.locator('.bet').getByText('Crashed, slow or partitioned?').waitFor()
     await expectOk(instructor.command({ kind: 'pause' }))
     await page.waitForTimeout(SHORTCUT_GUARD_MS)
     await page.keyboard.press('z')

@@ -96,7 +96,7 @@ describe.skipIf(isMissing('chromium'))('a paused node', () => {
     // A fake clock cannot be uninstalled, so do not use a pooled page.
     const page = await visit(app.browser, 'about:blank')
     const overlay = page.locator('.asleep')
-    const heartbeatsSent = page.locator('.state-panel > div', { hasText: 'Beats sent' }).locator('dd b')
+    const heartbeatsSent = page.locator('.state-panel > div', { hasText: 'Heartbeats sent' }).locator('dd b')
     onTestFinished(() => page.context().close())
     const fastForwardUntil = async (isPaused: boolean): Promise<void> => {
       while ((await overlay.isVisible()) !== isPaused) await page.clock.fastForward(3_000)

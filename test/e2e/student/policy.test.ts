@@ -17,15 +17,15 @@ describe.skipIf(isMissing('chromium'))('tuning parameters at L3', () => {
       clusterSize: 5,
       minutes: 10,
     })
-    const interval = ada.getByRole('slider', { name: 'Beat every' })
+    const interval = ada.getByRole('slider', { name: 'Send interval' })
     expect(await interval.getAttribute('aria-valuetext')).toBe('6 s')
     // A metric has a previous value only if it existed when the parameter was set.
-    await metricValue(ada, 'Right beliefs').waitFor()
+    await metricValue(ada, 'Correct beliefs').waitFor()
     await interval.focus()
     await ada.keyboard.press('ArrowLeft')
     await ada.keyboard.press('ArrowLeft')
-    await statePanelValue(ada, 'You beat every').getByText('4 s').waitFor()
-    await metricRow(ada, 'Right beliefs')
+    await statePanelValue(ada, 'Heartbeat every').getByText('4 s').waitFor()
+    await metricRow(ada, 'Correct beliefs')
       .getByText(/was \d+%/)
       .waitFor()
     // Select the peer by keyboard, in the stage's accessible list.
@@ -39,11 +39,11 @@ describe.skipIf(isMissing('chromium'))('tuning parameters at L3', () => {
     const minText = (await timeoutSlider.getAttribute('aria-valuetext')) ?? ''
     await statePanelValue(ada, 'Timeouts').getByText(minText, { exact: true }).waitFor()
     // Bo's heartbeat interval exceeds Ada's timeout, so she keeps suspecting him whatever the network does.
-    const mistakes = metricValue(ada, 'False alarms a minute')
+    const mistakes = metricValue(ada, 'False suspicions a minute')
     const before = await mistakes.textContent()
-    await bo.getByRole('slider', { name: 'Beat every' }).focus()
+    await bo.getByRole('slider', { name: 'Send interval' }).focus()
     await bo.keyboard.press('End')
-    await statePanelValue(bo, 'You beat every').getByText('12 s').waitFor()
+    await statePanelValue(bo, 'Heartbeat every').getByText('12 s').waitFor()
     await expect.poll(() => mistakes.textContent(), { timeout: 30_000 }).not.toBe(before)
     await expectSlidersFit(ada)
     // Her value stays until she returns control to the rule.

@@ -61,7 +61,7 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     await page.getByRole('button', { name: 'I know who' }).click()
     await page.getByRole('heading', { name: 'Who believed something wrong?' }).waitFor()
     await page.getByRole('radio', { name: 'B', exact: true }).click()
-    await page.getByRole('radio', { name: 'It will be back in a moment' }).check()
+    await page.getByRole('radio', { name: 'A silent node will be back in a moment' }).check()
     expect(await findAxeViolations(page)).toEqual([])
     await page.getByRole('button', { name: 'That is my answer' }).click()
     await page.locator('.solo-hunt blockquote').waitFor()

@@ -61,13 +61,13 @@ const bet = (atMs: number, overrides: Partial<PlacedBet> = {}): Input => ({
 
 describe('bets', () => {
   test.each([
-    ['Dead', crashB],
-    ['Cut off', isolateA],
+    ['Crashed', crashB],
+    ['Partitioned', isolateA],
     ['Slow', fault(10_000, 'pause', { nodes: ['B'] })],
     ['Slow', fault(10_000, 'hold', { from: ['B'], to: ['A'] })],
   ])('settles a silence as "%s" at the time of the question, even if answered late', (correctAnswer, cause) => {
     expect(debriefOf(heartbeat, 60_000, cause, bet(55_000, { agoMs: 35_000 })).bets).toMatchObject([
-      { promptedAtMs: 20_000, outcome: { correctAnswer, isWon: correctAnswer === 'Dead' } },
+      { promptedAtMs: 20_000, outcome: { correctAnswer, isWon: correctAnswer === 'Crashed' } },
     ])
   })
 

@@ -43,7 +43,7 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
         async () => {
           await suspect.click()
           await ada.waitForTimeout(100)
-          return ada.getByText(/such a gap is usual/).count()
+          return ada.getByText(/such a gap is normal/).count()
         },
         { timeout: 60_000 },
       )
@@ -76,9 +76,9 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
       .toContain('nobody')
     const replay = await end(instructor, ada)
     // This mission has no clients, so the debrief shows its own metrics.
-    await ada.locator('.debrief .policy-metrics tr', { hasText: 'False alarms a minute' }).waitFor()
+    await ada.locator('.debrief .policy-metrics tr', { hasText: 'False suspicions a minute' }).waitFor()
     await replay
-      .getByText(/suspected .* after it had heard its heartbeat/)
+      .getByText(/suspected .* after receiving its heartbeat/)
       .first()
       .waitFor()
   })

@@ -97,7 +97,7 @@ describe('accuracy-returns', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [suspicion, heard],
-        sentence: 'A suspected B at 0:20, then heard its heartbeat, and 10 s later still suspected it.',
+        sentence: 'A suspected B at 0:20, then received its heartbeat, and 10 s later still suspected it.',
       },
     ])
   })
@@ -173,7 +173,7 @@ describe('suspicion-earned', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [heard, suspicion],
-        sentence: 'A suspected B only 11.9 s after it had heard its heartbeat. A gap of up to 12 s is usual.',
+        sentence: 'A suspected B only 11.9 s after receiving its heartbeat. A gap of up to 12 s is normal.',
       },
     ])
   })
