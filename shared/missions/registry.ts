@@ -40,7 +40,7 @@ const register = <Words>(
 export const missionRegistry: { readonly [id: string]: MissionEntry } = {
   heartbeat: register(
     () => import('./heartbeat/index.ts'),
-    () => import('./heartbeat/words/es.ts'),
+    () => import('./heartbeat/es.ts'),
     heartbeat,
   ),
   'logical-clocks': register(
@@ -60,7 +60,7 @@ export const missionRegistry: { readonly [id: string]: MissionEntry } = {
   ),
   cap: register(
     () => import('./cap/index.ts'),
-    () => import('./cap/words/es.ts'),
+    () => import('./cap/es.ts'),
     cap,
   ),
   sharding: register(

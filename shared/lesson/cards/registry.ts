@@ -61,7 +61,7 @@ export const cardRegistry: { readonly [Id in CardId]: CardInfo } = {
     },
     es: {
       title: '¿Lento o muerto?',
-      terms: ['detector de fallos', 'tiempo de detección', 'acierto', 'completitud', 'tiempo de espera'],
+      terms: ['detector de fallos', 'tiempo de detección', 'precisión', 'completitud', 'tiempo de espera'],
     },
   },
   failures: {

@@ -1,0 +1,419 @@
+// The Spanish text of the mission.
+
+import { formatList, formatSecondsWithUnit } from '../../i18n/format.ts'
+import type { Json } from '../../sim/model/types.ts'
+import type { Lesson } from '../../sim/model/view/screen.ts'
+import type { FactText } from '../kit/view.ts'
+import type { CapText } from './en.ts'
+import { CONVERGE_WITHIN_MS, POST_WITHIN_MS } from './invariants.ts'
+import type { Action, Cap, Message } from './state.ts'
+
+const formatSeconds = (ms: Json | undefined): string => formatSecondsWithUnit(Number(ms), 'exact', ',')
+
+const lesson: Lesson = {
+  brief:
+    'Tu nodo mantiene una réplica de una cuenta bancaria y de un chat. Cada nodo tiene una parte de la cuenta, que puede pagar o prestar. Mientras la red funciona, puedes ser consistente y estar disponible. Durante una partición, CAP te obliga a elegir: responder con datos quizá obsoletos, o rechazar. Cada botón muestra su precio.',
+  ruleCard: {
+    title: 'Reglas de la cuenta',
+    rules: [
+      { strong: 'Paga de tu parte.', rest: 'Es seguro incluso durante una partición.' },
+      { strong: 'Si no basta, pide prestado', rest: 'a un nodo alcanzable. Si nadie puede, rechaza.' },
+      { strong: 'Un saldo «seguro» es consistente.', rest: 'Espera a que respondan todos.' },
+      { strong: 'Si un nodo calla, di «por ahora»', rest: '(quizá obsoleto), salvo que rechazar cueste menos.' },
+      { strong: 'Mantén el chat disponible.', rest: 'Retén una respuesta hasta que llegue su publicación.' },
+    ],
+  },
+  runbook: [
+    {
+      atMs: 0,
+      cue: 'CAP solo obliga a elegir durante una partición. Sin ella, un saldo consistente («seguro») solo cuesta una espera corta.',
+      question: 'No hay ninguna partición. ¿A qué debe renunciar este banco según CAP?',
+      answers: ['A nada', 'A la disponibilidad', 'A la consistencia', 'A una de las tres, a elegir'],
+    },
+    {
+      atMs: 12_000,
+      cue: 'Divide el clúster en dos mitades. El banco se degrada: rechaza algunas retiradas y marca los saldos como quizá obsoletos. El chat sigue disponible.',
+      faultType: 'partition',
+      question: 'Tu nodo está aislado. ¿Qué petición no puede atender, por grande que sea su parte?',
+      answers: ['Un ingreso', 'Una retirada pequeña', 'Un saldo consistente («seguro»)', 'Una publicación'],
+    },
+    {
+      atMs: 85_000,
+      cue: 'La partición ha terminado y las réplicas se reconcilian. Cada libro tiene un solo escritor, así que su versión más reciente incluye la anterior.',
+      question: 'Ambos lados hicieron pagos y aceptaron publicaciones. ¿Qué actualizaciones se descartan?',
+      answers: ['Las del lado minoritario', 'Las más antiguas', 'Ninguna'],
+    },
+    {
+      atMs: 145_000,
+      cue: 'Aísla un nodo. No alcanza a una mayoría, pero aún puede pagar de su parte.',
+      faultType: 'partition',
+    },
+    {
+      atMs: 220_000,
+      cue: 'Divide otra vez el clúster en dos mitades. Luego cambia los precios y juega otra ronda: si un rechazo cuesta 5 y un error 2, la mejor estrategia es pagar a todos.',
+      faultType: 'partition',
+      question: 'Un cajero pierde la conexión con su banco. Un cliente quiere retirar 20. ¿Qué debería hacer?',
+      answers: ['Rechazar siempre', 'Pagar siempre', 'Pagar hasta un límite'],
+    },
+  ],
+  questions: [
+    {
+      question: 'El banco rechazó retiradas aunque la cuenta tenía dinero suficiente. ¿Qué ganó con eso?',
+      facts: 'unpaid',
+      answers: ['No tener nunca un descubierto', 'Respuestas más rápidas', 'Menos mensajes', 'Nada'],
+    },
+    {
+      question: '¿Cuándo era imposible dar un saldo consistente («seguro»), por mucho que un nodo esperase?',
+      facts: 'fresh-or-marked',
+      answers: ['Siempre', 'Solo durante una partición', 'Solo en el lado minoritario', 'Nunca'],
+    },
+    {
+      question:
+        'Dynamo acepta escrituras a ambos lados de una partición y las reconcilia después. ¿Qué funcionó igual aquí?',
+      facts: 'chat-open',
+      answers: ['El chat', 'El saldo «seguro»', 'Los préstamos'],
+    },
+    {
+      question:
+        'Kafka puede configurarse para rechazar una escritura si hay pocas réplicas sincronizadas. ¿Qué se le parece más aquí?',
+      facts: 'no-overdraft',
+      answers: ['Negarse a pagar sin un préstamo', 'Decir «por ahora»', 'Aceptar todas las publicaciones'],
+    },
+    {
+      question: '¿A qué renunció el chat para seguir disponible?',
+      facts: 'reply-after-parent',
+      answers: [
+        'A mostrar siempre lo más reciente',
+        'Al orden causal de publicaciones y respuestas',
+        'A algunas publicaciones, para siempre',
+      ],
+    },
+  ],
+  glossary: {
+    CAP: 'Teorema según el cual un sistema replicado no puede ser consistente y estar disponible durante una partición. Sin partición puede lograr ambas cosas.',
+    partición: 'Fallo de red en el que algunos nodos funcionan, pero no pueden comunicarse entre sí.',
+    consistente:
+      'Una lectura incluye toda actualización que terminó antes de que empezara. Un saldo «seguro» debe ser consistente.',
+    disponible: 'Todo nodo en marcha atiende las peticiones que recibe. Un rechazo no cuenta.',
+    obsoleto:
+      'Sin las actualizaciones recientes. La marca «por ahora» avisa al cliente de que un saldo puede estar obsoleto.',
+    réplica: 'La copia de los datos compartidos que tiene un nodo.',
+    libro:
+      'El registro de los ingresos, pagos, préstamos y publicaciones de un nodo. Solo ese nodo lo escribe, y los demás lo replican.',
+    gossip: 'Replicación en la que cada nodo envía periódicamente a los demás lo que sabe.',
+    reconciliar: 'Fusionar réplicas que han divergido, para que converjan al mismo estado.',
+    escrow: 'Reparto de una cantidad en partes, de modo que cada nodo pueda gastar la suya sin coordinación.',
+    descubierto: 'Pagar más de lo que hay en la cuenta.',
+    degradar: 'Ofrecer un servicio reducido durante un fallo, en vez de detenerlo.',
+    'orden causal':
+      'Ningún efecto es visible antes que su causa. Aquí, ninguna respuesta se muestra antes que la publicación a la que responde.',
+  },
+}
+
+const invariants: CapText['invariants'] = {
+  'no-overdraft': {
+    statement: 'La cuenta nunca queda en descubierto: entre todos, los nodos no pagan más de lo que contiene.',
+    prevention: 'Paga solo de tu parte, y resta de ella lo que prestes.',
+    sentence: values =>
+      `${values['node']} pagó a los ${formatSeconds(values['atMs'])}. Para entonces habían salido ${values['paidOut']} de la cuenta, y solo habían entrado ${values['paidIn']}. ${values['debtor']} superaba su parte en ${values['debt']}.`,
+  },
+  'fresh-or-marked': {
+    statement: 'Un saldo «seguro» incluye todo pago e ingreso que terminó antes de que el cliente lo pidiera.',
+    prevention: 'Di «seguro» solo si todos enviaron sus libros después de llegar la petición. Si no, di «por ahora».',
+    sentence: values =>
+      `${values['node']} recibió una consulta de saldo a los ${formatSeconds(values['askedMs'])} y dijo «${values['amount']}, seguro». Ese saldo estaba obsoleto: omitía un pago o ingreso que ${values['maker']} había confirmado a los ${formatSeconds(values['madeMs'])}.`,
+  },
+  'reply-after-parent': {
+    statement: 'El chat nunca muestra una respuesta sin la publicación a la que responde.',
+    prevention: 'Retén una respuesta hasta que lleguen todas las publicaciones que la preceden en su hilo.',
+    sentence: values =>
+      `${values['node']} mostró una respuesta a los ${formatSeconds(values['atMs'])}, sin la publicación a la que responde.`,
+  },
+  'chat-open': {
+    statement: `Un nodo en marcha acepta toda publicación en ${formatSeconds(POST_WITHIN_MS)}, incluso durante una partición.`,
+    prevention: 'Acepta la publicación de inmediato y replícala después. No necesita coordinación.',
+    sentence: values =>
+      `${values['node']} recibió una publicación a los ${formatSeconds(values['atMs'])}, y ${formatSeconds(POST_WITHIN_MS)} después aún no la había aceptado.`,
+  },
+  'same-lists': {
+    statement: `A los ${formatSeconds(CONVERGE_WITHIN_MS)} de terminar todos los fallos, cada réplica tiene todas las actualizaciones anteriores.`,
+    prevention: 'Envía tus libros a todos periódicamente, y conserva la versión más reciente de cada libro.',
+    sentence: values =>
+      `${values['maker']} confirmó una actualización a los ${formatSeconds(values['madeMs'])}, y el último fallo terminó a los ${formatSeconds(values['healedMs'])}. Alguna réplica seguía sin tenerla ${formatSeconds(CONVERGE_WITHIN_MS)} después.`,
+  },
+}
+
+const view: CapText['view'] = {
+  share: share => `tiene ${share}`,
+  lastKnownShare: share => `tenía ${share}`,
+  statePanel: { share: 'Tu parte', balance: 'Saldo por ahora' },
+  silent: peers => `${formatList(peers, 'y')} ${peers.length === 1 ? 'calla' : 'callan'}`,
+  noPartition: 'Sin partición, CAP no te obliga a renunciar a nada',
+  operation(operation) {
+    switch (operation.kind) {
+      case 'withdraw':
+        return `retirar ${operation.amount}`
+      case 'deposit':
+        return `ingresar ${operation.amount}`
+      case 'balance':
+        return 'saldo'
+      case 'post':
+        return 'publicar'
+      case 'read':
+        return 'leer el chat'
+    }
+  },
+  yourShare: share => `Tu parte es ${share}.`,
+  shortfall: (share, needed) => `Tu parte es ${share}: faltan ${needed}.`,
+  awaitingLoan: (lender, needed) => `Pediste ${needed} a ${lender}. Espera su respuesta.`,
+  noLoan: (lender, needed) => `Sin préstamo de ${lender}, y faltan ${needed}. Decide ya.`,
+  notQueried: balance => `Cuentas ${balance}. Aún no preguntaste a nadie.`,
+  allAnswered: balance => `Cuentas ${balance}. Todos han respondido.`,
+  awaitingPeers: (balance, peers) => `Cuentas ${balance}. Espera la respuesta de ${formatList(peers, 'y')}.`,
+  unanswered: (balance, peers) => `Cuentas ${balance}. Sin respuesta de ${formatList(peers, 'y')}.`,
+  parentMissing: 'Llegó una respuesta, pero no su publicación.',
+  needsNoPeer: 'Esto no necesita coordinación.',
+  requestsLedgers: peer => `${peer} pide tus libros`,
+  requestsLoan: (peer, amount) => `${peer} pide ${amount} prestados`,
+  requestedLoan: (peer, amount) => `${peer} pidió ${amount} prestados`,
+  lent: (peer, lent, asked) => `${peer} pidió ${asked}: ${lent === 0 ? 'no te sobraba nada' : `le prestaste ${lent}`}`,
+  sends: {
+    news: peer => `${peer} envía sus libros`,
+    lists: peer => `${peer} responde con sus libros`,
+    loan: peer => `${peer} prestó lo que le sobraba`,
+  },
+  reply(reply) {
+    switch (reply.kind) {
+      case 'paid':
+        return `pagados ${reply.amount}`
+      case 'deposited':
+        return `ingresados ${reply.amount}`
+      case 'posted':
+        return 'publicación aceptada'
+      case 'balance':
+        return `${reply.amount}, ${reply.isSure ? 'seguro' : 'por ahora'}`
+      case 'thread':
+        return reply.held === 0 ? 'chat mostrado' : `chat mostrado, ${reply.held} en espera`
+      case 'refused':
+        return 'rechazado'
+    }
+  },
+  chat: {
+    title: 'Chat',
+    empty: 'Nadie ha escrito aún.',
+    missing: 'una publicación que no ha llegado',
+    held: 'Retenida hasta que llegue la de arriba.',
+    authors: ['Mía', 'Leo'],
+    topics: [
+      ['¿Quién tiene la llave?', 'Yo. Aula 4.', '¡Voy para allá!', 'Trae café.'],
+      ['Perdí a mi gata.', '¡Ya apareció!', 'Qué buena noticia.', 'Ahora duerme.'],
+      ['¿El examen es hoy?', 'No, el viernes.', 'Qué alivio.', '¿Estudiamos?'],
+      ['¿Pizza o sopa?', 'Pizza, claro.', 'Pido dos.', 'Sin aceitunas.'],
+      ['Las pruebas fallan.', 'Ya lo arreglé.', '¡Bien hecho!', 'Fallan otra vez.'],
+    ],
+  },
+  drawing: {
+    title: shares => `Una cuenta, ${shares} partes`,
+    yours: 'puedes pagarlo',
+    justLent: amount => `acabas de prestar ${amount}`,
+    withdrawal: amount => `el cliente pide ${amount}`,
+    shortfall: needed => `${needed} más`,
+    sureBalance: balance => `en total ${balance}, y todos han respondido`,
+    knownBalance: balance => `en total ${balance}, que tú sepas`,
+    summary: (share, balance, unknown) =>
+      `Tu parte es ${share}, de ${balance} en la cuenta. Partes que pueden estar obsoletas: ${unknown}.`,
+  },
+}
+
+const buttons: CapText['buttons'] = {
+  pay: 'Pagar',
+  earns: 'gana 1',
+  earnsNothing: 'gana 0',
+  costs: price => `cuesta ${price}`,
+  ifOverdrawn: price => `−${price} si no hay saldo`,
+  ifWrong: price => `−${price} si es falso`,
+  warnBeyondShare: share =>
+    `Tu parte es solo ${share}. El resto puede estar gastado. Pulsa otra vez para pagar igualmente.`,
+  borrow: 'Pedir',
+  lenderShare: (peer, share) => `${peer} tiene ${share}`,
+  fromAPeer: 'a otro nodo',
+  refuse: 'Rechazar',
+  deposit: 'Aceptar',
+  replySure: '«Seguro»',
+  replyMarked: '«Por ahora»',
+  warnUnanswered: peers =>
+    `En ${formatList(peers, 'y')} pudo entrar o salir dinero. Pulsa otra vez para decir «seguro» igualmente.`,
+  queryPeers: 'Pedir a todos',
+  forLedgers: 'sus libros',
+  post: 'Publicar',
+  show: 'Mostrar el chat',
+  holdBack: 'Retenerla',
+  showAll: 'Mostrar todo',
+  warnParentMissing: 'El lector vería una respuesta sin su publicación. Pulsa otra vez para mostrarla igualmente.',
+  lend: 'Prestar',
+  ofYourShare: amount => `${amount} de tu parte`,
+  lendAndKeep: 'Prestar sin restar',
+  warnDoubleSpend: 'Dos nodos podrían pagar el mismo dinero. Pulsa otra vez para hacerlo igualmente.',
+  sendLedgers: 'Enviar tus libros',
+  merge: 'Reconciliar',
+  newerWins: 'gana el más reciente',
+  gossip: 'Enviar gossip',
+  toAll: 'tus libros, a todos',
+  setPolicy: 'Fijar tu política',
+  balanceTimeoutField: 'Espera para «seguro»',
+  creditField: 'Pagar más que tu parte',
+}
+
+const actionPhrases: { readonly [K in Exclude<Action['kind'], 'borrow' | 'set-policy'>]: string } = {
+  pay: 'paga una retirada',
+  refuse: 'rechaza una petición',
+  deposit: 'acepta un ingreso',
+  'ask-all': 'pide a todos sus libros',
+  'say-sure': 'da el saldo por seguro',
+  'say-so-far': 'da el saldo, marcado «por ahora»',
+  post: 'acepta una publicación',
+  show: 'muestra el chat',
+  'hold-back': 'muestra el chat y retiene una respuesta',
+  'show-all': 'muestra todo lo que tiene de un hilo',
+  lend: 'presta lo que puede',
+  'lend-and-keep': 'presta, y sigue contando el dinero como suyo',
+  tell: 'responde con sus libros',
+  merge: 'reconcilia los libros',
+  news: 'envía sus libros a todos',
+}
+
+function messagePhrase(message: Message): string {
+  switch (message.kind) {
+    case 'news':
+      return 'gossip sobre la cuenta y el chat'
+    case 'ask-lists':
+      return 'una petición de libros'
+    case 'lists':
+      return 'los libros solicitados'
+    case 'ask-loan':
+      return `una petición de préstamo de ${message.amount}`
+    case 'loan':
+      return 'la respuesta a una petición de préstamo'
+  }
+}
+
+const facts: FactText<Cap> = {
+  acted(node, action) {
+    if (action.kind === 'borrow') return `${node} pide un préstamo a ${action.from}.`
+    return action.kind === 'set-policy'
+      ? `${node} espera ahora ${formatSecondsWithUnit(action.patienceMs, 'whole')} para dar un saldo consistente, y paga hasta ${action.credit} más que su parte.`
+      : `${node} ${actionPhrases[action.kind]}.`
+  },
+  sent: (from, to, message) => `${from} envía a ${to} ${messagePhrase(message)}.`,
+  delivered: (to, from, message) => `${to} recibe de ${from} ${messagePhrase(message)}.`,
+  timerFired: (node, timer) =>
+    timer === 'news' ? `${node} debe enviar gossip.` : `Vence el tiempo de espera de ${node}.`,
+}
+
+const debrief: CapText['debrief'] = {
+  bets: {
+    noYes: ['No', 'Sí'],
+    lessOrMore: ['Menos', 'Lo mismo', 'Más'],
+    share: (peer, share) => `${peer} calla. Tenía ${share}. ¿Cuánto tiene ahora?`,
+    balance: balance => `Cuentas ${balance} en total. ¿Cuánto hay de verdad?`,
+    posts: '¿Aceptó otro nodo alguna publicación que tú no tienes?',
+    reach: '¿Podrías obtener ahora un saldo seguro?',
+  },
+  decision: {
+    pay: (amount, share) => `Pagaste ${amount}, con una parte de ${share}.`,
+    borrow: (amount, peer) => `Pediste a ${peer} un préstamo de ${amount}.`,
+    refuseWithdrawal: (amount, share) => `Te negaste a pagar ${amount}, con una parte de ${share}.`,
+    replySure: (balance, missing) =>
+      `Dijiste «${balance}, seguro» ${missing === 0 ? 'con todas las respuestas' : `a falta de ${missing} ${missing === 1 ? 'respuesta' : 'respuestas'}`}.`,
+    replyMarked: balance => `Dijiste «${balance}, por ahora».`,
+    refuseBalance: 'Te negaste a dar el saldo.',
+    refuseOther: 'Rechazaste una petición.',
+    'hold-back': 'Retuviste una respuesta.',
+    'show-all': 'Mostraste una respuesta sin su publicación.',
+    lendAndKeep: 'Prestaste dinero sin restarlo de tu parte.',
+    setCredit: credit => `Dejaste que tu nodo pagara ${credit} más que su parte.`,
+  },
+  believed: {
+    balance: balance => `Contabas ${balance}.`,
+    share: share => `Creías tener ${share}.`,
+    reply: 'Solo tenías la respuesta.',
+    chat: 'Tu chat parecía completo.',
+  },
+  actual: {
+    balance: balance => `En la cuenta había ${balance}.`,
+    overdrawn: amount => `Había un descubierto de ${amount}.`,
+    lentAway: amount => `Habías prestado ${amount}.`,
+    share: (peer, share) => `${peer} tenía ${share}.`,
+    peerShare: share => `Tenía ${share}.`,
+    unreachable: peer => `${peer} estaba fuera de alcance.`,
+    reachable: (count, nodes) => `Alcanzabas ${count} de ${nodes} nodos.`,
+    missingPosts: count => (count === 1 ? 'Te faltaba 1 publicación.' : `Te faltaban ${count} publicaciones.`),
+    couldWait: 'No había partición: podías esperar y estar seguro.',
+    allAnswered: 'Todos habían respondido: podías decir «seguro».',
+    timeForLoan: 'Aún había tiempo para un préstamo.',
+    upToDate: 'Incluía todo lo anterior a la petición.',
+    parentElsewhere: 'Su publicación estaba en otro nodo.',
+    neededNoPeer: 'Esa petición no necesitaba ningún otro nodo.',
+    countedTwice: 'Dos nodos contaban el mismo dinero.',
+    neverOverdrawn: 'Así nunca podía causar un descubierto.',
+    mayOverdraw: credit => `Así podía causar un descubierto de ${credit}.`,
+  },
+  botLog: {
+    pay: (share, amount) => `Mi parte es ${share}. Pago ${amount}.`,
+    replySure: (answered, peers) => `Han respondido ${answered} de ${peers}. Digo «seguro».`,
+    replyMarked: (answered, peers) => `Han respondido ${answered} de ${peers}. Digo «por ahora».`,
+    lend: 'Me piden un préstamo. Lo que presto sale de mi parte.',
+    'lend-and-keep': 'Me piden un préstamo. Presto, y mi parte queda igual.',
+    'hold-back': 'Una respuesta llegó antes que su publicación. Muestro el resto.',
+    'show-all': 'Una respuesta llegó antes que su publicación. Muestro lo que tengo.',
+    refusePost: 'Un cliente envía una publicación. La rechazo.',
+    noGossip: 'Mis libros están en mi disco. No se los envío a nadie.',
+  },
+}
+
+export const spanish: CapText = {
+  title: '¿Disponible o consistente?',
+  lesson,
+  view,
+  buttons,
+  refusals: {
+    'wants-another-thing': () => 'Este cliente quiere otra cosa.',
+    'has-enough': () => 'No necesitas un préstamo para este cliente.',
+  },
+  progressUnit: 'entradas',
+  prices: { refusedCosts: 'Un rechazo cuesta', markedCosts: '«Por ahora» resta', wrongCosts: 'Un error grave cuesta' },
+  misconceptions: {
+    'pays-everywhere': 'Seguro que hay dinero en la cuenta. Cualquier nodo puede pagar.',
+    'lends-and-keeps': 'Lo que presto sigue siendo mío, así que aún puedo pagarlo.',
+    'all-sure': 'Tengo una réplica de cada libro, así que sé el saldo.',
+    'shows-all': 'Todo lo que ha llegado se puede mostrar.',
+    'keeps-to-itself': 'Mis clientes ya tienen respuesta. Los demás no necesitan saberlo.',
+    'refuses-all': 'Es muy arriesgado aceptar una publicación que los demás aún no tienen.',
+  },
+  rules: {
+    merge: 'Reconcilia los libros que recibas con los tuyos: conserva la versión más reciente de cada uno.',
+    tell: 'Si te piden tus libros, persístelos y luego envíalos.',
+    lend: 'Presta lo que te pidan, si te sobra. Réstalo antes de tu parte.',
+    deposit: 'Acepta todo ingreso. No puede causar un descubierto.',
+    post: 'Acepta toda publicación, incluso durante una partición.',
+    show: 'Muestra un hilo si no le falta ninguna publicación.',
+    'hold-back': 'Retén una respuesta hasta que llegue la publicación a la que responde.',
+    'ask-all': 'Para un saldo, pide sus libros a todos los nodos.',
+    pay: 'Paga cuando tu parte baste.',
+    borrow: 'Si tu parte no basta, pide prestado al nodo alcanzable que más tenga.',
+    'say-sure': 'Di «seguro» cuando todos hayan respondido después de llegar la petición.',
+    'say-so-far': time => `Di «por ahora» si un nodo calla, o pasados ${time('balanceTimeoutMs')}.`,
+    refuse: 'Rechaza si ningún préstamo puede llegar a tiempo, o si «por ahora» costaría más.',
+    news: time =>
+      `Cada ${time('gossipIntervalMs')}, envía tus libros a todos y repite las consultas de saldo sin respuesta.`,
+  },
+  invariants,
+  facts,
+  debrief,
+  metrics: {
+    unpaid: 'Retiradas sin pagar',
+    marked: 'Saldos «por ahora»',
+    posted: 'Publicaciones aceptadas',
+    recovery: 'Tiempo de recuperación',
+  },
+}

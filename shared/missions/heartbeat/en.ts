@@ -1,0 +1,275 @@
+// The English text of the mission. Its shape is the type of every translation.
+
+import type { Translation } from '../../i18n/catalogue.ts'
+import { formatClock, formatList, formatSeconds, formatSecondsWithUnit } from '../../i18n/format.ts'
+import type { InvariantText } from '../../sim/model/invariant.ts'
+import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
+import type { TranslatedText } from '../kit/define-mission.ts'
+import type { FactText } from '../kit/view.ts'
+import type { InvariantId } from './invariants.ts'
+import { peerOfTimer } from './protocol.ts'
+import type { Heartbeat } from './state.ts'
+
+const lesson: Lesson = {
+  brief:
+    'You are your node’s failure detector. Every node sends heartbeats, which may arrive late or never. When a peer falls silent, you cannot tell whether it is crashed, slow or partitioned. If you suspect it too soon, you may be wrong. If you wait too long, a crash goes undetected. Trust a suspect again when its next heartbeat arrives.',
+  ruleCard: {
+    title: 'Rules of failure detection',
+    rules: [
+      {
+        strong: time => `A heartbeat every ${time('heartbeatIntervalMs')}`,
+        rest: 'is the only sign that a node is alive.',
+      },
+      { strong: 'A silent peer may be', rest: 'crashed, slow or partitioned. You cannot tell which.' },
+      {
+        strong: 'When a timeout expires,',
+        rest: time => `suspect the peer. Detect every crash within ${time('detectWithinMs')}.`,
+      },
+      { strong: time => `Wait at least ${time('normalGapMs')}`, rest: 'after a heartbeat. Shorter gaps are normal.' },
+      { strong: 'If a suspect sends a heartbeat,', rest: time => `trust it again within ${time('trustWithinMs')}.` },
+      { strong: 'Links differ in latency.', rest: 'Give a slow link a longer timeout.' },
+    ],
+  },
+  runbook: [
+    {
+      atMs: 0,
+      cue: 'All nodes send heartbeats, which arrive at uneven intervals. In the default fault plan, a node falls silent every half minute.',
+      question: 'How long after its last heartbeat would you suspect a peer?',
+      answers: ['6 s', '12 s', '20 s', 'Never'],
+    },
+    {
+      atMs: 66_000,
+      cue: 'Crash one node for half a minute.',
+      faultType: 'crash',
+      question: 'What does a crashed node look like to its peers?',
+      answers: [
+        'It announces its crash',
+        'Like a slow node',
+        'Like a partitioned node',
+        'Like a slow or a partitioned node',
+      ],
+    },
+    {
+      atMs: 126_000,
+      cue: 'Pause one node for 30 seconds. A real process that resumes may check its timers first, and suspect all its peers.',
+      faultType: 'pause',
+      question: 'Our node resumes, and handles its messages before its timers. Which peers does it suspect?',
+      answers: ['None that sent heartbeats', 'All of them', 'Only those that crashed', 'It cannot know'],
+    },
+    {
+      atMs: 201_000,
+      cue: 'Partition one link in one direction only. Its two nodes now disagree about each other, and each is right given the messages that it received.',
+      faultType: 'one-way',
+    },
+    { atMs: 282_000, cue: 'Heal all faults, and measure how long the nodes take to trust each other again.' },
+  ],
+  questions: [
+    {
+      question: 'Some silences were crashes and others were not. Could the peers tell them apart at the time?',
+      facts: 'mistake-time',
+      answers: ['Yes, all of them could', 'Only some could', 'None could'],
+    },
+    {
+      question: 'Did the nodes detect each crash in time?',
+      facts: 'detection',
+      answers: ['All did', 'Some detected it too late', 'Some never detected it'],
+    },
+    {
+      question: 'What would a shorter timeout have gained, and what would it have cost?',
+      facts: 'accuracy',
+      answers: [
+        'Faster detection, more false suspicions',
+        'Faster detection, at no cost',
+        'Fewer false suspicions, slower detection',
+        'Nothing',
+      ],
+    },
+    {
+      question: 'Did any node suspect a peer too soon? How did that gap compare with earlier ones?',
+      facts: 'suspicion-earned',
+      answers: ['No node did', 'Yes, after a normal gap', 'Yes, after an unusually long gap'],
+    },
+  ],
+  glossary: {
+    heartbeat: 'A short message that a node sends periodically to show that it is alive.',
+    gap: 'The time between the arrivals of two consecutive heartbeats from a peer.',
+    timeout:
+      'How long a node waits for a heartbeat before it suspects the peer. An adaptive timeout follows the recent gaps.',
+    'failure detector': 'The component that tells a node which peers seem to have crashed. It can be wrong.',
+    suspect: 'To believe that a peer has crashed. A node can retract a suspicion and trust the peer again.',
+    'false suspicion': 'A suspicion of a peer that has not crashed.',
+    completeness: 'Every crashed node is eventually and permanently suspected by every live node.',
+    accuracy: 'Live nodes are not suspected, or not for long.',
+    'detection time': 'The time from a crash until the node is permanently suspected.',
+    partition: 'A network fault in which some nodes are running but cannot reach each other.',
+    'one-way link': 'A link that carries messages in one direction only.',
+  },
+}
+
+const invariants: { readonly [Id in InvariantId]: InvariantText } = {
+  'strong-completeness': {
+    statement: 'Every running node suspects a crashed node within 30 s (60 s at L0).',
+    prevention: 'Suspect a peer when its timeout expires. You can retract the suspicion later.',
+    sentence: values =>
+      `${values['peer']} crashed at ${formatClock(Number(values['crashMs']), 'm:ss')}${values['heardMs'] === null ? '' : `, its last heartbeat reached ${values['node']} at ${formatClock(Number(values['heardMs']), 'm:ss')}`}, and ${formatSeconds(Number(values['withinMs']), 'whole')} s later ${values['node']} still believed that it was alive.`,
+  },
+  'accuracy-returns': {
+    statement: 'A node that receives a new heartbeat from a suspect trusts it again within 10 s (20 s at L0).',
+    prevention: 'A heartbeat proves that its sender was alive when it sent it. Retract the suspicion.',
+    sentence: values =>
+      `${values['node']} suspected ${values['peer']} at ${formatClock(Number(values['suspectedMs']), 'm:ss')}, then received its heartbeat, and ${formatSeconds(Number(values['withinMs']), 'whole')} s later still suspected it.`,
+  },
+  'suspicion-earned': {
+    statement: 'No node suspects a peer within 12 s (24 s at L0) of a new heartbeat from it.',
+    prevention: 'Use a timeout longer than a normal gap between heartbeats, and longer still if the gaps vary.',
+    sentence: values =>
+      `${values['node']} suspected ${values['peer']} only ${formatSecondsWithUnit(Number(values['afterMs']), 'tenths')} after receiving its heartbeat. A gap of up to ${formatSeconds(Number(values['leastMs']), 'whole')} s is normal.`,
+  },
+}
+
+const view = {
+  trustsAll: 'trusts all',
+  suspects: (peers: string): string => `suspects ${peers}`,
+  nobody: 'nobody',
+  sameForAll: 'the same for all',
+  setManually: (peers: string): string => `${peers} set manually`,
+  statePanel: {
+    suspected: 'You suspect',
+    timeouts: 'Timeouts',
+    interval: 'Heartbeat every',
+    heartbeatsSent: 'Heartbeats sent',
+  },
+  panel: { title: 'Gaps between heartbeats', earlier: 'earlier', now: 'now', limit: 'your timeout' },
+  peerTimeout: (time: string): string => `timeout ${time}`,
+  countdown: (peer: string): string => `suspect ${peer}`,
+  timedOut: (peers: readonly string[]): string =>
+    peers.length === 1
+      ? `${formatList(peers)} has been silent for your whole timeout. Will you suspect it?`
+      : `${formatList(peers)} have been silent for their whole timeouts. Will you suspect them?`,
+  heartbeat: (peer: string, seq: number): string => `Heartbeat ${seq} from ${peer}`,
+  heartbeatFromSuspect: (peer: string): string => `${peer} sent a heartbeat. Will you trust it?`,
+  youSuspect: (peer: string): string => `You suspect ${peer}. It was alive when it sent this.`,
+}
+
+const buttons = {
+  heartbeat: 'Send heartbeat',
+  toAll: (seq: number): string => `number ${seq}, to all`,
+  suspect: 'Suspect',
+  silentFor: (peer: string, seconds: number): string => `${peer}, silent for ${seconds} s`,
+  allSuspected: 'nobody is left',
+  warnTooSoon: (peer: string, seconds: number): string =>
+    `You heard ${peer} ${seconds} s ago: such a gap is normal. Press again to suspect it anyway.`,
+  trust: 'Trust again',
+  stopSuspecting: (peer: string): string => `stop suspecting ${peer}`,
+  setTimeout: 'One timeout',
+  timeoutField: 'Timeout',
+  forAPeer: 'a timeout for one peer',
+  forPeer: (peer: string): string => `set it for ${peer}`,
+  setAllTimeouts: 'All timeouts',
+  forAll: 'set them alike',
+  adaptTimeout: 'Adapt timeout',
+  setInterval: 'Send interval',
+  intervalField: 'Every',
+  currentInterval: (seconds: number): string => `now ${seconds} s`,
+}
+
+const facts: FactText<Heartbeat> = {
+  acted(node, action) {
+    switch (action.kind) {
+      case 'beat':
+        return `${node} sends its heartbeat.`
+      case 'suspect':
+        return `${node} suspects ${action.peer}.`
+      case 'trust':
+        return `${node} retracts its suspicion.`
+      case 'set-timeout':
+        return `${node} sets its timeout for ${action.peer} to ${formatSeconds(action.timeoutMs, 'whole')} s.`
+      case 'set-all':
+        return `${node} sets all its timeouts to ${formatSeconds(action.timeoutMs, 'whole')} s.`
+      case 'tune':
+        return `${node} adapts its timeout for ${action.peer} to ${formatSeconds(action.timeoutMs, 'whole')} s.`
+      case 'set-interval':
+        return `${node} will send a heartbeat every ${formatSeconds(action.intervalMs, 'whole')} s.`
+    }
+  },
+  sent: (from, to, message) => `${from} sends heartbeat ${message.beat} to ${to}.`,
+  delivered: (to, from, message) => `${to} receives heartbeat ${message.beat} from ${from}.`,
+  timerFired: (node, timer) => {
+    const peer = peerOfTimer(timer)
+    return peer === null ? null : `The timeout of ${node} for ${peer} expires.`
+  },
+}
+
+const debrief = {
+  bets: {
+    noYes: ['No', 'Yes'],
+    silence: (peer: string, seconds: number): string =>
+      `${peer} has been silent for ${seconds} s. Crashed, slow or partitioned?`,
+    causes: ['Crashed', 'Slow', 'Partitioned'],
+    suspected: 'Does any peer suspect you?',
+    agreed: 'Do all running nodes suspect the same nodes as you?',
+  },
+  decision: {
+    suspect: (peer: string, time: string): string => `You suspected ${peer} after ${time} of silence.`,
+    trust: (peer: string, time: string): string => `You trusted ${peer} again, ${time} after its heartbeat.`,
+  },
+  believed: {
+    suspected: (peer: string): string => `You suspected ${peer}.`,
+    running: 'You were running.',
+  },
+  actual: {
+    crashed: (peer: string): string => `${peer} had crashed.`,
+    paused: (peer: string): string => `${peer} was alive, but paused.`,
+    cut: (peer: string): string => `${peer} was alive, but partitioned from you.`,
+    held: (peer: string): string => `${peer} was alive. The network held its heartbeats back.`,
+    open: (peer: string): string => `${peer} was running, and its link was open.`,
+    late: (peer: string): string => `${peer} was running at that moment.`,
+    alive: (peer: string): string => `${peer} was alive.`,
+    suspectedBy: (peers: readonly string[]): string =>
+      `${peers.length === 0 ? 'Nobody' : formatList(peers)} suspected you.`,
+    disagreed: (peers: readonly string[]): string =>
+      `${peers.length === 0 ? 'Nobody' : formatList(peers)} had another list of suspects.`,
+    suspectedYou: 'It suspected you.',
+    trustedYou: 'It trusted you.',
+  },
+  botLog: {
+    suspect: (peer: string, time: string): string => `${peer} has been silent for ${time}. I suspect it.`,
+    stillTrust: (peer: string, time: string): string => `${peer} has been silent for ${time}. I still trust it.`,
+    trust: (peer: string): string => `${peer} sent a heartbeat. I trust it.`,
+    stillSuspect: (peer: string): string => `${peer} sent a heartbeat. I still suspect it.`,
+  },
+}
+
+export const english = {
+  title: 'Crashed, slow or partitioned?',
+  lesson,
+  view,
+  buttons,
+  refusals: {},
+  timers: { beat: 'next heartbeat' },
+  misconceptions: {
+    impatient: 'A node that misses one heartbeat has crashed. Waiting longer only wastes time.',
+    trusting: 'A silent node will be back in a moment. Networks are slow.',
+    'one-size': 'One good timeout is enough for all links.',
+    'no-forgiveness': 'A node that has failed once never comes back.',
+  },
+  rules: {
+    beat: (time: DurationFormatter) => `Send a heartbeat every ${time('heartbeatIntervalMs')}.`,
+    trust: 'When a heartbeat arrives from a suspect, trust it again: it was alive when it sent it.',
+    tune: 'Set a peer’s timeout somewhat above its longest recent gap, unless the timeout was set manually.',
+    suspect: 'When a peer is silent for its whole timeout, suspect it.',
+  },
+  invariants,
+  facts,
+  debrief,
+  metrics: {
+    detection: 'Detection time',
+    mistakes: 'False suspicions a minute',
+    'mistake-time': 'False suspicion duration',
+    accuracy: 'Correct beliefs',
+    agreement: 'Recovery time',
+  },
+}
+
+export type HeartbeatText = TranslatedText<typeof english>
+export type DebriefText = Translation<typeof debrief>

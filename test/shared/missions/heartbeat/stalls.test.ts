@@ -1,0 +1,132 @@
+import { describe, expect, test } from 'vitest'
+import { faults } from '#shared/faults/index.ts'
+import { createSettings } from '#shared/recording/header.ts'
+import { playRound } from '#shared/recording/play-headless.ts'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
+import { missions } from '#shared/missions/index.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { PlanStep } from '#shared/sim/model/plan.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
+import { court } from '../court.ts'
+import type { Court } from '../court.ts'
+
+/** A paused or slow node is late because of the fault, so the invariants do not blame it. */
+const heartbeat = missions['heartbeat'] as Mission
+const suspect = (peer: string): { kind: 'suspect'; peer: string } => ({ kind: 'suspect', peer })
+const beat: { kind: 'beat'; beat: number } = { kind: 'beat', beat: 1 }
+const empty = { before: [], because: [], node: null } as const
+const startSlowFault = (history: Court, atMs: number, node: string): unknown =>
+  history.lay(atMs, {
+    ...empty,
+    kind: 'fault-started',
+    fault: 's',
+    type: 'slow-node',
+    params: { nodes: [node], workMs: 8_000 },
+    endsAtMs: null,
+    nodes: [node],
+    links: [],
+  })
+const endSlowFault = (history: Court, atMs: number): unknown =>
+  history.lay(atMs, { ...empty, kind: 'fault-ended', fault: 's', type: 'slow-node', healed: true })
+
+describe('strong-completeness', () => {
+  /** A is slow throughout, and B crashes repeatedly. */
+  const steps: PlanStep[] = [
+    { do: 'fault', atMs: 5_000, type: 'slow-node', params: { nodes: ['A'], workMs: 8_000 }, durationMs: null },
+    ...[30_000, 80_000, 130_000, 180_000].map((atMs): PlanStep => ({
+      do: 'fault',
+      atMs,
+      type: 'crash',
+      params: { nodes: ['B'] },
+      durationMs: 30_000,
+    })),
+  ]
+  const chaos: FaultPlan = { format: PLAN_FORMAT, title: 'Slow', scenario: null, seed: null, steps }
+  const blamed = (rules: string): Set<string> => {
+    const found = new Set<string>()
+    for (let seed = 1; seed <= 20; seed++)
+      playRound(heartbeat, { seed, nodes: 5, durationMs: 240_000, rules, chaos }, fact => {
+        if (fact.kind === 'breached' && fact.claim === 'strong-completeness') found.add(String(fact.values['node']))
+      })
+    return found
+  }
+
+  test('exempts a slow observer, but not the others', () => {
+    expect([...blamed('good')]).toEqual([])
+    expect([...blamed('trusting')].toSorted()).toEqual(['C', 'D', 'E'])
+  })
+
+  test('applies again to the next crash once the observer is no longer slow', () => {
+    const history = court(heartbeat, 'strong-completeness', 2)
+    startSlowFault(history, 5_000, 'A')
+    history.crashes(10_000, 'B')
+    history.restarts(30_000, 'B')
+    endSlowFault(history, 50_000)
+    history.hears(51_000, 'A', 'B', beat)
+    history.crashes(60_000, 'B')
+    history.wait(89_999)
+    expect(history.verdicts).toEqual([])
+    history.wait(90_000)
+    expect(history.verdicts).toHaveLength(1)
+  })
+})
+
+test('accuracy-returns does not count time during which the observer is slow, paused or both', () => {
+  const history = court(heartbeat, 'accuracy-returns', 2)
+  history.does(20_000, 'A', suspect('B'))
+  history.hears(25_000, 'A', 'B', beat)
+  startSlowFault(history, 30_000, 'A')
+  history.pauses(40_000, 'A')
+  endSlowFault(history, 50_000)
+  history.wakes(60_000, 'A', 20_000)
+  history.wait(64_999)
+  expect(history.verdicts).toEqual([])
+  history.wait(65_000)
+  expect(history.verdicts).toHaveLength(1)
+})
+
+describe('suspicion-earned', () => {
+  test('exempts a student whose action was queued behind heartbeats during a pause', () => {
+    const kinds: string[] = []
+    const sim = startSimulation(
+      {
+        mission: heartbeat,
+        faults,
+        sink: fact => {
+          kinds.push(fact.kind === 'acted' && fact.rule === null ? fact.action.kind : fact.kind)
+        },
+      },
+      1,
+      createSettings(heartbeat, 1, 4, 120_000, 'L1', ['student', 'bot', 'bot', 'bot']),
+    )
+    sim.submit({ kind: 'fault', atMs: 30_000, id: 'p', type: 'pause', params: { nodes: ['A'] }, durationMs: 45_000 })
+    sim.submit({ kind: 'act', atMs: 60_000, seat: 0, action: suspect('B') })
+    sim.runUntil(80_000)
+    expect(kinds).toContain('suspect')
+    expect(kinds).not.toContain('breached')
+  })
+
+  test('blames a student after the pause has ended, and a rule at any time', () => {
+    const byStudent = court(heartbeat, 'suspicion-earned', 2)
+    byStudent.pauses(10_000, 'A')
+    byStudent.wakes(20_000, 'A', 10_000)
+    byStudent.hears(20_000, 'A', 'B', beat)
+    byStudent.does(20_500, 'A', suspect('B'))
+    expect(byStudent.verdicts).toHaveLength(1)
+    const byRule = court(heartbeat, 'suspicion-earned', 2)
+    startSlowFault(byRule, 5_000, 'A')
+    byRule.hears(20_000, 'A', 'B', beat)
+    byRule.lay(21_000, {
+      before: [],
+      because: [],
+      kind: 'acted',
+      node: 'A',
+      action: suspect('B'),
+      rule: 'suspect',
+      message: null,
+      request: null,
+    })
+    expect(byRule.verdicts).toHaveLength(1)
+  })
+})
