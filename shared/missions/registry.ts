@@ -50,7 +50,7 @@ export const missionRegistry: { readonly [id: string]: MissionEntry } = {
   ),
   'quorum-store': register(
     () => import('./quorum-store/index.ts'),
-    () => import('./quorum-store/words/es.ts'),
+    () => import('./quorum-store/es.ts'),
     quorumStore,
   ),
   election: register(

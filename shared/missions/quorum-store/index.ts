@@ -1,168 +1,109 @@
-import { factsIn } from '../tell-facts.ts'
-import { wordedIn } from '../worded.ts'
-import type { Mission } from '../../sim/model/mission.ts'
-import type { NodeEvent } from '../../sim/model/types.ts'
-import { actionsIn } from './actions.ts'
-import { chaos, chaosLimits } from './chaos.ts'
-import { invariants, history } from './claims/index.ts'
-import { metrics } from './figures.ts'
-import { misconceptions } from './misconceptions.ts'
-import { levels, rules } from './rules.ts'
-import {
-  firstReady,
-  majorityOf,
-  next,
-  quorumOf,
-  state,
-  timingOf,
-  timings,
-  under,
-  underOf,
-  versionsOf,
-} from './state.ts'
-import type { Next } from './state.ts'
-import { keysOf } from './types.ts'
-import type { Action, QuorumStore, Self } from './types.ts'
-import { tellingIn } from './view.ts'
-import { english } from './words/en.ts'
-import type { QuorumWords } from './words/en.ts'
-import { isByHand } from '../by-hand.ts'
-import { usualPace } from '../usual/pace.ts'
-import { betsIn } from './bets.ts'
-import { botLogIn } from './diary.ts'
-import { debriefIn } from './hindsight.ts'
+// The mission `quorum-store`: replicated registers with read and write quorums. Start reading at protocol.ts.
 
-/**
- * How many copies are enough? Registers on replicas with read and write quorums (Gifford, 1979; Attiya, Bar-Noy and
- * Dolev, 1995).
- */
-const base: Omit<
-  Mission<QuorumStore>,
-  | 'title'
-  | 'lesson'
-  | 'actions'
-  | 'refusals'
-  | 'view'
-  | 'describeMessage'
-  | 'describeRequest'
-  | 'describeReply'
-  | 'badge'
-> = {
-  id: 'quorum-store',
-  version: 7,
-  nodes: { min: 3, defaultCount: 5, max: 7 },
-  timings,
-  ...usualPace,
-  initialState: state,
-  messages: {
-    query: { glyph: 'Q', family: 'ask', name: 'QUERY', subject: message => message.op },
-    value: {
-      glyph: 'V',
-      family: 'answer',
-      name: 'VALUE',
-      subject: message => message.op,
-      isHollow: message => message.copy.value === null,
-    },
-    store: { glyph: 'S', family: 'order', name: 'STORE', subject: message => message.op },
-    stored: { glyph: 'K', family: 'answer', name: 'STORED', subject: message => message.op },
-  },
-  onDelivery(self, from) {
-    self.memory.heardAtMs[from] = self.clockMs
-  },
-  timers(self) {
-    const due = under(self).map(({ one }) => one.sentAtMs + timingOf(self))
-    return { repeat: due.length === 0 ? null : Math.min(...due) }
-  },
-  rules,
-  levels,
-  misconceptions,
-  workload: {
-    clientCount: (nodes, level) => Math.max(2, nodes - (isByHand(level) ? 2 : 1)),
-    thinkTimeMs: level => (isByHand(level) ? [10_000, 18_000] : [8_000, 14_000]),
-    deadlineMs: 40_000,
-    operation(client, n, rng, _carried, round) {
-      // One key is asked for three times as often: operations must meet to go wrong.
-      const key = keysOf({ timings: round })[rng.between('key', `${client} ${n}`, 0, 3) === 0 ? 1 : 0]
-      const quorum = quorumOf({ timings: round })
-      // No two writes of a round write the same value.
-      return rng.between('write', `${client} ${n}`, 0, 1) === 0
-        ? { kind: 'read', key, ...quorum }
-        : { kind: 'write', key, value: `${client + 1}${String(n).padStart(2, '0')}`, ...quorum }
-    },
+import type { Mission } from '../../sim/model/mission.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
+import { FAULT_LIMITS_WITH_CLOCKS, handlesMessagesManually } from '../kit/defaults.ts'
+import { defineMission } from '../kit/define-mission.ts'
+import type { WorkloadDefinition } from '../kit/define-mission.ts'
+import { createButtons } from './buttons.ts'
+import { createDebrief } from './debrief.ts'
+import { english } from './en.ts'
+import type { QuorumStoreText } from './en.ts'
+import { history, invariants } from './invariants.ts'
+import { metrics } from './metrics.ts'
+import { protocol } from './protocol.ts'
+import { currentEpoch, keysInEpoch, quorumSizes, timings } from './state.ts'
+import type { QuorumStore } from './state.ts'
+import { createView } from './view.ts'
+
+const workload: WorkloadDefinition<QuorumStore> = {
+  clientCount: (nodes, level) => Math.max(2, nodes - (handlesMessagesManually(level) ? 2 : 1)),
+  thinkTimeMs: level => (handlesMessagesManually(level) ? [10_000, 18_000] : [8_000, 14_000]),
+  deadlineMs: 40_000,
+  operation(client, n, rng, _session, parameters) {
+    // Most operations use the same key, because mistakes show only when operations conflict.
+    const [hotKey, coldKey] = keysInEpoch(currentEpoch(parameters))
+    const key = rng.between('key', `${client} ${n}`, 0, 3) === 0 ? coldKey : hotKey
+    const sizes = quorumSizes(parameters)
+    // Every write of a round has a different value, so the result of a read identifies its write.
+    return rng.between('write', `${client} ${n}`, 0, 1) === 0
+      ? { kind: 'read', key, ...sizes }
+      : { kind: 'write', key, value: `${client + 1}${String(n).padStart(2, '0')}`, ...sizes }
   },
   history,
   outcome: reply => (reply.kind !== 'failed' ? 'served' : reply.sure ? 'refused' : 'unknown'),
-  isSafeWith: cluster => quorumOf(cluster).read + quorumOf(cluster).write > cluster.nodes.length,
-  pay: { wrongCosts: 100 },
-  invariants,
-  metrics,
-  allowsClockFaults: true,
-  faultPlan: chaos,
-  randomFaultLimits: chaosLimits,
-  allows,
 }
 
-/** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function quorumStoreIn(words: QuorumWords): Mission<QuorumStore> {
-  return {
-    ...base,
-    ...wordedIn(base, words),
-    title: words.title,
-    lesson: words.lesson,
-    actions: actionsIn(words.keys),
-    refusals: words.refusals,
-    parameters: {
-      read: { label: words.keys.read, min: 1, max: nodes => nodes, defaultValue: majorityOf },
-      write: { label: words.keys.write, min: 1, max: nodes => nodes, defaultValue: majorityOf },
+/**
+ * One clock jumps ahead, the cluster is partitioned in two, one node's messages are delayed, all nodes lose power, and
+ * finally one node is isolated.
+ */
+const plan: readonly MissionStep[] = [
+  {
+    do: 'fault',
+    atMs: 10_000,
+    jitterMs: 8_000,
+    type: 'clock-bump',
+    params: { nodes: ['any'], byMs: 15_000 },
+    durationMs: 10_000,
+  },
+  { do: 'fault', atMs: 55_000, jitterMs: 10_000, type: 'partition', params: { side: ['half'] }, durationMs: 40_000 },
+  {
+    do: 'fault',
+    atMs: 120_000,
+    jitterMs: 10_000,
+    type: 'latency',
+    params: {
+      from: ['any'],
+      to: ['all'],
+      extraMs: 12_000,
+      spreadMs: 4_000,
+      share: 100,
+      shape: 'uniform',
+      correlation: 0,
     },
-    timerNames: words.timers,
-    replicationProgress: { unit: words.behind, of: versionsOf },
-    bets: betsIn(words.debrief),
-    debrief: debriefIn(words.debrief),
-    botLog: botLogIn(words.debrief),
-    describeFact: factsIn(words.facts),
-    ...tellingIn(words.screen),
-  }
-}
+    durationMs: 40_000,
+  },
+  { do: 'fault', atMs: 195_000, jitterMs: 10_000, type: 'power-cut', params: { nodes: ['all'] }, durationMs: 4_000 },
+  { do: 'fault', atMs: 225_000, jitterMs: 10_000, type: 'partition', params: { side: ['any'] }, durationMs: 35_000 },
+]
 
-export const quorumStore = quorumStoreIn(english)
-export { quorumStore as mission, quorumStoreIn as createMission }
+/** The range of R and of W. The default is a majority. */
+const quorumSizeRange = { min: 1, max: (nodes: number) => nodes, defaultValue: (nodes: number) => (nodes >> 1) + 1 }
 
-/** What a node that plays well could have done, with what it knew. */
-function allows(self: Self, event: NodeEvent<QuorumStore>, action: Action | 'nothing'): boolean {
-  const kind = action === 'nothing' ? 'nothing' : action.kind
-  if (kind === 'repeat' || kind === 'count') return true
-  // Who gives a customer up has waited for the others, and has nothing to tell.
-  if (action !== 'nothing' && action.kind === 'reply-fail') {
-    const request = self.requests.find(({ n }) => n === action.request)
-    const one = under(self).find(each => each.request.n === action.request)
-    return (
-      request !== undefined &&
-      self.clockMs - request.atMs >= (request.deadlineAtMs - request.atMs) / 2 &&
-      (one === undefined || !Object.values(next).some(is => is(one)))
-    )
-  }
-  if (action !== 'nothing' && action.kind === 'set-quorum') return action.read + action.write > self.peers.length + 1
-  if (action !== 'nothing' && action.kind === 'store-by-clock') return false
-  if (action !== 'nothing' && 'request' in action && action.kind in next) {
-    const waiting = under(self).find(({ request }) => request.n === action.request)
-    return waiting !== undefined && next[action.kind as Next](waiting)
-  }
-  if (action !== 'nothing' && action.kind === 'query') return underOf(self, action.request) === undefined
-  const ready = firstReady(self, event, each => Object.values(next).some(is => is(each))) !== undefined
-  switch (event.on) {
-    case 'request':
-      return kind === 'nothing' ? false : kind === 'query'
-    case 'message': {
-      const { body } = event.message
-      if (body.kind === 'query') return kind === 'answer'
-      // To store what is older changes nothing, but its sender waits to hear of it.
-      if (body.kind === 'store') return kind === 'ack'
-      return kind === 'nothing' && !ready
-    }
-    case 'timer':
-      return kind === 'nothing' && !ready
-    case 'start':
-      return kind === 'nothing'
-  }
-}
+export const createMission = (t: QuorumStoreText): Mission<QuorumStore> =>
+  defineMission<QuorumStore>(t, {
+    id: 'quorum-store',
+    version: 7,
+    setup: {
+      nodes: { min: 3, defaultCount: 5, max: 7 },
+      timings,
+      parameters: {
+        read: { label: t.buttons.readQuorumField, ...quorumSizeRange },
+        write: { label: t.buttons.writeQuorumField, ...quorumSizeRange },
+      },
+      isSafeWith(cluster) {
+        const { read, write } = quorumSizes(cluster.timings)
+        return read + write > cluster.nodes.length
+      },
+    },
+    protocol,
+    workload,
+    // The safety of the correct protocol does not depend on clocks.
+    faults: { plan, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true },
+    scoring: {
+      invariants,
+      metrics,
+      pay: { wrongCosts: 100 },
+      replicationProgress: {
+        unit: t.progressUnit,
+        of: disk => Object.values(disk.copies).reduce((sum, { version: [counter] }) => sum + counter, 0),
+      },
+    },
+    buttons: createButtons(t.buttons),
+    view: createView(t),
+    debrief: createDebrief(t.debrief),
+  })
+
+export const quorumStore = createMission(english)
+export { quorumStore as mission }

@@ -1,6 +1,5 @@
-import { isNewer } from '../../../missions/quorum-store/state.ts'
-import { NOTHING } from '../../../missions/quorum-store/types.ts'
-import type { Copy, Operation, QuorumStore, Reply, Version } from '../../../missions/quorum-store/types.ts'
+import { isNewer, UNWRITTEN } from '../../../missions/quorum-store/state.ts'
+import type { Operation, QuorumStore, Reply, Version, VersionedValue } from '../../../missions/quorum-store/state.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId, RequestId, SimMs } from '../../../sim/model/types.ts'
 import { partitionsOf } from '../partitions.ts'
@@ -55,11 +54,11 @@ class StateCollector {
     return this.partitions.findLast(({ fromMs, untilMs }) => fromMs < this.nowMs && this.nowMs < untilMs)
   }
 
-  private replicaAt(node: NodeId, key: string): Copy {
-    return this.disks.get(node)?.copies[key] ?? NOTHING
+  private replicaAt(node: NodeId, key: string): VersionedValue {
+    return this.disks.get(node)?.copies[key] ?? UNWRITTEN
   }
 
-  private replicas(key: string): Copy[] {
+  private replicas(key: string): VersionedValue[] {
     return this.nodes.map(node => this.replicaAt(node, key))
   }
 
@@ -91,7 +90,7 @@ class StateCollector {
     }
     const newest = this.replicas(key).reduce(
       (best, replica) => (isNewer(replica.version, best.version) ? replica : best),
-      NOTHING,
+      UNWRITTEN,
     )
     this.states.push({ ...state, newest: newest.value, other: null, isRefused: false, isExample: false, ...overrides })
   }
@@ -146,7 +145,7 @@ class StateCollector {
 
   private onAcknowledged(write: TrackedWrite, version: Version): void {
     write.isWaiting = false
-    if (isNewer(version, this.acknowledged.get(write.key)?.version ?? NOTHING.version))
+    if (isNewer(version, this.acknowledged.get(write.key)?.version ?? UNWRITTEN.version))
       this.acknowledged.set(write.key, { write, version })
     const holderCount = this.holderCount(write)
     const older = this.replicas(write.key).filter(replica => isNewer(version, replica.version)).length

@@ -6,7 +6,7 @@ import type { Row, ReplicaState } from '#shared/lesson/sheets/partition-table/sc
 import { partitionTable } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { collectStates } from '#shared/lesson/sheets/partition-table/states.ts'
 import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
-import type { Message, Operation, QuorumStore, Reply } from '#shared/missions/quorum-store/types.ts'
+import type { Message, Operation, QuorumStore, Reply } from '#shared/missions/quorum-store/state.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { botsRound } from './bots-round.ts'

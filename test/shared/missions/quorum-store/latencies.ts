@@ -1,6 +1,6 @@
 import { playRound } from '#shared/recording/play-headless.ts'
 import { quorumStore } from '#shared/missions/quorum-store/index.ts'
-import type { Operation } from '#shared/missions/quorum-store/types.ts'
+import type { Operation } from '#shared/missions/quorum-store/state.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
 const SEEDS = 40
@@ -11,16 +11,16 @@ export interface Latency {
   writeS: [median: number, p99: number]
 }
 
-const whole = (values: number[], percent: number): number =>
+const percentileSeconds = (values: number[], percent: number): number =>
   Math.round(
     (values.toSorted((a, b) => a - b)[Math.max(0, Math.ceil((values.length * percent) / 100) - 1)] ?? NaN) / 1_000,
   )
 
 /**
- * How long answers take with other quorums: five bots that play well, forty rounds of five minutes in which nothing
- * breaks, in whole seconds.
+ * Measures the latency of reads and writes with the given R and W, in whole seconds. Five correct bots play forty rounds
+ * of five minutes without faults.
  */
-export function latencyOf(read: number, write: number): Latency {
+export function measureLatency(read: number, write: number): Latency {
   const { parameters } = quorumStore
   const mission = {
     ...quorumStore,
@@ -29,24 +29,24 @@ export function latencyOf(read: number, write: number): Latency {
       write: { ...parameters?.['write'], defaultValue: () => write },
     },
   } as unknown as Mission
-  const took: { [kind in Operation['kind']]: number[] } = { read: [], write: [] }
+  const latenciesMs: { [kind in Operation['kind']]: number[] } = { read: [], write: [] }
   for (let seed = 1; seed <= SEEDS; seed++) {
     const kinds = new Map<string, Operation['kind']>()
     playRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'none' }, fact => {
       if (fact.kind === 'requested') kinds.set(fact.request, (fact.operation as Operation).kind)
-      if (fact.kind === 'replied') took[kinds.get(fact.request) ?? 'read'].push(fact.tookMs)
+      if (fact.kind === 'replied') latenciesMs[kinds.get(fact.request) ?? 'read'].push(fact.tookMs)
     })
   }
   return {
     read,
     write,
-    readS: [whole(took.read, 50), whole(took.read, 99)],
-    writeS: [whole(took.write, 50), whole(took.write, 99)],
+    readS: [percentileSeconds(latenciesMs.read, 50), percentileSeconds(latenciesMs.read, 99)],
+    writeS: [percentileSeconds(latenciesMs.write, 50), percentileSeconds(latenciesMs.write, 99)],
   }
 }
 
-/** All pairs that just overlap, of five copies. */
-export const OVERLAPS: readonly (readonly [read: number, write: number])[] = [
+/** Every R and W with R + W = N + 1, for five replicas. */
+export const MINIMAL_QUORUM_SIZES: readonly (readonly [read: number, write: number])[] = [
   [1, 5],
   [2, 4],
   [3, 3],

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { inSpanish } from '../in-spanish.ts'
-import { latencyOf, OVERLAPS } from './latencies.ts'
+import { measureLatency, MINIMAL_QUORUM_SIZES } from './latencies.ts'
 
-test('the runbook tells how long answers take with each R and W, as the simulator has it', () => {
-  const measured = OVERLAPS.map(([read, write]) => {
-    const { readS, writeS } = latencyOf(read, write)
+test('the latency table in the runbook matches the simulation for each R and W', () => {
+  const measured = MINIMAL_QUORUM_SIZES.map(([read, write]) => {
+    const { readS, writeS } = measureLatency(read, write)
     return [`${read}, ${write}`, ...readS.map(String), ...writeS.map(String)]
   })
   for (const mission of [missions['quorum-store'], inSpanish['quorum-store']])

@@ -2,25 +2,24 @@ import { describe, expect, test } from 'vitest'
 import { playRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import { copyOf, holders, newest } from '#shared/missions/quorum-store/state.ts'
-import { actionsIn } from '#shared/missions/quorum-store/actions.ts'
-import type { Coordination, Copy, QuorumStore, Self } from '#shared/missions/quorum-store/types.ts'
-import { english } from '#shared/missions/quorum-store/words/en.ts'
+import { localValue, newestResponse, upToDateCount } from '#shared/missions/quorum-store/protocol.ts'
+import { quorumStore } from '#shared/missions/quorum-store/index.ts'
+import type { Coordination, QuorumStore, Self, VersionedValue } from '#shared/missions/quorum-store/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Effects, Mission } from '#shared/sim/model/mission.ts'
 import { initialTimings } from '#shared/sim/create.ts'
 
 const store = missions['quorum-store'] as Mission
-const cut: HeadlessOptions['chaos'] = {
+const partition: HeadlessOptions['chaos'] = {
   format: PLAN_FORMAT,
-  title: 'A cut',
+  title: 'A partition',
   scenario: null,
   seed: null,
   steps: [{ do: 'fault', atMs: 30_000, type: 'partition', params: { side: ['A', 'B'] }, durationMs: 90_000 }],
 }
 
-/** All breaches of the first so many seeds. */
+/** Returns all violations in the rounds with the seeds 1 to `seeds`. */
 function violationsOf(rules: string, chaos: HeadlessOptions['chaos'], seeds: number): FactOf<'breached'>[] {
   const found: FactOf<'breached'>[] = []
   for (let seed = 1; seed <= seeds; seed++)
@@ -31,22 +30,22 @@ function violationsOf(rules: string, chaos: HeadlessOptions['chaos'], seeds: num
 }
 
 describe('quorums', () => {
-  test('R + W not above N breaks linearizability under a partition; with R = W = 3 of 5 the same rounds break nothing', () => {
-    expect(violationsOf('no-overlap', cut, 20).map(({ claim: invariant }) => invariant)).toContain('linearizable')
-    expect(violationsOf('good', cut, 20)).toEqual([])
+  test('R + W <= N violates linearizability under a partition, and majority quorums do not', () => {
+    expect(violationsOf('no-overlap', partition, 20).map(({ claim: invariant }) => invariant)).toContain('linearizable')
+    expect(violationsOf('good', partition, 20)).toEqual([])
   })
 
-  test('R + W above N without write-back: a read of something new, and after it one of something old, is the witness', () => {
-    const shown = violationsOf('no-write-back', 'random', 70).filter(
+  test('reads without write-back cause a new-old inversion, even with R + W > N', () => {
+    const inversions = violationsOf('no-write-back', 'random', 70).filter(
       ({ claim: invariant, values }) => invariant === 'linearizable' && values['shape'] === 'new-old-inversion',
     )
-    expect(shown.length).toBeGreaterThan(0)
-    expect(store.invariants['linearizable']?.sentence(shown[0]?.values ?? {})).toMatch(
+    expect(inversions.length).toBeGreaterThan(0)
+    expect(store.invariants['linearizable']?.sentence(inversions[0]?.values ?? {})).toMatch(
       /^Customer \d read "\d+" from ([xy]) .* and after that customer \d read "\d+" from \1/,
     )
   })
 
-  test('a student who says "stored" too soon is told of the copies that miss it', () => {
+  test('an early acknowledgement is reported with the number of replicas that had the write', () => {
     const early = {
       ...store,
       rules: {
@@ -56,8 +55,8 @@ describe('quorums', () => {
           when: () => true,
           on: ['message value', 'message stored'],
           act: (self: Self) =>
-            Object.entries(self.memory.under).flatMap(([n, one]) =>
-              one.phase === 'store' && self.requests.some(each => each.n === Number(n))
+            Object.entries(self.memory.coordinations).flatMap(([n, coordination]) =>
+              coordination.phase === 'store' && self.requests.some(request => request.n === Number(n))
                 ? [{ kind: 'reply-ok', request: Number(n) }]
                 : [],
             ),
@@ -68,15 +67,15 @@ describe('quorums', () => {
     playRound(early, { seed: 2, nodes: 5, durationMs: 120_000, rules: 'good', chaos: 'none' }, fact => {
       if (fact.kind === 'breached') found.push(fact)
     })
-    const one = found.find(({ claim: invariant }) => invariant === 'quorum-before-ack')
-    expect(store.invariants['quorum-before-ack']?.sentence(one?.values ?? {})).toMatch(
+    const violation = found.find(({ claim: invariant }) => invariant === 'quorum-before-ack')
+    expect(store.invariants['quorum-before-ack']?.sentence(violation?.values ?? {})).toMatch(
       /^[A-E] told a client that version \d+ of [xy] was stored, when [012] of 5 disks had it\. W was 3\.$/,
     )
   })
 })
 
 describe('no-lost-write', () => {
-  /** Everybody's process dies, or everybody's power fails, one after the other. */
+  /** Returns a plan of consecutive outages, each of which affects all nodes. */
   const outages = (...types: ('crash' | 'power-cut')[]): HeadlessOptions['chaos'] => ({
     format: PLAN_FORMAT,
     title: 'Outages',
@@ -90,31 +89,36 @@ describe('no-lost-write', () => {
       durationMs: 1_000,
     })),
   })
-  const lost = (...types: ('crash' | 'power-cut')[]): number =>
+  const lostWriteCount = (...types: ('crash' | 'power-cut')[]): number =>
     violationsOf('ack-volatile', outages(...types), 5).filter(({ claim: invariant }) => invariant === 'no-lost-write')
       .length
 
-  test('a write that outlasted the death of every process is on the machines: a power cut after that loses nothing, and nobody is blamed', () => {
-    expect(lost('power-cut')).toBeGreaterThan(0)
-    expect(lost('crash', 'power-cut')).toBe(0)
+  test('reports no loss if unsynced writes survived a process crash before the power failure', () => {
+    expect(lostWriteCount('power-cut')).toBeGreaterThan(0)
+    expect(lostWriteCount('crash', 'power-cut')).toBe(0)
   })
 })
 
 describe('a coordinator', () => {
-  const copy = (counter: number, request: string): Copy => ({ value: String(counter), version: [counter, request] })
-  const made = (change: Partial<Coordination> = {}): Self => ({
+  const versioned = (counter: number, operationId: string): VersionedValue => ({
+    value: String(counter),
+    version: [counter, operationId],
+  })
+  const createCoordinator = (change: Partial<Coordination> = {}): Self => ({
     id: 'A',
     peers: ['B', 'C', 'D', 'E'],
     clockMs: 50_000,
-    timings: initialTimings(store, 'L2', 5),
+    timings: { ...quorumStore.timings('L2'), ...initialTimings(store, 'L2', 5) },
     disk: { copies: {} },
     inbox: [],
     requests: [
       { n: 1, operation: { kind: 'write', key: 'x', value: '101', read: 3, write: 3 }, atMs: 0, deadlineAtMs: 60_000 },
     ],
     memory: {
-      under: { 1: { op: 'A1', phase: 'query', answers: {}, acks: [], chosen: null, sentAtMs: 0, ...change } },
-      heardAtMs: {},
+      coordinations: {
+        1: { operationId: 'A1', phase: 'query', responses: {}, acks: [], valueToStore: null, sentAtMs: 0, ...change },
+      },
+      lastHeard: {},
     },
   })
   const sent: unknown[] = []
@@ -129,45 +133,48 @@ describe('a coordinator', () => {
     },
   } as unknown as Effects<QuorumStore>
 
-  test('of versions with the same counter the name decides, and only copies as new as the newest count as holding it', () => {
-    const one = made({ answers: { A: copy(4, 'B2'), B: copy(4, 'C1'), C: copy(3, 'E9'), D: copy(4, 'C1') } }).memory
-      .under['1'] as Coordination
-    expect(newest(one)).toEqual(copy(4, 'C1'))
-    expect(holders(one)).toBe(2)
+  test('breaks ties by operation id, and counts only the newest version as up to date', () => {
+    const coordination = createCoordinator({
+      responses: { A: versioned(4, 'B2'), B: versioned(4, 'C1'), C: versioned(3, 'E9'), D: versioned(4, 'C1') },
+    }).memory.coordinations['1'] as Coordination
+    expect(newestResponse(coordination)).toEqual(versioned(4, 'C1'))
+    expect(upToDateCount(coordination)).toBe(2)
   })
 
-  test('stores the next version of what it heard of, on its own disk first', () => {
-    const self = made({ answers: { A: copy(0, ''), B: copy(7, 'C1'), C: copy(5, 'E9') } })
+  test('stores the next version, and persists it before it sends anything', () => {
+    const self = createCoordinator({ responses: { A: versioned(0, ''), B: versioned(7, 'C1'), C: versioned(5, 'E9') } })
     sent.length = 0
-    actionsIn(english.keys).store.perform(self, { kind: 'store', request: 1, durable: true }, out)
-    expect(copyOf(self, 'x')).toEqual({ value: '101', version: [8, 'A1'] })
+    quorumStore.actions.store.perform(self, { kind: 'store', request: 1, durable: true }, out)
+    expect(localValue(self, 'x')).toEqual({ value: '101', version: [8, 'A1'] })
     expect(sent[0]).toBe('sync')
     expect(sent).toHaveLength(5)
   })
 
-  test('a copy that is older than the own one is acknowledged and not taken', () => {
-    const self = made()
-    self.disk.copies['x'] = copy(9, 'D1')
+  test('acknowledges an outdated version without storing it', () => {
+    const self = createCoordinator()
+    self.disk.copies['x'] = versioned(9, 'D1')
     self.inbox.push({
       n: 1,
       from: 'B',
-      body: { kind: 'store', op: 'B3', key: 'x', copy: copy(8, 'B3') },
+      body: { kind: 'store', op: 'B3', key: 'x', copy: versioned(8, 'B3') },
       atMs: 1,
       handled: false,
     })
     sent.length = 0
-    actionsIn(english.keys).ack.perform(self, { kind: 'ack', letter: 1, durable: true }, out)
-    expect(copyOf(self, 'x')).toEqual(copy(9, 'D1'))
+    quorumStore.actions.ack.perform(self, { kind: 'ack', letter: 1, durable: true }, out)
+    expect(localValue(self, 'x')).toEqual(versioned(9, 'D1'))
     expect(sent).toEqual(['sync', ['B', { kind: 'stored', op: 'B3', key: 'x', version: [8, 'B3'] }]])
   })
 
-  test('R or W above the number of copies is refused', () => {
-    expect(actionsIn(english.keys)['set-quorum'].refusal?.(made(), { kind: 'set-quorum', read: 6, write: 1 })).toEqual({
+  test('refuses an R or W above the number of replicas', () => {
+    expect(
+      quorumStore.actions['set-quorum'].refusal?.(createCoordinator(), { kind: 'set-quorum', read: 6, write: 1 }),
+    ).toEqual({
       code: 'only-copies',
       count: 5,
     })
     expect(
-      actionsIn(english.keys)['set-quorum'].refusal?.(made(), { kind: 'set-quorum', read: 5, write: 1 }),
+      quorumStore.actions['set-quorum'].refusal?.(createCoordinator(), { kind: 'set-quorum', read: 5, write: 1 }),
     ).toBeNull()
   })
 })
