@@ -43,20 +43,26 @@ export const answers: MissionAnswers = {
   'quorum-store': [
     {
       option: 2,
-      why: 'Each acknowledged write is on three copies, so one of them outlives the loss of two. The three that are left are still a quorum.',
+      why: 'Each acknowledged write is on three replicas, so at least one of them survives the loss of two. The remaining three still form a quorum.',
     },
     {
       option: 3,
-      why: 'It cannot reach a quorum, so its newest copy may be old. To fail or to wait breaks no promise.',
+      why: 'The minority cannot reach a quorum, so its newest value may be stale. Failing or waiting violates no invariant.',
     },
-    { option: 1, why: 'A write is acknowledged only when a quorum has it on disk. Before that, nothing was promised.' },
+    {
+      option: 1,
+      why: 'A write is acknowledged only after a quorum has persisted it. Until then, the client cannot rely on it.',
+    },
     null,
     {
       option: 0,
-      why: 'The few copies that have it can fail, or be missed by a read. The client was told that it is safe.',
+      why: 'The few replicas that have it can fail, or a read can miss them, although the client believes that the write is safe.',
     },
     null,
-    { option: 1, why: 'What was written but not synced is still in memory. Only what was synced is on the disk.' },
+    {
+      option: 1,
+      why: 'A write stays in memory until its fsync completes. Only persisted writes survive a power failure.',
+    },
   ],
   'logical-clocks': [
     { option: 2, why: 'Neither knew of the other, so neither happened before the other. They are concurrent.' },

@@ -43,23 +43,26 @@ export const answers: MissionAnswers = {
   'quorum-store': [
     {
       option: 2,
-      why: 'Cada escritura confirmada está en tres copias, así que una sobrevive a la pérdida de dos. Las tres que quedan aún son un quórum.',
+      why: 'Cada escritura confirmada está en tres réplicas, así que al menos una sobrevive a la pérdida de dos. Las tres restantes aún forman un quórum.',
     },
     {
       option: 3,
-      why: 'No alcanza un quórum, así que su copia más nueva puede ser vieja. Fallar o esperar no rompe ninguna promesa.',
+      why: 'La minoría no alcanza un quórum, así que su valor más reciente puede estar desactualizado. Fallar o esperar no viola ningún invariante.',
     },
     {
       option: 1,
-      why: 'Una escritura solo se confirma cuando un quórum la tiene en disco. Antes de eso no se prometió nada.',
+      why: 'Una escritura solo se confirma cuando un quórum la ha persistido. Hasta entonces, el cliente no puede contar con ella.',
     },
     null,
     {
       option: 0,
-      why: 'Las pocas copias que la tienen pueden fallar, o una lectura puede no verlas. Al cliente se le dijo que estaba a salvo.',
+      why: 'Las pocas réplicas que la tienen pueden fallar, o una lectura puede no verlas, aunque el cliente cree que la escritura está a salvo.',
     },
     null,
-    { option: 1, why: 'Lo escrito pero no sincronizado sigue en memoria. Solo lo sincronizado está en el disco.' },
+    {
+      option: 1,
+      why: 'Una escritura sigue en memoria hasta que termina su fsync. Solo lo persistido sobrevive a un corte de energía.',
+    },
   ],
   'logical-clocks': [
     { option: 2, why: 'Ninguno sabía del otro, así que ninguno ocurrió antes que el otro. Son concurrentes.' },

@@ -11,95 +11,110 @@ import type { Operation, QuorumStore, Refusal, Reply } from './state.ts'
 
 const lesson: Lesson = {
   brief:
-    'Every node keeps a copy of x and y. A client asks one of you to read or write. You ask the others: R copies before you answer, W disks before you say it is stored. Some copies are old, some nodes are silent. Nobody may read anything older than what was finished before their read began.',
+    'Every node holds a replica of the keys x and y. When a client contacts you, you coordinate its request: query R replicas, and make sure that W have the value before you reply. Some replicas are stale, and some do not respond. A read must never return anything older than a write that completed before the read began.',
   ruleCard: {
-    title: 'Rules of the quorum',
+    title: 'Quorum rules',
     rules: [
-      { strong: 'Ask for copies first,', rest: 'for a read and for a write alike. Wait for R, your own among them.' },
-      { strong: 'To write,', rest: 'store it with the next version: one more than the newest you heard of.' },
-      { strong: 'To read,', rest: 'take the newest copy. If fewer than W hold it, write it back first.' },
-      { strong: 'Answer at W:', rest: 'when so many disks have it, and not before.' },
       {
-        strong: 'R + W must be more than N:',
-        rest: 'then every read meets every finished write in some copy, if all nodes use the same R and W.',
+        strong: 'Query the replicas first,',
+        rest: 'for reads and writes alike. Wait for R responses, including your own.',
       },
-      { strong: 'Disk before word.', rest: 'Tell a peer “stored” only when your disk has it.' },
+      { strong: 'To write,', rest: 'store the value with the next version: the highest reported, plus one.' },
+      { strong: 'To read,', rest: 'take the newest value. If fewer than W replicas have it, write it back first.' },
+      { strong: 'Reply to the client', rest: 'only when W replicas have the value.' },
       {
-        strong: 'Do not know? Say so.',
-        rest: 'A write that failed may still have been stored.',
+        strong: 'R + W must exceed N,',
+        rest: 'so that every read quorum overlaps every write quorum. All nodes use the same R and W.',
+      },
+      { strong: 'Persist before you acknowledge.', rest: 'Send STORED only when the value is on your disk.' },
+      {
+        strong: 'No quorum? Report a failure.',
+        rest: 'A failed write may still take effect.',
       },
     ],
   },
   runbook: [
     {
       atMs: 0,
-      cue: 'A read and a write each, calm. Let them count answers aloud.',
-      question: 'Five copies, R 3 and W 3. How many copies can be lost for good?',
+      cue: 'Let everyone coordinate a read and a write without faults, counting the responses aloud.',
+      question: 'With N = 5, R = 3 and W = 3, how many replicas can you afford to lose permanently?',
       answers: ['None', '1', '2', '3'],
     },
     {
       atMs: 55_000,
-      cue: 'Cut the cluster in halves. One side still serves, the other waits.',
+      cue: 'Partition the cluster in two. The majority keeps serving clients, and the minority waits.',
       faultType: 'partition',
-      question: 'What should the smaller side answer?',
-      answers: ['The newest copy it has', 'That it failed', 'Nothing yet', 'That it failed, or nothing'],
+      question: 'What should the minority reply to its clients?',
+      answers: ['The newest value it has', 'That it failed', 'Nothing yet', 'That it failed, or nothing'],
     },
-    { atMs: 120_000, cue: 'Make one node slow. Do its requests suffer, or those of all?', faultType: 'latency' },
+    {
+      atMs: 120_000,
+      cue: 'Delay one node’s messages. Does that slow down only its own requests, or everyone’s?',
+      faultType: 'latency',
+    },
     {
       atMs: 195_000,
-      cue: 'Cut the power of all nodes. What was acknowledged must be there when they return.',
+      cue: 'Cause a power failure on all nodes. Every acknowledged write must survive the restart.',
       faultType: 'power-cut',
       question: 'Which writes may be lost?',
-      answers: ['None', 'Those nobody was told of', 'Any of them', 'All of them'],
+      answers: ['None', 'Those not yet acknowledged', 'Any of them', 'All of them'],
     },
     {
       atMs: 240_000,
-      cue: 'Seconds for half of the answers, and for 99%. R 1 is slow: a read must know that W copies have it. With a 5, one dead node stops the store.',
+      cue: 'Median and 99th percentile latency, in seconds. R = 1 is slow: a read must know that W replicas have the value. With R or W at 5, one crash stops the store.',
       table: { head: ['R, W', 'read 50%', '99%', 'write 50%', '99%'], rows: LATENCY_BY_QUORUM_SIZES },
     },
   ],
   questions: [
     {
-      question: 'Who read something older than somebody before them, and which copies had they asked?',
+      question: 'Did any read return an older value than an earlier read? Which replicas had it queried?',
       facts: 'linearizable',
-      answers: ['Too few copies', 'Enough, and took an old one', 'Only their own copy', 'Nobody did'],
+      answers: [
+        'Too few replicas',
+        'Enough, but it chose an old value',
+        'Only the coordinator’s replica',
+        'No read did',
+      ],
     },
     {
       question: 'If a write is acknowledged too early, what can happen to it?',
       facts: 'quorum-before-ack',
-      answers: ['It could be lost', 'It could be read too early', 'Nothing, only later', 'Nothing at all'],
+      answers: ['It could be lost', 'It could be read too early', 'It only takes effect later', 'Nothing at all'],
     },
     {
-      question: 'How long did a read take, and how long a write? Which of R and W would you change, for whom?',
+      question: 'How long did reads and writes take? How would you change R or W, and for which workload?',
       facts: 'read-time',
       answers: ['A lower R', 'A lower W', 'A higher R', 'A higher W', 'Neither'],
     },
     {
-      question: 'What does a power cut take from a node?',
+      question: 'What does a node lose in a power failure?',
       facts: 'no-lost-write',
-      answers: [
-        'It takes only memory',
-        'It takes memory, and what was not synced',
-        'It takes the whole disk',
-        'It takes nothing',
-      ],
+      answers: ['Only its memory', 'Its memory, and writes not yet persisted', 'Its whole disk', 'Nothing'],
     },
   ],
   glossary: {
-    quorum: 'Enough copies that every read and every write have at least one in common.',
-    replica: 'A copy of the data, on a node of its own.',
-    version: 'A number that grows with every write, and the name of the request that made it.',
-    coordinator: 'The node that a client asked, and that asks the others for it.',
-    'write back': 'To store what you have read on enough copies, before you answer.',
-    linearizable:
-      'As if there were one copy, and each operation happened at one moment between its call and its answer.',
-    durable: 'On disk: it is still there after the power fails.',
-    acknowledge: 'To say that something has been done.',
+    replica: 'One node’s copy of the data. There are N replicas, one on each node.',
+    quorum: 'The number of replicas that must respond: R to a query, and W to a store.',
+    overlap: 'If R + W > N, every read quorum shares at least one replica with every write quorum.',
+    key: 'The name of a stored value, such as x or y.',
+    version: 'A counter that orders the writes to a key. The id of the request breaks ties.',
+    coordinator: 'The node that a client contacted. It queries and updates the replicas for that client.',
+    query: 'The first phase of a read or a write: the coordinator asks the replicas for their versions.',
+    store: 'The second phase: the coordinator sends a value to the replicas and waits for acknowledgements.',
+    'write-back': 'Storing the value that a read found on W replicas, so that no later read returns an older one.',
+    acknowledge: 'To confirm to the sender that a write has been stored.',
+    persist: 'To write to disk and wait for the fsync, so that the data is durable: it survives a power failure.',
+    retransmit: 'To send a message again because no response has arrived.',
+    linearizable: 'Each operation appears to take effect at one instant between its request and its reply.',
+    session: 'The operations of one client, in order.',
+    epoch: 'A period in which R and W do not change. Each epoch uses new keys.',
+    partition: 'A network fault that splits the nodes into groups that cannot reach each other.',
+    latency: 'The time from a client’s request to the reply.',
   },
 }
 
 const view = {
-  replicaRole: 'keeps copies',
+  replicaRole: 'holds a replica',
   coordinatorRole: (count: number): string => `coordinates ${count} ${count === 1 ? 'request' : 'requests'}`,
   statePanel: {
     readQuorum: 'R, to read',
@@ -110,16 +125,16 @@ const view = {
   overlap: 'overlap',
   noOverlap: 'do not overlap',
   newEpoch: (epoch: number): string => `R or W was changed: epoch ${epoch}, new keys`,
-  replicaPanel: { title: 'Your copies', key: 'Key', value: 'Value', version: 'Version', empty: 'None yet.' },
-  requestsPanel: { title: 'Under way', request: 'Request', progress: 'So far', empty: 'You coordinate nothing now.' },
+  replicaPanel: { title: 'Your replica', key: 'Key', value: 'Value', version: 'Version', empty: 'None yet.' },
+  requestsPanel: { title: 'In progress', request: 'Request', progress: 'So far', empty: 'You coordinate nothing now.' },
   command: (operation: Operation): string =>
     operation.kind === 'write' ? `write ${operation.key} = ${operation.value}` : `read ${operation.key}`,
-  notStarted: 'Nobody was asked yet.',
+  notStarted: 'No replica queried yet.',
   queryProgress: (count: number, needed: number, upToDate: number | null): string =>
-    `${formatProgress(count, needed)} answered${upToDate === null ? '' : `, ${upToDate} ${upToDate === 1 ? 'has' : 'have'} the newest`}`,
+    `${formatProgress(count, needed)} responded${upToDate === null ? '' : `, ${upToDate} ${upToDate === 1 ? 'has' : 'have'} the newest`}`,
   storeProgress: (count: number, needed: number): string => `${formatProgress(count, needed)} stored`,
-  retransmit: 'ask again',
-  queryMessage: (peer: string, key: string): string => `${peer} asks for your copy of ${key}`,
+  retransmit: 'retransmit',
+  queryMessage: (peer: string, key: string): string => `${peer} queries your replica of ${key}`,
   localValue: (value: string | null): string => `Yours is ${value ?? 'nothing'}.`,
   storeMessage: (peer: string, key: string, value: string | null, version: number): string =>
     `${peer} sends ${key} = ${value ?? 'nothing'}, version ${version}`,
@@ -135,51 +150,51 @@ const view = {
       : reply.kind === 'value'
         ? `${reply.key} is ${reply.value ?? 'nothing'}`
         : reply.sure
-          ? 'failed, nothing was done'
-          : 'failed, but it may be done yet',
+          ? 'failed, with no effect'
+          : 'failed, but may take effect',
 }
 
 const buttons = {
-  query: 'Ask for copies',
-  forKey: (key: string): string => `of ${key}, from all`,
+  query: 'Query replicas',
+  forKey: (key: string): string => `for ${key}`,
   store: 'Store',
   asVersion: (version: number): string => `as version ${version}`,
   storeByClock: 'Store by clock',
   writeBack: 'Write back',
   value: (value: string | null): string => value ?? 'nothing',
-  replyValue: 'Answer',
-  replyOk: 'Say: stored',
-  replyFail: 'Say: failed',
+  replyValue: 'Reply',
+  replyOk: 'Reply: stored',
+  replyFail: 'Reply: failed',
   acksSoFar: (count: number, needed: number): string => `on disks: ${count}, needed: ${needed}`,
   outcomeUnknown: 'but it may be stored',
-  noEffect: 'nothing was done',
-  respond: 'Tell your copy',
+  noEffect: 'it had no effect',
+  respond: 'Send your value',
   storeLocally: 'Store it',
-  andAcknowledge: (peer: string): string => `and tell ${peer}`,
+  andAcknowledge: (peer: string): string => `and confirm to ${peer}`,
   count: 'Count it',
   from: (peer: string): string => `from ${peer}`,
-  retransmit: 'Ask once more',
-  toMissingReplicas: 'who has not answered',
+  retransmit: 'Retransmit',
+  toMissingReplicas: 'to silent replicas',
   setQuorums: 'Set R and W',
-  readQuorumField: 'R, copies to read',
-  writeQuorumField: 'W, copies to write',
+  readQuorumField: 'R, read quorum',
+  writeQuorumField: 'W, write quorum',
   currentQuorums: (read: number, write: number): string => `for all; now ${read} and ${write}`,
   warnTooFewResponses: (count: number, needed: number): string =>
-    `Only ${count} of ${needed} copies have answered: a newer one may exist. Press again to go on anyway.`,
+    `Only ${count} of ${needed} replicas have responded: a newer version may exist. Press again to go on anyway.`,
   warnTooFewAcks: (count: number, needed: number): string =>
-    `Only ${count} of ${needed} disks have it. Press again to answer anyway.`,
+    `Only ${count} of ${needed} replicas have it. Press again to reply anyway.`,
   warnNeedsWriteBack: (count: number, needed: number): string =>
-    `Only ${count} of ${needed} copies have this version, so a later read may miss it. Press again to answer anyway.`,
+    `Only ${count} of ${needed} replicas have this version, so a later read may miss it. Press again to reply anyway.`,
   warnClockSkew: 'Clocks differ: a later write may look older. Press again to do it anyway.',
 }
 
 const refusals: MissionRefusalFormatters<Refusal> = {
-  'copies-first': () => 'Ask for copies first.',
+  'copies-first': () => 'Query the replicas first.',
   'store-first': () => 'Store it first.',
-  'asked-already': () => 'The copies were asked for already.',
+  'asked-already': () => 'The replicas have already been queried.',
   'wants-to-read': () => 'This client wants to read.',
   'wants-to-write': () => 'This client wants to write.',
-  'only-copies': ({ count }) => `There are only ${count} copies.`,
+  'only-copies': ({ count }) => `There are only ${count} replicas.`,
 }
 
 const invariantText: Record<InvariantId, InvariantText> = {
@@ -190,16 +205,16 @@ const invariantText: Record<InvariantId, InvariantText> = {
   'monotonic-writes': invariants['monotonic-writes'],
   'writes-follow-reads': invariants['writes-follow-reads'],
   'no-lost-write': {
-    statement: 'If a client was told "stored", the value is still there after all faults are over.',
-    prevention: 'Acknowledge a write only when it is on your disk, and answer only when enough disks have it.',
+    statement: 'A write that was acknowledged to a client is still stored after all faults have ended.',
+    prevention: 'Persist a write before you acknowledge it, and reply only when W replicas have it.',
     sentence: v =>
-      `${v['node']} told a client that ${v['key']} was stored as version ${v['version']}. When everything was healed, no node had it any more.`,
+      `${v['node']} acknowledged version ${v['version']} of ${v['key']} to a client. After all faults had ended, no replica had it.`,
   },
   'quorum-before-ack': {
-    statement: 'A write is answered only after as many disks took it as W says.',
-    prevention: 'Count acknowledgements, your own disk among them, and answer at W, not before.',
+    statement: 'A write is acknowledged to its client only after W replicas have persisted it.',
+    prevention: 'Count the acknowledgements, including your own, and reply only when you have W.',
     sentence: v =>
-      `${v['node']} told a client that version ${v['version']} of ${v['key']} was stored, when ${v['count']} of ${v['nodes']} disks had it. W was ${v['wanted']}.`,
+      `${v['node']} acknowledged version ${v['version']} of ${v['key']} to a client when ${v['count']} of ${v['nodes']} replicas had persisted it. W was ${v['wanted']}.`,
   },
 }
 
@@ -209,139 +224,141 @@ const facts: FactText<QuorumStore> = {
   acted(node, action) {
     switch (action.kind) {
       case 'query':
-        return `${node} asks for copies.`
+        return `${node} queries the replicas.`
       case 'store':
         return `${node} stores the next version.`
       case 'store-by-clock':
-        return `${node} stores it, with its clock as the version.`
+        return `${node} stores the value with its clock’s timestamp as the version.`
       case 'write-back':
-        return `${node} writes the newest copy back.`
+        return `${node} writes back the newest value.`
       case 'reply-ok':
-        return `${node} says that it is stored.`
+        return `${node} acknowledges the write to the client.`
       case 'reply-value':
-        return `${node} answers with the newest copy it heard of.`
+        return `${node} replies with the newest value that it knows.`
       case 'reply-fail':
-        return `${node} says that it failed.`
+        return `${node} replies that the request failed.`
       case 'answer':
-        return `${node} says what its copy is.`
+        return `${node} responds with the value of its replica.`
       case 'ack':
-        return `${node} stores what it was sent.`
+        return `${node} stores the value if it is newer, and acknowledges it.`
       case 'count':
-        return `${node} counts the answer.`
+        return `${node} counts the response.`
       case 'repeat':
-        return `${node} asks once more who has not answered.`
+        return `${node} retransmits to the replicas that have not responded.`
       case 'set-quorum':
-        return `${node} reads from ${action.read} copies and writes to ${action.write} from now on.`
+        return `${node} sets R = ${action.read} and W = ${action.write} for the whole cluster.`
     }
   },
   sent(from, to, message) {
     switch (message.kind) {
       case 'query':
-        return `${from} asks ${to} for its copy of ${message.key}.`
+        return `${from} queries ${to} for ${message.key}.`
       case 'value':
-        return `${from} tells ${to} that its copy of ${message.key} is ${formatValue(message.copy.value)}, version ${message.copy.version[0]}.`
+        return `${from} reports to ${to} that ${message.key} is ${formatValue(message.copy.value)}, version ${message.copy.version[0]}.`
       case 'store':
         return `${from} asks ${to} to store ${message.key} as ${formatValue(message.copy.value)}, version ${message.copy.version[0]}.`
       case 'stored':
-        return `${from} tells ${to} that it has stored version ${message.version[0]} of ${message.key}.`
+        return `${from} confirms to ${to} that it has stored version ${message.version[0]} of ${message.key}.`
     }
   },
   delivered(to, from, message) {
     switch (message.kind) {
       case 'query':
-        return `${to} hears that ${from} asks for ${message.key}.`
+        return `${to} receives ${from}’s query for ${message.key}.`
       case 'value':
-        return `${to} hears that ${from} holds ${formatValue(message.copy.value)} for ${message.key}, version ${message.copy.version[0]}.`
+        return `${to} learns that ${from} holds ${formatValue(message.copy.value)} for ${message.key}, version ${message.copy.version[0]}.`
       case 'store':
-        return `${to} gets ${message.key} from ${from} to store: ${formatValue(message.copy.value)}, version ${message.copy.version[0]}.`
+        return `${to} receives ${message.key} from ${from} to store: ${formatValue(message.copy.value)}, version ${message.copy.version[0]}.`
       case 'stored':
-        return `${to} hears that ${from} has stored version ${message.version[0]} of ${message.key}.`
+        return `${to} learns that ${from} has stored version ${message.version[0]} of ${message.key}.`
     }
   },
-  timerFired: node => `${node} has waited long enough for some answers.`,
+  timerFired: node => `${node}’s retransmission timer fires.`,
 }
 
 const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
-    canReachQuorum: (needed: number): string => `You need ${needed} copies. Can you reach so many, with your own?`,
+    canReachQuorum: (needed: number): string =>
+      `You need ${needed} replicas. Can you reach that many, including your own?`,
     newerExists: (key: string, version: number): string =>
-      `Your copy of ${key} has version ${version}. Does any node have a higher one?`,
+      `Your replica of ${key} has version ${version}. Does any node have a higher one?`,
     howManyReplicas: (key: string, version: number): string =>
-      `How many disks have version ${version} of ${key}, or a higher one?`,
+      `How many replicas have version ${version} of ${key}, or a higher one?`,
     howManyAnswers: ['Half at most', 'Most', 'All'],
   },
   decision: {
     setQuorums: (read: number, write: number, nodes: number): string =>
-      `You set R ${read} and W ${write}, for ${nodes} copies.`,
+      `You set R ${read} and W ${write}, for ${nodes} replicas.`,
     replyValue: (key: string, replicas: string): string => `You answered a read of ${key} with ${replicas}.`,
     replyValueEarly: (key: string, upToDate: number, needed: number): string =>
-      `You answered a read of ${key} that you knew on only ${upToDate} of ${needed} needed disks.`,
+      `You answered a read of ${key} with the value confirmed on only ${upToDate} of ${needed} needed replicas.`,
     store: (key: string, replicas: string): string => `You chose a version for ${key} with ${replicas}.`,
     writeBack: (key: string, replicas: string): string => `You wrote ${key} back with ${replicas}.`,
     storeByClock: (key: string): string => `You used your clock as the version of ${key}.`,
     replyOk: (key: string, replicas: string): string => `You said “${key} is stored” with ${replicas}.`,
     replyFail: (time: string): string => `You said “failed” after ${time}.`,
     replicaCount: (count: number, needed: number): string =>
-      count < needed ? `${count} of ${needed} needed copies` : `${count} ${count === 1 ? 'copy' : 'copies'}`,
+      count < needed ? `${count} of ${needed} needed replicas` : `${count} ${count === 1 ? 'replica' : 'replicas'}`,
   },
   believed: {
     localVersion: (key: string, version: number): string => `You had version ${version} of ${key}.`,
   },
   actual: {
-    overlap: 'Every read meets every write.',
+    overlap: 'Read and write quorums overlap.',
     noOverlap: 'A read can miss a write.',
     noneNewer: 'No node had a newer one.',
     newerExisted: (node: string, version: number): string => `${node} had a newer one, version ${version}.`,
     nodeVersion: (node: string, version: number): string => `${node} had version ${version}.`,
     highestVersion: (version: number): string => `The highest version was ${version}.`,
-    replicatedOn: (count: number, nodes: number): string => `${count} of ${nodes} disks had it, or a newer one.`,
-    reachable: (count: number, nodes: number): string => `You could reach ${count} of ${nodes} copies.`,
+    replicatedOn: (count: number, nodes: number): string => `${count} of ${nodes} replicas had it, or a newer one.`,
+    reachable: (count: number, nodes: number): string => `You could reach ${count} of ${nodes} replicas.`,
     peerVersion: (key: string, version: number): string => `It had version ${version} of ${key}.`,
   },
   botLog: {
     store: (version: number): string => `The newest version is ${version}. I store the next one.`,
     storeByClock: (version: number): string => `My clock shows ${version}. I store that version.`,
     replyValue: (upToDate: number, nodes: number): string =>
-      `I know the newest value on ${upToDate} of ${nodes} disks. I answer with it.`,
-    ack: (isDurable: boolean): string => `A new value is ${isDurable ? 'on my disk' : 'in my memory'}. I say “stored”.`,
+      `The newest value is confirmed on ${upToDate} of ${nodes} replicas. I reply with it.`,
+    ack: (isDurable: boolean): string =>
+      `A new value is ${isDurable ? 'on my disk' : 'in my memory'}. I acknowledge it.`,
   },
 }
 
 export const english = {
-  title: 'How many copies are enough?',
+  title: 'How many replicas are enough?',
   lesson,
   view,
   buttons,
   refusals,
   progressUnit: 'versions',
   misconceptions: {
-    'write-one': 'Once one disk has it, it is safe to say so.',
-    'no-overlap': 'Two copies here, two copies there: that is plenty.',
-    'no-write-back': 'I read the newest copy of a quorum. What more could there be to do?',
-    'last-clock-wins': 'The later write wins, and my clock tells which is later.',
+    'write-one': 'Once one replica has a write, it is safe to acknowledge it.',
+    'no-overlap': 'Two replicas for a read and two for a write are plenty.',
+    'no-write-back': 'I read the newest value in a quorum, so there is nothing more to do.',
+    'last-clock-wins': 'The later write wins, and my clock shows which is later.',
     'ack-volatile': 'It is in memory. The disk will have it any moment.',
   },
   rules: {
-    query: 'When a client asks, ask all nodes for their copies.',
-    count: 'Count every answer once.',
-    store: 'To write: when R copies have answered, store the next version everywhere.',
-    'write-back': 'To read: when R copies have answered and fewer than W hold the newest, write it back.',
-    'reply-value': 'To read: answer when W copies hold the newest.',
-    'reply-ok': 'To write: answer when W disks have it.',
-    answer: 'When asked for a copy, tell it once it is on disk.',
-    ack: 'When sent a copy, store it if it is newer, and say so once it is on disk.',
+    query: 'When a client’s request arrives, query all replicas.',
+    count: 'Count each replica’s response once.',
+    store: 'To write: when R replicas have responded, store the next version everywhere.',
+    'write-back': 'To read: when R replicas have responded and fewer than W have the newest value, write it back.',
+    'reply-value': 'To read: reply when W replicas have the newest value.',
+    'reply-ok': 'To write: reply when W replicas have acknowledged the value.',
+    answer: 'On a query, persist your replica and then respond with its value.',
+    ack: 'On a store, accept the value if it is newer, persist it, and then acknowledge.',
     repeat: (time: DurationFormatter) =>
-      `Every ${time('retransmitIntervalMs')}, ask those again who have not answered.`,
+      `Every ${time('retransmitIntervalMs')}, retransmit to the replicas that have not responded.`,
   },
   invariants: invariantText,
   facts,
   debrief,
   metrics: {
-    'read-time': 'A read takes',
-    'write-time': 'A write takes',
-    messages: 'Messages per answer',
-    recovery: 'Until answered again',
+    'read-time': 'Read latency',
+    'write-time': 'Write latency',
+    messages: 'Messages per request',
+    recovery: 'Recovery time',
   },
 }
 

@@ -23,37 +23,36 @@ const sessionViolation =
 const invariants: QuorumStoreText['invariants'] = {
   linearizable: linearizableInSpanish,
   'no-lost-write': {
-    statement: 'Si a un cliente se le dijo «guardado», el valor sigue ahí cuando acaban todos los fallos.',
-    prevention:
-      'Confirma una escritura solo cuando esté en tu disco, y responde solo cuando la tengan bastantes discos.',
+    statement: 'Una escritura confirmada a un cliente sigue guardada cuando terminan todos los fallos.',
+    prevention: 'Persiste una escritura antes de confirmarla, y responde solo cuando la tengan W réplicas.',
     sentence: v =>
-      `${v['node']} dijo a un cliente que ${v['key']} estaba guardado como versión ${v['version']}. Cuando todo se curó, ningún nodo lo tenía ya.`,
+      `${v['node']} confirmó a un cliente la versión ${v['version']} de ${v['key']}. Al terminar todos los fallos, ninguna réplica la tenía.`,
   },
   'read-your-writes': {
     statement: 'Una sesión nunca lee una versión anterior a la que escribió.',
-    prevention: 'Recuerda la versión de tu última escritura, y lee solo de una copia que la tenga.',
+    prevention: 'Recuerda la versión de tu última escritura, y lee solo de una réplica que la tenga.',
     sentence: sessionViolation('escribió', 'leyó'),
   },
   'monotonic-reads': {
     statement: 'Una sesión nunca lee una versión anterior a otra que ya leyó.',
-    prevention: 'Recuerda la versión más nueva que leíste, y lee solo de una copia que la tenga.',
+    prevention: 'Recuerda la versión más nueva que leíste, y lee solo de una réplica que la tenga.',
     sentence: sessionViolation('leyó', 'leyó'),
   },
   'monotonic-writes': {
     statement: 'Cada escritura de una sesión va después de sus escrituras anteriores, para todo lector.',
-    prevention: 'Que una copia acepte una escritura solo cuando tenga las anteriores de esa sesión.',
+    prevention: 'Que una réplica acepte una escritura solo cuando tenga las anteriores de esa sesión.',
     sentence: sessionViolation('escribió', 'escribió'),
   },
   'writes-follow-reads': {
     statement: 'Cada escritura de una sesión va después de lo que la sesión había leído, para todo lector.',
-    prevention: 'Que una copia acepte una escritura solo cuando tenga lo que su sesión leyó antes.',
+    prevention: 'Que una réplica acepte una escritura solo cuando tenga lo que su sesión leyó antes.',
     sentence: sessionViolation('leyó', 'escribió'),
   },
   'quorum-before-ack': {
-    statement: 'Una escritura se confirma solo cuando la tienen tantos discos como dice W.',
-    prevention: 'Cuenta las confirmaciones, tu disco incluido, y responde al llegar a W, no antes.',
+    statement: 'Una escritura se confirma al cliente solo cuando W réplicas la han persistido.',
+    prevention: 'Cuenta las confirmaciones, incluida la tuya, y responde solo cuando tengas W.',
     sentence: v =>
-      `${v['node']} dijo a un cliente que la versión ${v['version']} de ${v['key']} estaba guardada, cuando la tenían ${v['count']} de ${v['nodes']} discos. W era ${v['wanted']}.`,
+      `${v['node']} confirmó a un cliente la versión ${v['version']} de ${v['key']} cuando la habían persistido ${v['count']} de ${v['nodes']} réplicas. W era ${v['wanted']}.`,
   },
 }
 
@@ -63,196 +62,221 @@ const facts: FactText<QuorumStore> = {
   acted(node, action) {
     switch (action.kind) {
       case 'query':
-        return `${node} pide copias.`
+        return `${node} consulta las réplicas.`
       case 'store':
         return `${node} guarda la versión siguiente.`
       case 'store-by-clock':
-        return `${node} lo guarda, con su reloj como versión.`
+        return `${node} guarda el valor con la marca de tiempo de su reloj como versión.`
       case 'write-back':
-        return `${node} reescribe la copia más nueva.`
+        return `${node} reescribe el valor más reciente.`
       case 'reply-ok':
-        return `${node} dice que está guardado.`
+        return `${node} confirma la escritura al cliente.`
       case 'reply-value':
-        return `${node} responde con la copia más nueva de la que oyó.`
+        return `${node} responde con el valor más reciente que conoce.`
       case 'reply-fail':
-        return `${node} dice que falló.`
+        return `${node} responde que la petición falló.`
       case 'answer':
-        return `${node} dice cuál es su copia.`
+        return `${node} responde con el valor de su réplica.`
       case 'ack':
-        return `${node} guarda lo que le enviaron.`
+        return `${node} guarda el valor si es más reciente y lo confirma.`
       case 'count':
         return `${node} cuenta la respuesta.`
       case 'repeat':
-        return `${node} pregunta otra vez a quien no respondió.`
+        return `${node} retransmite a las réplicas que no han respondido.`
       case 'set-quorum':
-        return `${node} lee de ${action.read} copias y escribe en ${action.write} desde ahora.`
+        return `${node} fija R = ${action.read} y W = ${action.write} para todo el clúster.`
     }
   },
   sent(from, to, message) {
     switch (message.kind) {
       case 'query':
-        return `${from} pide a ${to} su copia de ${message.key}.`
+        return `${from} consulta a ${to} el valor de ${message.key}.`
       case 'value':
-        return `${from} dice a ${to} que su copia de ${message.key} es ${formatValue(message.copy.value)}, versión ${message.copy.version[0]}.`
+        return `${from} informa a ${to} de que ${message.key} es ${formatValue(message.copy.value)}, versión ${message.copy.version[0]}.`
       case 'store':
         return `${from} pide a ${to} que guarde ${message.key} como ${formatValue(message.copy.value)}, versión ${message.copy.version[0]}.`
       case 'stored':
-        return `${from} dice a ${to} que ha guardado la versión ${message.version[0]} de ${message.key}.`
+        return `${from} confirma a ${to} que ha guardado la versión ${message.version[0]} de ${message.key}.`
     }
   },
   delivered(to, from, message) {
     switch (message.kind) {
       case 'query':
-        return `${to} oye que ${from} pide ${message.key}.`
+        return `${to} recibe de ${from} una consulta de ${message.key}.`
       case 'value':
-        return `${to} oye que ${from} tiene ${formatValue(message.copy.value)} en ${message.key}, versión ${message.copy.version[0]}.`
+        return `${to} se entera de que ${from} tiene ${formatValue(message.copy.value)} en ${message.key}, versión ${message.copy.version[0]}.`
       case 'store':
-        return `A ${to} le llega ${message.key} de ${from} para guardar: ${formatValue(message.copy.value)}, versión ${message.copy.version[0]}.`
+        return `${to} recibe ${message.key} de ${from} para guardar: ${formatValue(message.copy.value)}, versión ${message.copy.version[0]}.`
       case 'stored':
-        return `${to} oye que ${from} ha guardado la versión ${message.version[0]} de ${message.key}.`
+        return `${to} se entera de que ${from} ha guardado la versión ${message.version[0]} de ${message.key}.`
     }
   },
-  timerFired: node => `${node} ya esperó bastante algunas respuestas.`,
+  timerFired: node => `Vence el temporizador de retransmisión de ${node}.`,
 }
 
 const debrief: QuorumStoreText['debrief'] = {
   bets: {
     noYes: ['No', 'Sí'],
-    canReachQuorum: needed => `Necesitas ${needed} copias. ¿Alcanzas tantas, con la tuya?`,
-    newerExists: (key, version) => `Tu copia de ${key} tiene la versión ${version}. ¿Tiene algún nodo una mayor?`,
-    howManyReplicas: (key, version) => `¿Cuántos discos tienen la versión ${version} de ${key}, o una mayor?`,
-    howManyAnswers: ['La mitad o menos', 'La mayoría', 'Todos'],
+    canReachQuorum: needed => `Necesitas ${needed} réplicas. ¿Alcanzas tantas, con la tuya?`,
+    newerExists: (key, version) => `Tu réplica de ${key} tiene la versión ${version}. ¿Tiene algún nodo una mayor?`,
+    howManyReplicas: (key, version) => `¿Cuántas réplicas tienen la versión ${version} de ${key}, o una mayor?`,
+    howManyAnswers: ['La mitad o menos', 'La mayoría', 'Todas'],
   },
   decision: {
-    setQuorums: (read, write, nodes) => `Pusiste R ${read} y W ${write}, para ${nodes} copias.`,
+    setQuorums: (read, write, nodes) => `Pusiste R ${read} y W ${write}, para ${nodes} réplicas.`,
     replyValue: (key, replicas) => `Respondiste a una lectura de ${key} con ${replicas}.`,
     replyValueEarly: (key, upToDate, needed) =>
-      `Respondiste un valor de ${key} que sabías solo en ${upToDate} de ${needed} discos necesarios.`,
+      `Respondiste un valor de ${key} confirmado solo en ${upToDate} de ${needed} réplicas necesarias.`,
     store: (key, replicas) => `Elegiste una versión de ${key} con ${replicas}.`,
     writeBack: (key, replicas) => `Reescribiste ${key} con ${replicas}.`,
     storeByClock: key => `Usaste tu reloj como versión de ${key}.`,
     replyOk: (key, replicas) => `Dijiste «${key} está guardado» con ${replicas}.`,
     replyFail: time => `Dijiste «falló» tras ${time}.`,
     replicaCount: (count, needed) =>
-      count < needed ? `${count} de ${needed} copias necesarias` : `${count} ${count === 1 ? 'copia' : 'copias'}`,
+      count < needed ? `${count} de ${needed} réplicas necesarias` : `${count} ${count === 1 ? 'réplica' : 'réplicas'}`,
   },
   believed: {
     localVersion: (key, version) => `Tenías la versión ${version} de ${key}.`,
   },
   actual: {
-    overlap: 'Toda lectura se cruza con toda escritura.',
+    overlap: 'Los quórums de lectura y escritura se solapan.',
     noOverlap: 'Una lectura puede perderse una escritura.',
     noneNewer: 'Ningún nodo tenía otra más nueva.',
     newerExisted: (node, version) => `${node} tenía otra más nueva, la versión ${version}.`,
     nodeVersion: (node, version) => `${node} tenía la versión ${version}.`,
     highestVersion: version => `La versión mayor era la ${version}.`,
-    replicatedOn: (count, nodes) => `Estaba en ${count} de ${nodes} discos, ella u otra más nueva.`,
-    reachable: (count, nodes) => `Alcanzabas ${count} de ${nodes} copias.`,
+    replicatedOn: (count, nodes) => `Estaba en ${count} de ${nodes} réplicas, ella u otra más nueva.`,
+    reachable: (count, nodes) => `Alcanzabas ${count} de ${nodes} réplicas.`,
     peerVersion: (key, version) => `Tenía la versión ${version} de ${key}.`,
   },
   botLog: {
     store: version => `La versión más nueva es la ${version}. Guardo la siguiente.`,
     storeByClock: version => `Mi reloj marca ${version}. Guardo esa versión.`,
     replyValue: (upToDate, nodes) =>
-      `Sé que el valor más nuevo está en ${upToDate} de ${nodes} discos. Respondo con él.`,
-    ack: isDurable => `Un valor nuevo está en mi ${isDurable ? 'disco' : 'memoria'}. Digo «guardado».`,
+      `Sé que el valor más nuevo está en ${upToDate} de ${nodes} réplicas. Respondo con él.`,
+    ack: isDurable => `Un valor nuevo está en mi ${isDurable ? 'disco' : 'memoria'}. Lo confirmo.`,
   },
 }
 
 export const spanish: QuorumStoreText = {
-  title: '¿Cuántas copias bastan?',
+  title: '¿Cuántas réplicas bastan?',
   lesson: {
     brief:
-      'Cada nodo guarda una copia de x e y. Un cliente pide a uno leer o escribir. Tú preguntas a los demás: R copias antes de responder, W discos antes de decir que está guardado. Algunas copias son viejas, algunos nodos callan. Nadie debe leer algo más antiguo que lo acabado antes de empezar su lectura.',
+      'Cada nodo tiene una réplica de las claves x e y. Si un cliente acude a ti, coordinas su petición: consulta R réplicas y asegúrate de que W tienen el valor antes de responder. Algunas réplicas están desactualizadas y otras no responden. Una lectura nunca debe devolver algo anterior a una escritura completada antes de que empezara.',
     ruleCard: {
       title: 'Reglas del quórum',
       rules: [
-        { strong: 'Pide primero copias,', rest: 'para leer y también para escribir. Espera R, la tuya incluida.' },
+        {
+          strong: 'Consulta primero las réplicas,',
+          rest: 'tanto al leer como al escribir. Espera R respuestas, incluida la tuya.',
+        },
         {
           strong: 'Para escribir,',
-          rest: 'guárdalo con la versión siguiente: una más que la más nueva de la que oíste.',
+          rest: 'guarda el valor con la versión siguiente: la mayor recibida más uno.',
         },
-        { strong: 'Para leer,', rest: 'toma la copia más nueva. Si la tienen menos de W, reescríbela antes.' },
-        { strong: 'Responde al llegar a W:', rest: 'cuando la tengan tantos discos, y no antes.' },
         {
-          strong: 'R + W debe superar N:',
-          rest: 'así toda lectura se cruza con toda escritura acabada en alguna copia, si todos usan los mismos R y W.',
+          strong: 'Para leer,',
+          rest: 'toma el valor más reciente. Si lo tienen menos de W réplicas, reescríbelo antes.',
         },
-        { strong: 'El disco antes que la palabra.', rest: 'Di que lo guardaste cuando esté en tu disco.' },
-        { strong: '¿No lo sabes? Dilo.', rest: 'Una escritura que falló puede haberse guardado.' },
+        { strong: 'Responde al cliente', rest: 'solo cuando W réplicas tengan el valor.' },
+        {
+          strong: 'R + W debe superar N,',
+          rest: 'para que los quórums de lectura y escritura se solapen. Todos usan los mismos R y W.',
+        },
+        { strong: 'Persiste antes de confirmar.', rest: 'Envía STORED solo cuando el valor esté en tu disco.' },
+        { strong: '¿Sin quórum? Informa del fallo.', rest: 'Una escritura fallida aún puede surtir efecto.' },
       ],
     },
     runbook: [
       {
         atMs: 0,
-        cue: 'Una lectura y una escritura, en calma. Que cuenten las respuestas en voz alta.',
-        question: 'Cinco copias, R 3 y W 3. ¿Cuántas copias se pueden perder para siempre?',
+        cue: 'Que cada uno coordine una lectura y una escritura sin fallos, contando las respuestas en voz alta.',
+        question: 'Con N = 5, R = 3 y W = 3, ¿cuántas réplicas puedes permitirte perder para siempre?',
         answers: ['Ninguna', 'Una', 'Dos', 'Tres'],
       },
       {
         atMs: 55_000,
-        cue: 'Parte el grupo en dos. Un lado aún responde, el otro espera.',
+        cue: 'Divide el clúster con una partición. La mayoría sigue atendiendo y la minoría espera.',
         faultType: 'partition',
-        question: '¿Qué debe responder el lado pequeño?',
-        answers: ['La copia más nueva que tiene', 'Que falló', 'Nada aún', 'Que falló, o nada'],
+        question: '¿Qué debe responder la minoría a sus clientes?',
+        answers: ['El valor más reciente que tiene', 'Que falló', 'Nada aún', 'Que falló, o nada'],
       },
-      { atMs: 120_000, cue: 'Haz lento un nodo. ¿Sufren sus peticiones, o las de todos?', faultType: 'latency' },
+      {
+        atMs: 120_000,
+        cue: 'Retrasa los mensajes de un nodo. ¿Se ralentizan solo sus peticiones o las de todos?',
+        faultType: 'latency',
+      },
       {
         atMs: 195_000,
-        cue: 'Corta la luz a todos los nodos. Lo confirmado debe estar cuando vuelvan.',
+        cue: 'Provoca un corte de energía en todos los nodos. Toda escritura confirmada debe sobrevivir al reinicio.',
         faultType: 'power-cut',
         question: '¿Qué escrituras pueden perderse?',
-        answers: ['Ninguna', 'Las que nadie confirmó', 'Cualquiera de ellas', 'Todas ellas'],
+        answers: ['Ninguna', 'Las aún no confirmadas', 'Cualquiera de ellas', 'Todas ellas'],
       },
       {
         atMs: 240_000,
-        cue: 'Segundos para la mitad y para el 99 %. R 1 es lento: una lectura debe saber que W copias lo tienen. Con un 5, un nodo caído lo para todo.',
+        cue: 'Latencia mediana y percentil 99, en segundos. R = 1 es lento: una lectura debe saber que W réplicas tienen el valor. Con R o W en 5, una caída lo detiene todo.',
         table: { head: ['R, W', 'leer 50%', '99%', 'escribir 50%', '99%'], rows: LATENCY_BY_QUORUM_SIZES },
       },
     ],
     questions: [
       {
-        question: '¿Quién leyó algo más antiguo que otro antes, y a qué copias había preguntado?',
+        question: '¿Devolvió alguna lectura un valor más antiguo que otra anterior? ¿Qué réplicas consultó?',
         facts: 'linearizable',
-        answers: ['A muy pocas copias', 'A bastantes, y tomó una antigua', 'Solo a la suya', 'Nadie lo hizo'],
+        answers: [
+          'Muy pocas réplicas',
+          'Suficientes, pero eligió un valor antiguo',
+          'Solo la réplica del coordinador',
+          'Ninguna lo hizo',
+        ],
       },
       {
         question: 'Si una escritura se confirma demasiado pronto, ¿qué puede pasarle?',
         facts: 'quorum-before-ack',
-        answers: ['Puede perderse', 'Puede leerse demasiado pronto', 'Nada, solo más tarde', 'Nada en absoluto'],
+        answers: ['Puede perderse', 'Puede leerse demasiado pronto', 'Solo surte efecto más tarde', 'Nada en absoluto'],
       },
       {
-        question: '¿Cuánto tardó una lectura, y cuánto una escritura? ¿Cuál de R y W cambiarías, para quién?',
+        question: '¿Cuánto tardaron las lecturas y las escrituras? ¿Cómo cambiarías R o W, y para qué carga?',
         facts: 'read-time',
         answers: ['R más baja', 'W más baja', 'R más alta', 'W más alta', 'Ninguna'],
       },
       {
-        question: '¿Qué le quita a un nodo un corte de luz?',
+        question: '¿Qué pierde un nodo en un corte de energía?',
         facts: 'no-lost-write',
-        answers: ['Solo la memoria', 'La memoria, y lo no sincronizado', 'Todo el disco', 'Nada'],
+        answers: ['Solo la memoria', 'La memoria y las escrituras sin persistir', 'Todo el disco', 'Nada'],
       },
     ],
     glossary: {
-      quórum: 'Copias bastantes para que toda lectura y toda escritura tengan al menos una en común.',
-      réplica: 'Una copia de los datos, en un nodo propio.',
-      versión: 'Un número que crece con cada escritura, y el nombre de la petición que la hizo.',
-      coordinador: 'El nodo al que un cliente preguntó, y que pregunta a los demás por él.',
-      reescribir: 'Guardar en bastantes copias lo que has leído, antes de responder.',
-      linealizable:
-        'Como si hubiera una copia, y cada operación sucediera en un momento entre su petición y su respuesta.',
-      duradero: 'En el disco: sigue ahí tras un corte de luz.',
-      confirmar: 'Decir que algo está hecho.',
+      réplica: 'La copia de los datos que guarda un nodo. Hay N réplicas, una en cada nodo.',
+      quórum: 'El número de réplicas que deben responder: R a una consulta y W a un almacenamiento.',
+      solapamiento: 'Si R + W > N, todo quórum de lectura comparte al menos una réplica con todo quórum de escritura.',
+      clave: 'El nombre de un valor guardado, como x o y.',
+      versión:
+        'Un contador que ordena las escrituras de una clave. El identificador de la petición deshace los empates.',
+      coordinador: 'El nodo al que acudió un cliente. Consulta y actualiza las réplicas en su nombre.',
+      consulta: 'La primera fase de una lectura o escritura: el coordinador pide a las réplicas sus versiones.',
+      almacenamiento: 'La segunda fase: el coordinador envía un valor a las réplicas y espera sus confirmaciones.',
+      reescritura:
+        'Guardar en W réplicas el valor leído (write-back), para que ninguna lectura posterior vea uno anterior.',
+      confirmar: 'Comunicar al remitente que una escritura se ha guardado.',
+      persistir: 'Escribir en disco y esperar al fsync, para que los datos sobrevivan a un corte de energía.',
+      retransmitir: 'Enviar de nuevo un mensaje porque no ha llegado respuesta.',
+      linealizable: 'Cada operación parece ocurrir en un solo instante entre su petición y su respuesta.',
+      sesión: 'Las operaciones de un cliente, en orden.',
+      época: 'Un periodo en el que R y W no cambian. Cada época usa claves nuevas.',
+      partición: 'Un fallo de red que divide los nodos en grupos incomunicados.',
+      latencia: 'El tiempo entre la petición de un cliente y la respuesta.',
     },
   },
   view: {
-    replicaRole: 'guarda copias',
+    replicaRole: 'tiene una réplica',
     coordinatorRole: count => `coordina ${count} ${count === 1 ? 'petición' : 'peticiones'}`,
     statePanel: { readQuorum: 'R, para leer', writeQuorum: 'W, para escribir', localValue: key => `Tu ${key}` },
     outOf: (count, total) => `${count} de ${total}`,
-    overlap: 'se cruzan',
-    noOverlap: 'no se cruzan',
+    overlap: 'se solapan',
+    noOverlap: 'no se solapan',
     newEpoch: epoch => `Cambió R o W: época ${epoch}, claves nuevas`,
-    replicaPanel: { title: 'Tus copias', key: 'Clave', value: 'Valor', version: 'Versión', empty: 'Aún ninguna.' },
+    replicaPanel: { title: 'Tu réplica', key: 'Clave', value: 'Valor', version: 'Versión', empty: 'Aún ninguna.' },
     requestsPanel: {
       title: 'En curso',
       request: 'Petición',
@@ -261,12 +285,12 @@ export const spanish: QuorumStoreText = {
     },
     command: operation =>
       operation.kind === 'write' ? `escribir ${operation.key} = ${operation.value}` : `leer ${operation.key}`,
-    notStarted: 'Aún no se preguntó a nadie.',
+    notStarted: 'Aún sin consultar réplicas.',
     queryProgress: (count, needed, upToDate) =>
       `${formatProgress(count, needed, 'de')} respondieron${upToDate === null ? '' : `, ${upToDate} con la más nueva`}`,
     storeProgress: (count, needed) => `${formatProgress(count, needed, 'de')} guardaron`,
-    retransmit: 'preguntar otra vez',
-    queryMessage: (peer, key) => `${peer} pide tu copia de ${key}`,
+    retransmit: 'retransmitir',
+    queryMessage: (peer, key) => `${peer} consulta tu réplica de ${key}`,
     localValue: value => `La tuya es ${value ?? 'nada'}.`,
     storeMessage: (peer, key, value, version) => `${peer} envía ${key} = ${value ?? 'nada'}, versión ${version}`,
     valueMessage: (peer, key, value, version) =>
@@ -280,11 +304,11 @@ export const spanish: QuorumStoreText = {
         : reply.kind === 'value'
           ? `${reply.key} es ${reply.value ?? 'nada'}`
           : reply.sure
-            ? 'falló, no se hizo nada'
-            : 'falló, pero aún puede hacerse',
+            ? 'falló, sin efecto'
+            : 'falló, pero puede surtir efecto',
   },
   buttons: {
-    query: 'Pedir copias',
+    query: 'Consultar réplicas',
     forKey: key => `de ${key}, a todos`,
     store: 'Guardar',
     asVersion: version => `como versión ${version}`,
@@ -292,65 +316,65 @@ export const spanish: QuorumStoreText = {
     writeBack: 'Reescribir',
     value: value => value ?? 'nada',
     replyValue: 'Responder',
-    replyOk: 'Decir: guardado',
-    replyFail: 'Decir: falló',
+    replyOk: 'Confirmar',
+    replyFail: 'Responder: falló',
     acksSoFar: (count, needed) => `en discos: ${count}, hacen falta: ${needed}`,
     outcomeUnknown: 'pero puede estar guardado',
-    noEffect: 'no se hizo nada',
-    respond: 'Decir tu copia',
+    noEffect: 'no tuvo efecto',
+    respond: 'Enviar tu valor',
     storeLocally: 'Guardarlo',
-    andAcknowledge: peer => `y decirlo a ${peer}`,
+    andAcknowledge: peer => `y confirmar a ${peer}`,
     count: 'Contarla',
     from: peer => `de ${peer}`,
-    retransmit: 'Preguntar otra vez',
+    retransmit: 'Retransmitir',
     toMissingReplicas: 'a quien no respondió',
     setQuorums: 'Fijar R y W',
-    readQuorumField: 'R, copias para leer',
-    writeQuorumField: 'W, copias para escribir',
+    readQuorumField: 'R, quórum de lectura',
+    writeQuorumField: 'W, quórum de escritura',
     currentQuorums: (read, write) => `para todos; ahora ${read} y ${write}`,
     warnTooFewResponses: (count, needed) =>
-      `Solo respondieron ${count} de ${needed} copias: puede haber una más nueva. Pulsa otra vez para seguir igualmente.`,
+      `Solo respondieron ${count} de ${needed} réplicas: puede haber una versión más nueva. Pulsa otra vez para seguir igualmente.`,
     warnTooFewAcks: (count, needed) =>
-      `Solo lo tienen ${count} de ${needed} discos. Pulsa otra vez para responder igualmente.`,
+      `Solo lo tienen ${count} de ${needed} réplicas. Pulsa otra vez para responder igualmente.`,
     warnNeedsWriteBack: (count, needed) =>
-      `Solo ${count} de ${needed} copias tienen esta versión: una lectura posterior puede no verla. Pulsa otra vez para responder igualmente.`,
+      `Solo ${count} de ${needed} réplicas tienen esta versión: una lectura posterior puede no verla. Pulsa otra vez para responder igualmente.`,
     warnClockSkew:
       'Los relojes difieren: una escritura posterior puede parecer más vieja. Pulsa otra vez para hacerlo igualmente.',
   },
   refusals: {
-    'copies-first': () => 'Pide primero copias.',
+    'copies-first': () => 'Consulta primero las réplicas.',
     'store-first': () => 'Guárdalo primero.',
-    'asked-already': () => 'Las copias ya se pidieron.',
+    'asked-already': () => 'Las réplicas ya se consultaron.',
     'wants-to-read': () => 'Este cliente quiere leer.',
     'wants-to-write': () => 'Este cliente quiere escribir.',
-    'only-copies': ({ count }) => `Solo hay ${count} copias.`,
+    'only-copies': ({ count }) => `Solo hay ${count} réplicas.`,
   },
   progressUnit: 'versiones',
   misconceptions: {
-    'write-one': 'Cuando un disco lo tiene, ya es seguro decirlo.',
-    'no-overlap': 'Dos copias aquí, dos copias allá: de sobra.',
-    'no-write-back': 'Leo la copia más nueva de un quórum. ¿Qué más habría que hacer?',
+    'write-one': 'En cuanto una réplica tiene una escritura, es seguro confirmarla.',
+    'no-overlap': 'Dos réplicas para leer y dos para escribir son de sobra.',
+    'no-write-back': 'Leo el valor más reciente de un quórum, así que no queda nada por hacer.',
     'last-clock-wins': 'Gana la escritura más tardía, y mi reloj dice cuál lo es.',
     'ack-volatile': 'Está en memoria. El disco lo tendrá enseguida.',
   },
   rules: {
-    query: 'Cuando un cliente pide algo, pide a todos sus copias.',
-    count: 'Cuenta cada respuesta una vez.',
-    store: 'Para escribir: cuando respondan R copias, guarda la versión siguiente en todos.',
-    'write-back': 'Para leer: cuando respondan R copias y menos de W tengan la más nueva, reescríbela.',
-    'reply-value': 'Para leer: responde cuando W copias tengan la más nueva.',
-    'reply-ok': 'Para escribir: responde cuando lo tengan W discos.',
-    answer: 'Si te piden una copia, dila cuando esté en el disco.',
-    ack: 'Si te envían una copia, guárdala si es más nueva, y dilo cuando esté en el disco.',
-    repeat: time => `Cada ${time('retransmitIntervalMs')}, pregunta otra vez a quien no respondió.`,
+    query: 'Cuando llegue la petición de un cliente, consulta todas las réplicas.',
+    count: 'Cuenta una sola vez la respuesta de cada réplica.',
+    store: 'Para escribir: cuando respondan R réplicas, guarda la versión siguiente en todas.',
+    'write-back': 'Para leer: cuando respondan R réplicas y menos de W tengan el valor más reciente, reescríbelo.',
+    'reply-value': 'Para leer: responde cuando W réplicas tengan el valor más reciente.',
+    'reply-ok': 'Para escribir: responde cuando W réplicas hayan confirmado el valor.',
+    answer: 'Ante una consulta, persiste tu réplica y responde con su valor.',
+    ack: 'Si te envían un valor, acéptalo si es más reciente, persístelo y luego confírmalo.',
+    repeat: time => `Cada ${time('retransmitIntervalMs')}, retransmite a las réplicas que no han respondido.`,
   },
   invariants,
   facts,
   debrief,
   metrics: {
-    'read-time': 'Una lectura tarda',
-    'write-time': 'Una escritura tarda',
-    messages: 'Mensajes por respuesta',
-    recovery: 'Hasta volver a responder',
+    'read-time': 'Latencia de lectura',
+    'write-time': 'Latencia de escritura',
+    messages: 'Mensajes por petición',
+    recovery: 'Tiempo de recuperación',
   },
 }

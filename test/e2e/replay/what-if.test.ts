@@ -213,7 +213,7 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
     await sheet.getByText('That is what was done.').first().waitFor()
     await sheet.getByRole('slider', { name: /^R/ }).focus()
     for (let n = 0; n < 3; n++) await keyboard.press('ArrowRight')
-    await sheet.getByText('There are only 5 copies.').first().waitFor()
+    await sheet.getByText('There are only 5 replicas.').first().waitFor()
     for (let n = 0; n < 5; n++) await keyboard.press('ArrowLeft')
     await sheet.getByRole('slider', { name: /^W/ }).focus()
     for (let n = 0; n < 2; n++) await keyboard.press('ArrowLeft')

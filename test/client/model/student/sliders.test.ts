@@ -60,8 +60,8 @@ describe('sliders at L3', () => {
     expect(
       panelAt('quorum-store', 5_000).sliders.map(({ id, label, min, max, value }) => [id, label, min, max, value]),
     ).toEqual([
-      ['set-quorum read', 'R, copies to read', 1, 5, 3],
-      ['set-quorum write', 'W, copies to write', 1, 5, 3],
+      ['set-quorum read', 'R, read quorum', 1, 5, 3],
+      ['set-quorum write', 'W, write quorum', 1, 5, 3],
     ])
     const item = panelAt('quorum-store', 5_000, 'L3', null, self => {
       self.timings = { ...self.timings, read: 2 }

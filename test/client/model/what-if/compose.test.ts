@@ -223,7 +223,7 @@ describe("changing a decision's values", () => {
     const { ownRound, decision } = roundWithDecision('quorum-store', { kind: 'set-quorum', read: 3, write: 3 })
     const validate = createActionValidator(ownRound, decision.input)
     expect(validate({ kind: 'set-quorum', read: 3, write: 3 })).toBe('That is what was done.')
-    expect(validate({ kind: 'set-quorum', read: 6, write: 3 })).toBe('There are only 5 copies.')
+    expect(validate({ kind: 'set-quorum', read: 6, write: 3 })).toBe('There are only 5 replicas.')
     expect(validate({ kind: 'set-quorum', read: 0, write: 3 })).toMatch(/^read must be a whole number from 1 to \d/)
     expect(validate({ kind: 'no-such' })).toBe('There is no such action.')
   })

@@ -17,8 +17,8 @@ describe.skipIf(isMissing('chromium'))('quorum sizes at L3', () => {
     } = await beginMission(app, 'quorum-store', 'L3', undefined, minutes)
     if (ada === undefined || bo === undefined) throw new Error('two students')
     expect([await ada.locator('.key').count(), await ada.locator('.open-slider').count()]).toEqual([0, 2])
-    await expect.poll(() => metricValue(ada, 'A write takes').textContent(), { timeout: CLIENT_MS }).toMatch(/ s$/)
-    const writes = ada.getByRole('slider', { name: 'W, copies to write' })
+    await expect.poll(() => metricValue(ada, 'Write latency').textContent(), { timeout: CLIENT_MS }).toMatch(/ s$/)
+    const writes = ada.getByRole('slider', { name: 'W, write quorum' })
     expect([await writes.inputValue(), await writes.getAttribute('max')]).toEqual(['3', '5'])
     await ada.keyboard.press('2')
     await ada.keyboard.press('ArrowRight')
@@ -28,19 +28,19 @@ describe.skipIf(isMissing('chromium'))('quorum sizes at L3', () => {
     expect(await writes.inputValue()).toBe('5')
     expect(await writes.getAttribute('aria-valuetext')).toBe('5')
     // W applies to the whole cluster, so the other student sees it too.
-    await expect.poll(() => bo.getByRole('slider', { name: 'W, copies to write' }).inputValue()).toBe('5')
+    await expect.poll(() => bo.getByRole('slider', { name: 'W, write quorum' }).inputValue()).toBe('5')
     // The previous write latency appears beside the current one. Both students see the same cluster.
-    await metricRow(ada, 'A write takes')
+    await metricRow(ada, 'Write latency')
       .getByText(/was \d/)
       .waitFor()
     // Compare all metrics, since a single one may round to the same value for the rest of the round.
     const metrics = (): Promise<string> => ada.locator('.policy-metrics').innerText()
     const previous = await metrics()
     await expect.poll(metrics, { timeout: CLIENT_MS }).not.toBe(previous)
-    await expect.poll(() => metricValue(bo, 'A write takes').count()).toBe(1)
+    await expect.poll(() => metricValue(bo, 'Write latency').count()).toBe(1)
     await expect
       .poll(() =>
-        metricRow(ada, 'A write takes')
+        metricRow(ada, 'Write latency')
           .getByRole('img', { name: /^(met|missed)$/ })
           .count(),
       )

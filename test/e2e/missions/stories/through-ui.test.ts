@@ -90,7 +90,7 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
     const coordinator = await Promise.any(
       students.map(async page => {
         await page
-          .getByRole('button', { name: /Ask for copies/ })
+          .getByRole('button', { name: /Query replicas/ })
           .first()
           .waitFor({ timeout: 60_000 })
         return page
@@ -98,16 +98,16 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
     )
     const command = await coordinator.locator('.ticket-hot code').innerText()
     await coordinator
-      .getByRole('button', { name: /Ask for copies/ })
+      .getByRole('button', { name: /Query replicas/ })
       .first()
       .click()
-    await coordinator.locator('.ticket-hot', { hasText: /(3 of 3|[45]) answered/ }).waitFor()
+    await coordinator.locator('.ticket-hot', { hasText: /(3 of 3|[45]) responded/ }).waitFor()
     if (command.startsWith('write')) {
       await coordinator.getByRole('button', { name: /^\d?\s*Store as version/ }).click()
       await coordinator.locator('.ticket-hot', { hasText: /(3 of 3|[45]) stored/ }).waitFor()
-      await coordinator.getByRole('button', { name: /Say: stored/ }).click()
+      await coordinator.getByRole('button', { name: /Reply: stored/ }).click()
     } else {
-      await coordinator.getByRole('button', { name: /^\d?\s*Answer/ }).click()
+      await coordinator.getByRole('button', { name: /^\d?\s*Reply(?!:)/ }).click()
       await coordinator.waitForTimeout(CONFIRM_MS_MIN)
     }
     await coordinator.locator('.answers li').first().waitFor()

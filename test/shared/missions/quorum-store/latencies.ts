@@ -17,8 +17,8 @@ const percentileSeconds = (values: number[], percent: number): number =>
   )
 
 /**
- * Measures the latency of reads and writes with the given R and W, in whole seconds. Five correct bots play forty rounds
- * of five minutes without faults.
+ * Measures the latency of reads and writes with the given R and W, in whole seconds. Five correct bots play forty
+ * rounds of five minutes without faults.
  */
 export function measureLatency(read: number, write: number): Latency {
   const { parameters } = quorumStore

@@ -69,7 +69,7 @@ describe('quorums', () => {
     })
     const violation = found.find(({ claim: invariant }) => invariant === 'quorum-before-ack')
     expect(store.invariants['quorum-before-ack']?.sentence(violation?.values ?? {})).toMatch(
-      /^[A-E] told a client that version \d+ of [xy] was stored, when [012] of 5 disks had it\. W was 3\.$/,
+      /^[A-E] acknowledged version \d+ of [xy] to a client when [012] of 5 replicas had persisted it\. W was 3\.$/,
     )
   })
 })
