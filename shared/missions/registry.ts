@@ -80,7 +80,7 @@ export const missionRegistry: { readonly [id: string]: MissionEntry } = {
   ),
   'latency-budget': register(
     () => import('./latency-budget/index.ts'),
-    () => import('./latency-budget/words/es.ts'),
+    () => import('./latency-budget/es.ts'),
     latencyBudget,
   ),
   'replicated-log': register(

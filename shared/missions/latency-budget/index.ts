@@ -1,102 +1,89 @@
-import { factsIn } from '../tell-facts.ts'
-import { wordedIn } from '../worded.ts'
-import { isByHand } from '../by-hand.ts'
-import type { Mission } from '../../sim/model/mission.ts'
-import { usualPace } from '../usual/pace.ts'
-import { actionsIn } from './actions.ts'
-import { betsIn } from './bets.ts'
-import { chaos, chaosLimits } from './chaos.ts'
-import { invariants } from './claims/index.ts'
-import { botLogIn } from './diary.ts'
-import { metrics } from './figures/index.ts'
-import { debriefIn } from './hindsight.ts'
-import { misconceptions } from './misconceptions.ts'
-import { arrive, state } from './pages.ts'
-import { timers, allows, levels, rules } from './rules.ts'
-import { chartIn } from './shown/histogram.ts'
-import { drawingIn } from './shown/page.ts'
-import { tellingIn } from './shown/view.ts'
-import { DEADLINE_MS, timingOf, timings, wellSet } from './timings.ts'
-import type { LatencyBudget, Wanted } from './types.ts'
-import { english } from './words/en.ts'
-import type { LatencyWords } from './words/en.ts'
+// The mission `latency-budget`: tail latency in a service that fans out its requests. Start reading at protocol.ts.
 
-const about = ({ request, part }: Wanted): string => `${request} ${part}`
+import type { Mission } from '../../sim/model/mission.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
+import { DEFAULT_FAULT_LIMITS, handlesMessagesManually } from '../kit/defaults.ts'
+import { defineMission } from '../kit/define-mission.ts'
+import { createButtons } from './buttons.ts'
+import { createDebrief } from './debrief.ts'
+import { english } from './en.ts'
+import type { LatencyBudgetText } from './en.ts'
+import { invariants } from './invariants.ts'
+import { metrics } from './metrics.ts'
+import { protocol } from './protocol.ts'
+import { DEADLINE_MS, timings, tunedPolicy } from './state.ts'
+import type { LatencyBudget } from './state.ts'
+import { createView } from './view.ts'
 
 /**
- * Where did the 99th go? A page is as slow as the slowest of its parts; hedged requests, short lines and pages in part
- * shorten the tail, each at a price (Dean and Barroso, "The tail at scale", 2013).
+ * In addition to the periodic stalls, one node is slow, then 4% of the messages are very late, and then 4% are lost. No
+ * node crashes, to show that a long tail needs no outage.
  */
-const base: Omit<
-  Mission<LatencyBudget>,
-  | 'title'
-  | 'lesson'
-  | 'actions'
-  | 'refusals'
-  | 'view'
-  | 'describeMessage'
-  | 'describeRequest'
-  | 'describeReply'
-  | 'badge'
-> = {
-  id: 'latency-budget',
-  version: 1,
-  nodes: { min: 3, defaultCount: 5, max: 7 },
-  defaultLevel: 'L3',
-  timings,
-  parTimings: wellSet,
-  ...usualPace,
-  initialState: state,
-  messages: {
-    get: { glyph: 'Q', family: 'ask', name: 'GET', subject: about },
-    part: { glyph: 'V', family: 'answer', name: 'PART', subject: about },
-    busy: { glyph: 'N', family: 'answer', name: 'BUSY', subject: about, isHollow: () => true },
+const plan: readonly MissionStep[] = [
+  {
+    do: 'fault',
+    atMs: 10_000,
+    jitterMs: 8_000,
+    type: 'slow-node',
+    params: { nodes: ['any'], workMs: 1_000 },
+    durationMs: 50_000,
   },
-  onDelivery: arrive,
-  timers,
-  rules,
-  levels,
-  misconceptions,
-  workload: {
-    clientCount: (nodes, level) => (level === 'L3' ? 2 * nodes : nodes),
-    thinkTimeMs: level => (level === 'L3' ? [6_000, 12_000] : isByHand(level) ? [12_000, 18_000] : [8_000, 14_000]),
-    deadlineMs: DEADLINE_MS,
-    operation: (client, n, rng, _carried, round) => ({
-      kind: 'page',
-      page: rng.between('page', `${client} ${n}`, 10, 99),
-      hedgeMs: timingOf(round, 'hedgeMs'),
-      giveUpMs: timingOf(round, 'giveUpMs'),
-    }),
+  {
+    do: 'fault',
+    atMs: 100_000,
+    jitterMs: 10_000,
+    type: 'latency',
+    params: {
+      from: ['all'],
+      to: ['all'],
+      extraMs: 25_000,
+      spreadMs: 5_000,
+      share: 4,
+      shape: 'uniform',
+      correlation: 0,
+    },
+    durationMs: 60_000,
   },
-  outcome: ({ kind }) => (kind === 'whole' ? 'served' : 'refused'),
-  pay: { wrongCosts: 3, payer: ({ values }) => String(values['node']) },
-  invariants,
-  metrics,
-  allowsClockFaults: false,
-  faultPlan: chaos,
-  randomFaultLimits: chaosLimits,
-  allows,
-}
+  {
+    do: 'fault',
+    atMs: 200_000,
+    jitterMs: 10_000,
+    type: 'loss',
+    params: { from: ['all'], to: ['all'], share: 4 },
+    durationMs: 60_000,
+  },
+]
 
-/** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function latencyBudgetIn(words: LatencyWords): Mission<LatencyBudget> {
-  const tellFact = factsIn(words.facts)
-  return {
-    ...base,
-    ...wordedIn(base, words),
-    title: words.title,
-    lesson: words.lesson,
-    actions: actionsIn(words.keys),
-    refusals: words.refusals,
-    bets: betsIn(words.debrief),
-    debrief: debriefIn(words.debrief),
-    botLog: botLogIn(words.debrief),
-    describeFact: fact => (fact.kind === 'chosen' ? words.facts.follows(fact.node, fact.by) : tellFact(fact)),
-    drawing: drawingIn(words.page),
-    chart: chartIn(words.histogram),
-    ...tellingIn(words.screen),
-  }
-}
+export const createMission = (t: LatencyBudgetText): Mission<LatencyBudget> =>
+  defineMission<LatencyBudget>(t, {
+    id: 'latency-budget',
+    version: 1,
+    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, defaultLevel: 'L3', timings, parTimings: tunedPolicy },
+    protocol,
+    workload: {
+      clientCount: (nodes, level) => (level === 'L3' ? 2 * nodes : nodes),
+      thinkTimeMs: level =>
+        level === 'L3' ? [6_000, 12_000] : handlesMessagesManually(level) ? [12_000, 18_000] : [8_000, 14_000],
+      deadlineMs: DEADLINE_MS,
+      operation: (client, n, rng, _session, { hedgeMs, giveUpMs }) => ({
+        kind: 'page',
+        page: rng.between('page', `${client} ${n}`, 10, 99),
+        hedgeMs,
+        giveUpMs,
+      }),
+      outcome: ({ kind }) => (kind === 'whole' ? 'served' : 'refused'),
+    },
+    faults: {
+      plan,
+      randomLimits: DEFAULT_FAULT_LIMITS,
+      // A node with a faulty clock could not meet its deadlines.
+      allowsClockFaults: false,
+    },
+    scoring: { invariants, metrics, pay: { wrongCosts: 3, payer: ({ values }) => String(values['node']) } },
+    buttons: createButtons(t.buttons),
+    view: createView(t),
+    debrief: createDebrief(t.debrief),
+  })
 
-export const latencyBudget = latencyBudgetIn(english)
-export { latencyBudget as mission, latencyBudgetIn as createMission }
+export const latencyBudget = createMission(english)
+export { latencyBudget as mission }

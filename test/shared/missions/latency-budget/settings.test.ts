@@ -13,10 +13,10 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { parRounds } from '#shared/report/par.ts'
 import { debriefSteps } from '#shared/debrief/debrief.ts'
 import { missions } from '#shared/missions/index.ts'
-import { PAGES_MAX } from '#shared/missions/latency-budget/figures/tail.ts'
-import type { Tail } from '#shared/missions/latency-budget/figures/tail.ts'
-import { TRADE } from '#shared/missions/latency-budget/figures/trade.ts'
-import { BUDGET_MS, wellSet } from '#shared/missions/latency-budget/timings.ts'
+import { SAMPLES_MAX } from '#shared/missions/latency-budget/tracking.ts'
+import type { LatencySummary } from '#shared/missions/latency-budget/tracking.ts'
+import { POLICY_RESULTS } from '#shared/missions/latency-budget/metrics.ts'
+import { BUDGET_MS, tunedPolicy } from '#shared/missions/latency-budget/state.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -37,7 +37,7 @@ const planOf = (minutes: number): HeadlessOptions => ({
   level: 'L3',
 })
 
-/** Five students at L3, in a round in which nothing breaks. */
+/** Starts a round without faults for five students at L3. */
 function cluster() {
   const settings = createSettings(mission, 1, 5, 120 * MINUTE_MS, 'L3', Array(5).fill('student'))
   const watch = watchMetrics(mission, { seed: 1, settings })
@@ -45,21 +45,21 @@ function cluster() {
   return {
     sim,
     p99Ms: () => watch.valuesAt(sim.world.nowMs).values['p99'],
-    sets: (seat: number, action: { kind: string; [field: string]: string | number }) =>
+    act: (seat: number, action: { kind: string; [field: string]: string | number }) =>
       sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action }),
-    after(ms: number): Tail {
+    after(ms: number): LatencySummary {
       sim.runUntil(sim.world.nowMs + ms)
-      return watch.valuesAt(sim.world.nowMs).chart as Tail
+      return watch.valuesAt(sim.world.nowMs).chart as LatencySummary
     },
   }
 }
 
-describe('settings', () => {
-  test('the runbook tells what they come to as the simulator has it, and only the well set meet the budget', () => {
+describe('the policy', () => {
+  test('has the results that the runbook lists, and meets the budget only when tuned', () => {
     const plan = planOf(30)
-    const measured = TRADE.map(([hedge, places]) => {
-      const set = { ...wellSet('L3'), hedgeMs: Number(hedge) * 1_000, places: Number(places) }
-      const tuned: Mission = { ...mission, timings: level => ({ ...mission.timings(level), ...set }) }
+    const measured = POLICY_RESULTS.map(([hedge, places]) => {
+      const policy = { ...tunedPolicy('L3'), hedgeMs: Number(hedge) * 1_000, places: Number(places) }
+      const tuned: Mission = { ...mission, timings: level => ({ ...mission.timings(level), ...policy }) }
       const [metrics, earned] = [watchMetrics(tuned, roundStartOf(plan)), watchEarned(tuned, roundStartOf(plan))]
       playRound(tuned, plan, fact => {
         metrics.onFact(fact)
@@ -68,14 +68,14 @@ describe('settings', () => {
       const { p99, asks } = metrics.valuesAt(plan.durationMs).values
       const { total } = earned.result(plan.durationMs)
       expect(Number(p99) <= BUDGET_MS).toBe(
-        set.hedgeMs === wellSet('L3').hedgeMs && set.places === wellSet('L3').places,
+        policy.hedgeMs === tunedPolicy('L3').hedgeMs && policy.places === tunedPolicy('L3').places,
       )
       return [hedge, places, String(Math.round(Number(p99) / 1_000)), String(asks), String(Math.round(total / 30))]
     })
-    expect(measured).toEqual(TRADE)
+    expect(measured).toEqual(POLICY_RESULTS)
   })
 
-  test('par is played well set: a cluster that touches nothing ends far below it', () => {
+  test('earns far less than par if it is left untuned', () => {
     const replayed = replay(recordRound(mission, planOf(10)))
     const earned = watchEarned(mission, replayed.recording.header)
     for (const fact of replayed.facts) earned.onFact(fact)
@@ -84,9 +84,9 @@ describe('settings', () => {
     )
   })
 
-  test('each slider says what it costs, and moves for the whole cluster', () => {
-    const { sim, sets } = cluster()
-    sets(3, { kind: 'set-line', places: 2 })
+  test('has sliders that show their trade-offs and apply to the whole cluster', () => {
+    const { sim, act } = cluster()
+    act(3, { kind: 'set-line', places: 2 })
     expect(buildSliders(mission, sim.self(0), null).map(({ value, note }) => [value, note])).toEqual([
       [40_000, 'sooner: more asks'],
       [50_000, 'sooner: more pages in part'],
@@ -95,19 +95,19 @@ describe('settings', () => {
   })
 })
 
-describe('what is judged', () => {
-  test('at L3 it is the p99 of the histogram: pages of earlier settings do not count', () => {
-    const { after, sets, p99Ms } = cluster()
+describe('the evaluation', () => {
+  test('uses the p99 of the histogram at L3, which excludes earlier policies', () => {
+    const { after, act, p99Ms } = cluster()
     after(6 * MINUTE_MS)
     expect(p99Ms()).toBeGreaterThan(BUDGET_MS)
-    sets(0, { kind: 'set-hedge', hedgeMs: 8_000 })
+    act(0, { kind: 'set-hedge', hedgeMs: 8_000 })
     after(3 * MINUTE_MS)
     expect(p99Ms()).toBeNull()
-    expect(after(5 * MINUTE_MS).now?.p99Ms).toBe(p99Ms())
+    expect(after(5 * MINUTE_MS).current?.p99Ms).toBe(p99Ms())
     expect(p99Ms()).toBeLessThanOrEqual(BUDGET_MS)
   })
 
-  test('below L3 good play misses no objective, and a round that ends in a fault keeps its last recovery', () => {
+  test('finds no missed objective in correct play below L3, and retains the last recovery time during a fault', () => {
     for (const seed of seedsUpTo(3)) {
       const plan: HeadlessOptions = { ...planOf(13), seed, level: 'L2' }
       const watch = watchMetrics(mission, roundStartOf(plan))
@@ -118,7 +118,7 @@ describe('what is judged', () => {
     }
   })
 
-  test('the headline tells what a slider has gained, and only if one was moved', () => {
+  test('credits a slider in the headline only if it was moved', () => {
     const headlineAfter = (extraInputs: Input[]): string => {
       const { recording } = play(mission, { seed: 1, level: 'L3', strategy: 'idle', minutes: 4, extraInputs })
       const error = runToCompletion(debriefSteps(mission, recording, 0)).worst?.error
@@ -132,64 +132,64 @@ describe('what is judged', () => {
 })
 
 describe('the histogram', () => {
-  test('has a square for each page, up to a limit, and counts as misses just those beyond the budget', () => {
+  test('draws a square per page up to a limit, and counts exactly the pages over the budget as misses', () => {
     const { after } = cluster()
-    expect(after(0)).toEqual({ now: null, before: null, tried: [] })
-    const tail = after(30 * MINUTE_MS)
-    const { pages, columns, missed, missedBy } = tail.now!
-    const { marks } = mission.chart!.draw(tail, CANVASES[0])
+    expect(after(0)).toEqual({ current: null, previous: null, history: [] })
+    const summary = after(30 * MINUTE_MS)
+    const { pageCount, columns, missCount, missesByPart } = summary.current!
+    const { marks } = mission.chart!.draw(summary, CANVASES[0])
     const squares = marks.filter(mark => mark.kind === 'box')
-    expect([pages, squares.length, columns.reduce((sum, count) => sum + count)]).toEqual(Array(3).fill(PAGES_MAX))
-    expect(squares.filter(({ tone }) => tone === 'told')).toHaveLength(missed)
-    // The union bound: a page misses only where a part does.
-    expect(missed).toBeGreaterThan(Math.max(...Object.values(missedBy)))
-    expect(missed).toBeLessThanOrEqual(missedBy.picture + missedBy.text + missedBy.prices)
+    expect([pageCount, squares.length, columns.reduce((sum, count) => sum + count)]).toEqual(Array(3).fill(SAMPLES_MAX))
+    expect(squares.filter(({ tone }) => tone === 'told')).toHaveLength(missCount)
+    // The union bound: a page misses the budget only if one of its parts does.
+    expect(missCount).toBeGreaterThan(Math.max(...Object.values(missesByPart)))
+    expect(missCount).toBeLessThanOrEqual(missesByPart.picture + missesByPart.text + missesByPart.prices)
   })
 
-  test('begins anew with a setting, and keeps the last one that lasted to compare with', () => {
-    const { after, sets } = cluster()
-    const untuned = after(10 * MINUTE_MS).now
-    sets(0, { kind: 'set-hedge', hedgeMs: 20_000 })
+  test('restarts when the policy changes, and retains the last policy with enough pages for comparison', () => {
+    const { after, act } = cluster()
+    const untuned = after(10 * MINUTE_MS).current
+    act(0, { kind: 'set-hedge', hedgeMs: 20_000 })
     after(20_000)
-    sets(1, { kind: 'set-hedge', hedgeMs: 9_000 })
-    expect(after(1_000)).toMatchObject({ now: null, before: untuned })
-    const { now, before } = after(10 * MINUTE_MS)
-    expect(before).toEqual(untuned)
-    expect(now!.p99Ms).toBeLessThan(before!.p99Ms - 10_000)
+    act(1, { kind: 'set-hedge', hedgeMs: 9_000 })
+    expect(after(1_000)).toMatchObject({ current: null, previous: untuned })
+    const { current, previous } = after(10 * MINUTE_MS)
+    expect(previous).toEqual(untuned)
+    expect(current!.p99Ms).toBeLessThan(previous!.p99Ms - 10_000)
   })
 
-  test('settings that were left stand in a table with their p99, but not those that were only passed', () => {
-    const { after, sets } = cluster()
-    const rowsOf = (tail: Tail) => {
-      const panel = mission.chart!.historyPanel(tail)
+  test('lists earlier policies with their p99, except those with too few pages', () => {
+    const { after, act } = cluster()
+    const rowsOf = (summary: LatencySummary) => {
+      const panel = mission.chart!.historyPanel(summary)
       return panel.kind === 'table' ? panel.rows.map(({ cells }) => cells.join(' ')) : null
     }
     const first = after(8 * MINUTE_MS)
     expect(rowsOf(first)).toEqual([])
-    sets(0, { kind: 'set-give-up', giveUpMs: 30_000 })
+    act(0, { kind: 'set-give-up', giveUpMs: 30_000 })
     after(5_000)
-    sets(1, { kind: 'set-give-up', giveUpMs: 15_000 })
+    act(1, { kind: 'set-give-up', giveUpMs: 15_000 })
     after(3 * MINUTE_MS)
-    sets(2, { kind: 'set-line', places: 3 })
-    expect(rowsOf(after(1_000))).toEqual(['15? 40 15 12', `${Math.round(first.now!.p99Ms / 1_000)} 40 50 12`])
+    act(2, { kind: 'set-line', places: 3 })
+    expect(rowsOf(after(1_000))).toEqual(['15? 40 15 12', `${Math.round(first.current!.p99Ms / 1_000)} 40 50 12`])
   })
 
-  test('to give up early buys a low p99, and shows as misses', () => {
-    const { after, sets } = cluster()
-    sets(0, { kind: 'set-give-up', giveUpMs: 15_000 })
-    const { p99Ms, missed, pages } = after(10 * MINUTE_MS).now!
+  test('shows a low p99 but many misses when nodes give up early', () => {
+    const { after, act } = cluster()
+    act(0, { kind: 'set-give-up', giveUpMs: 15_000 })
+    const { p99Ms, missCount, pageCount } = after(10 * MINUTE_MS).current!
     expect(p99Ms).toBe(15_000)
-    expect(missed).toBeGreaterThan(pages / 4)
+    expect(missCount).toBeGreaterThan(pageCount / 4)
   })
 
-  test('fits both canvases in both languages, whatever is set', () => {
-    const { after, sets } = cluster()
-    const tails = [50_000, 10_000, 28_000, 55_000].flatMap(giveUpMs => {
-      sets(0, { kind: 'set-give-up', giveUpMs })
+  test('fits both canvases in both languages under any policy', () => {
+    const { after, act } = cluster()
+    const summaries = [50_000, 10_000, 28_000, 55_000].flatMap(giveUpMs => {
+      act(0, { kind: 'set-give-up', giveUpMs })
       return [0, 20_000, MINUTE_MS, (giveUpMs === 10_000 ? 18 : 4) * MINUTE_MS].map(after)
     })
     for (const { chart } of [mission, inSpanish['latency-budget']!])
       for (const canvas of CANVASES)
-        expect(tails.flatMap(tail => misfitsIn(chart!.draw(tail, canvas).marks, canvas))).toEqual([])
+        expect(summaries.flatMap(summary => misfitsIn(chart!.draw(summary, canvas).marks, canvas))).toEqual([])
   })
 })

@@ -8,7 +8,7 @@ export const folder = fileURLToPath(new URL('.', import.meta.url))
 /** The transcript of how a misconception of a mission breaks a claim, or misses a figure. */
 export const nameOf = (mission: string, rules: string, failure: string): string => `${mission}-${rules}-${failure}.txt`
 
-const PLAN = /^plan: seed (\d+), (\d+) nodes, chaos (default|monkey|none), (\d+) ms(?:, from ([\w-]+))?$/m
+const PLAN = /^plan: seed (\d+), (\d+) nodes, chaos (default|random|none), (\d+) ms(?:, from ([\w-]+))?$/m
 
 /** The plan of the round that a transcript tells of. */
 export function planIn(text: string, rules: string): HeadlessOptions {

@@ -15,7 +15,7 @@ import { folder, nameOf, planIn } from './plan.ts'
  * mission shows here in words. `TRANSCRIPTS=write` looks for the shortest runs again: read what changed before
  * committing it.
  */
-const write = process.env['TRANSCRIPTS'] === 'write'
+const write = ['write', 'search'].includes(process.env['TRANSCRIPTS'] ?? '')
 
 function textOf(
   mission: Mission,
@@ -69,7 +69,10 @@ function keep(
 ): void {
   const path = `${folder}${name}`
   if (write) {
-    const best = find()
+    const best =
+      existsSync(path) && process.env['TRANSCRIPTS'] !== 'search'
+        ? { plan: planIn(readFileSync(path, 'utf8'), rules) }
+        : find()
     if (best === null) throw new Error(`no run for ${name}`)
     writeFileSync(path, tell(best.plan))
   }

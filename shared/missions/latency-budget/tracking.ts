@@ -1,0 +1,137 @@
+// Tracks the page latencies of a whole cluster, for the p99 metric and the histogram. Each change of policy starts a
+// new sample, so that students see the effect of the current policy alone.
+
+import type { Fact } from '../../sim/model/facts.ts'
+import type { NodeId, RequestId, SimMs } from '../../sim/model/types.ts'
+import { createHistogram, percentileMs, recordDuration } from '../kit/checks.ts'
+import { BUDGET_MS, DEADLINE_MS, PARTS, UNTUNED_POLICY } from './state.ts'
+import type { LatencyBudget, Part, Policy } from './state.ts'
+
+/** The range of latencies that one column of the histogram covers. */
+export const COLUMN_MS = 2_000
+export const COLUMN_COUNT = DEADLINE_MS / COLUMN_MS
+/** Only this many of the latest pages count, which leaves five beyond the p99. */
+export const SAMPLES_MAX = 500
+/** With fewer pages than this, the p99 is simply the maximum. */
+export const P99_SAMPLES_MIN = 100
+/** A policy with fewer pages than this was only a step on the way to another, and is left out of the history. */
+const HISTORY_SAMPLES_MIN = 30
+const HISTORY_LENGTH_MAX = 6
+
+interface Sample {
+  latencyMs: number
+  /** The parts that had not arrived when the budget ended, or at the reply if that came first. */
+  lateParts: Part[]
+}
+
+export type Distribution = {
+  pageCount: number
+  /** The number of pages in each column of the histogram. */
+  columns: number[]
+  p50Ms: number
+  p99Ms: number
+  /** The number of pages with at least one late part. */
+  missCount: number
+  missesByPart: { [P in Part]: number }
+}
+
+type PolicyResult = { policy: Policy; pageCount: number; p99Ms: number }
+
+export type LatencySummary = {
+  /** Null until a request has finished under the current policy. */
+  current: Distribution | null
+  /** The distribution under the newest policy in `history`, or null if there is none. */
+  previous: Distribution | null
+  /** Earlier policies, newest first. */
+  history: PolicyResult[]
+}
+
+export interface LatencyTracker extends Omit<LatencySummary, 'current'> {
+  policy: Policy
+  /** Each client's pending request, if it arrived under the current policy. `local` is its number at `node`. */
+  pending: {
+    [client: string]: { id: RequestId; node: NodeId; local: number; budgetEndsAtMs: SimMs; lateParts: Part[] }
+  }
+  samples: Sample[]
+}
+
+export const createLatencyTracker = (): LatencyTracker => ({
+  policy: UNTUNED_POLICY,
+  pending: {},
+  samples: [],
+  previous: null,
+  history: [],
+})
+
+function distributionOf(samples: readonly Sample[]): Distribution | null {
+  const histogram = createHistogram()
+  const columns = Array.from({ length: COLUMN_COUNT }, () => 0)
+  for (const { latencyMs } of samples) {
+    const column = Math.max(0, Math.ceil(latencyMs / COLUMN_MS) - 1)
+    columns[column] = (columns[column] ?? 0) + 1
+    recordDuration(histogram, latencyMs)
+  }
+  const p50Ms = percentileMs(histogram, 50)
+  const p99Ms = percentileMs(histogram, 99)
+  if (p50Ms === null || p99Ms === null) return null
+  const countMisses = (part: Part): number => samples.filter(({ lateParts }) => lateParts.includes(part)).length
+  return {
+    pageCount: samples.length,
+    columns,
+    p50Ms,
+    p99Ms,
+    missCount: samples.filter(({ lateParts }) => lateParts.length > 0).length,
+    missesByPart: { picture: countMisses('picture'), text: countMisses('text'), prices: countMisses('prices') },
+  }
+}
+
+export function trackLatency(tracker: LatencyTracker, fact: Fact<LatencyBudget>): void {
+  switch (fact.kind) {
+    case 'requested': {
+      const { request: id, node, local, deadlineAtMs } = fact
+      const budgetEndsAtMs = deadlineAtMs - DEADLINE_MS + BUDGET_MS
+      tracker.pending[fact.customer] = { id, node, local, budgetEndsAtMs, lateParts: [...PARTS] }
+      return
+    }
+    case 'delivered': {
+      const { body } = fact
+      if (body.kind !== 'part') return
+      const request = Object.values(tracker.pending).find(
+        ({ node, local }) => node === fact.node && local === body.request,
+      )
+      if (request !== undefined && fact.atMs <= request.budgetEndsAtMs)
+        request.lateParts = request.lateParts.filter(part => part !== body.part)
+      return
+    }
+    case 'replied':
+    case 'expired': {
+      const request = tracker.pending[fact.customer]
+      if (request?.id !== fact.request) return
+      delete tracker.pending[fact.customer]
+      // Timeouts count as samples. Omitting them would make the worst cluster look the best.
+      const latencyMs = fact.kind === 'replied' ? fact.tookMs : DEADLINE_MS
+      tracker.samples.push({ latencyMs, lateParts: request.lateParts })
+      if (tracker.samples.length > SAMPLES_MAX) tracker.samples.shift()
+      return
+    }
+    case 'chosen': {
+      const finished = tracker.samples.length < HISTORY_SAMPLES_MIN ? null : distributionOf(tracker.samples)
+      if (finished !== null) {
+        const result = { policy: tracker.policy, pageCount: finished.pageCount, p99Ms: finished.p99Ms }
+        tracker.previous = finished
+        tracker.history = [result, ...tracker.history].slice(0, HISTORY_LENGTH_MAX)
+      }
+      tracker.policy = { ...tracker.policy, ...fact.values }
+      tracker.samples = []
+      tracker.pending = {}
+      return
+    }
+    default:
+  }
+}
+
+export const summarizeLatency = ({ samples, previous, history }: LatencyTracker): LatencySummary => ({
+  current: distributionOf(samples),
+  previous,
+  history,
+})
