@@ -177,23 +177,26 @@ export const answers: MissionAnswers = {
   'latency-budget': [
     {
       option: 2,
-      why: 'A page needs three desks. All three are open in 7/8 × 7/8 × 7/8 of the cases: about two in three.',
+      why: 'A page needs three queues. The chance that none is stalled is roughly 7/8 × 7/8 × 7/8, or about two in three.',
     },
     {
       option: 1,
-      why: 'At once doubles the work, and at the end it is too late. After the usual wait only the few slow parts are asked twice.',
+      why: 'Hedging at once doubles the load, and just before the timeout it is too late. After the typical latency, only the few slow parts are requested twice.',
     },
     {
       option: 1,
       why: 'One late part makes the page late, so the three small chances nearly add up. Each part gets a third.',
     },
-    { option: 1, why: 'Every copy does the work, and the late answers are thrown away.' },
-    { option: 0, why: 'Both tell the sender that the line is full, so that it does not grow: backpressure.' },
+    { option: 1, why: 'Every replica does the work, and the late responses are discarded.' },
+    {
+      option: 0,
+      why: 'Both keep a full queue from growing. Blocking the caller is backpressure; rejecting the request, as BUSY does, is load shedding.',
+    },
     {
       option: 1,
-      why: 'It opens only after failures. The first pages wait, and those after them do not ask that peer.',
+      why: 'It opens only after failures. The first pages still wait, but later ones skip that peer.',
     },
-    { option: 1, why: 'A page is still of use without its picture. A page with a gap must not look whole.' },
+    { option: 1, why: 'A page is still useful without its picture, but a partial page must not look complete.' },
   ],
   paxos: [
     {

@@ -189,23 +189,26 @@ export const answers: MissionAnswers = {
   'latency-budget': [
     {
       option: 2,
-      why: 'Una página necesita tres mostradores. Los tres están abiertos en 7/8 × 7/8 × 7/8 de los casos: unos dos de cada tres.',
+      why: 'Una página necesita tres colas. La probabilidad de que ninguna esté detenida ronda 7/8 × 7/8 × 7/8: unas dos de cada tres veces.',
     },
     {
       option: 1,
-      why: 'Enseguida duplica el trabajo, y al final ya es tarde. Tras la espera habitual solo se piden dos veces las pocas partes lentas.',
+      why: 'Pedir respaldo enseguida duplica la carga, y al final ya es tarde. Tras la latencia habitual solo se piden dos veces las pocas partes lentas.',
     },
     {
       option: 1,
       why: 'Una parte tardía retrasa la página, así que las tres pequeñas probabilidades casi se suman. A cada parte le toca un tercio.',
     },
-    { option: 1, why: 'Cada copia hace el trabajo, y las respuestas tardías se tiran.' },
-    { option: 0, why: 'Ambos le dicen a quien envía que la cola está llena, para que no crezca: contrapresión.' },
+    { option: 1, why: 'Cada réplica hace el trabajo, y las respuestas tardías se descartan.' },
+    {
+      option: 0,
+      why: 'Ambos impiden que crezca una cola llena. Bloquear a quien llama es contrapresión; rechazar la petición, como hace BUSY, es descarte de carga.',
+    },
     {
       option: 1,
       why: 'Solo se abre después de fallos. Las primeras páginas esperan, y las siguientes ya no preguntan a ese compañero.',
     },
-    { option: 1, why: 'Una página sigue sirviendo sin su imagen. Una página con un hueco no debe parecer entera.' },
+    { option: 1, why: 'Una página sigue sirviendo sin su foto, pero una página parcial no debe parecer completa.' },
   ],
   paxos: [
     {

@@ -18,29 +18,29 @@ const facts: FactText<LatencyBudget> = {
   acted(node, action) {
     switch (action.kind) {
       case 'ask':
-        return `${node} asks one peer for each part.`
+        return `${node} sends a GET for each part to one replica.`
       case 'ask-both':
-        return `${node} asks both peers for each part.`
+        return `${node} sends a GET for each part to both replicas.`
       case 'hedge':
-        return `${node} asks the other peer for what is missing.`
+        return `${node} sends a hedged request to the other replica.`
       case 'whole':
-        return `${node} says that the page is whole.`
+        return `${node} returns the page as complete.`
       case 'degrade':
-        return `${node} answers without what is missing.`
+        return `${node} returns a partial page.`
       case 'take':
-        return `${node} takes a peer into its line.`
+        return `${node} adds a GET to its queue.`
       case 'busy':
-        return `${node} turns a peer away.`
+        return `${node} sheds load by rejecting a GET.`
       case 'fail-over':
-        return `${node} was turned away, and asks the other peer.`
+        return `${node} fails over to the other replica.`
       case 'serve':
-        return `${node} hands out a part.`
+        return `${node} serves the next GET in its queue.`
       case 'set-hedge':
-        return `${node} sets for all: ask the other after ${formatSecondsWithUnit(action.hedgeMs)}.`
+        return `${node} sets the cluster’s hedging delay to ${formatSecondsWithUnit(action.hedgeMs)}.`
       case 'set-give-up':
-        return `${node} sets for all: give up after ${formatSecondsWithUnit(action.giveUpMs)}.`
+        return `${node} makes all nodes give up on missing parts after ${formatSecondsWithUnit(action.giveUpMs)}.`
       case 'set-line':
-        return `${node} sets for all: a line is full at ${action.places}.`
+        return `${node} sets the cluster’s queue limit to ${action.places}.`
     }
   },
   sent(from, to, message) {
@@ -50,64 +50,68 @@ const facts: FactText<LatencyBudget> = {
       case 'part':
         return `${from} sends ${to} ${formatPartRef(message)}.`
       case 'busy':
-        return `${from} tells ${to} that it is too busy for ${formatPartRef(message)}.`
+        return `${from} rejects ${to}’s GET for ${formatPartRef(message)}.`
     }
   },
   delivered(to, from, message) {
     switch (message.kind) {
       case 'get':
-        return `${to} hears that ${from} wants ${formatPartRef(message)}.`
+        return `${to} receives ${from}’s GET for ${formatPartRef(message)}.`
       case 'part':
-        return `${to} gets ${formatPartRef(message)} from ${from}.`
+        return `${to} receives ${formatPartRef(message)} from ${from}.`
       case 'busy':
-        return `${to} hears that ${from} is too busy for ${formatPartRef(message)}.`
+        return `${to} learns that ${from} rejected its GET for ${formatPartRef(message)}.`
     }
   },
   timerFired: (node, timer) =>
     timer === 'desk'
-      ? `The desk of ${node} has a part ready.`
+      ? `${node} has the next part ready to send.`
       : timer === 'hedge'
-        ? `At ${node} a part is late.`
-        : `At ${node} a client has waited long enough.`,
+        ? `The hedging delay for a part ends at ${node}.`
+        : `The time to wait for missing parts ends at ${node}.`,
 }
 
 const lesson: Lesson = {
   brief:
-    'A client wants a page. It has three parts, and two of your peers have each part. Desks close now and then, and a page is as slow as its slowest part. Each whole page earns one; quick ones bring clients back sooner. Your budget: 30 s a page. Every way to be quicker has a price.',
+    'Clients request pages. Each page has three parts, and each part has two replicas among your peers. Their queues stall now and then, and a page is as slow as its slowest part. Each complete page earns a point, and fast replies bring clients back sooner. Your latency budget is 30 s per page. Every speed-up has a cost.',
   ruleCard: {
-    title: 'Rules of the page',
+    title: 'Rules for serving pages',
     rules: [
-      { strong: 'Two peers have each part.', rest: 'Ask one. If it is late, ask the other: a hedged request.' },
-      { strong: 'A desk closes', rest: time => `for ${time('stallMs')} now and then. It tells nobody.` },
-      { strong: 'Whole means whole.', rest: 'Only a whole page earns. If a part is missing, say so.' },
-      { strong: 'Nobody leaves unanswered.', rest: 'Before that, answer in part.' },
-      { strong: 'Line full? Say busy.', rest: 'Then the peer can ask elsewhere.' },
+      { strong: 'Each part has two replicas.', rest: 'Ask one. If it is late, send a hedged request to the other.' },
+      { strong: 'Every queue stalls', rest: time => `for ${time('stallMs')} now and then, without warning.` },
+      { strong: 'Complete means all three parts.', rest: 'Only complete pages score. If a part is missing, say so.' },
+      { strong: 'Reply before the client times out.', rest: 'If necessary, send a partial page.' },
+      { strong: 'Shed load when your queue is full.', rest: 'Reply BUSY, so that the sender can fail over.' },
       {
-        strong: time => `The budget: ${time('budgetMs')} a page.`,
-        rest: 'Keep it for 4 pages in 5. At L3, for 99 in 100: the p99.',
+        strong: time => `The budget is ${time('budgetMs')} per page.`,
+        rest: 'Meet it for 4 pages in 5, and at L3 for 99 in 100 (the p99).',
       },
     ],
   },
   runbook: [
     {
       atMs: 0,
-      cue: 'Let them look before they touch anything. Most pages are quick. Point at the few on the right.',
-      question: 'Each desk is closed an eighth of the time. How many pages meet a closed desk?',
+      cue: 'Let students study the histogram before they change anything. Most pages are fast. Point out the tail on the right.',
+      question: 'Each queue is stalled an eighth of the time. How many pages hit a stalled queue?',
       answers: ['One in 24', 'One in 8', 'About one in 3', 'Nearly all'],
     },
-    { atMs: 10_000, cue: 'Make one node slow. Whose clients feel it?', faultType: 'slow-node' },
+    { atMs: 10_000, cue: 'Slow down one node. Whose clients notice?', faultType: 'slow-node' },
     {
       atMs: 100_000,
-      cue: 'Make a few messages very late. The p50 hardly moves. Let each cluster change one number at a time.',
+      cue: 'Delay a few messages severely. The p50 hardly moves. Have each cluster change one setting at a time.',
       faultType: 'latency',
-      question: 'When should you ask the other peer?',
-      answers: ['At once', 'When the part is later than most', 'Just before the client leaves', 'Never'],
+      question: 'When should you send a hedged request?',
+      answers: ['At once', 'When the part is slower than most', 'Just before the client times out', 'Never'],
     },
-    { atMs: 200_000, cue: 'Lose a few messages. To whoever waits, lost and slow look the same.', faultType: 'loss' },
+    {
+      atMs: 200_000,
+      cue: 'Drop a few messages. A waiting node cannot distinguish a lost message from a slow one.',
+      faultType: 'loss',
+    },
     {
       atMs: 260_000,
-      cue: 'Five nodes at L3, times in seconds. To ask early is good, until the extra asks fill the lines.',
-      table: { head: ['other after', 'line', 'p99', 'asks', 'pages a minute'], rows: POLICY_RESULTS },
+      cue: 'These results are for five nodes at L3, with times in seconds. Hedging earlier helps until the extra GETs fill the queues.',
+      table: { head: ['hedge after', 'queue', 'p99', 'GETs', 'pages a minute'], rows: POLICY_RESULTS },
     },
   ],
   questions: [
@@ -118,63 +122,79 @@ const lesson: Lesson = {
     },
     {
       question:
-        'Dynamo asks all copies and goes on with the first few answers, to keep its p99.9 low. What does that cost?',
+        'To keep its p99.9 low, Dynamo sends a request to all replicas and uses the first few responses. What does that cost?',
       facts: 'asks',
-      answers: ['Nothing', 'Work whose result nobody uses', 'Answers in part', 'A longer timeout'],
+      answers: ['Nothing', 'Work whose result nobody uses', 'Partial responses', 'A longer timeout'],
     },
     {
       question:
-        'A Kafka producer whose buffer is full makes its caller wait, then fail. What did that job in your round?',
+        'When its buffer is full, a Kafka producer blocks its caller and then fails the call. What kept the queues bounded in your round?',
       facts: 'short-line',
-      answers: ['Saying busy', 'Asking the other', 'Answering in part', 'Nothing did'],
+      answers: ['Load shedding', 'Hedged requests', 'Partial pages', 'Nothing did'],
     },
     {
-      question: 'A circuit breaker stops asking a peer that keeps failing. What would it have saved at a closed desk?',
+      question: 'A circuit breaker stops calling a peer that keeps failing. What would it have saved during a stall?',
       facts: 'bounded-wait',
-      answers: ['The wait of the first page', 'The wait of the pages after it', 'Nothing'],
+      answers: ['The wait for the first page', 'The wait for later pages', 'Nothing'],
     },
     {
-      question: 'Which part could a shop leave out, and what must the client be told?',
+      question: 'Which part of a product page could a shop leave out, and what must it tell the client?',
       facts: 'whole-means-whole',
-      answers: ['Any part, and nothing', 'The picture, and that it is missing', 'The prices, and nothing', 'None'],
+      answers: [
+        'Any part, without saying so',
+        'The picture, saying that it is missing',
+        'The prices, without saying so',
+        'None',
+      ],
     },
   ],
   glossary: {
-    'tail latency': 'The waits of the unluckiest few. An average hides them.',
-    p50: 'Half of the answers come within this time.',
-    p99: '99 of 100 answers come within this time. It takes hundreds of answers to measure it.',
+    latency: 'The time from sending a request to receiving its response.',
+    'tail latency': 'The latency of the slowest few requests. An average hides it.',
+    p50: 'The median latency: half of all responses arrive within this time.',
+    p99: 'The 99th percentile: 99 of 100 responses arrive within this time. Measuring it takes hundreds of responses.',
     budget:
-      'How long a page may take, and how often it may miss that. Misses add up: for 1 page in 100, each part may miss once in 300.',
+      'How long a page may take, and how often it may take longer. Misses add up: if 1 page in 100 may be late, each of its three parts may be late only once in 300.',
+    replica: 'A node that stores the same data as another. Here, two replicas can serve each part of a page.',
+    'fan out': 'To send requests to several nodes in parallel, in order to answer one client request.',
+    queue: 'The requests that a node has accepted and not yet served. It serves them one at a time, oldest first.',
+    stall: 'A period in which a node serves nothing from its queue, as during garbage collection.',
     'hedged request':
-      'The same question to a second copy, sent only when the first is late (Dean and Barroso, 2013). The first answer counts.',
-    backpressure: 'A full node says so, and those who ask slow down or go elsewhere.',
+      'The same request sent to a second replica, only when the first is late (Dean and Barroso, 2013). The first response wins.',
+    'fail over': 'To switch to another replica when the first one cannot serve a request.',
+    'load shedding':
+      'Rejecting requests when overloaded, so that the accepted ones finish in time. Here, a node replies BUSY to a GET, the request for a part.',
+    backpressure:
+      'A signal from an overloaded receiver that makes senders slow down. Load shedding rejects their requests instead.',
+    timeout: 'The longest time that a client waits for a reply before it gives up.',
     'circuit breaker':
-      'After many failures it stops all calls to a peer for a while. Then it lets one through as a test.',
-    degrade: 'To give less instead of nothing, and to say so: a page without one of its parts.',
+      'A guard that stops all calls to a peer for a while after many failures, and then lets one through as a test.',
+    'partial page':
+      'A page that lacks some parts and says so. Returning less instead of nothing is called graceful degradation.',
   },
 }
 
 const view = {
   queueStatus: (isStalled: boolean, count: number, limit: number): string =>
-    `desk ${isStalled ? 'closed' : 'open'}, line ${count}/${limit}`,
-  partsOutstanding: (count: number): string => `owes ${count} ${count === 1 ? 'part' : 'parts'}`,
+    `queue ${count}/${limit}${isStalled ? ', stalled' : ''}`,
+  partsOutstanding: (count: number): string => `${count} ${count === 1 ? 'part' : 'parts'} due`,
   command: (page: number): string => `page ${page}`,
   newClient: 'A new client.',
   budgetLeft: (page: number, seconds: string): string => `Page ${page} has ${seconds} s of its budget left.`,
-  queueStalled: 'Your desk is closed. Your line has to wait.',
-  queueRunning: 'Your desk is working on your line.',
-  notStarted: 'Nobody was asked yet.',
+  queueStalled: 'Your queue is stalled, so its GETs have to wait.',
+  queueRunning: 'Your node is working through its queue.',
+  notStarted: 'No GETs sent yet.',
   missing: (missing: readonly Part[]): string =>
     missing.length === 0 ? 'All three parts are here.' : `Missing: ${formatList(missing)}.`,
   pageComplete: (page: number): string => `Page ${page} has all its parts.`,
   partsLate: (page: number, parts: readonly Part[]): string => `Late for page ${page}: ${formatList(parts)}.`,
-  deadlineNear: (page: number): string => `The client of page ${page} leaves soon.`,
+  deadlineNear: (page: number): string => `The client of page ${page} times out soon.`,
   getMessage: (peer: string, part: Part): string => `${peer} wants ${formatParts([part])}`,
-  queueLength: (count: number, limit: number): string => `In your line: ${count}. Places: ${limit}.`,
+  queueLength: (count: number, limit: number): string => `In your queue: ${count}. Limit: ${limit}.`,
   partMessage: (peer: string, part: Part, page: number): string => `${peer} sends ${part}, page ${page}`,
   busyMessage: (peer: string, part: Part, page: number): string => `${peer} is busy: no ${part} for page ${page}`,
   reply: (page: number, missing: readonly Part[]): string =>
-    missing.length === 0 ? `page ${page}, whole` : `page ${page} without ${formatList(missing)}`,
+    missing.length === 0 ? `page ${page}, complete` : `page ${page} without ${formatList(missing)}`,
 }
 
 const page = {
@@ -182,8 +202,8 @@ const page = {
   title: (page: number, count: number, seconds: string): string => `Page ${page}: ${count} of 3 after ${seconds} s.`,
   titleRepeated: (page: number, count: number, seconds: string): string =>
     `Page ${page} again: ${count} of 3, ${seconds} s.`,
-  noPage: 'No page in your hands.',
-  ticksLegend: 'ticks: earlier waits',
+  noPage: 'No pending request.',
+  ticksLegend: 'ticks: past latencies',
   replicas: (first: string, second: string): string => `${first} and ${second} have it.`,
   received: (peer: string, seconds: string): string => `From ${peer}, after ${seconds} s.`,
   awaiting: (peers: readonly string[]): string => `No answer from ${formatList(peers, 'or')}.`,
@@ -191,139 +211,140 @@ const page = {
   bothRejected: 'Both are busy.',
   otherReplica: (peer: string): string => `${peer} has it too.`,
   budget: (seconds: string): string => `budget ${seconds} s`,
-  deadline: (seconds: string): string => `leaves at ${seconds} s`,
-  queue: 'In your line',
-  running: 'desk open',
-  stalled: (seconds: string): string => `your desk opens in ${seconds} s`,
+  deadline: (seconds: string): string => `timeout at ${seconds} s`,
+  queue: 'Your queue',
+  running: 'running',
+  stalled: (seconds: string): string => `stalled for ${seconds} s`,
 }
 
 const histogram = {
   task: (seconds: string): string => `Get the p99 to ${seconds} s or less. Each change starts a new count.`,
   title: (pageCount: number): string => `${pageCount} ${pageCount === 1 ? 'page' : 'pages'} at these settings`,
-  squaresLegend: 'one square each, by its wait',
+  squaresLegend: 'one square each, by latency',
   p50: (seconds: string): string => `p50: ${seconds} s`,
   p99: (seconds: string): string => `p99: ${seconds} s`,
   slowest: (seconds: string): string => `slowest so far: ${seconds} s`,
   budget: (seconds: string): string => `budget ${seconds}`,
-  previousLegend: 'dashed: the settings before',
+  previousLegend: 'dashed: previous settings',
   history: {
-    title: 'In seconds. A ? means: fewer than 100 pages.',
+    title: 'In seconds. A ? means fewer than 100 pages.',
     emptyTitle: 'Nothing yet',
-    head: ['p99', 'Ask the other', 'Give up', 'Places'] as readonly string[],
-    empty: 'Change a number. The old settings then stand here, with their p99.',
+    head: ['p99', 'Hedge', 'Give up', 'Queue'] as readonly string[],
+    empty: 'Move a slider. Earlier settings then appear here with their p99.',
   },
   misses: (missesByPart: { readonly [P in Part]: number }, missCount: number, pageCount: number): string =>
     `${missCount} of ${pageCount} missed the budget. Late: picture ${missesByPart.picture}, text ${missesByPart.text}, prices ${missesByPart.prices}.`,
 }
 
 const buttons = {
-  replyComplete: 'Say: whole',
+  replyComplete: 'Send complete',
   partsReceived: (count: number): string => `you have ${count} of 3`,
   warnIncomplete: (missing: readonly Part[]): string =>
-    `You lack ${formatParts(missing)}. Press again to say it anyway.`,
-  replyPartial: 'Say: in part',
+    `You lack ${formatParts(missing)}. Press again to send it anyway.`,
+  replyPartial: 'Send partial',
   earnsNothing: 'earns nothing',
-  fanOut: 'Ask one each',
+  fanOut: 'Fan out',
   fanOutToBoth: 'Ask both',
-  getCount: (count: number): string => `${count} asks`,
-  hedge: 'Ask the other',
-  failOver: 'Ask the other',
+  getCount: (count: number): string => `${count} GETs`,
+  hedge: 'Hedge',
+  failOver: 'Fail over',
   targets: (gets: readonly { part: Part; to: string }[]): string =>
     gets.map(({ part, to }) => `${to} for ${part}`).join(', '),
-  enqueue: 'Take it',
-  atPosition: (position: number): string => `as number ${position}`,
-  warnQueueFull: (limit: number): string => `Your line is full at ${limit}. Press again to take it anyway.`,
-  reject: 'Say: busy',
+  enqueue: 'Enqueue',
+  atPosition: (position: number): string => `at position ${position}`,
+  warnQueueFull: (limit: number): string => `Your queue is full at ${limit}. Press again to enqueue it anyway.`,
+  reject: 'Shed load',
   senderFailsOver: (peer: string): string => `${peer} asks elsewhere`,
-  serve: 'Hand it out',
+  serve: 'Send part',
   partTo: (part: Part, peer: string): string => `${part} to ${peer}`,
-  hedgeDelay: 'Ask the other after',
-  hedgeDelayTradeoff: 'sooner: more asks',
+  hedgeDelay: 'Hedge after',
+  hedgeDelayTradeoff: 'sooner: more GETs',
   giveUpDelay: 'Give up after',
-  giveUpDelayTradeoff: 'sooner: more pages in part',
-  queueLimit: 'Places in a line',
-  queueLimitTradeoff: 'fewer: more turned away',
+  giveUpDelayTradeoff: 'sooner: more partial pages',
+  queueLimit: 'Queue limit',
+  queueLimitTradeoff: 'lower: more GETs rejected',
 }
 
 const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
-    isStalled: (peer: string): string => `Is the desk of ${peer} closed now?`,
-    hasLongQueue: (count: number): string => `Does any peer have ${count} or more in its line now?`,
+    isStalled: (peer: string): string => `Is ${peer}’s queue stalled now?`,
+    hasLongQueue: (count: number): string => `Does any peer have ${count} or more GETs queued now?`,
   },
   decision: {
-    repliedComplete: (page: number, time: string): string => `You called page ${page} whole after ${time}.`,
-    repliedPartial: (page: number, time: string): string => `You gave page ${page} in part after ${time}.`,
-    hedged: (page: number, time: string): string => `You asked the other peer for page ${page} after ${time}.`,
+    repliedComplete: (page: number, time: string): string => `You called page ${page} complete after ${time}.`,
+    repliedPartial: (page: number, time: string): string => `You sent a partial page ${page} after ${time}.`,
+    hedged: (page: number, time: string): string => `You sent a hedged request for page ${page} after ${time}.`,
     sentToBoth: (page: number): string => `You asked twice for every part of page ${page}.`,
-    rejected: (count: number): string => `You said “busy” with ${count} in your line.`,
-    enqueued: (count: number): string => `You took one more with ${count} in your line.`,
+    rejected: (count: number): string => `You shed load with ${count} in your queue.`,
+    enqueued: (count: number): string => `You accepted a GET with ${count} in your queue.`,
   },
   belief: {
-    pageComplete: (page: number): string => `You called page ${page} whole.`,
-    timeRemains: (page: number): string => `You kept page ${page} back.`,
-    queueHasRoom: 'You turned nobody away.',
+    pageComplete: (page: number): string => `You called page ${page} complete.`,
+    timeRemains: (page: number): string => `You held page ${page} back.`,
+    queueHasRoom: 'You never shed load.',
     bothIsFaster: 'You asked twice, to be quick.',
     waited: (time: string, peer: string): string => `You waited ${time} for ${peer}.`,
     hedged: (peer: string, time: string): string => `After ${time} you asked ${peer} too.`,
-    hedgeDelayLowered: (before: string, now: string): string => `You cut the wait from ${before} to ${now}.`,
+    hedgeDelayLowered: (before: string, now: string): string => `You hedged after ${now}, not ${before}.`,
   },
   actual: {
-    avoidedStall: (peer: string): string => `So you left ${peer}’s closed desk sooner.`,
-    botsFaster: (time: string): string => `Par is ${time} quicker.`,
+    avoidedStall: (peer: string): string => `So you got past ${peer}’s stall sooner.`,
+    botsFaster: (time: string): string => `A bot is ${time} faster.`,
     complete: 'It had all three parts.',
     missing: (parts: readonly Part[]): string => `It lacked ${formatParts(parts)}.`,
     timedOut: 'Its client could not wait any longer.',
-    timedOutComplete: 'It was whole, and its client was leaving.',
+    timedOutComplete: 'It was complete, but its client timed out.',
     down: (peer: string): string => `${peer} was not running.`,
-    stalled: (peer: string): string => `The desk of ${peer} was closed.`,
-    running: (peer: string, count: number): string => `The desk of ${peer} was open, with ${count} in line.`,
-    queuePosition: (peer: string, position: number): string => `You were number ${position} in the line of ${peer}.`,
-    notQueued: (peer: string): string => `${peer} did not have you in its line.`,
+    stalled: (peer: string): string => `${peer}’s queue was stalled.`,
+    running: (peer: string, count: number): string => `${peer}’s queue was running, with ${count} in it.`,
+    queuePosition: (peer: string, position: number): string => `You were number ${position} in ${peer}’s queue.`,
+    notQueued: (peer: string): string => `Your GET was not in ${peer}’s queue.`,
     noGetOutstanding: 'Nobody was working on it.',
-    queuedByOthers: (count: number): string => `Asks of others that waited in the lines: ${count}.`,
-    longestQueue: (count: number): string => `The longest line had ${count}.`,
-    localQueueLength: (count: number): string => `So ${count} were stuck in your line.`,
-    localQueueRunning: 'Your desk was open.',
-    localQueueStalled: (time: string): string => `Your desk stayed closed for ${time} more.`,
+    queuedByOthers: (count: number): string => `Queued GETs from other nodes: ${count}.`,
+    longestQueue: (count: number): string => `The longest queue held ${count}.`,
+    localQueueLength: (count: number): string => `So ${count} were stuck in your queue.`,
+    localQueueRunning: 'Your queue was running.',
+    localQueueStalled: (time: string): string => `Your queue stayed stalled for ${time} more.`,
     peerQueue: (isStalled: boolean, count: number): string =>
-      `Its desk was ${isStalled ? 'closed' : 'open'}, ${count} in line.`,
+      `Its queue was ${isStalled ? 'stalled' : 'running'}, ${count} in it.`,
   },
   botLog: {
-    fanOut: (count: number): string => `A client wants a page. I send ${count} asks.`,
-    hedge: (time: string): string => `A client has waited ${time}. I ask the other peer.`,
-    wait: (time: string): string => `A client has waited ${time}. I wait on.`,
-    replyPartial: (time: string): string => `A client has waited ${time}. I answer in part.`,
-    replyComplete: (count: number): string => `I have ${count} of 3 parts. I say “whole”.`,
-    enqueue: (count: number): string => `My line has ${count}. I take one more.`,
-    reject: (count: number): string => `My line has ${count}. I say “busy”.`,
+    fanOut: (count: number): string => `A client wants a page. I send ${count} GETs.`,
+    hedge: (time: string): string => `A client has waited ${time}. I send a hedged request.`,
+    wait: (time: string): string => `A client has waited ${time}. I keep waiting.`,
+    replyPartial: (time: string): string => `A client has waited ${time}. I send a partial page.`,
+    replyComplete: (count: number): string => `I have ${count} of 3 parts. I call the page complete.`,
+    enqueue: (count: number): string => `My queue holds ${count}. I accept another GET.`,
+    reject: (count: number): string => `My queue holds ${count}. I reply BUSY.`,
   },
 }
 
 const refusals: MissionRefusalFormatters<LatencyBudget['refusal']> = {
-  'asked-already': () => 'The parts were asked for already.',
-  'nobody-left': () => 'There is nobody left to ask for that.',
-  'nothing-missing': () => 'The page is whole now.',
-  'nothing-ready': () => 'Your desk has nothing ready.',
+  'asked-already': () => 'You have already requested the parts.',
+  'nobody-left': () => 'There is no replica left to try.',
+  'nothing-missing': () => 'The page is already complete.',
+  'nothing-ready': () => 'No part is ready to send.',
 }
 
 const invariants: Record<InvariantId, InvariantText> = {
   'whole-means-whole': {
-    statement: 'A page that is called whole has all three parts.',
-    prevention: 'If a part is missing, wait for it, or answer without it and say so.',
+    statement: 'A page reported as complete has all three parts.',
+    prevention: 'If a part is missing, wait for it, or return a partial page that names the missing part.',
     sentence: values =>
-      `${values['node']} told a client that page ${values['page']} was whole. It had ${values['had']} of the 3 parts.`,
+      `${values['node']} told a client that page ${values['page']} was complete, but had only ${values['had']} of the 3 parts.`,
   },
   'bounded-wait': {
-    statement: 'No client leaves a running node without an answer.',
-    prevention: 'Give every wait an end. Before the client leaves, answer with what you have.',
+    statement: 'A running node replies to every client before the client times out.',
+    prevention: 'Put a limit on every wait. Before the client times out, return the parts that you have.',
     sentence: values =>
-      `${values['node']} was running, and let the client of page ${values['page']} leave without any answer.`,
+      `${values['node']} was running, but let the request for page ${values['page']} time out without a reply.`,
   },
   'short-line': {
-    statement: 'No desk takes anybody into a line that is full.',
-    prevention: 'When every place is taken, say "busy": the peer can then ask somebody else at once.',
-    sentence: values => `${values['node']} let its line grow to ${values['count']}. The limit was ${values['places']}.`,
+    statement: 'No node adds a request to a full queue.',
+    prevention: 'When your queue is full, shed load by replying BUSY. The sender can then fail over at once.',
+    sentence: values =>
+      `${values['node']} let its queue grow to ${values['count']}, although the limit was ${values['places']}.`,
   },
 }
 
@@ -336,33 +357,33 @@ export const english = {
   buttons,
   refusals,
   misconceptions: {
-    'nearly-whole': 'Two parts of three are nearly the page. Nobody will notice.',
+    'nearly-whole': 'Two parts out of three are almost the whole page. Nobody will notice.',
     'waits-for-all': 'A page needs all its parts, so I wait until they are here.',
-    'endless-line': 'It is rude to turn anybody away. They can all wait.',
-    'never-twice': 'I have asked once. To ask again only makes work.',
-    'both-at-once': 'If two have it, I ask both. That can only be quicker.',
+    'endless-line': 'I never reject a request. They can all wait in my queue.',
+    'never-twice': 'I have sent the request once. Sending it again only adds load.',
+    'both-at-once': 'If two replicas have a part, I ask both. That can only be faster.',
   },
   rules: {
-    degrade: (time: DurationFormatter) => `When a client has waited ${time('giveUpMs')}, answer in part.`,
-    ask: 'When a client asks, ask one peer for each part.',
-    whole: 'When all three parts are here, say that the page is whole.',
+    degrade: (time: DurationFormatter) => `When a client has waited ${time('giveUpMs')}, return a partial page.`,
+    ask: 'When a client requests a page, send a GET for each part to one replica.',
+    whole: 'When all three parts have arrived, return the complete page.',
     hedge: (time: DurationFormatter) =>
-      `When a part has not come after ${time('hedgeMs')}, ask the other peer that has it.`,
-    'fail-over': 'When a peer is busy, ask the other at once.',
-    admit: 'While your line has a free place, take whoever asks.',
-    busy: 'When your line is full, say that you are busy.',
-    serve: 'When your desk has a part ready, hand it out.',
+      `When a part has not arrived after ${time('hedgeMs')}, send a hedged request to the other replica.`,
+    'fail-over': 'When a replica replies BUSY, fail over to the other one at once.',
+    admit: 'While your queue has room, add each incoming GET to it.',
+    busy: 'When your queue is full, shed load by replying BUSY.',
+    serve: 'When the first part in your queue is ready, send it.',
   },
   invariants,
   facts,
-  policyAdopted: (node: string, by: string): string => `${node} goes by what ${by} has set.`,
+  policyAdopted: (node: string, by: string): string => `${node} adopts the settings that ${by} chose.`,
   debrief,
   metrics: {
-    p99: 'p99 as set now (L3)',
-    'in-budget': 'Whole in 30 s',
-    asks: 'Asks per page',
-    degraded: 'Pages in part',
-    'turned-away': 'Asks turned away',
+    p99: 'Current p99 (L3)',
+    'in-budget': 'Complete in 30 s',
+    asks: 'GETs per page',
+    degraded: 'Partial pages',
+    'turned-away': 'GETs rejected',
     recovery: 'Last recovery',
   },
 }

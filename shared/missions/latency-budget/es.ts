@@ -27,29 +27,29 @@ const facts: FactText<LatencyBudget> = {
   acted(node, action) {
     switch (action.kind) {
       case 'ask':
-        return `${node} pide cada parte a un compañero.`
+        return `${node} envía un GET por cada parte a una réplica.`
       case 'ask-both':
-        return `${node} pide cada parte a los dos compañeros.`
+        return `${node} envía un GET por cada parte a las dos réplicas.`
       case 'hedge':
-        return `${node} pide al otro compañero lo que falta.`
+        return `${node} envía una petición de respaldo a la otra réplica.`
       case 'whole':
-        return `${node} dice que la página está entera.`
+        return `${node} devuelve la página como completa.`
       case 'degrade':
-        return `${node} responde sin lo que falta.`
+        return `${node} devuelve una página parcial.`
       case 'take':
-        return `${node} acepta a un compañero en su fila.`
+        return `${node} añade un GET a su cola.`
       case 'busy':
-        return `${node} rechaza a un compañero.`
+        return `${node} descarta carga: rechaza un GET.`
       case 'fail-over':
-        return `${node} fue rechazado, y pide al otro compañero.`
+        return `${node} conmuta a la otra réplica.`
       case 'serve':
-        return `${node} entrega una parte.`
+        return `${node} atiende el siguiente GET de su cola.`
       case 'set-hedge':
-        return `${node} fija para todos: pedir al otro tras ${formatSecondsWithUnit(action.hedgeMs, 'short', ',')}.`
+        return `${node} fija la espera del clúster para pedir respaldo en ${formatSecondsWithUnit(action.hedgeMs, 'short', ',')}.`
       case 'set-give-up':
-        return `${node} fija para todos: desistir tras ${formatSecondsWithUnit(action.giveUpMs, 'short', ',')}.`
+        return `${node} hace que todos los nodos desistan de las partes que faltan tras ${formatSecondsWithUnit(action.giveUpMs, 'short', ',')}.`
       case 'set-line':
-        return `${node} fija para todos: una fila se llena con ${action.places}.`
+        return `${node} fija el límite de las colas del clúster en ${action.places}.`
     }
   },
   sent(from, to, message) {
@@ -59,170 +59,191 @@ const facts: FactText<LatencyBudget> = {
       case 'part':
         return `${from} envía a ${to} ${formatPartRef(message)}.`
       case 'busy':
-        return `${from} dice a ${to} que está demasiado ocupado para ${formatPartRef(message)}.`
+        return `${from} rechaza el GET con el que ${to} pedía ${formatPartRef(message)}.`
     }
   },
   delivered(to, from, message) {
     switch (message.kind) {
       case 'get':
-        return `${to} oye que ${from} quiere ${formatPartRef(message)}.`
+        return `${to} recibe un GET en el que ${from} pide ${formatPartRef(message)}.`
       case 'part':
         return `${to} recibe de ${from} ${formatPartRef(message)}.`
       case 'busy':
-        return `${to} oye que ${from} está demasiado ocupado para ${formatPartRef(message)}.`
+        return `${to} se entera de que ${from} rechazó el GET que pedía ${formatPartRef(message)}.`
     }
   },
   timerFired: (node, timer) =>
     timer === 'desk'
-      ? `La ventanilla de ${node} tiene una parte lista.`
+      ? `${node} tiene la siguiente parte lista para enviar.`
       : timer === 'hedge'
-        ? `En ${node} una parte se retrasa.`
-        : `En ${node} un cliente ya ha esperado bastante.`,
+        ? `En ${node} vence la espera para pedir respaldo de una parte.`
+        : `En ${node} vence la espera por las partes que faltan.`,
 }
 
 const lesson: Lesson = {
   brief:
-    'Un cliente quiere una página. Tiene tres partes, y cada parte la tienen dos compañeros. Las ventanillas cierran a ratos, y una página tarda tanto como su parte más lenta. Cada página entera gana uno; si es rápida, el cliente vuelve antes. Tu presupuesto: 30 s por página. Ir más rápido siempre tiene un precio.',
+    'Los clientes piden páginas. Cada página tiene tres partes, y cada parte, dos réplicas entre tus compañeros. Sus colas se detienen a ratos, y una página tarda tanto como su parte más lenta. Cada página completa da un punto; si es rápida, el cliente vuelve antes. Tu presupuesto de latencia es de 30 s. Acelerar siempre tiene un coste.',
   ruleCard: {
-    title: 'Reglas de la página',
+    title: 'Reglas para servir páginas',
     rules: [
-      { strong: 'Dos tienen cada parte.', rest: 'Pídela a uno. Si tarda, pídela al otro: una petición de respaldo.' },
-      { strong: 'Una ventanilla cierra', rest: time => `${time('stallMs')} de vez en cuando. No avisa a nadie.` },
-      { strong: 'Entera es entera.', rest: 'Solo gana una página entera. Si falta una parte, dilo.' },
-      { strong: 'Nadie se va sin respuesta.', rest: 'Antes de eso, responde en parte.' },
-      { strong: '¿Fila llena? Di ocupado.', rest: 'Así el compañero puede pedir a otro.' },
       {
-        strong: time => `El presupuesto: ${time('budgetMs')}.`,
-        rest: 'Cúmplelo en 4 páginas de 5. En L3, en 99 de 100: el p99.',
+        strong: 'Cada parte tiene dos réplicas.',
+        rest: 'Pídela a una. Si tarda, envía una petición de respaldo a la otra.',
+      },
+      { strong: 'Cada cola se detiene', rest: time => `${time('stallMs')} de vez en cuando, sin avisar.` },
+      {
+        strong: 'Completa es con las tres partes.',
+        rest: 'Solo puntúan las páginas completas. Si falta una parte, dilo.',
+      },
+      { strong: 'Responde antes de que el cliente desista.', rest: 'Si hace falta, envía una página parcial.' },
+      { strong: 'Con la cola llena, descarta carga.', rest: 'Responde BUSY para que el emisor pueda conmutar.' },
+      {
+        strong: time => `El presupuesto es de ${time('budgetMs')}.`,
+        rest: 'Cúmplelo en 4 de cada 5 páginas y, en L3, en 99 de cada 100 (el p99).',
       },
     ],
   },
   runbook: [
     {
       atMs: 0,
-      cue: 'Que miren antes de tocar nada. Casi todas las páginas son rápidas. Señala las pocas de la derecha.',
-      question: 'Cada ventanilla cierra un octavo del tiempo. ¿Cuántas páginas dan con una cerrada?',
-      answers: ['Una de 24', 'Una de 8', 'Cerca de una de 3', 'Casi todas'],
+      cue: 'Que estudien el histograma antes de cambiar nada. Casi todas las páginas son rápidas. Señala las pocas lentas de la derecha.',
+      question: 'Cada cola está detenida un octavo del tiempo. ¿Cuántas páginas se topan con una cola detenida?',
+      answers: ['Una de cada 24', 'Una de cada 8', 'Cerca de una de cada 3', 'Casi todas'],
     },
-    { atMs: 10_000, cue: 'Haz lento un nodo. ¿Los clientes de quién lo notan?', faultType: 'slow-node' },
+    { atMs: 10_000, cue: 'Ralentiza un nodo. ¿Qué clientes lo notan?', faultType: 'slow-node' },
     {
       atMs: 100_000,
-      cue: 'Retrasa mucho unos pocos mensajes. El p50 apenas se mueve. Que cada grupo cambie un número cada vez.',
+      cue: 'Retrasa mucho unos pocos mensajes. El p50 apenas se mueve. Que cada clúster cambie un solo ajuste cada vez.',
       faultType: 'latency',
-      question: '¿Cuándo conviene pedir al otro compañero?',
+      question: '¿Cuándo conviene enviar una petición de respaldo?',
       answers: [
         'Enseguida',
         'Cuando la parte tarda más que la mayoría',
-        'Justo antes de que el cliente se vaya',
+        'Justo antes de que el cliente desista',
         'Nunca',
       ],
     },
     {
       atMs: 200_000,
-      cue: 'Pierde unos pocos mensajes. Para quien espera, perdido y lento son iguales.',
+      cue: 'Haz que se pierdan unos pocos mensajes. Un nodo que espera no distingue un mensaje perdido de uno lento.',
       faultType: 'loss',
     },
     {
       atMs: 260_000,
-      cue: 'Cinco nodos en L3, tiempos en segundos. Pedir pronto es bueno, hasta que tantas peticiones llenan las filas.',
-      table: { head: ['al otro tras', 'fila', 'p99', 'peticiones', 'páginas por minuto'], rows: POLICY_RESULTS },
+      cue: 'Resultados con cinco nodos en L3, con tiempos en segundos. Pedir respaldo antes ayuda, hasta que los GET adicionales llenan las colas.',
+      table: { head: ['respaldo tras', 'cola', 'p99', 'GET', 'páginas por minuto'], rows: POLICY_RESULTS },
     },
   ],
   questions: [
     {
-      question: 'Una página tiene tres partes. Puede tardar una página de 100. ¿Cuántas veces puede tardar cada parte?',
+      question:
+        'Una página tiene tres partes. Puede retrasarse una página de cada 100. ¿Con qué frecuencia puede retrasarse cada parte?',
       facts: 'p99',
-      answers: ['Una vez de 100', 'Una vez de 300', 'Tres veces de 100', 'Nunca'],
+      answers: ['Una vez de cada 100', 'Una vez de cada 300', 'Tres veces de cada 100', 'Nunca'],
     },
     {
       question:
-        'Dynamo pregunta a todas las copias y sigue con las primeras respuestas, para bajar su p99,9. ¿Qué le cuesta?',
+        'Para mantener bajo su p99,9, Dynamo envía la petición a todas las réplicas y usa las primeras respuestas. ¿Qué le cuesta?',
       facts: 'asks',
-      answers: ['Nada', 'Trabajo cuyo resultado nadie usa', 'Respuestas en parte', 'Un plazo más largo'],
+      answers: ['Nada', 'Trabajo cuyo resultado nadie usa', 'Respuestas parciales', 'Un tiempo de espera más largo'],
     },
     {
       question:
-        'Un productor de Kafka con el búfer lleno hace esperar a quien lo llama, y luego falla. ¿Qué hizo ese papel en tu ronda?',
+        'Con el búfer lleno, un productor de Kafka bloquea a quien lo llama y luego falla. ¿Qué mantuvo acotadas las colas en tu ronda?',
       facts: 'short-line',
-      answers: ['Decir ocupado', 'Pedir al otro', 'Responder en parte', 'Nada lo hizo'],
+      answers: ['El descarte de carga', 'Las peticiones de respaldo', 'Las páginas parciales', 'Nada lo hizo'],
     },
     {
       question:
-        'Un cortacircuitos deja de pedir a quien falla una y otra vez. ¿Qué habría ahorrado ante una ventanilla cerrada?',
+        'Un cortacircuitos deja de llamar a un nodo que falla una y otra vez. ¿Qué habría ahorrado ante una cola detenida?',
       facts: 'bounded-wait',
       answers: ['La espera de la primera página', 'La espera de las páginas siguientes', 'Nada'],
     },
     {
-      question: '¿Qué parte podría omitir una tienda, y qué hay que decir al cliente?',
+      question: '¿Qué parte de la página de un producto podría omitir una tienda, y qué debe decir al cliente?',
       facts: 'whole-means-whole',
-      answers: ['Cualquiera, y nada', 'La foto, y que falta', 'Los precios, y nada', 'Ninguna'],
+      answers: ['Cualquiera, sin avisar', 'La foto, avisando de que falta', 'Los precios, sin avisar', 'Ninguna'],
     },
   ],
   glossary: {
-    'latencia de cola': 'Las esperas de los pocos con peor suerte. Un promedio las esconde.',
-    p50: 'La mitad de las respuestas llega en este tiempo.',
-    p99: '99 de 100 respuestas llegan en este tiempo. Para medirlo hacen falta cientos de respuestas.',
+    latencia: 'El tiempo desde que se envía una petición hasta que llega su respuesta.',
+    'latencia de cola':
+      'La latencia de las pocas peticiones más lentas, en el extremo de la distribución (tail latency). Un promedio la oculta.',
+    p50: 'La mediana de la latencia: la mitad de las respuestas llega en este tiempo.',
+    p99: 'El percentil 99: 99 de cada 100 respuestas llegan en este tiempo. Para medirlo hacen falta cientos de respuestas.',
     presupuesto:
-      'Cuánto puede tardar una página, y cuántas veces puede pasarse. Los fallos se suman: para 1 página de 100, cada parte puede fallar 1 vez de 300.',
+      'Cuánto puede tardar una página, y con qué frecuencia puede tardar más. Los retrasos se suman: si puede retrasarse 1 página de cada 100, cada una de sus tres partes solo puede hacerlo 1 vez de cada 300.',
+    réplica: 'Un nodo que guarda los mismos datos que otro. Aquí, dos réplicas pueden servir cada parte de una página.',
+    abanico:
+      'El envío de peticiones a varios nodos en paralelo para responder a una sola petición de un cliente (fan-out).',
+    cola: 'Las peticiones que un nodo ha aceptado y aún no ha atendido. Las atiende de una en una, por orden de llegada.',
+    'cola detenida': 'Una cola que su nodo no atiende durante un rato, como en una recolección de basura (stall).',
     'petición de respaldo':
-      'La misma pregunta a una segunda copia, solo cuando la primera tarda (hedged request; Dean y Barroso, 2013). Vale la primera respuesta.',
-    contrapresión: 'Un nodo lleno lo dice, y quienes le piden frenan o van a otro.',
-    cortacircuitos: 'Tras muchos fallos corta un rato las llamadas a un compañero. Luego deja pasar una de prueba.',
-    degradar: 'Dar menos en vez de nada, y decirlo: una página sin una de sus partes.',
+      'La misma petición enviada a una segunda réplica, solo cuando la primera tarda (hedged request; Dean y Barroso, 2013). Vale la primera respuesta.',
+    conmutar: 'Pasar a otra réplica cuando la primera no puede atender una petición (failover).',
+    'descarte de carga':
+      'Rechazar peticiones durante una sobrecarga, para terminar a tiempo las aceptadas (load shedding). Aquí, un nodo responde BUSY a un GET, la petición de una parte.',
+    contrapresión:
+      'Una señal de un receptor sobrecargado que hace frenar a los emisores (backpressure). El descarte de carga, en cambio, rechaza sus peticiones.',
+    'tiempo de espera': 'Lo máximo que un cliente espera una respuesta antes de desistir (timeout).',
+    cortacircuitos:
+      'Un mecanismo que, tras muchos fallos, suspende un rato las llamadas a un nodo y luego deja pasar una de prueba (circuit breaker).',
+    'página parcial':
+      'Una página a la que le faltan partes y que lo indica. Devolver menos en vez de nada se llama degradación controlada.',
   },
 }
 
 const debrief: DebriefText = {
   bets: {
     noYes: ['No', 'Sí'],
-    isStalled: peer => `¿Está cerrada ahora la ventanilla de ${peer}?`,
-    hasLongQueue: count => `¿Tiene ahora algún compañero ${count} o más en su fila?`,
+    isStalled: peer => `¿Está detenida ahora la cola de ${peer}?`,
+    hasLongQueue: count => `¿Tiene ahora algún compañero ${count} o más GET en cola?`,
   },
   decision: {
-    repliedComplete: (page, time) => `Diste por entera la página ${page} tras ${time}.`,
-    repliedPartial: (page, time) => `Diste la página ${page} en parte tras ${time}.`,
-    hedged: (page, time) => `Pediste al otro compañero para la página ${page} tras ${time}.`,
+    repliedComplete: (page, time) => `Diste por completa la página ${page} tras ${time}.`,
+    repliedPartial: (page, time) => `Enviaste parcial la página ${page} tras ${time}.`,
+    hedged: (page, time) => `Pediste respaldo para la página ${page} tras ${time}.`,
     sentToBoth: page => `Pediste dos veces cada parte de la página ${page}.`,
-    rejected: count => `Dijiste «ocupado» con ${count} en tu fila.`,
-    enqueued: count => `Aceptaste uno más con ${count} en tu fila.`,
+    rejected: count => `Descartaste carga con ${count} en tu cola.`,
+    enqueued: count => `Aceptaste un GET con ${count} en tu cola.`,
   },
   belief: {
-    pageComplete: page => `Diste por entera la página ${page}.`,
+    pageComplete: page => `Diste por completa la página ${page}.`,
     timeRemains: page => `Retuviste la página ${page}.`,
-    queueHasRoom: 'No rechazaste a nadie.',
+    queueHasRoom: 'Nunca descartaste carga.',
     bothIsFaster: 'Pediste dos veces, para ir rápido.',
     waited: (time, peer) => `Esperaste ${time} a ${peer}.`,
     hedged: (peer, time) => `Tras ${time} pediste también a ${peer}.`,
     hedgeDelayLowered: (before, now) => `Bajaste de ${before} a ${now}.`,
   },
   actual: {
-    avoidedStall: peer => `Dejaste antes la ventanilla cerrada de ${peer}.`,
-    botsFaster: time => `El par tarda ${time} menos.`,
+    avoidedStall: peer => `Así evitaste antes la cola detenida de ${peer}.`,
+    botsFaster: time => `Un bot tarda ${time} menos.`,
     complete: 'Tenía las tres partes.',
     missing: parts => `No tenía ${formatParts(parts)}.`,
     timedOut: 'Su cliente no podía esperar más.',
-    timedOutComplete: 'Estaba entera, y su cliente se iba.',
+    timedOutComplete: 'Estaba completa, pero su cliente desistió.',
     down: peer => `${peer} no estaba en marcha.`,
-    stalled: peer => `La ventanilla de ${peer} estaba cerrada.`,
-    running: (peer, count) => `La ventanilla de ${peer} estaba abierta, con ${count} en la fila.`,
-    queuePosition: (peer, position) => `Eras el número ${position} en la fila de ${peer}.`,
-    notQueued: peer => `${peer} no te tenía en su fila.`,
+    stalled: peer => `La cola de ${peer} estaba detenida.`,
+    running: (peer, count) => `La cola de ${peer} avanzaba, con ${count} en espera.`,
+    queuePosition: (peer, position) => `Eras el número ${position} en la cola de ${peer}.`,
+    notQueued: peer => `Tu GET no estaba en la cola de ${peer}.`,
     noGetOutstanding: 'Nadie trabajaba en ello.',
-    queuedByOthers: count => `Peticiones de otros que esperaban en las filas: ${count}.`,
-    longestQueue: count => `La fila más larga tenía ${count}.`,
-    localQueueLength: count => `Así que ${count} quedaron atascados en tu fila.`,
-    localQueueRunning: 'Tu ventanilla estaba abierta.',
-    localQueueStalled: time => `Tu ventanilla siguió cerrada ${time} más.`,
-    peerQueue: (isStalled, count) => `Ventanilla ${isStalled ? 'cerrada' : 'abierta'}, ${count} en la fila.`,
+    queuedByOthers: count => `GET de otros nodos en las colas: ${count}.`,
+    longestQueue: count => `La cola más larga tenía ${count}.`,
+    localQueueLength: count => `Así que ${count} quedaron atascados en tu cola.`,
+    localQueueRunning: 'Tu cola avanzaba.',
+    localQueueStalled: time => `Tu cola siguió detenida ${time} más.`,
+    peerQueue: (isStalled, count) => `Cola ${isStalled ? 'detenida' : 'activa'}, ${count} en espera.`,
   },
   botLog: {
-    fanOut: count => `Un cliente quiere una página. Envío ${count} peticiones.`,
-    hedge: time => `Un cliente lleva ${time} esperando. Pido al otro compañero.`,
+    fanOut: count => `Un cliente quiere una página. Envío ${count} GET.`,
+    hedge: time => `Un cliente lleva ${time} esperando. Pido respaldo.`,
     wait: time => `Un cliente lleva ${time} esperando. Sigo esperando.`,
-    replyPartial: time => `Un cliente lleva ${time} esperando. Respondo en parte.`,
-    replyComplete: count => `Tengo ${count} de 3 partes. Digo «entera».`,
-    enqueue: count => `Mi fila tiene ${count}. Acepto uno más.`,
-    reject: count => `Mi fila tiene ${count}. Digo «ocupado».`,
+    replyPartial: time => `Un cliente lleva ${time} esperando. Envío una página parcial.`,
+    replyComplete: count => `Tengo ${count} de 3 partes. La doy por completa.`,
+    enqueue: count => `Mi cola tiene ${count}. Acepto otro GET.`,
+    reject: count => `Mi cola tiene ${count}. Respondo BUSY.`,
   },
 }
 
@@ -230,31 +251,31 @@ export const spanish: LatencyBudgetText = {
   title: '¿Qué fue del percentil 99?',
   lesson,
   view: {
-    queueStatus: (isStalled, count, limit) => `${isStalled ? 'cerrada' : 'abierta'}, fila ${count}/${limit}`,
+    queueStatus: (isStalled, count, limit) => `cola ${count}/${limit}${isStalled ? ', detenida' : ''}`,
     partsOutstanding: count => `debe ${count} ${count === 1 ? 'parte' : 'partes'}`,
     command: page => `página ${page}`,
     newClient: 'Es otro cliente.',
     budgetLeft: (page, seconds) => `A la página ${page} le quedan ${seconds} s de presupuesto.`,
-    queueStalled: 'Tu ventanilla está cerrada. Tu fila tiene que esperar.',
-    queueRunning: 'Tu ventanilla está atendiendo tu fila.',
+    queueStalled: 'Tu cola está detenida: sus GET tienen que esperar.',
+    queueRunning: 'Tu nodo está atendiendo su cola.',
     notStarted: 'Aún no has pedido nada.',
     missing: missing => (missing.length === 0 ? 'Están las tres partes.' : `Falta: ${listPartNames(missing)}.`),
     pageComplete: page => `La página ${page} tiene todas sus partes.`,
     partsLate: (page, parts) => `Con retraso en la página ${page}: ${listPartNames(parts)}.`,
-    deadlineNear: page => `El cliente de la página ${page} se irá pronto.`,
+    deadlineNear: page => `El cliente de la página ${page} desistirá pronto.`,
     getMessage: (peer, part) => `${peer} te pide ${formatParts([part])}`,
-    queueLength: (count, limit) => `En tu fila: ${count}. Puestos: ${limit}.`,
+    queueLength: (count, limit) => `En tu cola: ${count}. Límite: ${limit}.`,
     partMessage: (peer, part, page) => `${peer} envía ${PART_NAMES[part]}, pág. ${page}`,
     busyMessage: (peer, part, page) => `${peer} está ocupado: página ${page} sin ${PART_NAMES[part]}`,
     reply: (page, missing) =>
-      missing.length === 0 ? `página ${page}, entera` : `página ${page} sin ${listPartNames(missing)}`,
+      missing.length === 0 ? `página ${page}, completa` : `página ${page} sin ${listPartNames(missing)}`,
   },
   page: {
     partNames: PART_NAMES,
     title: (page, count, seconds) => `Página ${page}: ${count} de 3 tras ${seconds} s.`,
     titleRepeated: (page, count, seconds) => `Otra vez la ${page}: ${count} de 3, ${seconds} s.`,
-    noPage: 'Ninguna página entre manos.',
-    ticksLegend: 'rayas: esperas anteriores',
+    noPage: 'Ninguna petición pendiente.',
+    ticksLegend: 'rayas: latencias previas',
     replicas: (first, second) => `Está en ${first} y en ${second}.`,
     received: (peer, seconds) => `De ${peer}, tras ${seconds} s.`,
     awaiting: peers => `Sin respuesta de ${peers.join(' ni de ')}.`,
@@ -262,107 +283,107 @@ export const spanish: LatencyBudgetText = {
     bothRejected: 'Los dos están ocupados.',
     otherReplica: peer => `También está en ${peer}.`,
     budget: seconds => `meta ${seconds} s`,
-    deadline: seconds => `se va a los ${seconds} s`,
-    queue: 'En tu fila',
-    running: 'atiendes',
-    stalled: seconds => `abres en ${seconds} s`,
+    deadline: seconds => `vence a los ${seconds} s`,
+    queue: 'Tu cola',
+    running: 'activa',
+    stalled: seconds => `detenida ${seconds} s`,
   },
   histogram: {
     task: seconds => `Baja el p99 a ${seconds} s. Cada cambio reinicia la cuenta.`,
     title: pageCount => `${pageCount} ${pageCount === 1 ? 'página' : 'páginas'} con estos ajustes`,
-    squaresLegend: 'un cuadro por espera',
+    squaresLegend: 'un cuadro por página',
     p50: seconds => `p50: ${seconds} s`,
     p99: seconds => `p99: ${seconds} s`,
     slowest: seconds => `la más lenta: ${seconds} s`,
     budget: seconds => `meta ${seconds}`,
     previousLegend: 'a trazos: ajustes anteriores',
     history: {
-      title: 'En segundos. Un ? indica: menos de 100 páginas.',
+      title: 'En segundos. Un ? indica menos de 100 páginas.',
       emptyTitle: 'Nada todavía',
-      head: ['p99', 'Pedir al otro', 'Desistir', 'Puestos'],
-      empty: 'Cambia un número. Los ajustes anteriores quedan aquí, con su p99.',
+      head: ['p99', 'Respaldo', 'Desistir', 'Cola'],
+      empty: 'Cambia un ajuste. Los ajustes anteriores quedan aquí, con su p99.',
     },
     misses: (missesByPart, missCount, pageCount) =>
       `Fallan ${missCount} de ${pageCount}. Con retraso: foto ${missesByPart.picture}, texto ${missesByPart.text}, precios ${missesByPart.prices}.`,
   },
   buttons: {
-    replyComplete: 'Di: entera',
+    replyComplete: 'Da completa',
     partsReceived: count => `tienes ${count} de 3`,
-    warnIncomplete: missing => `No tienes ${formatParts(missing)}. Pulsa otra vez para decirlo igualmente.`,
-    replyPartial: 'Di: en parte',
+    warnIncomplete: missing => `No tienes ${formatParts(missing)}. Pulsa otra vez para enviarla igualmente.`,
+    replyPartial: 'Da parcial',
     earnsNothing: 'no gana nada',
-    fanOut: 'Pide a uno',
-    fanOutToBoth: 'Pide a los dos',
+    fanOut: 'Pide a una',
+    fanOutToBoth: 'Pide a las dos',
     getCount: count => `${count} peticiones`,
-    hedge: 'Pide al otro',
-    failOver: 'Pide al otro',
+    hedge: 'Pide respaldo',
+    failOver: 'Conmuta',
     targets: gets => gets.map(({ part, to }) => `${PART_NAMES[part]} a ${to}`).join(', '),
-    enqueue: 'Acéptalo',
-    atPosition: position => `como número ${position}`,
-    warnQueueFull: limit => `Tu fila se llena con ${limit}. Pulsa otra vez para aceptarlo igualmente.`,
-    reject: 'Di: ocupado',
+    enqueue: 'Encola',
+    atPosition: position => `en la posición ${position}`,
+    warnQueueFull: limit => `Tu cola se llena con ${limit}. Pulsa otra vez para encolarlo igualmente.`,
+    reject: 'Descarta',
     senderFailsOver: peer => `${peer} pide a otro`,
-    serve: 'Entrégalo',
+    serve: 'Envía la parte',
     partTo: (part, peer) => `${PART_NAMES[part]} para ${peer}`,
-    hedgeDelay: 'Pedir al otro tras',
+    hedgeDelay: 'Respaldo tras',
     hedgeDelayTradeoff: 'antes: más peticiones',
     giveUpDelay: 'Desistir tras',
-    giveUpDelayTradeoff: 'antes: más páginas en parte',
-    queueLimit: 'Puestos en la fila',
-    queueLimitTradeoff: 'menos: más rechazos',
+    giveUpDelayTradeoff: 'antes: más páginas parciales',
+    queueLimit: 'Límite de la cola',
+    queueLimitTradeoff: 'menor: más rechazos',
   },
   refusals: {
     'asked-already': () => 'Las partes ya están pedidas.',
-    'nobody-left': () => 'No queda nadie a quien pedirlo.',
-    'nothing-missing': () => 'La página ya está entera.',
-    'nothing-ready': () => 'Tu ventanilla no tiene nada listo.',
+    'nobody-left': () => 'No queda ninguna réplica por probar.',
+    'nothing-missing': () => 'La página ya está completa.',
+    'nothing-ready': () => 'No hay ninguna parte lista para enviar.',
   },
   misconceptions: {
     'nearly-whole': 'Dos partes de tres son casi la página. Nadie lo notará.',
     'waits-for-all': 'Una página necesita todas sus partes, así que espero a tenerlas.',
-    'endless-line': 'Rechazar a alguien es de mala educación. Que esperen todos.',
-    'never-twice': 'Ya lo pedí una vez. Pedirlo de nuevo solo da trabajo.',
-    'both-at-once': 'Si lo tienen dos, lo pido a los dos. Solo puede ser más rápido.',
+    'endless-line': 'Nunca rechazo una petición. Todas pueden esperar en mi cola.',
+    'never-twice': 'Ya envié la petición una vez. Repetirla solo añade carga.',
+    'both-at-once': 'Si dos réplicas tienen una parte, la pido a las dos. Solo puede ser más rápido.',
   },
   rules: {
-    degrade: time => `Cuando un cliente lleve ${time('giveUpMs')} esperando, responde en parte.`,
-    ask: 'Cuando llegue un cliente, pide cada parte a un compañero.',
-    whole: 'Cuando estén las tres partes, di que la página está entera.',
-    hedge: time => `Si una parte no llega en ${time('hedgeMs')}, pídela al otro compañero que la tiene.`,
-    'fail-over': 'Si un compañero está ocupado, pide al otro enseguida.',
-    admit: 'Mientras tu fila tenga un puesto libre, acepta a quien pida.',
-    busy: 'Cuando tu fila esté llena, di que estás ocupado.',
-    serve: 'Cuando tu ventanilla tenga una parte lista, entrégala.',
+    degrade: time => `Cuando un cliente lleve ${time('giveUpMs')} esperando, devuelve una página parcial.`,
+    ask: 'Cuando un cliente pida una página, envía un GET por cada parte a una réplica.',
+    whole: 'Cuando hayan llegado las tres partes, devuelve la página completa.',
+    hedge: time => `Si una parte no llega en ${time('hedgeMs')}, envía una petición de respaldo a la otra réplica.`,
+    'fail-over': 'Si una réplica responde BUSY, conmuta enseguida a la otra.',
+    admit: 'Mientras haya sitio en tu cola, añade cada GET que llegue.',
+    busy: 'Cuando tu cola esté llena, descarta carga respondiendo BUSY.',
+    serve: 'Cuando la primera parte de tu cola esté lista, envíala.',
   },
   invariants: {
     'whole-means-whole': {
-      statement: 'Una página que se da por entera tiene las tres partes.',
-      prevention: 'Si falta una parte, espérala, o responde sin ella y dilo.',
+      statement: 'Una página que se da por completa tiene las tres partes.',
+      prevention: 'Si falta una parte, espérala, o devuelve una página parcial que indique cuál falta.',
       sentence: values =>
-        `${values['node']} dijo a un cliente que la página ${values['page']} estaba entera. Tenía ${values['had']} de las 3 partes.`,
+        `${values['node']} dijo a un cliente que la página ${values['page']} estaba completa, pero solo tenía ${values['had']} de las 3 partes.`,
     },
     'bounded-wait': {
-      statement: 'Ningún cliente se va sin respuesta de un nodo en marcha.',
-      prevention: 'Pon fin a toda espera. Antes de que el cliente se vaya, responde con lo que tengas.',
+      statement: 'Un nodo en marcha responde a cada cliente antes de que venza su tiempo de espera.',
+      prevention: 'Pon un límite a toda espera. Antes de que el cliente desista, devuelve las partes que tengas.',
       sentence: values =>
-        `${values['node']} estaba en marcha, y dejó ir sin respuesta al cliente de la página ${values['page']}.`,
+        `${values['node']} estaba en marcha, pero dejó vencer sin respuesta la petición de la página ${values['page']}.`,
     },
     'short-line': {
-      statement: 'Ninguna ventanilla acepta a nadie en una fila llena.',
-      prevention: 'Si no quedan puestos, di «ocupado»: así el compañero puede pedir a otro enseguida.',
+      statement: 'Ningún nodo añade una petición a una cola llena.',
+      prevention: 'Si tu cola está llena, descarta carga respondiendo BUSY. Así el emisor puede conmutar enseguida.',
       sentence: values =>
-        `${values['node']} dejó crecer su fila hasta ${values['count']}. El límite era ${values['places']}.`,
+        `${values['node']} dejó crecer su cola hasta ${values['count']}, aunque el límite era ${values['places']}.`,
     },
   },
   facts,
-  policyAdopted: (node, by) => `${node} sigue lo que ha fijado ${by}.`,
+  policyAdopted: (node, by) => `${node} adopta los ajustes que eligió ${by}.`,
   debrief,
   metrics: {
     p99: 'p99 actual (L3)',
-    'in-budget': 'Enteras en 30 s',
-    asks: 'Peticiones por página',
-    degraded: 'Páginas en parte',
-    'turned-away': 'Peticiones rechazadas',
+    'in-budget': 'Completas en 30 s',
+    asks: 'GET por página',
+    degraded: 'Páginas parciales',
+    'turned-away': 'GET rechazados',
     recovery: 'Última recuperación',
   },
 }

@@ -58,7 +58,7 @@ describe.skipIf(isMissing('chromium'))('latency-budget in a class', () => {
       await expectOk(instructor.command({ kind: 'step', cluster: 0 }))
       await until('the step', () => factsOf(instructor, 0).length > known)
     }
-    for (const page of [ada, bo]) await ticket(page, 'Ask the other').waitFor()
+    for (const page of [ada, bo]) await ticket(page, 'Hedge').waitFor()
     expect(await ada.locator('.drawing svg').getAttribute('aria-label')).toMatch(/^Page \d+: \d of 3/)
     await bothPress('3', 'hedge')
 
@@ -69,7 +69,7 @@ describe.skipIf(isMissing('chromium'))('latency-budget in a class', () => {
     await bothPress('1', 'whole')
     // A bet may be hiding the latest outcomes.
     for (const page of [ada, bo])
-      await page.locator('.answers li', { hasText: /page \d+, whole/ }).waitFor({ state: 'attached' })
+      await page.locator('.answers li', { hasText: /page \d+, complete/ }).waitFor({ state: 'attached' })
     await expectOk(instructor.command({ kind: 'end' }))
     for (const page of [ada, bo]) await page.locator('.summary-story').waitFor()
   })
@@ -88,7 +88,7 @@ describe.skipIf(isMissing('chromium'))('latency-budget in a class', () => {
     await slowly(instructor, [ada, bo], async () => {
       await ada.keyboard.press('1')
       await ada.keyboard.press('ArrowLeft')
-      await expect.poll(() => bo.getByRole('slider', { name: 'Ask the other after' }).inputValue()).toBe('39000')
+      await expect.poll(() => bo.getByRole('slider', { name: 'Hedge after' }).inputValue()).toBe('39000')
     })
     await expect.poll(() => summary(bo)).toBe('0 pages at these settings.')
     await expectOk(instructor.command({ kind: 'end' }))

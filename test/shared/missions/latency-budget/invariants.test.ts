@@ -55,7 +55,7 @@ describe('whole-means-whole', () => {
     ['a part that reached another node', 'D', message('prices')],
   ])('does not count %s as the missing part', (_what, node, body) => {
     expect(after('whole', [node, body]).verdicts).toMatchObject([
-      { witness: [0, 1, 2, 4], sentence: 'A told a client that page 41 was whole. It had 2 of the 3 parts.' },
+      { witness: [0, 1, 2, 4], sentence: 'A told a client that page 41 was complete, but had only 2 of the 3 parts.' },
     ])
   })
 })
@@ -122,7 +122,7 @@ describe('short-line', () => {
 
   test('gives the GETs that are still queued as the witness', () => {
     expect(after(...full, 'busy', 'serve', 'take', 'take').verdicts).toMatchObject([
-      { witness: [1, 2, 5, 6], sentence: 'A let its line grow to 4. The limit was 3.' },
+      { witness: [1, 2, 5, 6], sentence: 'A let its queue grow to 4, although the limit was 3.' },
     ])
   })
 

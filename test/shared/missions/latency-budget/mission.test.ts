@@ -187,16 +187,18 @@ describe('the screen', () => {
   test('describes the queue when no client request is pending', () => {
     const { self, act, deliver } = nodeAt(1_000)
     act({ kind: 'take', letter: deliver('B', 'get', 'text') })
-    expect(statusLineOf({ ...self, requests: [], inbox: [] })).toEqual(['Your desk is closed. Your line has to wait.'])
+    expect(statusLineOf({ ...self, requests: [], inbox: [] })).toEqual([
+      'Your queue is stalled, so its GETs have to wait.',
+    ])
   })
 
   test('distinguishes a new request from the one just answered for the same page', () => {
     const { self, act } = nodeAt(0)
     const waitReason = (): string => mission.describeRequest(self, self.requests[0]!).waitReason
-    expect(waitReason()).toBe('Nobody was asked yet.')
+    expect(waitReason()).toBe('No GETs sent yet.')
     act({ kind: 'degrade', request: 1 })
     self.requests[0] = { ...self.requests[0]!, n: 2 }
-    expect(waitReason()).toBe('A new client. Nobody was asked yet.')
+    expect(waitReason()).toBe('A new client. No GETs sent yet.')
   })
 
   test('reports in the debrief how much later than a bot a correct reply was sent', () => {
@@ -209,7 +211,7 @@ describe('the screen', () => {
     for (const part of PARTS) deliver(replicasOf(self, 40, part)[0], 'part', part)
     expect([10_000, 15_000].map(reviewAt)).toEqual([
       'It had all three parts.',
-      'It had all three parts. Par is 6 s quicker.',
+      'It had all three parts. A bot is 6 s faster.',
     ])
   })
 })
@@ -228,9 +230,9 @@ describe('misconceptions', () => {
   )
 
   test.each([
-    ['nearly-whole', /^You called page \d+ whole\. It lacked the /],
-    ['idle', /^You kept page \d+ back\. /],
-    ['endless-line', /^You turned nobody away\. So \d+ were stuck/],
+    ['nearly-whole', /^You called page \d+ complete\. It lacked the /],
+    ['idle', /^You held page \d+ back\. /],
+    ['endless-line', /^You never shed load\. So \d+ were stuck/],
     ['never-twice', /^You waited \d+ s for [B-E]\. /],
     ['both-at-once', /^You asked twice, to be quick\. /],
   ])('%s gets a specific headline in the debrief', (strategy, headline) => {

@@ -88,9 +88,9 @@ describe('the policy', () => {
     const { sim, act } = cluster()
     act(3, { kind: 'set-line', places: 2 })
     expect(buildSliders(mission, sim.self(0), null).map(({ value, note }) => [value, note])).toEqual([
-      [40_000, 'sooner: more asks'],
-      [50_000, 'sooner: more pages in part'],
-      [2, 'fewer: more turned away'],
+      [40_000, 'sooner: more GETs'],
+      [50_000, 'sooner: more partial pages'],
+      [2, 'lower: more GETs rejected'],
     ])
   })
 })
@@ -127,7 +127,7 @@ describe('the evaluation', () => {
     expect(headlineAfter([])).toMatch(/^You waited \d+ s for /)
     expect(
       headlineAfter([{ kind: 'act', atMs: MINUTE_MS, seat: 0, action: { kind: 'set-hedge', hedgeMs: 8_000 } }]),
-    ).toMatch(/^You cut the wait from 40 s to 8 s\. So you left [B-E]’s closed desk sooner\.$/)
+    ).toMatch(/^You hedged after 8 s, not 40 s\. So you got past [B-E]’s stall sooner\.$/)
   })
 })
 
