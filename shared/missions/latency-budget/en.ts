@@ -1,0 +1,393 @@
+import type { Translation } from '../../i18n/catalogue.ts'
+import { formatList, formatSecondsWithUnit } from '../../i18n/format.ts'
+import type { InvariantText } from '../../sim/model/invariant.ts'
+import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
+import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
+import type { TranslatedText } from '../kit/define-mission.ts'
+import type { FactText } from '../kit/view.ts'
+import type { InvariantId } from './invariants.ts'
+import { POLICY_RESULTS } from './metrics.ts'
+import type { LatencyBudget, Part, PartRef } from './state.ts'
+
+/** Lists parts with their articles, e.g. `the picture and the prices`. */
+const formatParts = (parts: readonly Part[]): string => formatList(parts.map(part => `the ${part}`))
+
+const formatPartRef = ({ part, page }: PartRef): string => `${formatParts([part])} of page ${page}`
+
+const facts: FactText<LatencyBudget> = {
+  acted(node, action) {
+    switch (action.kind) {
+      case 'ask':
+        return `${node} sends a GET for each part to one replica.`
+      case 'ask-both':
+        return `${node} sends a GET for each part to both replicas.`
+      case 'hedge':
+        return `${node} sends a hedged request to the other replica.`
+      case 'whole':
+        return `${node} returns the page as complete.`
+      case 'degrade':
+        return `${node} returns a partial page.`
+      case 'take':
+        return `${node} adds a GET to its queue.`
+      case 'busy':
+        return `${node} sheds load by rejecting a GET.`
+      case 'fail-over':
+        return `${node} fails over to the other replica.`
+      case 'serve':
+        return `${node} serves the next GET in its queue.`
+      case 'set-hedge':
+        return `${node} sets the cluster’s hedging delay to ${formatSecondsWithUnit(action.hedgeMs)}.`
+      case 'set-give-up':
+        return `${node} makes all nodes give up on missing parts after ${formatSecondsWithUnit(action.giveUpMs)}.`
+      case 'set-line':
+        return `${node} sets the cluster’s queue limit to ${action.places}.`
+    }
+  },
+  sent(from, to, message) {
+    switch (message.kind) {
+      case 'get':
+        return `${from} asks ${to} for ${formatPartRef(message)}.`
+      case 'part':
+        return `${from} sends ${to} ${formatPartRef(message)}.`
+      case 'busy':
+        return `${from} rejects ${to}’s GET for ${formatPartRef(message)}.`
+    }
+  },
+  delivered(to, from, message) {
+    switch (message.kind) {
+      case 'get':
+        return `${to} receives ${from}’s GET for ${formatPartRef(message)}.`
+      case 'part':
+        return `${to} receives ${formatPartRef(message)} from ${from}.`
+      case 'busy':
+        return `${to} learns that ${from} rejected its GET for ${formatPartRef(message)}.`
+    }
+  },
+  timerFired: (node, timer) =>
+    timer === 'desk'
+      ? `${node} has the next part ready to send.`
+      : timer === 'hedge'
+        ? `The hedging delay for a part ends at ${node}.`
+        : `The time to wait for missing parts ends at ${node}.`,
+}
+
+const lesson: Lesson = {
+  brief:
+    'Clients request pages. Each page has three parts, and each part has two replicas among your peers. Their queues stall now and then, and a page is as slow as its slowest part. Each complete page earns a point, and fast replies bring clients back sooner. Your latency budget is 30 s per page. Every speed-up has a cost.',
+  ruleCard: {
+    title: 'Rules for serving pages',
+    rules: [
+      { strong: 'Each part has two replicas.', rest: 'Ask one. If it is late, send a hedged request to the other.' },
+      { strong: 'Every queue stalls', rest: time => `for ${time('stallMs')} now and then, without warning.` },
+      { strong: 'Complete means all three parts.', rest: 'Only complete pages score. If a part is missing, say so.' },
+      { strong: 'Reply before the client times out.', rest: 'If necessary, send a partial page.' },
+      { strong: 'Shed load when your queue is full.', rest: 'Reply BUSY, so that the sender can fail over.' },
+      {
+        strong: time => `The budget is ${time('budgetMs')} per page.`,
+        rest: 'Meet it for 4 pages in 5, and at L3 for 99 in 100 (the p99).',
+      },
+    ],
+  },
+  runbook: [
+    {
+      atMs: 0,
+      cue: 'Let students study the histogram before they change anything. Most pages are fast. Point out the tail on the right.',
+      question: 'Each queue is stalled an eighth of the time. How many pages hit a stalled queue?',
+      answers: ['One in 24', 'One in 8', 'About one in 3', 'Nearly all'],
+    },
+    { atMs: 10_000, cue: 'Slow down one node. Whose clients notice?', faultType: 'slow-node' },
+    {
+      atMs: 100_000,
+      cue: 'Delay a few messages severely. The p50 hardly moves. Have each cluster change one setting at a time.',
+      faultType: 'latency',
+      question: 'When should you send a hedged request?',
+      answers: ['At once', 'When the part is slower than most', 'Just before the client times out', 'Never'],
+    },
+    {
+      atMs: 200_000,
+      cue: 'Drop a few messages. A waiting node cannot distinguish a lost message from a slow one.',
+      faultType: 'loss',
+    },
+    {
+      atMs: 260_000,
+      cue: 'These results are for five nodes at L3, with times in seconds. Hedging earlier helps until the extra GETs fill the queues.',
+      table: { head: ['hedge after', 'queue', 'p99', 'GETs', 'pages a minute'], rows: POLICY_RESULTS },
+    },
+  ],
+  questions: [
+    {
+      question: 'A page has three parts. One page in 100 may be late. How often may each part be late?',
+      facts: 'p99',
+      answers: ['Once in 100', 'Once in 300', 'Three times in 100', 'Never'],
+    },
+    {
+      question:
+        'To keep its p99.9 low, Dynamo sends a request to all replicas and uses the first few responses. What does that cost?',
+      facts: 'asks',
+      answers: ['Nothing', 'Work whose result nobody uses', 'Partial responses', 'A longer timeout'],
+    },
+    {
+      question:
+        'When its buffer is full, a Kafka producer blocks its caller and then fails the call. What kept the queues bounded in your round?',
+      facts: 'short-line',
+      answers: ['Load shedding', 'Hedged requests', 'Partial pages', 'Nothing did'],
+    },
+    {
+      question: 'A circuit breaker stops calling a peer that keeps failing. What would it have saved during a stall?',
+      facts: 'bounded-wait',
+      answers: ['The wait for the first page', 'The wait for later pages', 'Nothing'],
+    },
+    {
+      question: 'Which part of a product page could a shop leave out, and what must it tell the client?',
+      facts: 'whole-means-whole',
+      answers: [
+        'Any part, without saying so',
+        'The picture, saying that it is missing',
+        'The prices, without saying so',
+        'None',
+      ],
+    },
+  ],
+  glossary: {
+    latency: 'The time from sending a request to receiving its response.',
+    'tail latency': 'The latency of the slowest few requests. An average hides it.',
+    p50: 'The median latency: half of all responses arrive within this time.',
+    p99: 'The 99th percentile: 99 of 100 responses arrive within this time. Measuring it takes hundreds of responses.',
+    budget:
+      'How long a page may take, and how often it may take longer. Misses add up: if 1 page in 100 may be late, each of its three parts may be late only once in 300.',
+    replica: 'A node that stores the same data as another. Here, two replicas can serve each part of a page.',
+    'fan out': 'To send requests to several nodes in parallel, in order to answer one client request.',
+    queue: 'The requests that a node has accepted and not yet served. It serves them one at a time, oldest first.',
+    stall: 'A period in which a node serves nothing from its queue, as during garbage collection.',
+    'hedged request':
+      'The same request sent to a second replica, only when the first is late (Dean and Barroso, 2013). The first response wins.',
+    'fail over': 'To switch to another replica when the first one cannot serve a request.',
+    'load shedding':
+      'Rejecting requests when overloaded, so that the accepted ones finish in time. Here, a node replies BUSY to a GET, the request for a part.',
+    backpressure:
+      'A signal from an overloaded receiver that makes senders slow down. Load shedding rejects their requests instead.',
+    timeout: 'The longest time that a client waits for a reply before it gives up.',
+    'circuit breaker':
+      'A guard that stops all calls to a peer for a while after many failures, and then lets one through as a test.',
+    'partial page':
+      'A page that lacks some parts and says so. Returning less instead of nothing is called graceful degradation.',
+  },
+}
+
+const view = {
+  queueStatus: (isStalled: boolean, count: number, limit: number): string =>
+    `queue ${count}/${limit}${isStalled ? ', stalled' : ''}`,
+  partsOutstanding: (count: number): string => `${count} ${count === 1 ? 'part' : 'parts'} due`,
+  command: (page: number): string => `page ${page}`,
+  newClient: 'A new client.',
+  budgetLeft: (page: number, seconds: string): string => `Page ${page} has ${seconds} s of its budget left.`,
+  queueStalled: 'Your queue is stalled, so its GETs have to wait.',
+  queueRunning: 'Your node is working through its queue.',
+  notStarted: 'No GETs sent yet.',
+  missing: (missing: readonly Part[]): string =>
+    missing.length === 0 ? 'All three parts are here.' : `Missing: ${formatList(missing)}.`,
+  pageComplete: (page: number): string => `Page ${page} has all its parts.`,
+  partsLate: (page: number, parts: readonly Part[]): string => `Late for page ${page}: ${formatList(parts)}.`,
+  deadlineNear: (page: number): string => `The client of page ${page} times out soon.`,
+  getMessage: (peer: string, part: Part): string => `${peer} wants ${formatParts([part])}`,
+  queueLength: (count: number, limit: number): string => `In your queue: ${count}. Limit: ${limit}.`,
+  partMessage: (peer: string, part: Part, page: number): string => `${peer} sends ${part}, page ${page}`,
+  busyMessage: (peer: string, part: Part, page: number): string => `${peer} is busy: no ${part} for page ${page}`,
+  reply: (page: number, missing: readonly Part[]): string =>
+    missing.length === 0 ? `page ${page}, complete` : `page ${page} without ${formatList(missing)}`,
+}
+
+const page = {
+  partNames: { picture: 'picture', text: 'text', prices: 'prices' },
+  title: (page: number, count: number, seconds: string): string => `Page ${page}: ${count} of 3 after ${seconds} s.`,
+  titleRepeated: (page: number, count: number, seconds: string): string =>
+    `Page ${page} again: ${count} of 3, ${seconds} s.`,
+  noPage: 'No pending request.',
+  ticksLegend: 'ticks: past latencies',
+  replicas: (first: string, second: string): string => `${first} and ${second} have it.`,
+  received: (peer: string, seconds: string): string => `From ${peer}, after ${seconds} s.`,
+  awaiting: (peers: readonly string[]): string => `No answer from ${formatList(peers, 'or')}.`,
+  rejected: (peer: string): string => `${peer} is busy.`,
+  bothRejected: 'Both are busy.',
+  otherReplica: (peer: string): string => `${peer} has it too.`,
+  budget: (seconds: string): string => `budget ${seconds} s`,
+  deadline: (seconds: string): string => `timeout at ${seconds} s`,
+  queue: 'Your queue',
+  running: 'running',
+  stalled: (seconds: string): string => `stalled for ${seconds} s`,
+}
+
+const histogram = {
+  task: (seconds: string): string => `Get the p99 to ${seconds} s or less. Each change starts a new count.`,
+  title: (pageCount: number): string => `${pageCount} ${pageCount === 1 ? 'page' : 'pages'} at these settings`,
+  squaresLegend: 'one square each, by latency',
+  p50: (seconds: string): string => `p50: ${seconds} s`,
+  p99: (seconds: string): string => `p99: ${seconds} s`,
+  slowest: (seconds: string): string => `slowest so far: ${seconds} s`,
+  budget: (seconds: string): string => `budget ${seconds}`,
+  previousLegend: 'dashed: previous settings',
+  history: {
+    title: 'In seconds. A ? means fewer than 100 pages.',
+    emptyTitle: 'Nothing yet',
+    head: ['p99', 'Hedge', 'Give up', 'Queue'] as readonly string[],
+    empty: 'Move a slider. Earlier settings then appear here with their p99.',
+  },
+  misses: (missesByPart: { readonly [P in Part]: number }, missCount: number, pageCount: number): string =>
+    `${missCount} of ${pageCount} missed the budget. Late: picture ${missesByPart.picture}, text ${missesByPart.text}, prices ${missesByPart.prices}.`,
+}
+
+const buttons = {
+  replyComplete: 'Send complete',
+  partsReceived: (count: number): string => `you have ${count} of 3`,
+  warnIncomplete: (missing: readonly Part[]): string =>
+    `You lack ${formatParts(missing)}. Press again to send it anyway.`,
+  replyPartial: 'Send partial',
+  earnsNothing: 'earns nothing',
+  fanOut: 'Fan out',
+  fanOutToBoth: 'Ask both',
+  getCount: (count: number): string => `${count} GETs`,
+  hedge: 'Hedge',
+  failOver: 'Fail over',
+  targets: (gets: readonly { part: Part; to: string }[]): string =>
+    gets.map(({ part, to }) => `${to} for ${part}`).join(', '),
+  enqueue: 'Enqueue',
+  atPosition: (position: number): string => `at position ${position}`,
+  warnQueueFull: (limit: number): string => `Your queue is full at ${limit}. Press again to enqueue it anyway.`,
+  reject: 'Shed load',
+  senderFailsOver: (peer: string): string => `${peer} asks elsewhere`,
+  serve: 'Send part',
+  partTo: (part: Part, peer: string): string => `${part} to ${peer}`,
+  hedgeDelay: 'Hedge after',
+  hedgeDelayTradeoff: 'sooner: more GETs',
+  giveUpDelay: 'Give up after',
+  giveUpDelayTradeoff: 'sooner: more partial pages',
+  queueLimit: 'Queue limit',
+  queueLimitTradeoff: 'lower: more GETs rejected',
+}
+
+const debrief = {
+  bets: {
+    noYes: ['No', 'Yes'],
+    isStalled: (peer: string): string => `Is ${peer}’s queue stalled now?`,
+    hasLongQueue: (count: number): string => `Does any peer have ${count} or more GETs queued now?`,
+  },
+  decision: {
+    repliedComplete: (page: number, time: string): string => `You called page ${page} complete after ${time}.`,
+    repliedPartial: (page: number, time: string): string => `You sent a partial page ${page} after ${time}.`,
+    hedged: (page: number, time: string): string => `You sent a hedged request for page ${page} after ${time}.`,
+    sentToBoth: (page: number): string => `You asked twice for every part of page ${page}.`,
+    rejected: (count: number): string => `You shed load with ${count} in your queue.`,
+    enqueued: (count: number): string => `You accepted a GET with ${count} in your queue.`,
+  },
+  belief: {
+    pageComplete: (page: number): string => `You called page ${page} complete.`,
+    timeRemains: (page: number): string => `You held page ${page} back.`,
+    queueHasRoom: 'You never shed load.',
+    bothIsFaster: 'You asked twice, to be quick.',
+    waited: (time: string, peer: string): string => `You waited ${time} for ${peer}.`,
+    hedged: (peer: string, time: string): string => `After ${time} you asked ${peer} too.`,
+    hedgeDelayLowered: (before: string, now: string): string => `You hedged after ${now}, not ${before}.`,
+  },
+  actual: {
+    avoidedStall: (peer: string): string => `So you got past ${peer}’s stall sooner.`,
+    botsFaster: (time: string): string => `A bot is ${time} faster.`,
+    complete: 'It had all three parts.',
+    missing: (parts: readonly Part[]): string => `It lacked ${formatParts(parts)}.`,
+    timedOut: 'Its client could not wait any longer.',
+    timedOutComplete: 'It was complete, but its client timed out.',
+    down: (peer: string): string => `${peer} was not running.`,
+    stalled: (peer: string): string => `${peer}’s queue was stalled.`,
+    running: (peer: string, count: number): string => `${peer}’s queue was running, with ${count} in it.`,
+    queuePosition: (peer: string, position: number): string => `You were number ${position} in ${peer}’s queue.`,
+    notQueued: (peer: string): string => `Your GET was not in ${peer}’s queue.`,
+    noGetOutstanding: 'Nobody was working on it.',
+    queuedByOthers: (count: number): string => `Queued GETs from other nodes: ${count}.`,
+    longestQueue: (count: number): string => `The longest queue held ${count}.`,
+    localQueueLength: (count: number): string => `So ${count} were stuck in your queue.`,
+    localQueueRunning: 'Your queue was running.',
+    localQueueStalled: (time: string): string => `Your queue stayed stalled for ${time} more.`,
+    peerQueue: (isStalled: boolean, count: number): string =>
+      `Its queue was ${isStalled ? 'stalled' : 'running'}, ${count} in it.`,
+  },
+  botLog: {
+    fanOut: (count: number): string => `A client wants a page. I send ${count} GETs.`,
+    hedge: (time: string): string => `A client has waited ${time}. I send a hedged request.`,
+    wait: (time: string): string => `A client has waited ${time}. I keep waiting.`,
+    replyPartial: (time: string): string => `A client has waited ${time}. I send a partial page.`,
+    replyComplete: (count: number): string => `I have ${count} of 3 parts. I call the page complete.`,
+    enqueue: (count: number): string => `My queue holds ${count}. I accept another GET.`,
+    reject: (count: number): string => `My queue holds ${count}. I reply BUSY.`,
+  },
+}
+
+const refusals: MissionRefusalFormatters<LatencyBudget['refusal']> = {
+  'asked-already': () => 'You have already requested the parts.',
+  'nobody-left': () => 'There is no replica left to try.',
+  'nothing-missing': () => 'The page is already complete.',
+  'nothing-ready': () => 'No part is ready to send.',
+}
+
+const invariants: Record<InvariantId, InvariantText> = {
+  'whole-means-whole': {
+    statement: 'A page reported as complete has all three parts.',
+    prevention: 'If a part is missing, wait for it, or return a partial page that names the missing part.',
+    sentence: values =>
+      `${values['node']} told a client that page ${values['page']} was complete, but had only ${values['had']} of the 3 parts.`,
+  },
+  'bounded-wait': {
+    statement: 'A running node replies to every client before the client times out.',
+    prevention: 'Put a limit on every wait. Before the client times out, return the parts that you have.',
+    sentence: values =>
+      `${values['node']} was running, but let the request for page ${values['page']} time out without a reply.`,
+  },
+  'short-line': {
+    statement: 'No node adds a request to a full queue.',
+    prevention: 'When your queue is full, shed load by replying BUSY. The sender can then fail over at once.',
+    sentence: values =>
+      `${values['node']} let its queue grow to ${values['count']}, although the limit was ${values['places']}.`,
+  },
+}
+
+export const english = {
+  title: 'Where did the 99th go?',
+  lesson,
+  view,
+  page,
+  histogram,
+  buttons,
+  refusals,
+  misconceptions: {
+    'nearly-whole': 'Two parts out of three are almost the whole page. Nobody will notice.',
+    'waits-for-all': 'A page needs all its parts, so I wait until they are here.',
+    'endless-line': 'I never reject a request. They can all wait in my queue.',
+    'never-twice': 'I have sent the request once. Sending it again only adds load.',
+    'both-at-once': 'If two replicas have a part, I ask both. That can only be faster.',
+  },
+  rules: {
+    degrade: (time: DurationFormatter) => `When a client has waited ${time('giveUpMs')}, return a partial page.`,
+    ask: 'When a client requests a page, send a GET for each part to one replica.',
+    whole: 'When all three parts have arrived, return the complete page.',
+    hedge: (time: DurationFormatter) =>
+      `When a part has not arrived after ${time('hedgeMs')}, send a hedged request to the other replica.`,
+    'fail-over': 'When a replica replies BUSY, fail over to the other one at once.',
+    admit: 'While your queue has room, add each incoming GET to it.',
+    busy: 'When your queue is full, shed load by replying BUSY.',
+    serve: 'When the first part in your queue is ready, send it.',
+  },
+  invariants,
+  facts,
+  policyAdopted: (node: string, by: string): string => `${node} adopts the settings that ${by} chose.`,
+  debrief,
+  metrics: {
+    p99: 'Current p99 (L3)',
+    'in-budget': 'Complete in 30 s',
+    asks: 'GETs per page',
+    degraded: 'Partial pages',
+    'turned-away': 'GETs rejected',
+    recovery: 'Last recovery',
+  },
+}
+
+/** The text of the mission in any language. */
+export type LatencyBudgetText = TranslatedText<typeof english>
+export type DebriefText = Translation<typeof debrief>
