@@ -1,3 +1,5 @@
+// The mission's text in English. es.ts has the same shape.
+
 import type { Translation } from '../../i18n/catalogue.ts'
 import { formatProgress, formatSeconds } from '../../i18n/format.ts'
 import type { InvariantText } from '../../sim/model/invariant.ts'
@@ -58,89 +60,87 @@ const facts: FactText<Election> = {
         return `${from} tells ${to}, in term ${message.term}, that it heard heartbeat ${message.beat}.`
     }
   },
-  delivered(at, from, message) {
+  delivered(to, from, message) {
     switch (message.kind) {
       case 'ask-vote':
-        return `${at} hears that ${from} is a candidate in term ${message.term}.`
+        return `${to} hears that ${from} is a candidate in term ${message.term}.`
       case 'vote':
         return message.granted
-          ? `${from}'s vote for term ${message.term} reaches ${at}.`
-          : `${from}'s denial reaches ${at}. ${from} is in term ${message.term}.`
+          ? `${from}'s vote for term ${message.term} reaches ${to}.`
+          : `${from}'s denial reaches ${to}. ${from} is in term ${message.term}.`
       case 'beat':
-        return `${at} hears that ${from} leads term ${message.term} (heartbeat ${message.beat}).`
+        return `${to} hears that ${from} leads term ${message.term} (heartbeat ${message.beat}).`
       case 'beat-ack':
-        return `${at} hears that ${from}, in term ${message.term}, heard heartbeat ${message.beat}.`
+        return `${to} hears that ${from}, in term ${message.term}, heard heartbeat ${message.beat}.`
     }
   },
 }
 
-/** Bets, what is said when the fog lifts, and the diaries of bots. */
+/** A review pairs a `decision` or a `belief` of the student with the `actual` state of the cluster. */
 const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
-    follows: (leader: string): string => `You follow ${leader}. Who leads a majority in 30 s?`,
-    who: ['The same node', 'Another node', 'Nobody'],
-    leaderless: 'You hear no leader. Does any node believe that it leads?',
-    stands: 'You are a candidate. Will you lead in 15 s?',
-    leads: 'You lead. Does another node believe that it leads?',
-    term: (term: number): string => `You are in term ${term}. Is any node in a higher term?`,
+    nextLeader: (leader: string): string => `You follow ${leader}. Who leads a majority in 30 s?`,
+    nextLeaderAnswers: ['The same node', 'Another node', 'Nobody'],
+    anyLeader: 'You hear no leader. Does any node believe that it leads?',
+    willWin: 'You are a candidate. Will you lead in 15 s?',
+    otherLeader: 'You lead. Does another node believe that it leads?',
+    higherTerm: (term: number): string => `You are in term ${term}. Is any node in a higher term?`,
   },
-  did: {
-    redirectBlind: (node: string): string =>
+  decision: {
+    redirectedWithoutLeader: (node: string): string =>
       `You knew no other leader. You sent a client to ${node} instead of waiting.`,
-    timeout: (time: string): string => `You set your timeout to ${time}.`,
-    stampLeased: (time: string): string => `You stamped with ${time} of your lease left.`,
-    stampUnleased: 'You stamped without a lease.',
-    stampFollower: 'You stamped, but you were not the leader.',
-    redirect: (node: string): string => `You sent a client to ${node}.`,
-    standEarly: (time: string): string => `You started an election only ${time} after you heard a leader.`,
-    stand: (term: number, time: string): string => `You started term ${term} after waiting ${time}.`,
-    lead: (term: number, votes: number, nodes: number): string =>
+    setTimeout: (time: string): string => `You set your timeout to ${time}.`,
+    servedWithLease: (time: string): string => `You stamped with ${time} of your lease left.`,
+    servedWithoutLease: 'You stamped without a lease.',
+    servedAsNonLeader: 'You stamped, but you were not the leader.',
+    redirected: (node: string): string => `You sent a client to ${node}.`,
+    startedElectionEarly: (time: string): string => `You started an election only ${time} after you heard a leader.`,
+    startedElection: (term: number, time: string): string => `You started term ${term} after waiting ${time}.`,
+    becameLeader: (term: number, votes: number, nodes: number): string =>
       `You led term ${term} with the votes of ${votes} of ${nodes} nodes.`,
-    grant: (node: string, term: number): string => `You voted for ${node} in term ${term}.`,
-    grantEarly: (node: string, time: string): string => `You voted for ${node} only ${time} after you heard a leader.`,
-    deny: (node: string, term: number): string => `You denied ${node} your vote in term ${term}.`,
+    granted: (node: string, term: number): string => `You voted for ${node} in term ${term}.`,
+    grantedEarly: (node: string, time: string): string =>
+      `You voted for ${node} only ${time} after you heard a leader.`,
+    denied: (node: string, term: number): string => `You denied ${node} your vote in term ${term}.`,
   },
-  believed: {
+  belief: {
     elected: 'You were elected.',
-    led: 'You believed that you led.',
+    leader: 'You believed that you led.',
     followed: (node: string): string => `You followed ${node}.`,
   },
-  was: {
-    sooner: (count: number): string => `Peers with a shorter one: ${count}. The shortest timeout starts the election.`,
-    lease: 'For all you knew, a lease could still run.',
-    stale: (node: string): string => `${node} still believed that it led.`,
-    led: (node: string, term: number): string => `${node} led term ${term}.`,
-    ledInVain: (node: string): string => `${node} still led, but reached no majority.`,
-    nobody: 'Nobody led.',
-    nobodyElse: 'No other node led.',
-    soDid: (node: string): string => `So did ${node}.`,
+  actual: {
+    shorterTimeouts: (count: number): string =>
+      `Peers with a shorter one: ${count}. The shortest timeout starts the election.`,
+    leaseMayBeValid: 'For all you knew, a lease could still run.',
+    staleLeader: (node: string): string => `${node} still believed that it led.`,
+    leaderOfTerm: (node: string, term: number): string => `${node} led term ${term}.`,
+    leaderWithoutMajority: (node: string): string => `${node} still led, but reached no majority.`,
+    noLeader: 'Nobody led.',
+    noOtherLeader: 'No other node led.',
+    alsoLeader: (node: string): string => `So did ${node}.`,
     replaced: (node: string): string => `${node} had replaced it.`,
-    voted: (node: string): string => `Your vote had gone to ${node} already.`,
-    over: (term: number): string => `You were in term ${term} already.`,
-    highest: (term: number): string => `The highest term was ${term}.`,
+    alreadyVoted: (node: string): string => `Your vote had gone to ${node} already.`,
+    alreadyInTerm: (term: number): string => `You were in term ${term} already.`,
+    highestTerm: (term: number): string => `The highest term was ${term}.`,
     leader: (term: number): string => `It led term ${term}.`,
     candidate: (term: number): string => `It was a candidate in term ${term}.`,
     follower: (term: number): string => `It was in term ${term}.`,
   },
   botLog: {
-    lead: (votes: number, nodes: number): string => `${votes} of ${nodes} nodes voted for me. I lead.`,
-    vote: (node: string, term: number, isOnDisk: boolean): string =>
-      `I vote for ${node} in term ${term}. I keep that ${isOnDisk ? 'on my disk' : 'in my memory'}.`,
-    voteAgain: (node: string, term: number, before: string): string =>
-      `I voted for ${before} in term ${term}. Now ${node} gets my vote too.`,
-    stamp: (isLeased: boolean): string => `${isLeased ? 'My lease runs' : 'I have no lease'}. I stamp a parcel.`,
+    becomeLeader: (votes: number, nodes: number): string => `${votes} of ${nodes} nodes voted for me. I lead.`,
+    vote: (node: string, term: number, isDurable: boolean): string =>
+      `I vote for ${node} in term ${term}. I keep that ${isDurable ? 'on my disk' : 'in my memory'}.`,
+    voteAgain: (node: string, term: number, firstChoice: string): string =>
+      `I voted for ${firstChoice} in term ${term}. Now ${node} gets my vote too.`,
+    serve: (hasLease: boolean): string => `${hasLease ? 'My lease runs' : 'I have no lease'}. I stamp a parcel.`,
     redirect: (node: string): string => `I do not lead. I send a client to ${node}.`,
-    deaf: (heard: number, term: number): string => `I heard of term ${heard}. I lead term ${term}.`,
+    ignoreHigherTerm: (higherTerm: number, term: number): string =>
+      `I heard of term ${higherTerm}. I lead term ${term}.`,
   },
 }
 
 export type DebriefText = Translation<typeof debrief>
-
-/**
- * Everything that somebody who plays this mission reads, in English. Another language is a file beside this one, of the
- * same shape.
- */
 
 const lesson: Lesson = {
   brief:
@@ -225,48 +225,47 @@ const lesson: Lesson = {
   },
 }
 
-/** What a node says of itself, of its peers and of letters, on its own screen. */
 const view = {
   role: { follower: 'Follower', candidate: 'Candidate', leader: 'Leader' },
-  leads: (term: number): string => `leads term ${term}`,
-  stands: (term: number): string => `candidate, term ${term}`,
+  leaderIn: (term: number): string => `leads term ${term}`,
+  candidateIn: (term: number): string => `candidate, term ${term}`,
   inTerm: (term: number): string => `in term ${term}`,
-  followsIn: (term: number): string => `follows, term ${term}`,
-  follows: 'follows',
+  followerIn: (term: number): string => `follows, term ${term}`,
+  follower: 'follows',
   votedForBadge: (node: string): string => `voted for ${node}`,
   leaseEnds: 'lease ends',
-  standAgain: 'new election',
-  stand: 'election',
+  nextElection: 'new election',
+  election: 'election',
   suspect: (node: string): string => `suspect ${node}`,
-  votesEnough: (votes: number): string => `You have ${votes} votes. You can lead.`,
-  votesOf: (votes: number, majority: number): string => `You have ${votes} of ${majority} votes.`,
+  hasMajority: (votes: number): string => `You have ${votes} votes. You can lead.`,
+  needsVotes: (votes: number, majority: number): string => `You have ${votes} of ${majority} votes.`,
   noLease: 'You lead, but no majority has answered your latest heartbeats.',
-  nobodyLed: 'Nobody has led for your whole timeout. Will you start an election?',
+  electionTimedOut: 'Nobody has led for your whole timeout. Will you start an election?',
   statePanel: { role: 'Role', term: 'Term', votedFor: 'Voted for', lease: 'Lease', votes: 'Votes', timeout: 'Timeout' },
   nobody: 'nobody',
   none: 'none',
-  left: (time: string): string => `${time} left`,
-  ofVotes: (votes: number, majority: number): string => formatProgress(votes, majority),
-  late: (term: number): string => `Term ${term} is over.`,
+  timeLeft: (time: string): string => `${time} left`,
+  voteCount: (votes: number, majority: number): string => formatProgress(votes, majority),
+  staleTerm: (term: number): string => `Term ${term} is over.`,
   notVoted: (term: number): string => `You have not voted in term ${term}.`,
   voted: (node: string, term: number): string => `You voted for ${node} in term ${term}.`,
   youAreIn: (term: number): string => `You are in term ${term}.`,
   peerIsIn: (node: string, term: number): string => `${node} is in term ${term}.`,
-  bothIn: (node: string, term: number, own: number): string => `${node} is in term ${term}, you are in term ${own}.`,
-  asksVote: (node: string, term: number): string => `${node} asks for your vote in term ${term}`,
-  votesForYou: (node: string, term: number): string => `${node} votes for you in term ${term}`,
-  denies: (node: string): string => `${node} denies you its vote`,
-  saysLeads: (node: string, term: number): string => `${node} says it leads term ${term}`,
-  heardBeat: (node: string, beat: number): string => `${node} heard your heartbeat ${beat}`,
-  underLease: 'You lead under a lease.',
-  withoutLease: 'You lead, but hold no lease now.',
+  peerIsAhead: (node: string, term: number, currentTerm: number): string =>
+    `${node} is in term ${term}, you are in term ${currentTerm}.`,
+  voteRequested: (node: string, term: number): string => `${node} asks for your vote in term ${term}`,
+  voteGranted: (node: string, term: number): string => `${node} votes for you in term ${term}`,
+  voteDenied: (node: string): string => `${node} denies you its vote`,
+  heartbeat: (node: string, term: number): string => `${node} says it leads term ${term}`,
+  heartbeatAcked: (node: string, seq: number): string => `${node} heard your heartbeat ${seq}`,
+  leaderWithLease: 'You lead under a lease.',
+  leaderWithoutLease: 'You lead, but hold no lease now.',
   noLeader: 'You know of no leader.',
-  believe: (node: string): string => `You believe ${node} leads.`,
-  command: (parcel: number): string => `stamp parcel ${parcel}`,
-  stamped: (parcel: number, term: number): string => `parcel ${parcel} stamped in term ${term}`,
+  believedLeader: (node: string): string => `You believe ${node} leads.`,
+  request: (id: number): string => `stamp parcel ${id}`,
+  served: (id: number, term: number): string => `parcel ${id} stamped in term ${term}`,
 }
 
-/** Keys: what they say, what they add, and what is said before a slip. */
 const buttons = {
   startElection: 'Start an election',
   forTerm: (term: number): string => `for term ${term}`,
@@ -311,42 +310,42 @@ const buttons = {
   redirect: 'Redirect',
 }
 
-/** Why an action cannot be done. */
 const refusals: MissionRefusalFormatters<Election['refusal']> = {
   'not-standing': () => 'You are no candidate, so there is no vote to ask for.',
 }
 
 const invariantText: Record<InvariantId, InvariantText> = {
-  // The shared invariants bring their English text.
+  // The shared invariants include their English text.
   'one-vote': invariants['one-vote'],
   'election-safety': invariants['election-safety'],
   'quorum-to-lead': invariants['quorum-to-lead'],
   'term-monotonic': {
     statement: 'The term that a node speaks of never goes back.',
     prevention: 'Write the term to disk before you speak of it.',
-    sentence: v => `${v['node']} had spoken of term ${v['highest']}, and went back to term ${v['term']}.`,
+    sentence: values =>
+      `${values['node']} had spoken of term ${values['highest']}, and went back to term ${values['term']}.`,
   },
   'no-stale-serve': {
     statement: 'Nobody answers a client as leader of a term after somebody answered as leader of a later one.',
     prevention:
       'Answer only under a lease: while a majority has answered a heartbeat that you sent in the last 14 s (28 s at L0).',
-    sentence: v =>
-      `${v['node']} answered a client as leader of term ${v['term']}, after ${v['leader']} had answered as leader of term ${v['later']}.`,
+    sentence: values =>
+      `${values['node']} answered a client as leader of term ${values['term']}, after ${values['leader']} had answered as leader of term ${values['later']}.`,
   },
   'steps-down': {
     statement:
       'A leader that hears of a higher term answers nobody any more and steps down within 10 s. Requests for votes do not count.',
     prevention: 'A higher term wins: take it over, and follow.',
-    sentence: v =>
-      v['served'] === true
-        ? `${v['node']} had heard of term ${v['heard']} from ${v['from']}, and still answered a client as leader of term ${v['term']}.`
-        : `${v['node']} had heard of term ${v['heard']} from ${v['from']}, and still led term ${v['term']} 10 s later.`,
+    sentence: values =>
+      values['served'] === true
+        ? `${values['node']} had heard of term ${values['heard']} from ${values['from']}, and still answered a client as leader of term ${values['term']}.`
+        : `${values['node']} had heard of term ${values['heard']} from ${values['from']}, and still led term ${values['term']} 10 s later.`,
   },
   'leader-returns': {
     statement: 'Within 240 s of the last heal, a leader holds a lease.',
     prevention: 'Start an election when you hear no leader for your timeout, and draw that timeout afresh each time.',
-    sentence: v =>
-      `Nothing was broken since ${formatSeconds(Number(v['sinceMs']), 'whole')} s into the round, and 240 s later nobody had led under a lease.`,
+    sentence: values =>
+      `Nothing was broken since ${formatSeconds(Number(values['sinceMs']), 'whole')} s into the round, and 240 s later nobody had led under a lease.`,
   },
 }
 
@@ -358,7 +357,7 @@ export const english = {
   refusals,
   timers: { beat: 'next heartbeat', ask: 'asks again' },
   progressUnit: 'terms',
-  /** The misconceptions, as somebody who holds them would say them. */
+  /** Each is phrased as a student who holds it would state it. */
   misconceptions: {
     eager: 'I asked first and somebody said yes. That is enough to lead.',
     'double-voter': 'Whoever asks gets my vote. Being helpful speeds things up.',

@@ -1,47 +1,49 @@
+// The mission's text in Spanish.
+
 import type { Json } from '../../sim/model/types.ts'
 import { votingInvariantsInSpanish } from '../kit/invariants-es.ts'
 import { formatProgress, formatSeconds } from '../../i18n/format.ts'
 import type { DebriefText, ElectionText } from './en.ts'
 
-/** Names that a breach holds as an English list: `A and B`, or `only its own`. */
-const voters = (said: Json | undefined): string =>
-  said === 'only its own' ? 'solo el suyo' : String(said).replace(/ and (?=[^ ]+$)/, ' y ')
+/** Translates the list of voters, which a violation stores in English: `A and B`, or `only its own`. */
+const translateVoters = (voters: Json | undefined): string =>
+  voters === 'only its own' ? 'solo el suyo' : String(voters).replace(/ and (?=[^ ]+$)/, ' y ')
 
-/** The claims of this mission in Spanish. What a breach holds is the same in every language. */
 const invariants: ElectionText['invariants'] = {
   ...votingInvariantsInSpanish,
   'term-monotonic': {
     statement: 'El mandato del que habla un nodo nunca retrocede.',
     prevention: 'Escribe el mandato en el disco antes de hablar de él.',
-    sentence: v => `${v['node']} había hablado del mandato ${v['highest']}, y volvió al mandato ${v['term']}.`,
+    sentence: values =>
+      `${values['node']} había hablado del mandato ${values['highest']}, y volvió al mandato ${values['term']}.`,
   },
   'quorum-to-lead': {
     statement: 'Para mandar en un mandato hacen falta los votos de más de la mitad de todos los nodos.',
     prevention:
       'Cuenta los votos de este mandato, el tuyo incluido, y manda solo con más de la mitad de todos los nodos.',
-    sentence: v =>
-      `${v['node']} mandó en el mandato ${v['term']} con ${v['count']} de ${v['nodes']} votos: ${voters(v['voters'])}. Hacen falta ${v['majority']}.`,
+    sentence: values =>
+      `${values['node']} mandó en el mandato ${values['term']} con ${values['count']} de ${values['nodes']} votos: ${translateVoters(values['voters'])}. Hacen falta ${values['majority']}.`,
   },
   'steps-down': {
     statement:
       'Un líder que oye de un mandato mayor ya no responde a nadie y deja el mando en 10 s. Las peticiones de voto no cuentan.',
     prevention: 'Un mandato mayor gana: adóptalo, y sigue.',
-    sentence: v =>
-      `${v['node']} había oído de ${v['from']} el mandato ${v['heard']}, y ${v['served'] === true ? `aun así respondió a un cliente como líder del mandato ${v['term']}` : `10 s después aún mandaba en el mandato ${v['term']}`}.`,
+    sentence: values =>
+      `${values['node']} había oído de ${values['from']} el mandato ${values['heard']}, y ${values['served'] === true ? `aun así respondió a un cliente como líder del mandato ${values['term']}` : `10 s después aún mandaba en el mandato ${values['term']}`}.`,
   },
   'no-stale-serve': {
     statement:
       'Nadie responde a un cliente como líder de un mandato después de que otro respondiera como líder de uno posterior.',
     prevention:
       'Responde solo con permiso: mientras una mayoría haya respondido a un latido que enviaste en los últimos 14 s (28 s en L0).',
-    sentence: v =>
-      `${v['node']} respondió a un cliente como líder del mandato ${v['term']}, después de que ${v['leader']} respondiera como líder del mandato ${v['later']}.`,
+    sentence: values =>
+      `${values['node']} respondió a un cliente como líder del mandato ${values['term']}, después de que ${values['leader']} respondiera como líder del mandato ${values['later']}.`,
   },
   'leader-returns': {
     statement: 'En los 240 s tras la última cura, un líder tiene permiso.',
     prevention: 'Preséntate cuando no oigas a un líder en tu espera, y sortea esa espera de nuevo cada vez.',
-    sentence: v =>
-      `Desde el segundo ${formatSeconds(Number(v['sinceMs']), 'whole')} de la ronda no había nada roto, y 240 s después nadie había mandado con permiso.`,
+    sentence: values =>
+      `Desde el segundo ${formatSeconds(Number(values['sinceMs']), 'whole')} de la ronda no había nada roto, y 240 s después nadie había mandado con permiso.`,
   },
 }
 
@@ -94,18 +96,18 @@ const facts: ElectionText['facts'] = {
         return `${from} dice a ${to}, en el mandato ${message.term}, que oyó el latido ${message.beat}.`
     }
   },
-  delivered(at, from, message) {
+  delivered(to, from, message) {
     switch (message.kind) {
       case 'ask-vote':
-        return `${at} oye que ${from} se presenta en el mandato ${message.term}.`
+        return `${to} oye que ${from} se presenta en el mandato ${message.term}.`
       case 'vote':
         return message.granted
-          ? `El voto de ${from} para el mandato ${message.term} llega a ${at}.`
-          : `La negativa de ${from} llega a ${at}. ${from} está en el mandato ${message.term}.`
+          ? `El voto de ${from} para el mandato ${message.term} llega a ${to}.`
+          : `La negativa de ${from} llega a ${to}. ${from} está en el mandato ${message.term}.`
       case 'beat':
-        return `${at} oye que ${from} manda en el mandato ${message.term} (latido ${message.beat}).`
+        return `${to} oye que ${from} manda en el mandato ${message.term} (latido ${message.beat}).`
       case 'beat-ack':
-        return `${at} oye que ${from}, en el mandato ${message.term}, oyó el latido ${message.beat}.`
+        return `${to} oye que ${from}, en el mandato ${message.term}, oyó el latido ${message.beat}.`
     }
   },
   timerFired(node, timer) {
@@ -125,57 +127,58 @@ const facts: ElectionText['facts'] = {
 const debrief: DebriefText = {
   bets: {
     noYes: ['No', 'Sí'],
-    follows: leader => `Sigues a ${leader}. ¿Quién manda sobre una mayoría dentro de 30 s?`,
-    who: ['El mismo nodo', 'Otro nodo', 'Nadie'],
-    leaderless: 'No oyes a ningún líder. ¿Cree algún nodo que manda?',
-    stands: 'Te presentas. ¿Mandarás dentro de 15 s?',
-    leads: 'Mandas. ¿Cree otro nodo que manda?',
-    term: term => `Estás en el mandato ${term}. ¿Hay algún nodo en uno mayor?`,
+    nextLeader: leader => `Sigues a ${leader}. ¿Quién manda sobre una mayoría dentro de 30 s?`,
+    nextLeaderAnswers: ['El mismo nodo', 'Otro nodo', 'Nadie'],
+    anyLeader: 'No oyes a ningún líder. ¿Cree algún nodo que manda?',
+    willWin: 'Te presentas. ¿Mandarás dentro de 15 s?',
+    otherLeader: 'Mandas. ¿Cree otro nodo que manda?',
+    higherTerm: term => `Estás en el mandato ${term}. ¿Hay algún nodo en uno mayor?`,
   },
-  did: {
-    redirectBlind: node => `No conocías otro líder. Mandaste a un cliente a ${node} en vez de esperar.`,
-    timeout: time => `Pusiste tu espera en ${time}.`,
-    stampLeased: time => `Sellaste con ${time} de permiso por delante.`,
-    stampUnleased: 'Sellaste sin permiso.',
-    stampFollower: 'Sellaste, pero no eras el líder.',
-    redirect: node => `Mandaste a un cliente a ${node}.`,
-    standEarly: time => `Te presentaste solo ${time} después de oír a un líder.`,
-    stand: (term, time) => `Empezaste el mandato ${term} tras esperar ${time}.`,
-    lead: (term, votes, nodes) => `Mandaste en ${term} con los votos de ${votes} de ${nodes} nodos.`,
-    grant: (node, term) => `Votaste por ${node} en el mandato ${term}.`,
-    grantEarly: (node, time) => `Votaste por ${node} solo ${time} después de oír a un líder.`,
-    deny: (node, term) => `Negaste tu voto a ${node} en el mandato ${term}.`,
+  decision: {
+    redirectedWithoutLeader: node => `No conocías otro líder. Mandaste a un cliente a ${node} en vez de esperar.`,
+    setTimeout: time => `Pusiste tu espera en ${time}.`,
+    servedWithLease: time => `Sellaste con ${time} de permiso por delante.`,
+    servedWithoutLease: 'Sellaste sin permiso.',
+    servedAsNonLeader: 'Sellaste, pero no eras el líder.',
+    redirected: node => `Mandaste a un cliente a ${node}.`,
+    startedElectionEarly: time => `Te presentaste solo ${time} después de oír a un líder.`,
+    startedElection: (term, time) => `Empezaste el mandato ${term} tras esperar ${time}.`,
+    becameLeader: (term, votes, nodes) => `Mandaste en ${term} con los votos de ${votes} de ${nodes} nodos.`,
+    granted: (node, term) => `Votaste por ${node} en el mandato ${term}.`,
+    grantedEarly: (node, time) => `Votaste por ${node} solo ${time} después de oír a un líder.`,
+    denied: (node, term) => `Negaste tu voto a ${node} en el mandato ${term}.`,
   },
-  believed: {
+  belief: {
     elected: 'Te eligieron.',
-    led: 'Creías que mandabas.',
+    leader: 'Creías que mandabas.',
     followed: node => `Seguías a ${node}.`,
   },
-  was: {
-    sooner: count => `Compañeros con una más corta: ${count}. La espera más corta abre la elección.`,
-    lease: 'Por lo que sabías, aún podía correr un permiso.',
-    stale: node => `${node} aún creía que mandaba.`,
-    led: (node, term) => `${node} mandaba en ${term}.`,
-    ledInVain: node => `${node} aún mandaba, pero sin alcanzar una mayoría.`,
-    nobody: 'No mandaba nadie.',
-    nobodyElse: 'No mandaba ningún otro nodo.',
-    soDid: node => `${node} también.`,
+  actual: {
+    shorterTimeouts: count => `Compañeros con una más corta: ${count}. La espera más corta abre la elección.`,
+    leaseMayBeValid: 'Por lo que sabías, aún podía correr un permiso.',
+    staleLeader: node => `${node} aún creía que mandaba.`,
+    leaderOfTerm: (node, term) => `${node} mandaba en ${term}.`,
+    leaderWithoutMajority: node => `${node} aún mandaba, pero sin alcanzar una mayoría.`,
+    noLeader: 'No mandaba nadie.',
+    noOtherLeader: 'No mandaba ningún otro nodo.',
+    alsoLeader: node => `${node} también.`,
     replaced: node => `${node} lo había sustituido.`,
-    voted: node => `Tu voto ya era de ${node}.`,
-    over: term => `Ya estabas en el mandato ${term}.`,
-    highest: term => `El mandato mayor era el ${term}.`,
+    alreadyVoted: node => `Tu voto ya era de ${node}.`,
+    alreadyInTerm: term => `Ya estabas en el mandato ${term}.`,
+    highestTerm: term => `El mandato mayor era el ${term}.`,
     leader: term => `Mandaba en ${term}.`,
     candidate: term => `Se presentaba en el mandato ${term}.`,
     follower: term => `Estaba en el mandato ${term}.`,
   },
   botLog: {
-    lead: (votes, nodes) => `${votes} de ${nodes} nodos votaron por mí. Mando.`,
-    vote: (node, term, isOnDisk) =>
-      `Voto por ${node} en el mandato ${term}. Lo guardo en mi ${isOnDisk ? 'disco' : 'memoria'}.`,
-    voteAgain: (node, term, before) => `Voté por ${before} en el mandato ${term}. Ahora voto también por ${node}.`,
-    stamp: isLeased => `${isLeased ? 'Tengo' : 'No tengo'} permiso. Sello un paquete.`,
+    becomeLeader: (votes, nodes) => `${votes} de ${nodes} nodos votaron por mí. Mando.`,
+    vote: (node, term, isDurable) =>
+      `Voto por ${node} en el mandato ${term}. Lo guardo en mi ${isDurable ? 'disco' : 'memoria'}.`,
+    voteAgain: (node, term, firstChoice) =>
+      `Voté por ${firstChoice} en el mandato ${term}. Ahora voto también por ${node}.`,
+    serve: hasLease => `${hasLease ? 'Tengo' : 'No tengo'} permiso. Sello un paquete.`,
     redirect: node => `No mando. Envío a un cliente a ${node}.`,
-    deaf: (heard, term) => `Oí hablar del mandato ${heard}. Mando en ${term}.`,
+    ignoreHigherTerm: (higherTerm, term) => `Oí hablar del mandato ${higherTerm}. Mando en ${term}.`,
   },
 }
 
@@ -272,20 +275,20 @@ export const spanish: ElectionText = {
   },
   view: {
     role: { follower: 'Seguidor', candidate: 'Candidato', leader: 'Líder' },
-    leads: term => `manda en ${term}`,
-    stands: term => `se presenta en ${term}`,
+    leaderIn: term => `manda en ${term}`,
+    candidateIn: term => `se presenta en ${term}`,
     inTerm: term => `en el mandato ${term}`,
-    followsIn: term => `sigue, mandato ${term}`,
-    follows: 'sigue',
+    followerIn: term => `sigue, mandato ${term}`,
+    follower: 'sigue',
     votedForBadge: node => `votó por ${node}`,
     leaseEnds: 'acaba el permiso',
-    standAgain: 'preséntate otra vez',
-    stand: 'preséntate',
+    nextElection: 'preséntate otra vez',
+    election: 'preséntate',
     suspect: node => `sospecha de ${node}`,
-    votesEnough: votes => `Tienes ${votes} votos. Puedes mandar.`,
-    votesOf: (votes, majority) => `Tienes ${votes} de ${majority} votos.`,
+    hasMajority: votes => `Tienes ${votes} votos. Puedes mandar.`,
+    needsVotes: (votes, majority) => `Tienes ${votes} de ${majority} votos.`,
     noLease: 'Mandas, pero ninguna mayoría ha respondido a tus últimos latidos.',
-    nobodyLed: 'Nadie ha mandado en toda tu espera. ¿Te presentas?',
+    electionTimedOut: 'Nadie ha mandado en toda tu espera. ¿Te presentas?',
     statePanel: {
       role: 'Papel',
       term: 'Mandato',
@@ -296,25 +299,25 @@ export const spanish: ElectionText = {
     },
     nobody: 'nadie',
     none: 'ninguno',
-    left: time => `quedan ${time}`,
-    ofVotes: (votes, majority) => formatProgress(votes, majority, 'de'),
-    late: term => `El mandato ${term} ha acabado.`,
+    timeLeft: time => `quedan ${time}`,
+    voteCount: (votes, majority) => formatProgress(votes, majority, 'de'),
+    staleTerm: term => `El mandato ${term} ha acabado.`,
     notVoted: term => `No has votado en el mandato ${term}.`,
     voted: (node, term) => `Votaste por ${node} en el mandato ${term}.`,
     youAreIn: term => `Estás en el mandato ${term}.`,
     peerIsIn: (node, term) => `${node} está en el mandato ${term}.`,
-    bothIn: (node, term, own) => `${node} está en el mandato ${term}, tú en el ${own}.`,
-    asksVote: (node, term) => `${node} pide tu voto en el mandato ${term}`,
-    votesForYou: (node, term) => `${node} vota por ti en el mandato ${term}`,
-    denies: node => `${node} te niega su voto`,
-    saysLeads: (node, term) => `${node} dice que manda en el mandato ${term}`,
-    heardBeat: (node, beat) => `${node} oyó tu latido ${beat}`,
-    underLease: 'Mandas con permiso.',
-    withoutLease: 'Mandas, pero ahora sin permiso.',
+    peerIsAhead: (node, term, currentTerm) => `${node} está en el mandato ${term}, tú en el ${currentTerm}.`,
+    voteRequested: (node, term) => `${node} pide tu voto en el mandato ${term}`,
+    voteGranted: (node, term) => `${node} vota por ti en el mandato ${term}`,
+    voteDenied: node => `${node} te niega su voto`,
+    heartbeat: (node, term) => `${node} dice que manda en el mandato ${term}`,
+    heartbeatAcked: (node, seq) => `${node} oyó tu latido ${seq}`,
+    leaderWithLease: 'Mandas con permiso.',
+    leaderWithoutLease: 'Mandas, pero ahora sin permiso.',
     noLeader: 'No conoces a ningún líder.',
-    believe: node => `Crees que manda ${node}.`,
-    command: parcel => `sellar paquete ${parcel}`,
-    stamped: (parcel, term) => `paquete ${parcel} sellado en el mandato ${term}`,
+    believedLeader: node => `Crees que manda ${node}.`,
+    request: id => `sellar paquete ${id}`,
+    served: (id, term) => `paquete ${id} sellado en el mandato ${term}`,
   },
   buttons: {
     startElection: 'Presentarse',

@@ -1,3 +1,8 @@
+// Folds that the invariants and metrics share. They see only facts, never a node's state, so they reconstruct three
+// things, each from the one before: who leads, who holds a lease, and how long recovery takes after the last heal.
+// All state is plain JSON. There is one function per kind of fact, which runs several times faster than a single
+// function that sees facts of every shape.
+
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { ClusterInfo } from '../../sim/model/invariant.ts'
 import { INBOX_MAX } from '../../sim/model/limits.ts'
@@ -6,323 +11,319 @@ import { highestAckedByMajority } from '../kit/raft.ts'
 import { RECENT_HEARTBEATS_MAX } from './protocol.ts'
 import type { Election } from './state.ts'
 
-/** What the facts say of one node's role. */
-interface Role {
-  /** The term it leads, which it shows by beating; null while it does not. */
-  leads: number | null
-  /** The highest term that it has spoken of or taken over since it woke up. */
-  known: number
-  /** Letters in its inbox whose terms are higher than that, oldest first: few, and mostly none. */
-  messages: { letter: number; term: number }[]
+// Leadership
+
+interface NodeTerms {
+  /** The term in which the node leads, or null if it is not a leader. */
+  leaderTerm: number | null
+  /** The highest term that the node has sent or adopted since it last started. */
+  currentTerm: number
+  /** The inbox messages with a term above `currentTerm`, by inbox number, oldest first. Usually empty. */
+  higherTermMessages: { n: number; term: number }[]
 }
 
-/** Who leads, as far as facts can say: from the first heartbeat until an action, or a crash, lays the role down. */
-export interface Roles {
-  [node: NodeId]: Role
+/** A node counts as leader from its first heartbeat of a term until it gives up the role or crashes. */
+export interface Leadership {
+  [node: NodeId]: NodeTerms
 }
 
-/** `led`: the node has begun to lead the term. `laid-down`: it leads no more. */
-export type RoleChange = { change: 'led'; node: NodeId; term: number } | { change: 'laid-down'; node: NodeId } | null
+export type LeaderChange =
+  | { kind: 'became-leader'; node: NodeId; term: number }
+  | { kind: 'stepped-down'; node: NodeId }
 
-const learn = (role: Role, term: number): void => {
-  if (term <= role.known) return
-  role.known = term
-  if (role.messages.length > 0) role.messages = role.messages.filter(one => one.term > term)
+const termsOf = (leadership: Leadership, node: NodeId): NodeTerms =>
+  (leadership[node] ??= { leaderTerm: null, currentTerm: 0, higherTermMessages: [] })
+
+function advanceTerm(terms: NodeTerms, term: number): void {
+  if (term <= terms.currentTerm) return
+  terms.currentTerm = term
+  if (terms.higherTermMessages.length > 0)
+    terms.higherTermMessages = terms.higherTermMessages.filter(message => message.term > term)
 }
 
-const layDown = (role: Role, node: NodeId): RoleChange => {
-  if (role.leads === null) return null
-  role.leads = null
-  return { change: 'laid-down', node }
+function endLeadership(terms: NodeTerms, node: NodeId): LeaderChange | null {
+  if (terms.leaderTerm === null) return null
+  terms.leaderTerm = null
+  return { kind: 'stepped-down', node }
 }
 
-const roleOf = (roles: Roles, node: NodeId): Role => (roles[node] ??= { leads: null, known: 0, messages: [] })
-
-/**
- * One fold for each kind of fact, in constant time: a function that meets one kind only reads it several times faster
- * than one that meets all. A letter lays a role down only if its term is higher: old cards can be answered too.
- */
-export const roleFolds = {
-  sent(roles: Roles, fact: FactOf<'sent', Election>): RoleChange {
-    const { body } = fact
-    const role = roleOf(roles, fact.node)
-    learn(role, body.term)
-    // A beat that waited for the disk may leave after the role was laid down: it is of a term below the known one.
-    if (body.kind !== 'beat' || body.term < role.known || (role.leads !== null && role.leads >= body.term)) return null
-    role.leads = body.term
-    return { change: 'led', node: fact.node, term: body.term }
+/** Each fold returns the change of leadership that the fact shows, or null. */
+export const leadershipFolds = {
+  sent(leadership: Leadership, { node, body }: FactOf<'sent', Election>): LeaderChange | null {
+    const terms = termsOf(leadership, node)
+    advanceTerm(terms, body.term)
+    // A heartbeat that waited for an fsync may be sent after its node has adopted a higher term.
+    if (body.kind !== 'beat' || body.term < terms.currentTerm) return null
+    if (terms.leaderTerm !== null && terms.leaderTerm >= body.term) return null
+    terms.leaderTerm = body.term
+    return { kind: 'became-leader', node, term: body.term }
   },
-  /** Hearing of a higher term changes no role by itself. */
-  delivered(roles: Roles, fact: FactOf<'delivered', Election>): null {
-    const { term } = fact.body
-    const role = roleOf(roles, fact.node)
-    const { messages } = role
-    // What fell out of the inbox lays nothing down any more.
-    if (messages.length > 0 && messages[0]?.letter === fact.letter - INBOX_MAX) messages.shift()
-    if (term > role.known) messages.push({ letter: fact.letter, term })
+  /** A delivery alone changes no role: the node must act on the message first. */
+  delivered(leadership: Leadership, { node, letter: n, body: { term } }: FactOf<'delivered', Election>): null {
+    const { currentTerm, higherTermMessages } = termsOf(leadership, node)
+    // A node can no longer act on a message that has been pushed out of its inbox.
+    if (higherTermMessages.length > 0 && higherTermMessages[0]?.n === n - INBOX_MAX) higherTermMessages.shift()
+    if (term > currentTerm) higherTermMessages.push({ n, term })
     return null
   },
-  acted(roles: Roles, fact: FactOf<'acted', Election>): RoleChange {
-    const { action } = fact
-    if (
-      action.kind !== 'step-down' &&
-      action.kind !== 'stand' &&
-      action.kind !== 'adopt-term' &&
-      action.kind !== 'grant'
-    )
-      return null
-    const role = roles[fact.node]
-    if (role === undefined) return null
-    if (action.kind === 'step-down' || action.kind === 'stand') return layDown(role, fact.node)
-    const term = role.messages.find(one => one.letter === action.letter)?.term
+  acted(leadership: Leadership, { node, action }: FactOf<'acted', Election>): LeaderChange | null {
+    const terms = leadership[node]
+    if (terms === undefined) return null
+    if (action.kind === 'step-down' || action.kind === 'stand') return endLeadership(terms, node)
+    if (action.kind !== 'adopt-term' && action.kind !== 'grant') return null
+    // A student can also take these actions on an old message. Only a higher term ends the leadership.
+    const term = terms.higherTermMessages.find(({ n }) => n === action.letter)?.term
     if (term === undefined) return null
-    learn(role, term)
-    return layDown(role, fact.node)
+    advanceTerm(terms, term)
+    return endLeadership(terms, node)
   },
-  crashed(roles: Roles, fact: FactOf<'crashed', Election>): RoleChange {
-    const role = roles[fact.node]
-    if (role === undefined) return null
-    role.known = 0
-    role.messages = []
-    return layDown(role, fact.node)
+  crashed(leadership: Leadership, { node }: FactOf<'crashed', Election>): LeaderChange | null {
+    const terms = leadership[node]
+    if (terms === undefined) return null
+    terms.currentTerm = 0
+    terms.higherTermMessages = []
+    return endLeadership(terms, node)
   },
 }
 
-/** Folds a fact of any kind. */
-export function foldRole(roles: Roles, fact: Fact<Election>): RoleChange {
+/** Applies `leadershipFolds` to a fact of any kind. */
+export function foldLeadership(leadership: Leadership, fact: Fact<Election>): LeaderChange | null {
   switch (fact.kind) {
     case 'sent':
-      return roleFolds.sent(roles, fact)
+      return leadershipFolds.sent(leadership, fact)
     case 'delivered':
-      return roleFolds.delivered(roles, fact)
+      return leadershipFolds.delivered(leadership, fact)
     case 'acted':
-      return roleFolds.acted(roles, fact)
+      return leadershipFolds.acted(leadership, fact)
     case 'crashed':
-      return roleFolds.crashed(roles, fact)
+      return leadershipFolds.crashed(leadership, fact)
     default:
       return null
   }
 }
 
-interface Leading {
+// Leases
+
+interface Lease {
   term: number
-  /** Number of its latest beat; -1 before the first. */
-  latest: number
-  /** When each of the latest beats was sent, oldest first. */
-  beats: { beat: number; atMs: SimMs }[]
-  /** The latest beat that each peer has acknowledged, by when it was sent. */
+  /** The sequence number of the latest heartbeat, or -1 before the first. */
+  heartbeatSeq: number
+  /** Oldest first. */
+  recentHeartbeats: { seq: number; atMs: SimMs }[]
+  /** For each peer, the time at which the latest heartbeat that it acknowledged was sent. */
   acks: { [peer: NodeId]: SimMs }
-  /** When its lease ends; -1 before the first. */
-  untilMs: SimMs
+  /** -1 until a majority has acknowledged a heartbeat. */
+  expiresAtMs: SimMs
 }
 
-/** Until when each leader holds a lease, seen from above: from heartbeats sent and acknowledgements delivered. */
-export interface LeaseWatch {
-  roles: Roles
-  leading: { [node: NodeId]: Leading | null }
+/** Each leader's lease in simulation time, computed from the heartbeats sent and the acknowledgements delivered. */
+export interface Leases {
+  leadership: Leadership
+  byLeader: { [node: NodeId]: Lease | null }
 }
 
-export const watchLeases = (): LeaseWatch => ({ roles: {}, leading: {} })
+export const createLeases = (): Leases => ({ leadership: {}, byLeader: {} })
 
-/** The latest end of a lease that a leader still holds; -1 for none. */
-export function leasedUntilMs(watch: LeaseWatch): SimMs {
-  let best = -1
-  for (const node in watch.leading) best = Math.max(best, watch.leading[node]?.untilMs ?? -1)
-  return best
+/** Returns the latest expiry among the current leaders' leases, which may be in the past, or -1 if there is none. */
+export function latestExpiryMs({ byLeader }: Leases): SimMs {
+  let latestMs = -1
+  for (const node in byLeader) latestMs = Math.max(latestMs, byLeader[node]?.expiresAtMs ?? -1)
+  return latestMs
 }
 
-/** Takes note of a node that begins or ceases to lead; returns true when a lease ended by it. */
-function foldChange(watch: LeaseWatch, role: RoleChange, atMs: SimMs): boolean {
-  if (role === null) return false
-  const held = (watch.leading[role.node]?.untilMs ?? -1) > atMs
-  watch.leading[role.node] =
-    role.change === 'led' ? { term: role.term, latest: -1, beats: [], acks: {}, untilMs: -1 } : null
-  return role.change === 'laid-down' && held
+/** Returns whether the change ended a lease early. */
+function applyLeaderChange({ byLeader }: Leases, change: LeaderChange | null, atMs: SimMs): boolean {
+  if (change === null) return false
+  const heldLease = (byLeader[change.node]?.expiresAtMs ?? -1) > atMs
+  byLeader[change.node] =
+    change.kind === 'became-leader'
+      ? { term: change.term, heartbeatSeq: -1, recentHeartbeats: [], acks: {}, expiresAtMs: -1 }
+      : null
+  return change.kind === 'stepped-down' && heldLease
 }
 
-/**
- * One fold for each kind of fact; each returns true when leases changed by it. Constant time for a cluster of fixed
- * size.
- */
-export const leaseFolds = {
-  sent(watch: LeaseWatch, fact: FactOf<'sent', Election>): boolean {
-    foldChange(watch, roleFolds.sent(watch.roles, fact), fact.atMs)
+/** Each fold returns whether the fact started, renewed or ended a lease. */
+const leaseFolds = {
+  sent(leases: Leases, fact: FactOf<'sent', Election>): boolean {
+    applyLeaderChange(leases, leadershipFolds.sent(leases.leadership, fact), fact.atMs)
     const { body } = fact
     if (body.kind !== 'beat') return false
-    const own = watch.leading[fact.node] ?? null
-    if (own === null || own.term !== body.term || own.latest === body.beat) return false
-    own.latest = body.beat
-    own.beats.push({ beat: body.beat, atMs: fact.atMs })
-    if (own.beats.length > RECENT_HEARTBEATS_MAX) own.beats.shift()
+    const lease = leases.byLeader[fact.node] ?? null
+    // A heartbeat goes to every peer, but is recorded once.
+    if (lease === null || lease.term !== body.term || lease.heartbeatSeq === body.beat) return false
+    lease.heartbeatSeq = body.beat
+    lease.recentHeartbeats.push({ seq: body.beat, atMs: fact.atMs })
+    if (lease.recentHeartbeats.length > RECENT_HEARTBEATS_MAX) lease.recentHeartbeats.shift()
     return false
   },
-  delivered(watch: LeaseWatch, fact: FactOf<'delivered', Election>, cluster: ClusterInfo<Election>): boolean {
-    roleFolds.delivered(watch.roles, fact)
+  delivered(leases: Leases, fact: FactOf<'delivered', Election>, cluster: ClusterInfo<Election>): boolean {
+    leadershipFolds.delivered(leases.leadership, fact)
     const { body } = fact
     if (body.kind !== 'beat-ack') return false
-    const own = watch.leading[fact.node] ?? null
-    if (own === null || own.term !== body.term || body.of !== undefined) return false
-    const sentMs = own.beats.find(one => one.beat === body.beat)?.atMs
-    if (sentMs === undefined) return false
-    own.acks[fact.from] = Math.max(own.acks[fact.from] ?? sentMs, sentMs)
-    const sinceMs = highestAckedByMajority(own.acks, cluster.majority)
-    if (sinceMs === null) return false
-    const untilMs = sinceMs + cluster.timings.leaseMs
-    if (untilMs <= fact.atMs || untilMs <= own.untilMs) return false
-    own.untilMs = untilMs
+    const lease = leases.byLeader[fact.node] ?? null
+    if (lease === null || lease.term !== body.term || body.of !== undefined) return false
+    const sentAtMs = lease.recentHeartbeats.find(({ seq }) => seq === body.beat)?.atMs
+    if (sentAtMs === undefined) return false
+    lease.acks[fact.from] = Math.max(lease.acks[fact.from] ?? sentAtMs, sentAtMs)
+    const startsAtMs = highestAckedByMajority(lease.acks, cluster.majority)
+    if (startsAtMs === null) return false
+    const expiresAtMs = startsAtMs + cluster.timings.leaseMs
+    if (expiresAtMs <= fact.atMs || expiresAtMs <= lease.expiresAtMs) return false
+    lease.expiresAtMs = expiresAtMs
     return true
   },
-  acted: (watch: LeaseWatch, fact: FactOf<'acted', Election>): boolean =>
-    foldChange(watch, roleFolds.acted(watch.roles, fact), fact.atMs),
-  crashed: (watch: LeaseWatch, fact: FactOf<'crashed', Election>): boolean =>
-    foldChange(watch, roleFolds.crashed(watch.roles, fact), fact.atMs),
+  acted: (leases: Leases, fact: FactOf<'acted', Election>): boolean =>
+    applyLeaderChange(leases, leadershipFolds.acted(leases.leadership, fact), fact.atMs),
+  crashed: (leases: Leases, fact: FactOf<'crashed', Election>): boolean =>
+    applyLeaderChange(leases, leadershipFolds.crashed(leases.leadership, fact), fact.atMs),
 }
 
-/** Folds a fact of any kind; returns true when leases changed by it. */
-export function foldLease(watch: LeaseWatch, fact: Fact<Election>, cluster: ClusterInfo<Election>): boolean {
+/** Folds a fact of any kind, and returns whether it started, renewed or ended a lease. */
+export function foldLeases(leases: Leases, fact: Fact<Election>, cluster: ClusterInfo<Election>): boolean {
   switch (fact.kind) {
     case 'sent':
-      return leaseFolds.sent(watch, fact)
+      return leaseFolds.sent(leases, fact)
     case 'delivered':
-      return leaseFolds.delivered(watch, fact, cluster)
+      return leaseFolds.delivered(leases, fact, cluster)
     case 'acted':
-      return leaseFolds.acted(watch, fact)
+      return leaseFolds.acted(leases, fact)
     case 'crashed':
-      return leaseFolds.crashed(watch, fact)
+      return leaseFolds.crashed(leases, fact)
     default:
       return false
   }
 }
 
-/** How long a cluster that is whole again needs until somebody leads under a lease. Plain JSON. */
-export interface RecoveryWatch {
-  leases: LeaseWatch
-  /** Faults that act. */
-  active: string[]
-  /** Arrival of the last message sent so far, and the fact that says so; null before the first. */
-  lastArrivalMs: SimMs
-  lastArrival: FactNo | null
-  /** When nothing is broken any more and all that was sent before has arrived; null while a fault acts. */
-  calmMs: SimMs | null
-  /** The facts from which the calm follows: the heal, and what arrived last; none at the start of the round. */
-  calmed: FactNo[]
-  /** The first time from then on at which a leader held a lease; null while none has. */
-  backMs: SimMs | null
+// Recovery
+
+/**
+ * The cluster is stable once the last fault has ended and every message sent before then has arrived. It has recovered
+ * at the first moment from then on at which a leader holds a lease.
+ */
+export interface Recovery {
+  leases: Leases
+  activeFaults: string[]
+  /** The latest arrival time of any message sent so far. */
+  lastArrivalAtMs: SimMs
+  /** The fact that scheduled that arrival, or null before the first message. */
+  lastArrivalFact: FactNo | null
+  /** May be in the future. Null while a fault is active. */
+  stableAtMs: SimMs | null
+  /** The facts that determine `stableAtMs`, for use as a witness. Empty at the start of a round. */
+  stabilityWitness: FactNo[]
+  recoveredAtMs: SimMs | null
 }
 
-export const watchRecovery = (): RecoveryWatch => ({
-  leases: watchLeases(),
-  active: [],
-  lastArrivalMs: 0,
-  lastArrival: null,
-  calmMs: 0,
-  calmed: [],
-  backMs: null,
+export const createRecovery = (): Recovery => ({
+  leases: createLeases(),
+  activeFaults: [],
+  lastArrivalAtMs: 0,
+  lastArrivalFact: null,
+  stableAtMs: 0,
+  stabilityWitness: [],
+  recoveredAtMs: null,
 })
 
-/** Whether the calm lasts and nobody is back yet. */
-function waits(watch: RecoveryWatch, atMs: SimMs): boolean {
-  if (watch.calmMs === null || watch.backMs !== null || atMs < watch.calmMs) return false
-  // A lease from before counts if it was still held when the calm began.
-  if (leasedUntilMs(watch.leases) <= watch.calmMs) return true
-  watch.backMs = watch.calmMs
+/**
+ * Brings `recovery` up to `atMs`, and returns whether the cluster is stable but has not recovered yet. A lease that was
+ * still valid when the cluster became stable counts as an immediate recovery.
+ */
+function advanceTo(recovery: Recovery, atMs: SimMs): boolean {
+  if (recovery.stableAtMs === null || recovery.recoveredAtMs !== null || atMs < recovery.stableAtMs) return false
+  if (latestExpiryMs(recovery.leases) <= recovery.stableAtMs) return true
+  recovery.recoveredAtMs = recovery.stableAtMs
   return false
 }
 
-function noteArrival(watch: RecoveryWatch, fact: FactNo, atMs: SimMs): void {
-  if (atMs <= watch.lastArrivalMs) return
-  watch.lastArrivalMs = atMs
-  watch.lastArrival = fact
+function recordArrival(recovery: Recovery, fact: FactNo, atMs: SimMs): void {
+  if (atMs <= recovery.lastArrivalAtMs) return
+  recovery.lastArrivalAtMs = atMs
+  recovery.lastArrivalFact = fact
 }
 
-function noteLease(watch: RecoveryWatch, waited: boolean, changed: boolean, atMs: SimMs): void {
-  if (waited && changed && leasedUntilMs(watch.leases) > atMs) watch.backMs = atMs
+function recordIfRecovered(recovery: Recovery, isRecovering: boolean, leaseChanged: boolean, atMs: SimMs): void {
+  if (isRecovering && leaseChanged && latestExpiryMs(recovery.leases) > atMs) recovery.recoveredAtMs = atMs
 }
 
-/** One fold for each kind of fact, in constant time. */
+/** These folds have the signatures of an invariant's fact handlers, so that an invariant can use them directly. */
 export const recoveryFolds = {
-  sent(watch: RecoveryWatch, fact: FactOf<'sent', Election>): void {
-    const waited = waits(watch, fact.atMs)
-    noteLease(watch, waited, leaseFolds.sent(watch.leases, fact), fact.atMs)
-    for (const ms of fact.arrivals) noteArrival(watch, fact.n, fact.atMs + ms)
+  sent(recovery: Recovery, fact: FactOf<'sent', Election>): void {
+    const isRecovering = advanceTo(recovery, fact.atMs)
+    recordIfRecovered(recovery, isRecovering, leaseFolds.sent(recovery.leases, fact), fact.atMs)
+    for (const delayMs of fact.arrivals) recordArrival(recovery, fact.n, fact.atMs + delayMs)
   },
   delivered(
-    watch: RecoveryWatch,
+    recovery: Recovery,
     fact: FactOf<'delivered', Election>,
-    _judge: unknown,
+    _checker: unknown,
     cluster: ClusterInfo<Election>,
   ): void {
-    const waited = waits(watch, fact.atMs)
-    noteLease(watch, waited, leaseFolds.delivered(watch.leases, fact, cluster), fact.atMs)
+    const isRecovering = advanceTo(recovery, fact.atMs)
+    recordIfRecovered(recovery, isRecovering, leaseFolds.delivered(recovery.leases, fact, cluster), fact.atMs)
   },
-  acted(watch: RecoveryWatch, fact: FactOf<'acted', Election>): void {
-    const waited = waits(watch, fact.atMs)
-    noteLease(watch, waited, leaseFolds.acted(watch.leases, fact), fact.atMs)
+  acted(recovery: Recovery, fact: FactOf<'acted', Election>): void {
+    const isRecovering = advanceTo(recovery, fact.atMs)
+    recordIfRecovered(recovery, isRecovering, leaseFolds.acted(recovery.leases, fact), fact.atMs)
   },
-  crashed(watch: RecoveryWatch, fact: FactOf<'crashed', Election>): void {
-    const waited = waits(watch, fact.atMs)
-    noteLease(watch, waited, leaseFolds.crashed(watch.leases, fact), fact.atMs)
+  crashed(recovery: Recovery, fact: FactOf<'crashed', Election>): void {
+    const isRecovering = advanceTo(recovery, fact.atMs)
+    recordIfRecovered(recovery, isRecovering, leaseFolds.crashed(recovery.leases, fact), fact.atMs)
   },
-  /**
-   * What a fault or a hand kept back is under way only now: the calm begins when it has arrived. Returns true when
-   * it begins later by it.
-   */
-  released(watch: RecoveryWatch, fact: FactOf<'released' | 'caught', Election>): boolean {
-    noteArrival(watch, fact.n, fact.atMs + fact.inMs)
-    if (watch.calmMs === null || watch.backMs !== null || watch.lastArrivalMs <= watch.calmMs) return false
-    watch.calmMs = watch.lastArrivalMs
-    // What is released late puts the calm off by itself, whenever the heal was.
-    watch.calmed = watch.lastArrival === null || watch.lastArrival === fact.n ? [fact.n] : [watch.lastArrival, fact.n]
+  /** A message that was held back must arrive before the cluster is stable. Returns whether `stableAtMs` moved. */
+  released(recovery: Recovery, fact: FactOf<'released' | 'caught', Election>): boolean {
+    recordArrival(recovery, fact.n, fact.atMs + fact.inMs)
+    const { stableAtMs, recoveredAtMs, lastArrivalAtMs, lastArrivalFact } = recovery
+    if (stableAtMs === null || recoveredAtMs !== null || lastArrivalAtMs <= stableAtMs) return false
+    recovery.stableAtMs = lastArrivalAtMs
+    // The time of the heal no longer matters, so the witness omits it.
+    recovery.stabilityWitness =
+      lastArrivalFact === null || lastArrivalFact === fact.n ? [fact.n] : [lastArrivalFact, fact.n]
     return true
   },
-  'fault-started'(watch: RecoveryWatch, fact: FactOf<'fault-started', Election>): void {
-    watch.active.push(fact.fault)
-    watch.calmMs = null
-    watch.backMs = null
+  'fault-started'(recovery: Recovery, fact: FactOf<'fault-started', Election>): void {
+    recovery.activeFaults.push(fact.fault)
+    recovery.stableAtMs = null
+    recovery.recoveredAtMs = null
   },
-  /** Returns true when a calm began by it. */
-  'fault-ended'(watch: RecoveryWatch, fact: FactOf<'fault-ended', Election>): boolean {
-    watch.active = watch.active.filter(one => one !== fact.fault)
-    if (watch.active.length > 0) return false
-    watch.calmMs = Math.max(fact.atMs, watch.lastArrivalMs)
-    watch.calmed =
-      watch.lastArrival !== null && watch.lastArrivalMs > fact.atMs ? [watch.lastArrival, fact.n] : [fact.n]
-    watch.backMs = null
+  /** Returns whether this was the last active fault. */
+  'fault-ended'(recovery: Recovery, fact: FactOf<'fault-ended', Election>): boolean {
+    recovery.activeFaults = recovery.activeFaults.filter(fault => fault !== fact.fault)
+    if (recovery.activeFaults.length > 0) return false
+    const { lastArrivalAtMs, lastArrivalFact } = recovery
+    recovery.stableAtMs = Math.max(fact.atMs, lastArrivalAtMs)
+    recovery.stabilityWitness =
+      lastArrivalFact !== null && lastArrivalAtMs > fact.atMs ? [lastArrivalFact, fact.n] : [fact.n]
+    recovery.recoveredAtMs = null
     return true
   },
 }
 
-/** Folds a fact of any kind. */
-export function foldRecovery(watch: RecoveryWatch, fact: Fact<Election>, cluster: ClusterInfo<Election>): void {
+/** Applies `recoveryFolds` to a fact of any kind. */
+export function foldRecovery(recovery: Recovery, fact: Fact<Election>, cluster: ClusterInfo<Election>): void {
   switch (fact.kind) {
     case 'sent':
-      recoveryFolds.sent(watch, fact)
+      recoveryFolds.sent(recovery, fact)
       return
     case 'delivered':
-      recoveryFolds.delivered(watch, fact, null, cluster)
+      recoveryFolds.delivered(recovery, fact, null, cluster)
       return
     case 'acted':
-      recoveryFolds.acted(watch, fact)
+      recoveryFolds.acted(recovery, fact)
       return
     case 'crashed':
-      recoveryFolds.crashed(watch, fact)
+      recoveryFolds.crashed(recovery, fact)
       return
     case 'released':
     case 'caught':
-      recoveryFolds.released(watch, fact)
+      recoveryFolds.released(recovery, fact)
       return
     case 'fault-started':
-      recoveryFolds['fault-started'](watch, fact)
+      recoveryFolds['fault-started'](recovery, fact)
       return
     case 'fault-ended':
-      recoveryFolds['fault-ended'](watch, fact)
+      recoveryFolds['fault-ended'](recovery, fact)
       return
     default:
-      waits(watch, fact.atMs)
+      advanceTo(recovery, fact.atMs)
   }
-}
-
-/** How long it took from the calm on, in ms; null while nobody is back, or something is broken. */
-export function recoveredInMs(watch: RecoveryWatch): SimMs | null {
-  return watch.backMs === null || watch.calmMs === null ? null : watch.backMs - watch.calmMs
 }

@@ -4,8 +4,8 @@ import { atLeast } from '../worksheet.ts'
 import type { OwnRound, Worksheet } from '../worksheet.ts'
 import type { LeaderMapText } from './en.ts'
 import { blocksLink } from '../../../faults/effects.ts'
-import { foldRole } from '../../../missions/election/tracking.ts'
-import type { Roles } from '../../../missions/election/tracking.ts'
+import { foldLeadership } from '../../../missions/election/tracking.ts'
+import type { Leadership as LeadershipState } from '../../../missions/election/tracking.ts'
 import type { Election } from '../../../missions/election/state.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { watchLinks } from '../link-watch.ts'
@@ -20,7 +20,7 @@ import type { Answers, LeaderMoment, Leadership, Prefill, Row } from './schema.t
 export function findLeaderMoments({ facts, header }: OwnRound): LeaderMoment[] {
   const ids = header.nodes
   const links = watchLinks(ids)
-  const roles: Roles = {}
+  const roles: LeadershipState = {}
   const paused = new Set<NodeId>()
   const first = new Map<string, LeaderMoment>()
   const recordFirst = (moment: LeaderMoment): void => {
@@ -28,7 +28,7 @@ export function findLeaderMoments({ facts, header }: OwnRound): LeaderMoment[] {
     if (!first.has(category)) first.set(category, moment)
   }
   const leadershipOf = (node: NodeId): Leadership[] => {
-    const term = roles[node]?.leads ?? null
+    const term = roles[node]?.leaderTerm ?? null
     return term === null ? [] : [{ node, term }]
   }
   let hasLed = false
@@ -45,8 +45,8 @@ export function findLeaderMoments({ facts, header }: OwnRound): LeaderMoment[] {
       if (earlier?.kind === 'expired') earlier.times++
       else recordFirst({ kind: 'expired', atMs, times: 1 })
     }
-    const change = foldRole(roles, fact as Fact<Election>)
-    if (change?.change !== 'led') continue
+    const change = foldLeadership(roles, fact as Fact<Election>)
+    if (change?.kind !== 'became-leader') continue
     hasLed = true
     const newLeader = { node: change.node, term: change.term }
     for (const other of ids.filter(id => id !== newLeader.node && !paused.has(id)).flatMap(leadershipOf)) {

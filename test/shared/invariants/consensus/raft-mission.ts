@@ -1,5 +1,5 @@
 import { quorumBeforeAck, quorumToLead } from '#shared/invariants/index.ts'
-import { votesHeard } from '#shared/missions/election/invariants.ts'
+import { votesDelivered } from '#shared/missions/election/invariants.ts'
 import { invariants, disks, leads } from '#shared/missions/replicated-log/claims.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { Operation, Reply } from '#shared/missions/replicated-log/types.ts'
@@ -22,7 +22,7 @@ export const mission: Mission = {
   ...(replicatedLog as unknown as Mission),
   invariants: {
     ...raftInvariants,
-    'quorum-to-lead': quorumToLead(votesHeard, leads, votes) as unknown as Invariant,
+    'quorum-to-lead': quorumToLead(votesDelivered, leads, votes) as unknown as Invariant,
     'quorum-before-ack': quorumBeforeAck(
       { disks, nameOf: ({ command }) => (command === null ? 'an empty entry' : requestName(command as Operation)) },
       { replied: ({ node, reply }) => ({ node, dependsOn: requestName((reply as Reply).operation) }) },

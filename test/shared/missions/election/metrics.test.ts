@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { metrics } from '#shared/missions/election/metrics.ts'
 import { holdsLease } from '#shared/missions/election/protocol.ts'
 import type { Self } from '#shared/missions/election/state.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -14,13 +13,14 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import { faults } from '#shared/faults/index.ts'
 
 const election = missions['election'] as Mission
+const metrics = election.metrics as Record<'leaderless' | 'recovery' | 'split-votes' | 'two-believe', Metric>
 const clusterOf = (nodes: number): ClusterInfo => ({
   nodes: nodeIds(nodes),
   timings: election.timings('L2'),
   majority: (nodes >> 1) + 1,
 })
 
-/** The value of a figure at a time, from facts made by hand. */
+/** Returns a metric's value at `nowMs` after the given hand-written facts. */
 function valueOf(metric: Metric, drafts: readonly [atMs: number, draft: object][], nowMs: number): number | null {
   const state = metric.init(clusterOf(3))
   drafts.forEach(([atMs, draft], n) =>
@@ -28,7 +28,7 @@ function valueOf(metric: Metric, drafts: readonly [atMs: number, draft: object][
   )
   return metric.value(state, nowMs)
 }
-const beat = (node: string, term: number, n = 1): object => ({
+const heartbeat = (node: string, term: number, n = 1): object => ({
   kind: 'sent',
   node,
   to: 'B',
@@ -36,7 +36,7 @@ const beat = (node: string, term: number, n = 1): object => ({
   arrivals: [2_500],
   body: { kind: 'beat', term, beat: n },
 })
-const stand = (node: string, term: number): object => ({
+const requestVote = (node: string, term: number): object => ({
   kind: 'sent',
   node,
   to: 'B',
@@ -55,16 +55,16 @@ const acked = (node: string, from: string, term: number, n = 1): object => ({
 })
 
 describe('leaderless', () => {
-  const timeWithout: Metric = {
+  const leaderlessTime: Metric = {
     ...metrics.leaderless,
     value: (state, nowMs) => metrics.leaderless.totals?.at(state, nowMs)['withoutMs'] ?? null,
   }
 
-  test('is a share of the time, from the first minute on', () => {
+  test('is a percentage, and has no value during the first minute', () => {
     expect([59_999, 60_000].map(nowMs => valueOf(metrics.leaderless, [], nowMs))).toEqual([null, 100])
   })
 
-  test.each([2, 5, 50])('tells good rules from endless split votes in a round of %i minutes', minutes => {
+  test.each([2, 5, 50])('distinguishes correct rules from endless split votes in a round of %i minutes', minutes => {
     const metric = metrics.leaderless
     const durationMs = minutes * 60_000
     const met = ['good', 'in-step'].map(rules => {
@@ -75,31 +75,31 @@ describe('leaderless', () => {
     expect(met).toEqual([true, false])
   })
 
-  test('counts from the start, less 14 s from the sending of every heartbeat that a majority acknowledged', () => {
+  test('counts all time except from an acknowledgement by a majority until 14 s after that heartbeat was sent', () => {
     const lease: [number, object][] = [
-      [10_000, beat('A', 1)],
+      [10_000, heartbeat('A', 1)],
       [15_000, acked('A', 'B', 1)],
     ]
-    expect(valueOf(timeWithout, [], 30_000)).toBe(30_000)
-    expect(valueOf(timeWithout, lease, 20_000)).toBe(15_000)
-    expect(valueOf(timeWithout, lease, 24_000)).toBe(15_000)
-    expect(valueOf(timeWithout, lease, 30_000)).toBe(21_000)
+    expect(valueOf(leaderlessTime, [], 30_000)).toBe(30_000)
+    expect(valueOf(leaderlessTime, lease, 20_000)).toBe(15_000)
+    expect(valueOf(leaderlessTime, lease, 24_000)).toBe(15_000)
+    expect(valueOf(leaderlessTime, lease, 30_000)).toBe(21_000)
   })
 
-  test('a lease ends when its holder crashes or steps down', () => {
+  test('treats a lease as ended when its holder crashes or steps down', () => {
     const lease: [number, object][] = [
-      [10_000, beat('A', 1)],
+      [10_000, heartbeat('A', 1)],
       [15_000, acked('A', 'B', 1)],
     ]
     for (const end of [
       { kind: 'crashed', node: 'A' },
       { kind: 'acted', node: 'A', action: { kind: 'step-down' }, rule: null, message: null, request: null },
     ]) {
-      expect(valueOf(timeWithout, [...lease, [18_000, end]], 30_000)).toBe(27_000)
+      expect(valueOf(leaderlessTime, [...lease, [18_000, end]], 30_000)).toBe(27_000)
     }
   })
 
-  test('is what one sees who looks at every node ten times a second, to half a second a round', () => {
+  test('agrees within 500 ms with sampling every node ten times a second', () => {
     for (let seed = 1; seed <= 5; seed++) {
       const { inputs, settings } = playRound(
         election,
@@ -120,41 +120,41 @@ describe('leaderless', () => {
           waiting.shift()
         }
         sim.runUntil(atMs)
-        // A node that stands still holds its lease all the same: it only cannot use it.
+        // A paused node still holds its lease, although it cannot use it.
         const leased = sim.ids.some(
           (_, seat) => sim.world.nodes[seat]?.isUp === true && holdsLease(sim.self(seat) as Self),
         )
         if (!leased) withoutMs += 100
       }
-      expect(Math.abs((timeWithout.value(state, 200_000) ?? 0) - withoutMs), `seed ${seed}`).toBeLessThan(500)
+      expect(Math.abs((leaderlessTime.value(state, 200_000) ?? 0) - withoutMs), `seed ${seed}`).toBeLessThan(500)
     }
   })
 })
 
-test('split votes are terms in which two stood and nobody led', () => {
+test('split-votes counts the terms with several candidates and no leader', () => {
   expect(valueOf(metrics['split-votes'], [], 1)).toBe(0)
   expect(
     valueOf(
       metrics['split-votes'],
       [
-        [1, stand('A', 1)],
-        [2, stand('B', 1)],
-        [3, stand('A', 2)],
-        [4, stand('B', 3)],
-        [5, stand('C', 3)],
-        [6, beat('C', 3)],
+        [1, requestVote('A', 1)],
+        [2, requestVote('B', 1)],
+        [3, requestVote('A', 2)],
+        [4, requestVote('B', 3)],
+        [5, requestVote('C', 3)],
+        [6, heartbeat('C', 3)],
       ],
       10,
     ),
   ).toBe(1)
 })
 
-test("two believe that they lead from the second one's first heartbeat until one of them knows better", () => {
+test("two-believe counts from the second leader's first heartbeat until either leader steps down or crashes", () => {
   const both: [number, object][] = [
-    [1_000, beat('A', 1)],
-    [5_000, beat('B', 2)],
+    [1_000, heartbeat('A', 1)],
+    [5_000, heartbeat('B', 2)],
   ]
-  const heard: object = {
+  const higherTerm: object = {
     kind: 'delivered',
     node: 'A',
     from: 'B',
@@ -172,11 +172,11 @@ test("two believe that they lead from the second one's first heartbeat until one
     request: null,
   }
   expect(valueOf(metrics['two-believe'], both, 9_000)).toBe(4_000)
-  expect(valueOf(metrics['two-believe'], [...both, [7_000, heard], [8_000, adopts]], 20_000)).toBe(3_000)
+  expect(valueOf(metrics['two-believe'], [...both, [7_000, higherTerm], [8_000, adopts]], 20_000)).toBe(3_000)
   expect(valueOf(metrics['two-believe'], [...both, [6_000, { kind: 'crashed', node: 'B' }]], 20_000)).toBe(1_000)
 })
 
-test('until a leader is back says nothing while that may still be in time, and then how long it has been since the calm', () => {
+test('recovery counts from when the cluster became stable, and has no value until a lease exists or is overdue', () => {
   const fault: [number, object][] = [
     [
       1_000,
@@ -187,15 +187,15 @@ test('until a leader is back says nothing while that may still be in time, and t
   expect(valueOf(metrics.recovery, fault.slice(0, 1), 9_000)).toBeNull()
   expect(valueOf(metrics.recovery, fault, 244_000)).toBeNull()
   expect(valueOf(metrics.recovery, fault, 244_001)).toBe(240_001)
-  expect(valueOf(metrics.recovery, [...fault, [10_000, beat('A', 1)], [15_000, acked('A', 'B', 1)]], 90_000)).toBe(
+  expect(valueOf(metrics.recovery, [...fault, [10_000, heartbeat('A', 1)], [15_000, acked('A', 'B', 1)]], 90_000)).toBe(
     11_000,
   )
-  // What a rate limit kept back leaves when it ends, and the calm begins when that has arrived.
+  // A rate limit releases its queue when it ends. The cluster is stable only after those messages arrive.
   const released: [number, object] = [
     4_000,
     { kind: 'released', node: null, message: 'x', from: 'A', to: 'B', copy: 0, inMs: 5_000 },
   ]
   expect(
-    valueOf(metrics.recovery, [...fault, released, [10_000, beat('A', 1)], [15_000, acked('A', 'B', 1)]], 90_000),
+    valueOf(metrics.recovery, [...fault, released, [10_000, heartbeat('A', 1)], [15_000, acked('A', 'B', 1)]], 90_000),
   ).toBe(6_000)
 })

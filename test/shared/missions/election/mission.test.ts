@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { election } from '#shared/missions/election/index.ts'
-import { majority } from '#shared/missions/voting/ballots.ts'
+import { majority } from '#shared/missions/kit/protocol.ts'
 import { holdsLease, leaseExpiresAtMs, isVoteDelayed } from '#shared/missions/election/protocol.ts'
 import type { Action, Message, Self, Election } from '#shared/missions/election/state.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -17,10 +17,10 @@ import type { NodeEvent } from '#shared/sim/model/types.ts'
 
 const mission = missions['election'] as Mission
 
-/** A node A as it is at the start, with whatever else is said of it. */
+/** Returns node A in its initial state, with the given overrides. */
 function nodeA(
   nodes: number,
-  change: { clockMs?: number; disk?: Partial<Self['disk']>; memory?: Partial<Self['memory']> } = {},
+  overrides: { clockMs?: number; disk?: Partial<Self['disk']>; memory?: Partial<Self['memory']> } = {},
 ): Self {
   const peers = nodeIds(nodes).filter(id => id !== 'A')
   const timings = election.timings('L2')
@@ -28,9 +28,9 @@ function nodeA(
   return {
     id: 'A',
     peers,
-    clockMs: change.clockMs ?? 100_000,
-    disk: { ...disk, ...change.disk },
-    memory: { ...memory, ...change.memory },
+    clockMs: overrides.clockMs ?? 100_000,
+    disk: { ...disk, ...overrides.disk },
+    memory: { ...memory, ...overrides.memory },
     inbox: [],
     requests: [],
     timings,
@@ -42,7 +42,7 @@ const messageEvent = (from: string, body: Message): NodeEvent<Election> => ({
 })
 
 describe('the lease', () => {
-  test('lasts exactly while a majority, the leader included, has acknowledged a heartbeat of the last 14 s', () => {
+  test('is valid exactly while a majority, including the leader, has acknowledged a heartbeat from the last 14 s', () => {
     const acks = fc.dictionary(fc.constantFrom('B', 'C', 'D', 'E', 'F', 'G'), fc.integer({ min: 60_000, max: 100_000 }))
     fc.assert(
       fc.property(
@@ -62,32 +62,33 @@ describe('the lease', () => {
     )
   })
 
-  test('is held by leaders only, and by none without a majority', () => {
+  test('is held only by a leader with acknowledgements from a majority', () => {
     const acks = { B: 99_000, C: 99_000 }
     expect(holdsLease(nodeA(5, { memory: { role: 'leader', acks } }))).toBe(true)
     expect(holdsLease(nodeA(5, { memory: { role: 'candidate', acks } }))).toBe(false)
     expect(leaseExpiresAtMs(nodeA(5, { memory: { role: 'leader', acks: { B: 99_000 } } }))).toBeNull()
   })
 
-  test('is over before a voter who acknowledged may vote: 14 s from sending are less than 18 s from hearing, at every pace', () => {
+  test('expires before the vote delay ends, at every help level', () => {
     for (const level of ['L0', 'L1', 'L2', 'L3'] as const) {
       const timings = election.timings(level)
       expect(timings['leaseMs']).toBeLessThan(timings['voteDelayMs'] ?? 0)
       expect(timings['timeoutMinMs']).toBeGreaterThanOrEqual(timings['voteDelayMs'] ?? 0)
-      // Two heartbeats and their way back fit in one lease, or no leader could ever serve.
+      // A lease must outlast a heartbeat interval plus a round trip, or it would expire between renewals.
       expect((timings['heartbeatIntervalMs'] ?? 0) + 2 * 2_500).toBeLessThan(timings['leaseMs'] ?? 0)
     }
   })
 })
 
 describe('a voter', () => {
-  test('waits 18 s from the last heartbeat it heard, and from waking up', () => {
-    const heard = (agoMs: number): Self => nodeA(5, { memory: { leader: { id: 'B', term: 0, atMs: 100_000 - agoMs } } })
-    expect([isVoteDelayed(heard(17_999)), isVoteDelayed(heard(18_000)), isVoteDelayed(nodeA(5))]).toEqual([
-      true,
-      false,
-      false,
-    ])
+  test('refuses to vote for 18 s after a heartbeat or a restart', () => {
+    const afterHeartbeat = (agoMs: number): Self =>
+      nodeA(5, { memory: { leader: { id: 'B', term: 0, atMs: 100_000 - agoMs } } })
+    expect([
+      isVoteDelayed(afterHeartbeat(17_999)),
+      isVoteDelayed(afterHeartbeat(18_000)),
+      isVoteDelayed(nodeA(5)),
+    ]).toEqual([true, false, false])
     expect([
       isVoteDelayed(nodeA(5, { memory: { restartedAtMs: 90_000 } })),
       isVoteDelayed(nodeA(5, { memory: { restartedAtMs: 82_000 } })),
@@ -99,39 +100,43 @@ describe('a voter', () => {
     ['its own term, not voted yet', { disk: { term: 3 } }, { kind: 'ask-vote', term: 3 }, true],
     ['its own term, voted for the same', { disk: { term: 3, votedFor: 'B' } }, { kind: 'ask-vote', term: 3 }, true],
     ['its own term, voted for another', { disk: { term: 3, votedFor: 'C' } }, { kind: 'ask-vote', term: 3 }, false],
-    ['a term that is over', { disk: { term: 3 } }, { kind: 'ask-vote', term: 2 }, false],
+    ['an earlier term', { disk: { term: 3 } }, { kind: 'ask-vote', term: 2 }, false],
     [
-      'a higher term while it hears a leader',
+      'a higher term during the vote delay',
       { memory: { leader: { id: 'C', term: 0, atMs: 99_000 } } },
       { kind: 'ask-vote', term: 3 },
       false,
     ],
     ['a higher term while it leads', { memory: { role: 'leader' } }, { kind: 'ask-vote', term: 3 }, false],
   ])(
-    'asked for %s may or may not vote, and its rule, its bot and the judge of its decisions agree',
-    (_what, change, message, may) => {
-      const self = nodeA(5, change)
+    'gets the same decision from the grant rule and from `allows` on a RequestVote for %s',
+    (_case, overrides, message, mayGrant) => {
+      const self = nodeA(5, overrides)
       const event = messageEvent('B', message)
-      expect(election.rules['grant']?.when(self, event)).toBe(may)
-      expect(election.allows(self, event, { kind: 'grant', letter: 1, durable: true })).toBe(may)
-      expect(election.allows(self, event, { kind: 'deny', letter: 1 })).toBe(!may)
-      expect(election.allows(self, event, 'nothing')).toBe(!may)
+      expect(election.rules['grant']?.when(self, event)).toBe(mayGrant)
+      expect(election.allows(self, event, { kind: 'grant', letter: 1, durable: true })).toBe(mayGrant)
+      expect(election.allows(self, event, { kind: 'deny', letter: 1 })).toBe(!mayGrant)
+      expect(election.allows(self, event, 'nothing')).toBe(!mayGrant)
     },
   )
 })
 
-describe('a slip', () => {
+describe('a button', () => {
   const warn = (self: Self, action: Action): string | null =>
     (election.actions[action.kind] as { warning?(self: Self, action: Action): string | null }).warning?.(
       self,
       action,
     ) ?? null
+  const withRequest = (self: Self): Self => ({
+    ...self,
+    requests: [{ n: 1, operation: { kind: 'stamp', parcel: 1 }, atMs: 100_000, deadlineAtMs: 120_000 }],
+  })
   const withMessage = (self: Self, from: string, body: Message): Self => ({
     ...self,
     inbox: [{ n: 1, from, body, atMs: 100_000, handled: false }],
   })
 
-  test("is named before it is made, and never refused: the protocol is the students' own", () => {
+  test('warns before an action that violates the protocol', () => {
     const voted = withMessage(nodeA(5, { disk: { term: 3, votedFor: 'C' } }), 'B', { kind: 'ask-vote', term: 3 })
     expect(warn(voted, { kind: 'grant', letter: 1, durable: true })).toBe(
       'You voted for C in term 3. Press again to vote twice.',
@@ -146,7 +151,7 @@ describe('a slip', () => {
     expect(warn(nodeA(5, { memory: { role: 'candidate', votes: ['A', 'B'] } }), { kind: 'lead' })).toMatch(
       /^You have 2 of 3 votes/,
     )
-    expect(warn(nodeA(5), { kind: 'serve', request: 1 })).toMatch(/^You do not lead/)
+    expect(warn(withRequest(nodeA(5)), { kind: 'serve', request: 1 })).toMatch(/^You do not lead/)
     expect(
       warn(nodeA(5, { memory: { leader: { id: 'B', term: 0, atMs: 99_000 } } }), { kind: 'stand', durable: true }),
     ).toMatch(/^You heard a leader/)
@@ -155,21 +160,24 @@ describe('a slip', () => {
     )
   })
 
-  test('that is none is not named', () => {
+  test('does not warn before a correct action', () => {
     expect(
       warn(withMessage(nodeA(5), 'B', { kind: 'ask-vote', term: 1 }), { kind: 'grant', letter: 1, durable: true }),
     ).toBeNull()
     expect(warn(nodeA(5, { memory: { role: 'candidate', votes: ['A', 'B', 'C'] } }), { kind: 'lead' })).toBeNull()
     const { clockMs } = nodeA(5)
     expect(
-      warn(nodeA(5, { memory: { role: 'leader', acks: { B: clockMs, C: clockMs } } }), { kind: 'serve', request: 1 }),
+      warn(withRequest(nodeA(5, { memory: { role: 'leader', acks: { B: clockMs, C: clockMs } } })), {
+        kind: 'serve',
+        request: 1,
+      }),
     ).toBeNull()
     expect(warn(nodeA(5), { kind: 'stand', durable: true })).toBeNull()
   })
 })
 
-describe('by hand', () => {
-  interface Table {
+describe('manual play', () => {
+  interface ManualRound {
     sim: Simulation
     facts: Fact[]
     click(
@@ -179,8 +187,8 @@ describe('by hand', () => {
     ): void
     violations(): string[]
   }
-  /** Three students who do everything themselves, on links that all take 2 s. */
-  function table(): Table {
+  /** Starts a round of three students at L0, with a constant latency of 2 s. */
+  function startManualRound(): ManualRound {
     const facts: Fact[] = []
     const settings = {
       ...createSettings(mission, 1, 3, 300_000, 'L0', ['student', 'student', 'student']),
@@ -199,8 +207,8 @@ describe('by hand', () => {
     }
   }
 
-  test('an election goes through with three students who play well, and nothing is breached', () => {
-    const { sim, click, violations } = table()
+  test('elects a leader without violations when three students follow the protocol', () => {
+    const { sim, click, violations } = startManualRound()
     click(20_000, 0, { kind: 'stand' })
     click(24_000, 1, { kind: 'grant', letter: 'A>B ask-vote 1 #1' })
     click(28_000, 0, { kind: 'count-vote', letter: 'B>A vote 1 #1' })
@@ -217,7 +225,7 @@ describe('by hand', () => {
     expect(violations()).toEqual([])
   })
 
-  test('the same vote counts once, also when its letter came twice and both are counted', () => {
+  test('counts a duplicated vote once', () => {
     const vote: Message = { kind: 'vote', term: 1, granted: true }
     const self = nodeA(3, { memory: { votes: ['A'] } })
     self.inbox = [1, 2].map(n => ({ n, from: 'B', body: vote, atMs: 100_000, handled: false }))
@@ -228,8 +236,8 @@ describe('by hand', () => {
     expect(self.memory.votes).toEqual(['A', 'B'])
   })
 
-  test('a heartbeat of an earlier reign that is acknowledged late proves nothing for this one, though they have the same number', () => {
-    const { sim, click } = table()
+  test('ignores a late acknowledgement of a heartbeat with the same sequence number from an earlier term', () => {
+    const { sim, click } = startManualRound()
     const fault = (atMs: number, type: string, params: object, durationMs: number): void =>
       sim.submit({
         kind: 'fault',
@@ -257,23 +265,23 @@ describe('by hand', () => {
     fault(32_000, 'crash', { nodes: ['A'] }, 1_000)
     elect(60_000, 2)
     click(73_000, 2, { kind: 'ack', letter: 'A>C beat 1.1 #1' })
-    // Nobody hears of the second reign.
+    // No heartbeat of term 2 reaches a peer.
     fault(73_500, 'one-way', { from: ['A'], to: ['B', 'C'] }, 20_000)
     click(74_000, 0, { kind: 'beat' })
     click(76_000, 0, { kind: 'note-ack', letter: 'C>A beat-ack 2.1 #1' })
-    expect(sim.self(0)).toMatchObject({ disk: { term: 2 }, memory: { role: 'leader', beat: 1, acks: {} } })
+    expect(sim.self(0)).toMatchObject({ disk: { term: 2 }, memory: { role: 'leader', heartbeatSeq: 1, acks: {} } })
     expect(holdsLease(sim.self(0) as Self)).toBe(false)
   })
 
-  test('nothing happens by itself: without a click no student ever says a word', () => {
-    const { sim, facts } = table()
+  test('sends nothing unless a student acts', () => {
+    const { sim, facts } = startManualRound()
     sim.runUntil(200_000)
     expect(facts.filter(fact => fact.kind === 'sent' || fact.kind === 'acted')).toEqual([])
     expect(facts.filter(fact => fact.kind === 'timer').length).toBe(3)
   })
 
-  test('a vote on the wrong card counts for nobody, and a lead without votes is judged at the first heartbeat', () => {
-    const { click, violations } = table()
+  test('reports a leader that counted a denial as a vote, at its first heartbeat', () => {
+    const { click, violations } = startManualRound()
     click(20_000, 0, { kind: 'stand' })
     click(24_000, 1, { kind: 'deny', letter: 'A>B ask-vote 1 #1' })
     click(28_000, 0, { kind: 'count-vote', letter: 'B>A vote 1 #1' })
@@ -283,8 +291,8 @@ describe('by hand', () => {
     expect(violations()).toEqual(['A led term 1 with 1 of 3 votes: only its own. It takes 2.'])
   })
 
-  test('to vote twice is possible, and judged', () => {
-    const { click, violations } = table()
+  test('lets a student vote twice, and reports the violation', () => {
+    const { click, violations } = startManualRound()
     click(20_000, 0, { kind: 'stand' })
     click(20_000, 2, { kind: 'stand' })
     click(24_000, 1, { kind: 'grant', letter: 'A>B ask-vote 1 #1' })
@@ -294,9 +302,9 @@ describe('by hand', () => {
   })
 })
 
-describe('rules that take over from a hand', () => {
-  /** Three students on links that all take 2 s. `led`: who has sent a heartbeat from a time on. */
-  function cluster(level: 'L2' | 'L3'): { sim: Simulation; led(fromMs: number): string[] } {
+describe('rules after manual actions', () => {
+  /** Starts a round of three students, with a constant latency of 2 s. */
+  function cluster(level: 'L2' | 'L3'): { sim: Simulation; leadersSince(fromMs: number): string[] } {
     const facts: Fact[] = []
     const settings = {
       ...createSettings(mission, 1, 3, 300_000, level, ['student', 'student', 'student']),
@@ -304,22 +312,22 @@ describe('rules that take over from a hand', () => {
       latency: { shape: 'constant' as const, ms: 2_000 },
     }
     const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, 1, settings)
-    const led = (fromMs: number): string[] => [
+    const leadersSince = (fromMs: number): string[] => [
       ...new Set(
         facts.flatMap(fact =>
           fact.kind === 'sent' && fact.body.kind === 'beat' && fact.atMs >= fromMs ? [fact.node] : [],
         ),
       ),
     ]
-    return { sim, led }
+    return { sim, leadersSince }
   }
 
-  test("timeouts set shorter than a voter's wait still end with somebody standing: a leader who is cut off is replaced", () => {
-    const { sim, led } = cluster('L3')
+  test('replace a partitioned leader even if the timeouts were set below the vote delay', () => {
+    const { sim, leadersSince } = cluster('L3')
     sim.runUntil(70_000)
     const leader = sim.ids.find((_, seat) => (sim.self(seat) as Self).memory.role === 'leader') ?? ''
     expect(leader).not.toBe('')
-    // Not the same: they stay as they were set, and those who wait equally long stand together for ever.
+    // The timeouts must differ: they are never redrawn, so equal ones would split the vote for ever.
     for (const seat of [0, 1, 2])
       sim.submit({ kind: 'act', atMs: 70_000, seat, action: { kind: 'set-timeout', timeoutMs: 10_000 + seat * 3_000 } })
     sim.submit({
@@ -331,11 +339,11 @@ describe('rules that take over from a hand', () => {
       durationMs: 200_000,
     })
     sim.runUntil(250_000)
-    expect(led(80_000).filter(node => node !== leader)).toHaveLength(1)
+    expect(leadersSince(80_000).filter(node => node !== leader)).toHaveLength(1)
   })
 
-  test('a bot that takes over from a candidate who has the votes leads, though no vote comes any more', () => {
-    const { sim, led } = cluster('L2')
+  test('make a bot lead when it replaces a candidate that already has a majority', () => {
+    const { sim, leadersSince } = cluster('L2')
     sim.submit({ kind: 'act', atMs: 20_000, seat: 0, action: { kind: 'stand' } })
     for (const seat of [1, 2])
       sim.submit({
@@ -349,6 +357,6 @@ describe('rules that take over from a hand', () => {
     sim.submit({ kind: 'seat', atMs: 30_000, seat: 0, playedBy: 'bot' })
     sim.runUntil(36_100)
     expect(sim.self(0)).toMatchObject({ disk: { term: 1 }, memory: { role: 'leader' } })
-    expect(led(30_000)).toEqual(['A'])
+    expect(leadersSince(30_000)).toEqual(['A'])
   })
 })

@@ -1,172 +1,173 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { court as courtOf } from '../court.ts'
+import { court } from '../court.ts'
 import type { Court } from '../court.ts'
-import { ack, ask, beat, stamped } from './said.ts'
+import { ack, heartbeat, reply, requestVote } from './messages.ts'
 
-/** Who must step down, and when: the histories that break the claim, and the near misses that must not. */
 const election = missions['election'] as Mission
-const court = (id: string, nodes = 5): Court => courtOf(election, id, nodes)
+const historyFor = (id: string, nodes = 5): Court => court(election, id, nodes)
 
 describe('steps-down', () => {
-  test('breaks when a leader still leads 10 s after it heard of a higher term', () => {
-    const one = court('steps-down')
-    const led = one.says(1_000, 'A', 'C', beat(3))
-    const heard = one.hears(2_000, 'A', 'B', ack(4))
-    one.wait(11_999)
-    expect(one.verdicts).toEqual([])
-    one.wait(12_000)
-    expect(one.verdicts).toMatchObject([
+  test('is violated by a node that still leads 10 s after it saw a higher term', () => {
+    const history = historyFor('steps-down')
+    const firstHeartbeat = history.says(1_000, 'A', 'C', heartbeat(3))
+    const higherTerm = history.hears(2_000, 'A', 'B', ack(4))
+    history.wait(11_999)
+    expect(history.verdicts).toEqual([])
+    history.wait(12_000)
+    expect(history.verdicts).toMatchObject([
       {
         atMs: 12_000,
-        witness: [led, heard],
+        witness: [firstHeartbeat, higherTerm],
         sentence: 'A had heard of term 4 from B, and still led term 3 10 s later.',
       },
     ])
   })
 
-  test('breaks at once when it answers a client meanwhile', () => {
-    const one = court('steps-down')
-    const led = one.says(1_000, 'A', 'C', beat(3))
-    const heard = one.hears(2_000, 'A', 'B', beat(4))
-    const served = one.answers(3_000, 'A', stamped(3))
-    expect(one.verdicts).toMatchObject([
+  test('is violated at once by a leader that serves a request after it saw a higher term', () => {
+    const history = historyFor('steps-down')
+    const firstHeartbeat = history.says(1_000, 'A', 'C', heartbeat(3))
+    const higherTerm = history.hears(2_000, 'A', 'B', heartbeat(4))
+    const served = history.answers(3_000, 'A', reply(3))
+    expect(history.verdicts).toMatchObject([
       {
-        witness: [led, heard, served],
+        witness: [firstHeartbeat, higherTerm, served],
         sentence: 'A had heard of term 4 from B, and still answered a client as leader of term 3.',
       },
     ])
   })
 
-  test('breaks when it heard of the higher term while it stood, and led the lower one all the same', () => {
-    const one = court('steps-down')
-    const stood = one.says(1_000, 'A', 'C', ask(3))
-    const heard = one.hears(2_000, 'A', 'B', ask(5))
-    const led = one.says(4_000, 'A', 'C', beat(3))
-    one.wait(13_999)
-    expect(one.verdicts).toEqual([])
-    one.wait(14_000)
-    expect(one.verdicts).toMatchObject([
-      { witness: [stood, heard, led], sentence: 'A had heard of term 5 from B, and still led term 3 10 s later.' },
+  test('is violated by a leader that saw the higher term as a candidate', () => {
+    const history = historyFor('steps-down')
+    const candidacy = history.says(1_000, 'A', 'C', requestVote(3))
+    const higherTerm = history.hears(2_000, 'A', 'B', requestVote(5))
+    const firstHeartbeat = history.says(4_000, 'A', 'C', heartbeat(3))
+    history.wait(13_999)
+    expect(history.verdicts).toEqual([])
+    history.wait(14_000)
+    expect(history.verdicts).toMatchObject([
+      {
+        witness: [candidacy, higherTerm, firstHeartbeat],
+        sentence: 'A had heard of term 5 from B, and still led term 3 10 s later.',
+      },
     ])
-    const other = court('steps-down')
-    const asked = other.says(1_000, 'A', 'C', ask(3))
-    const known = other.hears(2_000, 'A', 'B', ask(5))
-    const beaten = other.says(4_000, 'A', 'C', beat(3))
-    const served = other.answers(5_000, 'A', stamped(3))
-    expect(other.verdicts).toMatchObject([{ witness: [asked, known, beaten, served] }])
+    const secondHistory = historyFor('steps-down')
+    const secondCandidacy = secondHistory.says(1_000, 'A', 'C', requestVote(3))
+    const secondHigherTerm = secondHistory.hears(2_000, 'A', 'B', requestVote(5))
+    const secondHeartbeat = secondHistory.says(4_000, 'A', 'C', heartbeat(3))
+    const served = secondHistory.answers(5_000, 'A', reply(3))
+    expect(secondHistory.verdicts).toMatchObject([
+      { witness: [secondCandidacy, secondHigherTerm, secondHeartbeat, served] },
+    ])
   })
 
-  test('holds when the higher term came before it stood, in an earlier candidacy, or was forgotten in a crash', () => {
-    const one = court('steps-down')
-    one.hears(500, 'A', 'B', ask(5))
-    one.says(1_000, 'A', 'C', ask(3))
-    one.says(4_000, 'A', 'C', beat(3))
-    one.says(1_000, 'D', 'C', ask(3))
-    one.hears(2_000, 'D', 'B', ask(5))
-    one.says(3_000, 'D', 'C', ask(6))
-    one.says(4_000, 'D', 'C', beat(6))
-    one.says(1_000, 'E', 'C', ask(3))
-    one.hears(2_000, 'E', 'B', ask(5))
-    one.crashes(2_500, 'E')
-    one.restarts(3_000, 'E')
-    one.says(4_000, 'E', 'C', beat(3))
-    one.wait(60_000)
-    expect(one.verdicts).toEqual([])
+  test('holds if the higher term arrived before the candidacy, in an earlier candidacy, or before a crash', () => {
+    const history = historyFor('steps-down')
+    history.hears(500, 'A', 'B', requestVote(5))
+    history.says(1_000, 'A', 'C', requestVote(3))
+    history.says(4_000, 'A', 'C', heartbeat(3))
+    history.says(1_000, 'D', 'C', requestVote(3))
+    history.hears(2_000, 'D', 'B', requestVote(5))
+    history.says(3_000, 'D', 'C', requestVote(6))
+    history.says(4_000, 'D', 'C', heartbeat(6))
+    history.says(1_000, 'E', 'C', requestVote(3))
+    history.hears(2_000, 'E', 'B', requestVote(5))
+    history.crashes(2_500, 'E')
+    history.restarts(3_000, 'E')
+    history.says(4_000, 'E', 'C', heartbeat(3))
+    history.wait(60_000)
+    expect(history.verdicts).toEqual([])
   })
 
-  test('holds for a leader that lets requests for votes pass: who asks has no votes yet', () => {
-    const one = court('steps-down')
-    one.says(1_000, 'A', 'C', beat(3))
-    one.hears(2_000, 'A', 'B', ask(4))
-    one.answers(3_000, 'A', stamped(3))
-    one.wait(60_000)
-    expect(one.verdicts).toEqual([])
-    // Any other word of that term counts, though it comes later.
-    one.hears(61_000, 'A', 'D', ack(4))
-    one.wait(71_000)
-    expect(one.verdicts).toHaveLength(1)
+  test('holds for a leader that ignores a RequestVote of a higher term', () => {
+    const history = historyFor('steps-down')
+    history.says(1_000, 'A', 'C', heartbeat(3))
+    history.hears(2_000, 'A', 'B', requestVote(4))
+    history.answers(3_000, 'A', reply(3))
+    history.wait(60_000)
+    expect(history.verdicts).toEqual([])
+    // Any other message of that term still starts the countdown.
+    history.hears(61_000, 'A', 'D', ack(4))
+    history.wait(71_000)
+    expect(history.verdicts).toHaveLength(1)
   })
 
-  test('holds when beats that waited for the disk leave after the role was laid down', () => {
-    const one = court('steps-down')
-    one.says(1_000, 'A', 'C', beat(3))
-    one.hears(2_000, 'A', 'B', beat(4))
-    one.does(2_500, 'A', { kind: 'adopt-term', letter: 1, durable: true } as never)
-    one.says(2_600, 'A', 'C', beat(3, 2))
-    one.hears(9_000, 'A', 'B', beat(5))
-    one.wait(60_000)
-    expect(one.verdicts).toEqual([])
+  test('holds if a heartbeat that waited for an fsync is sent after the leader stepped down', () => {
+    const history = historyFor('steps-down')
+    history.says(1_000, 'A', 'C', heartbeat(3))
+    history.hears(2_000, 'A', 'B', heartbeat(4))
+    history.does(2_500, 'A', { kind: 'adopt-term', letter: 1, durable: true } as never)
+    history.says(2_600, 'A', 'C', heartbeat(3, 2))
+    history.hears(9_000, 'A', 'B', heartbeat(5))
+    history.wait(60_000)
+    expect(history.verdicts).toEqual([])
   })
 
-  test.each(['step-down', 'stand'])('holds when it does %s in time', kind => {
-    const one = court('steps-down')
-    one.says(1_000, 'A', 'C', beat(3))
-    one.hears(2_000, 'A', 'B', beat(4))
-    one.does(11_999, 'A', { kind })
-    one.wait(60_000)
-    expect(one.verdicts).toEqual([])
+  test.each(['step-down', 'stand'])('holds if the leader takes the action %s in time', kind => {
+    const history = historyFor('steps-down')
+    history.says(1_000, 'A', 'C', heartbeat(3))
+    history.hears(2_000, 'A', 'B', heartbeat(4))
+    history.does(11_999, 'A', { kind })
+    history.wait(60_000)
+    expect(history.verdicts).toEqual([])
   })
 
-  test('counts its own running time: a pause does not use it up, and does not forgive it', () => {
-    const one = court('steps-down')
-    one.says(1_000, 'A', 'C', beat(3))
-    one.hears(2_000, 'A', 'B', beat(4))
-    one.pauses(8_000, 'A')
-    one.wakes(50_000, 'A', 42_000)
-    one.wait(53_999)
-    expect(one.verdicts).toEqual([])
-    one.wait(54_000)
-    expect(one.verdicts).toHaveLength(1)
+  test('suspends the countdown while the leader is paused', () => {
+    const history = historyFor('steps-down')
+    history.says(1_000, 'A', 'C', heartbeat(3))
+    history.hears(2_000, 'A', 'B', heartbeat(4))
+    history.pauses(8_000, 'A')
+    history.wakes(50_000, 'A', 42_000)
+    history.wait(53_999)
+    expect(history.verdicts).toEqual([])
+    history.wait(54_000)
+    expect(history.verdicts).toHaveLength(1)
   })
 
-  test.each(['grant', 'adopt-term'])(
-    'is not laid down by a %s of an old card: it takes a letter of a higher term',
-    kind => {
-      const one = court('steps-down')
-      one.hears(500, 'A', 'C', ask(2))
-      one.says(1_000, 'A', 'C', beat(3))
-      one.hears(2_000, 'A', 'B', beat(4))
-      one.does(3_000, 'A', { kind, letter: 1 })
-      one.says(4_000, 'A', 'C', beat(3, 2))
-      one.answers(5_000, 'A', stamped(3))
-      one.wait(60_000)
-      expect(one.verdicts.map(verdict => verdict.atMs)).toEqual([5_000, 12_000])
-    },
-  )
-
-  test.each(['grant', 'adopt-term'])('is laid down by a %s of the letter that brought the higher term', kind => {
-    const one = court('steps-down')
-    one.says(1_000, 'A', 'C', beat(3))
-    one.hears(2_000, 'A', 'B', ask(4))
-    one.does(3_000, 'A', { kind, letter: 1 })
-    one.wait(60_000)
-    expect(one.verdicts).toEqual([])
+  test.each(['grant', 'adopt-term'])('does not count %s on a message of an old term as stepping down', kind => {
+    const history = historyFor('steps-down')
+    history.hears(500, 'A', 'C', requestVote(2))
+    history.says(1_000, 'A', 'C', heartbeat(3))
+    history.hears(2_000, 'A', 'B', heartbeat(4))
+    history.does(3_000, 'A', { kind, letter: 1 })
+    history.says(4_000, 'A', 'C', heartbeat(3, 2))
+    history.answers(5_000, 'A', reply(3))
+    history.wait(60_000)
+    expect(history.verdicts.map(violation => violation.atMs)).toEqual([5_000, 12_000])
   })
 
-  test('holds for an answer in the higher term itself, and for one of a node that never led', () => {
-    const one = court('steps-down')
-    one.says(1_000, 'A', 'C', beat(3))
-    one.hears(2_000, 'A', 'B', ack(4))
-    one.answers(3_000, 'A', stamped(4))
-    one.does(3_000, 'A', { kind: 'step-down' })
-    one.hears(2_000, 'E', 'B', ack(4))
-    one.answers(4_000, 'E', stamped(3))
-    expect(one.verdicts).toEqual([])
+  test.each(['grant', 'adopt-term'])('counts %s on a message of a higher term as stepping down', kind => {
+    const history = historyFor('steps-down')
+    history.says(1_000, 'A', 'C', heartbeat(3))
+    history.hears(2_000, 'A', 'B', requestVote(4))
+    history.does(3_000, 'A', { kind, letter: 1 })
+    history.wait(60_000)
+    expect(history.verdicts).toEqual([])
   })
 
-  test('holds for a leader that crashed, for a follower, and for news of its own or a lower term', () => {
-    const one = court('steps-down')
-    one.says(1_000, 'A', 'C', beat(3))
-    one.hears(2_000, 'A', 'B', beat(4))
-    one.crashes(3_000, 'A')
-    one.restarts(4_000, 'A')
-    one.hears(5_000, 'B', 'C', beat(9))
-    one.says(1_000, 'D', 'C', beat(5))
-    one.hears(6_000, 'D', 'B', ack(5))
-    one.hears(6_000, 'D', 'B', ask(4))
-    one.wait(60_000)
-    expect(one.verdicts).toEqual([])
+  test('holds for a reply in the higher term, and for a reply from a node that never led', () => {
+    const history = historyFor('steps-down')
+    history.says(1_000, 'A', 'C', heartbeat(3))
+    history.hears(2_000, 'A', 'B', ack(4))
+    history.answers(3_000, 'A', reply(4))
+    history.does(3_000, 'A', { kind: 'step-down' })
+    history.hears(2_000, 'E', 'B', ack(4))
+    history.answers(4_000, 'E', reply(3))
+    expect(history.verdicts).toEqual([])
+  })
+
+  test('holds for a crashed leader, for a follower, and for messages of the same or a lower term', () => {
+    const history = historyFor('steps-down')
+    history.says(1_000, 'A', 'C', heartbeat(3))
+    history.hears(2_000, 'A', 'B', heartbeat(4))
+    history.crashes(3_000, 'A')
+    history.restarts(4_000, 'A')
+    history.hears(5_000, 'B', 'C', heartbeat(9))
+    history.says(1_000, 'D', 'C', heartbeat(5))
+    history.hears(6_000, 'D', 'B', ack(5))
+    history.hears(6_000, 'D', 'B', requestVote(4))
+    history.wait(60_000)
+    expect(history.verdicts).toEqual([])
   })
 })
