@@ -208,7 +208,7 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
     await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
-    await page.locator('.state-panel .term').first().hover()
+    await page.locator('.state-panel [data-term="term"]').first().hover()
     await tooltip.getByText('A numbered period').waitFor()
     // The tooltip stays open under the pointer, and Escape dismisses it.
     await tooltip.hover()
@@ -220,7 +220,7 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
       await page.keyboard.press('Tab')
       stops.push(await page.evaluate(() => document.activeElement?.className ?? ''))
     }
-    expect(await tooltip.locator('b').allTextContents()).toEqual(['term', 'timeout'])
+    expect(await tooltip.locator('b').allTextContents()).toEqual(['follower', 'term', 'timeout'])
     expect(stops.filter(name => name === 'explained')).toHaveLength(1)
     expect(stops).not.toContain('term')
     await page.keyboard.press('Tab')

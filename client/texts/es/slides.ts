@@ -28,7 +28,7 @@ export const texts: Translation<typeof english> = {
     title: '¿Qué palabra no está clara todavía?',
     more: 'Todos los términos están en tu pantalla.',
     open: 'Buscar un término',
-    key: ['quórum', 'permiso', 'replicación', 'fragmento', 'fallo parcial', 'consistencia eventual'],
+    key: ['quórum', 'concesión', 'replicación', 'fragmento', 'fallo parcial', 'consistencia eventual'],
   },
   home: {
     title: 'Para casa',

@@ -93,7 +93,7 @@ export const cardRegistry: { readonly [Id in CardId]: CardInfo } = {
     minutes: 4,
     missions: ['cap', 'quorum-store'],
     en: { title: 'CAP: the bank and the chat', terms: ['CAP', 'partition', 'linearizable', 'available'] },
-    es: { title: 'CAP: el banco y el chat', terms: ['CAP', 'partición', 'corte', 'linealizable', 'disponible'] },
+    es: { title: 'CAP: el banco y el chat', terms: ['CAP', 'partición', 'linealizable', 'disponible'] },
   },
   degrade: {
     part: 'consistency',
@@ -102,7 +102,7 @@ export const cardRegistry: { readonly [Id in CardId]: CardInfo } = {
     en: { title: 'What goes on in a cut', terms: ['partition', 'degrade', 'reconcile', 'eventual consistency'] },
     es: {
       title: 'Qué sigue en un corte',
-      terms: ['partición', 'corte', 'degradar', 'reconciliar', 'consistencia eventual'],
+      terms: ['partición', 'degradar', 'reconciliar', 'consistencia eventual'],
     },
   },
   clocks: {

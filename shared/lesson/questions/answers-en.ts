@@ -25,18 +25,18 @@ export const answers: MissionAnswers = {
   election: [
     {
       option: 1,
-      why: 'No message crosses the cut. Without answers from a majority the lease is not renewed, and the leader’s own clock ends it.',
+      why: 'No message crosses the partition. Without acknowledgements from a majority, the lease expires on the leader’s own clock.',
     },
     null,
     {
       option: 1,
-      why: 'Its clock ran on during the pause. If it looks at the lease before it stamps, it sees that the lease is over.',
+      why: 'Its clock kept running during the pause. If it checks its lease before it serves a request, it sees that the lease has expired.',
     },
     null,
     null,
     {
       option: 0,
-      why: 'With a shorter timeout a late heartbeat looks like a dead leader. Two leaders in a term stay impossible: each node has one vote.',
+      why: 'With a shorter timeout, a late heartbeat looks like a crashed leader. A term still cannot have two leaders, because each node votes once.',
     },
     null,
   ],

@@ -25,18 +25,18 @@ export const answers: MissionAnswers = {
   election: [
     {
       option: 1,
-      why: 'Ningún mensaje cruza el corte. Sin respuestas de una mayoría el permiso no se renueva, y el propio reloj del líder lo acaba.',
+      why: 'Ningún mensaje cruza la partición. Sin confirmaciones de una mayoría, la concesión caduca según el propio reloj del líder.',
     },
     null,
     {
       option: 1,
-      why: 'Su reloj siguió andando durante la pausa. Si mira el permiso antes de sellar, ve que ya ha acabado.',
+      why: 'Su reloj siguió avanzando durante la pausa. Si comprueba su concesión antes de atender una petición, ve que ha caducado.',
     },
     null,
     null,
     {
       option: 0,
-      why: 'Con una espera más corta, un latido tardío parece un líder muerto. Dos líderes en un mandato siguen siendo imposibles: cada nodo tiene un voto.',
+      why: 'Con un tiempo de espera menor, un latido tardío parece un líder caído. Sigue sin haber dos líderes en un mandato, porque cada nodo vota una vez.',
     },
     null,
   ],

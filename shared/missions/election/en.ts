@@ -17,17 +17,17 @@ const facts: FactText<Election> = {
       case 'stand':
         return `${node} starts an election.`
       case 'ask-again':
-        return `${node} asks again for votes.`
+        return `${node} resends RequestVote.`
       case 'lead':
-        return `${node} takes the lead.`
+        return `${node} becomes leader.`
       case 'beat':
         return `${node} sends its heartbeat.`
       case 'step-down':
         return `${node} steps down.`
       case 'set-timeout':
-        return `${node} will wait ${formatSeconds(action.timeoutMs, 'whole')} s for a leader.`
+        return `${node} sets its election timeout to ${formatSeconds(action.timeoutMs, 'whole')} s.`
       case 'draw-timeout':
-        return `${node} draws a timeout: ${formatSeconds(action.timeoutMs, 'whole')} s.`
+        return `${node} picks a random election timeout: ${formatSeconds(action.timeoutMs, 'whole')} s.`
       case 'grant':
         return `${node} grants its vote.`
       case 'deny':
@@ -37,11 +37,11 @@ const facts: FactText<Election> = {
       case 'ack':
         return `${node} acknowledges the heartbeat.`
       case 'note-ack':
-        return `${node} notes the acknowledgement.`
+        return `${node} records the acknowledgement.`
       case 'adopt-term':
         return `${node} adopts the higher term.`
       case 'serve':
-        return `${node} stamps the parcel.`
+        return `${node} serves the request.`
       case 'redirect':
         return `${node} redirects the client to ${action.to}.`
     }
@@ -49,29 +49,29 @@ const facts: FactText<Election> = {
   sent(from, to, message) {
     switch (message.kind) {
       case 'ask-vote':
-        return `${from} asks ${to} for its vote in term ${message.term}.`
+        return `${from} sends ${to} a RequestVote for term ${message.term}.`
       case 'vote':
         return message.granted
           ? `${from} votes for ${to} in term ${message.term}.`
-          : `${from} denies ${to} its vote, in term ${message.term}.`
+          : `${from} denies ${to} its vote in term ${message.term}.`
       case 'beat':
-        return `${from} tells ${to} that it leads term ${message.term} (heartbeat ${message.beat}).`
+        return `${from} sends ${to} heartbeat ${message.beat} as leader of term ${message.term}.`
       case 'beat-ack':
-        return `${from} tells ${to}, in term ${message.term}, that it heard heartbeat ${message.beat}.`
+        return `${from}, in term ${message.term}, acknowledges ${to}'s heartbeat ${message.beat}.`
     }
   },
   delivered(to, from, message) {
     switch (message.kind) {
       case 'ask-vote':
-        return `${to} hears that ${from} is a candidate in term ${message.term}.`
+        return `${to} receives ${from}'s RequestVote for term ${message.term}.`
       case 'vote':
         return message.granted
           ? `${from}'s vote for term ${message.term} reaches ${to}.`
           : `${from}'s denial reaches ${to}. ${from} is in term ${message.term}.`
       case 'beat':
-        return `${to} hears that ${from} leads term ${message.term} (heartbeat ${message.beat}).`
+        return `${to} receives heartbeat ${message.beat} from ${from}, the leader of term ${message.term}.`
       case 'beat-ack':
-        return `${to} hears that ${from}, in term ${message.term}, heard heartbeat ${message.beat}.`
+        return `${to} receives ${from}'s acknowledgement of heartbeat ${message.beat}. ${from} is in term ${message.term}.`
     }
   },
 }
@@ -91,9 +91,9 @@ const debrief = {
     redirectedWithoutLeader: (node: string): string =>
       `You knew no other leader. You sent a client to ${node} instead of waiting.`,
     setTimeout: (time: string): string => `You set your timeout to ${time}.`,
-    servedWithLease: (time: string): string => `You stamped with ${time} of your lease left.`,
-    servedWithoutLease: 'You stamped without a lease.',
-    servedAsNonLeader: 'You stamped, but you were not the leader.',
+    servedWithLease: (time: string): string => `You served a request with ${time} of your lease left.`,
+    servedWithoutLease: 'You served a request without a lease.',
+    servedAsNonLeader: 'You served a request, but you were not the leader.',
     redirected: (node: string): string => `You sent a client to ${node}.`,
     startedElectionEarly: (time: string): string => `You started an election only ${time} after you heard a leader.`,
     startedElection: (term: number, time: string): string => `You started term ${term} after waiting ${time}.`,
@@ -111,8 +111,8 @@ const debrief = {
   },
   actual: {
     shorterTimeouts: (count: number): string =>
-      `Peers with a shorter one: ${count}. The shortest timeout starts the election.`,
-    leaseMayBeValid: 'For all you knew, a lease could still run.',
+      `Peers with a shorter timeout: ${count}. The shortest timeout starts the election.`,
+    leaseMayBeValid: 'For all you knew, a lease was still valid.',
     staleLeader: (node: string): string => `${node} still believed that it led.`,
     leaderOfTerm: (node: string, term: number): string => `${node} led term ${term}.`,
     leaderWithoutMajority: (node: string): string => `${node} still led, but reached no majority.`,
@@ -130,10 +130,10 @@ const debrief = {
   botLog: {
     becomeLeader: (votes: number, nodes: number): string => `${votes} of ${nodes} nodes voted for me. I lead.`,
     vote: (node: string, term: number, isDurable: boolean): string =>
-      `I vote for ${node} in term ${term}. I keep that ${isDurable ? 'on my disk' : 'in my memory'}.`,
+      `I vote for ${node} in term ${term}. I keep that ${isDurable ? 'on disk' : 'in memory'}.`,
     voteAgain: (node: string, term: number, firstChoice: string): string =>
       `I voted for ${firstChoice} in term ${term}. Now ${node} gets my vote too.`,
-    serve: (hasLease: boolean): string => `${hasLease ? 'My lease runs' : 'I have no lease'}. I stamp a parcel.`,
+    serve: (hasLease: boolean): string => `${hasLease ? 'I hold a lease' : 'I have no lease'}. I serve a request.`,
     redirect: (node: string): string => `I do not lead. I send a client to ${node}.`,
     ignoreHigherTerm: (higherTerm: number, term: number): string =>
       `I heard of term ${higherTerm}. I lead term ${term}.`,
@@ -144,84 +144,95 @@ export type DebriefText = Translation<typeof debrief>
 
 const lesson: Lesson = {
   brief:
-    'Your cluster needs one leader, and only one. Clients bring parcels that the leader must stamp. Nobody sees the whole network: you know what reached you, and when. If the leader falls silent, it may be dead, slow or cut off. Choose a new one with votes, and make sure that the old one stops.',
+    'Your cluster needs exactly one leader to serve client requests. No node sees the whole network: you know only which messages reached you, and when. A silent leader may be crashed, slow or partitioned. Elect a new one by majority vote, and make sure that the old one stops serving.',
   ruleCard: {
-    title: 'Rules of an election',
+    title: 'Election rules',
     rules: [
-      { strong: 'One vote a term.', rest: 'Write it to disk before you send it.' },
-      { strong: 'A higher term wins.', rest: 'Take it over, and follow.' },
-      { strong: 'Lead with a majority,', rest: 'your own vote included.' },
+      { strong: 'Vote once per term.', rest: 'Persist your vote before you send it.' },
+      { strong: 'A higher term wins.', rest: 'Adopt it and become a follower.' },
+      { strong: 'Lead only with a majority,', rest: 'counting your own vote.' },
       {
-        strong: 'Stamp only as leader with a lease:',
+        strong: 'Serve only with a lease:',
         rest: time =>
-          `a majority, you included, answered a heartbeat that you sent in the last ${time('leaseMs')}. If not, wait, or redirect to a leader.`,
+          `a majority, including you, acknowledged a heartbeat you sent in the last ${time('leaseMs')}. Otherwise wait or redirect.`,
       },
-      { strong: 'Silence has three causes:', rest: 'dead, slow, or cut off. You cannot tell which.' },
+      { strong: 'A silent node', rest: 'may be crashed, slow or partitioned. You cannot tell which.' },
     ],
   },
   runbook: [
-    { atMs: 0, cue: 'Nobody leads yet. The first node whose timeout runs out starts an election.' },
+    { atMs: 0, cue: 'There is no leader yet. The first node to time out starts an election.' },
     {
       atMs: 40_000,
-      cue: 'Cut the leader off, with a minority.',
+      cue: 'Partition the network, with the leader on the minority side.',
       faultType: 'partition',
-      question: 'The leader hears no majority any more. What tells it to stop stamping?',
-      answers: ['Nothing does', 'Its lease runs out', 'A client tells it', 'It hears a higher term'],
+      question: 'The leader can no longer reach a majority. What makes it stop serving requests?',
+      answers: ['Nothing does', 'Its lease expires', 'A client tells it', 'It sees a higher term'],
     },
     {
       atMs: 80_000,
-      cue: 'Heal the cut, and let the old leader hear the new term.',
-      question: 'Which message told it first?',
-      answers: ['A heartbeat', 'A request for a vote', 'A vote', 'An acknowledgement'],
+      cue: 'Heal the partition, so that the old leader learns of the new term.',
+      question: 'Which message first showed it the new term?',
+      answers: ['A heartbeat', 'A RequestVote', 'A vote', 'An acknowledgement'],
     },
-    { atMs: 100_000, cue: 'Crash the leader. What does it still know when it is back?', faultType: 'crash' },
+    { atMs: 100_000, cue: 'Crash the leader. What does it still know after it restarts?', faultType: 'crash' },
     {
       atMs: 146_000,
       cue: 'Pause the leader for 30 seconds.',
       faultType: 'pause',
-      question: 'It will wake up sure that it leads. What stops it from stamping?',
-      answers: ['Nothing', 'Its lease on its own clock', 'The other nodes', 'The client'],
+      question: 'It will resume believing that it is the leader. What stops it from serving requests?',
+      answers: ['Nothing', 'Its lease, timed by its own clock', 'The other nodes', 'The client'],
     },
     {
       atMs: 195_000,
-      cue: 'Cut the leader off alone. Who notices first: the leader, or the others?',
+      cue: 'Isolate the leader. Who notices first: the leader or the followers?',
       faultType: 'partition',
     },
-    { atMs: 230_000, cue: 'Heal everything, and count how long they need to agree.' },
+    { atMs: 230_000, cue: 'Heal all faults, and time how long the nodes take to agree on a leader.' },
   ],
   questions: [
     {
-      question: 'When did two nodes believe that they led? What did each of them know?',
+      question: 'When did two nodes both believe that they were the leader? What did each of them know?',
       facts: 'two-believe',
-      answers: ['During a cut', 'After a pause or a crash', 'With no fault at all', 'Never'],
+      answers: ['During a partition', 'After a pause or a crash', 'With no fault at all', 'Never'],
     },
     {
-      question: 'Which vote decided the first term with a leader, and could it have gone the other way?',
+      question: 'Which vote elected the first leader? Could the election have gone another way?',
       facts: 'one-vote',
       answers: ['Yes, another could have won', 'No, the votes were clear', 'Nobody can know'],
     },
     {
-      question: 'How long was nobody in charge after the first cut? What would a shorter timeout have cost?',
+      question: 'How long was there no leader after the first partition? What would a shorter timeout have cost?',
       facts: 'leaderless',
-      answers: ['Needless elections', 'Two leaders in a term', 'Lost parcels', 'Nothing'],
+      answers: ['Needless elections', 'Two leaders in a term', 'Lost requests', 'Nothing'],
     },
     {
-      question: 'Was any parcel stamped too late? Which rule would have stopped it?',
+      question: 'Did a stale leader serve a request? Which rule would have prevented it?',
       facts: 'no-stale-serve',
-      answers: ['None was', 'Yes: stamp only under lease', 'Yes: one vote a term', 'Yes: wait longer for a leader'],
+      answers: [
+        'No stale leader did',
+        'Yes: serve only with a lease',
+        'Yes: vote once per term',
+        'Yes: wait longer for a leader',
+      ],
     },
   ],
   glossary: {
     term: 'A numbered period with at most one leader. Each election starts a new one.',
-    vote: 'A promise by a node to vote for nobody else in that term. It is kept on disk.',
-    majority: 'More than half of all nodes, those included that cannot be reached. Any two majorities share a node.',
-    quorum: 'As many nodes as a decision needs; here a majority.',
-    heartbeat: 'A short message that says: I lead this term, and I am still here.',
-    lease: 'The right to act as leader for a short time, renewed by answers to heartbeats. It ends by itself.',
-    timeout: 'How long you wait for a heartbeat before you start an election.',
-    candidate: 'A node that has started an election and asks for votes.',
-    'split vote': 'A term with two or more candidates in which nobody got a majority.',
-    partition: 'A cut in the network: nodes on either side cannot hear the other side.',
+    leader: 'The node that won the election of a term. Only a leader may serve requests.',
+    follower: 'A node that acknowledges heartbeats, votes, and redirects clients to the leader.',
+    candidate: 'A node that has started an election and is requesting votes.',
+    RequestVote: 'The message in which a candidate asks another node for its vote in a term.',
+    vote: 'The support of a node for one candidate. A node has one vote per term.',
+    persist: 'To write to disk, so that the data survives a crash or a power failure.',
+    majority: 'More than half of all nodes, including unreachable ones. Any two majorities share a node.',
+    quorum: 'The number of nodes that a decision needs. In this mission, a majority.',
+    heartbeat: 'A message that a leader sends regularly, to show that it is alive and to renew its lease.',
+    lease:
+      'The right to serve requests for a limited time. It expires unless a majority keeps acknowledging heartbeats.',
+    timeout: 'How long a node waits for a heartbeat before it starts an election.',
+    'split vote': 'An election with several candidates in which none gets a majority.',
+    'stale leader': 'A node that still acts as leader after another has been elected in a later term.',
+    partition: 'A network fault that splits the nodes into groups that cannot reach each other.',
   },
 }
 
@@ -239,7 +250,7 @@ const view = {
   suspect: (node: string): string => `suspect ${node}`,
   hasMajority: (votes: number): string => `You have ${votes} votes. You can lead.`,
   needsVotes: (votes: number, majority: number): string => `You have ${votes} of ${majority} votes.`,
-  noLease: 'You lead, but no majority has answered your latest heartbeats.',
+  noLease: 'You lead, but no majority has acknowledged your latest heartbeats.',
   electionTimedOut: 'Nobody has led for your whole timeout. Will you start an election?',
   statePanel: { role: 'Role', term: 'Term', votedFor: 'Voted for', lease: 'Lease', votes: 'Votes', timeout: 'Timeout' },
   nobody: 'nobody',
@@ -262,16 +273,15 @@ const view = {
   leaderWithoutLease: 'You lead, but hold no lease now.',
   noLeader: 'You know of no leader.',
   believedLeader: (node: string): string => `You believe ${node} leads.`,
-  request: (id: number): string => `stamp parcel ${id}`,
-  served: (id: number, term: number): string => `parcel ${id} stamped in term ${term}`,
+  request: (id: number): string => `request ${id}`,
+  served: (id: number, term: number): string => `request ${id} served in term ${term}`,
 }
 
 const buttons = {
   startElection: 'Start an election',
   forTerm: (term: number): string => `for term ${term}`,
   warnAlreadyWon: 'You have enough votes. Press again to give them up.',
-  warnJustRestarted:
-    'You woke up not long ago: what you heard before is forgotten. Press again to start an election anyway.',
+  warnJustRestarted: 'You just restarted, so a lease may still be valid. Press again to start an election anyway.',
   warnLeaderAlive: 'You heard a leader not long ago. Press again to start an election anyway.',
   requestAgain: 'Ask again',
   missingVoters: 'those who have not answered',
@@ -285,9 +295,9 @@ const buttons = {
   stepDown: 'Step down',
   followAgain: 'follow again',
   changeTimeout: 'Change timeout',
-  drawTimeout: 'Draw a timeout',
+  drawTimeout: 'Randomise timeout',
   currentTimeout: (seconds: number): string => `now ${seconds} s`,
-  timeoutField: 'Wait for a leader',
+  timeoutField: 'Election timeout',
   grant: 'Grant',
   to: (node: string): string => `to ${node}`,
   toAPeer: 'to a peer',
@@ -303,15 +313,15 @@ const buttons = {
   hearsYou: (node: string): string => `${node} hears you`,
   adoptTerm: 'Adopt term',
   andFollow: (term: number): string => `term ${term}, and follow`,
-  serve: 'Stamp',
+  serve: 'Serve',
   asLeader: (term: number): string => `as leader of term ${term}`,
-  warnNoLease: 'You have no lease. Press again to stamp anyway.',
-  warnNotLeader: 'You do not lead. Press again to stamp anyway.',
+  warnNoLease: 'You have no lease. Press again to serve anyway.',
+  warnNotLeader: 'You do not lead. Press again to serve anyway.',
   redirect: 'Redirect',
 }
 
 const refusals: MissionRefusalFormatters<Election['refusal']> = {
-  'not-standing': () => 'You are no candidate, so there is no vote to ask for.',
+  'not-standing': () => 'Only a candidate can request votes.',
 }
 
 const invariantText: Record<InvariantId, InvariantText> = {
@@ -320,32 +330,32 @@ const invariantText: Record<InvariantId, InvariantText> = {
   'election-safety': invariants['election-safety'],
   'quorum-to-lead': invariants['quorum-to-lead'],
   'term-monotonic': {
-    statement: 'The term that a node speaks of never goes back.',
-    prevention: 'Write the term to disk before you speak of it.',
+    statement: 'The term in the messages of a node never decreases.',
+    prevention: 'Persist a new term before you send it in a message.',
     sentence: values =>
-      `${values['node']} had spoken of term ${values['highest']}, and went back to term ${values['term']}.`,
+      `${values['node']} sent term ${values['highest']}, and later went back to term ${values['term']}.`,
   },
   'no-stale-serve': {
-    statement: 'Nobody answers a client as leader of a term after somebody answered as leader of a later one.',
+    statement: 'No leader serves a request after the leader of a later term has served one.',
     prevention:
-      'Answer only under a lease: while a majority has answered a heartbeat that you sent in the last 14 s (28 s at L0).',
+      'Serve requests only while you hold a lease: a majority has acknowledged a heartbeat that you sent in the last 14 s (28 s at L0).',
     sentence: values =>
-      `${values['node']} answered a client as leader of term ${values['term']}, after ${values['leader']} had answered as leader of term ${values['later']}.`,
+      `${values['node']} served a request as leader of term ${values['term']}, after ${values['leader']} had served one as leader of term ${values['later']}.`,
   },
   'steps-down': {
     statement:
-      'A leader that hears of a higher term answers nobody any more and steps down within 10 s. Requests for votes do not count.',
-    prevention: 'A higher term wins: take it over, and follow.',
+      'A leader that sees a higher term, except in a RequestVote, stops serving requests and steps down within 10 s.',
+    prevention: 'When you see a higher term, adopt it and become a follower.',
     sentence: values =>
       values['served'] === true
-        ? `${values['node']} had heard of term ${values['heard']} from ${values['from']}, and still answered a client as leader of term ${values['term']}.`
-        : `${values['node']} had heard of term ${values['heard']} from ${values['from']}, and still led term ${values['term']} 10 s later.`,
+        ? `${values['node']} had received term ${values['heard']} from ${values['from']}, but still served a request as leader of term ${values['term']}.`
+        : `${values['node']} had received term ${values['heard']} from ${values['from']}, but still led term ${values['term']} 10 s later.`,
   },
   'leader-returns': {
     statement: 'Within 240 s of the last heal, a leader holds a lease.',
-    prevention: 'Start an election when you hear no leader for your timeout, and draw that timeout afresh each time.',
+    prevention: 'Start an election when your election timeout expires, and pick a new random timeout each time.',
     sentence: values =>
-      `Nothing was broken since ${formatSeconds(Number(values['sinceMs']), 'whole')} s into the round, and 240 s later nobody had led under a lease.`,
+      `The cluster was healthy from ${formatSeconds(Number(values['sinceMs']), 'whole')} s into the round, but no leader held a lease in the next 240 s.`,
   },
 }
 
@@ -361,39 +371,39 @@ export const english = {
   misconceptions: {
     eager: 'I asked first and somebody said yes. That is enough to lead.',
     'double-voter': 'Whoever asks gets my vote. Being helpful speeds things up.',
-    'forgetful-voter': 'I know whom I voted for. Why write it down?',
+    'forgetful-voter': 'I know whom I voted for. Why persist it?',
     deaf: 'I was elected. Others may count their terms as they like.',
-    overconfident: 'I lead until somebody tells me otherwise, so I may answer.',
+    overconfident: 'I lead until somebody tells me otherwise, so I may serve requests.',
     'in-step': 'A fair timeout is the same for everybody.',
   },
   rules: {
     'adopt-term':
-      'A higher term wins: take it over, and follow. While you still hear a leader, a request for your vote does not change your term.',
-    'step-down': 'Candidate, and somebody leads this very term: follow.',
-    ack: 'Acknowledge every heartbeat, with your own term in it.',
+      'When you see a higher term, adopt it and become a follower. A follower adopts the term of a RequestVote only by granting its vote.',
+    'step-down': 'If you are a candidate and your term already has a leader, become a follower.',
+    ack: 'Acknowledge every heartbeat, and include your current term.',
     grant: (time: DurationFormatter) =>
-      `One vote a term, to the first who asks; none while you have heard a leader in the last ${time('voteDelayMs')}.`,
-    deny: 'Otherwise deny, and say your term.',
-    'count-vote': 'Count votes of your own term while you are a candidate.',
-    lead: 'Lead when more than half of all nodes voted for you, your own vote included.',
+      `Grant one vote per term, to the first candidate that asks, unless you received a heartbeat in the last ${time('voteDelayMs')}.`,
+    deny: 'Otherwise deny the vote, and include your current term.',
+    'count-vote': 'While you are a candidate, count the votes for your current term.',
+    lead: 'Become leader when more than half of all nodes, including you, have voted for you.',
     beat: (time: DurationFormatter) => `A leader sends a heartbeat every ${time('heartbeatIntervalMs')}.`,
-    'note-ack': 'A leader notes who has acknowledged which heartbeat.',
+    'note-ack': 'A leader records which heartbeat each follower has acknowledged.',
     'ask-again': (time: DurationFormatter) =>
-      `While you are a candidate, ask again every ${time('voteRetryMs')}: messages get lost.`,
+      `While you are a candidate, resend RequestVote every ${time('voteRetryMs')}, because messages can be lost.`,
     stand:
-      'No leader heard for your timeout: start an election for the next term. Draw the next timeout afresh, unless it was set by hand, or the same nodes will be candidates together again.',
+      'When your election timeout expires, start an election for the next term. To avoid repeated split votes, pick a new random timeout, unless it was set by hand.',
     serve: (time: DurationFormatter) =>
-      `Answer a client only as a leader under lease: a majority has answered a heartbeat that you sent in the last ${time('leaseMs')}.`,
-    redirect: 'Not the leader: send the client to the one you last heard.',
+      `Serve a request only as a leader with a lease: a majority has acknowledged a heartbeat that you sent in the last ${time('leaseMs')}.`,
+    redirect: 'If you are not the leader, redirect the client to the last leader that you heard from.',
   },
   invariants: invariantText,
   facts,
   debrief,
   metrics: {
     leaderless: 'Without a leader',
-    recovery: 'From repair to leader',
+    recovery: 'Recovery time',
     'split-votes': 'Split votes',
-    'two-believe': 'Two believe they lead',
+    'two-believe': 'Time with two leaders',
   },
 }
 

@@ -12,38 +12,37 @@ const translateVoters = (voters: Json | undefined): string =>
 const invariants: ElectionText['invariants'] = {
   ...votingInvariantsInSpanish,
   'term-monotonic': {
-    statement: 'El mandato del que habla un nodo nunca retrocede.',
-    prevention: 'Escribe el mandato en el disco antes de hablar de él.',
+    statement: 'El mandato que un nodo envía en sus mensajes nunca disminuye.',
+    prevention: 'Persiste un mandato nuevo antes de enviarlo en un mensaje.',
     sentence: values =>
-      `${values['node']} había hablado del mandato ${values['highest']}, y volvió al mandato ${values['term']}.`,
+      `${values['node']} envió el mandato ${values['highest']} y después volvió al mandato ${values['term']}.`,
   },
   'quorum-to-lead': {
-    statement: 'Para mandar en un mandato hacen falta los votos de más de la mitad de todos los nodos.',
+    statement: 'Para ser líder de un mandato hacen falta los votos de más de la mitad de todos los nodos.',
     prevention:
-      'Cuenta los votos de este mandato, el tuyo incluido, y manda solo con más de la mitad de todos los nodos.',
+      'Cuenta los votos de este mandato, el tuyo incluido, y pasa a ser líder solo con más de la mitad de todos los nodos.',
     sentence: values =>
-      `${values['node']} mandó en el mandato ${values['term']} con ${values['count']} de ${values['nodes']} votos: ${translateVoters(values['voters'])}. Hacen falta ${values['majority']}.`,
+      `${values['node']} fue líder del mandato ${values['term']} con ${values['count']} de ${values['nodes']} votos: ${translateVoters(values['voters'])}. Hacen falta ${values['majority']}.`,
   },
   'steps-down': {
     statement:
-      'Un líder que oye de un mandato mayor ya no responde a nadie y deja el mando en 10 s. Las peticiones de voto no cuentan.',
-    prevention: 'Un mandato mayor gana: adóptalo, y sigue.',
+      'Un líder que ve un mandato mayor, salvo en un RequestVote, deja de atender peticiones y renuncia en un plazo de 10 s.',
+    prevention: 'Si ves un mandato mayor, adóptalo y pasa a ser seguidor.',
     sentence: values =>
-      `${values['node']} había oído de ${values['from']} el mandato ${values['heard']}, y ${values['served'] === true ? `aun así respondió a un cliente como líder del mandato ${values['term']}` : `10 s después aún mandaba en el mandato ${values['term']}`}.`,
+      `${values['node']} había recibido de ${values['from']} el mandato ${values['heard']}, pero ${values['served'] === true ? `atendió una petición como líder del mandato ${values['term']}` : `10 s después seguía siendo líder del mandato ${values['term']}`}.`,
   },
   'no-stale-serve': {
-    statement:
-      'Nadie responde a un cliente como líder de un mandato después de que otro respondiera como líder de uno posterior.',
+    statement: 'Ningún líder atiende una petición después de que el líder de un mandato posterior haya atendido otra.',
     prevention:
-      'Responde solo con permiso: mientras una mayoría haya respondido a un latido que enviaste en los últimos 14 s (28 s en L0).',
+      'Atiende peticiones solo mientras tengas una concesión: una mayoría ha confirmado un latido que enviaste en los últimos 14 s (28 s en L0).',
     sentence: values =>
-      `${values['node']} respondió a un cliente como líder del mandato ${values['term']}, después de que ${values['leader']} respondiera como líder del mandato ${values['later']}.`,
+      `${values['node']} atendió una petición como líder del mandato ${values['term']}, después de que ${values['leader']} atendiera otra como líder del mandato ${values['later']}.`,
   },
   'leader-returns': {
-    statement: 'En los 240 s tras la última cura, un líder tiene permiso.',
-    prevention: 'Preséntate cuando no oigas a un líder en tu espera, y sortea esa espera de nuevo cada vez.',
+    statement: 'En los 240 s tras reparar el último fallo, algún líder tiene una concesión.',
+    prevention: 'Inicia una elección cuando venza tu tiempo de espera, y elige cada vez uno nuevo al azar.',
     sentence: values =>
-      `Desde el segundo ${formatSeconds(Number(values['sinceMs']), 'whole')} de la ronda no había nada roto, y 240 s después nadie había mandado con permiso.`,
+      `Desde el segundo ${formatSeconds(Number(values['sinceMs']), 'whole')} de la ronda no hubo fallos, pero ningún líder tuvo una concesión en los 240 s siguientes.`,
   },
 }
 
@@ -51,19 +50,19 @@ const facts: ElectionText['facts'] = {
   acted(node, action) {
     switch (action.kind) {
       case 'stand':
-        return `${node} se presenta.`
+        return `${node} inicia una elección.`
       case 'ask-again':
-        return `${node} pide votos otra vez.`
+        return `${node} reenvía RequestVote.`
       case 'lead':
-        return `${node} toma el mando.`
+        return `${node} pasa a ser líder.`
       case 'beat':
         return `${node} envía su latido.`
       case 'step-down':
-        return `${node} deja el mando.`
+        return `${node} renuncia y pasa a ser seguidor.`
       case 'set-timeout':
-        return `${node} esperará ${formatSeconds(action.timeoutMs, 'whole')} s a un líder.`
+        return `${node} fija su tiempo de espera en ${formatSeconds(action.timeoutMs, 'whole')} s.`
       case 'draw-timeout':
-        return `${node} sortea una espera: ${formatSeconds(action.timeoutMs, 'whole')} s.`
+        return `${node} elige un tiempo de espera al azar: ${formatSeconds(action.timeoutMs, 'whole')} s.`
       case 'grant':
         return `${node} concede su voto.`
       case 'deny':
@@ -71,43 +70,43 @@ const facts: ElectionText['facts'] = {
       case 'count-vote':
         return `${node} cuenta el voto.`
       case 'ack':
-        return `${node} acusa recibo del latido.`
+        return `${node} confirma el latido.`
       case 'note-ack':
-        return `${node} apunta el acuse.`
+        return `${node} registra la confirmación.`
       case 'adopt-term':
         return `${node} adopta el mandato mayor.`
       case 'serve':
-        return `${node} sella el paquete.`
+        return `${node} atiende la petición.`
       case 'redirect':
-        return `${node} envía al cliente a ${action.to}.`
+        return `${node} redirige al cliente a ${action.to}.`
     }
   },
   sent(from, to, message) {
     switch (message.kind) {
       case 'ask-vote':
-        return `${from} pide a ${to} su voto en el mandato ${message.term}.`
+        return `${from} envía a ${to} un RequestVote para el mandato ${message.term}.`
       case 'vote':
         return message.granted
           ? `${from} vota por ${to} en el mandato ${message.term}.`
-          : `${from} niega su voto a ${to}, en el mandato ${message.term}.`
+          : `${from} niega su voto a ${to} en el mandato ${message.term}.`
       case 'beat':
-        return `${from} dice a ${to} que manda en el mandato ${message.term} (latido ${message.beat}).`
+        return `${from} envía a ${to} el latido ${message.beat} como líder del mandato ${message.term}.`
       case 'beat-ack':
-        return `${from} dice a ${to}, en el mandato ${message.term}, que oyó el latido ${message.beat}.`
+        return `${from}, en el mandato ${message.term}, confirma el latido ${message.beat} de ${to}.`
     }
   },
   delivered(to, from, message) {
     switch (message.kind) {
       case 'ask-vote':
-        return `${to} oye que ${from} se presenta en el mandato ${message.term}.`
+        return `${to} recibe el RequestVote de ${from} para el mandato ${message.term}.`
       case 'vote':
         return message.granted
           ? `El voto de ${from} para el mandato ${message.term} llega a ${to}.`
           : `La negativa de ${from} llega a ${to}. ${from} está en el mandato ${message.term}.`
       case 'beat':
-        return `${to} oye que ${from} manda en el mandato ${message.term} (latido ${message.beat}).`
+        return `${to} recibe el latido ${message.beat} de ${from}, líder del mandato ${message.term}.`
       case 'beat-ack':
-        return `${to} oye que ${from}, en el mandato ${message.term}, oyó el latido ${message.beat}.`
+        return `${to} recibe de ${from} la confirmación del latido ${message.beat}. ${from} está en el mandato ${message.term}.`
     }
   },
   timerFired(node, timer) {
@@ -117,7 +116,7 @@ const facts: ElectionText['facts'] = {
       case 'ask':
         return `A ${node} le toca pedir votos otra vez.`
       case 'stand':
-        return `A ${node} se le acaba la espera de un líder.`
+        return `Vence el tiempo de espera de ${node}.`
       default:
         return null
     }
@@ -127,58 +126,58 @@ const facts: ElectionText['facts'] = {
 const debrief: DebriefText = {
   bets: {
     noYes: ['No', 'Sí'],
-    nextLeader: leader => `Sigues a ${leader}. ¿Quién manda sobre una mayoría dentro de 30 s?`,
+    nextLeader: leader => `Sigues a ${leader}. ¿Quién liderará una mayoría dentro de 30 s?`,
     nextLeaderAnswers: ['El mismo nodo', 'Otro nodo', 'Nadie'],
-    anyLeader: 'No oyes a ningún líder. ¿Cree algún nodo que manda?',
-    willWin: 'Te presentas. ¿Mandarás dentro de 15 s?',
-    otherLeader: 'Mandas. ¿Cree otro nodo que manda?',
+    anyLeader: 'No oyes a ningún líder. ¿Cree algún nodo que es el líder?',
+    willWin: 'Eres candidato. ¿Serás líder dentro de 15 s?',
+    otherLeader: 'Eres el líder. ¿Cree otro nodo que lo es?',
     higherTerm: term => `Estás en el mandato ${term}. ¿Hay algún nodo en uno mayor?`,
   },
   decision: {
-    redirectedWithoutLeader: node => `No conocías otro líder. Mandaste a un cliente a ${node} en vez de esperar.`,
-    setTimeout: time => `Pusiste tu espera en ${time}.`,
-    servedWithLease: time => `Sellaste con ${time} de permiso por delante.`,
-    servedWithoutLease: 'Sellaste sin permiso.',
-    servedAsNonLeader: 'Sellaste, pero no eras el líder.',
-    redirected: node => `Mandaste a un cliente a ${node}.`,
+    redirectedWithoutLeader: node => `No conocías otro líder. Redirigiste a un cliente a ${node} en vez de esperar.`,
+    setTimeout: time => `Fijaste tu tiempo de espera en ${time}.`,
+    servedWithLease: time => `Atendiste una petición con ${time} de concesión por delante.`,
+    servedWithoutLease: 'Atendiste una petición sin concesión.',
+    servedAsNonLeader: 'Atendiste una petición, pero no eras el líder.',
+    redirected: node => `Redirigiste a un cliente a ${node}.`,
     startedElectionEarly: time => `Te presentaste solo ${time} después de oír a un líder.`,
     startedElection: (term, time) => `Empezaste el mandato ${term} tras esperar ${time}.`,
-    becameLeader: (term, votes, nodes) => `Mandaste en ${term} con los votos de ${votes} de ${nodes} nodos.`,
+    becameLeader: (term, votes, nodes) => `Lideraste el mandato ${term} con los votos de ${votes} de ${nodes} nodos.`,
     granted: (node, term) => `Votaste por ${node} en el mandato ${term}.`,
     grantedEarly: (node, time) => `Votaste por ${node} solo ${time} después de oír a un líder.`,
     denied: (node, term) => `Negaste tu voto a ${node} en el mandato ${term}.`,
   },
   belief: {
     elected: 'Te eligieron.',
-    leader: 'Creías que mandabas.',
+    leader: 'Creías que eras el líder.',
     followed: node => `Seguías a ${node}.`,
   },
   actual: {
-    shorterTimeouts: count => `Compañeros con una más corta: ${count}. La espera más corta abre la elección.`,
-    leaseMayBeValid: 'Por lo que sabías, aún podía correr un permiso.',
-    staleLeader: node => `${node} aún creía que mandaba.`,
-    leaderOfTerm: (node, term) => `${node} mandaba en ${term}.`,
-    leaderWithoutMajority: node => `${node} aún mandaba, pero sin alcanzar una mayoría.`,
-    noLeader: 'No mandaba nadie.',
-    noOtherLeader: 'No mandaba ningún otro nodo.',
+    shorterTimeouts: count => `Nodos con un tiempo de espera menor: ${count}. El más corto inicia la elección.`,
+    leaseMayBeValid: 'Por lo que sabías, aún podía haber una concesión vigente.',
+    staleLeader: node => `${node} aún creía que era el líder.`,
+    leaderOfTerm: (node, term) => `${node} lideraba el mandato ${term}.`,
+    leaderWithoutMajority: node => `${node} aún lideraba, pero sin alcanzar una mayoría.`,
+    noLeader: 'No había líder.',
+    noOtherLeader: 'No había otro líder.',
     alsoLeader: node => `${node} también.`,
     replaced: node => `${node} lo había sustituido.`,
     alreadyVoted: node => `Tu voto ya era de ${node}.`,
     alreadyInTerm: term => `Ya estabas en el mandato ${term}.`,
     highestTerm: term => `El mandato mayor era el ${term}.`,
-    leader: term => `Mandaba en ${term}.`,
-    candidate: term => `Se presentaba en el mandato ${term}.`,
+    leader: term => `Lideraba el mandato ${term}.`,
+    candidate: term => `Era candidato en el mandato ${term}.`,
     follower: term => `Estaba en el mandato ${term}.`,
   },
   botLog: {
-    becomeLeader: (votes, nodes) => `${votes} de ${nodes} nodos votaron por mí. Mando.`,
+    becomeLeader: (votes, nodes) => `${votes} de ${nodes} nodos votaron por mí. Soy el líder.`,
     vote: (node, term, isDurable) =>
-      `Voto por ${node} en el mandato ${term}. Lo guardo en mi ${isDurable ? 'disco' : 'memoria'}.`,
+      `Voto por ${node} en el mandato ${term}. Lo guardo en ${isDurable ? 'disco' : 'memoria'}.`,
     voteAgain: (node, term, firstChoice) =>
       `Voté por ${firstChoice} en el mandato ${term}. Ahora voto también por ${node}.`,
-    serve: hasLease => `${hasLease ? 'Tengo' : 'No tengo'} permiso. Sello un paquete.`,
-    redirect: node => `No mando. Envío a un cliente a ${node}.`,
-    ignoreHigherTerm: (higherTerm, term) => `Oí hablar del mandato ${higherTerm}. Mando en ${term}.`,
+    serve: hasLease => `${hasLease ? 'Tengo' : 'No tengo'} concesión. Atiendo una petición.`,
+    redirect: node => `No soy el líder. Redirijo a un cliente a ${node}.`,
+    ignoreHigherTerm: (higherTerm, term) => `Oí hablar del mandato ${higherTerm}. Lidero el mandato ${term}.`,
   },
 }
 
@@ -186,119 +185,125 @@ export const spanish: ElectionText = {
   title: '¿Quién manda?',
   lesson: {
     brief:
-      'Vuestro grupo necesita un líder, y solo uno. Los clientes traen paquetes que el líder debe sellar. Nadie ve toda la red: sabes lo que te llegó, y cuándo. Si el líder calla, puede estar muerto, lento o aislado. Elegid otro con votos, y aseguraos de que el viejo pare.',
+      'Vuestro clúster necesita exactamente un líder que atienda las peticiones de los clientes. Ningún nodo ve toda la red: solo sabes qué mensajes te llegaron y cuándo. Un líder que calla puede estar caído, lento o aislado. Elegid otro por mayoría y aseguraos de que el anterior deje de atender peticiones.',
     ruleCard: {
-      title: 'Reglas de una elección',
+      title: 'Reglas de la elección',
       rules: [
-        { strong: 'Un voto por mandato.', rest: 'Escríbelo en el disco antes de enviarlo.' },
-        { strong: 'El mandato mayor gana.', rest: 'Adóptalo, y sigue.' },
-        { strong: 'Manda con una mayoría,', rest: 'tu propio voto incluido.' },
+        { strong: 'Vota una vez por mandato.', rest: 'Persiste tu voto antes de enviarlo.' },
+        { strong: 'El mandato mayor gana.', rest: 'Adóptalo y pasa a ser seguidor.' },
+        { strong: 'Lidera solo con mayoría,', rest: 'contando tu propio voto.' },
         {
-          strong: 'Sella solo como líder con permiso:',
+          strong: 'Atiende solo con concesión:',
           rest: time =>
-            `una mayoría, contigo, respondió a un latido que enviaste en los últimos ${time('leaseMs')}. Si no, espera o redirige a un líder.`,
+            `una mayoría, contigo, confirmó un latido que enviaste en los últimos ${time('leaseMs')}. Si no, espera o redirige.`,
         },
-        { strong: 'El silencio tiene tres causas:', rest: 'muerto, lento o aislado. No puedes saber cuál.' },
+        { strong: 'Un nodo que calla', rest: 'puede estar caído, lento o aislado. No puedes distinguirlo.' },
       ],
     },
     runbook: [
-      { atMs: 0, cue: 'Aún no manda nadie. Quien espera lo bastante se presenta.' },
+      { atMs: 0, cue: 'Aún no hay líder. El primer nodo que agota su tiempo de espera inicia una elección.' },
       {
         atMs: 40_000,
-        cue: 'Separa al líder, con una minoría.',
+        cue: 'Crea una partición que deje al líder en minoría.',
         faultType: 'partition',
-        question: 'El líder ya no oye a una mayoría. ¿Qué le dice que deje de sellar?',
-        answers: ['Nada', 'Se acaba su permiso', 'Se lo dice un cliente', 'Oye un mandato mayor'],
+        question: 'El líder ya no alcanza a una mayoría. ¿Qué hace que deje de atender peticiones?',
+        answers: ['Nada', 'Su concesión caduca', 'Se lo dice un cliente', 'Ve un mandato mayor'],
       },
       {
         atMs: 80_000,
-        cue: 'Cura el corte y deja que el viejo líder oiga el mandato nuevo.',
-        question: '¿Qué mensaje se lo dijo primero?',
-        answers: ['Un latido', 'Una petición de voto', 'Un voto', 'Un acuse'],
+        cue: 'Repara la partición para que el líder anterior conozca el mandato nuevo.',
+        question: '¿Qué mensaje le mostró primero el mandato nuevo?',
+        answers: ['Un latido', 'Un mensaje RequestVote', 'Un voto', 'Una confirmación'],
       },
-      { atMs: 100_000, cue: 'Tira al líder. ¿Qué sabe todavía cuando vuelve?', faultType: 'crash' },
+      { atMs: 100_000, cue: 'Provoca la caída del líder. ¿Qué sabe todavía tras reiniciarse?', faultType: 'crash' },
       {
         atMs: 146_000,
         cue: 'Pausa al líder 30 segundos.',
         faultType: 'pause',
-        question: 'Se despertará seguro de que manda. ¿Qué le impide sellar?',
-        answers: ['Nada', 'Su permiso, en su propio reloj', 'Los demás nodos', 'El cliente'],
+        question: 'Al reanudarse creerá que sigue siendo el líder. ¿Qué le impide atender peticiones?',
+        answers: ['Nada', 'Su concesión, según su propio reloj', 'Los demás nodos', 'El cliente'],
       },
       {
         atMs: 195_000,
-        cue: 'Aísla al líder a solas. ¿Quién lo nota antes: el líder o los demás?',
+        cue: 'Aísla al líder. ¿Quién lo nota antes: el líder o los seguidores?',
         faultType: 'partition',
       },
-      { atMs: 230_000, cue: 'Cúralo todo, y cuenta cuánto tardan en ponerse de acuerdo.' },
+      { atMs: 230_000, cue: 'Repara todos los fallos y mide cuánto tardan los nodos en acordar un líder.' },
     ],
     questions: [
       {
-        question: '¿Cuándo creyeron dos nodos que mandaban? ¿Qué sabía cada uno?',
+        question: '¿Cuándo creyeron dos nodos a la vez que eran el líder? ¿Qué sabía cada uno?',
         facts: 'two-believe',
-        answers: ['Durante un corte', 'Tras una pausa o una caída', 'Sin ningún fallo', 'Nunca'],
+        answers: ['Durante una partición', 'Tras una pausa o una caída', 'Sin ningún fallo', 'Nunca'],
       },
       {
-        question: '¿Qué voto decidió el primer mandato con líder, y pudo haber sido al revés?',
+        question: '¿Qué voto eligió al primer líder? ¿Pudo la elección acabar de otro modo?',
         facts: 'one-vote',
         answers: ['Sí, pudo ganar otro', 'No, los votos eran claros', 'Nadie puede saberlo'],
       },
       {
-        question: '¿Cuánto tiempo no mandó nadie tras el primer corte? ¿Qué habría costado una espera más corta?',
+        question:
+          '¿Cuánto tiempo no hubo líder tras la primera partición? ¿Qué habría costado un tiempo de espera más corto?',
         facts: 'leaderless',
-        answers: ['Elecciones inútiles', 'Dos líderes en un mandato', 'Paquetes perdidos', 'Nada'],
+        answers: ['Elecciones innecesarias', 'Dos líderes en un mandato', 'Peticiones perdidas', 'Nada'],
       },
       {
-        question: '¿Se selló algún paquete demasiado tarde? ¿Qué regla lo habría impedido?',
+        question: '¿Atendió alguna petición un líder obsoleto? ¿Qué regla lo habría impedido?',
         facts: 'no-stale-serve',
         answers: [
-          'Ninguno',
-          'Sí: sellar solo con permiso',
+          'No, ninguna',
+          'Sí: atender solo con concesión',
           'Sí: un voto por mandato',
           'Sí: esperar más antes de presentarse',
         ],
       },
     ],
     glossary: {
-      mandato: 'Un periodo con número y con un líder como mucho. Quien se presenta empieza otro.',
-      voto: 'La promesa de un nodo de no votar a nadie más en ese mandato. Se guarda en el disco.',
+      mandato: 'Un periodo numerado con un líder como máximo (term). Cada elección inicia uno nuevo.',
+      líder: 'El nodo que ganó la elección de un mandato. Solo un líder puede atender peticiones.',
+      seguidor: 'Un nodo que confirma latidos, vota y redirige a los clientes al líder.',
+      candidato: 'Un nodo que ha iniciado una elección y está pidiendo votos.',
+      RequestVote: 'El mensaje con el que un candidato pide a otro nodo su voto en un mandato.',
+      voto: 'El apoyo de un nodo a un candidato. Cada nodo tiene un voto por mandato.',
+      persistir: 'Escribir en disco para que los datos sobrevivan a una caída o a un corte de energía.',
       mayoría:
-        'Más de la mitad de todos los nodos, también de los que no se alcanzan. Dos mayorías comparten siempre un nodo.',
-      quórum: 'Tantos nodos como pide una decisión; aquí, una mayoría.',
-      latido: 'Un mensaje corto que dice: mando este mandato, y sigo aquí.',
-      permiso:
-        'El derecho a actuar como líder un rato corto, que renuevan las respuestas a los latidos. Se acaba solo.',
-      espera: 'Cuánto aguardas un latido antes de presentarte.',
-      candidato: 'Un nodo que pide votos.',
-      'voto dividido': 'Un mandato en el que se presentaron dos o más y nadie tuvo mayoría.',
-      corte: 'Una red partida: los nodos de un lado no oyen al otro.',
+        'Más de la mitad de todos los nodos, incluidos los inalcanzables. Dos mayorías siempre comparten un nodo.',
+      quórum: 'El número de nodos que necesita una decisión. En esta misión, una mayoría.',
+      latido: 'Un mensaje que el líder envía periódicamente para mostrar que sigue vivo y renovar su concesión.',
+      concesión:
+        'El derecho a atender peticiones durante un tiempo limitado (lease). Caduca si una mayoría deja de confirmar los latidos.',
+      'tiempo de espera': 'Cuánto espera un nodo un latido antes de iniciar una elección.',
+      'voto dividido': 'Una elección con varios candidatos en la que ninguno obtiene la mayoría.',
+      'líder obsoleto': 'Un nodo que sigue actuando como líder cuando ya se ha elegido a otro en un mandato posterior.',
+      partición: 'Un fallo de red que divide los nodos en grupos que no pueden comunicarse.',
     },
   },
   view: {
     role: { follower: 'Seguidor', candidate: 'Candidato', leader: 'Líder' },
-    leaderIn: term => `manda en ${term}`,
-    candidateIn: term => `se presenta en ${term}`,
+    leaderIn: term => `líder, mandato ${term}`,
+    candidateIn: term => `candidato, mandato ${term}`,
     inTerm: term => `en el mandato ${term}`,
     followerIn: term => `sigue, mandato ${term}`,
     follower: 'sigue',
     votedForBadge: node => `votó por ${node}`,
-    leaseEnds: 'acaba el permiso',
+    leaseEnds: 'fin de concesión',
     nextElection: 'preséntate otra vez',
     election: 'preséntate',
     suspect: node => `sospecha de ${node}`,
-    hasMajority: votes => `Tienes ${votes} votos. Puedes mandar.`,
+    hasMajority: votes => `Tienes ${votes} votos. Puedes ser líder.`,
     needsVotes: (votes, majority) => `Tienes ${votes} de ${majority} votos.`,
-    noLease: 'Mandas, pero ninguna mayoría ha respondido a tus últimos latidos.',
-    electionTimedOut: 'Nadie ha mandado en toda tu espera. ¿Te presentas?',
+    noLease: 'Eres líder, pero ninguna mayoría ha confirmado tus últimos latidos.',
+    electionTimedOut: 'Tu tiempo de espera ha vencido sin líder. ¿Te presentas?',
     statePanel: {
-      role: 'Papel',
+      role: 'Rol',
       term: 'Mandato',
       votedFor: 'Votó por',
-      lease: 'Permiso',
+      lease: 'Concesión',
       votes: 'Votos',
       timeout: 'Espera',
     },
     nobody: 'nadie',
-    none: 'ninguno',
+    none: 'ninguna',
     timeLeft: time => `quedan ${time}`,
     voteCount: (votes, majority) => formatProgress(votes, majority, 'de'),
     staleTerm: term => `El mandato ${term} ha acabado.`,
@@ -310,35 +315,36 @@ export const spanish: ElectionText = {
     voteRequested: (node, term) => `${node} pide tu voto en el mandato ${term}`,
     voteGranted: (node, term) => `${node} vota por ti en el mandato ${term}`,
     voteDenied: node => `${node} te niega su voto`,
-    heartbeat: (node, term) => `${node} dice que manda en el mandato ${term}`,
+    heartbeat: (node, term) => `${node} dice que lidera el mandato ${term}`,
     heartbeatAcked: (node, seq) => `${node} oyó tu latido ${seq}`,
-    leaderWithLease: 'Mandas con permiso.',
-    leaderWithoutLease: 'Mandas, pero ahora sin permiso.',
+    leaderWithLease: 'Eres líder y tienes concesión.',
+    leaderWithoutLease: 'Eres líder, pero ahora sin concesión.',
     noLeader: 'No conoces a ningún líder.',
-    believedLeader: node => `Crees que manda ${node}.`,
-    request: id => `sellar paquete ${id}`,
-    served: (id, term) => `paquete ${id} sellado en el mandato ${term}`,
+    believedLeader: node => `Crees que el líder es ${node}.`,
+    request: id => `petición ${id}`,
+    served: (id, term) => `petición ${id} atendida en el mandato ${term}`,
   },
   buttons: {
     startElection: 'Presentarse',
     forTerm: term => `empieza el mandato ${term}`,
     warnAlreadyWon: 'Ya tienes bastantes votos. Pulsa otra vez para perderlos.',
     warnJustRestarted:
-      'Te despertaste hace poco: lo que oíste antes se ha olvidado. Pulsa otra vez para presentarte igualmente.',
+      'Acabas de reiniciarte: puede haber una concesión vigente. Pulsa otra vez para presentarte igualmente.',
     warnLeaderAlive: 'Oíste a un líder hace poco. Pulsa otra vez para presentarte igualmente.',
     requestAgain: 'Pedir otra vez',
     missingVoters: 'a quien no respondió',
-    lead: 'Mandar',
+    lead: 'Liderar',
     leadWith: (term, votes, majority) => `mandato ${term}, ${formatProgress(votes, majority, 'de')} votos`,
-    warnNoMajority: (votes, majority) => `Tienes ${votes} de ${majority} votos. Pulsa otra vez para mandar igualmente.`,
+    warnNoMajority: (votes, majority) =>
+      `Tienes ${votes} de ${majority} votos. Pulsa otra vez para liderar igualmente.`,
     heartbeat: 'Enviar latido',
-    announceTerm: term => `mando en ${term}`,
-    stepDown: 'Dejar el mando',
+    announceTerm: term => `lidero el mandato ${term}`,
+    stepDown: 'Renunciar',
     followAgain: 'y seguir',
     changeTimeout: 'Cambiar espera',
     drawTimeout: 'Sortear espera',
     currentTimeout: seconds => `ahora ${seconds} s`,
-    timeoutField: 'Esperar a un líder',
+    timeoutField: 'Tiempo de espera',
     grant: 'Conceder',
     to: node => `a ${node}`,
     toAPeer: 'a un compañero',
@@ -348,54 +354,55 @@ export const spanish: ElectionText = {
     replyWithTerm: term => `di mandato ${term}`,
     count: 'Contar',
     votesSoFar: (node, votes) => `${node}, ${votes} por ahora`,
-    acknowledge: 'Acusar recibo',
+    acknowledge: 'Confirmar',
     note: 'Apuntar',
     hearsYou: node => `${node} te oye`,
     adoptTerm: 'Adoptar mandato',
     andFollow: term => `mandato ${term}, y seguir`,
-    serve: 'Sellar',
+    serve: 'Atender',
     asLeader: term => `como líder del mandato ${term}`,
-    warnNoLease: 'No tienes permiso. Pulsa otra vez para sellar igualmente.',
-    warnNotLeader: 'No mandas. Pulsa otra vez para sellar igualmente.',
+    warnNoLease: 'No tienes concesión. Pulsa otra vez para atender igualmente.',
+    warnNotLeader: 'No eres el líder. Pulsa otra vez para atender igualmente.',
     redirect: 'Redirigir',
   },
-  refusals: { 'not-standing': () => 'No te presentas, así que no hay voto que pedir.' },
+  refusals: { 'not-standing': () => 'Solo un candidato puede pedir votos.' },
   timers: { beat: 'próximo latido', ask: 'pide otra vez' },
   progressUnit: 'mandatos',
   misconceptions: {
     eager: 'Pregunté primero y alguien dijo que sí. Eso basta para liderar.',
     'double-voter': 'Quien me lo pide tiene mi voto. Ser amable lo acelera todo.',
-    'forgetful-voter': 'Ya sé a quién voté. ¿Para qué escribirlo?',
+    'forgetful-voter': 'Ya sé a quién voté. ¿Para qué persistirlo?',
     deaf: 'Me eligieron. Que los demás cuenten sus mandatos como quieran.',
-    overconfident: 'Lidero hasta que alguien me diga lo contrario, así que puedo responder.',
+    overconfident: 'Lidero hasta que alguien me diga lo contrario, así que puedo atender peticiones.',
     'in-step': 'Un tiempo de espera justo es igual para todos.',
   },
   rules: {
     'adopt-term':
-      'El mandato mayor gana: adóptalo, y sigue. Un votante que aún oye a un líder deja pasar una simple petición.',
-    'step-down': 'Te presentas, y alguien manda en este mismo mandato: sigue.',
-    ack: 'Acusa recibo de cada latido, con tu propio mandato.',
+      'Si ves un mandato mayor, adóptalo y pasa a ser seguidor. Un seguidor solo adopta el mandato de un RequestVote al conceder su voto.',
+    'step-down': 'Si eres candidato y tu mandato ya tiene líder, pasa a ser seguidor.',
+    ack: 'Confirma cada latido e incluye tu mandato actual.',
     grant: time =>
-      `Un voto por mandato, al primero que lo pide; ninguno si has oído a un líder en los últimos ${time('voteDelayMs')}.`,
-    deny: 'Si no, niega, y di tu mandato.',
-    'count-vote': 'Cuenta los votos de tu propio mandato mientras te presentas.',
-    lead: 'Manda cuando más de la mitad de todos los nodos votó por ti, tu propio voto incluido.',
+      `Concede un voto por mandato, al primer candidato que lo pida, salvo si has recibido un latido en los últimos ${time('voteDelayMs')}.`,
+    deny: 'Si no, niega el voto e incluye tu mandato actual.',
+    'count-vote': 'Mientras seas candidato, cuenta los votos de tu mandato actual.',
+    lead: 'Pasa a ser líder cuando más de la mitad de todos los nodos, tú incluido, haya votado por ti.',
     beat: time => `Un líder envía un latido cada ${time('heartbeatIntervalMs')}.`,
-    'note-ack': 'Un líder apunta quién ha acusado qué latido.',
-    'ask-again': time => `Mientras te presentas, pide otra vez cada ${time('voteRetryMs')}: los mensajes se pierden.`,
+    'note-ack': 'Un líder registra qué latido ha confirmado cada seguidor.',
+    'ask-again': time =>
+      `Mientras seas candidato, reenvía RequestVote cada ${time('voteRetryMs')}, porque los mensajes pueden perderse.`,
     stand:
-      'Sin oír a un líder en tu espera: preséntate en el mandato siguiente. Sortea de nuevo la espera, salvo si se puso a mano, o volveréis a presentaros juntos.',
+      'Cuando venza tu tiempo de espera, inicia una elección para el mandato siguiente. Para no repetir un voto dividido, elige otro tiempo al azar, salvo si se fijó a mano.',
     serve: time =>
-      `Responde a un cliente solo como líder con permiso: una mayoría ha respondido a un latido que enviaste en los últimos ${time('leaseMs')}.`,
-    redirect: 'Si no eres el líder: envía al cliente al último que oíste.',
+      `Atiende una petición solo como líder con concesión: una mayoría ha confirmado un latido que enviaste en los últimos ${time('leaseMs')}.`,
+    redirect: 'Si no eres el líder, redirige al cliente al último líder que oíste.',
   },
   invariants,
   facts,
   debrief,
   metrics: {
     leaderless: 'Sin líder',
-    recovery: 'De la reparación al líder',
+    recovery: 'Tiempo de recuperación',
     'split-votes': 'Votos divididos',
-    'two-believe': 'Dos creen que mandan',
+    'two-believe': 'Tiempo con dos líderes',
   },
 }

@@ -62,7 +62,7 @@ export async function setUpIdleRound(
 export async function startIdleRound(app: TestApp, opened: OpenClass, ...pages: Page[]): Promise<TestPage[]> {
   const students = await setUpIdleRound(app, opened, pages.length)
   await expectOk(opened.instructor.command({ kind: 'brief' }))
-  for (const page of pages) await page.getByText('Rules of an election').waitFor()
+  for (const page of pages) await page.getByText('Election rules').waitFor()
   await expectOk(opened.instructor.command({ kind: 'start', chaos: false }))
   for (const page of pages) await page.getByRole('region', { name: 'Peers tell you' }).waitFor()
   return students

@@ -45,7 +45,7 @@ describe.skipIf(isMissing('chromium'))('the replay in projector mode', () => {
     await keyboard.press('b')
     await expect.poll(() => fact.textContent()).toContain('B led term 2 with 2 of 5 votes')
     await keyboard.press('ArrowLeft')
-    await expect.poll(() => fact.textContent()).toContain('B tells A that it leads term 2')
+    await expect.poll(() => fact.textContent()).toMatch(/B sends A heartbeat \d+ as leader of term 2/)
     for (const size of [LAPTOP_VIEWPORT, SHORT_VIEWPORT, wide]) {
       await expectLayoutFits(page, [size])
       expect(
@@ -100,13 +100,13 @@ describe.skipIf(isMissing('chromium'))('the replay in projector mode', () => {
     // Each of these letters is a page shortcut.
     await keyboard.type('vwpbo')
     expect(await field.inputValue()).toBe('vwpbo')
-    await field.fill('leads term 2')
+    await field.fill('leader of term 2')
     await expect
       .poll(async () => Number(await page.locator('.diagram-search output').getAttribute('data-matches')))
       .toBeGreaterThan(0)
     await fits(page)
     await keyboard.press('Enter')
-    await expect.poll(() => fact.textContent()).toContain('leads term 2')
+    await expect.poll(() => fact.textContent()).toContain('leader of term 2')
     await keyboard.press('Escape')
     await field.waitFor({ state: 'hidden' })
     expect(await page.locator('.replay.is-projector .diagram').count()).toBe(1)

@@ -25,15 +25,15 @@ describe.skipIf(isMissing('chromium'))('a student', () => {
   async function startRoundFor(instructor: TestPage, page: Page): Promise<void> {
     await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
     await expectOk(instructor.command({ kind: 'brief' }))
-    await page.getByText('Rules of an election').waitFor()
+    await page.getByText('Election rules').waitFor()
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     await page.getByRole('region', { name: 'Peers tell you' }).waitFor()
   }
 
   /** Raises the timeout slider of the open form by one second and submits it. */
   const increaseTimeout = async (page: Page): Promise<void> => {
-    const seconds = Number(await page.getByLabel('Wait for a leader').inputValue()) / 1_000
-    await page.getByLabel('Wait for a leader').press('ArrowRight')
+    const seconds = Number(await page.getByLabel('Election timeout').inputValue()) / 1_000
+    await page.getByLabel('Election timeout').press('ArrowRight')
     await page.keyboard.press('Enter')
     await statePanelValue(page, 'Timeout')
       .getByText(`${seconds + 1} s`)
@@ -76,7 +76,7 @@ describe.skipIf(isMissing('chromium'))('a student', () => {
     await fits(page)
     await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
     await expectOk(instructor.command({ kind: 'brief' }))
-    await page.getByText('Your cluster needs one leader').waitFor()
+    await page.getByText('Your cluster needs exactly one leader').waitFor()
     await fits(page)
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     await statePanelValue(page, 'Role').getByText('Follower').waitFor()
@@ -113,9 +113,9 @@ describe.skipIf(isMissing('chromium'))('a student', () => {
     await page.keyboard.press('6')
     // The slider starts at the current timeout. A round's first timeout may be below the slider's minimum.
     const seconds = Number.parseInt((await statePanelValue(page, 'Timeout').textContent()) ?? '', 10)
-    expect(Number(await page.getByLabel('Wait for a leader').inputValue())).toBe(Math.max(10, seconds) * 1_000)
+    expect(Number(await page.getByLabel('Election timeout').inputValue())).toBe(Math.max(10, seconds) * 1_000)
     await page.keyboard.press('Escape')
-    await page.getByLabel('Wait for a leader').waitFor({ state: 'detached' })
+    await page.getByLabel('Election timeout').waitFor({ state: 'detached' })
     await expectOk(instructor.command({ kind: 'resume' }))
     await page.keyboard.press('6')
     await increaseTimeout(page)
@@ -152,11 +152,11 @@ describe.skipIf(isMissing('chromium'))('a student', () => {
     const sheet = page.getByRole('dialog', { name: 'Who leads?' })
     for (const text of [
       'Left: your peers tell you.',
-      'Your cluster needs one leader',
-      'One vote a term.',
+      'Your cluster needs exactly one leader',
+      'Vote once per term.',
       'Level 2.',
       'Left to you',
-      'Otherwise deny, and say your term.',
+      'Otherwise deny the vote, and include your current term.',
       'Runs by itself',
       'A leader sends a heartbeat every 6 s.',
       'A numbered period',

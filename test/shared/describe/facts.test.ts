@@ -98,10 +98,10 @@ test('describes direct, redirected, queued and dequeued requests with their node
       describeFact(item, election),
     ),
   ).toEqual([
-    'Customer 1 asks C: stamp parcel 1004.',
-    'Customer 1, sent on, asks C: stamp parcel 1004.',
-    'Customer 1 asks C: stamp parcel 1004. It has to wait.',
-    'C takes up what customer 1 asked: stamp parcel 1004.',
+    'Customer 1 asks C: request 1004.',
+    'Customer 1, sent on, asks C: request 1004.',
+    'Customer 1 asks C: request 1004. It has to wait.',
+    'C takes up what customer 1 asked: request 1004.',
   ])
 })
 

@@ -125,7 +125,7 @@ describe('the glossary', () => {
   test('ignores accents and hyphens, and finds a Spanish term by its English name', () => {
     expect(first('quorum', 'es')?.term).toBe('quórum')
     expect(first('fan out', 'en')?.term).toBe('fan-out')
-    expect(searchGlossary(glossaries.es, 'lease', 'es').map(({ term }) => term)).toContain('permiso')
+    expect(searchGlossary(glossaries.es, 'lease', 'es').map(({ term }) => term)).toContain('concesión')
   })
 
   test('matches everything for an empty query, and treats regex syntax literally', () => {

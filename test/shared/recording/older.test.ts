@@ -70,8 +70,8 @@ test('old refusals are translated in a new replay, and shown as stored from cach
   expect(replayed).toMatchObject({ version: 'other', digestOk: false, closed: true, damage: null })
   expect(refusalsIn(replayed)).toEqual([
     [
-      'B tries what cannot be done. You are no candidate, so there is no vote to ask for.',
-      'B intenta lo que no se puede hacer. No te presentas, así que no hay voto que pedir.',
+      'B tries what cannot be done. Only a candidate can request votes.',
+      'B intenta lo que no se puede hacer. Solo un candidato puede pedir votos.',
     ],
     [
       'A fault was refused. The bridge stands on neither side.',

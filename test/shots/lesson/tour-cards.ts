@@ -16,7 +16,7 @@ export async function tourCards({ capture, visit }: TourContext): Promise<void> 
   await capture('cards-reading', page)
   await page.getByRole('link', { name: 'Glossary' }).click()
   await page.getByRole('searchbox').fill('lease')
-  await page.getByText('The right to act as leader').waitFor()
+  await page.getByText('The right to serve requests').waitFor()
   await capture('cards-terms', page)
   const spanish = await visit('/cards?lang=es&notes#vectors')
   await spanish.getByRole('button', { name: 'Claro' }).click()

@@ -311,7 +311,7 @@ describe('buildActionPanel', () => {
     )
     expect(buildStatusLine(panel, 60_000).visible).toEqual([
       'B asks for your vote in term 2.',
-      'Stamp parcel 1000 runs out in 9 s.',
+      'Request 1000 runs out in 9 s.',
     ])
     expect(buildStatusLine(panel, 60_000).spoken).toBe(buildStatusLine(panel, 63_000).spoken)
     expect(

@@ -194,7 +194,7 @@ describe('StudentModel', () => {
     ]
     student.handlers.self(snapshot({ visibleFacts: facts }))
     expect(student.outcomes.value.map(item => [item.kind, item.command, item.text])).toEqual([
-      ['redirected', 'stamp parcel 1001', 'sent on to C'],
+      ['redirected', 'request 1001', 'sent on to C'],
     ])
     // Facts in a snapshot are history and produce no notices.
     expect(student.notice.value).toBeNull()

@@ -165,7 +165,7 @@ describe('term-monotonic', () => {
     history.restarts(3_000, 'A')
     const low = history.says(4_000, 'A', 'C', ack(4))
     expect(history.verdicts).toMatchObject([
-      { witness: [high, low], sentence: 'A had spoken of term 5, and went back to term 4.' },
+      { witness: [high, low], sentence: 'A sent term 5, and later went back to term 4.' },
     ])
   })
 
@@ -174,7 +174,7 @@ describe('term-monotonic', () => {
     const high = history.says(1_000, 'A', 'C', vote(5))
     const low = history.answers(2_000, 'A', reply(4))
     expect(history.verdicts).toMatchObject([
-      { witness: [high, low], sentence: 'A had spoken of term 5, and went back to term 4.' },
+      { witness: [high, low], sentence: 'A sent term 5, and later went back to term 4.' },
     ])
   })
 
@@ -199,7 +199,7 @@ describe('no-stale-serve', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [later, stale],
-        sentence: 'A answered a client as leader of term 3, after B had answered as leader of term 4.',
+        sentence: 'A served a request as leader of term 3, after B had served one as leader of term 4.',
       },
     ])
   })
@@ -231,7 +231,7 @@ describe('leader-returns', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [sent, healed],
-        sentence: 'Nothing was broken since 45 s into the round, and 240 s later nobody had led under a lease.',
+        sentence: 'The cluster was healthy from 45 s into the round, but no leader held a lease in the next 240 s.',
       },
     ])
   })
@@ -257,7 +257,7 @@ describe('leader-returns', () => {
       {
         atMs: 290_000,
         witness: [released],
-        sentence: 'Nothing was broken since 50 s into the round, and 240 s later nobody had led under a lease.',
+        sentence: 'The cluster was healthy from 50 s into the round, but no leader held a lease in the next 240 s.',
       },
     ])
   })
@@ -279,7 +279,7 @@ describe('leader-returns', () => {
       {
         atMs: 240_000,
         witness: [],
-        sentence: 'Nothing was broken since 0 s into the round, and 240 s later nobody had led under a lease.',
+        sentence: 'The cluster was healthy from 0 s into the round, but no leader held a lease in the next 240 s.',
       },
     ])
   })

@@ -156,7 +156,7 @@ describe('a button', () => {
       warn(nodeA(5, { memory: { leader: { id: 'B', term: 0, atMs: 99_000 } } }), { kind: 'stand', durable: true }),
     ).toMatch(/^You heard a leader/)
     expect(warn(nodeA(5, { memory: { restartedAtMs: 99_000 } }), { kind: 'stand', durable: true })).toMatch(
-      /^You woke up not long ago/,
+      /^You just restarted/,
     )
   })
 

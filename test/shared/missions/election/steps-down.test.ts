@@ -20,7 +20,7 @@ describe('steps-down', () => {
       {
         atMs: 12_000,
         witness: [firstHeartbeat, higherTerm],
-        sentence: 'A had heard of term 4 from B, and still led term 3 10 s later.',
+        sentence: 'A had received term 4 from B, but still led term 3 10 s later.',
       },
     ])
   })
@@ -33,7 +33,7 @@ describe('steps-down', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [firstHeartbeat, higherTerm, served],
-        sentence: 'A had heard of term 4 from B, and still answered a client as leader of term 3.',
+        sentence: 'A had received term 4 from B, but still served a request as leader of term 3.',
       },
     ])
   })
@@ -49,7 +49,7 @@ describe('steps-down', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [candidacy, higherTerm, firstHeartbeat],
-        sentence: 'A had heard of term 5 from B, and still led term 3 10 s later.',
+        sentence: 'A had received term 5 from B, but still led term 3 10 s later.',
       },
     ])
     const secondHistory = historyFor('steps-down')
