@@ -1,5 +1,5 @@
 import { quorumBeforeAck, quorumToLead } from '#shared/invariants/index.ts'
-import { votesHeard } from '#shared/missions/election/invariants.ts'
+import { votesDelivered } from '#shared/missions/election/invariants.ts'
 import { invariants, leaderEvents, persistedLogs } from '#shared/missions/replicated-log/invariants.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { Operation, Reply } from '#shared/missions/replicated-log/state.ts'
@@ -22,7 +22,7 @@ export const mission: Mission = {
   ...(replicatedLog as unknown as Mission),
   invariants: {
     ...raftInvariants,
-    'quorum-to-lead': quorumToLead(votesHeard, leaderEvents, votesCast) as unknown as Invariant,
+    'quorum-to-lead': quorumToLead(votesDelivered, leaderEvents, votesCast) as unknown as Invariant,
     'quorum-before-ack': quorumBeforeAck(
       {
         disks: persistedLogs,
