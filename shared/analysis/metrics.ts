@@ -1,5 +1,5 @@
-import { addTime, newSteps, percentileMs } from '../missions/percentiles.ts'
-import type { Steps } from '../missions/percentiles.ts'
+import { recordDuration, createHistogram, percentileMs } from '../missions/kit/histogram.ts'
+import type { Histogram } from '../missions/kit/histogram.ts'
 import { usesHeartbeats, replicationLag, ERROR_CAUSES, foldLoad, newLoad, PERCENTILES } from './load.ts'
 import type { ErrorCause, LoadState, MeasuredMission } from './load.ts'
 import type { Fact } from '../sim/model/facts.ts'
@@ -21,7 +21,7 @@ const RECENT_REPLIES_MAX = 64
 
 interface Bucket {
   fromMs: SimMs
-  latencies: Steps
+  latencies: Histogram
   errors: { [C in ErrorCause]: number }
   queue: { [node: NodeId]: number }
 }
@@ -34,7 +34,7 @@ export interface MetricsState {
 
 const emptyBucket = (fromMs: SimMs, queue: { readonly [node: NodeId]: number }): Bucket => ({
   fromMs,
-  latencies: newSteps(),
+  latencies: createHistogram(),
   errors: { timeout: 0, unreachable: 0, refused: 0, wrong: 0 },
   queue: { ...queue },
 })
@@ -62,7 +62,7 @@ export function foldMetrics(state: MetricsState, fact: Fact, mission: MeasuredMi
   const { load } = state
   const error = foldLoad(load, fact, mission, RECENT_REPLIES_MAX)
   if (error !== null) bucket.errors[error]++
-  if (fact.kind === 'replied' && error === null) addTime(bucket.latencies, fact.tookMs)
+  if (fact.kind === 'replied' && error === null) recordDuration(bucket.latencies, fact.tookMs)
   for (const id of state.nodes) bucket.queue[id] = Math.max(bucket.queue[id] ?? 0, load.queueDepth[id] ?? 0)
 }
 
@@ -105,11 +105,11 @@ export function metricsOf(state: MetricsState, mission: MeasuredMission): Metric
   }
 }
 
-function mergeLatencies(buckets: readonly Bucket[]): Steps {
-  const all = newSteps()
+function mergeLatencies(buckets: readonly Bucket[]): Histogram {
+  const all = createHistogram()
   for (const { latencies } of buckets) {
     all.count += latencies.count
-    for (const [step, count] of Object.entries(latencies.of)) all.of[step] = (all.of[step] ?? 0) + count
+    for (const [step, count] of Object.entries(latencies.buckets)) all.buckets[step] = (all.buckets[step] ?? 0) + count
   }
   return all
 }

@@ -1,5 +1,5 @@
-import { addTime, newSteps, percentileMs } from '../missions/percentiles.ts'
-import type { Steps } from '../missions/percentiles.ts'
+import { recordDuration, createHistogram, percentileMs } from '../missions/kit/histogram.ts'
+import type { Histogram } from '../missions/kit/histogram.ts'
 import { blocksLink, linkEffectOf } from '../faults/effects.ts'
 import type { Fact, FactOf, Severity } from '../sim/model/facts.ts'
 import type { Dependency, Mission } from '../sim/model/mission.ts'
@@ -46,7 +46,7 @@ export interface ScoreState {
   missed: number
   excused: number
   /** Histogram of reply latencies. */
-  latencies: Steps
+  latencies: Histogram
   violations: { [S in Severity]: number }
 }
 
@@ -73,7 +73,7 @@ export function newScore(nodes: readonly NodeId[]): ScoreState {
     served: 0,
     missed: 0,
     excused: 0,
-    latencies: newSteps(),
+    latencies: createHistogram(),
     violations: { severe: 0, minor: 0, liveness: 0 },
   }
 }
@@ -101,7 +101,7 @@ export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Mission, 
         return
       }
       state.served++
-      addTime(state.latencies, fact.tookMs)
+      recordDuration(state.latencies, fact.tookMs)
       delete state.waiting[fact.customer]
       return
     }

@@ -7,7 +7,7 @@ import type { ClusterMap } from './truth.ts'
 import { blocksLink, linkEffectOf } from '../faults/effects.ts'
 import { fail } from '../sim/model/assert.ts'
 import { clusterMapOf, groundTruthOf } from './truth.ts'
-import { nodesWhere } from '../missions/from-above.ts'
+import { nodesWhere } from '../missions/kit/debrief.ts'
 
 /** Compares a node's beliefs with the true state, at the end of a round and at the moment when they differed most. */
 

@@ -12,31 +12,28 @@ import { meta as replicatedLog } from './replicated-log/meta.ts'
 import { meta as sharding } from './sharding/meta.ts'
 import type { MissionMeta, CourseEntry } from './meta.ts'
 
-/** A mission in the words of each language, loaded when it is asked for. Its place in the course is always here. */
+/** A mission's metadata, and a lazy loader for each language. */
 export interface MissionEntry {
   en(): Promise<Mission>
   es(): Promise<Mission>
   meta: MissionMeta
 }
 
-/** A mission's own types are known inside its folder only. Its Spanish words must be those that it asks for. */
-const register = <Words>(
-  load: () => Promise<{ mission: unknown; createMission(words: Words): unknown }>,
-  words: () => Promise<{ spanish: Words }>,
+/** Builds an entry. It hides the mission's own types, and checks that its Spanish text is complete. */
+const register = <Text>(
+  load: () => Promise<{ mission: unknown; createMission(text: Text): unknown }>,
+  loadSpanish: () => Promise<{ spanish: Text }>,
   meta: MissionMeta,
 ): MissionEntry => ({
   meta,
   en: async () => (await load()).mission as Mission,
   async es() {
-    const [{ createMission }, { spanish }] = await Promise.all([load(), words()])
+    const [{ createMission }, { spanish }] = await Promise.all([load(), loadSpanish()])
     return createMission(spanish) as Mission
   },
 })
 
-/**
- * All missions, each loaded when it is asked for: a student's page takes the one that it plays, in its own language.
- * A mission is one folder and one line here.
- */
+/** All missions. They are loaded on demand, so a student's page downloads only one, in one language. */
 export const missionRegistry: { readonly [id: string]: MissionEntry } = {
   heartbeat: register(
     () => import('./heartbeat/index.ts'),
@@ -95,7 +92,7 @@ export const missionRegistry: { readonly [id: string]: MissionEntry } = {
   ),
 }
 
-/** All missions as stops of the course, in the order of their classes. */
+/** All missions in course order. */
 export const courseEntries: readonly CourseEntry[] = Object.entries(missionRegistry)
   .map(([id, { meta }]) => ({ id, ...meta }))
-  .toSorted((one, other) => one.classNumber - other.classNumber)
+  .toSorted((a, b) => a.classNumber - b.classNumber)

@@ -3,7 +3,7 @@
 
 import type { Fact } from '../../sim/model/facts.ts'
 import type { NodeId, RequestId, SimMs } from '../../sim/model/types.ts'
-import { createHistogram, percentileMs, recordDuration } from '../kit/checks.ts'
+import { createHistogram, percentileMs, recordDuration } from '../kit/histogram.ts'
 import { BUDGET_MS, DEADLINE_MS, PARTS, UNTUNED_POLICY } from './state.ts'
 import type { LatencyBudget, Part, Policy } from './state.ts'
 

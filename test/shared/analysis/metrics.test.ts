@@ -12,7 +12,7 @@ import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { STEP_MS } from '#shared/missions/percentiles.ts'
+import { BUCKET_MS as LATENCY_BUCKET_MS } from '#shared/missions/kit/histogram.ts'
 
 const mission = missions['election']!
 
@@ -42,7 +42,9 @@ function foldAll(
 
 /** Brute-force nearest-rank percentile, with each latency rounded up to its histogram boundary. */
 function slowPercentile(tookMs: readonly number[], percent: number): number | null {
-  const sorted = tookMs.map(ms => Math.max(1, Math.ceil(ms / STEP_MS)) * STEP_MS).toSorted((a, b) => a - b)
+  const sorted = tookMs
+    .map(ms => Math.max(1, Math.ceil(ms / LATENCY_BUCKET_MS)) * LATENCY_BUCKET_MS)
+    .toSorted((a, b) => a - b)
   return sorted[Math.ceil((sorted.length * percent) / 100) - 1] ?? null
 }
 

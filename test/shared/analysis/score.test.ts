@@ -4,7 +4,7 @@ import { foldScore, newScore, publicScoreOf, SAFETY_COST, scoreOf } from '#share
 import type { FactDraft, Fact, Severity } from '#shared/sim/model/facts.ts'
 import type { Dependency, Mission } from '#shared/sim/model/mission.ts'
 import { missions } from '#shared/missions/index.ts'
-import { STEP_MS } from '#shared/missions/percentiles.ts'
+import { BUCKET_MS } from '#shared/missions/kit/histogram.ts'
 
 const ids = ['A', 'B', 'C', 'D', 'E']
 const deadlineMs = 20_000
@@ -196,7 +196,7 @@ describe('latency', () => {
     const expected = latenciesMs.toSorted((a, b) => a - b)[Math.ceil(250 * 0.99) - 1] ?? 0
     const { p99Ms } = score(...latenciesMs.map((ms, n) => replied(n, ms, `c0/${n}`)))
     expect(p99Ms).toBeGreaterThanOrEqual(expected)
-    expect((p99Ms ?? 0) - expected).toBeLessThan(STEP_MS)
+    expect((p99Ms ?? 0) - expected).toBeLessThan(BUCKET_MS)
   })
   test('flags a p99 of fewer than 100 replies', () => {
     const hasFewSamplesWith = (answers: number): boolean => {

@@ -8,7 +8,7 @@ import { playRound } from '#shared/recording/play-headless.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { usualLimits } from '#shared/missions/usual/limits.ts'
+import { DEFAULT_FAULT_LIMITS } from '#shared/missions/kit/defaults.ts'
 import { sampleSize, seedsUpTo } from '../../sample-sizes.ts'
 import { goodPlan, missionOf } from '../missions/contract/rounds.ts'
 
@@ -46,8 +46,8 @@ describe('with clocks that jump and drift', () => {
     ...missionOf(id),
     allowsClockFaults: true,
     randomFaultLimits: {
-      partition: usualLimits.partition,
-      latency: usualLimits.latency,
+      partition: DEFAULT_FAULT_LIMITS.partition,
+      latency: DEFAULT_FAULT_LIMITS.latency,
       'clock-bump': { params: { byMs: [-60_000, 60_000] } },
       'clock-drift': { durationMs: [30_000, 120_000], params: { msPerSecond: [-300, 300] } },
     },

@@ -2,7 +2,7 @@ import { hasContent, wordCount } from '../prose.ts'
 import { atLeast } from '../worksheet.ts'
 import type { OwnRound, Worksheet } from '../worksheet.ts'
 import type { ExplainText } from './en.ts'
-import { addTime, newSteps, percentileMs } from '../../../missions/percentiles.ts'
+import { recordDuration, createHistogram, percentileMs } from '../../../missions/kit/histogram.ts'
 import { SHARD_IDS } from '../../../missions/sharding/state.ts'
 import type { Operation } from '../../../missions/sharding/state.ts'
 import type { RequestId } from '../../../sim/model/types.ts'
@@ -12,8 +12,8 @@ import { answersSchema, prefillSchema, WORD_COUNT_MAX } from './schema.ts'
 
 /** Returns the median latency of replies of this kind, or null if there are none. */
 function medianLatencyMs({ facts }: OwnRound, kind: 'value' | 'stored'): number | null {
-  const times = newSteps()
-  for (const fact of facts) if (fact.kind === 'replied' && fact.reply.kind === kind) addTime(times, fact.tookMs)
+  const times = createHistogram()
+  for (const fact of facts) if (fact.kind === 'replied' && fact.reply.kind === kind) recordDuration(times, fact.tookMs)
   return percentileMs(times, 50)
 }
 

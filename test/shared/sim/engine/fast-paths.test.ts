@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { latestOfMajority } from '#shared/missions/voting/ballots.ts'
+import { highestAckedByMajority } from '#shared/missions/kit/raft.ts'
 import { countAttempt, createAttemptCounters } from '#shared/sim/network/attempts.ts'
 import { createRng } from '#shared/sim/engine/rng.ts'
 import { mixAction, mixMessage, mixValue } from '#shared/sim/engine/digest.ts'
@@ -175,12 +175,12 @@ test('findInboxIndex agrees with a forward search', () => {
   expect(findInboxIndex([], 1)).toBe(-1)
 })
 
-test('latestOfMajority agrees with sorting', () => {
+test('highestAckedByMajority agrees with sorting', () => {
   const acks = fc.dictionary(fc.constantFrom('A', 'B', 'C', 'D', 'E', 'F'), fc.integer({ min: 0, max: 9 }))
   fc.assert(
     fc.property(acks, fc.integer({ min: 2, max: 4 }), (ackTimes, majority) => {
       const sorted = Object.values(ackTimes).sort((a, b) => b - a)
-      expect(latestOfMajority(ackTimes, majority)).toBe(sorted[majority - 2] ?? null)
+      expect(highestAckedByMajority(ackTimes, majority)).toBe(sorted[majority - 2] ?? null)
     }),
   )
 })
