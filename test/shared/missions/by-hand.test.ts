@@ -17,7 +17,9 @@ import { nodeIds } from '#shared/sim/create.ts'
 const missionOf = (id: string): Mission => missions[id] as Mission
 const MINUTE_MS = 60_000
 
-/** The smallest cluster of students at L3, where every rule runs and their numbers are all that they have. */
+/**
+ * Runs the smallest cluster of students for one minute at L3, where all rules run and students only tune parameters.
+ */
 function atL3(mission: Mission, seed = 4, sink: (fact: Fact) => void = () => undefined): Simulation {
   const sim = startSimulation(
     { mission, faults, sink },
@@ -35,23 +37,23 @@ function atL3(mission: Mission, seed = 4, sink: (fact: Fact) => void = () => und
   return sim
 }
 
-/** The third of them, who leads no election at first: a leader has no timeout to set. */
+/** Node C, which is not the first leader in `election`. A leader has no timeout to set. */
 const SEAT = 2
-/** The sliders that their page shows once B is picked. */
+/** Returns the sliders on the page of `SEAT` while peer B is selected. */
 const dials = (mission: Mission, sim: Simulation): Slider[] => buildSliders(mission, sim.self(SEAT), 'B')
 const act = (sim: Simulation, action: object): void =>
   sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat: SEAT, action: action as RecordedAction })
 const move = (sim: Simulation, { name, action }: Slider, value: number): void => act(sim, { ...action, [name]: value })
-/** What the number is now, whether or not it has a slider at the moment. */
+/** Returns a parameter's current value, even while its slider is hidden. */
 const valueOf = (mission: Mission, sim: Simulation, { name, action }: Slider): number | undefined => {
   const specs: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> } = mission.actions
   return specs[action.kind]?.currentValues?.(sim.self(SEAT), 'B')[name]
 }
 
-describe.each(Object.keys(missions))('numbers of %s', id => {
+describe.each(Object.keys(missions))('tunable parameters of %s', id => {
   const mission = missionOf(id)
 
-  test('there are some, and each stays where a student put it: for minutes in which every rule runs, through a crash and a power cut', () => {
+  test("exist, and retain a student's value while rules run and across a crash and a power failure", () => {
     const ids = dials(mission, atL3(mission)).map(dial => dial.id)
     expect(ids).not.toEqual([])
     for (const one of ids) {
@@ -77,8 +79,8 @@ describe.each(Object.keys(missions))('numbers of %s', id => {
   })
 })
 
-describe('a number that a rule sets too', () => {
-  /** In the heartbeats' own minute a tuned timeout moves; in an election it is drawn anew each time a node stands. */
+describe('a parameter that a rule also sets', () => {
+  /** In `heartbeat` the adaptive timeout changes over time. In `election` it is redrawn for each candidacy. */
   const cases = [
     ['heartbeat', 'set-timeout B timeoutMs', 40_000],
     ['heartbeat', 'set-all timeoutMs', 40_000],
@@ -86,7 +88,7 @@ describe('a number that a rule sets too', () => {
   ] as const
 
   test.each(cases)(
-    "of %s (%s) is the rule's until a student takes it, and again once they hand it back",
+    '%s (%s): follows the rule until a student overrides it, and again once it is restored',
     (id, name, wanted) => {
       const mission = missionOf(id)
       const sim = atL3(mission)
@@ -104,7 +106,7 @@ describe('a number that a rule sets too', () => {
     },
   )
 
-  test('is set for one peer alone: the timeouts of the others go on following their gaps', () => {
+  test('can be overridden for one peer while the timeouts of other peers keep adapting', () => {
     const mission = missionOf('heartbeat')
     const sim = atL3(mission)
     const dial = dials(mission, sim).find(({ id }) => id === 'set-timeout B timeoutMs') as Slider
@@ -119,7 +121,7 @@ describe('a number that a rule sets too', () => {
   })
 })
 
-test('logical-clocks: who sends again more often has it everywhere sooner, and pays with messages', () => {
+test('logical-clocks: a shorter resend interval propagates faster but sends more messages', () => {
   const mission = missionOf('logical-clocks')
   const after = (repeatMs: number): { [metric: string]: number | null } => {
     const folds = createMetricFolds(mission, roundStartOf({ seed: 1, nodes: 3, level: 'L3' }))

@@ -14,15 +14,14 @@ interface Verdict {
 }
 
 /**
- * One claim, before which a test lays facts that it made by hand: what no well-behaved run would give in a thousand
- * rounds is one line here. Scheduled checks come due as time passes. Every breach is held to the contract of all
- * claims.
+ * Feeds hand-written facts to one invariant, to test histories that a run would rarely or never produce. Scheduled
+ * checks run as time advances. Every violation is checked against the invariant contract.
  */
 export interface Court {
   verdicts: Verdict[]
-  /** Lays a fact before the claim and returns its number. */
+  /** Passes a fact to the invariant and returns the fact's number. */
   lay(atMs: SimMs, draft: FactDraft): FactNo
-  /** Lets time pass. */
+  /** Advances time and runs the checks that become due. */
   wait(untilMs: SimMs): void
   says(atMs: SimMs, from: NodeId, to: NodeId, body: MissionTypes['message'], arrivals?: number[]): FactNo
   hears(atMs: SimMs, node: NodeId, from: NodeId, body: MissionTypes['message']): FactNo
@@ -38,7 +37,7 @@ export interface Court {
 
 const empty = { before: [], because: [] } as const
 
-/** A claim of a mission in a cluster of so many nodes. */
+/** Creates a harness for the mission's invariant `id` in a cluster of `nodes` nodes. */
 export function court(mission: Mission, id: string, nodes = 5): Court {
   const invariant = mission.invariants[id] as Invariant<unknown> | undefined
   if (invariant === undefined) throw new Error(`mission ${mission.id} has no invariant ${id}`)

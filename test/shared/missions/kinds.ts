@@ -7,8 +7,7 @@ type Kind = Fact['kind']
 const OF_CLIENTS: readonly Kind[] = ['asked', 'requested', 'unreached', 'replied', 'redirected', 'expired']
 
 /**
- * Of some kinds of facts those that can happen in a mission: where nobody asks nothing is answered, and where nothing
- * is kept nothing is stored.
+ * Returns those of `kinds` that can occur in a mission. Client facts need clients, and `stored` needs state on disk.
  */
 export function possible(mission: Mission, kinds: readonly Kind[]): Kind[] {
   const settings = botSettings(mission, {

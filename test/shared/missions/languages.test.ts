@@ -17,8 +17,8 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 
 /**
- * Everything a student's screen says of a node: the view, its letters and requests, and its keys with their warnings
- * and refusals.
+ * Returns every text on a student's screen: the view, messages, requests, buttons with their warnings and refusals, and
+ * the drawing.
  */
 function said(mission: Mission, self: Self, { describeRefusal }: RefusalDescriber): string[] {
   const view = mission.view(self)
@@ -61,14 +61,14 @@ function said(mission: Mission, self: Self, { describeRefusal }: RefusalDescribe
   ].map(text => text ?? '')
 }
 
-/** How often all screens are read. */
+/** How often the screens are sampled. */
 const LOOK_MS = sampleSize({ test: 5_000, soak: 500 })
 
 describe.each(Object.keys(missions))('%s in two languages', id => {
   const english = missions[id]!
   const spanish = inSpanish[id]!
 
-  test('is the same mission: the same seed gives the same history to the digest', () => {
+  test('produces the same digest for the same seed', () => {
     for (let seed = 1; seed <= sampleSize({ test: 1, soak: 3 }); seed++) {
       const plan = { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'random' } as const
       const digestOf = (mission: Mission): string => playRound(mission, plan, () => undefined).sim.digest()
@@ -76,7 +76,7 @@ describe.each(Object.keys(missions))('%s in two languages', id => {
     }
   })
 
-  test('says nothing in English that a student reads in a long round', () => {
+  test("translates every text on a student's screen during a long round", () => {
     const { header, entries } = recordRound(english, {
       seed: 5,
       nodes: 5,
@@ -109,7 +109,7 @@ describe.each(Object.keys(missions))('%s in two languages', id => {
     expect([...same]).toEqual([])
   })
 
-  test('has every text of the lesson, the rules, the alarms and the metrics', () => {
+  test('translates the lesson, rules, timer names and metrics', () => {
     const inWords = (text: TimedText, mission: Mission): string => resolveText(text, mission, 'L0')
     const all = (mission: Mission): string[] => [
       mission.title,
@@ -137,7 +137,7 @@ describe.each(Object.keys(missions))('%s in two languages', id => {
     expect(heads(spanish).filter(head => heads(english).includes(head))).toEqual([])
   })
 
-  test('says what each invariant promises and what would have prevented its violation', () => {
+  test("translates each invariant's statement, prevention and violation text", () => {
     expect(Object.keys(spanish.invariants)).toEqual(Object.keys(english.invariants))
     for (const [invariant, { statement, prevention, sentence }] of Object.entries(english.invariants)) {
       const there = spanish.invariants[invariant]!

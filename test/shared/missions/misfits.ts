@@ -1,6 +1,6 @@
 import type { Canvas, Mark } from '#shared/sim/model/view/drawing.ts'
 
-/** The width of a letter as a share of its size, on average, in the two faces of the pages. */
+/** Average character width as a fraction of the font size, for each of the two fonts. */
 const MESSAGE = { text: 0.5, mono: 0.62 }
 
 type Area = { left: number; right: number; top: number; bottom: number }
@@ -37,7 +37,10 @@ function areaOf(mark: Mark): Area {
   }
 }
 
-/** What leaves the canvas, is no number or no word, or lies on other words. */
+/**
+ * Returns an error for each shape that leaves the canvas, and for each label that overlaps another or contains
+ * `undefined`, `null` or `NaN`.
+ */
 export function misfitsIn(marks: readonly Mark[], { width, height }: Canvas): string[] {
   const words = marks.flatMap(mark => (mark.kind === 'text' ? { ...areaOf(mark), text: mark.text } : []))
   const isInside = ({ left, right, top, bottom }: Area): boolean =>

@@ -5,8 +5,8 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 
 /**
- * A round as a text that a person reads from top to bottom: who decided what, what was said, what broke. Chores
- * (heartbeats and the like) and what they send are left out, unless a witness names them.
+ * Formats a round as a readable transcript, one line per fact. Omits timers, disk writes, and routines such as
+ * heartbeats with their messages, unless they are part of a witness.
  */
 export function storyOf(mission: Mission, facts: readonly Fact[]): string[] {
   const witness = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [...fact.because] : [])))
@@ -109,7 +109,7 @@ function sentence(mission: Mission, fact: Fact): string {
   }
 }
 
-/** A node's own numbers of letters and requests say nothing to a reader. */
+/** Removes a node's local message and request numbers, which mean nothing to a reader. */
 function withoutNumbers(action: { kind: string; letter?: number; request?: number }): { kind: string } {
   const { letter: _message, request: _request, ...rest } = action
   return rest

@@ -7,17 +7,17 @@ import { searchedMissions } from '../../../missions.ts'
 const ROUNDS = sampleSize({ test: 10, soak: 10_000 })
 
 test.each(Object.values(searchedMissions))(
-  `$id: ${ROUNDS} rounds of random legal clicking throw nothing and break no law of physics`,
+  `$id: ${ROUNDS} rounds of random legal actions neither throw nor violate the simulation model`,
   mission => clickAtRandom(mission, 1, ROUNDS),
 )
 
-test('election, seed 2129: a stale answer that waited for the disk has tried its invariant', () =>
+test('election, seed 2129: a stale reply that waited for the disk exercises its invariant', () =>
   clickAtRandom(missions['election']!, 2129, 2129))
 
-test('sharding, seed 7290: the alarm of an old offer does not go off a second time', () =>
+test('sharding, seed 7290: the timer of an old offer does not fire twice', () =>
   clickAtRandom(missions['sharding']!, 7290, 7290))
 
-test('in as many rounds a screen is found that cannot be drawn once a node in term 3 has two requests', () => {
+test('the same number of rounds detects a view that throws when a node in term 3 has two requests', () => {
   const election = missions['election']!
   const blank: typeof election = {
     ...election,

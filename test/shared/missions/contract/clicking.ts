@@ -8,7 +8,7 @@ import { createHistoryChecker } from '../../sim/history-checker.ts'
 import { playFuzzed } from '../../sim/fuzz.ts'
 import { nodesFor } from './rounds.ts'
 
-/** Entries of settled lists are shared with every copy of the disk: from here on whoever changes one throws. */
+/** Deep-freezes the entries of immutable lists, which all copies of the disk share, so that a mutation throws. */
 function freezeSettled(lists: readonly unknown[]): void {
   const freeze = (value: unknown): void => {
     if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return
@@ -19,8 +19,9 @@ function freezeSettled(lists: readonly unknown[]): void {
 }
 
 /**
- * Students who click whatever their page offers, at every level, while the world breaks: nothing throws, physics holds,
- * what breaks had been tried, the judge's sentences can be said, and every screen can be drawn after every step.
+ * Plays one round of random legal actions per seed, varying the help level and faults. Throws if a run throws or breaks
+ * the simulation model, if an invariant is violated before it is exercised, if a violation has no description, or if a
+ * node's view cannot be built after an action.
  */
 export function clickAtRandom(mission: Mission, from: Seed, to: Seed): void {
   for (let seed = from; seed <= to; seed++) {

@@ -11,7 +11,10 @@ import { misfitsIn } from '../misfits.ts'
 
 const ROUNDS = sampleSize({ test: 1, soak: 30 })
 
-/** Of students who slip, and of the largest cluster in a monkey's night: every node, now and then. */
+/**
+ * Returns up to ten layout errors, sampled from a round of students who make mistakes and from the smallest and largest
+ * clusters after random faults.
+ */
 function misfitsOf(mission: Mission, seed: number): string[] {
   const found = new Set<string>()
   const look = (self: Parameters<Mission['view']>[0]): void => {
@@ -38,13 +41,13 @@ function misfitsOf(mission: Mission, seed: number): string[] {
 
 for (const { id, drawing } of Object.values(missions)) {
   if (drawing === undefined) continue
-  test(`${id}: the drawing fits both canvases in both languages, and no words lie on others`, () => {
+  test(`${id}: the drawing fits both canvases in both languages without overlapping labels`, () => {
     for (let seed = 1; seed <= ROUNDS; seed++)
       for (const mission of [missions[id]!, inSpanish[id]!]) expect(misfitsOf(mission, seed)).toEqual([])
   })
 }
 
-test('a box that sticks out is found, and so are words on words', () => {
+test('detects a box outside the canvas and overlapping labels', () => {
   expect(
     misfitsIn([box([400, 0], 80, 10, 'own'), text([50, 20], 'one thing'), text([90, 25], 'another')], CANVASES[1]),
   ).toEqual([expect.stringMatching(/^leaves/), expect.stringMatching(/lies on/)])

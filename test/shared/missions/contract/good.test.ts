@@ -8,10 +8,10 @@ import { searchedMissions } from '../../../missions.ts'
 const ROUNDS = sampleSize({ test: 12, soak: 10_000 })
 
 describe.each(Object.entries(searchedMissions))('%s', (id, { misconceptions }) => {
-  test(`bots that play well violation nothing in ${ROUNDS} rounds of random chaos, and return in time`, () =>
+  test(`correct bots violate no invariant and recover in time in ${ROUNDS} rounds of random faults`, () =>
     playGood(id, 1, ROUNDS))
 
-  test('in as many rounds somebody is found out who believes what breaks an invariant', () => {
+  test('the same number of rounds detects a misconception that violates an invariant', () => {
     const isFoundOut = (rules: string): boolean => {
       try {
         playGood(id, 1, ROUNDS, rules)
@@ -26,13 +26,13 @@ describe.each(Object.entries(searchedMissions))('%s', (id, { misconceptions }) =
   })
 })
 
-describe('the recovery of sharding', () => {
+describe('the recovery metric of sharding', () => {
   const recoveryMs = (seed: number, rules: string) =>
     playWatched('sharding', { ...goodPlan(missions['sharding']!, seed), rules }).metrics['recovery']
 
-  test('seed 610: two minutes in which nobody asks for a range do not count', () =>
+  test('seed 610: ignores two minutes in which no client requests a shard', () =>
     expect(recoveryMs(610, 'good')).toBeLessThan(30_000))
 
-  test('a range that is lost for good does', () =>
+  test('counts a shard that is permanently lost', () =>
     expect(seedsUpTo(12).some(seed => (recoveryMs(seed, 'send-once') ?? 0) > 120_000)).toBe(true))
 })

@@ -3,14 +3,13 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import { goodPlan, inWords, playWatched, repeat, missionOf, sharedMetrics } from './rounds.ts'
 
 /**
- * Bots that play well, under random chaos: no safety breach at all, and once it is over every figure that states its
- * shares keeps them. A figure without a value is one whose time never came: it counts as late for ever. `rules`: those
- * of a misconception, to see that it is found out.
+ * Plays one round of bots under random faults per seed. Fails on any violation, or if a metric exceeds its percentile
+ * bounds. A metric without a value counts as infinite. Pass a misconception as `rules` to check that it is detected.
  */
 export function playGood(id: string, from: Seed, to: Seed, rules = 'good'): void {
   const mission = missionOf(id)
   const shared = sharedMetrics(mission)
-  // Some figure of a mission must say how soon what it is for is back: safety alone is kept best by doing nothing.
+  // Every mission needs a bounded recovery metric, because doing nothing is trivially safe.
   expect(shared.map(([name]) => name)).not.toEqual([])
   const values = new Map<string, { seed: Seed; value: number }[]>(shared.map(([name]) => [name, []]))
   for (let seed = from; seed <= to; seed++) {

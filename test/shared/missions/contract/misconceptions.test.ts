@@ -23,17 +23,22 @@ import { repeat } from './rounds.ts'
 
 /** Rounds of each misconception. Each is played once, and every check in this file reads its facts. */
 const SEEDS = sampleSize({ test: 1, soak: 20 })
-/** Of so many rounds one is held against the claims that did not break, too. */
+/** One round in this many also checks the invariants that were not violated. */
 const WHOLE_EVERY = sampleSize({ test: 4, soak: 20 })
 
-/** The first few rounds of each misconception, those that are kept of how each breaks its claims, and good ones. */
+/**
+ * Returns the first few rounds of correct rules and of each misconception, plus the round of each stored transcript.
+ */
 const plansOf = (mission: Mission): HeadlessOptions[] =>
   Object.entries({ good: { violates: [] }, ...mission.misconceptions }).flatMap(([rules, { violates }]) => [
     ...Array.from({ length: SEEDS }, (_, seed) => wrongPlan(mission, rules, seed + 1)),
     ...violates.map(invariant => planKept(mission.id, rules, invariant)),
   ])
 
-/** What the contract of claims has against a round. Where nothing broke only the state can be wrong. */
+/**
+ * Returns a run's errors against the invariant contract. For an invariant that was not violated, only its state can be
+ * wrong.
+ */
 const invariantsAgainst = ({ invariants }: Mission, told: RunFacts, whole: boolean): string[] => {
   const broken = new Set(told.facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
   return Object.entries(invariants).flatMap(([id, invariant]) =>
@@ -41,7 +46,10 @@ const invariantsAgainst = ({ invariants }: Mission, told: RunFacts, whole: boole
   )
 }
 
-/** Why a fact is not told in Spanish as it is in English, with the same names and numbers; null when it is. */
+/**
+ * Returns an error unless a fact's Spanish description has the same names and numbers as the English one. Otherwise
+ * returns null.
+ */
 function untranslated(fact: Fact, english: Mission, spanish: Mission): string | null {
   const here = describeFact(fact, english)
   const there = enEspanol(fact, spanish)
@@ -51,7 +59,8 @@ function untranslated(fact: Fact, english: Mission, spanish: Mission): string | 
     /^«?[A-ZÁÉÍÓÚ].*\.$/.test(there) &&
     !/undefined|null|NaN|\[object/.test(there)
   if (!isSpanish) return `${fact.kind}: ${there}`
-  // An order that cannot be is told as what was done and when, not why: of that there are a dozen shapes.
+  // The Spanish text of a linearizability violation gives the operations and times but omits the reason, which has a
+  // dozen forms.
   if (fact.kind === 'breached' && fact.claim === 'linearizable') return null
   const parts = extractInterpolatedValues(there)
   return extractInterpolatedValues(here).every(part => parts.includes(part)) ? null : `${here} / ${there}`
@@ -90,7 +99,7 @@ describe.each(Object.values(missions))('rounds of the misconceptions of $id', mi
   let known: Seen | null = null
   const seen = (): Seen => (known ??= look(mission, inSpanish[mission.id]!))
 
-  test('every violation keeps the contract of invariants', () => {
+  test('every violation satisfies the invariant contract', () => {
     expect(seen().invariants).toEqual([])
     expect([...seen().broken]).toEqual(
       expect.arrayContaining(Object.values(mission.misconceptions).flatMap(({ violates }) => violates)),
@@ -99,17 +108,17 @@ describe.each(Object.values(missions))('rounds of the misconceptions of $id', mi
 
   test('an invariant is exercised before it is violated', () => expect(seen().unexercised).toEqual([]))
 
-  test('every fact, and every violation, is told in Spanish with the same names and numbers', () => {
+  test('every fact and violation is described in Spanish with the same names and numbers', () => {
     expect([...seen().words]).toEqual([])
     expect(seen().kinds.size).toBeGreaterThan(possible(mission, ['requested', 'replied']).length === 0 ? 14 : 20)
     expect(seen().broken.size).toBeGreaterThan(2)
   })
 })
 
-describe('in as many rounds is found', () => {
+describe('the same number of rounds detects', () => {
   const election = missions['election']!
 
-  test('an invariant that forgets the first fact of its witnesses', () => {
+  test('an invariant that omits the first fact of its witnesses', () => {
     const forgetful = (invariant: Invariant): Invariant => ({
       ...invariant,
       folds: Object.fromEntries(
@@ -136,7 +145,7 @@ describe('in as many rounds is found', () => {
     expect(plansOf(wrong).some(plan => invariantsAgainst(wrong, runMission(wrong, plan), false).length > 0)).toBe(true)
   })
 
-  test('a mission whose violations have no Spanish', () => {
+  test('a mission whose violations are not translated into Spanish', () => {
     const half = { ...inSpanish['election']!, invariants: election.invariants }
     const isFound = (plan: HeadlessOptions): boolean =>
       runMission(election, plan).facts.some(fact => untranslated(fact, election, half) !== null)
@@ -144,7 +153,7 @@ describe('in as many rounds is found', () => {
   })
 })
 
-test('stories made by hand are held to it too: a court throws when a witness alone shows nothing', () => {
+test('the invariant harness throws if a witness alone does not reproduce the violation', () => {
   const [first] = Object.values(missions)
   const forgetful: Invariant<{ seen: number }> = {
     statement: 'No node crashes twice.',

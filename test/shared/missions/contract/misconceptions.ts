@@ -6,11 +6,14 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { nodesFor } from './rounds.ts'
 
-/** Seeds within which a misconception must show. */
+/** Number of seeds within which a misconception must cause its failure. */
 const SEEDS_MAX = 1_000
 const DURATION_MS = 300_000
 
-/** Round number `seed` of a misconception: half of them under the mission's own plan, half under random chaos. */
+/**
+ * Returns the options for a round of a misconception. Even seeds use the mission's fault plan, and odd seeds use random
+ * faults.
+ */
 export function wrongPlan(mission: Mission, rules: string, seed: Seed): HeadlessOptions {
   return withStartPosition(mission, {
     seed,
@@ -21,10 +24,7 @@ export function wrongPlan(mission: Mission, rules: string, seed: Seed): Headless
   })
 }
 
-/**
- * Plays a round up to the first breach that its misconception is to cause; null if there is none. `factsMax`: give up
- * after so many.
- */
+/** Returns the facts up to the first violation of `invariant`, or null if there is none within `factsMax` facts. */
 export function firstViolation(
   mission: Mission,
   plan: HeadlessOptions,
@@ -41,7 +41,7 @@ export function firstViolation(
   return found ? facts : null
 }
 
-/** Whether the figure misses its objective at the end of the round, and by which value. */
+/** Plays a round and returns a metric's final value and whether it misses its objective. */
 export function missed(mission: Mission, plan: HeadlessOptions, id: string): { value: number; missed: boolean } {
   const metric = mission.metrics[id]
   if (metric === undefined || metric.objective === null)
@@ -54,8 +54,8 @@ export function missed(mission: Mission, plan: HeadlessOptions, id: string): { v
 }
 
 /**
- * The shortest round in which a misconception misses the objective of a figure that good rules meet there: with nothing
- * broken in it, or else under the mission's own plan.
+ * Returns the shortest round in which a misconception misses an objective that correct rules meet. Tries rounds without
+ * faults first, then the mission's fault plan.
  */
 export function shortestMiss(
   mission: Mission,
@@ -83,7 +83,7 @@ function shortestMissUnder(
   return best
 }
 
-/** The breach of a claim that takes the fewest facts, of all seeds up to `SEEDS_MAX`. */
+/** Returns the round that violates `invariant` in the fewest facts, among seeds up to `SEEDS_MAX`. */
 export function shortest(
   mission: Mission,
   rules: string,

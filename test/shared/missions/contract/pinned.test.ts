@@ -18,7 +18,7 @@ for (const { mission, plan, why } of pinned) {
   })
 }
 
-test('the command that a failure prints is one that the command line understands, and plays that very round', () => {
+test('the command printed on failure parses to the options of the same round', () => {
   for (const seed of [7, 10]) {
     const plan = goodPlan(missionOf('election'), seed)
     const words = repeat('election', plan).split(' ')

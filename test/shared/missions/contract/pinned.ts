@@ -1,9 +1,6 @@
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 
-/**
- * Rounds that once went wrong, or that come close to it, and what they are kept for. Nothing is ever taken off this
- * list.
- */
+/** A regression case: a round that once failed or that comes close to failing. Never remove one. */
 export interface Pinned {
   mission: string
   plan: HeadlessOptions
@@ -19,7 +16,7 @@ const good = (seed: number, nodes: number, change: Partial<HeadlessOptions> = {}
   ...change,
 })
 
-/** Made anew when the monkey took over: rounds of earlier seeds are other rounds since then. */
+/** The seeds depend on the random fault generator. If it changes, they produce different rounds. */
 export const pinned: readonly Pinned[] = [
   {
     mission: 'election',

@@ -9,28 +9,28 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
 import { createHistoryChecker } from '../../sim/history-checker.ts'
 
-/** The mission of the registry with this id. */
+/** Returns a registered mission. Throws if the id is unknown. */
 export function missionOf(id: string): Mission {
   const mission = missions[id]
   if (mission === undefined) throw new Error(`no mission ${id}`)
   return mission
 }
 
-/** The one command that plays this very round again. */
+/** Returns the shell command that reproduces a round. */
 export function repeat(id: string, plan: HeadlessOptions): string {
   const level = plan.level === undefined || plan.level === 'L2' ? '' : ` --level ${plan.level}`
   return `npm run -s netsplit -- sim --mission ${id} --seed ${plan.seed} --rules ${plan.rules} --chaos ${typeof plan.chaos === 'string' ? plan.chaos : 'a plan'} --minutes ${plan.durationMs / 60_000} --nodes ${plan.nodes}${level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
 }
 
-/** A cluster of every size the mission allows, in turn. */
+/** Cycles through the cluster sizes that the mission allows. */
 export function nodesFor(mission: Mission, seed: Seed): number {
   const { min, max } = mission.nodes
   return min + (seed % (max - min + 1))
 }
 
 /**
- * Hostile chaos for six minutes, then four in which nothing breaks: as long as any mission may take to return. Every
- * tenth round at the pace of L0, whose timings are others.
+ * Returns options for six minutes of random faults and four without, which is the longest that any mission may take to
+ * recover. Every tenth seed uses the timings of L0.
  */
 export function goodPlan(mission: Mission, seed: Seed): HeadlessOptions {
   return {
@@ -48,12 +48,15 @@ export interface Outcome {
   metrics: { readonly [id: string]: number | null }
 }
 
-/** Figures of a mission that state in how many rounds they keep within which bounds. */
+/** Returns the mission's metrics that declare percentile bounds. */
 export function sharedMetrics(mission: Mission): [id: string, Metric][] {
   return Object.entries(mission.metrics).filter(([, metric]) => (metric.percentileBounds ?? []).length > 0)
 }
 
-/** Plays a round of bots under the eyes of physics. What goes wrong is thrown with the command that repeats it. */
+/**
+ * Plays a round of bots and checks its facts against the simulation model. A thrown error includes the command that
+ * reproduces it.
+ */
 export function playWatched(id: string, plan: HeadlessOptions): Outcome {
   const mission = missionOf(id)
   const violations: FactOf<'breached'>[] = []
@@ -82,7 +85,7 @@ export function playWatched(id: string, plan: HeadlessOptions): Outcome {
   }
 }
 
-/** What a breach says, for a failure. */
+/** Formats a violation for a test failure message. */
 export function inWords(id: string, violation: FactOf<'breached'>): string {
   return `${violation.claim}: ${missionOf(id).invariants[violation.claim]?.sentence(violation.values) ?? violation.key}`
 }

@@ -1,3 +1,5 @@
+// Checks the properties that the student's screen must have in every mission.
+
 import { beforeAll, describe, expect, test } from 'vitest'
 import { buildActionPanel } from '#client/model/student/actions.ts'
 import { buildStudentScene } from '#client/model/student/scene.ts'
@@ -11,13 +13,12 @@ import type { Self } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { thresholds } from '../../../missions.ts'
 
-/** What must hold on the screen of any mission, those to come included. */
 const NODES = 5
 const ROUND_MS = 240_000
 const LOOK_MS = 1_000
 const none = { message: null, request: null, pinnedMessage: null, lastColumn: null }
 
-/** One node at one moment. `boots` identifies the node and how often it has restarted. */
+/** One node at one instant. `incarnation` identifies the node and its restart count. */
 interface Snapshot {
   self: Self
   boots: string
@@ -62,7 +63,7 @@ describe.each(Object.entries(missions))('%s', (_, mission) => {
     }
   })
 
-  test('a key that still asks to whom names nobody', () => {
+  test('a button whose peer is not yet chosen names no node', () => {
     let asked = 0
     for (const { desk } of snapshots) {
       const { tickets, cards, dock } = desk
@@ -77,7 +78,7 @@ describe.each(Object.entries(missions))('%s', (_, mission) => {
     expect(asked > 0 || mission.id !== 'election').toBe(true)
   })
 
-  test('a card that is held out to the student can be dealt with well: one of its keys warns of nothing', () => {
+  test('every card that awaits a decision has a button without a warning or refusal', () => {
     let hot = 0
     for (const { desk } of snapshots) {
       for (const { state, buttons } of desk.cards) {
@@ -89,7 +90,7 @@ describe.each(Object.entries(missions))('%s', (_, mission) => {
     expect(hot).toBeGreaterThanOrEqual(thresholds.decisionCardsMin(mission.id))
   })
 
-  test('a card that was dealt with says the same for ever, or that it is over', () => {
+  test('the text of a handled card never changes, except to become stale', () => {
     const said = new Map<string, Set<string>>()
     for (const { desk, boots } of snapshots) {
       for (const { message, description, buttons } of desk.cards) {
@@ -107,13 +108,13 @@ describe.each(Object.entries(missions))('%s', (_, mission) => {
     expect(changed.map(words => [...words])).toEqual([])
   })
 
-  test('what there is to look at lists nodes as a sentence does', () => {
+  test('the prompt never lists nodes separated only by spaces', () => {
     for (const { view } of snapshots) {
       expect(view.prompt ?? '').not.toMatch(/\b[A-E] [A-E]\b/)
     }
   })
 
-  test('nobody is called alive who was silent for longer than one waits, and whoever was heard stays heard', () => {
+  test('a peer is not labelled alive after its timeout, and its last-heard time never decreases', () => {
     const heard = new Map<string, number>()
     let silent = 0
     for (const { self, view, boots } of snapshots) {

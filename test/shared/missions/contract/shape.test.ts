@@ -23,23 +23,23 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     mission.actions as { [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> },
   )
 
-  test('is named by its key, and made for as many nodes as a room has', () => {
+  test('has its registry key as id, allows 3 to 9 nodes and has a version', () => {
     expect(mission.id).toBe(id)
     const { min, defaultCount, max } = mission.nodes
     expect([min >= 3, defaultCount >= min, max >= defaultCount, max <= 9]).toEqual([true, true, true, true])
     expect(Number.isInteger(mission.version) && mission.version >= 1).toBe(true)
   })
 
-  test('ships its lesson: a brief of 60 words at most, a rule card, a runbook in order, three questions bound to facts, a glossary', () => {
+  test('has a brief of at most 60 words, a rule card, an ordered runbook, three questions and a glossary', () => {
     const { brief, ruleCard, runbook, questions, glossary } = mission.lesson
     expect(words(brief)).toBeGreaterThan(15)
     expect(words(brief)).toBeLessThanOrEqual(60)
     expect(ruleCard.rules.length).toBeGreaterThanOrEqual(3)
-    // One screen, read by somebody who has four seconds.
+    // The rule card must fit on one screen and be readable at a glance.
     expect(ruleCard.rules.length).toBeLessThanOrEqual(9)
     expect(runbook.length).toBeGreaterThanOrEqual(3)
     expect(runbook.map(step => step.atMs)).toEqual(runbook.map(step => step.atMs).toSorted((a, b) => a - b))
-    // A table stands in a narrow column, and every cell under its head.
+    // Tables must fit a narrow column, with one cell per heading in each row.
     for (const { table } of runbook) {
       const [width, max] = [table?.head.length ?? 0, table?.rows.length ?? 0]
       expect([width <= 6, max <= 8]).toEqual([true, true])
@@ -48,7 +48,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     expect(questions.length).toBeGreaterThanOrEqual(3)
     const known = [...Object.keys(mission.invariants), ...Object.keys(mission.metrics)]
     for (const question of questions) expect(known).toContain(question.facts)
-    // Put to a class, a question is asked at once: nobody types answers while forty wait.
+    // Questions come with their options, so that the instructor need not type any during the class.
     for (const answers of [
       ...runbook.flatMap(({ question, answers = [] }) => (question === undefined ? [] : [answers])),
       ...questions.map(question => question.answers),
@@ -61,7 +61,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     expect(Object.keys(glossary).length).toBeGreaterThanOrEqual(3)
   })
 
-  test('tells its invariants, rules and misconceptions in sentences, and every violation how it would have been prevented', () => {
+  test('states invariants, their prevention, rules and misconceptions as full sentences', () => {
     for (const invariant of Object.values(mission.invariants))
       for (const text of [invariant.statement, invariant.prevention]) expect(text).toMatch(isSentence)
     for (const rule of Object.values(mission.rules))
@@ -69,7 +69,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     for (const one of Object.values(mission.misconceptions)) expect(one.statement).toMatch(isSentence)
   })
 
-  test('names nothing that is not there: rules of levels, replaced rules, broken invariants, missed metrics, triggers, letters', () => {
+  test('refers only to rules, invariants, metrics, triggers and message kinds that exist', () => {
     const kinds = Object.keys(mission.messages)
     for (const level of LEVELS) for (const rule of mission.levels[level]) expect(mission.rules).toHaveProperty([rule])
     for (const one of Object.values(mission.misconceptions)) {
@@ -91,7 +91,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     }
   })
 
-  test('every level runs what the one below it runs, L0 nothing by itself, L3 all', () => {
+  test('each help level includes the rules of the one below, with none at L0 and all at L3', () => {
     expect(mission.levels.L0).toEqual([])
     for (const [low, high] of [
       ['L0', 'L1'],
@@ -104,13 +104,13 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     for (const rule of mission.levels.L2) expect(mission.rules[rule]?.category).not.toBe('decision')
   })
 
-  test('marks its packets with one letter each, never that of a node', () => {
+  test('gives each message kind a unique glyph that is not a node id', () => {
     const messages = Object.values(mission.messages as { [kind: string]: { glyph: string } }).map(spec => spec.glyph)
     expect(new Set(messages).size).toBe(messages.length)
     for (const one of messages) expect(one).toMatch(/^[H-Z]$/)
   })
 
-  test('where somebody leads, a planned fault that aims at the leader waits until there is one', () => {
+  test('planned faults that target the leader wait until there is one', () => {
     if (mission.leaderTracker === undefined) return
     const aims = (step: PlanStep): boolean => step.do === 'fault' && /leader|other/.test(JSON.stringify(step.params))
     expect(mission.faultPlan.filter(step => aims(step) && !('when' in step && step.when?.kind === 'leader'))).toEqual(
@@ -118,7 +118,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     )
   })
 
-  test('its plan and its limits are faults that physics allows, for every size', () => {
+  test('its fault plan and fault limits are valid for every cluster size', () => {
     for (const type of Object.keys(mission.randomFaultLimits)) expect(faultRegistry).toHaveProperty([type])
     for (let nodes = mission.nodes.min; nodes <= mission.nodes.max; nodes++) {
       const ids = nodeIds(nodes)
@@ -139,7 +139,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     }
   })
 
-  test('never shows more than six buttons at once, and each says what it does', () => {
+  test('shows at most six buttons at once, each with a distinct label', () => {
     const buttons = (self: Self): string[] =>
       actions
         .filter(([, spec]) => !('letter' in spec.fields) && !('request' in spec.fields) && spec.isOffered(self, null))
@@ -169,7 +169,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     expect(max).toBeLessThanOrEqual(6)
   })
 
-  test('what a bot that plays well decides is always a choice that a node which plays well could make', () => {
+  test('allows every decision that a correct bot makes', () => {
     let judged = 0
     const watched = (rule: Rule<MissionTypes>): Rule<MissionTypes> =>
       rule.category !== 'decision'

@@ -6,7 +6,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { inSpanish } from '../in-spanish.ts'
 
-/** A duration that somebody wrote down as a figure. */
+/** A literal duration in a text, such as "12 s". */
 const written = /\d+ s\b/g
 const textsOf = ({ lesson, rules }: Mission): TimedText[] => [
   ...lesson.ruleCard.rules.flatMap(({ strong, rest }) => [strong, rest]),
@@ -19,7 +19,7 @@ const both = Object.keys(missions).flatMap(id => [
 ])
 
 describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
-  test('rules name durations of the round that is played, never a metric of their own', () => {
+  test("rule texts use the round's timings and contain no literal durations", () => {
     const texts = textsOf(mission)
     expect(
       texts
@@ -29,7 +29,7 @@ describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
     for (const level of LEVELS) for (const text of texts) expect(resolveText(text, mission, level)).not.toBe('')
   })
 
-  test('invariants, which are read beside rounds of every level, say both where they differ', () => {
+  test('invariant texts give both the default and the L0 duration where they differ', () => {
     const usual = mission.timings('L2')
     const slow = mission.timings('L0')
     const inS = (ms: number | undefined): string => `${(ms ?? 0) / 1_000} s`
@@ -49,7 +49,7 @@ describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
   })
 })
 
-test('who does all by hand reads the doubled times of their round', () => {
+test('rule texts show doubled durations at L0', () => {
   const read = (id: string, rule: string): string[] =>
     (['L0', 'L2'] as const).map(
       level => resolveText(missions[id]!.rules[rule]!.sentence, missions[id]!, level).match(written)?.join() ?? '',

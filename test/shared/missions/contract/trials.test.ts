@@ -14,7 +14,7 @@ import { wrongPlan } from './misconceptions.ts'
 import { nodesFor } from './rounds.ts'
 import { thresholds } from '../../../missions.ts'
 
-/** Nights of each sort. Few show a leader that somebody could take for the present one. */
+/** Rounds of each kind. Only a few have a deposed leader that could be mistaken for the current one. */
 const NIGHTS = sampleSize({ test: 8, soak: 500 })
 /** Rounds of each misconception. In the fast tier, misconceptions.test.ts checks this on the rounds that it plays. */
 const WRONG_NIGHTS = sampleSize({ test: 1, soak: 500 })
@@ -23,7 +23,7 @@ const NIGHT_MS = 300_000
 const testedMissions = Object.values(missions) as Mission[]
 const election = missions['election'] as Mission
 
-/** Plays a night under the eyes of a watch, which is asked before it learns of a breach. */
+/** Plays a round with a coverage watcher. Calls `onViolation` before the watcher receives the violation. */
 function watched(
   mission: Mission,
   plan: HeadlessOptions,
@@ -37,7 +37,7 @@ function watched(
   return trials
 }
 
-/** Claims that broke in a night of a misconception though nothing had tried them. */
+/** Returns the invariants that a misconception violated before anything exercised them. */
 const brokeUntried = (mission: Mission): string[] =>
   Object.keys(mission.misconceptions).flatMap(rules =>
     seedsUpTo(WRONG_NIGHTS).flatMap(seed => {
@@ -53,7 +53,7 @@ const brokeUntried = (mission: Mission): string[] =>
 const needsKeys = ({ id }: Mission, invariant: string, level: 'L0' | 'L2'): boolean =>
   level === 'L0' || !thresholds.invariantsHeldWithoutStudents(id).includes(invariant)
 
-/** Claims that a class of students who touch no key is said to have kept. */
+/** Returns the invariants, and the safety results, that are wrongly credited to a cluster of idle students. */
 const keptAsleep = (mission: Mission): string[] =>
   (['L0', 'L2'] as const).flatMap(level =>
     seedsUpTo(NIGHTS).flatMap(seed => {
@@ -83,7 +83,7 @@ const keptAsleep = (mission: Mission): string[] =>
     }),
   )
 
-/** Claims that nothing tries in any night of bots that play well under the mission's own plan. */
+/** Returns the invariants that correct bots never both exercise and satisfy under the mission's fault plan. */
 function neverTried(mission: Mission): string[] {
   const nights = seedsUpTo(NIGHTS).map(seed =>
     watched(mission, {
@@ -99,7 +99,7 @@ function neverTried(mission: Mission): string[] {
   )
 }
 
-/** What a night leaves behind: its facts, and the digest of its world. */
+/** Plays a fixed round and returns its facts and digest. */
 function leftBy(mission: Mission): { facts: Fact[]; digest: string } {
   const facts: Fact[] = []
   const plan: HeadlessOptions = { seed: 1, nodes: 5, durationMs: NIGHT_MS, rules: 'good', chaos: 'default' }
@@ -107,7 +107,7 @@ function leftBy(mission: Mission): { facts: Fact[]; digest: string } {
   return { facts, digest: sim.digest() }
 }
 
-/** The mission with one claim of it changed. */
+/** Returns the mission with one invariant modified. */
 const withInvariant = (mission: Mission, id: string, change: Partial<Invariant>): Mission => ({
   ...mission,
   invariants: { ...mission.invariants, [id]: { ...(mission.invariants[id] as Invariant), ...change } },
@@ -117,10 +117,11 @@ describe.each(testedMissions.map(one => [one.id, one] as const))('%s', (_id, mis
   if (WRONG_NIGHTS > 1)
     test('an invariant is exercised before a misconception violates it', () =>
       expect(brokeUntried(mission)).toEqual([]))
-  test('who touches no key keeps no promise', () => expect(keptAsleep(mission)).toEqual([]))
-  test('good play under the own plan is tried in everything that it promises', () =>
+  test('idle students get no credit for invariants that need their actions', () =>
+    expect(keptAsleep(mission)).toEqual([]))
+  test("correct bots exercise every invariant under the mission's fault plan", () =>
     expect(neverTried(mission), 'invariants that correct bots never both exercised and kept').toEqual([]))
-  test('the simulation never looks at trials, and they change no fact', () => {
+  test('the simulation never evaluates coverage, and coverage changes no fact', () => {
     const { facts, digest } = leftBy(mission)
     const before = JSON.stringify(facts)
     const never = (): never => {
@@ -139,13 +140,13 @@ describe.each(testedMissions.map(one => [one.id, one] as const))('%s', (_id, mis
   })
 })
 
-describe('in as many nights is found', () => {
-  test('an invariant of which nobody says what tries it', () => {
+describe('the same number of rounds detects', () => {
+  test('an invariant that nothing exercises', () => {
     const silent = withInvariant(election, 'quorum-to-lead', { coverage: exercisedByEach({}) })
     expect(brokeUntried(silent).join()).toContain('quorum-to-lead: eager')
     expect(neverTried(silent)).toEqual(['quorum-to-lead'])
   })
-  test('an invariant that clients try who get no answer, and one that time tries', () => {
+  test('an invariant that unanswered requests or timers alone exercise', () => {
     const asking = withInvariant(election, 'no-stale-serve', {
       coverage: exercisedByEach({ requested: ({ node }) => node }),
     })
@@ -153,7 +154,7 @@ describe('in as many nights is found', () => {
     const ageing = withInvariant(election, 'one-vote', { coverage: exercisedByEach({ timer: ({ node }) => node }) })
     expect(keptAsleep(ageing).join()).toContain('one-vote: L2')
   })
-  test('an invariant that tells its trials as facts', () => {
+  test('an invariant that reports its coverage as facts', () => {
     const telling = withInvariant(election, 'one-vote', {
       folds: { sent: (_state, fact, judge) => judge.reportViolation(String(fact.n), [fact.n], {}) },
     })

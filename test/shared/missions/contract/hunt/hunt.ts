@@ -1,3 +1,7 @@
+// An adversary that sees the whole cluster and targets the leader. Random faults rarely hit the few seconds in which a
+// subtly wrong rule does harm, so the adversary waits for them. Clients send requests at a high rate, because stale
+// state is only observed if a client reads it.
+
 import { faults } from '#shared/faults/index.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { botSettings } from '#shared/recording/play-headless.ts'
@@ -11,18 +15,13 @@ import { createRandomInt } from '../../../sim/fuzz.ts'
 import type { RandomInt } from '../../../sim/fuzz.ts'
 import { inWords, nodesFor, missionOf } from '../rounds.ts'
 
-/**
- * An adversary who sees everything and aims at whoever leads. Random faults rarely hit the few seconds in which a rule
- * that is slightly wrong does harm; this one waits for them. Customers come thick and fast, for a stale answer that
- * nobody asks for is never seen.
- */
 const DURATION_MS = 300_000
-/** How often the adversary looks. */
+/** How often the adversary inspects the cluster. */
 const LOOK_MS = 500
 
 type Aim = { type: string; params: Extract<Input, { kind: 'fault' }>['params']; durationMs: number }
 
-/** Something that hurts a leader, whatever goes on. */
+/** Returns a random fault that involves the leader. */
 function anyBlow(leader: NodeId, ids: readonly NodeId[], chance: RandomInt): Aim {
   const others = ids.filter(id => id !== leader)
   const some = (): NodeId[] => {
@@ -65,8 +64,8 @@ function anyBlow(leader: NodeId, ids: readonly NodeId[], chance: RandomInt): Aim
 }
 
 /**
- * A coup: one follower hears the leader no more, the rest do, until the follower rises. Then nobody reaches the old
- * leader.
+ * A forced change of leader. One follower is disconnected from the leader until a node overtakes the leader, and then
+ * the old leader is isolated.
  */
 interface Coup {
   leader: NodeId
@@ -75,7 +74,7 @@ interface Coup {
 }
 const COUP_MS = 60_000
 
-/** How far a node is on its disk, e.g. in which term: who rises is further than the old leader. */
+/** Returns a node's persisted progress, such as its term. A challenger is ahead of the old leader. */
 const rankOf = ({ replicationProgress }: Mission, sim: Simulation, id: NodeId): number => {
   const node = sim.world.nodes[sim.ids.indexOf(id)]
   return node === undefined ? 0 : (replicationProgress?.of(node.self.disk) ?? 0)
@@ -90,7 +89,7 @@ function beginCoup(leader: NodeId, ids: readonly NodeId[], chance: RandomInt): A
   ]
 }
 
-/** Nobody reaches the old leader any more, who may not know that it is. */
+/** Returns a fault that pauses or partitions the old leader, which may not know that it was deposed. */
 function silence(leader: NodeId, chance: RandomInt): Aim {
   const durationMs = chance(8_000, 40_000)
   return chance(0, 3) === 0
@@ -99,11 +98,11 @@ function silence(leader: NodeId, chance: RandomInt): Aim {
 }
 
 /**
- * Plays good rules against the adversary, and returns what the judge found. Even seeds plot coups, odd ones strike at
- * random.
+ * Plays correct rules against the adversary and returns the violations. Even seeds force takeovers, and odd seeds
+ * inject random faults at the leader.
  */
 export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
-  // Nobody leads: nobody is stale, and a crowd would only make the round longer.
+  // A leaderless mission has no stale leader, so extra clients would only slow the run down.
   const crowded: Mission =
     mission.leaderTracker === undefined
       ? mission
@@ -159,7 +158,8 @@ export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
     if (coup.strikesAtMs === null && risers.length > 0) {
       coup.strikesAtMs = atMs + chance(0, 6) * LOOK_MS
       const voters = sim.ids.filter(id => id !== leader && !risers.includes(id))
-      // Voters who forget that they heard a leader, just before they are asked: do they wait before they vote?
+      // Restart the voters just before the vote request, so that they forget the leader. They must still wait before
+      // voting.
       if (chance(0, 1) === 1 && voters.length > 0)
         strikeWith([{ type: 'crash', params: { nodes: voters }, durationMs: 300 }])
     }
@@ -173,7 +173,7 @@ export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
   return violations
 }
 
-/** No breach in any round of the adversary. */
+/** Throws if the adversary causes a violation with any of the seeds. */
 export function huntAll(id: string, seeds: readonly Seed[]): void {
   const mission = missionOf(id)
   for (const seed of seeds) {

@@ -7,8 +7,9 @@ const SEEDS = 10_000
 const workerPool = workerPoolOfFile(availableParallelism())
 
 for (const id of Object.keys(searchedMissions)) {
-  test(`${id}: ${SEEDS} rounds of a monkey break nothing with good rules`, () => searchGood(workerPool, id, SEEDS))
-  test(`${id}: a monkey finds every misconception, each of which shrinks to a third of its inputs, or to a few`, async () => {
+  test(`${id}: correct rules violate no invariant in ${SEEDS} rounds of random faults`, () =>
+    searchGood(workerPool, id, SEEDS))
+  test(`${id}: random faults expose every misconception, and each shrinks to a third of its inputs or a few`, async () => {
     console.log(huntedLines(await searchMisconceptions(workerPool, id)).join('\n'))
   })
 }

@@ -1,3 +1,6 @@
+// Searches a mission's seeds under random faults, which must never break correct rules and must expose every
+// misconception. Rounds last five minutes and use the default cluster size, as in `netsplit sim`.
+
 import { afterAll, expect } from 'vitest'
 import { WorkerPool } from '#server/cli/swarm/worker-pool.ts'
 import { playSeeds } from '#server/cli/swarm/swarm.ts'
@@ -12,12 +15,8 @@ import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 import { failuresOf } from '../../../shrink/failing-runs.ts'
 import { inWords, repeat, missionOf } from '../rounds.ts'
 
-/**
- * The swarm over a mission: monkeys never break good rules, and find every misconception. Rounds of five minutes, in
- * the usual cluster, as `netsplit sim` plays them.
- */
 const DURATION_MS = 300_000
-/** Seeds within which a monkey must find a misconception. */
+/** Number of seeds within which random faults must expose a misconception. */
 const SEEDS_MAX = 1_000
 
 const planOf = (id: string, rules: string): HeadlessOptions =>
@@ -31,8 +30,8 @@ const planOf = (id: string, rules: string): HeadlessOptions =>
   })
 
 /**
- * One crew for the tests of the file that calls this: a new thread loads all missions, and is slow for its first
- * seconds.
+ * Creates a worker pool that the calling file's tests share, because a new thread loads all missions and is slow for
+ * its first seconds.
  */
 export function workerPoolOfFile(threads: number): WorkerPool {
   const workerPool = new WorkerPool(threads)
@@ -40,7 +39,7 @@ export function workerPoolOfFile(threads: number): WorkerPool {
   return workerPool
 }
 
-/** Plays rounds of good rules from seed 1 on. None may break a claim, and the simulation may not stumble over any. */
+/** Plays correct rules from seed 1 onwards. Fails if a round violates an invariant or throws. */
 export async function searchGood(workerPool: WorkerPool, id: string, seeds: number): Promise<void> {
   const plan = planOf(id, 'good')
   const totals = await playSeeds(workerPool, missionOf(id), plan, seeds)
@@ -53,7 +52,7 @@ export async function searchGood(workerPool: WorkerPool, id: string, seeds: numb
   expect(totals.seeds).toBe(seeds)
 }
 
-/** What a misconception is known for, the first seed in which a monkey found it, and what it shrank to. */
+/** A misconception's declared failure, the first seed that shows it, and the shrunk round. */
 export interface Hunted {
   rules: string
   failure: Failure
@@ -65,15 +64,14 @@ const firstSeed = (totals: Totals, { kind, id }: Failure): Seed | null =>
   kind === 'claim' ? (totals.invariants.get(id)?.first?.seed ?? null) : (totals.expectedFailure?.seed ?? null)
 
 /**
- * Where several faults must meet to do harm, a round shrinks to no fewer than those: up to six and the end of the
- * round.
+ * Input count that is always accepted after shrinking. A failure can need up to six faults, plus the end of the round.
  */
 const INPUTS_FEW = 7
 
 /**
- * Searches for everything that each misconception is known for, and shrinks it: to at most a third of its inputs, or to
- * a few. `ideasMax`: only for the first few, since some show in one round of a hundred, and to shrink one takes as long
- * as hundreds.
+ * Finds each declared failure of each misconception, and expects it to shrink to a third of its inputs or to
+ * `SHRUNK_INPUTS_FLOOR`. `misconceptionsMax` limits the cost: some failures appear in one round in a hundred, and
+ * shrinking one takes as long as hundreds of rounds.
  */
 export async function searchMisconceptions(workerPool: WorkerPool, id: string, ideasMax = Infinity): Promise<Hunted[]> {
   const mission = missionOf(id)
@@ -106,7 +104,7 @@ export async function searchMisconceptions(workerPool: WorkerPool, id: string, i
   return hunted
 }
 
-/** What was found, for people. */
+/** Formats the results as the lines of a table. */
 export function huntedLines(hunted: readonly Hunted[]): string[] {
   return formatTable(
     [
