@@ -5,7 +5,7 @@ import { language } from '../texts/language.ts'
 /** The course's entries, for pages that list the missions without loading them. */
 export { courseEntries }
 
-export const findCourseEntry = (id: string): CourseEntry | undefined => courseEntries.find(stop => stop.id === id)
+export const findCourseEntry = (id: string): CourseEntry | undefined => courseEntries.find(entry => entry.id === id)
 
 /** Returns a course entry's name and question in the page's language. */
-export const getCourseEntryText = (stop: CourseEntry): MissionName => stop[language]
+export const getCourseEntryText = (entry: CourseEntry): MissionName => entry[language]

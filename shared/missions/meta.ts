@@ -1,6 +1,6 @@
 /** The parts of the lesson that have missions, in teaching order. */
-export const PARTS = ['replication', 'consistency', 'time', 'failure', 'coordination', 'observability'] as const
-export type Part = (typeof PARTS)[number]
+export const LESSON_PARTS = ['replication', 'consistency', 'time', 'failure', 'coordination', 'observability'] as const
+export type LessonPart = (typeof LESSON_PARTS)[number]
 
 /** What a page needs to list a mission without loading it, including its place in the course. */
 export interface MissionMeta {
@@ -8,11 +8,11 @@ export interface MissionMeta {
   classNumber: number
   /** The session plan for that meeting, which determines its length. */
   plan: 'lesson' | 'game'
-  part: Part
+  part: LessonPart
   /** The ids of its prerequisite missions, which have lower class numbers. */
-  needs: readonly string[]
+  prerequisites: readonly string[]
   /** Its icon: a stroked and a filled SVG path, on a 40 by 40 grid centred on the origin. */
-  mark: { line?: string; solid: string }
+  icon: { line?: string; solid: string }
   en: MissionName
   es: MissionName
 }

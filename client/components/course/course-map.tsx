@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks'
 import type { CourseEntry } from '#shared/missions/meta.ts'
 import { findCourseEntry, courseEntries, getCourseEntryText } from '../../localized/course.ts'
 import { layOutCourseMap, STOP_WIDTH } from '../../model/course/map-layout.ts'
-import { nextStop, stopsInCourse } from '../../model/course/built-in-courses.ts'
+import { nextMission, missionsInCourse } from '../../model/course/built-in-courses.ts'
 import type { CourseProgress } from '../../model/course/built-in-courses.ts'
 import { texts } from '../../texts/course.ts'
 import { useSize } from '../hooks/use-size.ts'
@@ -25,8 +25,8 @@ export interface CourseMapProps {
   /** The id of the selected mission. */
   selectedId: string
   /** Returns a mission's duration on this page. */
-  minutesOf: (stop: CourseEntry) => number
-  onChoose: (stop: CourseEntry) => void
+  minutesOf: (entry: CourseEntry) => number
+  onChoose: (entry: CourseEntry) => void
 }
 
 /**
@@ -62,8 +62,8 @@ export function CourseMap(props: CourseMapProps) {
             />
           ))}
         </svg>
-        {cells.map(({ stop, column, row }) => (
-          <MapTile key={stop.id} {...props} stop={stop} area={`${row + 1} / ${column + 1}`} />
+        {cells.map(({ entry, column, row }) => (
+          <MapTile key={entry.id} {...props} entry={entry} area={`${row + 1} / ${column + 1}`} />
         ))}
       </div>
     </div>
@@ -71,35 +71,35 @@ export function CourseMap(props: CourseMapProps) {
 }
 
 function MapTile({
-  stop,
+  entry,
   area,
   progress,
   selectedId,
   minutesOf,
   onChoose,
-}: CourseMapProps & { stop: CourseEntry; area: string }) {
-  const status = getMissionStatus(stop, progress)
-  const number = stopsInCourse(courseEntries, progress.course).indexOf(stop) + 1
-  const { name, question } = getCourseEntryText(stop)
+}: CourseMapProps & { entry: CourseEntry; area: string }) {
+  const status = getMissionStatus(entry, progress)
+  const number = missionsInCourse(courseEntries, progress.course).indexOf(entry) + 1
+  const { name, question } = getCourseEntryText(entry)
   return (
-    <label class={`course-stop is-${status}${stop.id === selectedId ? ' is-chosen' : ''}`} style={{ gridArea: area }}>
+    <label class={`course-stop is-${status}${entry.id === selectedId ? ' is-chosen' : ''}`} style={{ gridArea: area }}>
       <input
         type="radio"
         name="stop"
-        value={stop.id}
-        checked={stop.id === selectedId}
-        onChange={() => onChoose(stop)}
+        value={entry.id}
+        checked={entry.id === selectedId}
+        onChange={() => onChoose(entry)}
       />
-      <MissionIcon stop={stop} status={status} />
+      <MissionIcon entry={entry} status={status} />
       <span class="course-stop-words">
         <b>{name}</b> <span class="course-question">{question}</span>{' '}
         <small>
           {number > 0 && <i>{number}</i>}{' '}
           {status !== 'ahead' && <Icon name={status === 'played' ? 'check' : 'right'} />}
-          {status === 'played' ? texts.played : texts.minutes(minutesOf(stop))}
+          {status === 'played' ? texts.played : texts.minutes(minutesOf(entry))}
         </small>{' '}
         <small class="course-unseen">
-          {status === 'next' && texts.isNext} {texts.parts[stop.part]}. {describePrerequisites(stop, progress)}
+          {status === 'next' && texts.isNext} {texts.parts[entry.part]}. {describePrerequisites(entry, progress)}
         </small>
       </span>
     </label>
@@ -107,25 +107,25 @@ function MapTile({
 }
 
 /** Describes a mission's prerequisites and whether they have been played. */
-function describePrerequisites({ needs }: CourseEntry, { played }: CourseProgress): string {
+function describePrerequisites({ prerequisites }: CourseEntry, { played }: CourseProgress): string {
   const formatNames = (ids: readonly string[]): string =>
     ids
       .flatMap(id => findCourseEntry(id) ?? [])
       .map(need => getCourseEntryText(need).name)
       .join(texts.and)
-  const missing = needs.filter(id => !played.has(id))
-  if (needs.length === 0) return texts.needsNothing
-  return missing.length === 0 ? texts.needsPlayed(formatNames(needs)) : texts.needsFirst(formatNames(missing))
+  const missing = prerequisites.filter(id => !played.has(id))
+  if (prerequisites.length === 0) return texts.needsNothing
+  return missing.length === 0 ? texts.needsPlayed(formatNames(prerequisites)) : texts.needsFirst(formatNames(missing))
 }
 
 /** Shows the selected mission and its prerequisites below the map. */
-export function SelectedMissionSummary({ stop, progress }: { stop: CourseEntry; progress: CourseProgress }) {
-  const { name, question } = getCourseEntryText(stop)
-  const next = nextStop(courseEntries, progress)
+export function SelectedMissionSummary({ entry, progress }: { entry: CourseEntry; progress: CourseProgress }) {
+  const { name, question } = getCourseEntryText(entry)
+  const next = nextMission(courseEntries, progress)
   return (
     <p class="course-chosen">
-      <b>{stop !== next ? `${name}.` : progress.played.size === 0 ? texts.beginWith(name) : texts.next(name)}</b>{' '}
-      {question} <span>{describePrerequisites(stop, progress)}</span> {next === null && <span>{texts.through}</span>}
+      <b>{entry !== next ? `${name}.` : progress.played.size === 0 ? texts.beginWith(name) : texts.next(name)}</b>{' '}
+      {question} <span>{describePrerequisites(entry, progress)}</span> {next === null && <span>{texts.through}</span>}
     </p>
   )
 }

@@ -1,5 +1,5 @@
 import { courseEntries } from '../../localized/course.ts'
-import { COURSES, stopsInCourse } from '../../model/course/built-in-courses.ts'
+import { COURSES, missionsInCourse } from '../../model/course/built-in-courses.ts'
 import type { Course, CourseProgress } from '../../model/course/built-in-courses.ts'
 import { texts } from '../../texts/course.ts'
 import { getMissionStatus, MissionIcon } from './mission-icon.tsx'
@@ -20,11 +20,11 @@ export function PresetCourses({
           <label key={course} class={course === progress.course ? 'is-chosen' : undefined}>
             <input type="radio" name="course" checked={course === progress.course} onChange={() => onSelect(course)} />
             <b>{texts.courses[course].name}</b>{' '}
-            <small>{texts.missions(stopsInCourse(courseEntries, course).length)}</small>{' '}
+            <small>{texts.missions(missionsInCourse(courseEntries, course).length)}</small>{' '}
             <span class="course-about">{texts.courses[course].about}</span>
             <span class="course-strip">
-              {stopsInCourse(courseEntries, course).map(stop => (
-                <MissionIcon key={stop.id} stop={stop} status={getMissionStatus(stop, progress)} />
+              {missionsInCourse(courseEntries, course).map(stop => (
+                <MissionIcon key={stop.id} entry={stop} status={getMissionStatus(stop, progress)} />
               ))}
             </span>
           </label>

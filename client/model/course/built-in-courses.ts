@@ -14,12 +14,12 @@ export interface CourseProgress {
   played: ReadonlySet<string>
 }
 
-export const stopsInCourse = (stops: readonly CourseEntry[], course: Course): CourseEntry[] =>
-  stops.filter(stop => stop.classNumber <= CLASSES_MAX[course])
+export const missionsInCourse = (entries: readonly CourseEntry[], course: Course): CourseEntry[] =>
+  entries.filter(entry => entry.classNumber <= CLASSES_MAX[course])
 
 /** Returns the course's first unplayed stop, or null if all were played. */
-export const nextStop = (stops: readonly CourseEntry[], { course, played }: CourseProgress): CourseEntry | null =>
-  stopsInCourse(stops, course).find(stop => !played.has(stop.id)) ?? null
+export const nextMission = (entries: readonly CourseEntry[], { course, played }: CourseProgress): CourseEntry | null =>
+  missionsInCourse(entries, course).find(entry => !played.has(entry.id)) ?? null
 
 /** Returns the duration of a stop's session plan. */
-export const classMinutes = (stop: CourseEntry): number => plannedMinutes(presetPlans[stop.plan])
+export const classMinutes = (entry: CourseEntry): number => plannedMinutes(presetPlans[entry.plan])

@@ -1,18 +1,18 @@
 // Lays out the course map on a grid. Each part of the course gets a band of rows, and each stop is placed to the right
 // of its prerequisites. Lengths are in cells, measured from the top left corner.
 
-import { PARTS } from '#shared/missions/meta.ts'
-import type { Part, CourseEntry } from '#shared/missions/meta.ts'
+import { LESSON_PARTS } from '#shared/missions/meta.ts'
+import type { LessonPart, CourseEntry } from '#shared/missions/meta.ts'
 import type { Point } from '#shared/sim/model/view/drawing.ts'
 
 interface Cell {
-  stop: CourseEntry
+  entry: CourseEntry
   column: number
   row: number
 }
 
 interface Band {
-  part: Part
+  part: LessonPart
   row: number
   rows: number
 }
@@ -36,33 +36,34 @@ export interface MapLayout {
 /** The share of a cell's width that its stop occupies. The rest is a gutter for the vertical segments of edges. */
 export const STOP_WIDTH = 0.86
 
-/** Lays out `stops`, which must be in course order. A part without stops gets no band. */
-export function layOutCourseMap(stops: readonly CourseEntry[]): MapLayout {
+/** Lays out `entries`, which must be in course order. A part without stops gets no band. */
+export function layOutCourseMap(entries: readonly CourseEntry[]): MapLayout {
   const columnOf = new Map<string, number>()
-  for (const { id, needs } of stops) columnOf.set(id, Math.max(-1, ...needs.map(need => columnOf.get(need) ?? -1)) + 1)
+  for (const { id, prerequisites } of entries)
+    columnOf.set(id, Math.max(-1, ...prerequisites.map(need => columnOf.get(need) ?? -1)) + 1)
   const bands: Band[] = []
   const cells: Cell[] = []
   let rows = 0
-  for (const part of PARTS) {
+  for (const part of LESSON_PARTS) {
     const top = rows
-    for (const stop of stops.filter(item => item.part === part)) {
-      const column = columnOf.get(stop.id) ?? 0
+    for (const entry of entries.filter(item => item.part === part)) {
+      const column = columnOf.get(entry.id) ?? 0
       const row = top + cells.filter(cell => cell.row >= top && cell.column === column).length
-      cells.push({ stop, column, row })
+      cells.push({ entry, column, row })
       rows = Math.max(rows, row + 1)
     }
     if (rows > top) bands.push({ part, row: top, rows: rows - top })
   }
   const edges = cells.flatMap(to =>
     cells
-      .filter(from => to.stop.needs.includes(from.stop.id))
-      .map(from => ({ from: from.stop.id, to: to.stop.id, points: routeEdge(from, to, cells) })),
+      .filter(from => to.entry.prerequisites.includes(from.entry.id))
+      .map(from => ({ from: from.entry.id, to: to.entry.id, points: routeEdge(from, to, cells) })),
   )
   return {
     columns: Math.max(0, ...cells.map(cell => cell.column + 1)),
     rows,
     bands,
-    cells: cells.toSorted((item, other) => item.stop.classNumber - other.stop.classNumber),
+    cells: cells.toSorted((item, other) => item.entry.classNumber - other.entry.classNumber),
     edges,
   }
 }
@@ -74,7 +75,8 @@ export function layOutCourseMap(stops: readonly CourseEntry[]): MapLayout {
 function trackOf(from: Cell, cells: readonly Cell[]): number {
   const turningCells = cells.filter(
     item =>
-      item.column === from.column && cells.some(to => to.row !== item.row && to.stop.needs.includes(item.stop.id)),
+      item.column === from.column &&
+      cells.some(to => to.row !== item.row && to.entry.prerequisites.includes(item.entry.id)),
   )
   const below = turningCells.filter(item => item.row > from.row).length
   return from.column + STOP_WIDTH + ((1 - STOP_WIDTH) * (below + 1)) / (turningCells.length + 2)

@@ -5,7 +5,7 @@ import { loadPractisedMissions } from '../../link/storage/course.ts'
 import { getTabItem } from '../../link/storage/tab-storage.ts'
 import { findCourseEntry, courseEntries } from '../../localized/course.ts'
 import { loadMission } from '../../localized/missions.ts'
-import { nextStop } from '../../model/course/built-in-courses.ts'
+import { nextMission } from '../../model/course/built-in-courses.ts'
 import type { CourseProgress } from '../../model/course/built-in-courses.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type * as Rounds from './round-module.ts'
@@ -25,7 +25,7 @@ export const localProgress = (): CourseProgress => ({ course: selectedCourse.val
 /** Loads the mission named in the URL, or else the next one in the course. Rejects on a network failure. */
 export async function loadInitialMission(): Promise<Mission> {
   const requested = findCourseEntry(new URLSearchParams(location.search).get('mission') ?? '')
-  const stop = requested ?? nextStop(courseEntries, localProgress()) ?? courseEntries[0]
+  const stop = requested ?? nextMission(courseEntries, localProgress()) ?? courseEntries[0]
   // A round saved in this tab resumes immediately, so it needs the round module now.
   const [mission] = await Promise.all([
     loadMission(stop?.id ?? ''),

@@ -139,7 +139,7 @@ export function SoloSetup({
               onChoose={({ id }) => void selectMission(id)}
             />
             <div class="solo-brief">
-              {stop !== undefined && <SelectedMissionSummary stop={stop} progress={progress} />}
+              {stop !== undefined && <SelectedMissionSummary entry={stop} progress={progress} />}
               <p class="quiet">{(position ?? mission.lesson).brief}</p>
               <MissionCards mission={mission.id} />
             </div>

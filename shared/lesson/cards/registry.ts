@@ -1,9 +1,9 @@
-import type { Part } from '../../missions/meta.ts'
+import type { LessonPart } from '../../missions/meta.ts'
 import { CARD_IDS } from './ids.ts'
 import type { CardId } from './ids.ts'
 
 /** The parts of the deck: those that have missions, plus an introduction and further topics. */
-export type CardPart = 'basics' | Part | 'further'
+export type CardPart = 'basics' | LessonPart | 'further'
 
 /** The metadata that a page needs to name a card or link to it without loading the deck. */
 export interface CardInfo {

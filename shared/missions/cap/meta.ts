@@ -4,8 +4,8 @@ export const meta: MissionMeta = {
   classNumber: 4,
   plan: 'game',
   part: 'consistency',
-  needs: ['quorum-store'],
-  mark: { line: 'M2 -15l-4 10l4 10l-4 10M7 -6h10v12h-10z', solid: 'M-17 -6h10v12h-10z' },
+  prerequisites: ['quorum-store'],
+  icon: { line: 'M2 -15l-4 10l4 10l-4 10M7 -6h10v12h-10z', solid: 'M-17 -6h10v12h-10z' },
   en: { name: 'Bank and chat', question: 'Available or consistent?' },
   es: { name: 'Banco y chat', question: '¿Disponible o consistente?' },
 }

@@ -4,8 +4,8 @@ export const meta: MissionMeta = {
   classNumber: 6,
   plan: 'game',
   part: 'coordination',
-  needs: ['election'],
-  mark: { line: 'M-7 -2V-8a7 7 0 0 1 14 0V-2', solid: 'M-12 -2h24v17h-24zM-2 3v7h4v-7z' },
+  prerequisites: ['election'],
+  icon: { line: 'M-7 -2V-8a7 7 0 0 1 14 0V-2', solid: 'M-12 -2h24v17h-24zM-2 3v7h4v-7z' },
   en: { name: 'Lease', question: 'Is the lock still mine?' },
   es: { name: 'Concesión', question: '¿Sigue siendo mío el cerrojo?' },
 }

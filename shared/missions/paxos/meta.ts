@@ -4,8 +4,8 @@ export const meta: MissionMeta = {
   classNumber: 12,
   plan: 'game',
   part: 'coordination',
-  needs: ['replicated-log'],
-  mark: { line: 'M-16 -14H6V6H-16zM-6 -6H16V14H-6z', solid: 'M-6 -6H6V6H-6z' },
+  prerequisites: ['replicated-log'],
+  icon: { line: 'M-16 -14H6V6H-16zM-6 -6H16V14H-6z', solid: 'M-6 -6H6V6H-6z' },
   en: { name: 'Paxos', question: 'Which gate, for ever?' },
   es: { name: 'Paxos', question: '¿Qué puerta, para siempre?' },
 }

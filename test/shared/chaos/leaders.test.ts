@@ -6,10 +6,10 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Badge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { inSpanish } from '../missions/in-spanish.ts'
+import { spanishMissions } from '../missions/in-spanish.ts'
 
 const english = missions['election'] as Mission
-const spanish = inSpanish['election'] as Mission
+const spanish = spanishMissions['election'] as Mission
 
 const faultAt = (atMs: number, type: string, params: PlannedFault['params'], durationMs: number): PlanStep => ({
   do: 'fault',

@@ -5,7 +5,7 @@ import { botSettings, recordInputs } from '#shared/recording/play-headless.ts'
 import { createCursor } from '#shared/recording/cursor.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
-import { inSpanish } from '../missions/in-spanish.ts'
+import { spanishMissions } from '../missions/in-spanish.ts'
 import { FACT_KINDS } from '#shared/sim/model/facts.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -19,7 +19,7 @@ function withGenericText(mission: Mission): Mission {
   return { ...rest, describeReply: () => 'x 7' }
 }
 const english = withGenericText(missions['election']!)
-const spanish = withGenericText(inSpanish['election']!)
+const spanish = withGenericText(spanishMissions['election']!)
 
 type OwnFields<K extends FactKind> = K extends FactKind
   ? Omit<FactOf<K>, 'kind' | 'n' | 'atMs' | 'before' | 'because' | 'node'> & {
@@ -123,7 +123,7 @@ test.each(facts.map((fact): [string, Fact] => [describeFact(fact, english), fact
 
 test('describing a recording in Spanish changes neither the recording nor its facts and digest', () => {
   const mission = missions['election']!
-  const own = inSpanish['election']!
+  const own = spanishMissions['election']!
   const settings = botSettings(mission, { seed: 3, nodes: 5, durationMs: 60_000, rules: 'good', chaos: 'none' })
   const recording = recordInputs(mission, 3, settings, [
     { kind: 'seat', atMs: 0, seat: 1, playedBy: 'student' },

@@ -4,7 +4,7 @@ import { playRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { possible } from '../missions/kinds.ts'
+import { possibleFactKinds } from '../missions/kinds.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 
 /** Returns facts from runs with random faults, grouped by kind. */
@@ -36,7 +36,7 @@ describe.each(Object.keys(missions))('mission %s', id => {
   test('runs with random faults produce facts of nearly every kind', () => {
     expect([...kinds.keys()]).toEqual(
       expect.arrayContaining(
-        possible(mission, [
+        possibleFactKinds(mission, [
           'requested',
           'sent',
           'delivered',

@@ -8,7 +8,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
-import { inSpanish } from '../missions/in-spanish.ts'
+import { spanishMissions } from '../missions/in-spanish.ts'
 import { actionRefusalSamples, faultRefusalSamples } from './refusal-samples.ts'
 
 /** Every mission-specific refusal, with all the values that any of their texts needs. */
@@ -47,7 +47,7 @@ describe('every refusal is a complete sentence in both languages', () => {
   test.each(missionRefusals)('of the mission %s: %s', (id, _code, refusal) =>
     expectSentences(
       english.describeRefusal(refusal, missions[id] as Mission),
-      spanish.describeRefusal(refusal, inSpanish[id] as Mission),
+      spanish.describeRefusal(refusal, spanishMissions[id] as Mission),
     ),
   )
   test('covers refusals of several missions', () => {

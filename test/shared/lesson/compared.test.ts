@@ -10,7 +10,7 @@ import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { DEFAULT_FAULT_LIMITS } from '#shared/missions/kit/defaults.ts'
 import { sampleSize, seedsUpTo } from '../../sample-sizes.ts'
-import { goodPlan, missionOf } from '../missions/contract/rounds.ts'
+import { correctRulesPlan, missionOf } from '../missions/contract/rounds.ts'
 
 /** Checks the statements of the card `compared` by running the missions. */
 
@@ -29,7 +29,7 @@ const planOf = (steps: readonly PlanStep[]): FaultPlan => ({
 function violatedInvariants(mission: Mission, rounds: number, chaos: FaultPlan | 'random'): string[] {
   const invariants = new Set<string>()
   for (const seed of seedsUpTo(rounds))
-    playRound(mission, { ...goodPlan(mission, seed), chaos }, fact => {
+    playRound(mission, { ...correctRulesPlan(mission, seed), chaos }, fact => {
       if (fact.kind === 'breached') invariants.add(fact.claim)
     })
   return [...invariants].toSorted()

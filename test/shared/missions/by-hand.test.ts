@@ -20,7 +20,7 @@ const MINUTE_MS = 60_000
 /**
  * Runs the smallest cluster of students for one minute at L3, where all rules run and students only tune parameters.
  */
-function atL3(mission: Mission, seed = 4, sink: (fact: Fact) => void = () => undefined): Simulation {
+function startAtL3(mission: Mission, seed = 4, sink: (fact: Fact) => void = () => undefined): Simulation {
   const sim = startSimulation(
     { mission, faults, sink },
     seed,
@@ -40,12 +40,13 @@ function atL3(mission: Mission, seed = 4, sink: (fact: Fact) => void = () => und
 /** Node C, which is not the first leader in `election`. A leader has no timeout to set. */
 const SEAT = 2
 /** Returns the sliders on the page of `SEAT` while peer B is selected. */
-const dials = (mission: Mission, sim: Simulation): Slider[] => buildSliders(mission, sim.self(SEAT), 'B')
+const slidersOf = (mission: Mission, sim: Simulation): Slider[] => buildSliders(mission, sim.self(SEAT), 'B')
 const act = (sim: Simulation, action: object): void =>
   sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat: SEAT, action: action as RecordedAction })
-const move = (sim: Simulation, { name, action }: Slider, value: number): void => act(sim, { ...action, [name]: value })
+const setSlider = (sim: Simulation, { name, action }: Slider, value: number): void =>
+  act(sim, { ...action, [name]: value })
 /** Returns a parameter's current value, even while its slider is hidden. */
-const valueOf = (mission: Mission, sim: Simulation, { name, action }: Slider): number | undefined => {
+const currentValue = (mission: Mission, sim: Simulation, { name, action }: Slider): number | undefined => {
   const specs: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> } = mission.actions
   return specs[action.kind]?.currentValues?.(sim.self(SEAT), 'B')[name]
 }
@@ -54,27 +55,27 @@ describe.each(Object.keys(missions))('tunable parameters of %s', id => {
   const mission = missionOf(id)
 
   test("exist, and retain a student's value while rules run and across a crash and a power failure", () => {
-    const ids = dials(mission, atL3(mission)).map(dial => dial.id)
+    const ids = slidersOf(mission, startAtL3(mission)).map(slider => slider.id)
     expect(ids).not.toEqual([])
-    for (const one of ids) {
-      const sim = atL3(mission)
-      const dial = dials(mission, sim).find(each => each.id === one) as Slider
-      const wanted = Math.min(dial.max, Math.max(dial.min, dial.value > dial.min ? dial.min : dial.max))
-      expect(wanted).not.toBe(dial.value)
-      move(sim, dial, wanted)
+    for (const sliderId of ids) {
+      const sim = startAtL3(mission)
+      const slider = slidersOf(mission, sim).find(candidate => candidate.id === sliderId) as Slider
+      const target = Math.min(slider.max, Math.max(slider.min, slider.value > slider.min ? slider.min : slider.max))
+      expect(target).not.toBe(slider.value)
+      setSlider(sim, slider, target)
       sim.runUntil(2 * MINUTE_MS)
-      expect([one, valueOf(mission, sim, dial)]).toEqual([one, wanted])
-      for (const [at, type] of (['crash', 'power-cut'] as const).entries())
+      expect([sliderId, currentValue(mission, sim, slider)]).toEqual([sliderId, target])
+      for (const [index, type] of (['crash', 'power-cut'] as const).entries())
         sim.submit({
           kind: 'fault',
-          atMs: (at + 2) * MINUTE_MS,
+          atMs: (index + 2) * MINUTE_MS,
           id: type,
           type,
           params: { nodes: ['C'] },
           durationMs: 5_000,
         })
       sim.runUntil(5 * MINUTE_MS)
-      expect([one, valueOf(mission, sim, dial)]).toEqual([one, wanted])
+      expect([sliderId, currentValue(mission, sim, slider)]).toEqual([sliderId, target])
     }
   })
 })
@@ -89,33 +90,33 @@ describe('a parameter that a rule also sets', () => {
 
   test.each(cases)(
     '%s (%s): follows the rule until a student overrides it, and again once it is restored',
-    (id, name, wanted) => {
+    (id, name, target) => {
       const mission = missionOf(id)
-      const sim = atL3(mission)
-      const dial = (): Slider => dials(mission, sim).find(one => one.id === name) as Slider
-      expect(dial().restoreActions).toEqual([])
-      move(sim, dial(), wanted)
+      const sim = startAtL3(mission)
+      const slider = (): Slider => slidersOf(mission, sim).find(sliderId => sliderId.id === name) as Slider
+      expect(slider().restoreActions).toEqual([])
+      setSlider(sim, slider(), target)
       sim.runUntil(3 * MINUTE_MS)
-      const { value, restoreActions } = dial()
-      expect(value).toBe(wanted)
+      const { value, restoreActions } = slider()
+      expect(value).toBe(target)
       expect(restoreActions).not.toEqual([])
       for (const action of restoreActions ?? []) act(sim, action)
       sim.runUntil(4 * MINUTE_MS)
-      expect(dial().value).not.toBe(wanted)
-      expect(dial().restoreActions).toEqual([])
+      expect(slider().value).not.toBe(target)
+      expect(slider().restoreActions).toEqual([])
     },
   )
 
   test('can be overridden for one peer while the timeouts of other peers keep adapting', () => {
     const mission = missionOf('heartbeat')
-    const sim = atL3(mission)
-    const dial = dials(mission, sim).find(({ id }) => id === 'set-timeout B timeoutMs') as Slider
-    move(sim, dial, 33_000)
+    const sim = startAtL3(mission)
+    const slider = slidersOf(mission, sim).find(({ id }) => id === 'set-timeout B timeoutMs') as Slider
+    setSlider(sim, slider, 33_000)
     const tuned = new Set<number>()
     for (let minute = 2; minute < 12; minute++) {
       sim.runUntil(minute * MINUTE_MS)
       tuned.add(buildSliders(mission, sim.self(SEAT), 'A')[0]?.value ?? 0)
-      expect(valueOf(mission, sim, dial)).toBe(33_000)
+      expect(currentValue(mission, sim, slider)).toBe(33_000)
     }
     expect(tuned.size).toBeGreaterThan(1)
   })
@@ -123,9 +124,9 @@ describe('a parameter that a rule also sets', () => {
 
 test('logical-clocks: a shorter resend interval propagates faster but sends more messages', () => {
   const mission = missionOf('logical-clocks')
-  const after = (repeatMs: number): { [metric: string]: number | null } => {
+  const metricsWith = (repeatMs: number): { [metric: string]: number | null } => {
     const folds = createMetricFolds(mission, roundStartOf({ seed: 1, nodes: 3, level: 'L3' }))
-    const sim = atL3(mission, 7, fact => foldMissionMetrics(folds, fact))
+    const sim = startAtL3(mission, 7, fact => foldMissionMetrics(folds, fact))
     sim.submit({
       kind: 'fault',
       atMs: MINUTE_MS,
@@ -139,8 +140,8 @@ test('logical-clocks: a shorter resend interval propagates faster but sends more
     sim.runUntil(15 * MINUTE_MS)
     return metricValues(folds, sim.world.nowMs)
   }
-  const often = after(2_000)
-  const seldom = after(40_000)
-  expect(often['spreading']).toBeLessThan((seldom['spreading'] ?? 0) / 2)
-  expect(often['messages']).toBeGreaterThan((seldom['messages'] ?? 0) * 1.5)
+  const frequent = metricsWith(2_000)
+  const infrequent = metricsWith(40_000)
+  expect(frequent['spreading']).toBeLessThan((infrequent['spreading'] ?? 0) / 2)
+  expect(frequent['messages']).toBeGreaterThan((infrequent['messages'] ?? 0) * 1.5)
 })

@@ -7,14 +7,14 @@ test("the course starts with the lesson's missions, and a new class with the fir
   expect(newClass('A class').setUp.scenario).toBe('quorum-store')
 })
 
-describe.each(courseEntries)('course entry $id', stop => {
+describe.each(courseEntries)('course entry $id', entry => {
   test('has a unique class number and follows its prerequisites', () => {
-    expect(courseEntries.filter(other => other.classNumber === stop.classNumber)).toEqual([stop])
-    const before = courseEntries.slice(0, courseEntries.indexOf(stop)).map(({ id }) => id)
-    expect(stop.needs.filter(id => !before.includes(id))).toEqual([])
+    expect(courseEntries.filter(other => other.classNumber === entry.classNumber)).toEqual([entry])
+    const earlierIds = courseEntries.slice(0, courseEntries.indexOf(entry)).map(({ id }) => id)
+    expect(entry.prerequisites.filter(id => !earlierIds.includes(id))).toEqual([])
   })
 
   test.each(['en', 'es'] as const)("has the mission's title as its question, in %s", async language => {
-    expect(stop[language].question).toBe((await missionRegistry[stop.id]![language]()).title)
+    expect(entry[language].question).toBe((await missionRegistry[entry.id]![language]()).title)
   })
 })

@@ -4,12 +4,12 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
 type Kind = Fact['kind']
-const OF_CLIENTS: readonly Kind[] = ['asked', 'requested', 'unreached', 'replied', 'redirected', 'expired']
+const CLIENT_FACT_KINDS: readonly Kind[] = ['asked', 'requested', 'unreached', 'replied', 'redirected', 'expired']
 
 /**
  * Returns those of `kinds` that can occur in a mission. Client facts need clients, and `stored` needs state on disk.
  */
-export function possible(mission: Mission, kinds: readonly Kind[]): Kind[] {
+export function possibleFactKinds(mission: Mission, kinds: readonly Kind[]): Kind[] {
   const settings = botSettings(mission, {
     seed: 1,
     nodes: mission.nodes.defaultCount,
@@ -17,7 +17,7 @@ export function possible(mission: Mission, kinds: readonly Kind[]): Kind[] {
     rules: 'good',
     chaos: 'none',
   })
-  const keeps = createWorld(mission, 1, settings).nodes.some(({ self }) => Object.keys(self.disk).length > 0)
-  const asks = mission.workload.clientCount(mission.nodes.defaultCount, 'L2') > 0
-  return kinds.filter(kind => (asks || !OF_CLIENTS.includes(kind)) && (keeps || kind !== 'stored'))
+  const hasDiskState = createWorld(mission, 1, settings).nodes.some(({ self }) => Object.keys(self.disk).length > 0)
+  const hasClients = mission.workload.clientCount(mission.nodes.defaultCount, 'L2') > 0
+  return kinds.filter(kind => (hasClients || !CLIENT_FACT_KINDS.includes(kind)) && (hasDiskState || kind !== 'stored'))
 }

@@ -8,7 +8,7 @@ import { inputsOf } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import { resolveText } from '#shared/missions/text.ts'
 import { sampleSize } from '../../sample-sizes.ts'
-import { inSpanish } from './in-spanish.ts'
+import { spanishMissions } from './in-spanish.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
 import type { TimedText } from '#shared/sim/model/view/screen.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
@@ -20,20 +20,20 @@ import type { Self } from '#shared/sim/model/types.ts'
  * Returns every text on a student's screen: the view, messages, requests, buttons with their warnings and refusals, and
  * the drawing.
  */
-function said(mission: Mission, self: Self, { describeRefusal }: RefusalDescriber): string[] {
+function screenTexts(mission: Mission, self: Self, { describeRefusal }: RefusalDescriber): string[] {
   const view = mission.view(self)
   const peers = Object.values(view.peers)
-  const on = [null, ...self.inbox, ...self.requests]
+  const targets = [null, ...self.inbox, ...self.requests]
   const refusalOf = (refusal: Refusal | null): string | null =>
     refusal === null ? null : describeRefusal(refusal, mission)
-  const keys = Object.entries(mission.actions).flatMap(([kind, spec]) =>
-    on.flatMap(one => {
-      const action = { kind, ...(one !== null && { ['body' in one ? 'letter' : 'request']: one.n }) } as never
-      return spec.isOffered(self, one)
+  const buttonTexts = Object.entries(mission.actions).flatMap(([kind, spec]) =>
+    targets.flatMap(target => {
+      const action = { kind, ...(target !== null && { ['body' in target ? 'letter' : 'request']: target.n }) } as never
+      return spec.isOffered(self, target)
         ? [
             spec.label(self),
-            spec.consequence?.(self, one),
-            one === null && kind !== 'stand' && kind !== 'lead' ? null : spec.warning?.(self, action),
+            spec.consequence?.(self, target),
+            target === null && kind !== 'stand' && kind !== 'lead' ? null : spec.warning?.(self, action),
             refusalOf(spec.refusal?.(self, action) ?? null),
           ]
         : []
@@ -53,7 +53,7 @@ function said(mission: Mission, self: Self, { describeRefusal }: RefusalDescribe
       const { command, waitReason } = mission.describeRequest(self, request)
       return [command, waitReason]
     }),
-    ...keys,
+    ...buttonTexts,
     ...CANVASES.flatMap(canvas => {
       const { summary, marks = [] } = mission.drawing?.(self, canvas, self.requests[0] ?? null) ?? {}
       return [summary, ...marks.map(mark => (mark.kind === 'text' ? mark.text : null))]
@@ -62,11 +62,11 @@ function said(mission: Mission, self: Self, { describeRefusal }: RefusalDescribe
 }
 
 /** How often the screens are sampled. */
-const LOOK_MS = sampleSize({ test: 5_000, soak: 500 })
+const SAMPLE_INTERVAL_MS = sampleSize({ test: 5_000, soak: 500 })
 
 describe.each(Object.keys(missions))('%s in two languages', id => {
   const english = missions[id]!
-  const spanish = inSpanish[id]!
+  const spanish = spanishMissions[id]!
 
   test('produces the same digest for the same seed', () => {
     for (let seed = 1; seed <= sampleSize({ test: 1, soak: 3 }); seed++) {
@@ -86,9 +86,9 @@ describe.each(Object.keys(missions))('%s in two languages', id => {
     })
     const sim = startSimulation({ mission: english, faults, sink: () => undefined }, header.seed, header.settings)
     const inputs = inputsOf({ entries })
-    const words = new Set<string>()
-    const same = new Set<string>()
-    for (let atMs = LOOK_MS; atMs <= 300_000; atMs += LOOK_MS) {
+    const distinctTexts = new Set<string>()
+    const untranslated = new Set<string>()
+    for (let atMs = SAMPLE_INTERVAL_MS; atMs <= 300_000; atMs += SAMPLE_INTERVAL_MS) {
       for (; inputs[0] !== undefined && inputs[0].atMs <= atMs;) sim.submit(inputs.shift()!)
       if (sim.world.ended) break
       sim.runUntil(atMs)
@@ -96,54 +96,54 @@ describe.each(Object.keys(missions))('%s in two languages', id => {
         // A crashed node has no screen.
         if (sim.world.nodes[seat]?.isUp !== true) continue
         const self = sim.self(seat)
-        const here = said(english, self, refusing)
-        const there = said(spanish, self, refusingInSpanish)
-        expect(there).toHaveLength(here.length)
-        for (const [at, text] of here.entries()) {
-          words.add(text)
-          if (there[at] === text && /[a-z]{3}/i.test(text)) same.add(text)
+        const englishTexts = screenTexts(english, self, refusing)
+        const translated = screenTexts(spanish, self, refusingInSpanish)
+        expect(translated).toHaveLength(englishTexts.length)
+        for (const [index, text] of englishTexts.entries()) {
+          distinctTexts.add(text)
+          if (translated[index] === text && /[a-z]{3}/i.test(text)) untranslated.add(text)
         }
       }
     }
-    expect(words.size).toBeGreaterThan(60)
-    expect([...same]).toEqual([])
+    expect(distinctTexts.size).toBeGreaterThan(60)
+    expect([...untranslated]).toEqual([])
   })
 
   test('translates the lesson, rules, timer names and metrics', () => {
-    const inWords = (text: TimedText, mission: Mission): string => resolveText(text, mission, 'L0')
-    const all = (mission: Mission): string[] => [
+    const resolveAtL0 = (text: TimedText, mission: Mission): string => resolveText(text, mission, 'L0')
+    const allTexts = (mission: Mission): string[] => [
       mission.title,
       mission.lesson.brief,
       ...mission.lesson.ruleCard.rules.flatMap(({ strong, rest }) => [
-        inWords(strong, mission),
-        inWords(rest, mission),
+        resolveAtL0(strong, mission),
+        resolveAtL0(rest, mission),
       ]),
       ...mission.lesson.runbook.flatMap(({ cue, question, answers }) => [cue, question ?? '-', ...(answers ?? [])]),
       ...mission.lesson.questions.flatMap(({ question, answers }) => [question, ...answers]),
-      ...Object.values(mission.rules).map(({ sentence }) => inWords(sentence, mission)),
+      ...Object.values(mission.rules).map(({ sentence }) => resolveAtL0(sentence, mission)),
       ...Object.values(mission.timerNames ?? {}),
       ...Object.values(mission.metrics).map(({ title }) => title),
     ]
-    const here = all(english)
-    const there = all(spanish)
-    expect(there).toHaveLength(here.length)
-    expect(here.filter((text, at) => text !== '-' && there[at] === text)).toEqual([])
+    const englishTexts = allTexts(english)
+    const translated = allTexts(spanish)
+    expect(translated).toHaveLength(englishTexts.length)
+    expect(englishTexts.filter((text, index) => text !== '-' && translated[index] === text)).toEqual([])
     expect(Object.keys(spanish.lesson.glossary)).toHaveLength(Object.keys(english.lesson.glossary).length)
     expect(spanish.lesson.runbook.map(({ atMs, faultType, table }) => [atMs, faultType, table?.rows])).toEqual(
       english.lesson.runbook.map(({ atMs, faultType, table }) => [atMs, faultType, table?.rows]),
     )
-    const heads = (mission: Mission): string[] =>
+    const tableHeadings = (mission: Mission): string[] =>
       mission.lesson.runbook.flatMap(({ table }) => (table === undefined ? [] : [table.head.join()]))
-    expect(heads(spanish).filter(head => heads(english).includes(head))).toEqual([])
+    expect(tableHeadings(spanish).filter(head => tableHeadings(english).includes(head))).toEqual([])
   })
 
   test("translates each invariant's statement, prevention and violation text", () => {
     expect(Object.keys(spanish.invariants)).toEqual(Object.keys(english.invariants))
     for (const [invariant, { statement, prevention, sentence }] of Object.entries(english.invariants)) {
-      const there = spanish.invariants[invariant]!
-      expect([there.statement, there.prevention]).not.toContain(statement)
-      expect([there.statement, there.prevention]).not.toContain(prevention)
-      expect(there.sentence).not.toBe(sentence)
+      const translated = spanish.invariants[invariant]!
+      expect([translated.statement, translated.prevention]).not.toContain(statement)
+      expect([translated.statement, translated.prevention]).not.toContain(prevention)
+      expect(translated.sentence).not.toBe(sentence)
     }
   })
 })

@@ -1,14 +1,19 @@
 import type { Canvas, Mark } from '#shared/sim/model/view/drawing.ts'
 
 /** Average character width as a fraction of the font size, for each of the two fonts. */
-const MESSAGE = { text: 0.5, mono: 0.62 }
+const CHAR_WIDTH_RATIO = { text: 0.5, mono: 0.62 }
 
-type Area = { left: number; right: number; top: number; bottom: number }
+type BoundingBox = { left: number; right: number; top: number; bottom: number }
 
-function areaOf(mark: Mark): Area {
-  const around = ([x, y]: readonly [number, number], width: number, height: number, share = 0.5): Area => ({
-    left: x - width * share,
-    right: x + width * (1 - share),
+function boundingBoxOf(mark: Mark): BoundingBox {
+  const around = (
+    [x, y]: readonly [number, number],
+    width: number,
+    height: number,
+    anchorFraction = 0.5,
+  ): BoundingBox => ({
+    left: x - width * anchorFraction,
+    right: x + width * (1 - anchorFraction),
     top: y - height / 2,
     bottom: y + height / 2,
   })
@@ -17,8 +22,8 @@ function areaOf(mark: Mark): Area {
       return around([mark.at[0], mark.at[1] + mark.height / 2], mark.width, mark.height, 0)
     case 'text': {
       const { at, sizePx = 13, mono, anchor } = mark
-      const share = anchor === undefined ? 0.5 : anchor === 'start' ? 0 : 1
-      return around(at, mark.text.length * sizePx * MESSAGE[mono ? 'mono' : 'text'], sizePx, share)
+      const anchorFraction = anchor === undefined ? 0.5 : anchor === 'start' ? 0 : 1
+      return around(at, mark.text.length * sizePx * CHAR_WIDTH_RATIO[mono ? 'mono' : 'text'], sizePx, anchorFraction)
     }
     case 'line': {
       const [xs, ys] = [mark.points.map(([x]) => x), mark.points.map(([, y]) => y)]
@@ -41,19 +46,21 @@ function areaOf(mark: Mark): Area {
  * Returns an error for each shape that leaves the canvas, and for each label that overlaps another or contains
  * `undefined`, `null` or `NaN`.
  */
-export function misfitsIn(marks: readonly Mark[], { width, height }: Canvas): string[] {
-  const words = marks.flatMap(mark => (mark.kind === 'text' ? { ...areaOf(mark), text: mark.text } : []))
-  const isInside = ({ left, right, top, bottom }: Area): boolean =>
+export function findLayoutErrors(marks: readonly Mark[], { width, height }: Canvas): string[] {
+  const labels = marks.flatMap(mark => (mark.kind === 'text' ? { ...boundingBoxOf(mark), text: mark.text } : []))
+  const isInside = ({ left, right, top, bottom }: BoundingBox): boolean =>
     left >= -1 && left <= right && right <= width + 1 && top >= -1 && top <= bottom && bottom <= height + 1
   return [
-    ...marks.filter(mark => !isInside(areaOf(mark))).map(mark => `leaves ${width}x${height}: ${JSON.stringify(mark)}`),
-    ...words.filter(one => /undefined|null|NaN/.test(one.text)).map(one => `is no word: ${one.text}`),
-    ...words.flatMap((one, at) =>
-      words
-        .slice(0, at)
-        .filter(other => one.left < other.right && other.left < one.right)
-        .filter(other => one.top < other.bottom && other.top < one.bottom)
-        .map(other => `in ${width}x${height} "${one.text}" lies on "${other.text}"`),
+    ...marks
+      .filter(mark => !isInside(boundingBoxOf(mark)))
+      .map(mark => `leaves ${width}x${height}: ${JSON.stringify(mark)}`),
+    ...labels.filter(label => /undefined|null|NaN/.test(label.text)).map(label => `is no word: ${label.text}`),
+    ...labels.flatMap((label, index) =>
+      labels
+        .slice(0, index)
+        .filter(other => label.left < other.right && other.left < label.right)
+        .filter(other => label.top < other.bottom && other.top < label.bottom)
+        .map(other => `in ${width}x${height} "${label.text}" lies on "${other.text}"`),
     ),
   ]
 }

@@ -13,7 +13,7 @@ import type { ReplayResult } from '#shared/recording/replay.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { inSpanish } from '../missions/in-spanish.ts'
+import { spanishMissions } from '../missions/in-spanish.ts'
 import { eager, cachedFactsInSpanish, refusedInSpanish } from './simulation-5/index.ts'
 
 /** Tests recordings that simulation version 5 produced. */
@@ -30,7 +30,7 @@ function parseVersion5(text: string): Recording {
 const refusalsIn = ({ facts, recording: { header } }: Pick<ReplayResult, 'facts' | 'recording'>): [string, string][] =>
   facts
     .filter(({ kind }) => kind === 'refused' || kind === 'fault-refused')
-    .map(fact => [describeFact(fact, missionOf(header)), enEspanol(fact, inSpanish[header.scenario]!)])
+    .map(fact => [describeFact(fact, missionOf(header)), enEspanol(fact, spanishMissions[header.scenario]!)])
 
 /** The mission as it was then, so that only the simulation differs: other clients, and no short first timeout. */
 const election = missions['election'] as Mission

@@ -10,7 +10,7 @@ import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Json, Settings, MissionTypes } from '#shared/sim/model/types.ts'
-import { inSpanish } from '../missions/in-spanish.ts'
+import { spanishMissions } from '../missions/in-spanish.ts'
 import { engineMissions } from '../../missions.ts'
 
 /** Tests refused actions in recordings. A student may play in one language and the class replay in another. */
@@ -79,7 +79,7 @@ const recorded = (mission: Mission, inputs: readonly Input[]) =>
 test.each(Object.entries(engineMissions))(
   '%s: refused actions give the same recording and digest in Spanish and in English',
   (id, english) => {
-    const spanish = inSpanish[id] as Mission
+    const spanish = spanishMissions[id] as Mission
     const { inputs, refused } = playRecklessly(spanish)
     const codes = new Set(refused.flatMap(({ reason }) => (typeof reason === 'string' ? [reason] : [reason.code])))
     expect(codes.size).toBeGreaterThan(0)

@@ -11,7 +11,7 @@ import type { NodeId, Settings } from '#shared/sim/model/types.ts'
 import { visibleTo } from '#shared/seat/visibility.ts'
 import type { VisibleFact } from '#shared/seat/visibility.ts'
 import { playFuzzed } from '../sim/fuzz.ts'
-import { possible } from '../missions/kinds.ts'
+import { possibleFactKinds } from '../missions/kinds.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 
 /**
@@ -90,7 +90,7 @@ describe.each(Object.entries(missions))('%s', (_id, mission) => {
       }
     }
     expect(errors.slice(0, 5)).toEqual([])
-    const rare = possible(mission, ['unreached', 'expired', 'refused', 'resumed', 'lost', 'breached'])
+    const rare = possibleFactKinds(mission, ['unreached', 'expired', 'refused', 'resumed', 'lost', 'breached'])
     for (const kind of rare) expect(kindsCovered, `no round had a fact of kind ${kind}`).toContain(kind)
   })
 

@@ -8,7 +8,7 @@ import { PresetCourses } from '../../../components/course/preset-courses.tsx'
 import { Button, Dialog } from '../../../components/index.ts'
 import { fetchRounds } from '../../../link/api/rounds.ts'
 import { findCourseEntry, courseEntries } from '../../../localized/course.ts'
-import { classMinutes, nextStop } from '../../../model/course/built-in-courses.ts'
+import { classMinutes, nextMission } from '../../../model/course/built-in-courses.ts'
 import { texts } from '../../../texts/course.ts'
 import { texts as directTexts } from '../../../texts/lesson-controls.ts'
 import { texts as sessionTexts } from '../../../texts/session.ts'
@@ -35,7 +35,7 @@ export function CourseSheet({ session, currentMissionId, onConfirm, onClose }: C
     )
   }, [session])
   const progress = { course: selectedCourse.value, played: new Set(played === 'unknown' ? [] : played) }
-  const selectedStop = findCourseEntry(pickedId ?? nextStop(courseEntries, progress)?.id ?? currentMissionId)
+  const selectedStop = findCourseEntry(pickedId ?? nextMission(courseEntries, progress)?.id ?? currentMissionId)
   if (selectedStop === undefined) return null
   const plan = coursePlans.find(({ mission }) => mission.scenario === selectedStop.id)
   const run = (sessionPlan: SessionPlan): void => {
@@ -60,7 +60,7 @@ export function CourseSheet({ session, currentMissionId, onConfirm, onClose }: C
           }}
         />
         <div class="course-dock">
-          <SelectedMissionSummary stop={selectedStop} progress={progress} />
+          <SelectedMissionSummary entry={selectedStop} progress={progress} />
           <p class="quiet">
             {texts.plans[selectedStop.plan](classMinutes(selectedStop))} {texts.anyTime}{' '}
             {plan !== undefined && (

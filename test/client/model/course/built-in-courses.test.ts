@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { classMinutes, nextStop, stopsInCourse } from '#client/model/course/built-in-courses.ts'
+import { classMinutes, nextMission, missionsInCourse } from '#client/model/course/built-in-courses.ts'
 import type { Course } from '#client/model/course/built-in-courses.ts'
 import { eightStops, fourteenStops } from './stop-fixtures.ts'
 
 test('an hour has one class, three weeks have nine, and a term has all', () => {
-  expect(stopsInCourse(fourteenStops, 'hour').map(classMinutes)).toEqual([60])
-  expect(stopsInCourse(fourteenStops, 'weeks').map(classMinutes)).toEqual([60, 50, 50, 50, 50, 50, 50, 50, 50])
-  expect(stopsInCourse(fourteenStops, 'term')).toEqual(fourteenStops)
+  expect(missionsInCourse(fourteenStops, 'hour').map(classMinutes)).toEqual([60])
+  expect(missionsInCourse(fourteenStops, 'weeks').map(classMinutes)).toEqual([60, 50, 50, 50, 50, 50, 50, 50, 50])
+  expect(missionsInCourse(fourteenStops, 'term')).toEqual(fourteenStops)
 })
 
 test('omits a class without a mission and does not move later ones up', () => {
   const stops = fourteenStops.filter(({ id }) => id !== 'lease')
-  expect(stopsInCourse(stops, 'weeks')).toEqual(eightStops)
+  expect(missionsInCourse(stops, 'weeks')).toEqual(eightStops)
 })
 
 test.each<[Course, string[], string | undefined]>([
@@ -21,5 +21,5 @@ test.each<[Course, string[], string | undefined]>([
   ['weeks', ['quorum-store'], 'heartbeat'],
   ['hour', ['quorum-store'], undefined],
 ])('in the course %s, after %j, the next stop is %s', (course, played, next) => {
-  expect(nextStop(fourteenStops, { course, played: new Set(played) })?.id).toBe(next)
+  expect(nextMission(fourteenStops, { course, played: new Set(played) })?.id).toBe(next)
 })

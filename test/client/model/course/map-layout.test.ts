@@ -37,13 +37,13 @@ describe.each([
   ['14 missions', fourteenStops],
 ])('course map of %s', (_, stops) => {
   const { columns, rows, bands, cells, edges } = layOutCourseMap(stops)
-  const cellOf = (id: string) => cells.find(cell => cell.stop.id === id)!
+  const cellOf = (id: string) => cells.find(cell => cell.entry.id === id)!
 
   test("gives each stop its own cell in its part's band, in course order", () => {
-    expect(cells.map(cell => cell.stop)).toEqual(stops)
+    expect(cells.map(cell => cell.entry)).toEqual(stops)
     expect(new Set(cells.map(({ column, row }) => `${column} ${row}`)).size).toBe(stops.length)
-    for (const { stop, row } of cells)
-      expect(bands.find(band => row >= band.row && row < band.row + band.rows)?.part).toBe(stop.part)
+    for (const { entry, row } of cells)
+      expect(bands.find(band => row >= band.row && row < band.row + band.rows)?.part).toBe(entry.part)
   })
 
   test('has no empty row and fits a 1024x600 screen', () => {
@@ -54,7 +54,7 @@ describe.each([
 
   test('has an edge from each prerequisite, which is placed to the left', () => {
     expect(edges.map(({ from, to }) => `${from} ${to}`).toSorted()).toEqual(
-      stops.flatMap(({ id, needs }) => needs.map(need => `${need} ${id}`)).toSorted(),
+      stops.flatMap(({ id, prerequisites }) => prerequisites.map(need => `${need} ${id}`)).toSorted(),
     )
     for (const edge of edges) {
       const [from, to] = [cellOf(edge.from), cellOf(edge.to)]

@@ -1,7 +1,7 @@
-import type { Part, CourseEntry } from '#shared/missions/meta.ts'
+import type { LessonPart, CourseEntry } from '#shared/missions/meta.ts'
 
 /** The planned course in order, whether or not its missions exist. */
-const PLANNED: readonly [id: string, part: Part, ...needs: string[]][] = [
+const PLANNED: readonly [id: string, part: LessonPart, ...needs: string[]][] = [
   ['quorum-store', 'replication'],
   ['heartbeat', 'failure'],
   ['logical-clocks', 'time'],
@@ -18,13 +18,13 @@ const PLANNED: readonly [id: string, part: Part, ...needs: string[]][] = [
   ['truetime', 'time', 'logical-clocks'],
 ]
 
-export const fourteenStops: readonly CourseEntry[] = PLANNED.map(([id, part, ...needs], index) => ({
+export const fourteenStops: readonly CourseEntry[] = PLANNED.map(([id, part, ...prerequisites], index) => ({
   id,
   part,
-  needs,
+  prerequisites,
   classNumber: index + 1,
   plan: index === 0 ? 'lesson' : 'game',
-  mark: { solid: '' },
+  icon: { solid: '' },
   en: { name: id, question: '' },
   es: { name: id, question: '' },
 }))

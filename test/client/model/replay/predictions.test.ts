@@ -9,7 +9,7 @@ import { createCursor } from '#shared/recording/cursor.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { inSpanish } from '../../../shared/missions/in-spanish.ts'
+import { spanishMissions } from '../../../shared/missions/in-spanish.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
 
 const election = missions['election']!
@@ -58,7 +58,7 @@ describe('crashPredictions', () => {
   })
 
   test('translates the answer, and leaves an unknown answer as it is and ungraded', () => {
-    expect(replayWith([crash, prediction(22_000, 'Term', 50)], inSpanish['election']).predictions).toMatchObject([
+    expect(replayWith([crash, prediction(22_000, 'Term', 50)], spanishMissions['election']).predictions).toMatchObject([
       { answer: 'Mandato', isCorrect: false },
     ])
     expect(replayWith([crash, prediction(22_000, 'Lease', 50)]).predictions).toMatchObject([

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { court } from '../../missions/court.ts'
+import { createInvariantHarness } from '../../missions/court.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { mission, sentences, violations, witnessErrors } from './raft-mission.ts'
 import { RaftScript } from './raft-script.ts'
@@ -37,11 +37,11 @@ describe('no-lost-commit', () => {
   })
 
   test('keeps an entry committed when its leader later commits a lower index', () => {
-    const harness = court(mission, 'no-lost-commit', 3)
-    harness.does(0, 'A', { kind: 'commit', index: 2, term: 1 } as { kind: string })
-    harness.does(0, 'A', { kind: 'commit', index: 1, term: 1 } as { kind: string })
+    const harness = createInvariantHarness(mission, 'no-lost-commit', 3)
+    harness.act(0, 'A', { kind: 'commit', index: 2, term: 1 } as { kind: string })
+    harness.act(0, 'A', { kind: 'commit', index: 1, term: 1 } as { kind: string })
     for (const node of ['B', 'C'])
-      harness.lay(0, {
+      harness.emit(0, {
         kind: 'stored',
         node,
         disk: { log: [{ term: 1, command: 1, written: 1 }] },
@@ -107,10 +107,10 @@ describe('no-lost-commit', () => {
   })
 
   test('is violated when another entry is committed at the same index, and names both leaders', () => {
-    const harness = court(mission, 'no-lost-commit')
-    const first = harness.does(1_000, 'A', { kind: 'commit', index: 2, term: 2 } as { kind: string })
-    harness.does(1_500, 'B', { kind: 'commit', index: 2, term: 2 } as { kind: string })
-    const second = harness.does(2_000, 'E', { kind: 'commit', index: 2, term: 3 } as { kind: string })
+    const harness = createInvariantHarness(mission, 'no-lost-commit')
+    const first = harness.act(1_000, 'A', { kind: 'commit', index: 2, term: 2 } as { kind: string })
+    harness.act(1_500, 'B', { kind: 'commit', index: 2, term: 2 } as { kind: string })
+    const second = harness.act(2_000, 'E', { kind: 'commit', index: 2, term: 3 } as { kind: string })
     expect(harness.verdicts).toMatchObject([
       {
         witness: [first, second],
@@ -120,9 +120,9 @@ describe('no-lost-commit', () => {
   })
 
   test('is violated when an entry below the highest commit is committed without a majority', () => {
-    const harness = court(mission, 'no-lost-commit', 3)
+    const harness = createInvariantHarness(mission, 'no-lost-commit', 3)
     const stores = (node: string, ...terms: number[]): FactNo =>
-      harness.lay(0, {
+      harness.emit(0, {
         kind: 'stored',
         node,
         disk: { log: terms.map((term, index) => ({ term, command: index, written: index + 1 })) } as never,
@@ -131,8 +131,8 @@ describe('no-lost-commit', () => {
       })
     const [a, b] = [stores('A', 1, 1), stores('B', 1, 1)]
     stores('C', 2)
-    harness.does(1_000, 'A', { kind: 'commit', index: 2, term: 1 } as { kind: string })
-    const commit = harness.does(2_000, 'C', { kind: 'commit', index: 1, term: 2 } as { kind: string })
+    harness.act(1_000, 'A', { kind: 'commit', index: 2, term: 1 } as { kind: string })
+    const commit = harness.act(2_000, 'C', { kind: 'commit', index: 1, term: 2 } as { kind: string })
     expect(harness.verdicts).toMatchObject([
       {
         witness: [a, b, commit],
@@ -143,8 +143,8 @@ describe('no-lost-commit', () => {
   })
 
   test('ignores disks that no fact has reported', () => {
-    const harness = court(mission, 'no-lost-commit')
-    harness.does(1_000, 'A', { kind: 'commit', index: 2, term: 2 } as { kind: string })
+    const harness = createInvariantHarness(mission, 'no-lost-commit')
+    harness.act(1_000, 'A', { kind: 'commit', index: 2, term: 2 } as { kind: string })
     expect(harness.verdicts).toEqual([])
   })
 })

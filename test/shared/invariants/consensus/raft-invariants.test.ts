@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest'
 import type { LogEntry } from '#shared/invariants/consensus/logs.ts'
 import type { ActionInFact, Command } from '#shared/missions/replicated-log/state.ts'
 import type { FactNo, Json } from '#shared/sim/model/types.ts'
-import { court as courtOf } from '../../missions/court.ts'
-import type { Court } from '../../missions/court.ts'
+import { createInvariantHarness as courtOf } from '../../missions/court.ts'
+import type { InvariantHarness } from '../../missions/court.ts'
 import { mission } from './raft-mission.ts'
 
 /** Creates a harness for cases that are hard to script in the mission: unusual event orders and hand-built logs. */
-const createHarness = (id: string): Court => courtOf(mission, id)
+const createHarness = (id: string): InvariantHarness => courtOf(mission, id)
 type Entry = Pick<LogEntry, 'term' | 'command' | 'written'>
 
 /**
@@ -16,12 +16,12 @@ type Entry = Pick<LogEntry, 'term' | 'command' | 'written'>
  */
 const entries = (terms: readonly number[], from = 1): Entry[] =>
   terms.map((term, index) => ({ term, command: term * 10 + index + 1, written: from + index }))
-const stores = (harness: Court, node: string, log: readonly Entry[]): FactNo =>
-  harness.lay(0, { kind: 'stored', node, disk: { log }, before: [], because: [] })
-const leads = (harness: Court, node: string, term: number): FactNo =>
-  harness.says(0, node, 'Z', { kind: 'append', term } as { kind: string })
-const does = (harness: Court, node: string, action: ActionInFact): FactNo => harness.does(0, node, action)
-const applies = (harness: Court, node: string, index: number, command: Json): FactNo =>
+const stores = (harness: InvariantHarness, node: string, log: readonly Entry[]): FactNo =>
+  harness.emit(0, { kind: 'stored', node, disk: { log }, before: [], because: [] })
+const leads = (harness: InvariantHarness, node: string, term: number): FactNo =>
+  harness.send(0, node, 'Z', { kind: 'append', term } as { kind: string })
+const does = (harness: InvariantHarness, node: string, action: ActionInFact): FactNo => harness.act(0, node, action)
+const applies = (harness: InvariantHarness, node: string, index: number, command: Json): FactNo =>
   does(harness, node, { kind: 'apply', after: index - 1, commands: [command as Command] })
 
 describe('log-matching', () => {
@@ -94,7 +94,7 @@ test.each(['log-matching', 'leader-completeness', 'no-lost-commit', 'quorum-befo
 
 describe('leader-completeness', () => {
   /** A leads term 2 and has entry 2, which B lacks. */
-  const setup = (): { harness: Court; lead: FactNo; logFact: FactNo } => {
+  const setup = (): { harness: InvariantHarness; lead: FactNo; logFact: FactNo } => {
     const harness = createHarness('leader-completeness')
     stores(harness, 'A', entries([1, 2]))
     const lead = leads(harness, 'A', 2)
@@ -209,8 +209,8 @@ describe('state-machine-safety', () => {
   test('is violated when a node applies a different command after a crash', () => {
     const harness = createHarness('state-machine-safety')
     const first = applies(harness, 'A', 1, 5)
-    harness.crashes(0, 'A')
-    harness.restarts(0, 'A')
+    harness.crash(0, 'A')
+    harness.restart(0, 'A')
     applies(harness, 'A', 2, 6)
     const second = applies(harness, 'A', 1, 6)
     expect(harness.verdicts).toMatchObject([

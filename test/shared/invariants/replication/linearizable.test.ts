@@ -14,8 +14,8 @@ import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
 import { bruteLinearizable } from '../../consistency/linearizable/brute-force.ts'
 import { eventsOf } from '../../consistency/online/events.ts'
 import { randomHistory, SMALL_SIZES } from '../../consistency/random.ts'
-import { court as courtOf } from '../../missions/court.ts'
-import type { Court } from '../../missions/court.ts'
+import { createInvariantHarness as courtOf } from '../../missions/court.ts'
+import type { InvariantHarness } from '../../missions/court.ts'
 import { createHarness, probe } from '../../sim/probe.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 
@@ -40,13 +40,13 @@ const invariant = linearizable(spec)
 const mission = { ...probe, invariants: { linearizable: invariant } } as unknown as Mission
 
 /** Returns helpers that feed requests and their outcomes to the invariant. */
-function requests(harness: Court) {
+function requests(harness: InvariantHarness) {
   const empty = { before: [], because: [] }
   const of = (client: number, n: number) => ({ request: `c${client}/${n}`, customer: client, local: n, ...empty })
   const requested = (atMs: number, client: number, n: number, operation: Store['operation'], hop = 0): number =>
-    harness.lay(atMs, { ...of(client, n), kind: 'requested', node: 'A', hop, operation, deadlineAtMs: atMs + 5_000 })
+    harness.emit(atMs, { ...of(client, n), kind: 'requested', node: 'A', hop, operation, deadlineAtMs: atMs + 5_000 })
   const queued = (atMs: number, client: number, n: number, operation: Store['operation']): number =>
-    harness.lay(atMs, {
+    harness.emit(atMs, {
       request: `c${client}/${n}`,
       customer: client,
       ...empty,
@@ -63,14 +63,14 @@ function requests(harness: Court) {
     gets: (atMs: number, client: number, n: number, hop = 0, key = 'x') =>
       requested(atMs, client, n, { kind: 'get', key }, hop),
     replied: (atMs: number, client: number, n: number, reply: Store['reply']) =>
-      harness.lay(atMs, { ...of(client, n), kind: 'replied', node: 'A', reply, tookMs: 0 }),
+      harness.emit(atMs, { ...of(client, n), kind: 'replied', node: 'A', reply, tookMs: 0 }),
     expires: (atMs: number, client: number, n: number) =>
-      harness.lay(atMs, { ...of(client, n), kind: 'expired', node: null }),
+      harness.emit(atMs, { ...of(client, n), kind: 'expired', node: null }),
     unreached: (atMs: number, client: number, n: number) =>
-      harness.lay(atMs, { ...of(client, n), kind: 'unreached', node: null, to: 'B' }),
+      harness.emit(atMs, { ...of(client, n), kind: 'unreached', node: null, to: 'B' }),
   }
 }
-const linearizableHarness = (): Court => courtOf(mission, 'linearizable', 3)
+const linearizableHarness = (): InvariantHarness => courtOf(mission, 'linearizable', 3)
 const value = (of: number): Store['reply'] => ({ kind: 'value', value: of })
 
 describe('linearizable', () => {

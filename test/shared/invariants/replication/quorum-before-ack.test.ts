@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { quorumBeforeAck } from '#shared/invariants/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { court } from '../../missions/court.ts'
+import { createInvariantHarness } from '../../missions/court.ts'
 import { mission, sentences, violations, witnessErrors } from '../consensus/raft-mission.ts'
 import { pendingRequest } from '../consensus/raft-script.ts'
 
@@ -55,9 +55,13 @@ describe('quorum-before-ack', () => {
       },
       { replied: fact => ({ node: fact.node, dependsOn: (fact.reply as unknown as { rests: string }).rests }) },
     )
-    const harness = court({ ...mission, invariants: { ack: invariant } } as unknown as Mission, 'ack', 3)
+    const harness = createInvariantHarness(
+      { ...mission, invariants: { ack: invariant } } as unknown as Mission,
+      'ack',
+      3,
+    )
     const stores = (node: string, ...names: string[]): void => {
-      harness.lay(0, {
+      harness.emit(0, {
         kind: 'stored',
         node,
         disk: { node, entries: names.map((name, index) => ({ name, written: index + 1 })) },
@@ -65,11 +69,11 @@ describe('quorum-before-ack', () => {
         because: [],
       })
     }
-    harness.answers(0, 'A', { rests: 'constructor' } as unknown as { kind: string })
+    harness.reply(0, 'A', { rests: 'constructor' } as unknown as { kind: string })
     stores('A', 'constructor')
     stores('B', 'constructor')
     stores('B')
-    harness.answers(0, 'C', { rests: 'constructor' } as unknown as { kind: string })
+    harness.reply(0, 'C', { rests: 'constructor' } as unknown as { kind: string })
     expect(harness.verdicts.map(verdict => verdict.sentence)).toEqual([
       'A answered a client when 0 of 3 disks had taken constructor. It takes 2.',
     ])

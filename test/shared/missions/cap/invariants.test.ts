@@ -4,23 +4,30 @@ import { emptyLedger } from '#shared/missions/cap/state.ts'
 import type { Ledger, Operation, Post, Reply } from '#shared/missions/cap/state.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { court } from '../court.ts'
-import type { Court } from '../court.ts'
+import { createInvariantHarness } from '../court.ts'
+import type { InvariantHarness } from '../court.ts'
 
 const causes = { before: [], because: [] }
 /** The request to which all replies in these histories belong. */
 const requestFields = { ...causes, request: 'c0/1', customer: 0, deadlineAtMs: 90_000 }
 const post: Post = { id: '1-1', author: 0, parent: null, thread: '1-1', topic: 0, depth: 0 }
 
-const historyFor = (invariant: string): Court => court(cap as unknown as Mission, invariant, 3)
-const sentences = ({ verdicts }: Court): string[] => verdicts.map(({ sentence }) => sentence)
-const answers = (history: Court, atMs: number, node: NodeId, reply: Reply): number => history.answers(atMs, node, reply)
-const requests = (history: Court, atMs: number, node: NodeId, operation: Operation): number =>
-  history.lay(atMs, { ...requestFields, kind: 'requested', node, local: 1, hop: 0, operation })
+const historyFor = (invariant: string): InvariantHarness =>
+  createInvariantHarness(cap as unknown as Mission, invariant, 3)
+const sentences = ({ verdicts: violations }: InvariantHarness): string[] => violations.map(({ sentence }) => sentence)
+const answers = (history: InvariantHarness, atMs: number, node: NodeId, reply: Reply): number =>
+  history.reply(atMs, node, reply)
+const requests = (history: InvariantHarness, atMs: number, node: NodeId, operation: Operation): number =>
+  history.emit(atMs, { ...requestFields, kind: 'requested', node, local: 1, hop: 0, operation })
 
-function persists(history: Court, atMs: number, node: NodeId, lists: { [node: NodeId]: Partial<Ledger> }): void {
+function persists(
+  history: InvariantHarness,
+  atMs: number,
+  node: NodeId,
+  lists: { [node: NodeId]: Partial<Ledger> },
+): void {
   const ledgers = Object.entries(lists).map(([owner, ledger]) => [owner, { ...emptyLedger(), ...ledger }])
-  history.lay(atMs, { ...causes, kind: 'stored', node, disk: { lists: Object.fromEntries(ledgers) } })
+  history.emit(atMs, { ...causes, kind: 'stored', node, disk: { lists: Object.fromEntries(ledgers) } })
 }
 
 describe('no-overdraft', () => {
@@ -69,7 +76,7 @@ describe('fresh-or-marked', () => {
   test('allows a sure balance to miss a post, or a payment made after the read reached a paused node', () => {
     const history = historyFor('fresh-or-marked')
     answers(history, 500, 'B', { kind: 'posted', entry: 1 })
-    history.lay(1_000, { ...requestFields, kind: 'asked', node: null, to: 'A', operation: { kind: 'balance' } })
+    history.emit(1_000, { ...requestFields, kind: 'asked', node: null, to: 'A', operation: { kind: 'balance' } })
     answers(history, 2_000, 'B', paid)
     requests(history, 3_000, 'A', { kind: 'balance' })
     answers(history, 4_000, 'A', balance(true, 0))
@@ -87,11 +94,11 @@ test('reply-after-parent: allows a truncated thread, but not one with a gap', ()
   expect(sentences(history)).toEqual(['A showed a reply at 2 s, without the post that it answers.'])
 })
 
-test.each<[string, (history: Court) => unknown, number]>([
+test.each<[string, (history: InvariantHarness) => unknown, number]>([
   [
     'accepts it at the last moment',
     history =>
-      history.lay(19_999, {
+      history.emit(19_999, {
         ...causes,
         kind: 'acted',
         node: 'A',
@@ -102,31 +109,31 @@ test.each<[string, (history: Court) => unknown, number]>([
       }),
     0,
   ],
-  ['crashes', history => history.crashes(5_000, 'A'), 0],
-  ['is paused', history => history.pauses(5_000, 'A'), 0],
+  ['crashes', history => history.crash(5_000, 'A'), 0],
+  ['is paused', history => history.pause(5_000, 'A'), 0],
   ['refuses', history => answers(history, 1_000, 'A', { kind: 'refused' }), 1],
-  ['waits while another node crashes', history => history.crashes(5_000, 'B'), 1],
+  ['waits while another node crashes', history => history.crash(5_000, 'B'), 1],
 ])('chat-open: a node receives a post and %s', (_what, then, violations) => {
   const history = historyFor('chat-open')
   requests(history, 0, 'A', { kind: 'post', post })
   then(history)
-  history.wait(30_000)
+  history.advanceTo(30_000)
   expect(history.verdicts).toHaveLength(violations)
 })
 
-test.each<[string, (history: Court) => unknown, number]>([
+test.each<[string, (history: InvariantHarness) => unknown, number]>([
   ['reaches the last disk in time', history => persists(history, 69_000, 'C', { A: { entries: 2 } }), 0],
   ['misses one disk', history => persists(history, 69_000, 'C', { A: { entries: 1 } }), 1],
-  ['is interrupted by the next fault', history => history.faultStarts(69_000, 'next'), 0],
+  ['is interrupted by the next fault', history => history.startFault(69_000, 'next'), 0],
 ])('same-lists: an update acknowledged during a partition %s', (_what, then, violations) => {
   const history = historyFor('same-lists')
-  history.faultStarts(0, 'partition')
+  history.startFault(0, 'partition')
   answers(history, 1_000, 'A', { kind: 'posted', entry: 2 })
-  history.faultEnds(10_000, 'partition')
+  history.endFault(10_000, 'partition')
   persists(history, 20_000, 'B', { A: { entries: 2 } })
   // Updates acknowledged after the heal need not have been replicated.
   answers(history, 30_000, 'A', { kind: 'posted', entry: 3 })
   then(history)
-  history.wait(200_000)
+  history.advanceTo(200_000)
   expect(history.verdicts).toHaveLength(violations)
 })

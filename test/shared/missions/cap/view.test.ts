@@ -7,8 +7,8 @@ import type { Cap, Post } from '#shared/missions/cap/state.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { GlobalState } from '#shared/sim/model/view/screen.ts'
-import { inSpanish } from '../in-spanish.ts'
-import { misfitsIn } from '../misfits.ts'
+import { spanishMissions } from '../in-spanish.ts'
+import { findLayoutErrors } from '../misfits.ts'
 import { createNode, gossip } from './test-node.ts'
 import type { TestNode } from './test-node.ts'
 
@@ -124,7 +124,7 @@ test('ranks a timed-out client above slow answers in the debrief only if the tim
 })
 
 test('fits the label of a withdrawal inside the drawing, whatever the share of the node', () => {
-  const missions = [cap, inSpanish['cap'] as unknown as Mission<Cap>]
+  const missions = [cap, spanishMissions['cap'] as unknown as Mission<Cap>]
   const [a, ...lenders] = [createNode('A'), createNode('B'), createNode('C')]
   for (let loans = 0; loans < 8; loans++) {
     for (let amount = 10; amount <= 95; amount += 5) {
@@ -132,7 +132,7 @@ test('fits the label of a withdrawal inside the drawing, whatever the share of t
       for (const mission of missions)
         for (const canvas of CANVASES) {
           const { marks } = mission.drawing!(a.self, canvas, request)
-          expect(misfitsIn(marks, canvas)).toEqual([])
+          expect(findLayoutErrors(marks, canvas)).toEqual([])
           expect(JSON.stringify(marks)).toMatch(new RegExp(`(wants|pide) ${amount}"`))
         }
     }

@@ -1,30 +1,30 @@
 import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
-import { clickAtRandom } from './clicking.ts'
+import { fuzzLegalActions } from './clicking.ts'
 import { searchedMissions } from '../../../missions.ts'
 
 const ROUNDS = sampleSize({ test: 10, soak: 10_000 })
 
 test.each(Object.values(searchedMissions))(
   `$id: ${ROUNDS} rounds of random legal actions neither throw nor violate the simulation model`,
-  mission => clickAtRandom(mission, 1, ROUNDS),
+  mission => fuzzLegalActions(mission, 1, ROUNDS),
 )
 
 test('election, seed 2129: a stale reply that waited for the disk exercises its invariant', () =>
-  clickAtRandom(missions['election']!, 2129, 2129))
+  fuzzLegalActions(missions['election']!, 2129, 2129))
 
 test('sharding, seed 7290: the timer of an old offer does not fire twice', () =>
-  clickAtRandom(missions['sharding']!, 7290, 7290))
+  fuzzLegalActions(missions['sharding']!, 7290, 7290))
 
 test('the same number of rounds detects a view that throws when a node in term 3 has two requests', () => {
   const election = missions['election']!
-  const blank: typeof election = {
+  const faultyMission: typeof election = {
     ...election,
     view(self) {
       if (self.requests.length === 2 && (self.disk as { term: number }).term === 3) throw new Error('nothing to see')
       return election.view(self)
     },
   }
-  expect(() => clickAtRandom(blank, 1, ROUNDS)).toThrow('nothing to see')
+  expect(() => fuzzLegalActions(faultyMission, 1, ROUNDS)).toThrow('nothing to see')
 })

@@ -6,10 +6,10 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { createHistoryChecker } from '../../sim/history-checker.ts'
 import { playFuzzed } from '../../sim/fuzz.ts'
-import { nodesFor } from './rounds.ts'
+import { nodeCountForSeed } from './rounds.ts'
 
 /** Deep-freezes the entries of immutable lists, which all copies of the disk share, so that a mutation throws. */
-function freezeSettled(lists: readonly unknown[]): void {
+function freezeListEntries(lists: readonly unknown[]): void {
   const freeze = (value: unknown): void => {
     if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return
     Object.freeze(value)
@@ -23,14 +23,14 @@ function freezeSettled(lists: readonly unknown[]): void {
  * the simulation model, if an invariant is violated before it is exercised, if a violation has no description, or if a
  * node's view cannot be built after an action.
  */
-export function clickAtRandom(mission: Mission, from: Seed, to: Seed): void {
-  for (let seed = from; seed <= to; seed++) {
+export function fuzzLegalActions(mission: Mission, firstSeed: Seed, lastSeed: Seed): void {
+  for (let seed = firstSeed; seed <= lastSeed; seed++) {
     try {
       playFuzzed(
         mission,
         seed,
         {
-          nodes: nodesFor(mission, seed),
+          nodes: nodeCountForSeed(mission, seed),
           durationMs: 120_000,
           gapMsMax: 1_500,
           actions: 'legal',
@@ -38,20 +38,20 @@ export function clickAtRandom(mission: Mission, from: Seed, to: Seed): void {
           level: LEVELS[seed % LEVELS.length] ?? 'L0',
         },
         sim => {
-          const trials = watchCoverage(mission, sim.world)
-          const laws = createHistoryChecker(cloneJson(sim.world), sim.world.settings, faults)
+          const coverage = watchCoverage(mission, sim.world)
+          const historyChecker = createHistoryChecker(cloneJson(sim.world), sim.world.settings, faults)
           return fact => {
-            laws.check(fact, sim.world)
-            if (fact.kind === 'breached' && trials.outcomeOf(fact.claim, fact.atMs).state === 'untried')
+            historyChecker.check(fact, sim.world)
+            if (fact.kind === 'breached' && coverage.outcomeOf(fact.claim, fact.atMs).state === 'untried')
               throw new Error(`${fact.claim} broke, and nothing had tried it`)
-            trials.onFact(fact)
+            coverage.onFact(fact)
             if (
               fact.kind === 'breached' &&
               !(mission.invariants[fact.claim]?.sentence(fact.values) ?? '').endsWith('.')
             )
               throw new Error(`no sentence for ${JSON.stringify(fact)}`)
             if (fact.kind === 'stored')
-              freezeSettled(
+              freezeListEntries(
                 (mission.immutableLists ?? []).map(part => (fact.disk as { readonly [part: string]: unknown })[part]),
               )
             if (fact.kind !== 'acted') return

@@ -6,8 +6,8 @@ import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
-import { inSpanish } from '../in-spanish.ts'
-import { misfitsIn } from '../misfits.ts'
+import { spanishMissions } from '../in-spanish.ts'
+import { findLayoutErrors } from '../misfits.ts'
 
 const ROUNDS = sampleSize({ test: 1, soak: 30 })
 
@@ -15,13 +15,13 @@ const ROUNDS = sampleSize({ test: 1, soak: 30 })
  * Returns up to ten layout errors, sampled from a round of students who make mistakes and from the smallest and largest
  * clusters after random faults.
  */
-function misfitsOf(mission: Mission, seed: number): string[] {
-  const found = new Set<string>()
-  const look = (self: Parameters<Mission['view']>[0]): void => {
+function collectLayoutErrors(mission: Mission, seed: number): string[] {
+  const errors = new Set<string>()
+  const checkDrawing = (self: Parameters<Mission['view']>[0]): void => {
     for (const canvas of CANVASES) {
       const { marks, summary } = mission.drawing!(self, canvas, self.requests[0] ?? null)
-      if (!summary.endsWith('.')) found.add(`no summary: ${summary}`)
-      for (const one of misfitsIn(marks, canvas)) found.add(one)
+      if (!summary.endsWith('.')) errors.add(`no summary: ${summary}`)
+      for (const error of findLayoutErrors(marks, canvas)) errors.add(error)
     }
   }
   playWithStudents(mission, {
@@ -29,26 +29,30 @@ function misfitsOf(mission: Mission, seed: number): string[] {
     seats: [0, 1, 2],
     mistakePercent: 10,
     onFact(fact, sim) {
-      if (fact.kind === 'acted' && fact.n % 5 === 0) look(sim.self(sim.ids.indexOf(fact.node)))
+      if (fact.kind === 'acted' && fact.n % 5 === 0) checkDrawing(sim.self(sim.ids.indexOf(fact.node)))
     },
   })
   for (const nodes of [mission.nodes.min, mission.nodes.max]) {
     const { sim } = playRound(mission, { seed, nodes, durationMs: 90_000, rules: 'good', chaos: 'random' }, () => {})
-    for (const [seat, { isUp }] of sim.world.nodes.entries()) if (isUp) look(sim.self(seat))
+    for (const [seat, { isUp }] of sim.world.nodes.entries()) if (isUp) checkDrawing(sim.self(seat))
   }
-  return [...found].slice(0, 10)
+  return [...errors].slice(0, 10)
 }
 
 for (const { id, drawing } of Object.values(missions)) {
   if (drawing === undefined) continue
   test(`${id}: the drawing fits both canvases in both languages without overlapping labels`, () => {
     for (let seed = 1; seed <= ROUNDS; seed++)
-      for (const mission of [missions[id]!, inSpanish[id]!]) expect(misfitsOf(mission, seed)).toEqual([])
+      for (const mission of [missions[id]!, spanishMissions[id]!])
+        expect(collectLayoutErrors(mission, seed)).toEqual([])
   })
 }
 
 test('detects a box outside the canvas and overlapping labels', () => {
   expect(
-    misfitsIn([box([400, 0], 80, 10, 'own'), text([50, 20], 'one thing'), text([90, 25], 'another')], CANVASES[1]),
+    findLayoutErrors(
+      [box([400, 0], 80, 10, 'own'), text([50, 20], 'one thing'), text([90, 25], 'another')],
+      CANVASES[1],
+    ),
   ).toEqual([expect.stringMatching(/^leaves/), expect.stringMatching(/lies on/)])
 })

@@ -14,24 +14,24 @@ import { findEnglishWord, extractInterpolatedValues } from '../../../english.ts'
 import { contractErrors } from '../../invariants/contract.ts'
 import type { RunFacts } from '../../invariants/scripted-run.ts'
 import { runMission } from '../../invariants/missions.ts'
-import { court } from '../court.ts'
-import { inSpanish } from '../in-spanish.ts'
-import { possible } from '../kinds.ts'
+import { createInvariantHarness } from '../court.ts'
+import { spanishMissions } from '../in-spanish.ts'
+import { possibleFactKinds } from '../kinds.ts'
 import { planKept } from '../transcripts/plan.ts'
-import { wrongPlan } from './misconceptions.ts'
-import { repeat } from './rounds.ts'
+import { misconceptionPlan } from './misconceptions.ts'
+import { reproCommand } from './rounds.ts'
 
 /** Rounds of each misconception. Each is played once, and every check in this file reads its facts. */
 const SEEDS = sampleSize({ test: 1, soak: 20 })
 /** One round in this many also checks the invariants that were not violated. */
-const WHOLE_EVERY = sampleSize({ test: 4, soak: 20 })
+const FULL_CHECK_INTERVAL = sampleSize({ test: 4, soak: 20 })
 
 /**
  * Returns the first few rounds of correct rules and of each misconception, plus the round of each stored transcript.
  */
 const plansOf = (mission: Mission): HeadlessOptions[] =>
   Object.entries({ good: { violates: [] }, ...mission.misconceptions }).flatMap(([rules, { violates }]) => [
-    ...Array.from({ length: SEEDS }, (_, seed) => wrongPlan(mission, rules, seed + 1)),
+    ...Array.from({ length: SEEDS }, (_, seed) => misconceptionPlan(mission, rules, seed + 1)),
     ...violates.map(invariant => planKept(mission.id, rules, invariant)),
   ])
 
@@ -39,10 +39,10 @@ const plansOf = (mission: Mission): HeadlessOptions[] =>
  * Returns a run's errors against the invariant contract. For an invariant that was not violated, only its state can be
  * wrong.
  */
-const invariantsAgainst = ({ invariants }: Mission, told: RunFacts, whole: boolean): string[] => {
-  const broken = new Set(told.facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
+const findContractErrors = ({ invariants }: Mission, run: RunFacts, checkAll: boolean): string[] => {
+  const violated = new Set(run.facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
   return Object.entries(invariants).flatMap(([id, invariant]) =>
-    broken.has(id) || whole ? contractErrors(id, invariant, told).map(one => `${id}: ${one}`) : [],
+    violated.has(id) || checkAll ? contractErrors(id, invariant, run).map(error => `${id}: ${error}`) : [],
   )
 }
 
@@ -50,68 +50,78 @@ const invariantsAgainst = ({ invariants }: Mission, told: RunFacts, whole: boole
  * Returns an error unless a fact's Spanish description has the same names and numbers as the English one. Otherwise
  * returns null.
  */
-function untranslated(fact: Fact, english: Mission, spanish: Mission): string | null {
-  const here = describeFact(fact, english)
-  const there = enEspanol(fact, spanish)
+function findTranslationError(fact: Fact, english: Mission, spanish: Mission): string | null {
+  const englishText = describeFact(fact, english)
+  const spanishText = enEspanol(fact, spanish)
   const isSpanish =
-    here !== there &&
-    findEnglishWord(there) === null &&
-    /^«?[A-ZÁÉÍÓÚ].*\.$/.test(there) &&
-    !/undefined|null|NaN|\[object/.test(there)
-  if (!isSpanish) return `${fact.kind}: ${there}`
+    englishText !== spanishText &&
+    findEnglishWord(spanishText) === null &&
+    /^«?[A-ZÁÉÍÓÚ].*\.$/.test(spanishText) &&
+    !/undefined|null|NaN|\[object/.test(spanishText)
+  if (!isSpanish) return `${fact.kind}: ${spanishText}`
   // The Spanish text of a linearizability violation gives the operations and times but omits the reason, which has a
   // dozen forms.
   if (fact.kind === 'breached' && fact.claim === 'linearizable') return null
-  const parts = extractInterpolatedValues(there)
-  return extractInterpolatedValues(here).every(part => parts.includes(part)) ? null : `${here} / ${there}`
+  const parts = extractInterpolatedValues(spanishText)
+  return extractInterpolatedValues(englishText).every(part => parts.includes(part))
+    ? null
+    : `${englishText} / ${spanishText}`
 }
 
-interface Seen {
-  invariants: string[]
-  words: Set<string>
-  broken: Set<string>
+interface Findings {
+  contractErrors: string[]
+  translationErrors: Set<string>
+  violated: Set<string>
   kinds: Set<string>
   /** Invariants that were violated although nothing had exercised them. */
   unexercised: string[]
 }
 
-function look(mission: Mission, spanish: Mission): Seen {
-  const seen: Seen = { invariants: [], words: new Set(), broken: new Set(), kinds: new Set(), unexercised: [] }
-  for (const [at, plan] of plansOf(mission).entries()) {
-    const told = runMission(mission, plan)
-    for (const one of invariantsAgainst(mission, told, at % WHOLE_EVERY === 0))
-      seen.invariants.push(`${one}\n${repeat(mission.id, plan)}`)
-    const trials = watchCoverage(mission, roundStartOf(plan))
-    for (const fact of told.facts) {
-      if (fact.kind === 'breached' && trials.outcomeOf(fact.claim, 0).state === 'untried')
-        seen.unexercised.push(`${fact.claim}: ${repeat(mission.id, plan)}`)
-      trials.onFact(fact)
-      seen.kinds.add(fact.kind)
-      if (fact.kind === 'breached') seen.broken.add(fact.claim)
-      const wrong = untranslated(fact, mission, spanish)
-      if (wrong !== null) seen.words.add(wrong)
+function collectFindings(mission: Mission, spanish: Mission): Findings {
+  const findings: Findings = {
+    contractErrors: [],
+    translationErrors: new Set(),
+    violated: new Set(),
+    kinds: new Set(),
+    unexercised: [],
+  }
+  for (const [index, plan] of plansOf(mission).entries()) {
+    const run = runMission(mission, plan)
+    for (const error of findContractErrors(mission, run, index % FULL_CHECK_INTERVAL === 0))
+      findings.contractErrors.push(`${error}\n${reproCommand(mission.id, plan)}`)
+    const coverage = watchCoverage(mission, roundStartOf(plan))
+    for (const fact of run.facts) {
+      if (fact.kind === 'breached' && coverage.outcomeOf(fact.claim, 0).state === 'untried')
+        findings.unexercised.push(`${fact.claim}: ${reproCommand(mission.id, plan)}`)
+      coverage.onFact(fact)
+      findings.kinds.add(fact.kind)
+      if (fact.kind === 'breached') findings.violated.add(fact.claim)
+      const translationError = findTranslationError(fact, mission, spanish)
+      if (translationError !== null) findings.translationErrors.add(translationError)
     }
   }
-  return seen
+  return findings
 }
 
 describe.each(Object.values(missions))('rounds of the misconceptions of $id', mission => {
-  let known: Seen | null = null
-  const seen = (): Seen => (known ??= look(mission, inSpanish[mission.id]!))
+  let cached: Findings | null = null
+  const findings = (): Findings => (cached ??= collectFindings(mission, spanishMissions[mission.id]!))
 
   test('every violation satisfies the invariant contract', () => {
-    expect(seen().invariants).toEqual([])
-    expect([...seen().broken]).toEqual(
+    expect(findings().contractErrors).toEqual([])
+    expect([...findings().violated]).toEqual(
       expect.arrayContaining(Object.values(mission.misconceptions).flatMap(({ violates }) => violates)),
     )
   })
 
-  test('an invariant is exercised before it is violated', () => expect(seen().unexercised).toEqual([]))
+  test('an invariant is exercised before it is violated', () => expect(findings().unexercised).toEqual([]))
 
   test('every fact and violation is described in Spanish with the same names and numbers', () => {
-    expect([...seen().words]).toEqual([])
-    expect(seen().kinds.size).toBeGreaterThan(possible(mission, ['requested', 'replied']).length === 0 ? 14 : 20)
-    expect(seen().broken.size).toBeGreaterThan(2)
+    expect([...findings().translationErrors]).toEqual([])
+    expect(findings().kinds.size).toBeGreaterThan(
+      possibleFactKinds(mission, ['requested', 'replied']).length === 0 ? 14 : 20,
+    )
+    expect(findings().violated.size).toBeGreaterThan(2)
   })
 })
 
@@ -124,14 +134,14 @@ describe('the same number of rounds detects', () => {
       folds: Object.fromEntries(
         Object.entries(invariant.folds).map(([kind, fold]) => [
           kind,
-          (state: never, fact: never, judge: Parameters<typeof fold>[2], cluster: never) =>
+          (state: never, fact: never, checker: Parameters<typeof fold>[2], cluster: never) =>
             fold(
               state,
               fact,
               {
-                nowMs: judge.nowMs,
-                checkAt: judge.checkAt,
-                reportViolation: (key, witness, values) => judge.reportViolation(key, witness.slice(1), values),
+                nowMs: checker.nowMs,
+                checkAt: checker.checkAt,
+                reportViolation: (key, witness, values) => checker.reportViolation(key, witness.slice(1), values),
               },
               cluster,
             ),
@@ -141,38 +151,42 @@ describe('the same number of rounds detects', () => {
     const invariants = Object.fromEntries(
       Object.entries(election.invariants).map(([id, invariant]) => [id, forgetful(invariant)]),
     )
-    const wrong = { ...election, invariants }
-    expect(plansOf(wrong).some(plan => invariantsAgainst(wrong, runMission(wrong, plan), false).length > 0)).toBe(true)
+    const faultyMission = { ...election, invariants }
+    expect(
+      plansOf(faultyMission).some(
+        plan => findContractErrors(faultyMission, runMission(faultyMission, plan), false).length > 0,
+      ),
+    ).toBe(true)
   })
 
   test('a mission whose violations are not translated into Spanish', () => {
-    const half = { ...inSpanish['election']!, invariants: election.invariants }
-    const isFound = (plan: HeadlessOptions): boolean =>
-      runMission(election, plan).facts.some(fact => untranslated(fact, election, half) !== null)
-    expect(plansOf(election).some(isFound)).toBe(true)
+    const halfTranslated = { ...spanishMissions['election']!, invariants: election.invariants }
+    const isDetected = (plan: HeadlessOptions): boolean =>
+      runMission(election, plan).facts.some(fact => findTranslationError(fact, election, halfTranslated) !== null)
+    expect(plansOf(election).some(isDetected)).toBe(true)
   })
 })
 
 test('the invariant harness throws if a witness alone does not reproduce the violation', () => {
   const [first] = Object.values(missions)
-  const forgetful: Invariant<{ seen: number }> = {
+  const forgetful: Invariant<{ crashCount: number }> = {
     statement: 'No node crashes twice.',
     severity: 'minor',
     concept: 'crashes',
     prevention: 'Do not.',
-    init: () => ({ seen: 0 }),
+    init: () => ({ crashCount: 0 }),
     folds: {
-      crashed(state, fact, judge) {
-        if (++state.seen === 2) judge.reportViolation('twice', [fact.n], {})
+      crashed(state, fact, checker) {
+        if (++state.crashCount === 2) checker.reportViolation('twice', [fact.n], {})
       },
     },
     coverage: exercisedByEach<string>({ crashed: ({ node }) => node }),
     sentence: () => 'A node crashed twice.',
   }
-  const one = court(
+  const harness = createInvariantHarness(
     { ...(first as Mission), invariants: { forgetful: forgetful as unknown as Invariant } },
     'forgetful',
   )
-  one.crashes(1_000, 'A')
-  expect(() => one.crashes(2_000, 'A')).toThrow('alone does not break it')
+  harness.crash(1_000, 'A')
+  expect(() => harness.crash(2_000, 'A')).toThrow('alone does not break it')
 })

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import { parseSimRequest } from '#server/cli/sim-request.ts'
-import { pinned } from './pinned.ts'
-import { goodPlan, inWords, playWatched, repeat, missionOf, sharedMetrics } from './rounds.ts'
+import { pinnedRounds } from './pinned.ts'
+import { correctRulesPlan, formatViolation, playChecked, reproCommand, missionOf, metricsWithBounds } from './rounds.ts'
 
-for (const { mission, plan, why } of pinned) {
-  test(`${mission}, seed ${plan.seed}: ${why}`, () => {
-    const { violations, metrics } = playWatched(mission, plan)
+for (const { mission, plan, reason } of pinnedRounds) {
+  test(`${mission}, seed ${plan.seed}: ${reason}`, () => {
+    const { violations, metrics } = playChecked(mission, plan)
     expect(
-      violations.map(one => inWords(mission, one)),
-      `${repeat(mission, plan)}`,
+      violations.map(violation => formatViolation(mission, violation)),
+      `${reproCommand(mission, plan)}`,
     ).toEqual([])
-    for (const [id, { percentileBounds }] of sharedMetrics(missionOf(mission))) {
-      expect(metrics[id] ?? Infinity, `${id}: ${repeat(mission, plan)}`).toBeLessThanOrEqual(
+    for (const [id, { percentileBounds }] of metricsWithBounds(missionOf(mission))) {
+      expect(metrics[id] ?? Infinity, `${id}: ${reproCommand(mission, plan)}`).toBeLessThanOrEqual(
         percentileBounds?.find(({ percent }) => percent === 100)?.atMost ?? Infinity,
       )
     }
@@ -20,9 +20,9 @@ for (const { mission, plan, why } of pinned) {
 
 test('the command printed on failure parses to the options of the same round', () => {
   for (const seed of [7, 10]) {
-    const plan = goodPlan(missionOf('election'), seed)
-    const words = repeat('election', plan).split(' ')
-    expect(words.slice(0, 6).join(' ')).toBe('npm run -s netsplit -- sim')
-    expect(parseSimRequest(words.slice(6))?.plan).toEqual(plan)
+    const plan = correctRulesPlan(missionOf('election'), seed)
+    const args = reproCommand('election', plan).split(' ')
+    expect(args.slice(0, 6).join(' ')).toBe('npm run -s netsplit -- sim')
+    expect(parseSimRequest(args.slice(6))?.plan).toEqual(plan)
   }
 })

@@ -17,13 +17,13 @@ export function missionOf(id: string): Mission {
 }
 
 /** Returns the shell command that reproduces a round. */
-export function repeat(id: string, plan: HeadlessOptions): string {
+export function reproCommand(id: string, plan: HeadlessOptions): string {
   const level = plan.level === undefined || plan.level === 'L2' ? '' : ` --level ${plan.level}`
   return `npm run -s netsplit -- sim --mission ${id} --seed ${plan.seed} --rules ${plan.rules} --chaos ${typeof plan.chaos === 'string' ? plan.chaos : 'a plan'} --minutes ${plan.durationMs / 60_000} --nodes ${plan.nodes}${level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
 }
 
 /** Cycles through the cluster sizes that the mission allows. */
-export function nodesFor(mission: Mission, seed: Seed): number {
+export function nodeCountForSeed(mission: Mission, seed: Seed): number {
   const { min, max } = mission.nodes
   return min + (seed % (max - min + 1))
 }
@@ -32,10 +32,10 @@ export function nodesFor(mission: Mission, seed: Seed): number {
  * Returns options for six minutes of random faults and four without, which is the longest that any mission may take to
  * recover. Every tenth seed uses the timings of L0.
  */
-export function goodPlan(mission: Mission, seed: Seed): HeadlessOptions {
+export function correctRulesPlan(mission: Mission, seed: Seed): HeadlessOptions {
   return {
     seed,
-    nodes: nodesFor(mission, seed),
+    nodes: nodeCountForSeed(mission, seed),
     durationMs: 600_000,
     rules: 'good',
     chaos: 'random',
@@ -43,13 +43,13 @@ export function goodPlan(mission: Mission, seed: Seed): HeadlessOptions {
   }
 }
 
-export interface Outcome {
+export interface RoundOutcome {
   violations: FactOf<'breached'>[]
   metrics: { readonly [id: string]: number | null }
 }
 
 /** Returns the mission's metrics that declare percentile bounds. */
-export function sharedMetrics(mission: Mission): [id: string, Metric][] {
+export function metricsWithBounds(mission: Mission): [id: string, Metric][] {
   return Object.entries(mission.metrics).filter(([, metric]) => (metric.percentileBounds ?? []).length > 0)
 }
 
@@ -57,21 +57,21 @@ export function sharedMetrics(mission: Mission): [id: string, Metric][] {
  * Plays a round of bots and checks its facts against the simulation model. A thrown error includes the command that
  * reproduces it.
  */
-export function playWatched(id: string, plan: HeadlessOptions): Outcome {
+export function playChecked(id: string, plan: HeadlessOptions): RoundOutcome {
   const mission = missionOf(id)
   const violations: FactOf<'breached'>[] = []
   const ids = nodeIds(plan.nodes)
   const settings = botSettings(mission, plan)
-  const laws = createHistoryChecker(createWorld(mission, plan.seed, settings), settings, faults)
+  const historyChecker = createHistoryChecker(createWorld(mission, plan.seed, settings), settings, faults)
   const cluster = { nodes: ids, timings: mission.timings(settings.level), majority: (ids.length >> 1) + 1 }
-  const metrics = sharedMetrics(mission).map(([name, metric]) => ({ name, metric, state: metric.init(cluster) }))
+  const metrics = metricsWithBounds(mission).map(([name, metric]) => ({ name, metric, state: metric.init(cluster) }))
   try {
     const { sim } = playRound(mission, plan, (fact: Fact) => {
       for (const { metric, state } of metrics) metric.fold(state, fact)
       if (fact.kind === 'breached') violations.push(fact)
-      laws.check(fact)
+      historyChecker.check(fact)
     })
-    laws.finish(sim.world)
+    historyChecker.finish(sim.world)
     return {
       violations,
       metrics: Object.fromEntries(
@@ -79,13 +79,13 @@ export function playWatched(id: string, plan: HeadlessOptions): Outcome {
       ),
     }
   } catch (error) {
-    throw new Error(`${error instanceof Error ? error.message : String(error)}\nRepeat: ${repeat(id, plan)}`, {
+    throw new Error(`${error instanceof Error ? error.message : String(error)}\nRepeat: ${reproCommand(id, plan)}`, {
       cause: error,
     })
   }
 }
 
 /** Formats a violation for a test failure message. */
-export function inWords(id: string, violation: FactOf<'breached'>): string {
+export function formatViolation(id: string, violation: FactOf<'breached'>): string {
   return `${violation.claim}: ${missionOf(id).invariants[violation.claim]?.sentence(violation.values) ?? violation.key}`
 }

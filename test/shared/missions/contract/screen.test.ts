@@ -15,14 +15,14 @@ import { thresholds } from '../../../missions.ts'
 
 const NODES = 5
 const ROUND_MS = 240_000
-const LOOK_MS = 1_000
-const none = { message: null, request: null, pinnedMessage: null, lastColumn: null }
+const SNAPSHOT_INTERVAL_MS = 1_000
+const noSelection = { message: null, request: null, pinnedMessage: null, lastColumn: null }
 
 /** One node at one instant. `incarnation` identifies the node and its restart count. */
 interface Snapshot {
   self: Self
-  boots: string
-  desk: ReturnType<typeof buildActionPanel>
+  incarnation: string
+  panel: ReturnType<typeof buildActionPanel>
   view: ReturnType<Mission['view']>
 }
 
@@ -38,7 +38,7 @@ function playSnapshots(mission: Mission): Snapshot[] {
     11,
     createSettings(mission, 11, NODES, ROUND_MS, 'L1', playedBy),
   )
-  for (let atMs = LOOK_MS; atMs < ROUND_MS; atMs += LOOK_MS) {
+  for (let atMs = SNAPSHOT_INTERVAL_MS; atMs < ROUND_MS; atMs += SNAPSHOT_INTERVAL_MS) {
     if (atMs === 60_000)
       sim.submit({ kind: 'fault', atMs, id: 'cut', type: 'partition', params: { side: ['C'] }, durationMs: 100_000 })
     if (atMs === 190_000)
@@ -47,8 +47,8 @@ function playSnapshots(mission: Mission): Snapshot[] {
     for (const [seat, node] of sim.world.nodes.entries()) {
       if (!node.isUp) continue
       const self = cloneJson(sim.self(seat))
-      const desk = buildActionPanel(mission, self, 'L1', none, null)
-      snapshots.push({ self, boots: `${seat} ${node.restartCount}`, desk, view: mission.view(self) })
+      const panel = buildActionPanel(mission, self, 'L1', noSelection, null)
+      snapshots.push({ self, incarnation: `${seat} ${node.restartCount}`, panel, view: mission.view(self) })
     }
   }
   return snapshots
@@ -64,48 +64,50 @@ describe.each(Object.entries(missions))('%s', (_, mission) => {
   })
 
   test('a button whose peer is not yet chosen names no node', () => {
-    let asked = 0
-    for (const { desk } of snapshots) {
-      const { tickets, cards, dock } = desk
+    let checkedCount = 0
+    for (const { panel } of snapshots) {
+      const { tickets, cards, dock } = panel
       for (const { openFields, label, consequence } of [...tickets, ...cards]
-        .flatMap(one => one.buttons)
+        .flatMap(item => item.buttons)
         .concat(dock)) {
         if (!openFields.some(({ field }) => field.type === 'peer')) continue
-        asked++
+        checkedCount++
         expect(`${label} ${consequence ?? ''}`).not.toMatch(/\b[A-E]\b/)
       }
     }
-    expect(asked > 0 || mission.id !== 'election').toBe(true)
+    expect(checkedCount > 0 || mission.id !== 'election').toBe(true)
   })
 
   test('every card that awaits a decision has a button without a warning or refusal', () => {
-    let hot = 0
-    for (const { desk } of snapshots) {
-      for (const { state, buttons } of desk.cards) {
+    let hotCount = 0
+    for (const { panel } of snapshots) {
+      for (const { state, buttons } of panel.cards) {
         if (state !== 'hot') continue
-        hot++
+        hotCount++
         expect(buttons.some(({ warning, refusal }) => warning === null && refusal === null)).toBe(true)
       }
     }
-    expect(hot).toBeGreaterThanOrEqual(thresholds.decisionCardsMin(mission.id))
+    expect(hotCount).toBeGreaterThanOrEqual(thresholds.decisionCardsMin(mission.id))
   })
 
   test('the text of a handled card never changes, except to become stale', () => {
-    const said = new Map<string, Set<string>>()
-    for (const { desk, boots } of snapshots) {
-      for (const { message, description, buttons } of desk.cards) {
+    const textsByCard = new Map<string, Set<string>>()
+    for (const { panel, incarnation } of snapshots) {
+      for (const { message, description, buttons } of panel.cards) {
         if (!message.handled || buttons.length > 0) continue
-        const name = `${boots} ${message.n}`
-        said.set(
+        const name = `${incarnation} ${message.n}`
+        textsByCard.set(
           name,
-          (said.get(name) ?? new Set()).add(
+          (textsByCard.get(name) ?? new Set()).add(
             description.stale ? 'over' : `${description.text} ${description.why ?? ''}`,
           ),
         )
       }
     }
-    const changed = [...said.values()].filter(words => new Set([...words].filter(word => word !== 'over')).size > 1)
-    expect(changed.map(words => [...words])).toEqual([])
+    const changed = [...textsByCard.values()].filter(
+      cardTexts => new Set([...cardTexts].filter(text => text !== 'over')).size > 1,
+    )
+    expect(changed.map(cardTexts => [...cardTexts])).toEqual([])
   })
 
   test('the prompt never lists nodes separated only by spaces', () => {
@@ -115,9 +117,9 @@ describe.each(Object.entries(missions))('%s', (_, mission) => {
   })
 
   test('a peer is not labelled alive after its timeout, and its last-heard time never decreases', () => {
-    const heard = new Map<string, number>()
-    let silent = 0
-    for (const { self, view, boots } of snapshots) {
+    const lastHeardByPeer = new Map<string, number>()
+    let silentCount = 0
+    for (const { self, view, incarnation } of snapshots) {
       const { nodes } = buildStudentScene(self.id, self.peers, view, {
         clockMs: self.clockMs,
         displayTimeMs: 0,
@@ -130,15 +132,15 @@ describe.each(Object.entries(missions))('%s', (_, mission) => {
       })
       for (const { id, labelLines } of nodes.filter(({ own }) => !own)) {
         const { lastHeardAtMs, suspectAfterMs, aliveMs = suspectAfterMs } = view.peers[id]!
-        const before = heard.get(`${boots} ${id}`) ?? null
-        expect(lastHeardAtMs ?? -1).toBeGreaterThanOrEqual(before ?? -1)
+        const previousMs = lastHeardByPeer.get(`${incarnation} ${id}`) ?? null
+        expect(lastHeardAtMs ?? -1).toBeGreaterThanOrEqual(previousMs ?? -1)
         if (lastHeardAtMs === null) continue
-        heard.set(`${boots} ${id}`, lastHeardAtMs)
+        lastHeardByPeer.set(`${incarnation} ${id}`, lastHeardAtMs)
         if (self.clockMs - lastHeardAtMs <= aliveMs) continue
-        silent++
+        silentCount++
         expect(labelLines).not.toContain(texts.alive)
       }
     }
-    expect(silent).toBeGreaterThan(10)
+    expect(silentCount).toBeGreaterThan(10)
   })
 })

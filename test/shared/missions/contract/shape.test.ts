@@ -15,8 +15,8 @@ import { OPTIONS_MAX, OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { playFuzzed } from '../../sim/fuzz.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 
-const words = (text: string): number => text.split(/\s+/).filter(word => word !== '').length
-const isSentence = /^["A-Z].*[.!?]"?$/
+const countTokens = (text: string): number => text.split(/\s+/).filter(token => token !== '').length
+const SENTENCE_PATTERN = /^["A-Z].*[.!?]"?$/
 
 describe.each(Object.entries(missions))('%s', (id, mission) => {
   const actions = Object.entries(
@@ -32,8 +32,8 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
 
   test('has a brief of at most 60 words, a rule card, an ordered runbook, three questions and a glossary', () => {
     const { brief, ruleCard, runbook, questions, glossary } = mission.lesson
-    expect(words(brief)).toBeGreaterThan(15)
-    expect(words(brief)).toBeLessThanOrEqual(60)
+    expect(countTokens(brief)).toBeGreaterThan(15)
+    expect(countTokens(brief)).toBeLessThanOrEqual(60)
     expect(ruleCard.rules.length).toBeGreaterThanOrEqual(3)
     // The rule card must fit on one screen and be readable at a glance.
     expect(ruleCard.rules.length).toBeLessThanOrEqual(9)
@@ -46,8 +46,8 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
       for (const row of table?.rows ?? []) expect(row).toHaveLength(width)
     }
     expect(questions.length).toBeGreaterThanOrEqual(3)
-    const known = [...Object.keys(mission.invariants), ...Object.keys(mission.metrics)]
-    for (const question of questions) expect(known).toContain(question.facts)
+    const invariantAndMetricIds = [...Object.keys(mission.invariants), ...Object.keys(mission.metrics)]
+    for (const question of questions) expect(invariantAndMetricIds).toContain(question.facts)
     // Questions come with their options, so that the instructor need not type any during the class.
     for (const answers of [
       ...runbook.flatMap(({ question, answers = [] }) => (question === undefined ? [] : [answers])),
@@ -55,7 +55,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     ]) {
       expect(new Set(answers).size).toBe(answers.length)
       expect(
-        answers.length >= 2 && answers.length <= OPTIONS_MAX && answers.every(one => one.length <= OPTION_LENGTH_MAX),
+        answers.length >= 2 && answers.length <= OPTIONS_MAX && answers.every(item => item.length <= OPTION_LENGTH_MAX),
       ).toBe(true)
     }
     expect(Object.keys(glossary).length).toBeGreaterThanOrEqual(3)
@@ -63,18 +63,18 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
 
   test('states invariants, their prevention, rules and misconceptions as full sentences', () => {
     for (const invariant of Object.values(mission.invariants))
-      for (const text of [invariant.statement, invariant.prevention]) expect(text).toMatch(isSentence)
+      for (const text of [invariant.statement, invariant.prevention]) expect(text).toMatch(SENTENCE_PATTERN)
     for (const rule of Object.values(mission.rules))
-      expect(resolveText(rule.sentence, mission, 'L2')).toMatch(isSentence)
-    for (const one of Object.values(mission.misconceptions)) expect(one.statement).toMatch(isSentence)
+      expect(resolveText(rule.sentence, mission, 'L2')).toMatch(SENTENCE_PATTERN)
+    for (const item of Object.values(mission.misconceptions)) expect(item.statement).toMatch(SENTENCE_PATTERN)
   })
 
   test('refers only to rules, invariants, metrics, triggers and message kinds that exist', () => {
     const kinds = Object.keys(mission.messages)
     for (const level of LEVELS) for (const rule of mission.levels[level]) expect(mission.rules).toHaveProperty([rule])
-    for (const one of Object.values(mission.misconceptions)) {
-      for (const invariant of one.violates) expect(mission.invariants).toHaveProperty([invariant])
-      expect(Object.keys(mission.metrics)).toContain(one.missesObjective ?? Object.keys(mission.metrics)[0])
+    for (const item of Object.values(mission.misconceptions)) {
+      for (const invariant of item.violates) expect(mission.invariants).toHaveProperty([invariant])
+      expect(Object.keys(mission.metrics)).toContain(item.missesObjective ?? Object.keys(mission.metrics)[0])
     }
     for (const rule of Object.values(mission.rules)) {
       for (const trigger of rule.on)
@@ -105,17 +105,18 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
   })
 
   test('gives each message kind a unique glyph that is not a node id', () => {
-    const messages = Object.values(mission.messages as { [kind: string]: { glyph: string } }).map(spec => spec.glyph)
-    expect(new Set(messages).size).toBe(messages.length)
-    for (const one of messages) expect(one).toMatch(/^[H-Z]$/)
+    const glyphs = Object.values(mission.messages as { [kind: string]: { glyph: string } }).map(spec => spec.glyph)
+    expect(new Set(glyphs).size).toBe(glyphs.length)
+    for (const item of glyphs) expect(item).toMatch(/^[H-Z]$/)
   })
 
   test('planned faults that target the leader wait until there is one', () => {
     if (mission.leaderTracker === undefined) return
-    const aims = (step: PlanStep): boolean => step.do === 'fault' && /leader|other/.test(JSON.stringify(step.params))
-    expect(mission.faultPlan.filter(step => aims(step) && !('when' in step && step.when?.kind === 'leader'))).toEqual(
-      [],
-    )
+    const targetsLeader = (step: PlanStep): boolean =>
+      step.do === 'fault' && /leader|other/.test(JSON.stringify(step.params))
+    expect(
+      mission.faultPlan.filter(step => targetsLeader(step) && !('when' in step && step.when?.kind === 'leader')),
+    ).toEqual([])
   })
 
   test('its fault plan and fault limits are valid for every cluster size', () => {
@@ -151,7 +152,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
         seed,
         { nodes: mission.nodes.min, durationMs: 60_000, gapMsMax: 800, actions: 'legal', faults: true, level: 'L0' },
         sim => fact => {
-          const node = sim.world.nodes.find(one => one.self.id === fact.node)
+          const node = sim.world.nodes.find(item => item.self.id === fact.node)
           if (node === undefined || !node.isUp) return
           const labels = buttons(node.self)
           max = Math.max(max, labels.length)
@@ -170,8 +171,8 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
   })
 
   test('allows every decision that a correct bot makes', () => {
-    let judged = 0
-    const watched = (rule: Rule<MissionTypes>): Rule<MissionTypes> =>
+    let checkedCount = 0
+    const withCheck = (rule: Rule<MissionTypes>): Rule<MissionTypes> =>
       rule.category !== 'decision'
         ? rule
         : {
@@ -179,7 +180,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
             act(self, event: NodeEvent, rng) {
               const chosen = rule.act(self, event, rng)
               for (const action of chosen) {
-                judged++
+                checkedCount++
                 if (!mission.allows(self, event, action))
                   throw new Error(
                     `${self.id} chose ${JSON.stringify(action)} at ${JSON.stringify(event)}, which its mission does not allow: ${JSON.stringify(self)}`,
@@ -188,17 +189,17 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
               return chosen
             },
           }
-    const under: Mission = {
+    const checkedMission: Mission = {
       ...mission,
-      rules: Object.fromEntries(Object.entries(mission.rules).map(([name, rule]) => [name, watched(rule)])),
+      rules: Object.fromEntries(Object.entries(mission.rules).map(([name, rule]) => [name, withCheck(rule)])),
     }
     const rounds = sampleSize({ test: 6, soak: 30 })
     for (let seed = 1; seed <= rounds; seed++)
       playRound(
-        under,
+        checkedMission,
         { seed, nodes: mission.nodes.defaultCount, durationMs: 300_000, rules: 'good', chaos: 'random' },
         () => {},
       )
-    expect(judged).toBeGreaterThan(16 * rounds)
+    expect(checkedCount).toBeGreaterThan(16 * rounds)
   })
 })

@@ -4,55 +4,62 @@ import { missions } from '#shared/missions/index.ts'
 import type { TimedText } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
-import { inSpanish } from '../in-spanish.ts'
+import { spanishMissions } from '../in-spanish.ts'
 
 /** A literal duration in a text, such as "12 s". */
-const written = /\d+ s\b/g
+const DURATION_PATTERN = /\d+ s\b/g
 const textsOf = ({ lesson, rules }: Mission): TimedText[] => [
   ...lesson.ruleCard.rules.flatMap(({ strong, rest }) => [strong, rest]),
   ...Object.values(rules).map(({ sentence }) => sentence),
 ]
 
-const both = Object.keys(missions).flatMap(id => [
+const missionsByLanguage = Object.keys(missions).flatMap(id => [
   [id, 'English', missions[id]!, 'at L0'] as const,
-  [id, 'Spanish', inSpanish[id]!, 'en L0'] as const,
+  [id, 'Spanish', spanishMissions[id]!, 'en L0'] as const,
 ])
 
-describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
+describe.each(missionsByLanguage)('%s in %s', (_id, _language, mission, l0Suffix) => {
   test("rule texts use the round's timings and contain no literal durations", () => {
     const texts = textsOf(mission)
     expect(
       texts
         .map(text => (typeof text === 'string' ? text : text(name => name)))
-        .filter(text => text.match(written) !== null),
+        .filter(text => text.match(DURATION_PATTERN) !== null),
     ).toEqual([])
     for (const level of LEVELS) for (const text of texts) expect(resolveText(text, mission, level)).not.toBe('')
   })
 
   test('invariant texts give both the default and the L0 duration where they differ', () => {
-    const usual = mission.timings('L2')
-    const slow = mission.timings('L0')
-    const inS = (ms: number | undefined): string => `${(ms ?? 0) / 1_000} s`
-    const differ = Object.keys(usual)
-      .filter(name => usual[name] !== slow[name])
-      .map(name => [inS(usual[name]), `${inS(usual[name])} (${inS(slow[name])} ${byHand})`] as const)
-    const wrong = Object.values(mission.invariants)
+    const defaultTimings = mission.timings('L2')
+    const l0Timings = mission.timings('L0')
+    const formatSeconds = (ms: number | undefined): string => `${(ms ?? 0) / 1_000} s`
+    const differing = Object.keys(defaultTimings)
+      .filter(name => defaultTimings[name] !== l0Timings[name])
+      .map(
+        name =>
+          [
+            formatSeconds(defaultTimings[name]),
+            `${formatSeconds(defaultTimings[name])} (${formatSeconds(l0Timings[name])} ${l0Suffix})`,
+          ] as const,
+      )
+    const invalidTexts = Object.values(mission.invariants)
       .flatMap(({ statement, prevention }) => [statement, prevention])
       .filter(text =>
-        (text.match(written) ?? []).some(named => {
-          const whole = differ.filter(([short]) => short === named)
-          return whole.length > 0 && !whole.some(([, long]) => text.includes(long))
+        (text.match(DURATION_PATTERN) ?? []).some(duration => {
+          const matching = differing.filter(([short]) => short === duration)
+          return matching.length > 0 && !matching.some(([, long]) => text.includes(long))
         }),
       )
-    const hint = `A duration that equals one of the mission's timings must be written as: ${differ.map(([, both]) => both).join(', ')}`
-    expect(wrong, hint).toEqual([])
+    const hint = `A duration that equals one of the mission's timings must be written as: ${differing.map(([, both]) => both).join(', ')}`
+    expect(invalidTexts, hint).toEqual([])
   })
 })
 
 test('rule texts show doubled durations at L0', () => {
   const read = (id: string, rule: string): string[] =>
     (['L0', 'L2'] as const).map(
-      level => resolveText(missions[id]!.rules[rule]!.sentence, missions[id]!, level).match(written)?.join() ?? '',
+      level =>
+        resolveText(missions[id]!.rules[rule]!.sentence, missions[id]!, level).match(DURATION_PATTERN)?.join() ?? '',
     )
   expect(read('election', 'grant')).toEqual(['36 s', '18 s'])
   expect(read('election', 'serve')).toEqual(['28 s', '14 s'])

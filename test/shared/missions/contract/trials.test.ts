@@ -10,154 +10,161 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { withStrategy } from '../../analysis/strategies.ts'
-import { wrongPlan } from './misconceptions.ts'
-import { nodesFor } from './rounds.ts'
+import { misconceptionPlan } from './misconceptions.ts'
+import { nodeCountForSeed } from './rounds.ts'
 import { thresholds } from '../../../missions.ts'
 
 /** Rounds of each kind. Only a few have a deposed leader that could be mistaken for the current one. */
-const NIGHTS = sampleSize({ test: 8, soak: 500 })
+const ROUNDS = sampleSize({ test: 8, soak: 500 })
 /** Rounds of each misconception. In the fast tier, misconceptions.test.ts checks this on the rounds that it plays. */
-const WRONG_NIGHTS = sampleSize({ test: 1, soak: 500 })
-const NIGHT_MS = 300_000
+const MISCONCEPTION_ROUNDS = sampleSize({ test: 1, soak: 500 })
+const ROUND_MS = 300_000
 
 const testedMissions = Object.values(missions) as Mission[]
 const election = missions['election'] as Mission
 
 /** Plays a round with a coverage watcher. Calls `onViolation` before the watcher receives the violation. */
-function watched(
+function playWithCoverage(
   mission: Mission,
   plan: HeadlessOptions,
-  onViolation: (invariant: string, trials: CoverageWatcher) => void = () => {},
+  onViolation: (invariant: string, coverage: CoverageWatcher) => void = () => {},
 ): CoverageWatcher {
-  const trials = watchCoverage(mission, roundStartOf(plan))
+  const coverage = watchCoverage(mission, roundStartOf(plan))
   playRound(mission, plan, fact => {
-    if (fact.kind === 'breached') onViolation(fact.claim, trials)
-    trials.onFact(fact)
+    if (fact.kind === 'breached') onViolation(fact.claim, coverage)
+    coverage.onFact(fact)
   })
-  return trials
+  return coverage
 }
 
 /** Returns the invariants that a misconception violated before anything exercised them. */
-const brokeUntried = (mission: Mission): string[] =>
+const findUnexercisedViolations = (mission: Mission): string[] =>
   Object.keys(mission.misconceptions).flatMap(rules =>
-    seedsUpTo(WRONG_NIGHTS).flatMap(seed => {
-      const found: string[] = []
-      const plan = wrongPlan(mission, rules, seed)
-      watched(mission, plan, (invariant, trials) => {
-        if (trials.outcomeOf(invariant, 0).state === 'untried') found.push(`${invariant}: ${rules}, seed ${seed}`)
+    seedsUpTo(MISCONCEPTION_ROUNDS).flatMap(seed => {
+      const errors: string[] = []
+      const plan = misconceptionPlan(mission, rules, seed)
+      playWithCoverage(mission, plan, (invariant, coverage) => {
+        if (coverage.outcomeOf(invariant, 0).state === 'untried') errors.push(`${invariant}: ${rules}, seed ${seed}`)
       })
-      return found
+      return errors
     }),
   )
 
-const needsKeys = ({ id }: Mission, invariant: string, level: 'L0' | 'L2'): boolean =>
+const needsStudentAction = ({ id }: Mission, invariant: string, level: 'L0' | 'L2'): boolean =>
   level === 'L0' || !thresholds.invariantsHeldWithoutStudents(id).includes(invariant)
 
 /** Returns the invariants, and the safety results, that are wrongly credited to a cluster of idle students. */
-const keptAsleep = (mission: Mission): string[] =>
+const findCreditedWhileIdle = (mission: Mission): string[] =>
   (['L0', 'L2'] as const).flatMap(level =>
-    seedsUpTo(NIGHTS).flatMap(seed => {
+    seedsUpTo(ROUNDS).flatMap(seed => {
       const chaos = (['default', 'random', 'none'] as const)[seed % 3] ?? 'none'
       const plan: HeadlessOptions = {
         seed,
-        nodes: nodesFor(mission, seed),
-        durationMs: NIGHT_MS,
+        nodes: nodeCountForSeed(mission, seed),
+        durationMs: ROUND_MS,
         rules: 'good',
         chaos,
         level,
       }
-      const trials = watched(withStrategy(mission, 'idle', level), plan)
+      const coverage = playWithCoverage(withStrategy(mission, 'idle', level), plan)
       const states = Object.keys(mission.invariants).map(invariant => ({
         invariant,
-        ...trials.outcomeOf(invariant, NIGHT_MS),
+        ...coverage.outcomeOf(invariant, ROUND_MS),
       }))
       const isUnsafe = states.some(
         ({ invariant, state }) => state === 'broken' && mission.invariants[invariant]?.severity !== 'liveness',
       )
       return [
         ...states.flatMap(({ invariant, state }) =>
-          state === 'kept' && needsKeys(mission, invariant, level) ? [`${invariant}: ${level}, seed ${seed}`] : [],
+          state === 'kept' && needsStudentAction(mission, invariant, level)
+            ? [`${invariant}: ${level}, seed ${seed}`]
+            : [],
         ),
-        ...(trials.isSafetyExercised() === isUnsafe ? [] : [`safety: ${level}, seed ${seed}`]),
+        ...(coverage.isSafetyExercised() === isUnsafe ? [] : [`safety: ${level}, seed ${seed}`]),
       ]
     }),
   )
 
 /** Returns the invariants that correct bots never both exercise and satisfy under the mission's fault plan. */
-function neverTried(mission: Mission): string[] {
-  const nights = seedsUpTo(NIGHTS).map(seed =>
-    watched(mission, {
+function findNeverExercised(mission: Mission): string[] {
+  const coverages = seedsUpTo(ROUNDS).map(seed =>
+    playWithCoverage(mission, {
       seed,
       nodes: mission.nodes.defaultCount,
-      durationMs: NIGHT_MS,
+      durationMs: ROUND_MS,
       rules: 'good',
       chaos: 'default',
     }),
   )
   return Object.keys(mission.invariants).filter(invariant =>
-    nights.every(trials => trials.outcomeOf(invariant, NIGHT_MS).state !== 'kept'),
+    coverages.every(coverage => coverage.outcomeOf(invariant, ROUND_MS).state !== 'kept'),
   )
 }
 
 /** Plays a fixed round and returns its facts and digest. */
-function leftBy(mission: Mission): { facts: Fact[]; digest: string } {
+function playAndDigest(mission: Mission): { facts: Fact[]; digest: string } {
   const facts: Fact[] = []
-  const plan: HeadlessOptions = { seed: 1, nodes: 5, durationMs: NIGHT_MS, rules: 'good', chaos: 'default' }
+  const plan: HeadlessOptions = { seed: 1, nodes: 5, durationMs: ROUND_MS, rules: 'good', chaos: 'default' }
   const { sim } = playRound(mission, plan, fact => facts.push(fact))
   return { facts, digest: sim.digest() }
 }
 
 /** Returns the mission with one invariant modified. */
-const withInvariant = (mission: Mission, id: string, change: Partial<Invariant>): Mission => ({
+const withInvariant = (mission: Mission, id: string, overrides: Partial<Invariant>): Mission => ({
   ...mission,
-  invariants: { ...mission.invariants, [id]: { ...(mission.invariants[id] as Invariant), ...change } },
+  invariants: { ...mission.invariants, [id]: { ...(mission.invariants[id] as Invariant), ...overrides } },
 })
 
-describe.each(testedMissions.map(one => [one.id, one] as const))('%s', (_id, mission) => {
-  if (WRONG_NIGHTS > 1)
+describe.each(testedMissions.map(mission => [mission.id, mission] as const))('%s', (_id, mission) => {
+  if (MISCONCEPTION_ROUNDS > 1)
     test('an invariant is exercised before a misconception violates it', () =>
-      expect(brokeUntried(mission)).toEqual([]))
+      expect(findUnexercisedViolations(mission)).toEqual([]))
   test('idle students get no credit for invariants that need their actions', () =>
-    expect(keptAsleep(mission)).toEqual([]))
+    expect(findCreditedWhileIdle(mission)).toEqual([]))
   test("correct bots exercise every invariant under the mission's fault plan", () =>
-    expect(neverTried(mission), 'invariants that correct bots never both exercised and kept').toEqual([]))
+    expect(findNeverExercised(mission), 'invariants that correct bots never both exercised and kept').toEqual([]))
   test('the simulation never evaluates coverage, and coverage changes no fact', () => {
-    const { facts, digest } = leftBy(mission)
+    const { facts, digest } = playAndDigest(mission)
     const before = JSON.stringify(facts)
-    const never = (): never => {
+    const fail = (): never => {
       throw new Error('the simulation looked at trials')
     }
     const invariants = Object.entries(mission.invariants).map(([id, invariant]) => [
       id,
-      { ...invariant, coverage: { init: never, folds: { sent: never, acted: never }, open: never } },
+      { ...invariant, coverage: { init: fail, folds: { sent: fail, acted: fail }, open: fail } },
     ])
-    const alone = leftBy({ ...mission, invariants: Object.fromEntries(invariants) as Mission['invariants'] })
-    expect(alone.digest).toBe(digest)
-    const trials = watchCoverage(mission, roundStartOf({ seed: 1, nodes: 5 }))
-    for (const fact of facts) trials.onFact(fact)
+    const withoutCoverage = playAndDigest({
+      ...mission,
+      invariants: Object.fromEntries(invariants) as Mission['invariants'],
+    })
+    expect(withoutCoverage.digest).toBe(digest)
+    const coverage = watchCoverage(mission, roundStartOf({ seed: 1, nodes: 5 }))
+    for (const fact of facts) coverage.onFact(fact)
     expect(JSON.stringify(facts)).toBe(before)
-    expect(JSON.stringify(alone.facts)).toBe(before)
+    expect(JSON.stringify(withoutCoverage.facts)).toBe(before)
   })
 })
 
 describe('the same number of rounds detects', () => {
   test('an invariant that nothing exercises', () => {
-    const silent = withInvariant(election, 'quorum-to-lead', { coverage: exercisedByEach({}) })
-    expect(brokeUntried(silent).join()).toContain('quorum-to-lead: eager')
-    expect(neverTried(silent)).toEqual(['quorum-to-lead'])
+    const neverExercised = withInvariant(election, 'quorum-to-lead', { coverage: exercisedByEach({}) })
+    expect(findUnexercisedViolations(neverExercised).join()).toContain('quorum-to-lead: eager')
+    expect(findNeverExercised(neverExercised)).toEqual(['quorum-to-lead'])
   })
   test('an invariant that unanswered requests or timers alone exercise', () => {
-    const asking = withInvariant(election, 'no-stale-serve', {
+    const exercisedByRequests = withInvariant(election, 'no-stale-serve', {
       coverage: exercisedByEach({ requested: ({ node }) => node }),
     })
-    expect(keptAsleep(asking).join()).toContain('no-stale-serve: L2')
-    const ageing = withInvariant(election, 'one-vote', { coverage: exercisedByEach({ timer: ({ node }) => node }) })
-    expect(keptAsleep(ageing).join()).toContain('one-vote: L2')
+    expect(findCreditedWhileIdle(exercisedByRequests).join()).toContain('no-stale-serve: L2')
+    const exercisedByTimers = withInvariant(election, 'one-vote', {
+      coverage: exercisedByEach({ timer: ({ node }) => node }),
+    })
+    expect(findCreditedWhileIdle(exercisedByTimers).join()).toContain('one-vote: L2')
   })
   test('an invariant that reports its coverage as facts', () => {
-    const telling = withInvariant(election, 'one-vote', {
-      folds: { sent: (_state, fact, judge) => judge.reportViolation(String(fact.n), [fact.n], {}) },
+    const reportingMission = withInvariant(election, 'one-vote', {
+      folds: { sent: (_state, fact, checker) => checker.reportViolation(String(fact.n), [fact.n], {}) },
     })
-    expect(leftBy(telling).digest).not.toBe(leftBy(election).digest)
+    expect(playAndDigest(reportingMission).digest).not.toBe(playAndDigest(election).digest)
   })
 })

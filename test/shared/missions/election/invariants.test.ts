@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { court } from '../court.ts'
-import type { Court } from '../court.ts'
+import { createInvariantHarness } from '../court.ts'
+import type { InvariantHarness } from '../court.ts'
 import { ack, heartbeat, reply, requestVote, vote } from './messages.ts'
 
 // For each invariant: the smallest histories that violate it, with their witnesses, and similar ones that do not.
 
 const election = missions['election'] as Mission
-const historyFor = (id: string, nodes = 5): Court => court(election, id, nodes)
+const historyFor = (id: string, nodes = 5): InvariantHarness => createInvariantHarness(election, id, nodes)
 
 describe('one-vote', () => {
   test('is violated by two votes in one term, and names both', () => {
     const history = historyFor('one-vote')
-    const first = history.says(1_000, 'C', 'A', vote(3))
-    history.says(1_500, 'C', 'B', vote(2))
-    const second = history.says(2_000, 'C', 'B', vote(3))
+    const first = history.send(1_000, 'C', 'A', vote(3))
+    history.send(1_500, 'C', 'B', vote(2))
+    const second = history.send(2_000, 'C', 'B', vote(3))
     expect(history.verdicts).toMatchObject([
       { witness: [first, second], sentence: 'C voted for A in term 3, and then for B in the same term.' },
     ])
@@ -23,17 +23,17 @@ describe('one-vote', () => {
 
   test('is violated by a second vote after a crash', () => {
     const history = historyFor('one-vote')
-    const first = history.says(1_000, 'C', 'A', vote(3))
-    history.crashes(2_000, 'C')
-    history.restarts(3_000, 'C')
-    const second = history.says(4_000, 'C', 'B', vote(3))
+    const first = history.send(1_000, 'C', 'A', vote(3))
+    history.crash(2_000, 'C')
+    history.restart(3_000, 'C')
+    const second = history.send(4_000, 'C', 'B', vote(3))
     expect(history.verdicts).toMatchObject([{ witness: [first, second] }])
   })
 
   test('is violated by a candidate that also votes for another node', () => {
     const history = historyFor('one-vote')
-    const first = history.says(1_000, 'C', 'A', requestVote(3))
-    const second = history.says(2_000, 'C', 'B', vote(3))
+    const first = history.send(1_000, 'C', 'A', requestVote(3))
+    const second = history.send(2_000, 'C', 'B', vote(3))
     expect(history.verdicts).toMatchObject([
       { witness: [first, second], sentence: 'C voted for C in term 3, and then for B in the same term.' },
     ])
@@ -41,27 +41,27 @@ describe('one-vote', () => {
 
   test('holds for repeated votes, denials, and votes of other terms or nodes', () => {
     const history = historyFor('one-vote')
-    history.says(1_000, 'C', 'A', vote(3))
-    history.says(2_000, 'C', 'A', vote(3))
-    history.says(2_000, 'C', 'B', vote(3, false))
-    history.says(3_000, 'C', 'B', vote(4))
-    history.says(3_000, 'D', 'B', vote(3))
-    history.says(3_000, 'C', 'B', heartbeat(3))
+    history.send(1_000, 'C', 'A', vote(3))
+    history.send(2_000, 'C', 'A', vote(3))
+    history.send(2_000, 'C', 'B', vote(3, false))
+    history.send(3_000, 'C', 'B', vote(4))
+    history.send(3_000, 'D', 'B', vote(3))
+    history.send(3_000, 'C', 'B', heartbeat(3))
     expect(history.verdicts).toEqual([])
   })
 
   test('counts a vote that the network loses', () => {
     const history = historyFor('one-vote')
-    history.says(1_000, 'C', 'A', vote(3), [])
-    history.says(2_000, 'C', 'B', vote(3), [])
+    history.send(1_000, 'C', 'A', vote(3), [])
+    history.send(2_000, 'C', 'B', vote(3), [])
     expect(history.verdicts).toHaveLength(1)
   })
 
   test('reports each double vote once', () => {
     const history = historyFor('one-vote')
-    history.says(1_000, 'C', 'A', vote(3))
-    for (const atMs of [2_000, 3_000, 4_000]) history.says(atMs, 'C', 'B', vote(3))
-    history.says(5_000, 'C', 'D', vote(3))
+    history.send(1_000, 'C', 'A', vote(3))
+    for (const atMs of [2_000, 3_000, 4_000]) history.send(atMs, 'C', 'B', vote(3))
+    history.send(5_000, 'C', 'D', vote(3))
     expect(history.verdicts.map(violation => violation.sentence)).toEqual([
       'C voted for A in term 3, and then for B in the same term.',
       'C voted for A in term 3, and then for D in the same term.',
@@ -72,8 +72,8 @@ describe('one-vote', () => {
 describe('quorum-to-lead', () => {
   test('is violated by a leader with two of five votes, and names the voters', () => {
     const history = historyFor('quorum-to-lead')
-    const voteArrived = history.hears(1_000, 'A', 'C', vote(3))
-    const firstHeartbeat = history.says(2_000, 'A', 'B', heartbeat(3))
+    const voteArrived = history.deliver(1_000, 'A', 'C', vote(3))
+    const firstHeartbeat = history.send(2_000, 'A', 'B', heartbeat(3))
     expect(history.verdicts).toMatchObject([
       { witness: [voteArrived, firstHeartbeat], sentence: 'A led term 3 with 2 of 5 votes: A and C. It takes 3.' },
     ])
@@ -81,7 +81,7 @@ describe('quorum-to-lead', () => {
 
   test('is violated by a node that serves a request with only its own vote', () => {
     const history = historyFor('quorum-to-lead')
-    const served = history.answers(2_000, 'A', reply(3))
+    const served = history.reply(2_000, 'A', reply(3))
     expect(history.verdicts).toMatchObject([
       { witness: [served], sentence: 'A led term 3 with 1 of 5 votes: only its own. It takes 3.' },
     ])
@@ -89,12 +89,12 @@ describe('quorum-to-lead', () => {
 
   test('ignores duplicate votes, denials, and votes for another term or candidate', () => {
     const history = historyFor('quorum-to-lead')
-    history.hears(1_000, 'A', 'C', vote(3))
-    history.hears(1_100, 'A', 'C', vote(3))
-    history.hears(1_200, 'A', 'D', vote(3, false))
-    history.hears(1_300, 'A', 'D', vote(2))
-    history.hears(1_400, 'B', 'D', vote(3))
-    history.says(2_000, 'A', 'B', heartbeat(3))
+    history.deliver(1_000, 'A', 'C', vote(3))
+    history.deliver(1_100, 'A', 'C', vote(3))
+    history.deliver(1_200, 'A', 'D', vote(3, false))
+    history.deliver(1_300, 'A', 'D', vote(2))
+    history.deliver(1_400, 'B', 'D', vote(3))
+    history.send(2_000, 'A', 'B', heartbeat(3))
     expect(history.verdicts).toMatchObject([{ sentence: 'A led term 3 with 2 of 5 votes: A and C. It takes 3.' }])
   })
 
@@ -104,28 +104,28 @@ describe('quorum-to-lead', () => {
       [3, 0],
     ] as const) {
       const history = historyFor('quorum-to-lead', nodes)
-      history.hears(1_000, 'A', 'C', vote(3))
-      history.says(2_000, 'A', 'B', heartbeat(3))
+      history.deliver(1_000, 'A', 'C', vote(3))
+      history.send(2_000, 'A', 'B', heartbeat(3))
       expect(history.verdicts).toHaveLength(violations)
     }
   })
 
   test('holds if three of five votes arrive before the first heartbeat', () => {
     const history = historyFor('quorum-to-lead')
-    history.hears(1_000, 'A', 'C', vote(3))
-    history.hears(1_000, 'A', 'D', vote(3))
-    history.says(1_000, 'A', 'B', heartbeat(3))
-    history.says(1_000, 'A', 'C', heartbeat(3))
-    history.hears(1_500, 'A', 'E', vote(3))
-    history.answers(2_000, 'A', reply(3))
+    history.deliver(1_000, 'A', 'C', vote(3))
+    history.deliver(1_000, 'A', 'D', vote(3))
+    history.send(1_000, 'A', 'B', heartbeat(3))
+    history.send(1_000, 'A', 'C', heartbeat(3))
+    history.deliver(1_500, 'A', 'E', vote(3))
+    history.reply(2_000, 'A', reply(3))
     expect(history.verdicts).toEqual([])
   })
 
   test('ignores a vote that is still in flight at the first heartbeat', () => {
     const history = historyFor('quorum-to-lead', 3)
-    history.says(900, 'C', 'A', vote(3))
-    history.says(1_000, 'A', 'B', heartbeat(3))
-    history.hears(1_100, 'A', 'C', vote(3))
+    history.send(900, 'C', 'A', vote(3))
+    history.send(1_000, 'A', 'B', heartbeat(3))
+    history.deliver(1_100, 'A', 'C', vote(3))
     expect(history.verdicts).toHaveLength(1)
   })
 })
@@ -133,11 +133,11 @@ describe('quorum-to-lead', () => {
 describe('election-safety', () => {
   test('is violated when a second node sends a heartbeat or serves a request in the same term', () => {
     for (const second of [
-      (history: Court) => history.says(2_000, 'B', 'C', heartbeat(3)),
-      (history: Court) => history.answers(2_000, 'B', reply(3)),
+      (history: InvariantHarness) => history.send(2_000, 'B', 'C', heartbeat(3)),
+      (history: InvariantHarness) => history.reply(2_000, 'B', reply(3)),
     ]) {
       const history = historyFor('election-safety')
-      const first = history.says(1_000, 'A', 'C', heartbeat(3))
+      const first = history.send(1_000, 'A', 'C', heartbeat(3))
       expect(history.verdicts).toEqual([])
       const last = second(history)
       expect(history.verdicts).toMatchObject([{ witness: [first, last], sentence: 'A and B both led term 3.' }])
@@ -146,13 +146,13 @@ describe('election-safety', () => {
 
   test('holds for leaders of different terms, for other messages of the term, and for a leader that restarts', () => {
     const history = historyFor('election-safety')
-    history.says(1_000, 'A', 'C', heartbeat(3))
-    history.says(1_000, 'B', 'C', heartbeat(4))
-    history.says(1_000, 'B', 'A', ack(3))
-    history.says(1_000, 'B', 'A', requestVote(3))
-    history.crashes(2_000, 'A')
-    history.restarts(3_000, 'A')
-    history.says(4_000, 'A', 'C', heartbeat(3, 2))
+    history.send(1_000, 'A', 'C', heartbeat(3))
+    history.send(1_000, 'B', 'C', heartbeat(4))
+    history.send(1_000, 'B', 'A', ack(3))
+    history.send(1_000, 'B', 'A', requestVote(3))
+    history.crash(2_000, 'A')
+    history.restart(3_000, 'A')
+    history.send(4_000, 'A', 'C', heartbeat(3, 2))
     expect(history.verdicts).toEqual([])
   })
 })
@@ -160,10 +160,10 @@ describe('election-safety', () => {
 describe('term-monotonic', () => {
   test('is violated by a node that sends a lower term after a crash', () => {
     const history = historyFor('term-monotonic')
-    const high = history.says(1_000, 'A', 'C', requestVote(5))
-    history.crashes(2_000, 'A')
-    history.restarts(3_000, 'A')
-    const low = history.says(4_000, 'A', 'C', ack(4))
+    const high = history.send(1_000, 'A', 'C', requestVote(5))
+    history.crash(2_000, 'A')
+    history.restart(3_000, 'A')
+    const low = history.send(4_000, 'A', 'C', ack(4))
     expect(history.verdicts).toMatchObject([
       { witness: [high, low], sentence: 'A sent term 5, and later went back to term 4.' },
     ])
@@ -171,8 +171,8 @@ describe('term-monotonic', () => {
 
   test('is violated by a node that serves a request in a lower term than it has sent', () => {
     const history = historyFor('term-monotonic')
-    const high = history.says(1_000, 'A', 'C', vote(5))
-    const low = history.answers(2_000, 'A', reply(4))
+    const high = history.send(1_000, 'A', 'C', vote(5))
+    const low = history.reply(2_000, 'A', reply(4))
     expect(history.verdicts).toMatchObject([
       { witness: [high, low], sentence: 'A sent term 5, and later went back to term 4.' },
     ])
@@ -180,11 +180,11 @@ describe('term-monotonic', () => {
 
   test('holds as long as no single node lowers its term', () => {
     const history = historyFor('term-monotonic')
-    history.says(1_000, 'A', 'C', requestVote(5))
-    history.says(2_000, 'B', 'C', requestVote(4))
-    history.says(3_000, 'A', 'C', heartbeat(5))
-    history.says(3_000, 'A', 'C', heartbeat(7))
-    history.hears(4_000, 'A', 'B', requestVote(2))
+    history.send(1_000, 'A', 'C', requestVote(5))
+    history.send(2_000, 'B', 'C', requestVote(4))
+    history.send(3_000, 'A', 'C', heartbeat(5))
+    history.send(3_000, 'A', 'C', heartbeat(7))
+    history.deliver(4_000, 'A', 'B', requestVote(2))
     expect(history.verdicts).toEqual([])
   })
 })
@@ -192,10 +192,10 @@ describe('term-monotonic', () => {
 describe('no-stale-serve', () => {
   test('is violated by a leader that serves a request after its successor has, and names both', () => {
     const history = historyFor('no-stale-serve')
-    history.answers(500, 'A', reply(3))
-    const later = history.answers(1_000, 'B', reply(4))
-    history.answers(1_500, 'B', reply(4))
-    const stale = history.answers(2_000, 'A', reply(3))
+    history.reply(500, 'A', reply(3))
+    const later = history.reply(1_000, 'B', reply(4))
+    history.reply(1_500, 'B', reply(4))
+    const stale = history.reply(2_000, 'A', reply(3))
     expect(history.verdicts).toMatchObject([
       {
         witness: [later, stale],
@@ -206,28 +206,28 @@ describe('no-stale-serve', () => {
 
   test('holds if the old leader serves a request before its successor does', () => {
     const history = historyFor('no-stale-serve')
-    history.says(500, 'B', 'C', heartbeat(4))
-    history.answers(1_000, 'A', reply(3))
-    history.answers(1_001, 'B', reply(4))
+    history.send(500, 'B', 'C', heartbeat(4))
+    history.reply(1_000, 'A', reply(3))
+    history.reply(1_001, 'B', reply(4))
     expect(history.verdicts).toEqual([])
   })
 })
 
 describe('leader-returns', () => {
   /** Gives A a lease in a cluster of three: it sends a heartbeat at `atMs`, and B acknowledges it. */
-  const grantLease = (history: Court, atMs: number, term: number, seq: number): void => {
-    history.says(atMs, 'A', 'B', heartbeat(term, seq))
-    history.hears(atMs + 3_000, 'A', 'B', ack(term, seq))
+  const grantLease = (history: InvariantHarness, atMs: number, term: number, seq: number): void => {
+    history.send(atMs, 'A', 'B', heartbeat(term, seq))
+    history.deliver(atMs + 3_000, 'A', 'B', ack(term, seq))
   }
 
   test('is violated if no leader holds a lease within 240 s after the last heal and the arrival of older messages', () => {
     const history = historyFor('leader-returns', 3)
-    history.faultStarts(10_000, 'f')
-    const sent = history.says(19_000, 'B', 'C', requestVote(1), [26_000])
-    const healed = history.faultEnds(20_000, 'f')
-    history.wait(284_999)
+    history.startFault(10_000, 'f')
+    const sent = history.send(19_000, 'B', 'C', requestVote(1), [26_000])
+    const healed = history.endFault(20_000, 'f')
+    history.advanceTo(284_999)
     expect(history.verdicts).toEqual([])
-    history.wait(285_000)
+    history.advanceTo(285_000)
     expect(history.verdicts).toMatchObject([
       {
         witness: [sent, healed],
@@ -238,10 +238,10 @@ describe('leader-returns', () => {
 
   test('counts from the arrival of a message that was held back, and uses its release as the only witness', () => {
     const history = historyFor('leader-returns', 3)
-    history.faultStarts(10_000, 'f')
-    history.faultEnds(20_000, 'f')
-    history.says(20_000, 'B', 'C', requestVote(1), [20_000])
-    const released = history.lay(20_000, {
+    history.startFault(10_000, 'f')
+    history.endFault(20_000, 'f')
+    history.send(20_000, 'B', 'C', requestVote(1), [20_000])
+    const released = history.emit(20_000, {
       kind: 'released',
       node: null,
       message: 'x',
@@ -252,7 +252,7 @@ describe('leader-returns', () => {
       before: [],
       because: [],
     })
-    history.wait(290_000)
+    history.advanceTo(290_000)
     expect(history.verdicts).toMatchObject([
       {
         atMs: 290_000,
@@ -264,17 +264,17 @@ describe('leader-returns', () => {
 
   test('holds when a majority acknowledges a heartbeat in time', () => {
     const history = historyFor('leader-returns', 3)
-    history.faultStarts(10_000, 'f')
-    history.faultEnds(20_000, 'f')
+    history.startFault(10_000, 'f')
+    history.endFault(20_000, 'f')
     grantLease(history, 200_000, 2, 1)
-    history.wait(600_000)
+    history.advanceTo(600_000)
     expect(history.verdicts).toEqual([])
   })
 
   test('applies to the first election of a round', () => {
     const history = historyFor('leader-returns', 3)
-    history.says(200_000, 'A', 'B', heartbeat(1))
-    history.wait(240_000)
+    history.send(200_000, 'A', 'B', heartbeat(1))
+    history.advanceTo(240_000)
     expect(history.verdicts).toMatchObject([
       {
         atMs: 240_000,
@@ -287,10 +287,10 @@ describe('leader-returns', () => {
   test('ignores a lease that expires before the cluster is stable', () => {
     const history = historyFor('leader-returns', 3)
     grantLease(history, 10_000, 1, 1)
-    history.faultStarts(14_000, 'f')
-    history.says(15_000, 'B', 'C', requestVote(2), [30_000])
-    history.faultEnds(16_000, 'f')
-    history.wait(285_000)
+    history.startFault(14_000, 'f')
+    history.send(15_000, 'B', 'C', requestVote(2), [30_000])
+    history.endFault(16_000, 'f')
+    history.advanceTo(285_000)
     expect(history.verdicts).toMatchObject([{ atMs: 285_000 }])
   })
 
@@ -301,40 +301,40 @@ describe('leader-returns', () => {
     ] as const) {
       const history = historyFor('leader-returns', 3)
       grantLease(history, 10_000, 1, 1)
-      history.faultStarts(14_000, 'f')
-      if (crashed) history.crashes(14_500, 'A')
-      history.faultEnds(16_000, 'f')
-      history.says(17_000, 'C', 'B', requestVote(2))
-      history.wait(600_000)
+      history.startFault(14_000, 'f')
+      if (crashed) history.crash(14_500, 'A')
+      history.endFault(16_000, 'f')
+      history.send(17_000, 'C', 'B', requestVote(2))
+      history.advanceTo(600_000)
       expect(history.verdicts).toHaveLength(violations)
     }
   })
 
   test('does not apply while a fault is active, and restarts its deadline after each heal', () => {
     const history = historyFor('leader-returns', 3)
-    history.faultStarts(10_000, 'f')
-    history.faultStarts(15_000, 'g')
-    history.faultEnds(20_000, 'f')
-    history.wait(400_000)
-    history.faultEnds(400_000, 'g')
-    history.faultStarts(500_000, 'h')
-    history.wait(800_000)
+    history.startFault(10_000, 'f')
+    history.startFault(15_000, 'g')
+    history.endFault(20_000, 'f')
+    history.advanceTo(400_000)
+    history.endFault(400_000, 'g')
+    history.startFault(500_000, 'h')
+    history.advanceTo(800_000)
     expect(history.verdicts).toEqual([])
-    history.faultEnds(800_000, 'h')
-    history.wait(1_040_000)
+    history.endFault(800_000, 'h')
+    history.advanceTo(1_040_000)
     expect(history.verdicts).toHaveLength(1)
   })
 
   test('does not count duplicate, late or wrong-term acknowledgements towards a lease', () => {
     const history = historyFor('leader-returns', 5)
-    history.faultStarts(10_000, 'f')
-    history.faultEnds(20_000, 'f')
-    history.says(30_000, 'A', 'B', heartbeat(2, 1))
-    history.hears(33_000, 'A', 'B', ack(2, 1))
-    history.hears(33_000, 'A', 'B', ack(2, 1))
-    history.hears(34_000, 'A', 'C', ack(1, 1))
-    history.hears(44_001, 'A', 'C', ack(2, 1))
-    history.wait(600_000)
+    history.startFault(10_000, 'f')
+    history.endFault(20_000, 'f')
+    history.send(30_000, 'A', 'B', heartbeat(2, 1))
+    history.deliver(33_000, 'A', 'B', ack(2, 1))
+    history.deliver(33_000, 'A', 'B', ack(2, 1))
+    history.deliver(34_000, 'A', 'C', ack(1, 1))
+    history.deliver(44_001, 'A', 'C', ack(2, 1))
+    history.advanceTo(600_000)
     expect(history.verdicts).toHaveLength(1)
   })
 })

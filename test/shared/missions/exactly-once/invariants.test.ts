@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { Charge, Message, Reply } from '#shared/missions/exactly-once/state.ts'
-import { court } from '../court.ts'
-import type { Court } from '../court.ts'
+import { createInvariantHarness } from '../court.ts'
+import type { InvariantHarness } from '../court.ts'
 
 /** Returns a checker for a single invariant. In all these tests, A is the bank. */
-const checkerFor = (invariant: string): Court => court(missions['exactly-once']!, invariant)
+const checkerFor = (invariant: string): InvariantHarness => createInvariantHarness(missions['exactly-once']!, invariant)
 const charge = (purchase: string, key = purchase, till = 'B'): Charge => ({
   key,
   till,
@@ -13,12 +13,13 @@ const charge = (purchase: string, key = purchase, till = 'B'): Charge => ({
   amount: 4,
   purchase,
 })
-const sendCharge = (check: Court, atMs: number, sent: Charge): number =>
-  check.says(atMs, sent.till, 'A', { kind: 'charge', ...sent })
-const persist = (check: Court, atMs: number, book: Charge[], node = 'A'): number =>
-  check.lay(atMs, { kind: 'stored', node, disk: { book }, before: [], because: [] })
+const sendCharge = (check: InvariantHarness, atMs: number, sent: Charge): number =>
+  check.send(atMs, sent.till, 'A', { kind: 'charge', ...sent })
+const persist = (check: InvariantHarness, atMs: number, book: Charge[], node = 'A'): number =>
+  check.emit(atMs, { kind: 'stored', node, disk: { book }, before: [], because: [] })
 const reply = (kind: Reply['kind'], booked: string | null = null): Reply => ({ kind, customer: 1, number: 1, booked })
-const violations = ({ verdicts }: Court) => verdicts.map(({ witness, sentence }) => ({ witness, sentence }))
+const violations = ({ verdicts: violations }: InvariantHarness) =>
+  violations.map(({ witness, sentence }) => ({ witness, sentence }))
 
 describe('no-double-charge', () => {
   test('holds for two similar purchases, a ledger that is persisted again, and a till’s disk', () => {
@@ -72,14 +73,14 @@ describe('no-lost-payment', () => {
   test('holds once the purchase is durable under any key, even if the till guessed', () => {
     const check = checkerFor('no-lost-payment')
     persist(check, 1_000, [charge('c1-1', 'k1C1')])
-    check.answers(2_000, 'B', reply('paid'))
+    check.reply(2_000, 'B', reply('paid'))
     expect(violations(check)).toEqual([])
   })
 
   test('is violated if a till replies "paid" before the booking', () => {
     const check = checkerFor('no-lost-payment')
     persist(check, 500, [charge('c1-2')])
-    const answer = check.answers(1_000, 'B', reply('paid'))
+    const answer = check.reply(1_000, 'B', reply('paid'))
     persist(check, 1_001, [charge('c1-2'), charge('c1-1')])
     expect(violations(check)).toEqual([
       { witness: [answer], sentence: 'B replied "paid" at 1 s, but c1-1 was not booked.' },
@@ -89,7 +90,7 @@ describe('no-lost-payment', () => {
   test('blames the bank if the till relied on its confirmation', () => {
     const check = checkerFor('no-lost-payment')
     const confirmation: Message = { kind: 'booked', key: 'c1-1' }
-    const witness = [check.says(1_000, 'A', 'B', confirmation), check.answers(4_000, 'B', reply('paid', 'c1-1'))]
+    const witness = [check.send(1_000, 'A', 'B', confirmation), check.reply(4_000, 'B', reply('paid', 'c1-1'))]
     expect(violations(check)).toEqual([{ witness, sentence: expect.stringMatching(/A had confirmed it\.$/) }])
   })
 })
@@ -98,7 +99,7 @@ describe('no-hidden-charge', () => {
   test('holds if the charge was really lost', () => {
     const check = checkerFor('no-hidden-charge')
     sendCharge(check, 0, charge('c1-1'))
-    check.answers(12_000, 'B', reply('unpaid'))
+    check.reply(12_000, 'B', reply('unpaid'))
     persist(check, 40_000, [charge('c1-2')])
     expect(violations(check)).toEqual([])
   })
@@ -106,7 +107,7 @@ describe('no-hidden-charge', () => {
   test('is violated whether the booking comes before the reply or long after it', () => {
     const [early, late] = [checkerFor('no-hidden-charge'), checkerFor('no-hidden-charge')]
     persist(early, 5_000, [charge('c1-1')])
-    for (const check of [early, late]) check.answers(12_000, 'B', reply('unpaid'))
+    for (const check of [early, late]) check.reply(12_000, 'B', reply('unpaid'))
     persist(late, 90_000, [charge('c1-1')])
     expect([...violations(early), ...violations(late)].map(({ sentence }) => sentence)).toEqual([
       'B replied "not charged" at 12 s. A booked c1-1 at 5 s.',
@@ -116,8 +117,8 @@ describe('no-hidden-charge', () => {
 })
 
 describe('short-line', () => {
-  const enqueue = (check: Court, count: number): number[] =>
-    Array.from({ length: count }, () => check.does(0, 'A', { kind: 'take' }))
+  const enqueue = (check: InvariantHarness, count: number): number[] =>
+    Array.from({ length: count }, () => check.act(0, 'A', { kind: 'take' }))
 
   test('allows six waiting charges, and reports the seventh and eighth as a single violation', () => {
     const check = checkerFor('short-line')
@@ -128,18 +129,18 @@ describe('short-line', () => {
   })
 
   test('frees slots when the bank finishes a charge or crashes, but not on BUSY or a till’s crash', () => {
-    const isViolatedAfter = (between: (check: Court) => void): boolean => {
+    const isViolatedAfter = (between: (check: InvariantHarness) => void): boolean => {
       const check = checkerFor('short-line')
       enqueue(check, 7)
       between(check)
       enqueue(check, 1)
       return check.verdicts.length > 0
     }
-    expect(['book', 'repeat', 'busy'].map(kind => isViolatedAfter(check => check.does(0, 'A', { kind })))).toEqual([
+    expect(['book', 'repeat', 'busy'].map(kind => isViolatedAfter(check => check.act(0, 'A', { kind })))).toEqual([
       false,
       false,
       true,
     ])
-    expect(['A', 'B'].map(node => isViolatedAfter(check => check.crashes(0, node)))).toEqual([false, true])
+    expect(['A', 'B'].map(node => isViolatedAfter(check => check.crash(0, node)))).toEqual([false, true])
   })
 })

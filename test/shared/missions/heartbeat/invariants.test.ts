@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { court as courtOf } from '../court.ts'
-import type { Court } from '../court.ts'
+import { createInvariantHarness as courtOf } from '../court.ts'
+import type { InvariantHarness } from '../court.ts'
 
 /** For each invariant: the smallest history that violates it, and similar histories that do not. */
 const heartbeat = missions['heartbeat'] as Mission
-const court = (id: string, nodes = 2): Court => courtOf(heartbeat, id, nodes)
+const court = (id: string, nodes = 2): InvariantHarness => courtOf(heartbeat, id, nodes)
 const beat = (n = 1): { kind: 'beat'; beat: number } => ({ kind: 'beat', beat: n })
 const suspect = (peer: string): { kind: 'suspect'; peer: string } => ({ kind: 'suspect', peer })
 
 describe('strong-completeness', () => {
   test('is violated 30 s after an undetected crash, with the crash as witness', () => {
     const history = court('strong-completeness')
-    const crash = history.crashes(10_000, 'B')
-    history.wait(39_999)
+    const crash = history.crash(10_000, 'B')
+    history.advanceTo(39_999)
     expect(history.verdicts).toEqual([])
-    history.wait(40_000)
+    history.advanceTo(40_000)
     expect(history.verdicts).toMatchObject([
       {
         atMs: 40_000,
@@ -28,11 +28,11 @@ describe('strong-completeness', () => {
 
   test('counts from a heartbeat that arrives after the crash, and includes it in the witness', () => {
     const history = court('strong-completeness')
-    const crash = history.crashes(10_000, 'B')
-    const heard = history.hears(14_000, 'A', 'B', beat())
-    history.wait(43_999)
+    const crash = history.crash(10_000, 'B')
+    const heard = history.deliver(14_000, 'A', 'B', beat())
+    history.advanceTo(43_999)
     expect(history.verdicts).toEqual([])
-    history.wait(44_000)
+    history.advanceTo(44_000)
     expect(history.verdicts).toMatchObject([
       {
         witness: [crash, heard],
@@ -44,42 +44,42 @@ describe('strong-completeness', () => {
 
   test('is violated even if the peer has restarted, while the observer has not heard from it', () => {
     const history = court('strong-completeness')
-    history.crashes(10_000, 'B')
-    history.restarts(38_000, 'B')
-    history.wait(60_000)
+    history.crash(10_000, 'B')
+    history.restart(38_000, 'B')
+    history.advanceTo(60_000)
     expect(history.verdicts).toHaveLength(1)
   })
 
   test('holds if the observer suspects in time, hears the restarted peer, crashes or is paused', () => {
     const suspects = court('strong-completeness')
-    suspects.crashes(10_000, 'B')
-    suspects.does(39_000, 'A', suspect('B'))
+    suspects.crash(10_000, 'B')
+    suspects.act(39_000, 'A', suspect('B'))
     const heard = court('strong-completeness')
-    heard.crashes(10_000, 'B')
-    heard.restarts(15_000, 'B')
-    heard.hears(20_000, 'A', 'B', beat())
+    heard.crash(10_000, 'B')
+    heard.restart(15_000, 'B')
+    heard.deliver(20_000, 'A', 'B', beat())
     const crashed = court('strong-completeness')
-    crashed.crashes(10_000, 'B')
-    crashed.crashes(20_000, 'A')
+    crashed.crash(10_000, 'B')
+    crashed.crash(20_000, 'A')
     const paused = court('strong-completeness')
-    paused.crashes(10_000, 'B')
-    paused.pauses(12_000, 'A')
-    paused.wakes(13_000, 'A', 1_000)
+    paused.crash(10_000, 'B')
+    paused.pause(12_000, 'A')
+    paused.resume(13_000, 'A', 1_000)
     const before = court('strong-completeness')
-    before.pauses(5_000, 'A')
-    before.crashes(10_000, 'B')
-    before.wakes(12_000, 'A', 7_000)
+    before.pause(5_000, 'A')
+    before.crash(10_000, 'B')
+    before.resume(12_000, 'A', 7_000)
     for (const history of [suspects, heard, crashed, paused, before]) {
-      history.wait(100_000)
+      history.advanceTo(100_000)
       expect(history.verdicts).toEqual([])
     }
   })
 
   test('checks each observer separately', () => {
     const history = court('strong-completeness', 3)
-    history.crashes(10_000, 'C')
-    history.does(25_000, 'A', suspect('C'))
-    history.wait(60_000)
+    history.crash(10_000, 'C')
+    history.act(25_000, 'A', suspect('C'))
+    history.advanceTo(60_000)
     expect(history.verdicts.map(({ sentence }) => sentence)).toEqual([
       'C crashed at 0:10, and 30 s later B still believed that it was alive.',
     ])
@@ -89,11 +89,11 @@ describe('strong-completeness', () => {
 describe('accuracy-returns', () => {
   test('is violated when a suspicion outlasts a heartbeat by 10 s, with both as witness', () => {
     const history = court('accuracy-returns')
-    const suspicion = history.does(20_000, 'A', suspect('B'))
-    const heard = history.hears(25_000, 'A', 'B', beat())
-    history.wait(34_999)
+    const suspicion = history.act(20_000, 'A', suspect('B'))
+    const heard = history.deliver(25_000, 'A', 'B', beat())
+    history.advanceTo(34_999)
     expect(history.verdicts).toEqual([])
-    history.wait(35_000)
+    history.advanceTo(35_000)
     expect(history.verdicts).toMatchObject([
       {
         witness: [suspicion, heard],
@@ -104,43 +104,43 @@ describe('accuracy-returns', () => {
 
   test('does not count time during which the observer is paused', () => {
     const history = court('accuracy-returns')
-    history.does(20_000, 'A', suspect('B'))
-    history.hears(25_000, 'A', 'B', beat())
-    history.pauses(30_000, 'A')
-    history.wakes(60_000, 'A', 30_000)
-    history.wait(64_999)
+    history.act(20_000, 'A', suspect('B'))
+    history.deliver(25_000, 'A', 'B', beat())
+    history.pause(30_000, 'A')
+    history.resume(60_000, 'A', 30_000)
+    history.advanceTo(64_999)
     expect(history.verdicts).toEqual([])
-    history.wait(65_000)
+    history.advanceTo(65_000)
     expect(history.verdicts).toHaveLength(1)
   })
 
   test('ignores overtaken and duplicate heartbeats', () => {
     const history = court('accuracy-returns')
-    history.hears(5_000, 'A', 'B', beat(2))
-    history.does(20_000, 'A', suspect('B'))
-    history.hears(25_000, 'A', 'B', beat(1))
-    history.hears(26_000, 'A', 'B', beat(2))
-    history.wait(60_000)
+    history.deliver(5_000, 'A', 'B', beat(2))
+    history.act(20_000, 'A', suspect('B'))
+    history.deliver(25_000, 'A', 'B', beat(1))
+    history.deliver(26_000, 'A', 'B', beat(2))
+    history.advanceTo(60_000)
     expect(history.verdicts).toEqual([])
-    history.hears(61_000, 'A', 'B', beat(3))
-    history.wait(71_000)
+    history.deliver(61_000, 'A', 'B', beat(3))
+    history.advanceTo(71_000)
     expect(history.verdicts).toHaveLength(1)
   })
 
   test('holds for a suspicion without a heartbeat, one retracted in time, and one erased by a crash', () => {
     const silent = court('accuracy-returns')
-    silent.hears(5_000, 'A', 'B', beat())
-    silent.does(20_000, 'A', suspect('B'))
+    silent.deliver(5_000, 'A', 'B', beat())
+    silent.act(20_000, 'A', suspect('B'))
     const retracted = court('accuracy-returns')
-    retracted.does(20_000, 'A', suspect('B'))
-    retracted.hears(25_000, 'A', 'B', beat())
-    retracted.does(34_000, 'A', { kind: 'trust', letter: 1 } as { kind: 'trust' })
+    retracted.act(20_000, 'A', suspect('B'))
+    retracted.deliver(25_000, 'A', 'B', beat())
+    retracted.act(34_000, 'A', { kind: 'trust', letter: 1 } as { kind: 'trust' })
     const crashed = court('accuracy-returns')
-    crashed.does(20_000, 'A', suspect('B'))
-    crashed.hears(25_000, 'A', 'B', beat())
-    crashed.crashes(30_000, 'A')
+    crashed.act(20_000, 'A', suspect('B'))
+    crashed.deliver(25_000, 'A', 'B', beat())
+    crashed.crash(30_000, 'A')
     for (const history of [silent, retracted, crashed]) {
-      history.wait(100_000)
+      history.advanceTo(100_000)
       expect(history.verdicts).toEqual([])
     }
   })
@@ -149,17 +149,17 @@ describe('accuracy-returns', () => {
 describe('accuracy-returns for a crashed peer', () => {
   test('ignores late heartbeats of a crashed peer, and applies again once the restarted peer is heard', () => {
     const history = court('accuracy-returns')
-    history.does(20_000, 'A', suspect('B'))
-    history.hears(25_000, 'A', 'B', beat(1))
-    history.crashes(30_000, 'B')
-    history.hears(31_000, 'A', 'B', beat(2))
-    history.restarts(60_000, 'B')
-    history.wait(64_000)
+    history.act(20_000, 'A', suspect('B'))
+    history.deliver(25_000, 'A', 'B', beat(1))
+    history.crash(30_000, 'B')
+    history.deliver(31_000, 'A', 'B', beat(2))
+    history.restart(60_000, 'B')
+    history.advanceTo(64_000)
     expect(history.verdicts).toEqual([])
-    history.hears(64_000, 'A', 'B', beat(1))
-    history.wait(73_999)
+    history.deliver(64_000, 'A', 'B', beat(1))
+    history.advanceTo(73_999)
     expect(history.verdicts).toEqual([])
-    history.wait(74_000)
+    history.advanceTo(74_000)
     expect(history.verdicts).toHaveLength(1)
   })
 })
@@ -167,9 +167,9 @@ describe('accuracy-returns for a crashed peer', () => {
 describe('suspicion-earned', () => {
   test('is violated by a suspicion within 12 s of a heartbeat, with both as witness', () => {
     const history = court('suspicion-earned')
-    history.hears(3_000, 'A', 'B', beat(1))
-    const heard = history.hears(9_000, 'A', 'B', beat(2))
-    const suspicion = history.does(20_900, 'A', suspect('B'))
+    history.deliver(3_000, 'A', 'B', beat(1))
+    const heard = history.deliver(9_000, 'A', 'B', beat(2))
+    const suspicion = history.act(20_900, 'A', suspect('B'))
     expect(history.verdicts).toMatchObject([
       {
         witness: [heard, suspicion],
@@ -180,39 +180,39 @@ describe('suspicion-earned', () => {
 
   test('counts from the last fresh heartbeat, not from an overtaken one', () => {
     const history = court('suspicion-earned')
-    history.hears(9_000, 'A', 'B', beat(2))
-    history.hears(20_000, 'A', 'B', beat(1))
-    history.does(21_000, 'A', suspect('B'))
+    history.deliver(9_000, 'A', 'B', beat(2))
+    history.deliver(20_000, 'A', 'B', beat(1))
+    history.act(21_000, 'A', suspect('B'))
     expect(history.verdicts).toEqual([])
   })
 
   test('allows earlier suspicion of a peer with a shorter interval, and demands no longer wait for a longer one', () => {
     const intervalOf = (intervalMs: number) => ({ kind: 'set-interval', intervalMs }) as { kind: 'set-interval' }
     const often = court('suspicion-earned')
-    often.does(1_000, 'B', intervalOf(2_000))
-    often.hears(9_000, 'A', 'B', beat())
-    often.does(17_000, 'A', suspect('B'))
+    often.act(1_000, 'B', intervalOf(2_000))
+    often.deliver(9_000, 'A', 'B', beat())
+    often.act(17_000, 'A', suspect('B'))
     expect(often.verdicts).toEqual([])
     const seldom = court('suspicion-earned')
-    seldom.does(1_000, 'B', intervalOf(12_000))
-    seldom.hears(9_000, 'A', 'B', beat())
-    seldom.does(21_000, 'A', suspect('B'))
+    seldom.act(1_000, 'B', intervalOf(12_000))
+    seldom.deliver(9_000, 'A', 'B', beat())
+    seldom.act(21_000, 'A', suspect('B'))
     expect(seldom.verdicts).toEqual([])
   })
 
   test('holds at 12 s, for a peer never heard or already suspected, and after the observer has crashed', () => {
     const late = court('suspicion-earned')
-    late.hears(9_000, 'A', 'B', beat())
-    late.does(21_000, 'A', suspect('B'))
-    late.hears(22_000, 'A', 'B', beat(2))
-    late.does(23_000, 'A', suspect('B'))
+    late.deliver(9_000, 'A', 'B', beat())
+    late.act(21_000, 'A', suspect('B'))
+    late.deliver(22_000, 'A', 'B', beat(2))
+    late.act(23_000, 'A', suspect('B'))
     const never = court('suspicion-earned')
-    never.does(1_000, 'A', suspect('B'))
+    never.act(1_000, 'A', suspect('B'))
     const forgot = court('suspicion-earned')
-    forgot.hears(9_000, 'A', 'B', beat())
-    forgot.crashes(10_000, 'A')
-    forgot.restarts(11_000, 'A')
-    forgot.does(12_000, 'A', suspect('B'))
+    forgot.deliver(9_000, 'A', 'B', beat())
+    forgot.crash(10_000, 'A')
+    forgot.restart(11_000, 'A')
+    forgot.act(12_000, 'A', suspect('B'))
     for (const history of [late, never, forgot]) expect(history.verdicts).toEqual([])
   })
 })

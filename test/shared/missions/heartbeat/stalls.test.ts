@@ -8,16 +8,16 @@ import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { court } from '../court.ts'
-import type { Court } from '../court.ts'
+import { createInvariantHarness } from '../court.ts'
+import type { InvariantHarness } from '../court.ts'
 
 /** A paused or slow node is late because of the fault, so the invariants do not blame it. */
 const heartbeat = missions['heartbeat'] as Mission
 const suspect = (peer: string): { kind: 'suspect'; peer: string } => ({ kind: 'suspect', peer })
 const beat: { kind: 'beat'; beat: number } = { kind: 'beat', beat: 1 }
 const empty = { before: [], because: [], node: null } as const
-const startSlowFault = (history: Court, atMs: number, node: string): unknown =>
-  history.lay(atMs, {
+const startSlowFault = (history: InvariantHarness, atMs: number, node: string): unknown =>
+  history.emit(atMs, {
     ...empty,
     kind: 'fault-started',
     fault: 's',
@@ -27,8 +27,8 @@ const startSlowFault = (history: Court, atMs: number, node: string): unknown =>
     nodes: [node],
     links: [],
   })
-const endSlowFault = (history: Court, atMs: number): unknown =>
-  history.lay(atMs, { ...empty, kind: 'fault-ended', fault: 's', type: 'slow-node', healed: true })
+const endSlowFault = (history: InvariantHarness, atMs: number): unknown =>
+  history.emit(atMs, { ...empty, kind: 'fault-ended', fault: 's', type: 'slow-node', healed: true })
 
 describe('strong-completeness', () => {
   /** A is slow throughout, and B crashes repeatedly. */
@@ -58,31 +58,31 @@ describe('strong-completeness', () => {
   })
 
   test('applies again to the next crash once the observer is no longer slow', () => {
-    const history = court(heartbeat, 'strong-completeness', 2)
+    const history = createInvariantHarness(heartbeat, 'strong-completeness', 2)
     startSlowFault(history, 5_000, 'A')
-    history.crashes(10_000, 'B')
-    history.restarts(30_000, 'B')
+    history.crash(10_000, 'B')
+    history.restart(30_000, 'B')
     endSlowFault(history, 50_000)
-    history.hears(51_000, 'A', 'B', beat)
-    history.crashes(60_000, 'B')
-    history.wait(89_999)
+    history.deliver(51_000, 'A', 'B', beat)
+    history.crash(60_000, 'B')
+    history.advanceTo(89_999)
     expect(history.verdicts).toEqual([])
-    history.wait(90_000)
+    history.advanceTo(90_000)
     expect(history.verdicts).toHaveLength(1)
   })
 })
 
 test('accuracy-returns does not count time during which the observer is slow, paused or both', () => {
-  const history = court(heartbeat, 'accuracy-returns', 2)
-  history.does(20_000, 'A', suspect('B'))
-  history.hears(25_000, 'A', 'B', beat)
+  const history = createInvariantHarness(heartbeat, 'accuracy-returns', 2)
+  history.act(20_000, 'A', suspect('B'))
+  history.deliver(25_000, 'A', 'B', beat)
   startSlowFault(history, 30_000, 'A')
-  history.pauses(40_000, 'A')
+  history.pause(40_000, 'A')
   endSlowFault(history, 50_000)
-  history.wakes(60_000, 'A', 20_000)
-  history.wait(64_999)
+  history.resume(60_000, 'A', 20_000)
+  history.advanceTo(64_999)
   expect(history.verdicts).toEqual([])
-  history.wait(65_000)
+  history.advanceTo(65_000)
   expect(history.verdicts).toHaveLength(1)
 })
 
@@ -108,16 +108,16 @@ describe('suspicion-earned', () => {
   })
 
   test('blames a student after the pause has ended, and a rule at any time', () => {
-    const byStudent = court(heartbeat, 'suspicion-earned', 2)
-    byStudent.pauses(10_000, 'A')
-    byStudent.wakes(20_000, 'A', 10_000)
-    byStudent.hears(20_000, 'A', 'B', beat)
-    byStudent.does(20_500, 'A', suspect('B'))
+    const byStudent = createInvariantHarness(heartbeat, 'suspicion-earned', 2)
+    byStudent.pause(10_000, 'A')
+    byStudent.resume(20_000, 'A', 10_000)
+    byStudent.deliver(20_000, 'A', 'B', beat)
+    byStudent.act(20_500, 'A', suspect('B'))
     expect(byStudent.verdicts).toHaveLength(1)
-    const byRule = court(heartbeat, 'suspicion-earned', 2)
+    const byRule = createInvariantHarness(heartbeat, 'suspicion-earned', 2)
     startSlowFault(byRule, 5_000, 'A')
-    byRule.hears(20_000, 'A', 'B', beat)
-    byRule.lay(21_000, {
+    byRule.deliver(20_000, 'A', 'B', beat)
+    byRule.emit(21_000, {
       before: [],
       because: [],
       kind: 'acted',

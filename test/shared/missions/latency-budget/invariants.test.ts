@@ -2,18 +2,18 @@ import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { Message, Part } from '#shared/missions/latency-budget/state.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { court } from '../court.ts'
-import type { Court } from '../court.ts'
+import { createInvariantHarness } from '../court.ts'
+import type { InvariantHarness } from '../court.ts'
 
 const mission = missions['latency-budget']!
 const noCauses = { before: [], because: [] }
 const request = { request: 'c0/1', customer: 0, local: 1 }
-const sentences = ({ verdicts }: Court): string[] => verdicts.map(({ sentence }) => sentence)
+const sentences = ({ verdicts: violations }: InvariantHarness): string[] => violations.map(({ sentence }) => sentence)
 
 /** Records a client request to A for page 41. */
-function requestPage(run: Court, atMs = 0): number {
+function requestPage(run: InvariantHarness, atMs = 0): number {
   const operation = { kind: 'page', page: 41 }
-  return run.lay(atMs, {
+  return run.emit(atMs, {
     ...noCauses,
     ...request,
     kind: 'requested',
@@ -33,13 +33,13 @@ describe('whole-means-whole', () => {
     ...change,
   })
   /** Delivers the picture and the text to A, then the `extra` messages, and makes A reply. */
-  function after(replyKind: string, ...extra: [NodeId, Message][]): Court {
-    const run = court(mission, 'whole-means-whole')
+  function after(replyKind: string, ...extra: [NodeId, Message][]): InvariantHarness {
+    const run = createInvariantHarness(mission, 'whole-means-whole')
     const reply = { kind: replyKind, page: 41 }
     requestPage(run)
-    for (const part of ['picture', 'text'] as const) run.hears(5_000, 'A', 'B', message(part))
-    for (const [node, body] of extra) run.hears(6_000, node, 'C', body)
-    run.answers(7_000, 'A', reply)
+    for (const part of ['picture', 'text'] as const) run.deliver(5_000, 'A', 'B', message(part))
+    for (const [node, body] of extra) run.deliver(6_000, node, 'C', body)
+    run.reply(7_000, 'A', reply)
     return run
   }
 
@@ -61,8 +61,8 @@ describe('whole-means-whole', () => {
 })
 
 describe('bounded-wait', () => {
-  const slowDown = (run: Court, atMs: number, node: NodeId): number =>
-    run.lay(atMs, {
+  const slowDown = (run: InvariantHarness, atMs: number, node: NodeId): number =>
+    run.emit(atMs, {
       ...noCauses,
       kind: 'fault-started',
       node: null,
@@ -75,46 +75,46 @@ describe('bounded-wait', () => {
     })
   /** Counts the violations when a request times out. The callbacks add facts before and during the request. */
   function countViolations(
-    before: (run: Court) => unknown,
-    during: (run: Court) => unknown,
+    before: (run: InvariantHarness) => unknown,
+    during: (run: InvariantHarness) => unknown,
     node: NodeId | null = 'A',
   ) {
-    const run = court(mission, 'bounded-wait')
+    const run = createInvariantHarness(mission, 'bounded-wait')
     before(run)
     requestPage(run, 5_000)
     during(run)
-    run.lay(65_000, { ...noCauses, ...request, kind: 'expired', node })
+    run.emit(65_000, { ...noCauses, ...request, kind: 'expired', node })
     return run.verdicts.length
   }
   const nothing = (): void => undefined
 
   test('is violated despite message loss, or a slow or paused peer', () => {
-    expect(countViolations(nothing, run => run.faultStarts(9_000, 'loss'))).toBe(1)
-    expect(countViolations(nothing, run => [slowDown(run, 9_000, 'B'), run.pauses(9_000, 'C')])).toBe(1)
+    expect(countViolations(nothing, run => run.startFault(9_000, 'loss'))).toBe(1)
+    expect(countViolations(nothing, run => [slowDown(run, 9_000, 'B'), run.pause(9_000, 'C')])).toBe(1)
   })
 
   test('exempts a node that was paused, slow or crashed while the client waited', () => {
-    expect(countViolations(nothing, run => [run.pauses(9_000, 'A'), run.wakes(12_000, 'A', 3_000)])).toBe(0)
-    expect(countViolations(nothing, run => [slowDown(run, 9_000, 'A'), run.faultEnds(12_000, 'slow')])).toBe(0)
+    expect(countViolations(nothing, run => [run.pause(9_000, 'A'), run.resume(12_000, 'A', 3_000)])).toBe(0)
+    expect(countViolations(nothing, run => [slowDown(run, 9_000, 'A'), run.endFault(12_000, 'slow')])).toBe(0)
     expect(countViolations(run => slowDown(run, 0, 'A'), nothing)).toBe(0)
-    expect(countViolations(nothing, run => run.crashes(9_000, 'A'), null)).toBe(0)
+    expect(countViolations(nothing, run => run.crash(9_000, 'A'), null)).toBe(0)
   })
 
   test('does not exempt a node whose fault ended before the request', () => {
-    expect(countViolations(run => [slowDown(run, 0, 'A'), run.faultEnds(1_000, 'slow')], nothing)).toBe(1)
-    expect(countViolations(run => [run.pauses(0, 'A'), run.wakes(1_000, 'A', 1_000)], nothing)).toBe(1)
+    expect(countViolations(run => [slowDown(run, 0, 'A'), run.endFault(1_000, 'slow')], nothing)).toBe(1)
+    expect(countViolations(run => [run.pause(0, 'A'), run.resume(1_000, 'A', 1_000)], nothing)).toBe(1)
   })
 })
 
 describe('short-line', () => {
   /** Records A's actions, one per second. A number makes B change the queue limit, which starts at 3. */
-  function after(...steps: (string | number)[]): Court {
-    const run = court(mission, 'short-line')
+  function after(...steps: (string | number)[]): InvariantHarness {
+    const run = createInvariantHarness(mission, 'short-line')
     for (const [index, step] of steps.entries()) {
       const setting = { kind: 'set-line', places: step }
-      if (typeof step === 'number') run.does(index * 1_000, 'B', setting)
-      else if (step === 'crash') run.crashes(index * 1_000, 'A')
-      else run.does(index * 1_000, 'A', { kind: step })
+      if (typeof step === 'number') run.act(index * 1_000, 'B', setting)
+      else if (step === 'crash') run.crash(index * 1_000, 'A')
+      else run.act(index * 1_000, 'A', { kind: step })
     }
     return run
   }

@@ -23,8 +23,8 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { play } from '../../analysis/scripted-students.ts'
-import { inSpanish } from '../in-spanish.ts'
-import { misfitsIn } from '../misfits.ts'
+import { spanishMissions } from '../in-spanish.ts'
+import { findLayoutErrors } from '../misfits.ts'
 
 const mission = missions['latency-budget']!
 const MINUTE_MS = 60_000
@@ -188,8 +188,8 @@ describe('the histogram', () => {
       act(0, { kind: 'set-give-up', giveUpMs })
       return [0, 20_000, MINUTE_MS, (giveUpMs === 10_000 ? 18 : 4) * MINUTE_MS].map(after)
     })
-    for (const { chart } of [mission, inSpanish['latency-budget']!])
+    for (const { chart } of [mission, spanishMissions['latency-budget']!])
       for (const canvas of CANVASES)
-        expect(summaries.flatMap(summary => misfitsIn(chart!.draw(summary, canvas).marks, canvas))).toEqual([])
+        expect(summaries.flatMap(summary => findLayoutErrors(chart!.draw(summary, canvas).marks, canvas))).toEqual([])
   })
 })

@@ -9,18 +9,24 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { contractErrors } from '../../invariants/contract.ts'
 import { runMission } from '../../invariants/missions.ts'
-import { court } from '../court.ts'
-import type { Court } from '../court.ts'
+import { createInvariantHarness } from '../court.ts'
+import type { InvariantHarness } from '../court.ts'
 import { entry } from './fixtures.ts'
 
 const mission = missions['logical-clocks'] as Mission
-const startRun = (id: string): Court => court(mission, id, 3)
-const creates = (run: Court, atMs: number, node: string, request: number, stamp: Timestamp): FactNo =>
-  run.does(atMs, node, { kind: 'stamp', request, stamp } as { kind: 'stamp' })
-const replies = (run: Court, atMs: number, node: string, first: string, second: string, relation: Relation): FactNo =>
-  run.answers(atMs, node, { kind: 'relation', first, second, relation } as { kind: 'relation' })
-const applies = (run: Court, atMs: number, node: string, name: string, stamp: Timestamp): FactNo =>
-  run.does(atMs, node, { kind: 'apply', letter: 1, stamp } as { kind: 'apply' }, {
+const startRun = (id: string): InvariantHarness => createInvariantHarness(mission, id, 3)
+const creates = (run: InvariantHarness, atMs: number, node: string, request: number, stamp: Timestamp): FactNo =>
+  run.act(atMs, node, { kind: 'stamp', request, stamp } as { kind: 'stamp' })
+const replies = (
+  run: InvariantHarness,
+  atMs: number,
+  node: string,
+  first: string,
+  second: string,
+  relation: Relation,
+): FactNo => run.reply(atMs, node, { kind: 'relation', first, second, relation } as { kind: 'relation' })
+const applies = (run: InvariantHarness, atMs: number, node: string, name: string, stamp: Timestamp): FactNo =>
+  run.act(atMs, node, { kind: 'apply', letter: 1, stamp } as { kind: 'apply' }, {
     message: `${name.charAt(0)}>${node} op ${name} #1`,
   })
 
@@ -49,7 +55,7 @@ describe('clock-condition', () => {
     creates(run, 1_000, 'A', 1, [5, 1, 0, 0])
     creates(run, 1_000, 'B', 1, [5, 0, 1, 0])
     creates(run, 2_000, 'A', 2, [9, 2, 0, 0])
-    run.does(3_000, 'B', { kind: 'ack', letter: 1 } as { kind: 'ack' }, { message: 'A>B op A1 #1' })
+    run.act(3_000, 'B', { kind: 'ack', letter: 1 } as { kind: 'ack' }, { message: 'A>B op A1 #1' })
     applies(run, 4_000, 'B', 'A1', [6, 1, 2, 0])
     expect(run.verdicts).toEqual([])
   })
@@ -115,8 +121,8 @@ describe('causal-delivery', () => {
 })
 
 describe('same-outcome', () => {
-  const stores = (run: Court, atMs: number, node: string, log: object[]): FactNo =>
-    run.lay(atMs, { kind: 'stored', node, disk: { stamp: [9, 0, 0, 0], log, outbox: [] }, before: [], because: [] })
+  const stores = (run: InvariantHarness, atMs: number, node: string, log: object[]): FactNo =>
+    run.emit(atMs, { kind: 'stored', node, disk: { stamp: [9, 0, 0, 0], log, outbox: [] }, before: [], because: [] })
   const create = entry('A1', [1, 1, 0, 0])
   const cancel = entry('B1', [2, 0, 1, 0], { verb: 'cancel' })
 
@@ -147,7 +153,7 @@ describe('right-answer', () => {
     first: string,
     second: string,
     relation: Relation,
-  ): { run: Court; facts: { [name: string]: FactNo }; reply: FactNo } {
+  ): { run: InvariantHarness; facts: { [name: string]: FactNo }; reply: FactNo } {
     const run = startRun('right-answer')
     const A1 = creates(run, 1_000, 'A', 1, [1, 1, 0, 0])
     const applied = applies(run, 3_000, 'B', 'A1', [2, 1, 1, 0])
@@ -231,7 +237,7 @@ describe('right-answer', () => {
 
   test('ignores a too-few reply', () => {
     const run = startRun('right-answer')
-    run.answers(1_000, 'A', { kind: 'too-few' })
+    run.reply(1_000, 'A', { kind: 'too-few' })
     expect(run.verdicts).toEqual([])
   })
 })

@@ -3,28 +3,28 @@ import { missions } from '#shared/missions/index.ts'
 import { isSafeValue } from '#shared/missions/paxos/protocol.ts'
 import { GATES } from '#shared/missions/paxos/state.ts'
 import type { Gate, Message, Report } from '#shared/missions/paxos/state.ts'
-import { court } from '../court.ts'
+import { createInvariantHarness } from '../court.ts'
 
 const proposal = (number: number, gate: Gate): Report => ({ number, gate })
 
 /** Sets up an invariant for five nodes, with helpers that feed it facts. Writes at time 0 are a start position. */
 function setUp(invariant: string, atMs = 1) {
-  const harness = court(missions['paxos']!, invariant)
+  const harness = createInvariantHarness(missions['paxos']!, invariant)
   const cause = { before: [], because: [] }
   const writes = (nodes: string, promised: number, accepted: Report, flight = 7): void => {
     for (const node of nodes)
-      harness.lay(atMs, { ...cause, kind: 'stored', node, disk: { slots: [{ flight, promised, accepted }] } })
+      harness.emit(atMs, { ...cause, kind: 'stored', node, disk: { slots: [{ flight, promised, accepted }] } })
   }
   return {
     ...harness,
     writes,
     accept: (nodes: string, number: number, gate: Gate) => writes(nodes, number, proposal(number, gate)),
-    sends: (from: string, message: Message) => harness.says(atMs, from, 'E', message),
-    replies: (gate: Gate, flight = 7) => harness.answers(atMs, 'A', { kind: 'gate', flight, gate } as { kind: string }),
+    sends: (from: string, message: Message) => harness.send(atMs, from, 'E', message),
+    replies: (gate: Gate, flight = 7) => harness.reply(atMs, 'A', { kind: 'gate', flight, gate } as { kind: string }),
     requests(wish: Gate, flight = 7) {
       const operation = { kind: 'gate', flight, wish }
       const request = { request: 'c0/1', customer: 0, local: 1, hop: 0, deadlineAtMs: 60_000 }
-      harness.lay(atMs, { ...cause, ...request, kind: 'requested', node: 'B', operation })
+      harness.emit(atMs, { ...cause, ...request, kind: 'requested', node: 'B', operation })
     },
     violations: () => harness.verdicts.map(({ sentence }) => sentence),
   }
@@ -82,9 +82,9 @@ describe('promise-kept', () => {
   const accepted = (number: number, flight = 7): Message => ({ kind: 'accepted', flight, number, gate: 'west' })
 
   test('binds a node to its promise after a crash and after a lower promise', () => {
-    const { sends, crashes, violations } = setUp('promise-kept')
+    const { sends, crash, violations } = setUp('promise-kept')
     sends('A', promise(23))
-    crashes(0, 'A')
+    crash(0, 'A')
     sends('A', promise(14))
     for (const allowed of [accepted(23), accepted(14, 8)]) sends('A', allowed)
     sends('B', accepted(14))
@@ -115,10 +115,10 @@ describe('promise-kept', () => {
 describe('adopt-highest', () => {
   /** Returns the violations when A, which has accepted `local`, proposes with these promises for ballot 31. */
   function proposes(gate: Gate, local: Report, ...promises: [from: string, Report, number?: number][]): string[] {
-    const { writes, hears, sends, violations } = setUp('adopt-highest')
+    const { writes, deliver, sends, violations } = setUp('adopt-highest')
     writes('A', 31, local)
     for (const [from, accepted, number = 31] of promises)
-      hears(0, 'A', from, { kind: 'promise', flight: 7, number, accepted } as Message)
+      deliver(0, 'A', from, { kind: 'promise', flight: 7, number, accepted } as Message)
     sends('A', { kind: 'accept', flight: 7, number: 31, gate })
     return violations()
   }
@@ -185,10 +185,10 @@ test('validity blames the first proposer of a value, not one that had to adopt i
 })
 
 test('validity includes only one write of the first proposal in its witness', () => {
-  const { accept, verdicts } = setUp('validity')
+  const { accept, verdicts: violations } = setUp('validity')
   accept('AB', 11, 'west')
   accept('CDE', 24, 'west')
-  expect(verdicts.map(({ witness }) => witness)).toEqual([[0, 2, 3, 4]])
+  expect(violations.map(({ witness }) => witness)).toEqual([[0, 2, 3, 4]])
 })
 
 test('validity allows the values of a start position', () => {

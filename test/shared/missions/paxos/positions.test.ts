@@ -8,7 +8,7 @@ import { debriefSteps } from '#shared/debrief/debrief.ts'
 import { missions } from '#shared/missions/index.ts'
 import { english } from '#shared/missions/paxos/en.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
-import { playWatched } from '../contract/rounds.ts'
+import { playChecked } from '../contract/rounds.ts'
 import { playFrom, withFaultyA } from './faulty-node.ts'
 
 const mission = missions['paxos']!
@@ -31,7 +31,7 @@ describe.each(Object.entries(mission.positions!))('%s', (id, position) => {
   test('correct bots violate no invariant under random faults', () => {
     for (const seed of SEEDS) {
       const plan = { seed, nodes: 5, durationMs: 200_000, rules: 'good', chaos: 'random', position: id } as const
-      expect(playWatched(mission.id, plan).violations).toEqual([])
+      expect(playChecked(mission.id, plan).violations).toEqual([])
     }
   })
 })

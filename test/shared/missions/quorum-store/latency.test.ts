@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import { inSpanish } from '../in-spanish.ts'
+import { spanishMissions } from '../in-spanish.ts'
 import { measureLatency, MINIMAL_QUORUM_SIZES } from './latencies.ts'
 
 test('the latency table in the runbook matches the simulation for each R and W', () => {
@@ -8,6 +8,6 @@ test('the latency table in the runbook matches the simulation for each R and W',
     const { readS, writeS } = measureLatency(read, write)
     return [`${read}, ${write}`, ...readS.map(String), ...writeS.map(String)]
   })
-  for (const mission of [missions['quorum-store'], inSpanish['quorum-store']])
+  for (const mission of [missions['quorum-store'], spanishMissions['quorum-store']])
     expect(mission?.lesson.runbook.find(({ table }) => table !== undefined)?.table?.rows).toEqual(measured)
 }, 120_000)

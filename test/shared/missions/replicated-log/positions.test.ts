@@ -10,8 +10,8 @@ import type { PositionOutcome } from '#shared/sim/model/view/position.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 import type { StudentSetup } from '../../debrief/students.ts'
-import { playWatched } from '../contract/rounds.ts'
-import { inSpanish } from '../in-spanish.ts'
+import { playChecked } from '../contract/rounds.ts'
+import { spanishMissions } from '../in-spanish.ts'
 import { countingOldTerms, mission } from './counting.ts'
 import { createFutureRunner } from '#shared/fork/futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
@@ -55,7 +55,7 @@ const playStudents = (variant: Mission, setup: StudentSetup): Outcome =>
 
 describe.each(Object.entries(positions))('%s', (id, position) => {
   test('has a short briefing, a Spanish translation, valid seats and a valid fault plan', () => {
-    const spanish = inSpanish[mission.id]!.positions![id]!
+    const spanish = spanishMissions[mission.id]!.positions![id]!
     expect(position.brief.split(' ').length).toBeLessThanOrEqual(60)
     expect(spanish.closing.answer).not.toBe(position.closing.answer)
     expect(spanish.runbook.map(({ atMs }) => atMs)).toEqual(position.runbook.map(({ atMs }) => atMs))
@@ -73,7 +73,7 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
   test('correct bots violate no invariant under random faults', () => {
     for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 300 })))
       expect(
-        playWatched(mission.id, optionsFor(id, { seed, chaos: 'random', durationMs: 300_000 })).violations,
+        playChecked(mission.id, optionsFor(id, { seed, chaos: 'random', durationMs: 300_000 })).violations,
       ).toEqual([])
   })
 })

@@ -4,8 +4,8 @@ import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { ReplicatedLog, Self } from '#shared/missions/replicated-log/state.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import type { GlobalState } from '#shared/sim/model/view/screen.ts'
-import { inSpanish } from '../in-spanish.ts'
-import { misfitsIn } from '../misfits.ts'
+import { spanishMissions } from '../in-spanish.ts'
+import { findLayoutErrors } from '../misfits.ts'
 import { appendEntries, createNode, mission } from './node.ts'
 
 const marksOf = (self: Self) => replicatedLog.drawing!(self, CANVASES[0], null).marks
@@ -144,9 +144,9 @@ describe('the drawing', () => {
       Object.assign(a.self.memory, { commitIndex: index, matchIndex: { C: 12, D: 9, E: 3, F: 12, G: 7 } })
       a.deliver('B', appendEntries(8, [index, a.terms()[index - 1] ?? 0], 1))
       expect(textsOf(a.self)).toEqual(expect.arrayContaining(['1', '12', 'G']))
-      for (const translated of [mission, inSpanish['replicated-log']!])
+      for (const translated of [mission, spanishMissions['replicated-log']!])
         for (const canvas of CANVASES)
-          expect(misfitsIn(translated.drawing!(a.self, canvas, null).marks, canvas)).toEqual([])
+          expect(findLayoutErrors(translated.drawing!(a.self, canvas, null).marks, canvas)).toEqual([])
     }
   })
 })

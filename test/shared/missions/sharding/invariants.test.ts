@@ -3,15 +3,15 @@ import { missions } from '#shared/missions/index.ts'
 import { GRACE_MS } from '#shared/missions/sharding/invariants.ts'
 import { SHARD_IDS } from '#shared/missions/sharding/state.ts'
 import type { Disk, Reply } from '#shared/missions/sharding/state.ts'
-import { court } from '../court.ts'
-import type { Court } from '../court.ts'
+import { createInvariantHarness } from '../court.ts'
+import type { InvariantHarness } from '../court.ts'
 
 const sharding = missions['sharding']!
-const sentences = ({ verdicts }: Court): string[] => verdicts.map(({ sentence }) => sentence)
+const sentences = ({ verdicts: violations }: InvariantHarness): string[] => violations.map(({ sentence }) => sentence)
 
 /** Records that a node persisted a disk which has owned shard 3 in `epoch`, and no other shard. */
 function persist(
-  harness: Court,
+  harness: InvariantHarness,
   atMs: number,
   node: string,
   epoch: number,
@@ -25,12 +25,12 @@ function persist(
     leaving: status === 'leaving' ? { shard, to: 'E', isServed: false } : null,
     crowdedFrom: 2,
   }
-  return harness.lay(atMs, { kind: 'stored', node, disk, before: [], because: [] })
+  return harness.emit(atMs, { kind: 'stored', node, disk, before: [], because: [] })
 }
 
 describe('one-owner', () => {
   test('holds when a shard is persisted repeatedly, moves away and comes back', () => {
-    const harness = court(sharding, 'one-owner')
+    const harness = createInvariantHarness(sharding, 'one-owner')
     for (const [atMs, node, epoch] of [
       [1, 'B', 1],
       [2, 'B', 1],
@@ -42,7 +42,7 @@ describe('one-owner', () => {
   })
 
   test('is violated by a second owner in the same epoch, even after the first has moved the shard on', () => {
-    const harness = court(sharding, 'one-owner')
+    const harness = createInvariantHarness(sharding, 'one-owner')
     const first = persist(harness, 1, 'C', 2, 'held')
     persist(harness, 2, 'C', 2, 'gone')
     const second = persist(harness, 3, 'E', 2, 'held')
@@ -53,11 +53,11 @@ describe('one-owner', () => {
 })
 
 describe('no-old-owner', () => {
-  const reply = (harness: Court, atMs: number, node: string, key: string, epoch: number): number =>
-    harness.answers(atMs, node, { kind: 'stored', key, epoch } satisfies Reply as Reply)
+  const reply = (harness: InvariantHarness, atMs: number, node: string, key: string, epoch: number): number =>
+    harness.reply(atMs, node, { kind: 'stored', key, epoch } satisfies Reply as Reply)
 
   test('holds if the old owner replies before the new one, or for another shard', () => {
-    const harness = court(sharding, 'no-old-owner')
+    const harness = createInvariantHarness(sharding, 'no-old-owner')
     reply(harness, 1, 'B', '34', 1)
     reply(harness, 2, 'E', '34', 2)
     reply(harness, 3, 'B', '44', 1)
@@ -65,7 +65,7 @@ describe('no-old-owner', () => {
   })
 
   test('is violated if the old owner replies after the new one, for any key of the shard', () => {
-    const harness = court(sharding, 'no-old-owner')
+    const harness = createInvariantHarness(sharding, 'no-old-owner')
     const witness = [reply(harness, 1, 'E', '34', 2), reply(harness, 2, 'B', '37', 1)]
     expect(harness.verdicts).toMatchObject([
       { witness, sentence: 'B answered for shard 3 in epoch 1, after E had answered for it in epoch 2.' },
@@ -75,9 +75,9 @@ describe('no-old-owner', () => {
 
 describe('no-lost-range', () => {
   test('holds for a move of any duration while the sender keeps its copy', () => {
-    const harness = court(sharding, 'no-lost-range')
+    const harness = createInvariantHarness(sharding, 'no-lost-range')
     persist(harness, 0, 'B', 1, 'leaving')
-    harness.wait(10 * GRACE_MS)
+    harness.advanceTo(10 * GRACE_MS)
     expect(sentences(harness)).toEqual([])
   })
 
@@ -87,19 +87,19 @@ describe('no-lost-range', () => {
   ])(
     'applies the grace period when the recipient takes over %i ms after the sender deleted its copy',
     (afterMs, expected) => {
-      const harness = court(sharding, 'no-lost-range')
+      const harness = createInvariantHarness(sharding, 'no-lost-range')
       persist(harness, 1_000, 'B', 1, 'gone')
       persist(harness, 1_000 + afterMs, 'E', 2, 'held')
-      harness.wait(10 * GRACE_MS)
+      harness.advanceTo(10 * GRACE_MS)
       expect(sentences(harness)).toEqual(expected)
     },
   )
 
   test('is violated even if another disk has an older copy', () => {
-    const harness = court(sharding, 'no-lost-range')
+    const harness = createInvariantHarness(sharding, 'no-lost-range')
     persist(harness, 0, 'E', 2, 'gone')
     persist(harness, 1, 'B', 1, 'leaving')
-    harness.wait(GRACE_MS)
+    harness.advanceTo(GRACE_MS)
     expect(sentences(harness)).toHaveLength(1)
   })
 })

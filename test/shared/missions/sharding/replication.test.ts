@@ -12,7 +12,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ReplyCounts } from '#shared/sim/model/view/counterfactual.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
-import { inSpanish } from '../in-spanish.ts'
+import { spanishMissions } from '../in-spanish.ts'
 
 const sharding = missions['sharding']!
 const replication = await sharding.counterfactual!.load()
@@ -72,7 +72,7 @@ test('bots play the fork of a student round, and replication beats a class that 
 })
 
 test('the answer gives both results in both languages', () => {
-  for (const { counterfactual } of [sharding, inSpanish['sharding']!])
+  for (const { counterfactual } of [sharding, spanishMissions['sharding']!])
     expect(counterfactual?.answer({ right: 301, wrong: 2 }, { right: 275, wrong: 4 }).match(/\d+/g)).toEqual([
       '301',
       '2',

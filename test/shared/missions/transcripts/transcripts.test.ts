@@ -5,9 +5,14 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { firstViolation, missed, shortest, shortestMiss } from '../contract/misconceptions.ts'
-import { repeat } from '../contract/rounds.ts'
-import { storyOf } from '../story.ts'
+import {
+  playUntilViolation,
+  checkObjective,
+  findShortestViolation,
+  findShortestMiss,
+} from '../contract/misconceptions.ts'
+import { reproCommand } from '../contract/rounds.ts'
+import { formatTranscript } from '../story.ts'
 import { folder, nameOf, planIn } from './plan.ts'
 
 /**
@@ -28,16 +33,16 @@ function textOf(
   return [
     `${mission.title} ${heldBy === 'one' ? 'One who believes' : 'All believe'} "${statement}" ${what}`,
     `plan: seed ${plan.seed}, ${plan.nodes} nodes, chaos ${String(plan.chaos)}, ${plan.durationMs} ms${plan.position === undefined ? '' : `, from ${plan.position}`}`,
-    `repeat: ${repeat(mission.id, plan)}`,
+    `repeat: ${reproCommand(mission.id, plan)}`,
     `Lines with a star are the witness. Chores are left out: ${facts.length} facts in all.`,
     '',
-    ...storyOf(mission, told),
+    ...formatTranscript(mission, told),
     '',
   ].join('\n')
 }
 
 function violationText(mission: Mission, plan: HeadlessOptions, invariant: string): string {
-  const facts = firstViolation(mission, plan, invariant)
+  const facts = playUntilViolation(mission, plan, invariant)
   return facts === null
     ? `${invariant} is not broken by this plan any more.\n`
     : textOf(mission, plan, `This breaks: ${mission.invariants[invariant]?.statement ?? invariant}`, facts)
@@ -50,7 +55,7 @@ function missText(mission: Mission, plan: HeadlessOptions, id: string): string {
   const facts: Fact[] = []
   playRound(mission, plan, fact => facts.push(fact))
   const metric = mission.metrics[id]
-  const [wrong, good] = [missed(mission, plan, id), missed(mission, { ...plan, rules: 'good' }, id)]
+  const [wrong, good] = [checkObjective(mission, plan, id), checkObjective(mission, { ...plan, rules: 'good' }, id)]
   return textOf(
     mission,
     plan,
@@ -96,7 +101,7 @@ for (const [id, mission] of Object.entries(missions)) {
             keep(
               name,
               rules,
-              () => shortest(mission, rules, invariant),
+              () => findShortestViolation(mission, rules, invariant),
               plan => violationText(mission, plan, invariant),
             ),
           SEARCH_MS,
@@ -111,7 +116,7 @@ for (const [id, mission] of Object.entries(missions)) {
           keep(
             name,
             rules,
-            () => shortestMiss(mission, rules, missesObjective),
+            () => findShortestMiss(mission, rules, missesObjective),
             plan => missText(mission, plan, missesObjective),
           ),
         SEARCH_MS,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { election } from '#shared/missions/election/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Election } from '#shared/missions/election/state.ts'
-import { hunt, huntAll } from './hunt.ts'
+import { runAdversary, expectSafeAgainstAdversary } from './hunt.ts'
 import { sampleSize, seedsUpTo } from '../../../../sample-sizes.ts'
 import { searchedMissions } from '../../../../missions.ts'
 
@@ -12,7 +12,7 @@ const SEEDS = seedsUpTo(ROUNDS, [62, 74, 27, 34])
 
 test.each(Object.keys(searchedMissions))(
   `%s: correct bots violate no invariant in ${ROUNDS} rounds against an omniscient adversary`,
-  id => huntAll(id, SEEDS),
+  id => expectSafeAgainstAdversary(id, SEEDS),
 )
 
 /** Subtle bugs that survive thousands of rounds of random faults, and that the adversary must find. */
@@ -57,7 +57,7 @@ const plantedBugs: [string, Mission<Election>][] = [
 test.each(plantedBugs)('the adversary exposes a node that %s', (_bug, buggyMission) => {
   const found = new Set<string>()
   for (const seed of SEEDS) {
-    for (const violation of hunt(buggyMission as unknown as Mission, seed)) found.add(violation.claim)
+    for (const violation of runAdversary(buggyMission as unknown as Mission, seed)) found.add(violation.claim)
     if (found.size > 0) break
   }
   expect([...found]).toContain('no-stale-serve')

@@ -13,46 +13,46 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { createRandomInt } from '../../../sim/fuzz.ts'
 import type { RandomInt } from '../../../sim/fuzz.ts'
-import { inWords, nodesFor, missionOf } from '../rounds.ts'
+import { formatViolation, nodeCountForSeed, missionOf } from '../rounds.ts'
 
 const DURATION_MS = 300_000
 /** How often the adversary inspects the cluster. */
-const LOOK_MS = 500
+const POLL_INTERVAL_MS = 500
 
-type Aim = { type: string; params: Extract<Input, { kind: 'fault' }>['params']; durationMs: number }
+type FaultSpec = { type: string; params: Extract<Input, { kind: 'fault' }>['params']; durationMs: number }
 
 /** Returns a random fault that involves the leader. */
-function anyBlow(leader: NodeId, ids: readonly NodeId[], chance: RandomInt): Aim {
+function randomLeaderFault(leader: NodeId, ids: readonly NodeId[], randomInt: RandomInt): FaultSpec {
   const others = ids.filter(id => id !== leader)
-  const some = (): NodeId[] => {
-    const chosen = others.filter(() => chance(0, 1) === 1)
+  const randomFollowers = (): NodeId[] => {
+    const chosen = others.filter(() => randomInt(0, 1) === 1)
     return chosen.length === 0 ? others.slice(0, 1) : chosen
   }
-  const durationMs = chance(3_000, 30_000)
-  switch (chance(0, 6)) {
+  const durationMs = randomInt(3_000, 30_000)
+  switch (randomInt(0, 6)) {
     case 0:
       return { type: 'partition', params: { side: [leader] }, durationMs }
     case 1:
-      return { type: 'partition', params: { side: [leader, ...some().slice(0, 1)] }, durationMs }
+      return { type: 'partition', params: { side: [leader, ...randomFollowers().slice(0, 1)] }, durationMs }
     case 2:
-      return { type: 'one-way', params: { from: [leader], to: some() }, durationMs }
+      return { type: 'one-way', params: { from: [leader], to: randomFollowers() }, durationMs }
     case 3:
-      return { type: 'one-way', params: { from: some(), to: [leader] }, durationMs }
+      return { type: 'one-way', params: { from: randomFollowers(), to: [leader] }, durationMs }
     case 4:
       return { type: 'pause', params: { nodes: [leader] }, durationMs }
     case 5:
       return {
         type: 'crash',
-        params: { nodes: chance(0, 1) === 0 ? some() : [leader] },
-        durationMs: chance(1_000, 8_000),
+        params: { nodes: randomInt(0, 1) === 0 ? randomFollowers() : [leader] },
+        durationMs: randomInt(1_000, 8_000),
       }
     default:
       return {
         type: 'latency',
         params: {
           from: [leader],
-          to: some(),
-          extraMs: chance(3_000, 12_000),
+          to: randomFollowers(),
+          extraMs: randomInt(3_000, 12_000),
           spreadMs: 0,
           share: 100,
           shape: 'constant',
@@ -67,32 +67,32 @@ function anyBlow(leader: NodeId, ids: readonly NodeId[], chance: RandomInt): Aim
  * A forced change of leader. One follower is disconnected from the leader until a node overtakes the leader, and then
  * the old leader is isolated.
  */
-interface Coup {
+interface Takeover {
   leader: NodeId
-  sinceMs: SimMs
-  strikesAtMs: SimMs | null
+  startedAtMs: SimMs
+  isolateAtMs: SimMs | null
 }
-const COUP_MS = 60_000
+const TAKEOVER_TIMEOUT_MS = 60_000
 
 /** Returns a node's persisted progress, such as its term. A challenger is ahead of the old leader. */
-const rankOf = ({ replicationProgress }: Mission, sim: Simulation, id: NodeId): number => {
+const progressOf = ({ replicationProgress }: Mission, sim: Simulation, id: NodeId): number => {
   const node = sim.world.nodes[sim.ids.indexOf(id)]
   return node === undefined ? 0 : (replicationProgress?.of(node.self.disk) ?? 0)
 }
 
-function beginCoup(leader: NodeId, ids: readonly NodeId[], chance: RandomInt): Aim[] {
+function startTakeover(leader: NodeId, ids: readonly NodeId[], randomInt: RandomInt): FaultSpec[] {
   const others = ids.filter(id => id !== leader)
-  const riser = others[chance(0, others.length - 1)] ?? leader
+  const challenger = others[randomInt(0, others.length - 1)] ?? leader
   return [
-    { type: 'one-way', params: { from: [leader], to: [riser] }, durationMs: COUP_MS },
-    { type: 'one-way', params: { from: [riser], to: [leader] }, durationMs: COUP_MS },
+    { type: 'one-way', params: { from: [leader], to: [challenger] }, durationMs: TAKEOVER_TIMEOUT_MS },
+    { type: 'one-way', params: { from: [challenger], to: [leader] }, durationMs: TAKEOVER_TIMEOUT_MS },
   ]
 }
 
 /** Returns a fault that pauses or partitions the old leader, which may not know that it was deposed. */
-function silence(leader: NodeId, chance: RandomInt): Aim {
-  const durationMs = chance(8_000, 40_000)
-  return chance(0, 3) === 0
+function isolateLeader(leader: NodeId, randomInt: RandomInt): FaultSpec {
+  const durationMs = randomInt(8_000, 40_000)
+  return randomInt(0, 3) === 0
     ? { type: 'pause', params: { nodes: [leader] }, durationMs }
     : { type: 'partition', params: { side: [leader] }, durationMs }
 }
@@ -101,21 +101,21 @@ function silence(leader: NodeId, chance: RandomInt): Aim {
  * Plays correct rules against the adversary and returns the violations. Even seeds force takeovers, and odd seeds
  * inject random faults at the leader.
  */
-export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
+export function runAdversary(mission: Mission, seed: Seed): FactOf<'breached'>[] {
   // A leaderless mission has no stale leader, so extra clients would only slow the run down.
-  const crowded: Mission =
+  const loadedMission: Mission =
     mission.leaderTracker === undefined
       ? mission
       : {
           ...mission,
           workload: { ...mission.workload, clientCount: nodes => 2 * nodes, thinkTimeMs: () => [500, 2_000] },
         }
-  const chance = createRandomInt(seed, 'hunt')
+  const randomInt = createRandomInt(seed, 'hunt')
   const violations: FactOf<'breached'>[] = []
   const leaders = watchLeaders(mission)
   const sim = startSimulation(
     {
-      mission: crowded,
+      mission: loadedMission,
       faults,
       sink: fact => {
         leaders.onFact(fact)
@@ -125,48 +125,51 @@ export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
     seed,
     botSettings(mission, {
       seed,
-      nodes: nodesFor(mission, seed),
+      nodes: nodeCountForSeed(mission, seed),
       durationMs: DURATION_MS,
       rules: 'good',
       chaos: 'none',
     }),
   )
-  let coup: Coup | null = null
-  let blows = 0
-  const strikeWith = (aims: readonly Aim[]): void => {
-    for (const aim of aims)
-      if (Object.hasOwn(mission.randomFaultLimits, aim.type))
-        sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: `h${blows++}`, ...aim })
+  let takeover: Takeover | null = null
+  let faultCount = 0
+  const injectFaults = (specs: readonly FaultSpec[]): void => {
+    for (const spec of specs)
+      if (Object.hasOwn(mission.randomFaultLimits, spec.type))
+        sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: `h${faultCount++}`, ...spec })
   }
-  let nextMs = 45_000
-  for (let atMs = 0; atMs < DURATION_MS; atMs += LOOK_MS) {
+  let nextAttackAtMs = 45_000
+  for (let atMs = 0; atMs < DURATION_MS; atMs += POLL_INTERVAL_MS) {
     sim.runUntil(atMs)
-    if (coup === null) {
-      if (atMs < nextMs) continue
+    if (takeover === null) {
+      if (atMs < nextAttackAtMs) continue
       const leader = leaders.current()[0] ?? sim.ids[0] ?? ''
       if (seed % 2 === 1) {
-        strikeWith([anyBlow(leader, sim.ids, chance)])
-        nextMs = atMs + chance(500, 12_000)
+        injectFaults([randomLeaderFault(leader, sim.ids, randomInt)])
+        nextAttackAtMs = atMs + randomInt(500, 12_000)
       } else {
-        strikeWith(beginCoup(leader, sim.ids, chance))
-        coup = { leader, sinceMs: atMs, strikesAtMs: null }
+        injectFaults(startTakeover(leader, sim.ids, randomInt))
+        takeover = { leader, startedAtMs: atMs, isolateAtMs: null }
       }
       continue
     }
-    const { leader }: Coup = coup
-    const risers = sim.ids.filter(id => rankOf(mission, sim, id) > rankOf(mission, sim, leader))
-    if (coup.strikesAtMs === null && risers.length > 0) {
-      coup.strikesAtMs = atMs + chance(0, 6) * LOOK_MS
-      const voters = sim.ids.filter(id => id !== leader && !risers.includes(id))
+    const { leader }: Takeover = takeover
+    const challengers = sim.ids.filter(id => progressOf(mission, sim, id) > progressOf(mission, sim, leader))
+    if (takeover.isolateAtMs === null && challengers.length > 0) {
+      takeover.isolateAtMs = atMs + randomInt(0, 6) * POLL_INTERVAL_MS
+      const voters = sim.ids.filter(id => id !== leader && !challengers.includes(id))
       // Restart the voters just before the vote request, so that they forget the leader. They must still wait before
       // voting.
-      if (chance(0, 1) === 1 && voters.length > 0)
-        strikeWith([{ type: 'crash', params: { nodes: voters }, durationMs: 300 }])
+      if (randomInt(0, 1) === 1 && voters.length > 0)
+        injectFaults([{ type: 'crash', params: { nodes: voters }, durationMs: 300 }])
     }
-    if (coup.strikesAtMs !== null && atMs >= coup.strikesAtMs) strikeWith([silence(leader, chance)])
-    if ((coup.strikesAtMs !== null && atMs >= coup.strikesAtMs) || atMs >= coup.sinceMs + COUP_MS) {
-      coup = null
-      nextMs = atMs + chance(30_000, 60_000)
+    if (takeover.isolateAtMs !== null && atMs >= takeover.isolateAtMs) injectFaults([isolateLeader(leader, randomInt)])
+    if (
+      (takeover.isolateAtMs !== null && atMs >= takeover.isolateAtMs) ||
+      atMs >= takeover.startedAtMs + TAKEOVER_TIMEOUT_MS
+    ) {
+      takeover = null
+      nextAttackAtMs = atMs + randomInt(30_000, 60_000)
     }
   }
   sim.submit({ kind: 'end', atMs: DURATION_MS })
@@ -174,11 +177,13 @@ export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
 }
 
 /** Throws if the adversary causes a violation with any of the seeds. */
-export function huntAll(id: string, seeds: readonly Seed[]): void {
+export function expectSafeAgainstAdversary(id: string, seeds: readonly Seed[]): void {
   const mission = missionOf(id)
   for (const seed of seeds) {
-    const violations = hunt(mission, seed)
+    const violations = runAdversary(mission, seed)
     if (violations.length > 0)
-      throw new Error(`mission ${id}, seed ${seed} of huntAll: ${violations.map(one => inWords(id, one)).join(' ')}`)
+      throw new Error(
+        `mission ${id}, seed ${seed} of huntAll: ${violations.map(violation => formatViolation(id, violation)).join(' ')}`,
+      )
   }
 }

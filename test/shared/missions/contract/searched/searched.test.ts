@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { failuresOf } from '../../../shrink/failing-runs.ts'
-import { workerPoolOfFile, searchMisconceptions } from './searched.ts'
+import { createFileWorkerPool, searchMisconceptions } from './searched.ts'
 import { engineMissions } from '../../../../missions.ts'
 
-const workerPool = workerPoolOfFile(1)
+const workerPool = createFileWorkerPool(1)
 
 for (const [id, mission] of Object.entries(missions)) {
   test.each(Object.keys(mission.misconceptions))(

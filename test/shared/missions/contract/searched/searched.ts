@@ -13,7 +13,7 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import { SHRINK_RUNS_MAX } from '#shared/shrink/shrink.ts'
 import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 import { failuresOf } from '../../../shrink/failing-runs.ts'
-import { inWords, repeat, missionOf } from '../rounds.ts'
+import { formatViolation, reproCommand, missionOf } from '../rounds.ts'
 
 const DURATION_MS = 300_000
 /** Number of seeds within which random faults must expose a misconception. */
@@ -33,27 +33,28 @@ const planOf = (id: string, rules: string): HeadlessOptions =>
  * Creates a worker pool that the calling file's tests share, because a new thread loads all missions and is slow for
  * its first seconds.
  */
-export function workerPoolOfFile(threads: number): WorkerPool {
+export function createFileWorkerPool(threads: number): WorkerPool {
   const workerPool = new WorkerPool(threads)
   afterAll(() => workerPool.close())
   return workerPool
 }
 
 /** Plays correct rules from seed 1 onwards. Fails if a round violates an invariant or throws. */
-export async function searchGood(workerPool: WorkerPool, id: string, seeds: number): Promise<void> {
+export async function expectNoViolations(workerPool: WorkerPool, id: string, seeds: number): Promise<void> {
   const plan = planOf(id, 'good')
   const totals = await playSeeds(workerPool, missionOf(id), plan, seeds)
   const first = [...totals.invariants.values()]
     .flatMap(invariant => invariant.first ?? [])
     .toSorted((a, b) => a.seed - b.seed)[0]
   if (first !== undefined)
-    expect.fail(`${inWords(id, first.violation)}\nRepeat: ${repeat(id, { ...plan, seed: first.seed })}`)
-  for (const { seed, message } of totals.errors) expect.fail(`${message}\nRepeat: ${repeat(id, { ...plan, seed })}`)
+    expect.fail(`${formatViolation(id, first.violation)}\nRepeat: ${reproCommand(id, { ...plan, seed: first.seed })}`)
+  for (const { seed, message } of totals.errors)
+    expect.fail(`${message}\nRepeat: ${reproCommand(id, { ...plan, seed })}`)
   expect(totals.seeds).toBe(seeds)
 }
 
 /** A misconception's declared failure, the first seed that shows it, and the shrunk round. */
-export interface Hunted {
+export interface SearchResult {
   rules: string
   failure: Failure
   seed: Seed
@@ -66,23 +67,27 @@ const firstSeed = (totals: Totals, { kind, id }: Failure): Seed | null =>
 /**
  * Input count that is always accepted after shrinking. A failure can need up to six faults, plus the end of the round.
  */
-const INPUTS_FEW = 7
+const SHRUNK_INPUTS_FLOOR = 7
 
 /**
  * Finds each declared failure of each misconception, and expects it to shrink to a third of its inputs or to
  * `SHRUNK_INPUTS_FLOOR`. `misconceptionsMax` limits the cost: some failures appear in one round in a hundred, and
  * shrinking one takes as long as hundreds of rounds.
  */
-export async function searchMisconceptions(workerPool: WorkerPool, id: string, ideasMax = Infinity): Promise<Hunted[]> {
+export async function searchMisconceptions(
+  workerPool: WorkerPool,
+  id: string,
+  misconceptionsMax = Infinity,
+): Promise<SearchResult[]> {
   const mission = missionOf(id)
-  const hunted: Hunted[] = []
-  for (const rules of Object.keys(mission.misconceptions).slice(0, ideasMax)) {
+  const results: SearchResult[] = []
+  for (const rules of Object.keys(mission.misconceptions).slice(0, misconceptionsMax)) {
     const failures = failuresOf(mission, rules)
-    let found = false
+    let isComplete = false
     const totals = await playSeeds(workerPool, mission, planOf(id, rules), SEEDS_MAX, {
-      stopped: () => found,
-      progress: now => {
-        found = failures.every(failure => firstSeed(now, failure) !== null)
+      stopped: () => isComplete,
+      progress: totalsSoFar => {
+        isComplete = failures.every(failure => firstSeed(totalsSoFar, failure) !== null)
       },
     })
     for (const failure of failures) {
@@ -90,26 +95,27 @@ export async function searchMisconceptions(workerPool: WorkerPool, id: string, i
       if (seed === null) return expect.fail(`no seed up to ${SEEDS_MAX} shows ${failure.id} with ${rules}`)
       const plan = { ...planOf(id, rules), seed }
       const shrunk = await workerPool.run({ kind: 'shrink', scenario: id, plan, failure, runsMax: SHRINK_RUNS_MAX })
-      if (shrunk === null) return expect.fail(`${failure.id} does not show when it is shrunk: ${repeat(id, plan)}`)
-      hunted.push({ rules, failure, seed, shrunk })
+      if (shrunk === null)
+        return expect.fail(`${failure.id} does not show when it is shrunk: ${reproCommand(id, plan)}`)
+      results.push({ rules, failure, seed, shrunk })
     }
   }
   for (const {
     rules,
     shrunk: { before, after },
-  } of hunted)
+  } of results)
     expect(after.inputs * 3, `${rules}: ${before.inputs} inputs, shrunk to ${after.inputs}`).toBeLessThanOrEqual(
-      Math.max(before.inputs, 3 * INPUTS_FEW),
+      Math.max(before.inputs, 3 * SHRUNK_INPUTS_FLOOR),
     )
-  return hunted
+  return results
 }
 
 /** Formats the results as the lines of a table. */
-export function huntedLines(hunted: readonly Hunted[]): string[] {
+export function formatSearchResults(results: readonly SearchResult[]): string[] {
   return formatTable(
     [
       ['rules', 'shows', 'first seed', 'inputs', 'nodes', 'seconds', 'facts', 'runs'],
-      ...hunted.map(({ rules, failure, seed, shrunk: { before, after, runs } }) => [
+      ...results.map(({ rules, failure, seed, shrunk: { before, after, runs } }) => [
         rules,
         failure.id,
         String(seed),
