@@ -6,7 +6,7 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Badge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { spanishMissions } from '../missions/in-spanish.ts'
+import { spanishMissions } from '../missions/spanish-missions.ts'
 
 const english = missions['election'] as Mission
 const spanish = spanishMissions['election'] as Mission

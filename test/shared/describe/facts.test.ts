@@ -4,7 +4,7 @@ import { playRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { possibleFactKinds } from '../missions/kinds.ts'
+import { possibleFactKinds } from '../missions/fact-kinds.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 
 /** Returns facts from runs with random faults, grouped by kind. */

@@ -8,7 +8,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
-import { spanishMissions } from '../missions/in-spanish.ts'
+import { spanishMissions } from '../missions/spanish-missions.ts'
 import { actionRefusalSamples, faultRefusalSamples } from './refusal-samples.ts'
 
 /** Every mission-specific refusal, with all the values that any of their texts needs. */

@@ -13,7 +13,7 @@ import type { ReplayResult } from '#shared/recording/replay.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { spanishMissions } from '../missions/in-spanish.ts'
+import { spanishMissions } from '../missions/spanish-missions.ts'
 import { eager, cachedFactsInSpanish, refusedInSpanish } from './simulation-5/index.ts'
 
 /** Tests recordings that simulation version 5 produced. */

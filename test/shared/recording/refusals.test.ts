@@ -10,7 +10,7 @@ import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Json, Settings, MissionTypes } from '#shared/sim/model/types.ts'
-import { spanishMissions } from '../missions/in-spanish.ts'
+import { spanishMissions } from '../missions/spanish-missions.ts'
 import { engineMissions } from '../../missions.ts'
 
 /** Tests refused actions in recordings. A student may play in one language and the class replay in another. */

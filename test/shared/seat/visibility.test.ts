@@ -11,7 +11,7 @@ import type { NodeId, Settings } from '#shared/sim/model/types.ts'
 import { visibleTo } from '#shared/seat/visibility.ts'
 import type { VisibleFact } from '#shared/seat/visibility.ts'
 import { playFuzzed } from '../sim/fuzz.ts'
-import { possibleFactKinds } from '../missions/kinds.ts'
+import { possibleFactKinds } from '../missions/fact-kinds.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 
 /**

@@ -9,7 +9,7 @@ import { createCursor } from '#shared/recording/cursor.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { spanishMissions } from '../../../shared/missions/in-spanish.ts'
+import { spanishMissions } from '../../../shared/missions/spanish-missions.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
 
 const election = missions['election']!

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createInvariantHarness } from '../../missions/court.ts'
+import { createInvariantHarness } from '../../missions/invariant-harness.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { mission, sentences, violations, witnessErrors } from './raft-mission.ts'
 import { RaftScript } from './raft-script.ts'

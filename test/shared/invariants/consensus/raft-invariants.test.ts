@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import type { LogEntry } from '#shared/invariants/consensus/logs.ts'
 import type { ActionInFact, Command } from '#shared/missions/replicated-log/state.ts'
 import type { FactNo, Json } from '#shared/sim/model/types.ts'
-import { createInvariantHarness as courtOf } from '../../missions/court.ts'
-import type { InvariantHarness } from '../../missions/court.ts'
+import { createInvariantHarness as courtOf } from '../../missions/invariant-harness.ts'
+import type { InvariantHarness } from '../../missions/invariant-harness.ts'
 import { mission } from './raft-mission.ts'
 
 /** Creates a harness for cases that are hard to script in the mission: unusual event orders and hand-built logs. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { quorumBeforeAck } from '#shared/invariants/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { createInvariantHarness } from '../../missions/court.ts'
+import { createInvariantHarness } from '../../missions/invariant-harness.ts'
 import { mission, sentences, violations, witnessErrors } from '../consensus/raft-mission.ts'
 import { pendingRequest } from '../consensus/raft-script.ts'
 

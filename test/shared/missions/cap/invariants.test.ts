@@ -4,8 +4,8 @@ import { emptyLedger } from '#shared/missions/cap/state.ts'
 import type { Ledger, Operation, Post, Reply } from '#shared/missions/cap/state.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { createInvariantHarness } from '../court.ts'
-import type { InvariantHarness } from '../court.ts'
+import { createInvariantHarness } from '../invariant-harness.ts'
+import type { InvariantHarness } from '../invariant-harness.ts'
 
 const causes = { before: [], because: [] }
 /** The request to which all replies in these histories belong. */

@@ -6,8 +6,8 @@ import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
-import { spanishMissions } from '../in-spanish.ts'
-import { findLayoutErrors } from '../misfits.ts'
+import { spanishMissions } from '../spanish-missions.ts'
+import { findLayoutErrors } from '../layout-errors.ts'
 
 const ROUNDS = sampleSize({ test: 1, soak: 30 })
 

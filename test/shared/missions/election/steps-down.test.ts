@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { createInvariantHarness } from '../court.ts'
-import type { InvariantHarness } from '../court.ts'
+import { createInvariantHarness } from '../invariant-harness.ts'
+import type { InvariantHarness } from '../invariant-harness.ts'
 import { ack, heartbeat, reply, requestVote } from './messages.ts'
 
 const election = missions['election'] as Mission

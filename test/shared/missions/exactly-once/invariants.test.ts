@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { Charge, Message, Reply } from '#shared/missions/exactly-once/state.ts'
-import { createInvariantHarness } from '../court.ts'
-import type { InvariantHarness } from '../court.ts'
+import { createInvariantHarness } from '../invariant-harness.ts'
+import type { InvariantHarness } from '../invariant-harness.ts'
 
 /** Returns a checker for a single invariant. In all these tests, A is the bank. */
 const checkerFor = (invariant: string): InvariantHarness => createInvariantHarness(missions['exactly-once']!, invariant)

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { createInvariantHarness as courtOf } from '../court.ts'
-import type { InvariantHarness } from '../court.ts'
+import { createInvariantHarness as courtOf } from '../invariant-harness.ts'
+import type { InvariantHarness } from '../invariant-harness.ts'
 
 /** For each invariant: the smallest history that violates it, and similar histories that do not. */
 const heartbeat = missions['heartbeat'] as Mission

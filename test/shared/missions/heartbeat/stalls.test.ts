@@ -8,8 +8,8 @@ import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { createInvariantHarness } from '../court.ts'
-import type { InvariantHarness } from '../court.ts'
+import { createInvariantHarness } from '../invariant-harness.ts'
+import type { InvariantHarness } from '../invariant-harness.ts'
 
 /** A paused or slow node is late because of the fault, so the invariants do not blame it. */
 const heartbeat = missions['heartbeat'] as Mission

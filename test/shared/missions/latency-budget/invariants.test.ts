@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { Message, Part } from '#shared/missions/latency-budget/state.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { createInvariantHarness } from '../court.ts'
-import type { InvariantHarness } from '../court.ts'
+import { createInvariantHarness } from '../invariant-harness.ts'
+import type { InvariantHarness } from '../invariant-harness.ts'
 
 const mission = missions['latency-budget']!
 const noCauses = { before: [], because: [] }

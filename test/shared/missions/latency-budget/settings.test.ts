@@ -23,8 +23,8 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { play } from '../../analysis/scripted-students.ts'
-import { spanishMissions } from '../in-spanish.ts'
-import { findLayoutErrors } from '../misfits.ts'
+import { spanishMissions } from '../spanish-missions.ts'
+import { findLayoutErrors } from '../layout-errors.ts'
 
 const mission = missions['latency-budget']!
 const MINUTE_MS = 60_000

@@ -9,8 +9,8 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { contractErrors } from '../../invariants/contract.ts'
 import { runMission } from '../../invariants/missions.ts'
-import { createInvariantHarness } from '../court.ts'
-import type { InvariantHarness } from '../court.ts'
+import { createInvariantHarness } from '../invariant-harness.ts'
+import type { InvariantHarness } from '../invariant-harness.ts'
 import { entry } from './fixtures.ts'
 
 const mission = missions['logical-clocks'] as Mission

@@ -3,7 +3,7 @@ import { missions } from '#shared/missions/index.ts'
 import { isSafeValue } from '#shared/missions/paxos/protocol.ts'
 import { GATES } from '#shared/missions/paxos/state.ts'
 import type { Gate, Message, Report } from '#shared/missions/paxos/state.ts'
-import { createInvariantHarness } from '../court.ts'
+import { createInvariantHarness } from '../invariant-harness.ts'
 
 const proposal = (number: number, gate: Gate): Report => ({ number, gate })
 

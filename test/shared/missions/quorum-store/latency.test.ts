@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import { spanishMissions } from '../in-spanish.ts'
+import { spanishMissions } from '../spanish-missions.ts'
 import { measureLatency, MINIMAL_QUORUM_SIZES } from './latencies.ts'
 
 test('the latency table in the runbook matches the simulation for each R and W', () => {

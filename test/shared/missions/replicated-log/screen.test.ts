@@ -4,8 +4,8 @@ import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { ReplicatedLog, Self } from '#shared/missions/replicated-log/state.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import type { GlobalState } from '#shared/sim/model/view/screen.ts'
-import { spanishMissions } from '../in-spanish.ts'
-import { findLayoutErrors } from '../misfits.ts'
+import { spanishMissions } from '../spanish-missions.ts'
+import { findLayoutErrors } from '../layout-errors.ts'
 import { appendEntries, createNode, mission } from './node.ts'
 
 const marksOf = (self: Self) => replicatedLog.drawing!(self, CANVASES[0], null).marks

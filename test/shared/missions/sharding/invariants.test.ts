@@ -3,8 +3,8 @@ import { missions } from '#shared/missions/index.ts'
 import { GRACE_MS } from '#shared/missions/sharding/invariants.ts'
 import { SHARD_IDS } from '#shared/missions/sharding/state.ts'
 import type { Disk, Reply } from '#shared/missions/sharding/state.ts'
-import { createInvariantHarness } from '../court.ts'
-import type { InvariantHarness } from '../court.ts'
+import { createInvariantHarness } from '../invariant-harness.ts'
+import type { InvariantHarness } from '../invariant-harness.ts'
 
 const sharding = missions['sharding']!
 const sentences = ({ verdicts: violations }: InvariantHarness): string[] => violations.map(({ sentence }) => sentence)

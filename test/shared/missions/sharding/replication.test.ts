@@ -12,7 +12,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ReplyCounts } from '#shared/sim/model/view/counterfactual.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
-import { spanishMissions } from '../in-spanish.ts'
+import { spanishMissions } from '../spanish-missions.ts'
 
 const sharding = missions['sharding']!
 const replication = await sharding.counterfactual!.load()

@@ -12,7 +12,7 @@ import {
   findShortestMiss,
 } from '../contract/misconceptions.ts'
 import { reproCommand } from '../contract/rounds.ts'
-import { formatTranscript } from '../story.ts'
+import { formatTranscript } from '../format-transcript.ts'
 import { folder, nameOf, planIn } from './plan.ts'
 
 /**

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
-import { expectSafeAndLive } from './good.ts'
+import { expectSafeAndLive } from './correct-rules.ts'
 import { correctRulesPlan, playChecked } from './rounds.ts'
 import { searchedMissions } from '../../../missions.ts'
 

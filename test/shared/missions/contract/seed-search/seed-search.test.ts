@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { failuresOf } from '../../../shrink/failing-runs.ts'
-import { createFileWorkerPool, searchMisconceptions } from './searched.ts'
+import { createFileWorkerPool, searchMisconceptions } from './seed-search.ts'
 import { engineMissions } from '../../../../missions.ts'
 
 const workerPool = createFileWorkerPool(1)

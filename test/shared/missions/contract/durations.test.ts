@@ -4,7 +4,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { TimedText } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
-import { spanishMissions } from '../in-spanish.ts'
+import { spanishMissions } from '../spanish-missions.ts'
 
 /** A literal duration in a text, such as "12 s". */
 const DURATION_PATTERN = /\d+ s\b/g

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { election } from '#shared/missions/election/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Election } from '#shared/missions/election/state.ts'
-import { runAdversary, expectSafeAgainstAdversary } from './hunt.ts'
+import { runAdversary, expectSafeAgainstAdversary } from './adversary.ts'
 import { sampleSize, seedsUpTo } from '../../../../sample-sizes.ts'
 import { searchedMissions } from '../../../../missions.ts'
 

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os'
 import { test } from 'vitest'
-import { createFileWorkerPool, formatSearchResults, expectNoViolations, searchMisconceptions } from './searched.ts'
+import { createFileWorkerPool, formatSearchResults, expectNoViolations, searchMisconceptions } from './seed-search.ts'
 import { searchedMissions } from '../../../../missions.ts'
 
 const SEEDS = 10_000

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
-import { fuzzLegalActions } from './clicking.ts'
+import { fuzzLegalActions } from './random-actions.ts'
 import { searchedMissions } from '../../../missions.ts'
 
 const ROUNDS = sampleSize({ test: 10, soak: 10_000 })
