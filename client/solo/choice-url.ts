@@ -29,7 +29,10 @@ export function parseSoloChoice(search: string, missions: { readonly [id: string
     ...(level === undefined ? {} : { level }),
     ...(role === undefined ? {} : { role }),
     ...(isSeed(seed) ? { seed } : {}),
-    ...(mission !== undefined && Number.isInteger(nodes) && nodes >= mission.nodes.min && nodes <= mission.nodes.max
+    ...(mission !== undefined &&
+    Number.isInteger(nodes) &&
+    nodes >= mission.setup.nodes.min &&
+    nodes <= mission.setup.nodes.max
       ? { nodes }
       : {}),
     ...(ROUND_LENGTHS_MINUTES.includes(minutes)

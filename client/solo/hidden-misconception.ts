@@ -31,8 +31,8 @@ const CANDIDATES_MIN = 2
 
 /** Returns the ids of the misconceptions that a single peer may hold in this mission. */
 export function listHideableMisconceptions(mission: Mission): string[] {
-  const all = Object.keys(mission.misconceptions)
-  const singleNode = Object.entries(mission.misconceptions).flatMap(([id, { heldBy, hasCluesInOneNode }]) =>
+  const all = Object.keys(mission.protocol.misconceptions)
+  const singleNode = Object.entries(mission.protocol.misconceptions).flatMap(([id, { heldBy, hasCluesInOneNode }]) =>
     heldBy === 'one' || hasCluesInOneNode === true ? id : [],
   )
   return singleNode.length < CANDIDATES_MIN ? all : singleNode

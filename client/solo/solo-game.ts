@@ -57,7 +57,11 @@ function chooseSeat({ mission, hidden, again, position, nodes }: SoloChoice): nu
   const preferredNode = findPosition(mission, position)?.seats[0]
   return (
     again?.seat ??
-    (hidden ? 0 : preferredNode === undefined ? (mission.practiceSeat ?? 0) : nodeIds(nodes).indexOf(preferredNode))
+    (hidden
+      ? 0
+      : preferredNode === undefined
+        ? (mission.setup.practiceSeat ?? 0)
+        : nodeIds(nodes).indexOf(preferredNode))
   )
 }
 

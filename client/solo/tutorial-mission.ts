@@ -124,103 +124,6 @@ export const tutorialMission: Mission<Hello> = {
   version: 1,
   title: t.title,
   lesson: { brief: '', ruleCard: { title: t.title, rules: t.rules }, runbook: [], questions: [], glossary: {} },
-  nodes: { min: 3, defaultCount: 3, max: 3 },
-  timings: () => ({ patienceMs: SUSPECT_AFTER_MS }),
-  speed: () => 1,
-  latency: { shape: 'log-normal', medianMs: 1_600, leastMs: 1_200, mostMs: 2_500 },
-  initialState: (_id, peers) => ({
-    disk: {},
-    memory: {
-      of: Object.fromEntries(
-        peers.map((id): [NodeId, PeerState] => [
-          id,
-          { belief: 'alive', lastHeardAtMs: null, helloSentAtMs: null, greeted: false },
-        ]),
-      ),
-    },
-  }),
-  messages: {
-    hello: { glyph: 'H', family: 'ask', name: 'HELLO', subject: () => 'hello' },
-    reply: { glyph: 'Y', family: 'answer', name: 'HELLO_BACK', subject: () => 'hello' },
-  },
-  refusals: {},
-  allowsClockFaults: false,
-  onDelivery(self, from, message) {
-    const peerState = self.memory.of[from]
-    if (peerState === undefined) return
-    peerState.lastHeardAtMs = self.clockMs
-    if (message.kind === 'reply') peerState.helloSentAtMs = null
-  },
-  actions: {
-    answer: {
-      shortcut: 4,
-      fields: { letter: messageField('hello') },
-      label: () => t.answer,
-      consequence: (_self, on) => (on !== null && 'from' in on ? texts.tutorial.to(on.from) : ''),
-      isOffered: (_self, on) => on !== null && 'body' in on && on.body.kind === 'hello' && !on.handled,
-      perform(self, action, out) {
-        out.send(senderOf(self, action.letter), { kind: 'reply' })
-      },
-    },
-    trust: {
-      shortcut: 3,
-      fields: { letter: messageField('reply') },
-      label: () => t.trust,
-      consequence: (_self, on) => (on !== null && 'from' in on ? t.again(on.from) : ''),
-      // A reply that arrived before the suspicion does not refute it.
-      isOffered(self, on) {
-        if (on === null || !('body' in on)) return false
-        const { belief, helloSentAtMs } = getPeerState(self, on.from)
-        return belief === 'suspected' && helloSentAtMs === null
-      },
-      perform(self, action) {
-        const peerState = self.memory.of[senderOf(self, action.letter)]
-        if (peerState !== undefined) peerState.belief = 'alive'
-      },
-    },
-    hello: {
-      shortcut: 1,
-      fields: { peer: peerField() },
-      label: () => t.hello,
-      isOffered: self => nextPeerToGreet(self) !== null,
-      perform(self, action, out) {
-        const peerState = self.memory.of[action.peer]
-        if (peerState !== undefined) {
-          peerState.helloSentAtMs = self.clockMs
-          peerState.greeted = true
-        }
-        out.send(action.peer, { kind: 'hello' })
-      },
-    },
-    doubt: {
-      shortcut: 2,
-      fields: { peer: peerField() },
-      label: () => t.doubt,
-      consequence: (_self, _on, to) => (to === null || to === undefined ? '' : t.tooLong(to)),
-      isOffered: self => findOverduePeer(self) !== null,
-      perform(self, action) {
-        const peerState = self.memory.of[action.peer]
-        if (peerState !== undefined) peerState.belief = 'suspected'
-      },
-    },
-  },
-  timers: () => ({}),
-  rules: {
-    answer: {
-      on: ['message hello'],
-      category: 'handler',
-      sentence: t.answerRule,
-      when: () => true,
-      act: (_self, event) => (event.on === 'message' ? [{ kind: 'answer', letter: event.message.n }] : []),
-    },
-  },
-  levels: { L0: [], L1: [], L2: [], L3: [] },
-  misconceptions: {},
-  pay: { wrongCosts: 0 },
-  invariants: {},
-  metrics: {},
-  faultPlan: [],
-  randomFaultLimits: {},
   workload: {
     clientCount: () => 0,
     thinkTimeMs: () => [8_000, 16_000],
@@ -228,14 +131,121 @@ export const tutorialMission: Mission<Hello> = {
     stickyPercent: 50,
     operation: () => ({ kind: 'none' }),
   },
-  view,
-  describeMessage: (_self, { from, body }) => ({
-    text: body.kind === 'hello' ? t.greets(from) : t.answers(from),
-    why: null,
-    stale: false,
-  }),
-  describeRequest: () => ({ command: '', waitReason: '' }),
-  describeReply: () => '',
-  badge: () => ({ fill: 'empty', isLeader: false, tab: '', summary: '' }),
-  allows: () => true,
+  setup: {
+    nodes: { min: 3, defaultCount: 3, max: 3 },
+    timings: () => ({ patienceMs: SUSPECT_AFTER_MS }),
+    speed: () => 1,
+    latency: { shape: 'log-normal', medianMs: 1_600, leastMs: 1_200, mostMs: 2_500 },
+  },
+  protocol: {
+    initialState: (_id, peers) => ({
+      disk: {},
+      memory: {
+        of: Object.fromEntries(
+          peers.map((id): [NodeId, PeerState] => [
+            id,
+            { belief: 'alive', lastHeardAtMs: null, helloSentAtMs: null, greeted: false },
+          ]),
+        ),
+      },
+    }),
+    messages: {
+      hello: { glyph: 'H', family: 'ask', name: 'HELLO', subject: () => 'hello' },
+      reply: { glyph: 'Y', family: 'answer', name: 'HELLO_BACK', subject: () => 'hello' },
+    },
+    refusals: {},
+    onDelivery(self, from, message) {
+      const peerState = self.memory.of[from]
+      if (peerState === undefined) return
+      peerState.lastHeardAtMs = self.clockMs
+      if (message.kind === 'reply') peerState.helloSentAtMs = null
+    },
+    actions: {
+      answer: {
+        shortcut: 4,
+        fields: { letter: messageField('hello') },
+        label: () => t.answer,
+        consequence: (_self, on) => (on !== null && 'from' in on ? texts.tutorial.to(on.from) : ''),
+        isOffered: (_self, on) => on !== null && 'body' in on && on.body.kind === 'hello' && !on.handled,
+        perform(self, action, out) {
+          out.send(senderOf(self, action.letter), { kind: 'reply' })
+        },
+      },
+      trust: {
+        shortcut: 3,
+        fields: { letter: messageField('reply') },
+        label: () => t.trust,
+        consequence: (_self, on) => (on !== null && 'from' in on ? t.again(on.from) : ''),
+        // A reply that arrived before the suspicion does not refute it.
+        isOffered(self, on) {
+          if (on === null || !('body' in on)) return false
+          const { belief, helloSentAtMs } = getPeerState(self, on.from)
+          return belief === 'suspected' && helloSentAtMs === null
+        },
+        perform(self, action) {
+          const peerState = self.memory.of[senderOf(self, action.letter)]
+          if (peerState !== undefined) peerState.belief = 'alive'
+        },
+      },
+      hello: {
+        shortcut: 1,
+        fields: { peer: peerField() },
+        label: () => t.hello,
+        isOffered: self => nextPeerToGreet(self) !== null,
+        perform(self, action, out) {
+          const peerState = self.memory.of[action.peer]
+          if (peerState !== undefined) {
+            peerState.helloSentAtMs = self.clockMs
+            peerState.greeted = true
+          }
+          out.send(action.peer, { kind: 'hello' })
+        },
+      },
+      doubt: {
+        shortcut: 2,
+        fields: { peer: peerField() },
+        label: () => t.doubt,
+        consequence: (_self, _on, to) => (to === null || to === undefined ? '' : t.tooLong(to)),
+        isOffered: self => findOverduePeer(self) !== null,
+        perform(self, action) {
+          const peerState = self.memory.of[action.peer]
+          if (peerState !== undefined) peerState.belief = 'suspected'
+        },
+      },
+    },
+    timers: () => ({}),
+    rules: {
+      answer: {
+        on: ['message hello'],
+        category: 'handler',
+        sentence: t.answerRule,
+        when: () => true,
+        act: (_self, event) => (event.on === 'message' ? [{ kind: 'answer', letter: event.message.n }] : []),
+      },
+    },
+    levels: { L0: [], L1: [], L2: [], L3: [] },
+    misconceptions: {},
+    allows: () => true,
+  },
+  faults: {
+    allowsClockFaults: false,
+    plan: [],
+    randomLimits: {},
+  },
+  scoring: {
+    pay: { wrongCosts: 0 },
+    invariants: {},
+    metrics: {},
+  },
+  view: {
+    student: view,
+    describeMessage: (_self, { from, body }) => ({
+      text: body.kind === 'hello' ? t.greets(from) : t.answers(from),
+      why: null,
+      stale: false,
+    }),
+    describeRequest: () => ({ command: '', waitReason: '' }),
+    describeReply: () => '',
+    badge: () => ({ fill: 'empty', isLeader: false, tab: '', summary: '' }),
+  },
 }

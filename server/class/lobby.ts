@@ -102,7 +102,7 @@ export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = fals
 function upcomingRoles(record: ClassRecord, seats: SeatedCluster['seats']): Roles {
   const { scenario: mission } = record.setUp
   if (record.phase !== 'briefing') return {}
-  return missions[mission]?.assignRoles?.(nodeIds(seats.length), nextSoloRoleSeat(record, mission, seats)) ?? {}
+  return missions[mission]?.setup.assignRoles?.(nodeIds(seats.length), nextSoloRoleSeat(record, mission, seats)) ?? {}
 }
 
 /** Returns the clusters or, before the first briefing, a preview of how the connected students would be seated. */

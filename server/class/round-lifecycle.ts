@@ -79,7 +79,7 @@ export class RoundLifecycle {
       failed: (cluster, error) => this.#class.failures.reportBug(`Cluster ${cluster}`, error),
     }
     const { scenario: mission, level } = playing.setUp
-    const round = new Round(logged, missions[mission]?.speed(level) ?? 1, initialPlanOf(playing), ports, replayer)
+    const round = new Round(logged, missions[mission]?.setup.speed(level) ?? 1, initialPlanOf(playing), ports, replayer)
     return round
   }
 

@@ -59,7 +59,7 @@ export function describeReportedViolation(
     invariant: violation.claim,
     severity: violation.severity,
     sentence: describeViolation(violation, mission),
-    prevention: mission.invariants[violation.claim]?.prevention ?? '',
+    prevention: mission.scoring.invariants[violation.claim]?.prevention ?? '',
     witness: violation.because.flatMap(n => {
       const fact = facts[n]
       return fact === undefined ? [] : [{ fact: n, atMs: fact.atMs, description: describeFact(fact, mission) }]

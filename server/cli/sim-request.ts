@@ -118,11 +118,11 @@ export function parseSimRequest(args: readonly string[]): SimRequest | null {
   const { position } = values
   const nodes =
     values.nodes === undefined
-      ? (findPosition(mission, position)?.nodes ?? mission.nodes.defaultCount)
-      : parseInteger('nodes', values.nodes, mission.nodes.min, mission.nodes.max)
+      ? (findPosition(mission, position)?.nodes ?? mission.setup.nodes.defaultCount)
+      : parseInteger('nodes', values.nodes, mission.setup.nodes.min, mission.setup.nodes.max)
   const positionError = validatePosition(mission, position, nodes)
   if (positionError !== null) throw new UsageError(positionError)
-  const known = ['good', ...Object.keys(mission.misconceptions)]
+  const known = ['good', ...Object.keys(mission.protocol.misconceptions)]
   const named = parseChoice('rules', values.rules, [...known, 'all'])
   const rules = named === 'all' ? known : [named]
   if (values.out === '') throw new UsageError('--out must name a file, or be - for none.')

@@ -39,8 +39,8 @@ export function withExercise(record: ClassRecord, id: string, wanted: ExerciseSp
   const mission = findMission(wanted.mission)
   if (exercises.length >= EXERCISES_MAX) return rejectChange(`A class has at most ${EXERCISES_MAX} pieces of homework.`)
   if (mission === undefined) return rejectChange('This server has no such mission.')
-  if (nodes < mission.nodes.min || nodes > mission.nodes.max)
-    return rejectChange(`A cluster of this mission has ${mission.nodes.min} to ${mission.nodes.max} nodes.`)
+  if (nodes < mission.setup.nodes.min || nodes > mission.setup.nodes.max)
+    return rejectChange(`A cluster of this mission has ${mission.setup.nodes.min} to ${mission.setup.nodes.max} nodes.`)
   if (role !== undefined && !Object.hasOwn(mission.lesson.roles ?? {}, role))
     return rejectChange('This mission has no such role.')
   if (

@@ -31,8 +31,8 @@ export interface EarnedWatch {
 }
 
 /** Returns the penalty for a wrong answer: the class's setting, or else the mission's default. */
-export const wrongCostsIn = (mission: Pick<Mission, 'pay'>, { chosen }: Pick<Settings, 'chosen'>): number =>
-  chosen?.[WRONG_COSTS] ?? mission.pay.wrongCosts
+export const wrongCostsIn = (mission: Pick<Mission, 'scoring'>, { chosen }: Pick<Settings, 'chosen'>): number =>
+  chosen?.[WRONG_COSTS] ?? mission.scoring.pay.wrongCosts
 
 interface Seat {
   right: number
@@ -52,15 +52,15 @@ function forfeitedBy(seats: readonly Seat[], right: number, nowMs: SimMs): numbe
 
 export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
   const wrongCosts = wrongCostsIn(mission, round.settings)
-  const id = mission.pay.metric
-  const metric = id === undefined ? undefined : mission.metrics[id]
+  const id = mission.scoring.pay.metric
+  const metric = id === undefined ? undefined : mission.scoring.metrics[id]
   const paidMetric = id === undefined || metric === undefined ? null : createMetricFold(mission, id, metric, round)
   const replies: { fact: FactNo; node: NodeId; isWrong: boolean }[] = []
   const cluster = { right: 0, wrong: 0, degraded: 0 }
-  const { priceOf } = mission.pay
+  const { priceOf } = mission.scoring.pay
   const { nodes, timings, roles = {} } = clusterInfoOf(mission, round)
   const seats = new Map(nodes.map(node => [node, newSeat()]))
-  const partners = [...seats].filter(([node]) => mission.pay.partners?.includes(roles[node] ?? '') === true)
+  const partners = [...seats].filter(([node]) => mission.scoring.pay.partners?.includes(roles[node] ?? '') === true)
   const count = (counter: keyof typeof cluster, delta: number, node: NodeId | undefined): void => {
     cluster[counter] += delta
     const seat = node === undefined ? undefined : seats.get(node)
@@ -70,7 +70,7 @@ export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
   let paidUntilMs = -Infinity
   const charge = (atMs: SimMs, node: NodeId | undefined): void => {
     if (atMs < paidUntilMs) return
-    paidUntilMs = atMs + (mission.pay.cascadeMs ?? 0)
+    paidUntilMs = atMs + (mission.scoring.pay.cascadeMs ?? 0)
     count('wrong', 1, node)
   }
   return {
@@ -91,11 +91,11 @@ export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
       if (fact.kind !== 'breached' || fact.severity !== 'severe') return
       // Blame the last reply that the violation cites. It is penalised once, even if it violates several invariants.
       const reply = replies.findLast(({ fact: n }) => fact.before.includes(n) || fact.because.includes(n))
-      if (reply === undefined) charge(fact.atMs, mission.pay.payer?.(fact))
+      if (reply === undefined) charge(fact.atMs, mission.scoring.pay.payer?.(fact))
       else if (!reply.isWrong) {
         reply.isWrong = true
         count('right', -1, reply.node)
-        charge(fact.atMs, mission.pay.payer?.(fact) ?? reply.node)
+        charge(fact.atMs, mission.scoring.pay.payer?.(fact) ?? reply.node)
       }
     },
     result(nowMs) {

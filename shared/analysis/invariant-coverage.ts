@@ -48,7 +48,7 @@ export function watchCoverage(mission: Mission, round: RoundStart): CoverageWatc
     reportViolation: () => undefined,
     checkAt: () => undefined,
   }
-  for (const [id, { coverage, severity }] of Object.entries(mission.invariants)) {
+  for (const [id, { coverage, severity }] of Object.entries(mission.scoring.invariants)) {
     const state = coverage.init(cluster)
     tracked.set(id, { coverage, state, isSafety: severity !== 'liveness', violationCount: 0 })
     for (const [kind, fold] of Object.entries(coverage.folds) as [

@@ -31,7 +31,7 @@ export interface LoadState {
 }
 
 /** The parts of a mission that load metrics need. */
-export type MeasuredMission = Pick<Mission, 'messages' | 'replicationProgress' | 'outcome'>
+export type MeasuredMission = Pick<Mission, 'protocol' | 'scoring' | 'workload'>
 
 export function newLoad(nodes: readonly NodeId[]): LoadState {
   const zeros = (): { [node: NodeId]: number } => Object.fromEntries(nodes.map(id => [id, 0]))
@@ -98,7 +98,7 @@ export function foldLoad(
         state.missedHeartbeats[fact.to] = (state.missedHeartbeats[fact.to] ?? 0) + 1
       return null
     case 'delivered':
-      if (mission.messages[fact.body.kind]?.family === 'beat') state.missedHeartbeats[fact.node] = 0
+      if (mission.protocol.messages[fact.body.kind]?.family === 'beat') state.missedHeartbeats[fact.node] = 0
       // A full inbox drops its oldest message, handled or not.
       setUnhandledMessages(state, fact.node, [
         ...(state.unhandledMessages[fact.node] ?? []).filter(n => n > fact.letter - INBOX_MAX),
@@ -106,8 +106,8 @@ export function foldLoad(
       ])
       return null
     case 'stored':
-      if (mission.replicationProgress !== undefined)
-        state.progress[fact.node] = mission.replicationProgress.of(fact.disk)
+      if (mission.scoring.replicationProgress !== undefined)
+        state.progress[fact.node] = mission.scoring.replicationProgress.of(fact.disk)
       return null
     default:
       return null
@@ -120,12 +120,12 @@ export function replicationLag(state: LoadState, nodes: readonly NodeId[]): { [n
   return Object.fromEntries(nodes.map(id => [id, max - (state.progress[id] ?? 0)]))
 }
 
-export const usesHeartbeats = ({ messages }: MeasuredMission): boolean =>
+export const usesHeartbeats = ({ protocol: { messages } }: MeasuredMission): boolean =>
   Object.values(messages).some(({ family }) => family === 'beat')
 
 /** A `lost` fact has only the message id, such as `A>B beat 3.1 #0`, whose second word is the kind. */
 function isHeartbeat(mission: MeasuredMission, message: string): boolean {
-  return mission.messages[message.split(' ')[1] ?? '']?.family === 'beat'
+  return mission.protocol.messages[message.split(' ')[1] ?? '']?.family === 'beat'
 }
 
 function enqueueRequest(state: LoadState, request: RequestId, node: NodeId): void {

@@ -99,9 +99,9 @@ export function metricsOf(state: MetricsState, mission: MeasuredMission): Metric
     queueNow: { ...load.queueDepth },
     missedHeartbeats: usesHeartbeats(mission) ? { ...load.missedHeartbeats } : null,
     replicationLag:
-      mission.replicationProgress === undefined
+      mission.scoring.replicationProgress === undefined
         ? null
-        : { unit: mission.replicationProgress.unit, byNode: replicationLag(load, nodes) },
+        : { unit: mission.scoring.replicationProgress.unit, byNode: replicationLag(load, nodes) },
   }
 }
 

@@ -17,7 +17,7 @@ export function createMetricFold(mission: Mission, id: string, metric: Metric, r
 
 /** Creates a fold for each metric of a mission. */
 export function createMetricFolds(mission: Mission, round: RoundStart): MetricFold[] {
-  return Object.entries(mission.metrics).map(([id, metric]) => createMetricFold(mission, id, metric, round))
+  return Object.entries(mission.scoring.metrics).map(([id, metric]) => createMetricFold(mission, id, metric, round))
 }
 
 export function foldMissionMetrics(folds: readonly MetricFold[], fact: Fact): void {

@@ -34,7 +34,9 @@ export function watchMetrics(mission: Mission, round: RoundStart): MetricsWatche
   const folds = createMetricFolds(mission, round)
   /** The sums of every metric at each step of the window, oldest first. */
   const checkpoints: (MetricTotals | undefined)[][] = []
-  const { chart } = mission
+  const {
+    view: { chart },
+  } = mission
   const chartState = chart?.init() ?? {}
   let nextMs = 0
   const checkpointUntil = (nowMs: SimMs): void => {

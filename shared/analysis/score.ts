@@ -79,11 +79,11 @@ export function newScore(nodes: readonly NodeId[]): ScoreState {
 }
 
 /** Returns true if the mission counts the reply as a success. */
-export const isServed = ({ outcome }: Pick<Mission, 'outcome'>, { reply }: FactOf<'replied'>): boolean =>
+export const isServed = ({ workload: { outcome } }: Pick<Mission, 'workload'>, { reply }: FactOf<'replied'>): boolean =>
   outcome === undefined || outcome(reply) === 'served'
 
 /** Folds in the next fact. */
-export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Mission, 'outcome' | 'dependencies'>): void {
+export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Mission, 'workload'>): void {
   switch (fact.kind) {
     case 'asked':
       trackRequest(state, fact, fact.to, mission)
@@ -154,13 +154,13 @@ function trackRequest(
   state: ScoreState,
   { request, customer: client, operation, atMs, deadlineAtMs }: FactOf<'asked' | 'requested'>,
   node: NodeId,
-  mission: Pick<Mission, 'dependencies'>,
+  mission: Pick<Mission, 'workload'>,
 ): void {
   const before = state.waiting[client]
   if (before?.request === request) return
   // The client gave up after a redirect loop. Its next request is the only sign of that.
   if (before !== undefined) countUnserved(state, before, atMs)
-  const needs = mission.dependencies?.(operation) ?? 'majority'
+  const needs = mission.workload.dependencies?.(operation) ?? 'majority'
   state.waiting[client] = {
     request,
     node,

@@ -10,7 +10,7 @@ export interface LeaderlessInterval {
 }
 
 /** Tracks the longest interval without a leader, as a topic for class discussion. */
-export function watchLeaderless(mission: Pick<Mission, 'leaderTracker'>): {
+export function watchLeaderless(mission: Pick<Mission, 'faults'>): {
   /** Must be called with every fact of the run, in order. */
   observe(fact: Fact): void
   /**
@@ -35,6 +35,6 @@ export function watchLeaderless(mission: Pick<Mission, 'leaderTracker'>): {
         sinceMs = null
       } else if (!hasLeader) sinceMs ??= fact.atMs
     },
-    longest: nowMs => (mission.leaderTracker === undefined ? null : longestUpTo(nowMs)),
+    longest: nowMs => (mission.faults.leaderTracker === undefined ? null : longestUpTo(nowMs)),
   }
 }

@@ -23,10 +23,7 @@ export interface LeaderWatcher {
  * leader: a node's on-screen label is display text and depends on the locale. A mission without `leaderTracker` never
  * has a leader.
  */
-export function watchLeaders({
-  leaderTracker,
-  lockTracker,
-}: Pick<Mission, 'leaderTracker' | 'lockTracker'>): LeaderWatcher {
+export function watchLeaders({ faults: { leaderTracker, lockTracker } }: Pick<Mission, 'faults'>): LeaderWatcher {
   const leaderState = leaderTracker?.init() ?? {}
   const lockState = lockTracker?.init() ?? {}
   return {

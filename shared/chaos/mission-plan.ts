@@ -13,7 +13,7 @@ const REACTION_MS = 20_000
 /** Returns whether the round leaves enough time to react to a step at `atMs`. A step at time 0 always fits. */
 export const fitsRound = (atMs: SimMs, durationMs: SimMs): boolean => atMs === 0 || atMs + REACTION_MS <= durationMs
 
-type HasFaultPlan = Pick<Mission, 'faultPlan' | 'positions'>
+type HasFaultPlan = Pick<Mission, 'faults' | 'setup'>
 
 /**
  * Returns the steps for a round of this length, each at its earliest time. A start position's own plan is returned
@@ -21,7 +21,7 @@ type HasFaultPlan = Pick<Mission, 'faultPlan' | 'positions'>
  */
 export const fitStepsToRound = (mission: HasFaultPlan, durationMs: SimMs, position?: string): readonly MissionStep[] =>
   findPosition(mission, position)?.faultPlan ??
-  repeatPerLap(durationMs, () => mission.faultPlan).filter(({ atMs }) => fitsRound(atMs, durationMs))
+  repeatPerLap(durationMs, () => mission.faults.plan).filter(({ atMs }) => fitsRound(atMs, durationMs))
 
 /**
  * Delays each step by a random whole number of seconds, up to its `jitterMs`, so that a class cannot predict a round

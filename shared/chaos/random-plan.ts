@@ -108,5 +108,5 @@ export function generateRandomPlan(
 
 /** Generates the random faults for a round of this length. They end after 60% of the round. */
 export function randomStepsForRound(mission: Mission, seed: Seed, nodes: number, durationMs: SimMs): PlanStep[] {
-  return generateRandomPlan(seed, mission.randomFaultLimits, nodeIds(nodes), 5_000, Math.floor(durationMs * 0.6))
+  return generateRandomPlan(seed, mission.faults.randomLimits, nodeIds(nodes), 5_000, Math.floor(durationMs * 0.6))
 }

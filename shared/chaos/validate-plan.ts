@@ -188,7 +188,7 @@ function validateStep(
   const fault = Object.hasOwn(faultRegistry, step.type) ? faultRegistry[step.type] : undefined
   if (fault === undefined)
     return mustBeError([...path, 'type'], { code: 'one-of', options: Object.keys(faultRegistry) }, step.type)
-  const defaultIds = nodeIds(nodes ?? mission?.nodes.defaultCount ?? DEFAULT_NODES)
+  const defaultIds = nodeIds(nodes ?? mission?.setup.nodes.defaultCount ?? DEFAULT_NODES)
   const selectorError = validateSelectors(fault, step, [...path, 'params'], mission)
   if (selectorError !== null) return selectorError
   const error = validateParamsFor(fault, step, [...path, 'params'], defaultIds)
@@ -196,7 +196,7 @@ function validateStep(
   const sizes =
     nodes === undefined
       ? Array.from({ length: NODES_MAX }, (_, index) => index + 1).filter(
-          size => mission === undefined || (size >= mission.nodes.min && size <= mission.nodes.max),
+          size => mission === undefined || (size >= mission.setup.nodes.min && size <= mission.setup.nodes.max),
         )
       : []
   if (error !== null && !sizes.some(size => validateParamsFor(fault, step, path, nodeIds(size)) === null)) return error
@@ -264,7 +264,7 @@ function validateCondition(
     case 'no-leader':
       return null
     case 'holder-at-work':
-      return mission === undefined || mission.lockTracker !== undefined
+      return mission === undefined || mission.faults.lockTracker !== undefined
         ? null
         : mustBeError([...path, 'kind'], { code: 'no-lock' }, when.kind)
     case 'after': {
@@ -277,11 +277,11 @@ function validateCondition(
     }
     case 'reached': {
       const milestones = (mission === undefined ? Object.values(missions) : [mission])
-        .flatMap(item => Object.values(item.positions ?? {}))
+        .flatMap(item => Object.values(item.setup.positions ?? {}))
         .flatMap(item => Object.keys(item.milestones ?? {}))
       if (!milestones.includes(when.milestone))
         return mustBeError([...path, 'milestone'], { code: 'milestone', names: milestones }, when.milestone)
-      const owners = Object.entries(mission?.positions ?? {}).flatMap(([id, item]) =>
+      const owners = Object.entries(mission?.setup.positions ?? {}).flatMap(([id, item]) =>
         Object.hasOwn(item.milestones ?? {}, when.milestone) ? id : [],
       )
       const [owner] = owners
@@ -291,7 +291,7 @@ function validateCondition(
     }
     case 'violation': {
       const invariants = (mission === undefined ? Object.values(missions) : [mission]).flatMap(item =>
-        Object.keys(item.invariants),
+        Object.keys(item.scoring.invariants),
       )
       return when.claim === null || invariants.includes(when.claim)
         ? null

@@ -21,8 +21,8 @@ export function configureRound(record: ClassRecord, setup: RoundSetup): ClassCha
     return rejectChange('The mission can be chosen between rounds.')
   const mission = Object.hasOwn(missions, setup.scenario) ? missions[setup.scenario] : undefined
   if (mission === undefined) return rejectChange('There is no such mission.')
-  const min = Math.max(CLUSTER_SIZE_MIN, mission.nodes.min)
-  const max = Math.min(CLUSTER_SIZE_MAX, mission.nodes.max)
+  const min = Math.max(CLUSTER_SIZE_MIN, mission.setup.nodes.min)
+  const max = Math.min(CLUSTER_SIZE_MAX, mission.setup.nodes.max)
   if (setup.clusterSize < min || setup.clusterSize > max)
     return rejectChange(`A cluster of this mission has ${min} to ${max} nodes.`)
   const minutesMax = maxRoundMinutes(mission, setup.level)
@@ -81,7 +81,7 @@ export function startRound(
   const mission = missions[id]
   if (mission === undefined) return rejectChange('There is no such mission.')
   const turns =
-    mission.assignRoles === undefined
+    mission.setup.assignRoles === undefined
       ? undefined
       : { scenario: id, seats: record.clusters.map(({ seats }) => nextSoloRoleSeat(record, id, seats)) }
   const playing: RoundRecord = {

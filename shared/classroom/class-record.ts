@@ -131,8 +131,8 @@ export function newClass(title: string, keys?: ClassRecord['keys']): ClassRecord
     ...(keys === undefined ? {} : { keys }),
     setUp: {
       scenario: first?.id ?? '',
-      level: first?.defaultLevel ?? 'L2',
-      clusterSize: first?.nodes.defaultCount ?? CLUSTER_SIZE_MIN,
+      level: first?.setup.defaultLevel ?? 'L2',
+      clusterSize: first?.setup.nodes.defaultCount ?? CLUSTER_SIZE_MIN,
     },
   }
 }

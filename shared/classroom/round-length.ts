@@ -17,9 +17,9 @@ export const ROUND_MINUTES_DEFAULT = 5
 export const ROUND_MS_MAX = 6_000_000
 
 /** Returns the maximum length of a round in wall-clock minutes, for a mission and help level. */
-export const maxRoundMinutes = ({ speed }: Pick<Mission, 'speed'>, level: Level): number =>
+export const maxRoundMinutes = ({ setup: { speed } }: Pick<Mission, 'setup'>, level: Level): number =>
   Math.min(ROUND_MINUTES_MAX, Math.floor(ROUND_MS_MAX / 60_000 / speed(level)))
 
 /** Converts wall-clock minutes to simulated ms at the mission's initial speed for `level`, capped at `ROUND_MS_MAX`. */
-export const simulatedMs = ({ speed }: Pick<Mission, 'speed'>, level: Level, minutes: number): SimMs =>
+export const simulatedMs = ({ setup: { speed } }: Pick<Mission, 'setup'>, level: Level, minutes: number): SimMs =>
   Math.min(ROUND_MS_MAX, Math.round(minutes * 60_000 * speed(level)))

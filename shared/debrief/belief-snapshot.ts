@@ -55,9 +55,9 @@ function findBeliefError(
   const unreachable = relevantPeers.filter(peer => truth.link(self.id, peer) !== 'open')
   const dead = nodesWhere(
     truth,
-    node => node.state === 'crashed' && mission.view(self).peers[node.self.id]?.belief === 'alive',
+    node => node.state === 'crashed' && mission.view.student(self).peers[node.self.id]?.belief === 'alive',
   )
-  const surprise = mission.debrief?.surprise(self, truth, violations) ?? null
+  const surprise = mission.debrief.reviewer?.surprise(self, truth, violations) ?? null
   const candidates: BeliefError[] =
     surprise === null || surprise.weight < ERROR_WEIGHT_MIN ? [] : [{ kind: 'mission', ...surprise }]
   if (hidden.length > 1 && hidden.length === living.length)
@@ -76,12 +76,12 @@ const interestOf = ({ error, partition }: Pick<BeliefSnapshot, 'error' | 'partit
   (error?.weight ?? 0) + (partition === null && sceneOf(error) === undefined ? 0 : 10)
 
 function peerBeliefsOf(mission: Mission, self: Self, truth: GlobalState, error: BeliefError | null): PeerBelief[] {
-  const { peers } = mission.view(self)
+  const { peers } = mission.view.student(self)
   return truth.nodes.flatMap(({ self: peer, state }) => {
     const believed = peers[peer.id]
     if (believed === undefined) return []
     const stateText =
-      sceneOf(error)?.peers[peer.id] ?? (state === 'crashed' ? undefined : mission.debrief?.peer(self, peer))
+      sceneOf(error)?.peers[peer.id] ?? (state === 'crashed' ? undefined : mission.debrief.reviewer?.peer(self, peer))
     return [
       {
         id: peer.id,

@@ -36,7 +36,7 @@ export function watchBotLogs(
       const index = sim.ids.indexOf(fact.node)
       // A node that has just started running again has not caught up yet.
       if (fact.atMs === sim.world.nodes[index]?.runningSinceMs) return
-      const line = mission.botLog?.(sim.self(index), fact.kind === 'acted' ? fact.action : null) ?? null
+      const line = mission.debrief.botLog?.(sim.self(index), fact.kind === 'acted' ? fact.action : null) ?? null
       if (line === null) return
       // Take turns, so that the number of its lines does not give a peer away.
       if (!line.isClue && entries.slice(-(sim.ids.length >> 1)).some(({ node }) => node === fact.node)) return

@@ -71,7 +71,7 @@ const isAlreadyReported = (moments: readonly Moment[], subject: string, atMs: Si
   moments.some(item => item.kind === 'passed' && item.subject === subject && atMs - item.atMs < 30_000)
 
 /** Returns the label of an action's button. For a choice, it is the label of the chosen option. */
-function buttonLabelOf({ actions }: Mission, self: Self, action: MissionTypes['action']): string {
+function buttonLabelOf({ protocol: { actions } }: Mission, self: Self, action: MissionTypes['action']): string {
   const spec = actions[action.kind]
   const [, choice] = Object.entries(action).find(([name]) => spec?.fields[name]?.type === 'choice') ?? []
   return (choice === undefined ? undefined : spec?.optionLabel?.(self, String(choice)).label) ?? spec?.label(self) ?? ''
@@ -98,7 +98,7 @@ function watchUnserved(
           action !== undefined && node.pausedAtMs === null ? buttonLabelOf(mission, self, action) : null
         const before = tickets.get(request.n)
         tickets.set(request.n, {
-          ...mission.describeRequest(self, request),
+          ...mission.view.describeRequest(self, request),
           buttonLabel,
           sinceMs: before?.buttonLabel === buttonLabel ? before.sinceMs : sim.world.nowMs,
         })
@@ -114,7 +114,7 @@ function watchUnserved(
         atMs: fact.atMs,
         verdict: buttonLabel === null ? null : 'mistake',
         cost: 0,
-        price: mission.pay.priceOf?.(null, sim.self(seat).timings) ?? 0,
+        price: mission.scoring.pay.priceOf?.(null, sim.self(seat).timings) ?? 0,
         command: ticket.command,
         hold,
         isByRule: sim.world.nodes[seat]?.level === 'L3',
@@ -128,7 +128,7 @@ function watchUnserved(
  * Detects a wrong action that was tempting for a long time. `result` returns the first such moment, unless the student
  * took the action later.
  */
-function watchRestraint({ debrief }: Mission, seat: number) {
+function watchRestraint({ debrief: { reviewer: debrief } }: Mission, seat: number) {
   let sinceMs: SimMs | null = null
   let resisted: DecisionMoment | null = null
   return {
@@ -198,14 +198,14 @@ export function watchMoments(
     if (fact.kind === 'timer' && level !== 'L3') restraint.onTimer(fact.atMs, sim)
     // At L3 the rules act with the student's parameters.
     if (fact.kind === 'acted' && (fact.rule === null || level === 'L3')) {
-      const review = mission.debrief?.review(self, fact.action, groundTruthOf(sim)) ?? null
+      const review = mission.debrief.reviewer?.review(self, fact.action, groundTruthOf(sim)) ?? null
       if (review !== null)
         decisionMoments.set(fact.n, {
           kind: 'decision',
           atMs: fact.atMs,
           // A parameter change is evaluated by the metrics instead.
           verdict:
-            fact.rule === null && mission.actions[fact.action.kind]?.currentValues === undefined
+            fact.rule === null && mission.protocol.actions[fact.action.kind]?.currentValues === undefined
               ? verdictOf(true, review)
               : null,
           isByRule: fact.rule !== null,
@@ -261,17 +261,17 @@ function promptOf(
   const event = nodeEventOf(self, fact)
   if (event === null) return null
   const action = pendingActions(mission, level, self, event).find(
-    ({ kind }) => mission.actions[kind]?.shortcut !== undefined,
+    ({ kind }) => mission.protocol.actions[kind]?.shortcut !== undefined,
   )
   if (action === undefined) return null
   const buttonLabel = buttonLabelOf(mission, self, action)
   const request = self.requests.find(({ n }) => n === action.request)
-  if (request !== undefined) return { subject: mission.describeRequest(self, request).command, buttonLabel }
+  if (request !== undefined) return { subject: mission.view.describeRequest(self, request).command, buttonLabel }
   return {
     subject:
       event.on === 'message'
-        ? mission.describeMessage(self, event.message).text
-        : (mission.view(self).prompt ?? buttonLabel),
+        ? mission.view.describeMessage(self, event.message).text
+        : (mission.view.student(self).prompt ?? buttonLabel),
     buttonLabel,
   }
 }

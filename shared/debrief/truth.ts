@@ -39,7 +39,7 @@ export function clusterMapOf(mission: Mission, sim: Simulation): ClusterMap {
   return {
     atMs: sim.world.nowMs,
     nodes: truth.nodes.map(({ self, state }, seat) => ({
-      ...mission.badge(self, self),
+      ...mission.view.badge(self, self),
       id: self.id,
       state,
       isBot: sim.world.nodes[seat]?.playedBy === 'bot',

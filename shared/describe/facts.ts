@@ -107,14 +107,14 @@ export interface FactDescriber {
 }
 
 const messageName = (mission: Mission, body: { readonly kind: string }): string =>
-  (mission.messages as { readonly [kind: string]: { name: string } | undefined })[body.kind]?.name ?? body.kind
+  (mission.protocol.messages as { readonly [kind: string]: { name: string } | undefined })[body.kind]?.name ?? body.kind
 /** Formats cluster-wide parameters as a list of labels and values. */
-const formatParameters = (values: FactOf<'chosen'>['values'], { parameters }: Mission): string =>
+const formatParameters = (values: FactOf<'chosen'>['values'], { setup: { parameters } }: Mission): string =>
   Object.entries(values)
     .map(([name, value]) => `${parameters?.[name]?.label ?? name} ${value}`)
     .join(', ')
 const describeOperation = (mission: Mission, operation: FactOf<'requested'>['operation']): string =>
-  mission.describeOperation?.(operation as never) ?? formatBody(operation)
+  mission.view.describeOperation?.(operation as never) ?? formatBody(operation)
 
 /** Creates the formatters for a catalogue. `registry` and `refusalDescriber` must be in the same language. */
 export function createFactDescriber(
@@ -125,7 +125,7 @@ export function createFactDescriber(
   const faultTitle = (type: string): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.title : undefined) ?? type
   const describeViolation: FactDescriber['describeViolation'] = (fact, mission) =>
-    mission.invariants[fact.claim]?.sentence(fact.values) ?? t.broke(fact.claim)
+    mission.scoring.invariants[fact.claim]?.sentence(fact.values) ?? t.broke(fact.claim)
   const faultSentence = (type: string, params: Json): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.sentence(params as FaultParams) : undefined) ?? t.faultBegins(type)
   /** A request with a cause arrived earlier, while the node was paused or busy, and is only being handled now. */
@@ -166,7 +166,12 @@ export function createFactDescriber(
       case 'timer':
         return t.timer(fact.node, fact.name.replaceAll('-', ' '))
       case 'replied':
-        return t.answers(fact.node, t.client(fact.customer), t.seconds(fact.tookMs), mission.describeReply(fact.reply))
+        return t.answers(
+          fact.node,
+          t.client(fact.customer),
+          t.seconds(fact.tookMs),
+          mission.view.describeReply(fact.reply),
+        )
       case 'redirected':
         return t.redirects(fact.node, t.client(fact.customer), fact.to)
       case 'expired':
@@ -214,7 +219,7 @@ export function createFactDescriber(
     faultTitle,
     describeViolation,
     describeFact(fact, mission, violation) {
-      const sentence = mission.describeFact?.(fact, violation) ?? describeGeneric(fact, mission)
+      const sentence = mission.view.describeFact?.(fact, violation) ?? describeGeneric(fact, mission)
       return fact.kind === 'delivered' && fact.copy > 0 ? `${sentence} ${t.secondCopy}` : sentence
     },
   }

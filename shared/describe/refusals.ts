@@ -66,7 +66,7 @@ export interface RefusalDescriber {
    * Formats a rejected action. `mission` supplies mission-specific text in the same language; null uses only generic
    * text.
    */
-  describeRefusal(refusal: Refusal | LegacyRefusalText, mission: Pick<Mission, 'refusals'> | null): string
+  describeRefusal(refusal: Refusal | LegacyRefusalText, mission: Pick<Mission, 'protocol'> | null): string
   /** Formats a rejected fault or a generic action rejection. `registry` must be in the same language. */
   describeFaultRefusal(refusal: FaultRefusal | ActionRefusal | LegacyRefusalText, registry: FaultRegistry): string
 }
@@ -77,7 +77,7 @@ export function createRefusalDescriber(t: RefusalText): RefusalDescriber {
     describeRefusal: (refusal, mission) =>
       typeof refusal === 'string'
         ? refusal
-        : (formatByCode(mission?.refusals ?? {}, refusal) ??
+        : (formatByCode(mission?.protocol.refusals ?? {}, refusal) ??
           formatByCode(t.refusals, refusal) ??
           t.unknown(refusal.code)),
     describeFaultRefusal(refusal, registry) {

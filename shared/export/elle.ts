@@ -18,7 +18,9 @@ export const elle: ExportFormat = {
   title: "Jepsen's history in EDN, with a transaction for each operation, for Elle's rw-register",
   supportsKey: false,
   write(round) {
-    const { history } = round.mission
+    const {
+      workload: { history },
+    } = round.mission
     if (history === undefined)
       return {
         ok: false,

@@ -21,7 +21,9 @@ export const jepsen: ExportFormat = {
   title: "Jepsen's history in EDN, for Knossos",
   supportsKey: true,
   write(round, options) {
-    const { history } = round.mission
+    const {
+      workload: { history },
+    } = round.mission
     if (history !== undefined) {
       const keys = keysOf(round, history)
       if (options.key !== null && !keys.includes(options.key))

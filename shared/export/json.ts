@@ -51,7 +51,7 @@ function* formatFaults(facts: readonly Fact[]): Generator<string, void, void> {
 
 function* historyLines(
   round: ExportRound,
-  spec: NonNullable<ExportRound['mission']['history']>,
+  spec: NonNullable<ExportRound['mission']['workload']['history']>,
 ): Generator<string, void, void> {
   const { model, operations } = historyOf(round.facts, spec)
   yield '{'
@@ -98,7 +98,9 @@ export const json: ExportFormat = {
   title: "what the clients did, as `check` reads it (history/1); where a mission's clients act on no object, its facts",
   supportsKey: false,
   write: (round, options) => {
-    const { history } = round.mission
+    const {
+      workload: { history },
+    } = round.mission
     return history === undefined
       ? facts.write(round, options)
       : { ok: true, chunks: toChunks(historyLines(round, history)) }

@@ -8,7 +8,11 @@ import type { Level } from '../sim/model/types.ts'
  * Returns a mission's text with its durations filled in for a help level. Throws if the text names a duration that the
  * mission's timings lack.
  */
-export function resolveText(text: TimedText, { id, timings }: Pick<Mission, 'id' | 'timings'>, level: Level): string {
+export function resolveText(
+  text: TimedText,
+  { setup: { timings }, id }: Pick<Mission, 'id' | 'setup'>,
+  level: Level,
+): string {
   if (typeof text === 'string') return text
   const durations = timings(level)
   return text(name => formatSecondsWithUnit(durations[name] ?? fail(`${id} has no duration named ${name}`)))
@@ -31,6 +35,11 @@ export function missionForRole(mission: Mission, role: string | undefined): Miss
   return {
     ...mission,
     lesson: { ...mission.lesson, ruleCard: roleText.ruleCard },
-    rules: Object.fromEntries(Object.entries(mission.rules).filter(([, rule]) => (rule.role ?? role) === role)),
+    protocol: {
+      ...mission.protocol,
+      rules: Object.fromEntries(
+        Object.entries(mission.protocol.rules).filter(([, rule]) => (rule.role ?? role) === role),
+      ),
+    },
   }
 }

@@ -29,7 +29,7 @@ export interface ReplayCursor {
  * Creates an independent cursor over `replayed`. Times outside the round are clamped. `badgeSource` supplies localised
  * badges and defaults to the recording's mission.
  */
-export function createCursor(replayed: ReplayResult, badgeSource?: Pick<Mission, 'badge'>): ReplayCursor {
+export function createCursor(replayed: ReplayResult, badgeSource?: Pick<Mission, 'view'>): ReplayCursor {
   if (replayed.fromCache) return createCacheCursor(replayed)
   const mission = missionOf(replayed.recording.header)
   const seeker = new Seeker(replayed)
@@ -77,6 +77,6 @@ function createCacheCursor(replayed: ReplayResult): ReplayCursor {
   }
 }
 
-function allBadges(mission: Pick<Mission, 'badge'>, world: World): Badge[] {
-  return world.nodes.map(node => mission.badge(node.self, node.self))
+function allBadges(mission: Pick<Mission, 'view'>, world: World): Badge[] {
+  return world.nodes.map(node => mission.view.badge(node.self, node.self))
 }

@@ -26,7 +26,7 @@ export function createSettings(
     playedBy,
     customers: true,
     syncMs: 30,
-    latency: mission.latency,
+    latency: mission.setup.latency,
     ...(parameters === undefined ? {} : { chosen: parameters }),
     clockOffsetsMs: Array.from({ length: nodes }, (_, seat) =>
       drawBetween(seed, 'clock offset', seat, 0, -errorMs, errorMs),

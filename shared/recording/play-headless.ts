@@ -56,7 +56,7 @@ export const roundStartOf = ({
  * that its misconception needs in order to show. Returns `plan` unchanged if there is neither.
  */
 export function withStartPosition(mission: Mission, plan: HeadlessOptions): HeadlessOptions {
-  const position = plan.position ?? mission.misconceptions[plan.rules]?.position
+  const position = plan.position ?? mission.protocol.misconceptions[plan.rules]?.position
   return position === undefined
     ? plan
     : { ...plan, position, nodes: findPosition(mission, position)?.nodes ?? plan.nodes }
@@ -68,7 +68,7 @@ export function withStartPosition(mission: Mission, plan: HeadlessOptions): Head
  */
 export function botSettings(mission: Mission, plan: HeadlessOptions): Settings {
   const { seed, nodes, position, parameters } = plan
-  const misconception = mission.misconceptions[plan.rules]
+  const misconception = mission.protocol.misconceptions[plan.rules]
   const holder = drawBetween(seed, 'who believes it', 0, 0, 0, nodes - 1)
   const seats =
     misconception === undefined

@@ -27,7 +27,9 @@ export function setUpSoloRound(
   const ids = nodeIds(nodes)
   const durationMs = simulatedMs(mission, level, minutes)
   const playedBy = ids.map((_, index): PlayedBy => (index === seat ? 'student' : 'bot'))
-  const specialSeat = ids.findIndex((_, index) => role !== undefined && mission.assignRoles?.(ids, index)['A'] === role)
+  const specialSeat = ids.findIndex(
+    (_, index) => role !== undefined && mission.setup.assignRoles?.(ids, index)['A'] === role,
+  )
   return {
     settings: {
       ...createSettings(mission, seed, nodes, durationMs, level, playedBy),

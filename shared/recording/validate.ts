@@ -190,7 +190,9 @@ export function createEntryValidator(
   context: Pick<Header, 'settings' | 'scenario'>,
 ): (value: unknown) => string | null {
   const { nodes } = context.settings
-  const { misconceptions } = missions[context.scenario] ?? { misconceptions: {} }
+  const {
+    protocol: { misconceptions },
+  } = missions[context.scenario] ?? { protocol: { misconceptions: {} } }
   // An action that was being persisted when the round ended follows the `end` input and has no effect.
   let inputMs = 0
   let endMs: number | null = null

@@ -72,7 +72,7 @@ export function* reportSteps(
       met: meetsObjective(metric, value),
     }
   })
-  const leaderlessFold = folds.find(({ id }) => id === mission.leaderTracker?.leaderlessMetric)
+  const leaderlessFold = folds.find(({ id }) => id === mission.faults.leaderTracker?.leaderlessMetric)
   const leaderlessMs = leaderlessFold?.metric.totals?.at(leaderlessFold.state, endMs)['withoutMs'] ?? null
   return {
     format: REPORT_FORMAT,
@@ -103,7 +103,7 @@ export function* reportSteps(
       skewMs: clocks.skewMs,
     },
     missionMetrics,
-    invariants: Object.keys(mission.invariants).map(invariant => ({
+    invariants: Object.keys(mission.scoring.invariants).map(invariant => ({
       invariant,
       ...coverage.outcomeOf(invariant, endMs),
     })),
@@ -114,7 +114,7 @@ export function* reportSteps(
       severity: violation.severity,
       witness: violation.because,
       sentence: formatter.describeViolation(violation, mission),
-      prevention: mission.invariants[violation.claim]?.prevention ?? '',
+      prevention: mission.scoring.invariants[violation.claim]?.prevention ?? '',
     })),
     seats: nodes.flatMap((node, seat): SeatReport[] => {
       const seatActivity = activity[node]

@@ -16,7 +16,9 @@ interface LoadMetrics {
  */
 export function watchLoad(nodes: readonly NodeId[], mission: MeasuredMission): ReportFold<LoadMetrics> {
   const load = newLoad(nodes)
-  const { replicationProgress } = mission
+  const {
+    scoring: { replicationProgress },
+  } = mission
   const errors: { [C in ErrorCause]: number } = Object.fromEntries(ERROR_CAUSES.map(cause => [cause, 0])) as {
     [C in ErrorCause]: number
   }

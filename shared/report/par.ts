@@ -45,12 +45,17 @@ type ParRound = Earned & { timeline?: readonly number[] }
  */
 function startOfPar(origin: ForkOrigin): ForkOrigin {
   const { mission, header } = origin
-  const { parTimings } = mission
+  const {
+    setup: { parTimings },
+  } = mission
   if (parTimings !== undefined) {
-    const tuned: Mission = { ...mission, timings: level => ({ ...mission.timings(level), ...parTimings(level) }) }
+    const tuned: Mission = {
+      ...mission,
+      setup: { ...mission.setup, timings: level => ({ ...mission.setup.timings(level), ...parTimings(level) }) },
+    }
     return { ...origin, preparedWorld: createWorld(tuned, header.seed, header.settings) }
   }
-  return mission.isSafeWith?.(clusterInfoOf(mission, header)) === false
+  return mission.setup.isSafeWith?.(clusterInfoOf(mission, header)) === false
     ? { ...origin, preparedWorld: createWorld(mission, header.seed, { ...header.settings, chosen: {} }) }
     : prepareOrigin(origin, 0)
 }

@@ -14,7 +14,7 @@ const ascending = (values: readonly number[]): number[] => values.toSorted((a, b
  */
 export function watchRequests(
   nodes: readonly NodeId[],
-  mission: Pick<Mission, 'outcome'>,
+  mission: Pick<Mission, 'workload'>,
 ): ReportFold<{
   cluster: Omit<RequestMetrics, 'missed' | 'excused' | 'onTimeShare'>
   byNode: { [node: NodeId]: NodeRequestMetrics }

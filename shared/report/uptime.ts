@@ -11,10 +11,7 @@ interface UptimeMetrics {
 }
 
 /** Measures how long nodes were crashed or paused and, if the mission has leaders, how long no leader was running. */
-export function watchUptime(
-  nodes: readonly NodeId[],
-  mission: Pick<Mission, 'leaderTracker'>,
-): ReportFold<UptimeMetrics> {
+export function watchUptime(nodes: readonly NodeId[], mission: Pick<Mission, 'faults'>): ReportFold<UptimeMetrics> {
   const states = new Map(
     nodes.map(id => [
       id,
@@ -64,7 +61,7 @@ export function watchUptime(
           upShare: meanShare(({ upMs }) => upMs),
           runningShare: meanShare(({ runningMs }) => runningMs),
           leaderless:
-            mission.leaderTracker === undefined
+            mission.faults.leaderTracker === undefined
               ? null
               : { ms: leaderlessMs, share: endMs === 0 ? 0 : leaderlessMs / endMs },
         },

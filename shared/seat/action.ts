@@ -24,7 +24,8 @@ export function parseAction(
   sent: SentAction,
 ): ParseActionResult {
   const node = cluster.sim.world.nodes[seat]
-  const actions: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> } = cluster.mission.actions
+  const actions: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> } =
+    cluster.mission.protocol.actions
   const spec = Object.hasOwn(actions, sent.kind) ? actions[sent.kind] : undefined
   if (node === undefined || spec === undefined) return refuse({ code: 'unknown-action' })
   if (!node.isUp) return refuse({ code: 'crashed' })

@@ -3,7 +3,7 @@ import type { PlacedBet } from '../sim/model/inputs.ts'
 import type { Mission } from '../sim/model/mission.ts'
 
 /** Returns the mission's bet that was answered, or null if the bet or the answer does not exist. */
-export function findBet({ bets = {} }: Pick<Mission, 'bets'>, { bet, answer }: PlacedBet): Bet | null {
+export function findBet({ debrief: { bets = {} } }: Pick<Mission, 'debrief'>, { bet, answer }: PlacedBet): Bet | null {
   const spec = Object.hasOwn(bets, bet) ? bets[bet] : undefined
   return spec?.answers[answer] === undefined ? null : spec
 }

@@ -46,7 +46,7 @@ export function toCrashPredictionInput(
 ): Omit<Extract<Input, { kind: 'prediction' }>, 'atMs'> | null {
   const node = sim.world.nodes[seat]
   if (node === undefined || node.isUp) return null
-  const crashQuestion = crashQuestionOf(mission.view(lastState).statePanel)
+  const crashQuestion = crashQuestionOf(mission.view.student(lastState).statePanel)
   const answer = crashQuestion?.options[option]
   if (crashQuestion === null || answer === undefined) return null
   return {

@@ -175,7 +175,11 @@ export class SeatView {
     }
     return {
       ...self,
-      disk: snapshotDisk(self.disk as Disk, (sentState?.disk ?? {}) as Disk, this.#cluster.mission.immutableLists),
+      disk: snapshotDisk(
+        self.disk as Disk,
+        (sentState?.disk ?? {}) as Disk,
+        this.#cluster.mission.protocol.immutableLists,
+      ),
       memory: snapshotDisk(self.memory as Disk, (sentState?.memory ?? {}) as Disk),
       inbox: copyList(self.inbox.map(copyMessage), sentState?.inbox),
       requests: copyList(self.requests, sentState?.requests),
@@ -192,7 +196,7 @@ export class SeatView {
     const self = this.#snapshotSelf(node.self, before)
     if (node.isUp) return self
     // Use a constant generator, so that the page does not learn the draws that the restarted node will make.
-    const { memory } = this.#cluster.mission.initialState(
+    const { memory } = this.#cluster.mission.protocol.initialState(
       self.id,
       self.peers,
       self.clockMs,

@@ -109,7 +109,7 @@ function sampleMetric(
 }
 
 function findMissedObjective(mission: Mission, round: RunSpec, id: string): FailurePoint | null {
-  const metric = mission.metrics[id]
+  const metric = mission.scoring.metrics[id]
   assert(metric !== undefined, `mission ${mission.id} has no metric ${id}`)
   const values = (run: RunSpec): ReturnType<typeof sampleMetric> =>
     sampleMetric(mission, run, createMetricFold(mission, id, metric, round))

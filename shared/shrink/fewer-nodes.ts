@@ -36,7 +36,7 @@ export function withoutSeats(
       nodes: remaining.length,
       clockOffsetsMs: settings.clockOffsetsMs.filter(remains),
       playedBy: settings.playedBy.filter(remains),
-      ...(mission.assignRoles === undefined
+      ...(mission.setup.assignRoles === undefined
         ? {}
         : { turn: Math.max(0, remaining.indexOf(specialSeatOf({ seed, settings }))) }),
       beliefs: Object.fromEntries(
@@ -90,7 +90,7 @@ function renameParams(type: string, params: Json, renamed: NodeRenaming, ids: re
 const ENDPOINTS_PATTERN = /^(\w)>(\w)(?= )/
 
 function renameAction(mission: Mission, action: RecordedAction, renamed: NodeRenaming): RecordedAction | null {
-  const spec = (mission.actions as { readonly [kind: string]: { fields: Fields } | undefined })[action.kind]
+  const spec = (mission.protocol.actions as { readonly [kind: string]: { fields: Fields } | undefined })[action.kind]
   const changed: RecordedAction = { ...action }
   for (const [name, field] of Object.entries(spec?.fields ?? {})) {
     if (field.type !== 'peer') continue

@@ -214,7 +214,7 @@ function removeNodes(search: Search): void {
   // A start position has a fixed cluster size.
   if (search.round.settings.position !== undefined) return
   for (const count of [1, 2]) {
-    while (search.round.settings.nodes - count >= mission.nodes.min) {
+    while (search.round.settings.nodes - count >= mission.setup.nodes.min) {
       const seats = Array.from({ length: search.round.settings.nodes }, (_, seat) => seat).toReversed()
       const sets =
         count === 1

@@ -55,7 +55,7 @@ export function assembleRun(deps: SimulationDeps, world: World): Run {
   }
   ids.forEach((_, seat) => run.effects.push(createEffects(run, seat)))
   reseed(run)
-  for (const [id, invariant] of Object.entries(deps.mission.invariants)) {
+  for (const [id, invariant] of Object.entries(deps.mission.scoring.invariants)) {
     const checker = createChecker(run, id, invariant)
     invariants.set(id, { id, invariant, checker })
     // Folds mutate this object in place, so a clone of the world includes the invariant's current state.

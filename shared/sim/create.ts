@@ -28,7 +28,7 @@ export function nodeIds(nodes: number): NodeId[] {
  * Returns the timings at the start of a round, including the cluster-wide parameters. `parameters` overrides defaults.
  */
 export function initialTimings(
-  { timings, parameters: declared = {} }: Pick<Mission, 'timings' | 'parameters'>,
+  { setup: { timings, parameters: declared = {} } }: Pick<Mission, 'setup'>,
   level: Level,
   nodes: number,
   parameters: Settings['chosen'] = {},
@@ -55,7 +55,7 @@ export const specialSeatOf = ({ seed, settings: { nodes, turn: specialSeat } }: 
 export function clusterInfoOf(mission: Mission, round: RoundStart): ClusterInfo {
   const { nodes, level, chosen: parameters } = round.settings
   const ids = nodeIds(nodes)
-  const roles = mission.assignRoles?.(ids, specialSeatOf(round))
+  const roles = mission.setup.assignRoles?.(ids, specialSeatOf(round))
   return {
     nodes: ids,
     timings: initialTimings(mission, level, nodes, parameters),
@@ -75,7 +75,7 @@ export function validateParameters(
   parameters: Settings['chosen'] = {},
 ): string | null {
   for (const [name, value] of Object.entries(parameters)) {
-    const choice = Object.hasOwn(mission.parameters ?? {}, name) ? mission.parameters?.[name] : undefined
+    const choice = Object.hasOwn(mission.setup.parameters ?? {}, name) ? mission.setup.parameters?.[name] : undefined
     const [min, max] = name === WRONG_COSTS ? [0, WRONG_COSTS_MAX] : [choice?.min ?? 1, choice?.max(nodes) ?? 0]
     if (max < min) return `${mission.id} has no ${name} to choose.`
     if (!Number.isInteger(value) || value < min || value > max)
@@ -91,8 +91,8 @@ export function validateSettings(mission: Mission, seed: Seed, settings: Setting
   const { nodes } = settings
   if (!isInRange(seed, 0, Number.MAX_SAFE_INTEGER))
     return `The seed must be a whole number from 0 to ${Number.MAX_SAFE_INTEGER}.`
-  if (!isInRange(nodes, mission.nodes.min, Math.min(mission.nodes.max, NODES_MAX)))
-    return `${mission.id} is played by ${mission.nodes.min} to ${mission.nodes.max} nodes, not ${nodes}.`
+  if (!isInRange(nodes, mission.setup.nodes.min, Math.min(mission.setup.nodes.max, NODES_MAX)))
+    return `${mission.id} is played by ${mission.setup.nodes.min} to ${mission.setup.nodes.max} nodes, not ${nodes}.`
   if (!LEVELS.includes(settings.level)) return `The level must be one of ${LEVELS.join(', ')}.`
   const parameterError = validateParameters(mission, nodes, settings.chosen)
   if (parameterError !== null) return parameterError
@@ -122,7 +122,7 @@ export function validateSettings(mission: Mission, seed: Seed, settings: Setting
 
 /** Returns an error message if `misconception` is not one of the mission's, otherwise null. */
 export const validateMisconception = (
-  { id, misconceptions }: Pick<Mission, 'id' | 'misconceptions'>,
+  { protocol: { misconceptions }, id }: Pick<Mission, 'id' | 'protocol'>,
   misconception: string,
 ): string | null =>
   Object.hasOwn(misconceptions, misconception)
@@ -143,7 +143,7 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
     const peers = ids.filter(other => other !== id)
     const clockMs = clockAt(clock, 0)
     const rng = createRng(seed, id)
-    const initial = mission.initialState(id, peers, clockMs, timings, false, rng)
+    const initial = mission.protocol.initialState(id, peers, clockMs, timings, false, rng)
     const startState = position?.initialState(id, { ...initial, clockMs, timings }) ?? initial
     const disk = cloneJson(startState.disk)
     const memory = position === undefined ? initial.memory : cloneJson(startState.memory)

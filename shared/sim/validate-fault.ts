@@ -44,7 +44,7 @@ export function validateFaultParams(fault: Fault, params: Json, ids: readonly No
 }
 
 /** The fields of a mission that determine which faults it allows. */
-export type FaultPermissions = Pick<Mission, 'corrupt' | 'allowsClockFaults' | 'randomFaultLimits'>
+export type FaultPermissions = Pick<Mission, 'protocol' | 'faults'>
 
 /** Returns why the mission forbids this fault, or null if it is allowed. `params` must already be validated. */
 export function checkFaultAllowed(
@@ -55,12 +55,12 @@ export function checkFaultAllowed(
   const capability = fault.needs?.(params) ?? null
   switch (capability) {
     case 'lies':
-      return mission.corrupt === undefined ? { code: capability } : null
+      return mission.protocol.corrupt === undefined ? { code: capability } : null
     case 'bent-clocks':
-      return mission.allowsClockFaults ? null : { code: capability }
+      return mission.faults.allowsClockFaults ? null : { code: capability }
     // A mission that excludes power failures from random faults allows none at all.
     case 'lost-writes':
-      return Object.hasOwn(mission.randomFaultLimits, 'power-cut') ? null : { code: capability }
+      return Object.hasOwn(mission.faults.randomLimits, 'power-cut') ? null : { code: capability }
     case null:
       return null
   }

@@ -74,7 +74,7 @@ const EXTENSION_VALUES: readonly RawBytes[] = [
 const actions = [
   ...new Set(
     Object.values(missions).flatMap(mission =>
-      Object.entries(mission.actions).map(([kind, { fields }]) =>
+      Object.entries(mission.protocol.actions).map(([kind, { fields }]) =>
         JSON.stringify({ kind, ...Object.fromEntries(Object.keys(fields).map(name => [name, 1])) }),
       ),
     ),

@@ -20,7 +20,7 @@ const strategiesOf = (mission: Mission): { strategy: string; role?: string | und
   ...rolesOf(mission).flatMap(role =>
     ['idle', 'refusing', ...(role === undefined ? [] : ['agreeing'])].map(strategy => ({ strategy, role })),
   ),
-  ...Object.entries(mission.misconceptions).map(([strategy, { replaces }]) => ({
+  ...Object.entries(mission.protocol.misconceptions).map(([strategy, { replaces }]) => ({
     strategy,
     role: Object.values(replaces).find(rule => rule !== null)?.role,
   })),

@@ -27,7 +27,7 @@ for (const mission of missions) {
   const plan: HeadlessOptions = {
     seed: 1,
     rules: 'good',
-    nodes: mission.nodes.defaultCount,
+    nodes: mission.setup.nodes.defaultCount,
     durationMs: ROUND_MS,
     chaos: 'random',
   }

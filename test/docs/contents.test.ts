@@ -22,10 +22,13 @@ describe('README.md', () => {
   })
 })
 
-test.each(Object.values(missions))('docs/instructors/missions.md explains every invariant of $id', ({ invariants }) => {
-  const testedMissions = documentAt('docs/instructors/missions.md')
-  expect(Object.keys(invariants).filter(id => !testedMissions.includes(`\`${id}\``))).toEqual([])
-})
+test.each(Object.values(missions))(
+  'docs/instructors/missions.md explains every invariant of $id',
+  ({ scoring: { invariants } }) => {
+    const testedMissions = documentAt('docs/instructors/missions.md')
+    expect(Object.keys(invariants).filter(id => !testedMissions.includes(`\`${id}\``))).toEqual([])
+  },
+)
 
 test('docs/instructors/faults.md lists every fault with its title and presets, in the order of the registry', () => {
   const rows = tableRows(documentAt('docs/instructors/faults.md')).filter(([, id]) => isId(id))

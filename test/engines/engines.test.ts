@@ -81,8 +81,8 @@ describe('the recordings', () => {
     for (const { mission } of allRounds) {
       const plans = allRounds.filter(round => round.mission === mission).map(round => round.plan)
       const countDistinct = (values: readonly (string | number)[]): number => new Set(values).size
-      expect(countDistinct(plans.map(plan => plan.nodes))).toBe(mission.nodes.max - mission.nodes.min + 1)
-      expect(countDistinct(plans.map(plan => plan.rules))).toBe(Object.keys(mission.misconceptions).length + 1)
+      expect(countDistinct(plans.map(plan => plan.nodes))).toBe(mission.setup.nodes.max - mission.setup.nodes.min + 1)
+      expect(countDistinct(plans.map(plan => plan.rules))).toBe(Object.keys(mission.protocol.misconceptions).length + 1)
       expect([
         countDistinct(plans.map(plan => plan.level)),
         countDistinct(plans.map(plan => plan.chaos)),

@@ -35,7 +35,7 @@ function roundOf(seed: Seed): TestRound {
   const cycle = <T>(values: readonly T[], turn: number): T => values[turn % values.length]!
   const mission = cycle(missionList, seed)
   const turn = Math.floor(seed / missionList.length)
-  const { min, max } = mission.nodes
+  const { min, max } = mission.setup.nodes
   // Lists of equal length would advance in lockstep, so shift by one on each lap.
   const staggered = <T>(values: readonly T[]): T => cycle(values, turn + Math.floor(turn / values.length))
   return {
@@ -46,7 +46,7 @@ function roundOf(seed: Seed): TestRound {
       durationMs: staggered(MINUTES) * 60_000,
       level: cycle(LEVELS, turn),
       chaos: cycle(FAULT_MODES, turn),
-      rules: staggered(['good', ...Object.keys(mission.misconceptions)]),
+      rules: staggered(['good', ...Object.keys(mission.protocol.misconceptions)]),
     },
   }
 }

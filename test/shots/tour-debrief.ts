@@ -26,7 +26,7 @@ function findQuietPeriod(mission: Mission): { recording: Recording; fromMs: SimM
     for (let seed = 1; seed <= 60; seed++) {
       const { recording, events } = playWithStudents(mission, {
         seed,
-        seats: [mission.practiceSeat ?? 0],
+        seats: [mission.setup.practiceSeat ?? 0],
         durationMs: 120_000,
         mistakePercent: mistakes,
       })
@@ -42,7 +42,11 @@ function findQuietPeriod(mission: Mission): { recording: Recording; fromMs: SimM
 
 /** A full solo round with a few mistakes. */
 async function tourSoloDebrief({ visit, capture }: TourContext, mission: Mission): Promise<void> {
-  const { recording } = playWithStudents(mission, { seed: 10, seats: [mission.practiceSeat ?? 0], mistakePercent: 2 })
+  const { recording } = playWithStudents(mission, {
+    seed: 10,
+    seats: [mission.setup.practiceSeat ?? 0],
+    mistakePercent: 2,
+  })
   const quiet = findQuietPeriod(mission)
   const betPage = await visit('/solo')
   const page = await visit('/solo')

@@ -34,13 +34,13 @@ function findDecisionPoints(
   level: Level & keyof typeof FROM_MS,
 ): Map<string | undefined, DecisionPoint> {
   const pointsByRole = new Map<string | undefined, DecisionPoint>()
-  for (let seed = 1; seed <= (mission.assignRoles === undefined ? 1 : SEEDS); seed++) {
+  for (let seed = 1; seed <= (mission.setup.assignRoles === undefined ? 1 : SEEDS); seed++) {
     const role = clusterInfoOf(mission, { seed, settings: { nodes: 5, level } }).roles?.['A']
     if (pointsByRole.has(role)) continue
     const { recording, events } = playWithStudents(mission, {
       seed,
       level,
-      seats: [mission.practiceSeat ?? 0],
+      seats: [mission.setup.practiceSeat ?? 0],
     })
     const decision = events[0]?.find(({ what, atMs }) => what === 'decision' && atMs >= FROM_MS[level])
     pointsByRole.set(role, { recording, atMs: (decision?.atMs ?? FROM_MS[level]) + 1_000 })

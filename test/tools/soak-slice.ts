@@ -2,9 +2,12 @@
 // numbers rotate through everything. Most of the time goes to a few searches that play 10,000 rounds of every mission.
 // A slice therefore holds one search for one mission, and a share of the other files.
 
-export const SEARCHES = ['clicking.test.ts', 'good.test.ts', 'hunt/hunt.test.ts', 'searched/searched.soak.ts'].map(
-  file => `test/shared/missions/contract/${file}`,
-)
+export const SEARCHES = [
+  'clicking.test.ts',
+  'good.test.ts',
+  'adversary/adversary.test.ts',
+  'seed-search/seed-search.soak.ts',
+].map(file => `test/shared/missions/contract/${file}`)
 /** Into how many shares the other files are divided. */
 const SHARES = 40
 

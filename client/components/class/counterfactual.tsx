@@ -7,7 +7,9 @@ import { useSteps } from '../hooks/use-steps.ts'
 
 /** Shows the mission's what-if question, if it has one, and the answer once the recordings have been re-simulated. */
 export function Counterfactual({ mission, recordings }: { mission: Mission; recordings: readonly Recording[] }) {
-  const { counterfactual } = mission
+  const {
+    debrief: { counterfactual },
+  } = mission
   const variant = useLoaded(() => counterfactual?.load(), [counterfactual])
   const outcomes = useSteps(() => variant && counterfactualSteps(mission, variant, recordings), [variant, recordings])
   if (counterfactual === undefined) return null

@@ -41,8 +41,8 @@ export function MissionDrawing({ mission, self, request, message, chartData }: P
     scale <= 0
       ? undefined
       : chartData === undefined
-        ? mission.drawing?.(self, canvas, request, message)
-        : mission.chart?.draw(chartData, canvas)
+        ? mission.view.drawing?.(self, canvas, request, message)
+        : mission.view.chart?.draw(chartData, canvas)
   const nodes = [self.id, ...self.peers].map(id => ({ id, own: id === self.id }))
   const positions = layoutNodes({ viewport: 'student', hasDrawing: true, nodes }, width, height)
   const connectorEnd = ({ x, y, r }: NodePosition): Point => [
@@ -83,7 +83,7 @@ export function MissionDrawing({ mission, self, request, message, chartData }: P
 function MissionShape({ mark, mission }: { mark: Exclude<Mark, { kind: 'tie' }>; mission: Mission }) {
   if (mark.kind !== 'packet') return <BasicShape mark={mark} />
   const [x, y] = mark.at
-  const spec = mission.messages[mark.message]
+  const spec = mission.protocol.messages[mark.message]
   return spec === undefined ? null : (
     <g transform={`translate(${x - 18} ${y - 18})`}>
       <PacketGlyph family={spec.family} glyph={spec.glyph} hollow={mark.hollow === true} dim={mark.dim === true} />

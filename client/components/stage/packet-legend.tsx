@@ -6,11 +6,11 @@ import { Icon } from '../icon.tsx'
 const families = ['beat', 'ask', 'answer', 'order'] as const
 
 /** Returns the message families that a mission uses, in a fixed order. */
-export const familiesOf = ({ messages }: Pick<Mission, 'messages'>): (typeof families)[number][] =>
+export const familiesOf = ({ protocol: { messages } }: Pick<Mission, 'protocol'>): (typeof families)[number][] =>
   families.filter(family => Object.values(messages).some(spec => spec.family === family))
 
 /** The legend of the stage: the mission's message shapes and the bot icon. */
-export function PacketLegend({ mission }: { mission: Pick<Mission, 'messages'> | null }) {
+export function PacketLegend({ mission }: { mission: Pick<Mission, 'protocol'> | null }) {
   return (
     <>
       {mission !== null &&

@@ -100,7 +100,7 @@ export function createLocalConnection(
       on[type]?.(message)
     },
   }
-  const clock = new SimClock(0, mission.speed(settings.level))
+  const clock = new SimClock(0, mission.setup.speed(settings.level))
   const plan = new RunningPlan(round.steps, { seed: null })
   let timer: ReturnType<typeof setTimeout> | undefined
   let lastRunMs = now()

@@ -56,7 +56,7 @@ export function findAttentionItems(
   awayCounts: readonly number[] = [],
   position?: StartPosition,
 ): AttentionItem[] {
-  const electionDeadlineMs = mission.leaderTracker?.expectedRecoveryMs(mission.timings(level)) ?? Infinity
+  const electionDeadlineMs = mission.faults.leaderTracker?.expectedRecoveryMs(mission.setup.timings(level)) ?? Infinity
   return clusters
     .flatMap((cluster): AttentionItem[] => {
       const atMs = nowMs(cluster)

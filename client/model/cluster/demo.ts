@@ -15,7 +15,13 @@ const DEMO_DURATION_MS = 180_000
 export function createDemoPlayer(mission: Mission): (elapsedMs: number) => StageScene {
   const { inputs, settings } = playRound(
     mission,
-    { seed: SEED, nodes: mission.nodes.defaultCount, durationMs: DEMO_DURATION_MS, rules: 'good', chaos: 'default' },
+    {
+      seed: SEED,
+      nodes: mission.setup.nodes.defaultCount,
+      durationMs: DEMO_DURATION_MS,
+      rules: 'good',
+      chaos: 'default',
+    },
     () => {},
   )
   const startLap = (lap: number) => {
@@ -36,7 +42,7 @@ export function createDemoPlayer(mission: Mission): (elapsedMs: number) => Stage
       pendingInputs.shift()
     }
     sim.runUntil(nowMs)
-    const badges = sim.world.nodes.map(({ self }) => mission.badge(self, self))
+    const badges = sim.world.nodes.map(({ self }) => mission.view.badge(self, self))
     return observer.sceneAt(nowMs, badges, { students: () => false })
   }
 }

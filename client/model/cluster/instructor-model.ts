@@ -188,7 +188,7 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
       return sortWorstFirst(all)
         .slice(0, limit)
         .map((violation): ViolationFeedItem => {
-          const invariant = mission.invariants[violation.invariant]
+          const invariant = mission.scoring.invariants[violation.invariant]
           return {
             ...violation,
             sentence: invariant?.sentence(violation.values) ?? violation.invariant,
@@ -232,7 +232,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
     bookmarks: start.bookmarks,
     ended: false,
     hasClients: missionHasClients(mission, nodes.length),
-    hasLeaderRole: mission.leaderTracker !== undefined,
+    hasLeaderRole: mission.faults.leaderTracker !== undefined,
     leaders: () => leaders.current(),
     leaderless: nowMs => leaderless.longest(nowMs),
     leadersSinceMs: 0,
@@ -274,7 +274,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
       return fact?.n === n ? fact : null
     },
     invariantStatuses: nowMs =>
-      Object.entries(mission.invariants).map(([invariant, { statement }]) => ({
+      Object.entries(mission.scoring.invariants).map(([invariant, { statement }]) => ({
         invariant,
         description: statement,
         status: coverage.outcomeOf(invariant, nowMs),

@@ -65,7 +65,7 @@ export function createPacketTracker(mission: Mission): PacketTracker {
   const holdLegs = new WeakMap<StagePacket, StagePacket>()
   let cachedResult: { bucket: StagePacket[]; waiting: number; packets: StagePacket[] } | null = null
   let waitingVersion = 0
-  const lostMs = typicalLatencyMs(mission.latency)
+  const lostMs = typicalLatencyMs(mission.setup.latency)
   let prunedMs = 0
 
   const addToBuckets = (packet: StagePacket): void => {
@@ -116,7 +116,7 @@ export function createPacketTracker(mission: Mission): PacketTracker {
 
   return {
     sent(fact) {
-      const spec = mission.messages[fact.body.kind as keyof typeof mission.messages]
+      const spec = mission.protocol.messages[fact.body.kind as keyof typeof mission.protocol.messages]
       if (spec === undefined) return
       const appearance = {
         from: fact.node,

@@ -5,5 +5,7 @@ import type { ClusterParameter, Mission } from '#shared/sim/model/mission.ts'
  * Returns the numeric settings that are specific to this mission. The cost of a wrong answer is excluded: it applies to
  * every mission, even if one lists it among its choices.
  */
-export const missionChoices = ({ parameters = {} }: Pick<Mission, 'parameters'>): [name: string, ClusterParameter][] =>
+export const missionChoices = ({
+  setup: { parameters = {} },
+}: Pick<Mission, 'setup'>): [name: string, ClusterParameter][] =>
   Object.entries(parameters).filter(([name]) => name !== WRONG_COSTS)

@@ -33,9 +33,9 @@ function searchTermsOf(fact: Fact, mission: Mission): string[] {
       return [fact.message]
     case 'asked':
     case 'requested':
-      return [fact.request, fact.operation.kind, mission.describeOperation?.(fact.operation as never) ?? '']
+      return [fact.request, fact.operation.kind, mission.view.describeOperation?.(fact.operation as never) ?? '']
     case 'replied':
-      return [fact.request, mission.describeReply(fact.reply as never)]
+      return [fact.request, mission.view.describeReply(fact.reply as never)]
     case 'acted':
       return [fact.action.kind, fact.message ?? '', fact.request ?? '']
     case 'unreached':

@@ -41,7 +41,7 @@ export function crashPredictions({
       const [recordedQuestion, localizedQuestion] =
         self === undefined
           ? []
-          : [missionOf(header), mission].map(mission => crashQuestionOf(mission.view(self).statePanel))
+          : [missionOf(header), mission].map(mission => crashQuestionOf(mission.view.student(self).statePanel))
       const optionIndex = recordedQuestion?.options.indexOf(answer) ?? -1
       return {
         atMs,

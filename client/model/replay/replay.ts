@@ -94,7 +94,7 @@ function buildWalkthrough(
     invariant: violation.claim,
     severity: violation.severity,
     sentence: describeViolation(violation, mission),
-    prevention: mission.invariants[violation.claim]?.prevention ?? '',
+    prevention: mission.scoring.invariants[violation.claim]?.prevention ?? '',
     steps: violation.because.flatMap(n => {
       const fact = facts[n]
       return fact === undefined ? [] : [{ fact, description: describeFact(fact, mission, violation) }]

@@ -148,12 +148,12 @@ export function buildActionPanel(
   previous: PanelSelection,
   target: NodeId | null,
 ): ActionPanel {
-  const view = mission.view(self)
+  const view = mission.view.student(self)
   const targetPeer = defaultTargetPeer(view, target)
   const isTuningOnly = level === 'L3'
-  const specs = Object.entries<Spec>(mission.actions)
+  const specs = Object.entries<Spec>(mission.protocol.actions)
   const isAutomated = (kind: string): boolean =>
-    mission.levels[level].includes(kind) && mission.rules[kind]?.category === 'routine'
+    mission.protocol.levels[level].includes(kind) && mission.protocol.rules[kind]?.category === 'routine'
   const offeredButtons = (type: 'letter' | 'request' | null, subject: ActionSubject): ActionButton[] =>
     (isTuningOnly ? [] : specs)
       .filter(
@@ -185,7 +185,7 @@ export function buildActionPanel(
     .map(request => ({
       request,
       buttons: offeredButtons('request', request),
-      ...mission.describeRequest(self, request),
+      ...mission.view.describeRequest(self, request),
     }))
   const dock = offeredButtons(null, null)
 
@@ -268,7 +268,7 @@ function describeCard(
   message: InboxMessage,
   buttons: readonly ActionButton[],
 ): MessageCardText {
-  const description = mission.describeMessage(self, message)
+  const description = mission.view.describeMessage(self, message)
   return message.handled && buttons.length === 0 && !description.stale ? { ...description, why: null } : description
 }
 
@@ -289,7 +289,7 @@ export function emptyActionPanel(view: StudentView): ActionPanel {
 function dedupeInbox(mission: Mission, self: Self): { message: InboxMessage; repeatCount: number }[] {
   const byContent = new Map<string, { message: InboxMessage; repeatCount: number }>()
   for (const message of [...self.inbox].reverse()) {
-    const about = mission.messages[message.body.kind]?.subject(message.body) ?? String(message.n)
+    const about = mission.protocol.messages[message.body.kind]?.subject(message.body) ?? String(message.n)
     const key = `${message.from} ${message.body.kind} ${about}`
     const same = byContent.get(key)
     if (same === undefined) byContent.set(key, { message: message, repeatCount: 1 })

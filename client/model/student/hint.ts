@@ -33,7 +33,7 @@ export function computeHints(mission: Mission, level: Level, self: Self, panel: 
   const forbiddingRules = [...panel.cards, ...panel.tickets]
     .flatMap(({ buttons }) => buttons)
     .flatMap(({ shortcut, warning, action }) =>
-      shortcut === null || warning === null ? [] : (mission.rules[action.kind] ?? []),
+      shortcut === null || warning === null ? [] : (mission.protocol.rules[action.kind] ?? []),
     )
   const hints = (applicableRules.length > 0 ? applicableRules : forbiddingRules).map(rule =>
     resolveText(rule.sentence, mission, level),

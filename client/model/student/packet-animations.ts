@@ -17,7 +17,7 @@ export function createPacketAnimations(): PacketAnimations {
   let count = 0
   return {
     add({ mission, self }, item, atMs) {
-      const spec = mission.messages[item.body.kind]
+      const spec = mission.protocol.messages[item.body.kind]
       if (spec === undefined) return
       const isOutgoing = item.kind === 'sent'
       const packet: StagePacket = {

@@ -25,7 +25,7 @@ const setsNumbers = (spec: Spec): boolean =>
 const peerFieldName = ({ fields }: Spec): string | null =>
   Object.keys(fields).find(name => fields[name]?.type === 'peer') ?? null
 const settersOf = (mission: Mission): [string, Spec][] =>
-  Object.entries<Spec>(mission.actions).filter(([, spec]) => setsNumbers(spec))
+  Object.entries<Spec>(mission.protocol.actions).filter(([, spec]) => setsNumbers(spec))
 
 /** Returns what a mission lets students tune: nothing, parameters of the node, or also per-peer parameters. */
 export function tunableScope(mission: Mission): 'nothing' | 'numbers' | 'peers too' {

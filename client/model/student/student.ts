@@ -96,7 +96,7 @@ export function createStudentModel(
   function applyFact(current: SeatState, item: VisibleFact, isLive: boolean): void {
     switch (item.kind) {
       case 'requested': {
-        const { command } = current.mission.describeRequest(current.self, {
+        const { command } = current.mission.view.describeRequest(current.self, {
           n: item.request,
           operation: item.operation,
           atMs: item.atMs,
@@ -106,7 +106,7 @@ export function createStudentModel(
       }
       case 'acted': {
         if (isLive && item.rule === null) onActionOutcome(item.action)
-        const label = current.mission.actions[item.action.kind]?.label(current.self)
+        const label = current.mission.protocol.actions[item.action.kind]?.label(current.self)
         return item.rule === null && item.action.letter !== undefined && label !== undefined
           ? setBounded(answerLabels, item.action.letter, label, ANSWER_LABELS_MAX)
           : undefined
@@ -115,7 +115,7 @@ export function createStudentModel(
       case 'delivered':
         return isLive ? packets.add(current, item, now()) : undefined
       case 'replied':
-        return recordOutcome('replied', item.request, current.mission.describeReply(item.reply), item.atMs)
+        return recordOutcome('replied', item.request, current.mission.view.describeReply(item.reply), item.atMs)
       case 'redirected':
         return recordOutcome('redirected', item.request, texts.redirectedTo(item.to), item.atMs)
       case 'expired':
@@ -156,7 +156,7 @@ export function createStudentModel(
     for (const item of snapshot.visibleFacts)
       applyFact({ ...current, self: selfAt.get(item) ?? current.self }, item, false)
     for (const item of snapshot.self.requests)
-      if (!operations.has(item.n)) operations.set(item.n, mission.describeRequest(snapshot.self, item).command)
+      if (!operations.has(item.n)) operations.set(item.n, mission.view.describeRequest(snapshot.self, item).command)
     if (crash.value !== null && snapshot.crashed === null && previous?.round === snapshot.round)
       notify(texts.restarted, 'info')
     crash.value = snapshot.crashed === null ? null : { backInMs: snapshot.crashed.restartInMs, receivedAtMs: now() }

@@ -15,8 +15,8 @@ export interface RunningTimer {
 export function createTimerTracker(): (mission: Mission, self: Self, clockMs: ClockMs) => RunningTimer[] {
   const spans = new Map<string, { dueMs: ClockMs; fromMs: ClockMs }>()
   return (mission, self, clockMs) => {
-    const due = mission.timers(self)
-    return Object.entries(mission.timerNames ?? {}).flatMap(([name, label]): RunningTimer[] => {
+    const due = mission.protocol.timers(self)
+    return Object.entries(mission.view.timerNames ?? {}).flatMap(([name, label]): RunningTimer[] => {
       const dueMs = due[name] ?? null
       if (dueMs === null) {
         spans.delete(name)

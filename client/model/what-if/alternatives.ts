@@ -181,7 +181,9 @@ export function replaceDecision(
 
 function withAutoFilledFields(round: ReplayRound, self: Self, action: RecordedAction): RecordedAction {
   const spec = (
-    round.mission.actions as { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> | undefined }
+    round.mission.protocol.actions as {
+      readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> | undefined
+    }
   )[action.kind]
   return { ...spec?.autofill?.(self, findActionSubject(round, self, action)), ...action }
 }
@@ -191,7 +193,8 @@ function otherActions(round: ReplayRound, self: Self, action: RecordedAction): O
   const subjectType = action.letter !== undefined ? 'letter' : action.request !== undefined ? 'request' : null
   const subject = subjectType === null ? null : findActionSubject(round, self, action)
   if (subjectType === null || subject === null) return []
-  const specs: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> } = round.mission.actions
+  const specs: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> } =
+    round.mission.protocol.actions
   return Object.entries(specs).flatMap(([kind, spec]): OpenAction[] => {
     const name = Object.keys(spec.fields).find(field => spec.fields[field]?.type === subjectType)
     return kind === action.kind || name === undefined || !spec.isOffered(self, subject)

@@ -40,7 +40,8 @@ export function addFaultAlternative(
  */
 export function botAlternative(round: ReplayRound, node: NodeId, misconception: string | null): Alternative {
   const seat = round.replayed.recording.header.nodes.indexOf(node)
-  const idea = misconception === null ? '' : (round.mission.misconceptions[misconception]?.statement ?? misconception)
+  const idea =
+    misconception === null ? '' : (round.mission.protocol.misconceptions[misconception]?.statement ?? misconception)
   return {
     key: `play ${seat} ${misconception ?? ''}`,
     label: misconception === null ? texts.good(node) : texts.believes(node, idea),

@@ -81,7 +81,7 @@ export function* buildForkComparison(
   const cursor = createCursor(replayed)
   const actionLabel = ({ atMs: doneMs, seat, action }: Extract<Input, { kind: 'act' }>): string => {
     const self = cursor.at(doneMs).selves[seat]
-    return self === undefined ? action.kind : (round.mission.actions[action.kind]?.label(self) ?? action.kind)
+    return self === undefined ? action.kind : (round.mission.protocol.actions[action.kind]?.label(self) ?? action.kind)
   }
   return {
     title: texts.fork(alternative.label),
@@ -162,7 +162,9 @@ function firstDifferingDecision(round: ReplayRound, other: ReplayRound): Compari
     node: sourceRound.replayed.recording.header.nodes[act.seat] ?? '',
     atMs: act.atMs,
     actionLabel:
-      self === undefined ? act.action.kind : (round.mission.actions[act.action.kind]?.label(self) ?? act.action.kind),
+      self === undefined
+        ? act.action.kind
+        : (round.mission.protocol.actions[act.action.kind]?.label(self) ?? act.action.kind),
   }
 }
 

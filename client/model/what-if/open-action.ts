@@ -42,8 +42,8 @@ export function createOpenAction(spec: Spec, self: Self, action: RecordedAction)
 
 /** Wraps a recorded action so that the values the student entered can be edited. Returns null for an unknown action. */
 export function reopenAction(mission: Mission, self: Self, action: RecordedAction): OpenAction | null {
-  const spec = Object.hasOwn(mission.actions, action.kind)
-    ? (mission.actions as { readonly [kind: string]: Spec })[action.kind]
+  const spec = Object.hasOwn(mission.protocol.actions, action.kind)
+    ? (mission.protocol.actions as { readonly [kind: string]: Spec })[action.kind]
     : undefined
   if (spec === undefined) return null
   const openFields = editableFields(spec).filter(({ name }) => action[name] !== undefined)

@@ -43,7 +43,7 @@ export async function loadExercise(
     if (mission === null) return { ok: false, reason: texts.unopened.mission }
     await Promise.all([
       import('../../stage/mount.ts'),
-      mission.counterfactual?.load(),
+      mission.debrief.counterfactual?.load(),
       // Browsers fetch a font only on first use, so preload them all. If web fonts are blocked, fallback fonts are
       // used.
       Promise.allSettled(Array.from(document.fonts, font => font.load())),

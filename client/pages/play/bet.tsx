@@ -34,7 +34,7 @@ export function BetCard({ game, lobby, seat }: { game: StudentSession; lobby: Lo
   watcher.update(seat.level, isRunning ? { ...seat.self, clockMs: student.clockMs() } : null, nowMs)
   const prompt = watcher.currentPrompt()
   const displayedAtMs = useMemo(() => game.now(), [prompt?.promptedAtMs])
-  const bet = seat.mission.bets?.[prompt?.bet ?? '']
+  const bet = seat.mission.debrief.bets?.[prompt?.bet ?? '']
   if (prompt === null || bet === undefined) return null
   if (placed?.promptedAtMs === prompt.promptedAtMs)
     return (

@@ -19,12 +19,12 @@ import { findPosition } from '#shared/sim/model/view/position.ts'
 
 /** Shows the class's settings, for a mission that prices its responses. */
 function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Mission; lobby: LobbyView }) {
-  if (mission.pay.priceOf === undefined) return null
+  if (mission.scoring.pay.priceOf === undefined) return null
   const round = initialTimings(mission, level, clusterSize, chosen)
   return (
     <p class="quiet">
       {missionChoices(mission).map(([name, { label }]) => `${label} ${round[name]}. `)}
-      {common.leaving(mission.pay.priceOf(null, round))}
+      {common.leaving(mission.scoring.pay.priceOf(null, round))}
     </p>
   )
 }

@@ -13,7 +13,7 @@ export const MISSED_DECISIONS_MAX = 3
  */
 function describeTrigger(mission: Mission, about: string): string {
   const [triggerKind = '', name = ''] = about.split(' ')
-  if (triggerKind === 'message') return mission.messages[name]?.name ?? name
+  if (triggerKind === 'message') return mission.protocol.messages[name]?.name ?? name
   if (triggerKind === 'timer') return texts.decidedOn.timer
   return triggerKind === 'request' ? texts.decidedOn.request : texts.decidedOn.start
 }
@@ -43,13 +43,15 @@ export function Decisions({
           <ul>
             {mistakes.slice(0, MISSED_DECISIONS_MAX).map(({ atMs, fact, about, choice, applicableRules }) => {
               const rule = applicableRules
-                .map(id => mission.rules[id]?.sentence)
+                .map(id => mission.protocol.rules[id]?.sentence)
                 .find(sentence => sentence !== undefined)
               return (
                 <li key={fact}>
                   <b>{texts.decidedAt(formatClock(atMs, 'm:ss'))}</b>{' '}
                   <span class="mono">{describeTrigger(mission, about)}</span>:{' '}
-                  {choice === 'nothing' ? texts.didNothing : (mission.actions[choice]?.label(selfAt(atMs)) ?? choice)}
+                  {choice === 'nothing'
+                    ? texts.didNothing
+                    : (mission.protocol.actions[choice]?.label(selfAt(atMs)) ?? choice)}
                   {rule !== undefined && (
                     <small>
                       {texts.wouldHave} {resolveText(rule, mission, level)}

@@ -58,7 +58,7 @@ export function PausedOverlay({
     }
   }, [student, id])
   const pendingLabels = new Set(
-    controller.queuedActions().flatMap(({ kind }) => seat.mission.actions[kind]?.label(seat.self) ?? []),
+    controller.queuedActions().flatMap(({ kind }) => seat.mission.protocol.actions[kind]?.label(seat.self) ?? []),
   )
   return (
     <section class="asleep" aria-labelledby="asleep-title">

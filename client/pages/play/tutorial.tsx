@@ -27,7 +27,7 @@ function createTutorialGame(name: string): LocalGame {
     nodes: NODES,
     level: 'L0',
     clockOffsetsMs: [0, 0, 0],
-    latency: mission.latency,
+    latency: mission.setup.latency,
     syncMs: 30,
     beliefs: {},
     customers: false,

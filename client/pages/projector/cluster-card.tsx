@@ -44,7 +44,7 @@ export function listProblems(
     text: mission === undefined ? violation.claim : describeViolation(violation, mission),
     again: violated.findIndex(({ claim: invariant }) => invariant === violation.claim) < index,
   }))
-  const missed = Object.entries(mission?.metrics ?? {}).flatMap(([id, metric]): Problem[] => {
+  const missed = Object.entries(mission?.scoring.metrics ?? {}).flatMap(([id, metric]): Problem[] => {
     const value = metrics?.[id] ?? null
     return meetsObjective(metric, value) === false
       ? [

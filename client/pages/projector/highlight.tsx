@@ -25,7 +25,7 @@ export function describeHighlight(
       const { violation } = highlight
       return {
         title: t.broke,
-        invariantText: mission.invariants[violation.claim]?.statement ?? violation.claim,
+        invariantText: mission.scoring.invariants[violation.claim]?.statement ?? violation.claim,
         question: t.violationQuestion,
         answer: describeViolation(violation, mission),
       }
@@ -80,7 +80,7 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
           highlight.arrows.map(({ from, to, body, atMs }) => {
             const a = spots[from]
             const b = spots[to]
-            const spec = mission.messages[body.kind]
+            const spec = mission.protocol.messages[body.kind]
             if (a === undefined || b === undefined || spec === undefined) return null
             const tail = pointBetween(a, b, 0.04)
             const tip = pointBetween(a, b, 0.94)
@@ -113,7 +113,7 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
         const keyFact =
           nodeFacts.findLast(({ kind }) => kind === 'acted' || kind === 'replied') ??
           nodeFacts.findLast(
-            fact => fact.kind === 'stored' && (mission.describeFact?.(fact, violation) ?? null) !== null,
+            fact => fact.kind === 'stored' && (mission.view.describeFact?.(fact, violation) ?? null) !== null,
           )
         return (
           <b key={id} style={{ left: `${x}px`, top: `${y + r * 1.62}px` }}>

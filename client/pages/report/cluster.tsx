@@ -121,9 +121,9 @@ export function Warnings({ report }: { report: Report }) {
 /** Explains how the score is composed. */
 function HowEarned({ report, mission, withPar }: { report: Report; mission: Mission; withPar: boolean }) {
   const { right, wrong, wrongCosts, degraded = 0, forfeited } = report.metrics.earned
-  const { metric } = mission.pay
+  const { metric } = mission.scoring.pay
   const paid =
-    metric === undefined ? texts.paid.clients(right) : texts.paid.metric(mission.metrics[metric]?.title ?? '')
+    metric === undefined ? texts.paid.clients(right) : texts.paid.metric(mission.scoring.metrics[metric]?.title ?? '')
   return (
     <p class="quiet">
       {texts.paid.how(paid, wrong, wrongCosts)} {degraded > 0 && common.degraded(degraded)}{' '}

@@ -58,7 +58,7 @@ function GuessForm({ solo, hidden, onDone }: MisconceptionHuntProps) {
   const [node, setNode] = useState('')
   const [belief, setBelief] = useState('')
   const [done, setDone] = useState(false)
-  const idea = (id: string): string => mission.misconceptions[id]?.statement ?? id
+  const idea = (id: string): string => mission.protocol.misconceptions[id]?.statement ?? id
   if (done) {
     const clues = solo.botLogs.filter(({ isClue }) => isClue).slice(0, CLUES_MIN)
     const verdict = node !== hidden.node ? texts.wrong : belief === hidden.misconception ? texts.right : texts.rightPeer

@@ -66,8 +66,8 @@ export function SoloSetup({
     () =>
       previousChoice ?? {
         mission: defaultMission,
-        level: defaultMission.defaultLevel ?? 'L2',
-        nodes: defaultMission.nodes.defaultCount,
+        level: defaultMission.setup.defaultLevel ?? 'L2',
+        nodes: defaultMission.setup.nodes.defaultCount,
         minutes: 3,
         seed: randomSeed(),
         chaos: true,
@@ -82,8 +82,8 @@ export function SoloSetup({
   const stop = findCourseEntry(mission.id)
   const position = findPosition(mission, choice.position)
   const sizes = Array.from(
-    { length: mission.nodes.max - mission.nodes.min + 1 },
-    (_, index) => mission.nodes.min + index,
+    { length: mission.setup.nodes.max - mission.setup.nodes.min + 1 },
+    (_, index) => mission.setup.nodes.min + index,
   )
   const requestedId = useRef(mission.id)
   const selectMission = async (id: string): Promise<void> => {
@@ -95,8 +95,8 @@ export function SoloSetup({
       ...current,
       mission: next,
       position: undefined,
-      level: next.defaultLevel ?? current.level,
-      nodes: Math.max(next.nodes.min, Math.min(next.nodes.max, current.nodes)),
+      level: next.setup.defaultLevel ?? current.level,
+      nodes: Math.max(next.setup.nodes.min, Math.min(next.setup.nodes.max, current.nodes)),
     }))
   }
   return (
@@ -164,7 +164,7 @@ export function SoloSetup({
                 options={LEVELS.map(value => ({ value, label: common.levels[value] }))}
               />
               <small>
-                {choice.mission.defaultLevel === choice.level && <b>{texts.recommendedLevel(choice.level)} </b>}
+                {choice.mission.setup.defaultLevel === choice.level && <b>{texts.recommendedLevel(choice.level)} </b>}
                 {playTexts.levels[choice.level]}
               </small>
             </div>

@@ -103,10 +103,10 @@ export function SoloDebrief({ solo, onAgain, navButtons, offersSheets = true }: 
                     const violation = occurrences[0]
                     return violation === undefined ? null : (
                       <li key={invariant}>
-                        <b>{mission.invariants[invariant]?.statement}</b>{' '}
+                        <b>{mission.scoring.invariants[invariant]?.statement}</b>{' '}
                         <span class="quiet">{texts.times(occurrences.length)}</span>
                         <p>{describeViolation(violation, mission)}</p>
-                        <p class="quiet">{mission.invariants[invariant]?.prevention}</p>
+                        <p class="quiet">{mission.scoring.invariants[invariant]?.prevention}</p>
                       </li>
                     )
                   })}

@@ -67,8 +67,8 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
   const seed = parseInteger('random', values.random, 0, Number.MAX_SAFE_INTEGER)
   const nodes =
     values.nodes === undefined
-      ? mission.nodes.defaultCount
-      : parseInteger('nodes', values.nodes, mission.nodes.min, mission.nodes.max)
+      ? mission.setup.nodes.defaultCount
+      : parseInteger('nodes', values.nodes, mission.setup.nodes.min, mission.setup.nodes.max)
   const durationMs = parseInteger('minutes', values.minutes ?? '5', 1, MINUTES_MAX) * 60_000
   const plan: FaultPlan = {
     format: PLAN_FORMAT,

@@ -112,7 +112,7 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
 function findMissedObjectives(
   { facts, endMs, recording: { header } }: ReplayResult,
   mission: Mission,
-): { id: string; metric: Mission['metrics'][string]; value: number }[] {
+): { id: string; metric: Mission['scoring']['metrics'][string]; value: number }[] {
   return createMetricFolds(mission, header).flatMap(({ id, metric, state }) => {
     for (const fact of facts) metric.fold(state, fact)
     const value = metric.value(state, endMs)

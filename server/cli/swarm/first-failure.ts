@@ -77,7 +77,7 @@ function describeFailure({ mission, invariants }: Totals, { failure }: FirstFail
     assert(violation !== undefined, `an invariant ${failure.id} that broke has a first breach`)
     return describeViolation(violation, mission)
   }
-  const metric = mission.metrics[failure.id]
+  const metric = mission.scoring.metrics[failure.id]
   assert(metric !== undefined, `mission ${mission.id} has no metric ${failure.id}`)
   return describeMissedObjective(metric)
 }

@@ -34,7 +34,7 @@ interface ShareObjective {
 /** Evaluates the objectives of the form "at most X in at least P percent of the seeds". */
 function evaluateShareObjectives({ mission, metrics, seeds }: Totals): ShareObjective[] {
   return [...metrics].flatMap(([id, { values }]) =>
-    (mission.metrics[id]?.percentileBounds ?? []).map(({ percent: wanted, atMost }) => {
+    (mission.scoring.metrics[id]?.percentileBounds ?? []).map(({ percent: wanted, atMost }) => {
       // A run without a value, e.g. because no leader was ever elected again, counts as outside every bound.
       const within = values.filter(value => value <= atMost).length
       return { id, wanted, atMost, within, met: within * 100 >= wanted * seeds }
@@ -165,7 +165,7 @@ export function formatSwarmReport(request: SimRequest, result: SwarmResult): str
     total.first === null ? '-' : String(total.first.seed),
   ])
   const metricRows = [...totals.metrics].map(([id, { values, met, evaluated }]) => {
-    const metric = mission.metrics[id]
+    const metric = mission.scoring.metrics[id]
     if (metric === undefined) return [id]
     const sorted = values.toSorted((a, b) => a - b)
     const formatQuantile = (share: number): string => formatMetric(quantile(sorted, share), metric.unit)
@@ -201,7 +201,7 @@ export function formatSwarmReport(request: SimRequest, result: SwarmResult): str
             [
               ['share of seeds', 'within', 'share', 'wanted', ''],
               ...shares.map(({ id, wanted, atMost, within, met }) => {
-                const metric = mission.metrics[id]
+                const metric = mission.scoring.metrics[id]
                 return [
                   metric?.title ?? id,
                   formatMetric(atMost, metric?.unit ?? 'count'),

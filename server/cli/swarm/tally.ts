@@ -67,8 +67,8 @@ export function findExposingMetric(
   round: RunSpec,
   values: readonly { id: string; value: number | null }[],
 ): Metric | null {
-  const { missesObjective } = mission.misconceptions[rules] ?? {}
-  const metric = missesObjective === undefined ? undefined : mission.metrics[missesObjective]
+  const { missesObjective } = mission.protocol.misconceptions[rules] ?? {}
+  const metric = missesObjective === undefined ? undefined : mission.scoring.metrics[missesObjective]
   if (
     missesObjective === undefined ||
     metric === undefined ||
@@ -128,12 +128,12 @@ export class Totals {
     this.mission = mission
     this.rules = rules
     this.invariants = new Map(
-      Object.entries(mission.invariants).map(([id, { severity }]) => [
+      Object.entries(mission.scoring.invariants).map(([id, { severity }]) => [
         id,
         { severity, seeds: 0, violations: 0, first: null },
       ]),
     )
-    this.metrics = new Map(Object.keys(mission.metrics).map(id => [id, { values: [], met: 0, evaluated: 0 }]))
+    this.metrics = new Map(Object.keys(mission.scoring.metrics).map(id => [id, { values: [], met: 0, evaluated: 0 }]))
   }
 
   add(seed: Seed, { facts, violated, values, exposed, error }: RunSummary): void {
@@ -152,7 +152,7 @@ export class Totals {
     let index = 0
     for (const [id, total] of this.metrics) {
       const value = values[index++] ?? null
-      const metric = this.mission.metrics[id]
+      const metric = this.mission.scoring.metrics[id]
       if (value === null || metric === undefined) continue
       total.values.push(value)
       const met = meetsObjective(metric, value)
@@ -162,7 +162,7 @@ export class Totals {
     if (exposed) {
       this.exposedSeeds++
       this.#exposed ??= {
-        failure: { kind: 'metric', id: this.mission.misconceptions[this.rules]?.missesObjective ?? '' },
+        failure: { kind: 'metric', id: this.mission.protocol.misconceptions[this.rules]?.missesObjective ?? '' },
         seed,
         atMs: null,
       }
@@ -173,7 +173,7 @@ export class Totals {
    * The first occurrence of the misconception's known failure. Null if it never occurred, and for the correct rules.
    */
   get expectedFailure(): FirstFailure | null {
-    const breaks = this.mission.misconceptions[this.rules]?.violates ?? []
+    const breaks = this.mission.protocol.misconceptions[this.rules]?.violates ?? []
     return this.#firstOf(breaks) ?? this.#exposed
   }
 

@@ -13,7 +13,7 @@ export interface Backlog {
 
 /** Returns the timers that are due on the node's own clock, as events. */
 export const dueTimers = (mission: Mission, self: Self): NodeEvent[] =>
-  Object.entries(mission.timers(self)).flatMap(([name, dueMs]) =>
+  Object.entries(mission.protocol.timers(self)).flatMap(([name, dueMs]) =>
     dueMs !== null && dueMs <= self.clockMs ? [{ on: 'timer', name, dueMs }] : [],
   )
 
@@ -30,7 +30,7 @@ export function backlogOf(mission: Mission, level: Level, self: Self): Backlog {
   ]
   for (const event of events) {
     const match = pendingRules(mission, level, self, event).find(
-      ([, rule]) => rule.category === 'routine' || !mission.allows(self, event, 'nothing'),
+      ([, rule]) => rule.category === 'routine' || !mission.protocol.allows(self, event, 'nothing'),
     )
     if (match === undefined) continue
     backlog.rule ??= match[0]

@@ -32,9 +32,9 @@ export function evaluateInaction(
   { event, fact, trigger, applicableRules, ruleActions, isDecision }: Offer,
   atMs: SimMs,
 ): Decision | null {
-  const isSound = mission.allows(self, event, 'nothing')
+  const isSound = mission.protocol.allows(self, event, 'nothing')
   // The next step of the same request is a separate offer, and a postponed timer no longer needs a response.
-  const isPostponed = event.on === 'timer' && (mission.timers(self)[event.name] ?? Infinity) > self.clockMs
+  const isPostponed = event.on === 'timer' && (mission.protocol.timers(self)[event.name] ?? Infinity) > self.clockMs
   const isStillPending = pendingActions(mission, level, self, event).some(
     ({ kind, request }) =>
       (request !== undefined || !isPostponed) &&
@@ -58,7 +58,7 @@ export function evaluateAction(
   const unanswered = (message: InboxMessage): InboxMessage =>
     message.n === action.letter ? { ...message, handled: false } : message
   const self = { ...node.self, inbox: node.self.inbox.map(unanswered) }
-  const isAllowed = (event: NodeEvent): boolean => mission.allows(self, event, action)
+  const isAllowed = (event: NodeEvent): boolean => mission.protocol.allows(self, event, action)
   const toDecision = (about: Trigger, isSound: boolean, applicableRules: readonly string[]): Decision => ({
     atMs,
     fact: n,
@@ -80,7 +80,7 @@ export function evaluateAction(
     return toDecision(triggerOf(event), allowed !== undefined, applicableRules)
   }
   // An action without a rule, such as setting a parameter, has no triggering event.
-  return mission.rules[action.kind] === undefined
+  return mission.protocol.rules[action.kind] === undefined
     ? toDecision('start', isAllowed({ on: 'start', restarted: false }), [])
     : null
 }

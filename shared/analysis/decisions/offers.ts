@@ -61,7 +61,7 @@ export function nodeEventOf(self: Self, fact: Fact): NodeEvent | null {
 
 /** Returns the offer key of a message. Duplicates have the same key. */
 export const messageOfferKey = (mission: Mission, { from, body }: InboxMessage): string =>
-  `message ${body.kind} ${from} ${mission.messages[body.kind]?.subject(body) ?? ''}`
+  `message ${body.kind} ${from} ${mission.protocol.messages[body.kind]?.subject(body) ?? ''}`
 
 /** Returns the offer key of an event. Events that lead to the same response to one request share a key. */
 function offerKeyOf(mission: Mission, event: NodeEvent, ruleActions: readonly Action[]): string {
@@ -77,7 +77,7 @@ function availableActions(mission: Mission, self: Self, event: NodeEvent): Actio
     event.on === 'message' ? event.message : event.on === 'request' ? event.request : null
   if (target === null) return []
   const type = event.on === 'message' ? 'letter' : 'request'
-  const specs: { readonly [kind: string]: ActionSpec<MissionTypes, Action> } = mission.actions
+  const specs: { readonly [kind: string]: ActionSpec<MissionTypes, Action> } = mission.protocol.actions
   return Object.entries(specs).flatMap(([kind, spec]) => {
     const [name, field] = Object.entries(spec.fields).find(([, item]) => item.type === type) ?? []
     if (name === undefined || field === undefined) return []
@@ -93,12 +93,12 @@ function availableActions(mission: Mission, self: Self, event: NodeEvent): Actio
 
 /** Returns true if some response to the event would be wrong, including doing nothing until the deadline. */
 function couldGoWrong(mission: Mission, self: Self, event: NodeEvent, ruleActions: readonly Action[]): boolean {
-  const isWrong = (action: Action): boolean => !mission.allows(self, event, action)
+  const isWrong = (action: Action): boolean => !mission.protocol.allows(self, event, action)
   const later = { ...self, clockMs: self.clockMs + DECIDE_MS }
   return (
     ruleActions.some(isWrong) ||
     availableActions(mission, self, event).some(isWrong) ||
-    !mission.allows(later, event, 'nothing')
+    !mission.protocol.allows(later, event, 'nothing')
   )
 }
 
@@ -165,8 +165,8 @@ export function candidateEventsFor(mission: Mission, self: Self, action: Action)
   const request = self.requests.find(({ n }) => n === action.request)
   if (message !== undefined) return [{ on: 'message', message: message }]
   if (request !== undefined) return [{ on: 'request', request }]
-  const timers = mission.timers(self)
-  return (mission.rules[action.kind]?.on ?? []).flatMap((trigger): NodeEvent[] => {
+  const timers = mission.protocol.timers(self)
+  return (mission.protocol.rules[action.kind]?.on ?? []).flatMap((trigger): NodeEvent[] => {
     const [on, name = ''] = trigger.split(' ')
     if (on === 'timer') {
       const dueMs = timers[name]

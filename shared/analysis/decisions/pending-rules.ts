@@ -11,8 +11,8 @@ export function pendingRules(
   event: NodeEvent,
 ): [id: string, rule: Rule<MissionTypes>][] {
   const trigger = triggerOf(event)
-  const automated = mission.levels[level]
-  return Object.entries(mission.rules).filter(
+  const automated = mission.protocol.levels[level]
+  return Object.entries(mission.protocol.rules).filter(
     ([id, rule]) => !automated.includes(id) && rule.on.includes(trigger) && rule.when(self, event),
   )
 }

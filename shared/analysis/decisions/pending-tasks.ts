@@ -16,7 +16,12 @@ export interface PendingTask {
 }
 
 /** Returns true if a request offers an action that the help level does not automate. */
-const hasManualActionFor = ({ actions, levels }: Mission, level: Level, self: Self, request: PendingRequest): boolean =>
+const hasManualActionFor = (
+  { protocol: { actions, levels } }: Mission,
+  level: Level,
+  self: Self,
+  request: PendingRequest,
+): boolean =>
   Object.entries(actions).some(
     ([kind, spec]) => 'request' in spec.fields && !levels[level].includes(kind) && spec.isOffered(self, request),
   )
@@ -39,7 +44,7 @@ export function pendingTasks(mission: Mission, level: Level, self: Self): Pendin
       for (const action of rule.act(self, event, MIN_RNG)) {
         const message = self.inbox.find(({ n }) => n === action.letter)
         const request = self.requests.find(({ n }) => n === action.request)
-        if (mission.actions[action.kind]?.isOffered(self, message ?? request ?? null) !== true) continue
+        if (mission.protocol.actions[action.kind]?.isOffered(self, message ?? request ?? null) !== true) continue
         const key =
           message !== undefined
             ? `${action.kind} ${messageOfferKey(mission, message)}`

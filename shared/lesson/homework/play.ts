@@ -55,7 +55,7 @@ export interface ImpossibleMove {
 
 export type AttemptResult = { ok: true; outcome: AttemptOutcome } | { ok: false; refusal: ImpossibleMove }
 
-export const studentSeatOf = (mission: Mission): number => mission.practiceSeat ?? 0
+export const studentSeatOf = (mission: Mission): number => mission.setup.practiceSeat ?? 0
 
 /**
  * Replays an attempt, validating each move as the student's page does. It always runs to the end of the round, because

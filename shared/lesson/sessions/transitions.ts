@@ -110,7 +110,7 @@ function validateRounds(record: ClassRecord, { mission: { faults, ...mission }, 
     const configured = configureRound({ ...record, phase: 'lobby' }, { ...mission, clusterSize, minutes, position })
     if (!configured.ok) return configured.reason
   }
-  return faults === 'leader-paused' && missions[mission.scenario]?.leaderTracker === undefined
+  return faults === 'leader-paused' && missions[mission.scenario]?.faults.leaderTracker === undefined
     ? 'Nobody leads in this mission. Choose other faults for the session plan.'
     : null
 }

@@ -1,8 +1,7 @@
 // The clients of the mission: two chat users, and one bank client for each node.
 
-import type { Rng } from '../../sim/model/mission.ts'
+import type { Workload, Rng } from '../../sim/model/mission.ts'
 import type { Json } from '../../sim/model/types.ts'
-import type { WorkloadDefinition } from '../kit/define-mission.ts'
 import type { Cap, Operation, Post, Reply } from './state.ts'
 
 const CHAT_CLIENTS = 2
@@ -58,7 +57,7 @@ function bankOperation(client: number, n: number, rng: Rng, cash: number): Opera
     : { kind: 'withdraw', amount: 5 * rng.between('amount', `${client} ${n}`, 2, 7) }
 }
 
-export const workload: WorkloadDefinition<Cap> = {
+export const workload: Workload<Cap> = {
   clientCount: nodes => CHAT_CLIENTS + nodes,
   thinkTimeMs: level => (level === 'L0' ? [14_000, 22_000] : [10_000, 16_000]),
   deadlineMs: 30_000,

@@ -1,11 +1,10 @@
 // The mission `exactly-once`: retries, idempotency keys and a bounded queue. Start reading at protocol.ts.
 
 import { fail } from '../../sim/model/assert.ts'
-import type { Mission, Rng } from '../../sim/model/mission.ts'
+import type { Workload, Mission, Rng } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { DEFAULT_FAULT_LIMITS, handlesMessagesManually, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
-import type { WorkloadDefinition } from '../kit/define-mission.ts'
 import { createButtons } from './buttons.ts'
 import { createDebrief } from './debrief.ts'
 import { english } from './en.ts'
@@ -28,7 +27,7 @@ function chooseItem(client: number, purchaseNumber: number, rng: Rng): Item {
 }
 
 /** A client's session is the number of its latest answered purchase, so it repeats a purchase until it gets a reply. */
-const workload: WorkloadDefinition<ExactlyOnce> = {
+const workload: Workload<ExactlyOnce> = {
   // More than six clients would overload the bank.
   clientCount: (nodes, level) => (handlesMessagesManually(level) ? Math.min(nodes, 5) : Math.min(nodes + 1, 6)),
   thinkTimeMs: level => (handlesMessagesManually(level) ? [14_000, 26_000] : [16_000, 28_000]),

@@ -6,7 +6,16 @@ import { fail } from '../../sim/model/assert.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Field } from '../../sim/model/fields.ts'
 import type { InvariantCheck, InvariantText } from '../../sim/model/invariant.ts'
-import type { ActionSpec, Mission, MissionRefusalFormatters, Rule, Workload } from '../../sim/model/mission.ts'
+import type {
+  ActionSpec,
+  Mission,
+  MissionRefusalFormatters,
+  MissionView,
+  Protocol,
+  Rule,
+  Scoring,
+  Setup,
+} from '../../sim/model/mission.ts'
 import type { InboxMessage, Level, MissionTypes, PendingRequest, Self } from '../../sim/model/types.ts'
 import type { Lesson, TimedText } from '../../sim/model/view/screen.ts'
 import type { MetricDefinition } from './checks.ts'
@@ -33,118 +42,69 @@ export interface MissionText<S extends MissionTypes> {
 /** The type of a mission's text in any language, derived from its English text `T`. */
 export type TranslatedText<T> = Omit<Translation<T>, 'lesson'> & { readonly lesson: Lesson }
 
-/** A mission's algorithm, without text. */
-export interface ProtocolDefinition<S extends MissionTypes> extends Pick<
-  Mission<S>,
-  'initialState' | 'immutableLists' | 'messages' | 'corrupt' | 'onDelivery' | 'timers' | 'allows'
+/** A mission's algorithm, without text. The rules of each help level follow from the rules' categories. */
+export interface ProtocolDefinition<S extends MissionTypes> extends Omit<
+  Protocol<S>,
+  'actions' | 'refusals' | 'rules' | 'levels' | 'misconceptions'
 > {
   actions: Actions<S>
   rules: ById<RuleDefinition<S>>
   misconceptions: ById<MisconceptionDefinition<S>>
 }
 
-/** What a mission shows on the screens during a round. */
-export interface ViewDefinition<S extends MissionTypes> extends Pick<
-  Mission<S>,
-  | 'timerNames'
-  | 'drawing'
-  | 'chart'
-  | 'describeMessage'
-  | 'describeRequest'
-  | 'describeReply'
-  | 'describeOperation'
-  | 'badge'
-> {
-  student: Mission<S>['view']
+/** A mission's views, with typed facts. */
+export interface ViewDefinition<S extends MissionTypes> extends Omit<MissionView<S>, 'describeFact'> {
   describeFact?(fact: Fact<S>, violation?: FactOf<'breached'>): string | null
 }
 
-export type DebriefDefinition<S extends MissionTypes> = Pick<Mission<S>, 'bets' | 'counterfactual' | 'botLog'> & {
-  reviewer: NonNullable<Mission<S>['debrief']>
-}
-
-export type WorkloadDefinition<S extends MissionTypes> = Workload<S> &
-  Pick<Mission<S>, 'dependencies' | 'outcome' | 'history'>
-
 /** The parts of a mission. `Mission` documents the members. */
-export interface MissionDefinition<S extends MissionTypes> {
-  id: string
-  version: number
-  setup: Pick<
-    Mission<S>,
-    | 'nodes'
-    | 'timings'
-    | 'parTimings'
-    | 'assignRoles'
-    | 'positions'
-    | 'defaultLevel'
-    | 'practiceSeat'
-    | 'parameters'
-    | 'isSafeWith'
-  > &
-    Partial<Pick<Mission<S>, 'speed' | 'latency'>>
+export interface MissionDefinition<S extends MissionTypes> extends Pick<
+  Mission<S>,
+  'id' | 'version' | 'workload' | 'faults' | 'debrief'
+> {
+  setup: Omit<Setup<S>, 'speed' | 'latency'> & Partial<Setup<S>>
   protocol: ProtocolDefinition<S>
-  workload: WorkloadDefinition<S>
-  faults: Pick<Mission<S>, 'allowsClockFaults' | 'leaderTracker' | 'lockTracker'> & {
-    plan: Mission<S>['faultPlan']
-    randomLimits: Mission<S>['randomFaultLimits']
-  }
-  scoring: Pick<Mission<S>, 'pay' | 'replicationProgress'> & {
+  scoring: Omit<Scoring<S>, 'invariants' | 'metrics'> & {
     invariants: ById<InvariantCheck>
     metrics: ById<MetricDefinition>
   }
   buttons: Buttons<S>
   view: ViewDefinition<S>
-  debrief: DebriefDefinition<S>
 }
 
 /** Returns the mission in the language of `text`. Throws if an entry of `text` or a field's label is missing. */
 export function defineMission<S extends MissionTypes>(
   text: MissionText<S>,
-  definition: MissionDefinition<S>,
+  { setup, protocol, scoring, buttons, ...parts }: MissionDefinition<S>,
 ): Mission<S> {
-  const { id, version, setup, protocol, workload, faults, scoring, buttons, view, debrief } = definition
-  const textOf = <T>(table: ById<T>, key: string): T => table[key] ?? fail(`mission ${id} has no text for "${key}"`)
-  const { plan, randomLimits, ...trackers } = faults
-  const { student, ...views } = view
-  const { reviewer, ...extras } = debrief
+  const textOf = <T>(table: ById<T>, id: string): T => table[id] ?? fail(`mission ${parts.id} has no text for "${id}"`)
   return {
-    id,
-    version,
+    ...parts,
     title: text.title,
     lesson: text.lesson,
-    speed: defaultSpeed,
-    latency: DEFAULT_LATENCY,
-    ...setup,
-    ...protocol,
-    actions: createActions(protocol.actions, buttons),
-    refusals: text.refusals,
-    rules: mapValues(protocol.rules, (rule, key) => ({ ...rule, sentence: textOf(text.rules, key) })),
-    levels: rulesByLevel(protocol.rules),
-    misconceptions: mapValues(protocol.misconceptions, (misconception, key) => {
-      const statement = textOf(text.misconceptions, key)
-      const replaces = mapValues(misconception.replaces, (rule, ruleId) =>
-        rule === null ? null : { ...rule, sentence: text.rules[ruleId] ?? statement },
-      )
-      return { ...misconception, statement, replaces }
-    }),
-    workload,
-    ...(workload.dependencies && { dependencies: workload.dependencies }),
-    ...(workload.outcome && { outcome: workload.outcome }),
-    ...(workload.history && { history: workload.history }),
-    ...trackers,
-    faultPlan: plan,
-    randomFaultLimits: randomLimits,
-    ...scoring,
-    invariants: mapValues(scoring.invariants, (check, key) => {
-      const { statement, prevention, sentence } = textOf(text.invariants, key)
-      return { ...check, statement, prevention, sentence }
-    }),
-    metrics: mapValues(scoring.metrics, (metric, key) => ({ ...metric, title: textOf(text.metrics, key) })),
-    view: student,
-    ...views,
-    debrief: reviewer,
-    ...extras,
+    setup: { speed: defaultSpeed, latency: DEFAULT_LATENCY, ...setup },
+    protocol: {
+      ...protocol,
+      actions: createActions(protocol.actions, buttons),
+      refusals: text.refusals,
+      rules: mapValues(protocol.rules, (rule, id) => ({ ...rule, sentence: textOf(text.rules, id) })),
+      levels: rulesByLevel(protocol.rules),
+      misconceptions: mapValues(protocol.misconceptions, (misconception, id) => {
+        const statement = textOf(text.misconceptions, id)
+        const replaces = mapValues(misconception.replaces, (rule, ruleId) =>
+          rule === null ? null : { ...rule, sentence: text.rules[ruleId] ?? statement },
+        )
+        return { ...misconception, statement, replaces }
+      }),
+    },
+    scoring: {
+      ...scoring,
+      invariants: mapValues(scoring.invariants, (check, id) => {
+        const { statement, prevention, sentence } = textOf(text.invariants, id)
+        return { ...check, statement, prevention, sentence }
+      }),
+      metrics: mapValues(scoring.metrics, (metric, id) => ({ ...metric, title: textOf(text.metrics, id) })),
+    },
   }
 }
 
@@ -162,13 +122,13 @@ type AnyAction = MissionTypes['action']
 type AnySubject = InboxMessage | PendingRequest | null
 
 /** Combines each action with its button, in the order of the buttons. */
-function createActions<S extends MissionTypes>(actions: Actions<S>, buttons: Buttons<S>): Mission<S>['actions'] {
+function createActions<S extends MissionTypes>(actions: Actions<S>, buttons: Buttons<S>): Protocol<S>['actions'] {
   // Both tables have one entry per kind, and each entry receives only actions of its kind. The compiler cannot follow
   // that through a loop.
   const definitions = actions as ById<ActionDefinition<MissionTypes, never>>
   return mapValues(buttons as ById<Button<MissionTypes, never>>, (button, kind) =>
     createAction(kind, definitions[kind] ?? fail(`there is no action "${kind}"`), button),
-  ) as unknown as Mission<S>['actions']
+  ) as unknown as Protocol<S>['actions']
 }
 
 function createAction(

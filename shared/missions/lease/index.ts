@@ -1,11 +1,10 @@
 // The mission `lease`: a distributed lock with leases and fencing tokens. Start reading at protocol.ts.
 
-import type { LockTracker, Mission } from '../../sim/model/mission.ts'
+import type { Workload, LockTracker, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
-import type { WorkloadDefinition } from '../kit/define-mission.ts'
 import { createButtons } from './buttons.ts'
 import { createDebrief } from './debrief.ts'
 import { english } from './en.ts'
@@ -20,7 +19,7 @@ import { createView } from './view.ts'
 const CLIENTS_PER_NODE = 9
 
 /** Many clients with long think times, so that a slow cluster receives as many requests as a fast one. */
-const workload: WorkloadDefinition<Lease> = {
+const workload: Workload<Lease> = {
   clientCount: nodes => CLIENTS_PER_NODE * nodes,
   thinkTimeMs: () => [280_000, 320_000],
   // Some clients start at once, so that the workers do not begin the round idle.

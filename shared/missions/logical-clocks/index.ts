@@ -1,11 +1,10 @@
 // The mission `logical-clocks`: Lamport clocks, vector clocks and causal delivery. Start reading at protocol.ts.
 
-import type { Mission } from '../../sim/model/mission.ts'
+import type { Workload, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { Json } from '../../sim/model/types.ts'
 import { FAULT_LIMITS_WITH_CLOCKS, handlesMessagesManually } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
-import type { WorkloadDefinition } from '../kit/define-mission.ts'
 import { createButtons } from './buttons.ts'
 import { createDebrief } from './debrief.ts'
 import { english } from './en.ts'
@@ -25,7 +24,7 @@ function parseSession(session: Json): ClientSession | null {
 }
 
 /** One request in four asks for a comparison. The others place a random operation on a random order. */
-const workload: WorkloadDefinition<LogicalClocks> = {
+const workload: Workload<LogicalClocks> = {
   clientCount: (nodes, level) => (handlesMessagesManually(level) ? Math.max(2, nodes >> 1) : nodes),
   thinkTimeMs: level => (handlesMessagesManually(level) ? [14_000, 20_000] : [9_000, 15_000]),
   deadlineMs: 40_000,
@@ -88,7 +87,13 @@ export const createMission = (t: LogicalClocksText): Mission<LogicalClocks> => {
     debrief: createDebrief(t.debrief),
   })
   // At L2 the routines run before `apply`, unlike in a bot. Recordings depend on this order.
-  return { ...mission, levels: { ...mission.levels, L2: [...mission.levels.L1, 'apply'] } }
+  return {
+    ...mission,
+    protocol: {
+      ...mission.protocol,
+      levels: { ...mission.protocol.levels, L2: [...mission.protocol.levels.L1, 'apply'] },
+    },
+  }
 }
 
 export const logicalClocks = createMission(english)

@@ -1,10 +1,9 @@
 // The mission `paxos`: one instance of single-decree Paxos chooses each flight's gate. Start reading at protocol.ts.
 
-import type { Mission } from '../../sim/model/mission.ts'
+import type { Workload, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { FAULT_LIMITS_WITH_CLOCKS, handlesMessagesManually } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
-import type { WorkloadDefinition } from '../kit/define-mission.ts'
 import { createButtons } from './buttons.ts'
 import { createDebrief } from './debrief.ts'
 import { english } from './en.ts'
@@ -23,7 +22,7 @@ import { createView } from './view.ts'
  * does. Most proposers therefore find an accepted value that differs from their client's. They also start at about the
  * same time, so they duel.
  */
-const workload: WorkloadDefinition<Paxos> = {
+const workload: Workload<Paxos> = {
   clientCount: (nodes, level) => Math.min(nodes, handlesMessagesManually(level) ? 3 : 4),
   thinkTimeMs: level => (handlesMessagesManually(level) ? [8_000, 18_000] : [10_000, 24_000]),
   deadlineMs: 60_000,

@@ -1,10 +1,9 @@
 // The mission `quorum-store`: replicated registers with read and write quorums. Start reading at protocol.ts.
 
-import type { Mission } from '../../sim/model/mission.ts'
+import type { Workload, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { FAULT_LIMITS_WITH_CLOCKS, handlesMessagesManually } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
-import type { WorkloadDefinition } from '../kit/define-mission.ts'
 import { createButtons } from './buttons.ts'
 import { createDebrief } from './debrief.ts'
 import { english } from './en.ts'
@@ -16,7 +15,7 @@ import { currentEpoch, keysInEpoch, quorumSizes, timings } from './state.ts'
 import type { QuorumStore } from './state.ts'
 import { createView } from './view.ts'
 
-const workload: WorkloadDefinition<QuorumStore> = {
+const workload: Workload<QuorumStore> = {
   clientCount: (nodes, level) => Math.max(2, nodes - (handlesMessagesManually(level) ? 2 : 1)),
   thinkTimeMs: level => (handlesMessagesManually(level) ? [10_000, 18_000] : [8_000, 14_000]),
   deadlineMs: 40_000,

@@ -1,10 +1,9 @@
 // The mission `replicated-log`: Raft's log replication and commit rule. Start reading at protocol.ts.
 
-import type { Mission } from '../../sim/model/mission.ts'
+import type { Workload, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { DEFAULT_FAULT_LIMITS, handlesMessagesManually, onceLeaderExists } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
-import type { WorkloadDefinition } from '../kit/define-mission.ts'
 import { createButtons } from './buttons.ts'
 import { createDebrief } from './debrief.ts'
 import { drawLogs } from './drawing.ts'
@@ -21,7 +20,7 @@ import { createView } from './view.ts'
 
 const READ_PERCENT = 40
 
-const workload: WorkloadDefinition<ReplicatedLog> = {
+const workload: Workload<ReplicatedLog> = {
   // Every node has to decide on every entry, so a larger cluster cannot serve more clients.
   clientCount: (_nodes, level) => (handlesMessagesManually(level) ? 2 : 3),
   thinkTimeMs: () => [22_000, 34_000],

@@ -93,7 +93,7 @@ const botAction = <A extends Action>(perform: ActionSpec<Replication, A>['perfor
   perform,
 })
 
-const actions: Mission<Replication>['actions'] = {
+const actions: Mission<Replication>['protocol']['actions'] = {
   copy: botAction((self, { range, to }, out) => {
     self.disk.followers[range] = { peer: to, version: 0, confirmed: null }
     self.memory.overloadedAtMs = null
@@ -190,7 +190,7 @@ export function withReplication(sharding: Mission<Sharding>): Mission {
   // This design only adds disk keys and kinds of message, which the inherited functions ignore. The compiler cannot
   // check that, because `Mission` both reads and produces these types.
   const base = sharding as unknown as Mission<Replication>
-  const { redirect, volunteer, offer, tell: gossip } = base.rules
+  const { redirect, volunteer, offer, tell: gossip } = base.protocol.rules
   if (!redirect || !volunteer || !offer || !gossip) return fail('a rule that both designs share is missing')
   const redirectUnlessReplicated: Rule<Replication> = {
     ...redirect,
@@ -201,36 +201,39 @@ export function withReplication(sharding: Mission<Sharding>): Mission {
   }
   const replication: Mission<Replication> = {
     ...base,
-    initialState(...args) {
-      const { disk, memory } = base.initialState(...args)
-      return { disk: { ...disk, followers: {}, replicas: {} }, memory }
-    },
-    messages: {
-      ...base.messages,
-      replica: {
-        glyph: 'R',
-        family: 'order',
-        name: 'REPLICA',
-        subject: ({ shard, version }) => `${shard.range} ${version}`,
+    protocol: {
+      ...base.protocol,
+      initialState(...args) {
+        const { disk, memory } = base.protocol.initialState(...args)
+        return { disk: { ...disk, followers: {}, replicas: {} }, memory }
       },
-      applied: {
-        glyph: 'P',
-        family: 'answer',
-        name: 'APPLIED',
-        subject: ({ range, version }) => `${range} ${version}`,
+      messages: {
+        ...base.protocol.messages,
+        replica: {
+          glyph: 'R',
+          family: 'order',
+          name: 'REPLICA',
+          subject: ({ shard, version }) => `${shard.range} ${version}`,
+        },
+        applied: {
+          glyph: 'P',
+          family: 'answer',
+          name: 'APPLIED',
+          subject: ({ range, version }) => `${range} ${version}`,
+        },
       },
-    },
-    actions: { ...base.actions, ...actions },
-    timers: self => ({
-      ...base.timers(self),
-      desk: servableRequests(self).length === 0 ? null : self.memory.nextServiceAtMs,
-    }),
-    rules: {
-      ...Object.fromEntries(Object.entries(rules).map(([id, definition]) => [id, { ...definition, sentence: '' }])),
-      redirect: redirectUnlessReplicated,
-      volunteer,
-      offer,
-      tell: gossip,
+      actions: { ...base.protocol.actions, ...actions },
+      timers: self => ({
+        ...base.protocol.timers(self),
+        desk: servableRequests(self).length === 0 ? null : self.memory.nextServiceAtMs,
+      }),
+      rules: {
+        ...Object.fromEntries(Object.entries(rules).map(([id, definition]) => [id, { ...definition, sentence: '' }])),
+        redirect: redirectUnlessReplicated,
+        volunteer,
+        offer,
+        tell: gossip,
+      },
     },
   }
   return replication as unknown as Mission

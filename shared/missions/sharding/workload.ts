@@ -1,5 +1,4 @@
-import type { HistorySpec } from '../../sim/model/mission.ts'
-import type { WorkloadDefinition } from '../kit/define-mission.ts'
+import type { Workload, HistorySpec } from '../../sim/model/mission.ts'
 import { SHARD_IDS } from './state.ts'
 import type { Sharding } from './state.ts'
 
@@ -22,7 +21,7 @@ export const history: HistorySpec<Sharding> = {
 }
 
 /** The load exceeds the capacity of the node that starts with the most shards, but not that of the whole cluster. */
-export const workload: WorkloadDefinition<Sharding> = {
+export const workload: Workload<Sharding> = {
   clientCount: (nodes, level) => (level === 'L0' ? nodes : Math.min(2 * nodes, nodes + 5)),
   thinkTimeMs: level => (level === 'L0' ? [10_000, 20_000] : [4_000, 8_000]),
   deadlineMs: 20_000,

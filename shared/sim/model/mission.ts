@@ -214,6 +214,15 @@ export interface Workload<S extends MissionTypes> {
    * Absent if clients are stateless.
    */
   sessionFrom?(reply: S['reply']): Json | null
+  /**
+   * Returns what an operation needs to be served. Default: a majority. A node is not blamed for a request that it could
+   * not have served.
+   */
+  dependencies?(operation: S['operation']): Dependency
+  /** Classifies a reply. If absent, every reply counts as served. */
+  outcome?(reply: S['reply']): Outcome
+  /** Absent if no consistency checker models the clients' operations. */
+  history?: HistorySpec<S>
 }
 
 /**
@@ -296,17 +305,9 @@ export type MissionRefusalFormatters<R extends { readonly code: string }> = {
   readonly [C in R['code']]: C extends ActionRefusal['code'] ? never : RefusalFormatters<R>[C]
 }
 
-/** A mission: a playable protocol with its invariants, metrics, faults and lesson. */
-export interface Mission<S extends MissionTypes = MissionTypes> {
-  id: string
-  title: string
-  version: number
-  lesson: Lesson
+/** How a round is set up: its nodes, timings, roles and network. */
+export interface Setup<S extends MissionTypes = MissionTypes> {
   nodes: { min: number; defaultCount: number; max: number }
-  /** Leader tracking. Absent in a mission without leaders, whose screens then never mention one. */
-  leaderTracker?: LeaderTracker
-  /** Lock holder tracking. Absent in a mission without a lock. */
-  lockTracker?: LockTracker
   /** Returns the named durations. The engine itself reads only `clockErrorMs`, the bound on initial clock offsets. */
   timings(level: Level): TimingsOf<S>
   /**
@@ -332,6 +333,10 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
   /** Returns the simulation speed at the start of a round. */
   speed(level: Level): number
   latency: LatencyDistribution
+}
+
+/** The algorithm that the nodes run. */
+export interface Protocol<S extends MissionTypes = MissionTypes> {
   /** Returns a node's initial state. After a crash (`restarted`), only `memory` is used: the node keeps its disk. */
   initialState(
     id: NodeId,
@@ -352,22 +357,39 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
    * such fault, and corrupted messages are always discarded.
    */
   corrupt?(message: S['message'], rng: Rng): S['message']
-  /** Whether clock faults are allowed during a round. False if the mission's safety depends on accurate clocks. */
-  allowsClockFaults: boolean
   /** Runs on each delivery, before any rule. Bookkeeping only: decisions belong in rules. */
   onDelivery(self: Self<S>, from: NodeId, message: S['message']): void
+  /** Returns each timer's due time on the node's clock, or null if it is not running. Depends only on `self`. */
+  timers(self: Self<S>): { readonly [name: string]: ClockMs | null }
   actions: { readonly [K in S['action']['kind']]: ActionSpec<S, Extract<S['action'], { kind: K }>> }
   /** The text for each reason why an action can be refused. */
   refusals: MissionRefusalFormatters<S['refusal']>
-  /** Returns each timer's due time on the node's clock, or null if it is not running. Depends only on `self`. */
-  timers(self: Self<S>): { readonly [name: string]: ClockMs | null }
-  /** The label of each timer on the student's screen, e.g. `next heartbeat`. A timer without one is not drawn. */
-  timerNames?: { readonly [name: string]: string }
   rules: { readonly [id: string]: Rule<S> }
   /** The rules that run automatically at each help level. A bot runs all rules. */
   levels: { readonly [L in Level]: readonly string[] }
   misconceptions: { readonly [id: string]: Misconception<S> }
-  workload: Workload<S>
+  /** Returns whether a correct node could have responded to `event` with `action`. `nothing` means ignoring it. */
+  allows(self: Self<S>, event: NodeEvent<S>, action: S['action'] | 'nothing'): boolean
+}
+
+/** The faults that a mission injects and allows, and how fault plans find their targets. */
+export interface MissionFaults {
+  /** The default fault plan. */
+  plan: readonly MissionStep[]
+  /** Bounds random plans. If it omits power failures, they are not allowed in this mission at all. */
+  randomLimits: RandomFaultLimits
+  /** Whether clock faults are allowed during a round. False if the mission's safety depends on accurate clocks. */
+  allowsClockFaults: boolean
+  /** Leader tracking. Absent in a mission without leaders, whose screens then never mention one. */
+  leaderTracker?: LeaderTracker
+  /** Lock holder tracking. Absent in a mission without a lock. */
+  lockTracker?: LockTracker
+}
+
+/** What is checked and measured in a round. */
+export interface Scoring<S extends MissionTypes = MissionTypes> {
+  invariants: { readonly [id: string]: Invariant }
+  metrics: { readonly [id: string]: Metric }
   /**
    * The scoring. Each correctly served request earns one point.
    * - `wrongCosts`: the penalty for each wrong answer, calibrated with `npm run bench -- par`.
@@ -387,31 +409,17 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
     priceOf?(reply: S['reply'] | null, round: Timings): number
   }
   /**
-   * Returns what an operation needs to be served. Default: a majority. A node is not blamed for a request that it could
-   * not have served.
-   */
-  dependencies?(operation: S['operation']): Dependency
-  /** Classifies a reply. If absent, every reply counts as served. */
-  outcome?(reply: S['reply']): Outcome
-  /**
    * A measure of replication progress, read from a replica's disk in `unit`s such as terms or entries. Used to show how
    * far a replica lags. Absent if nothing is replicated.
    */
   replicationProgress?: { unit: string; of(disk: S['disk']): number }
-  /** Absent if no consistency checker models the clients' operations. */
-  history?: HistorySpec<S>
-  invariants: { readonly [id: string]: Invariant }
-  metrics: { readonly [id: string]: Metric }
-  /** Prediction questions for idle periods, the most instructive first. At any time, at least one must apply. */
-  bets?: { readonly [id: string]: Bet<S> }
-  debrief?: DebriefSpec<S>
-  counterfactual?: Counterfactual<Mission>
-  /**
-   * Returns a bot log entry about the action that the bot is about to take, or (null) about not acting. Students read
-   * the log to identify a misconception.
-   */
-  botLog?(self: Self<S>, action: S['action'] | null): BotLogLine | null
-  view(self: Self<S>): StudentView
+}
+
+/** What the screens show during a round. */
+export interface MissionView<S extends MissionTypes = MissionTypes> {
+  student(self: Self<S>): StudentView
+  /** The label of each timer on the student's screen, e.g. `next heartbeat`. A timer without one is not drawn. */
+  timerNames?: { readonly [name: string]: string }
   /**
    * Returns a diagram of the node's beliefs, shown instead of the state panel. `request` and `message` are the request
    * and the message that the student is handling.
@@ -429,17 +437,38 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
   /** Describes an operation briefly, for views of the whole cluster. Default: the operation's fields. */
   describeOperation?(operation: S['operation']): string
   /**
-   * Describes a fact from the global view, or returns null to use `shared/describe/facts.ts`. `violation` is the
-   * violation whose witness contains the fact.
+   * Describes a fact from the global view, or returns null to use `shared/describe/facts.ts`. If the fact is part of a
+   * witness, `violation` is the violation that it belongs to.
    */
   describeFact?(fact: Fact, violation?: FactOf<'breached'>): string | null
   badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): Badge
+}
+
+/** What students predict during a round and review after it. */
+export interface MissionDebrief<S extends MissionTypes = MissionTypes> {
+  reviewer?: DebriefSpec<S>
+  /** Prediction questions for idle periods, the most instructive first. At any time, at least one must apply. */
+  bets?: { readonly [id: string]: Bet<S> }
+  counterfactual?: Counterfactual<Mission>
   /**
-   * The default fault plan. `randomFaultLimits` bounds random plans; if it omits `power-cut`, power failures are not
-   * allowed in this mission at all.
+   * Returns a bot log entry about the action that the bot is about to take, or (null) about not acting. Students read
+   * the log to identify a misconception.
    */
-  faultPlan: readonly MissionStep[]
-  randomFaultLimits: RandomFaultLimits
-  /** Returns whether a correct node could have responded to `event` with `action`. `nothing` means ignoring it. */
-  allows(self: Self<S>, event: NodeEvent<S>, action: S['action'] | 'nothing'): boolean
+  botLog?(self: Self<S>, action: S['action'] | null): BotLogLine | null
+}
+
+/** A mission: a playable protocol with its invariants, metrics, faults and lesson. Build one with `defineMission`. */
+export interface Mission<S extends MissionTypes = MissionTypes> {
+  id: string
+  /** Stored in recordings. Increment it whenever the same inputs would produce different facts. */
+  version: number
+  title: string
+  lesson: Lesson
+  setup: Setup<S>
+  protocol: Protocol<S>
+  workload: Workload<S>
+  faults: MissionFaults
+  scoring: Scoring<S>
+  view: MissionView<S>
+  debrief: MissionDebrief<S>
 }

@@ -58,9 +58,9 @@ interface SendContext {
 export function transmit(run: Run, seat: number, to: number, body: MissionTypes['message']): void {
   const node = nodeAt(run, seat)
   const target = run.ids[to] as NodeId
-  const spec = (run.mission.messages as { [kind: string]: { subject(message: MissionTypes['message']): string } })[
-    body.kind
-  ]
+  const spec = (
+    run.mission.protocol.messages as { [kind: string]: { subject(message: MissionTypes['message']): string } }
+  )[body.kind]
   if (spec === undefined) throw new Error(`mission ${run.mission.id} has no message ${body.kind}`)
   const subject = spec.subject(body)
   const prefix = getIdPrefix(run.idPrefixes, run.ids, seat, to, body.kind)
@@ -132,7 +132,9 @@ function corruptBody(
   body: MissionTypes['message'],
   copyKey: number,
 ): MissionTypes['message'] {
-  const { corrupt } = run.mission
+  const {
+    protocol: { corrupt },
+  } = run.mission
   const rng = run.nodeRngs[seat]
   assert(corrupt !== undefined && rng !== undefined, `mission ${run.mission.id} allows no lies`)
   return corrupt.call(run.mission, cloneJson(body) as never, {

@@ -50,7 +50,7 @@ function adjustNodeClock(run: Run, seat: number, byMs: number, driftPpm: number,
  */
 function forgetFutureFirings(run: Run, node: NodeWorld): void {
   const clockMs = clockAt(node.clock, run.world.nowMs)
-  const timers = run.mission.timers(node.self)
+  const timers = run.mission.protocol.timers(node.self)
   for (const [name, times] of Object.entries(node.firedTimers))
     node.firedTimers[name] = times.filter(dueMs => dueMs <= clockMs || dueMs === timers[name])
 }

@@ -75,7 +75,7 @@ export function createEffects(run: Run, seat: number): Effects<MissionTypes> {
         disk: snapshotDisk(
           node.self.disk as Disk,
           (node.pendingSyncs.at(-1)?.disk ?? node.syncedDisk) as Disk,
-          run.mission.immutableLists,
+          run.mission.protocol.immutableLists,
         ),
         out: [],
       })

@@ -63,7 +63,14 @@ export function restart(run: Run, seat: number, because: FactNo, paused: boolean
   node.firedTimers = {}
   updateClockReading(run, node)
   const { id, peers, clockMs, timings } = node.self
-  node.self.memory = run.mission.initialState(id, peers, clockMs, timings, true, run.nodeRngs[seat] as Rng).memory
+  node.self.memory = run.mission.protocol.initialState(
+    id,
+    peers,
+    clockMs,
+    timings,
+    true,
+    run.nodeRngs[seat] as Rng,
+  ).memory
   emitAt(run, node, { n: 0, atMs: 0, kind: 'restarted', node: id, before: predecessorsOf(node), because: [because] })
   if (paused) {
     pause(run, seat, because)

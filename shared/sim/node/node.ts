@@ -17,7 +17,9 @@ import type { Refusal } from '../model/refusals.ts'
 
 /** Returns the ids of the rules that run automatically at this node, given its player, help level and misconception. */
 export function activeRuleIds(run: Run, node: NodeWorld): readonly string[] {
-  const { rules, levels, misconceptions } = run.mission
+  const {
+    protocol: { rules, levels, misconceptions },
+  } = run.mission
   const misconception = node.misconception === null ? null : misconceptions[node.misconception]
   const all = new Set([...Object.keys(rules), ...Object.keys(misconception?.replaces ?? {})])
   const enabled = node.playedBy === 'bot' ? [...all] : levels[node.level]
@@ -30,7 +32,9 @@ interface RuleEntry {
 }
 
 function buildRuleIndex(run: Run, node: NodeWorld): RuleIndex {
-  const { rules, misconceptions } = run.mission
+  const {
+    protocol: { rules, misconceptions },
+  } = run.mission
   const replaced = node.misconception === null ? {} : (misconceptions[node.misconception]?.replaces ?? {})
   const index = {
     message: new Map<string, RuleEntry[]>(),
@@ -103,7 +107,7 @@ export function checkAction(
 export function perform(run: Run, seat: number, action: MissionTypes['action'], rule: string | null): boolean {
   const node = nodeAt(run, seat)
   const self = node.self
-  const spec = (run.mission.actions as ActionSpecs)[action.kind]
+  const spec = (run.mission.protocol.actions as ActionSpecs)[action.kind]
   if (spec === undefined) fail(`mission ${run.mission.id} has no action ${action.kind}`)
   const inboxIndex = action.letter === undefined ? -1 : findInboxIndex(self.inbox, action.letter)
   const message = inboxIndex < 0 ? undefined : self.inbox[inboxIndex]
@@ -150,7 +154,7 @@ function runRules(run: Run, seat: number, event: NodeEvent, only?: ReadonlySet<s
   const node = nodeAt(run, seat)
   const self = node.self as never
   const { reservedIds } = node
-  const levelRules = reservedIds === undefined ? undefined : run.mission.levels[node.level]
+  const levelRules = reservedIds === undefined ? undefined : run.mission.protocol.levels[node.level]
   for (const { id, rule } of rules) {
     if (only !== undefined && !only.has(id)) continue
     const skipsReserved = levelRules !== undefined && !levelRules.includes(id)
@@ -194,7 +198,7 @@ export function deliver(run: Run, packet: Packet): void {
     before: predecessorsOf(node, packet.sentFact),
     because: packet.corrupted === undefined ? [] : [packet.corrupted.because],
   })
-  run.mission.onDelivery(self, from, packet.body)
+  run.mission.protocol.onDelivery(self, from, packet.body)
   handleEvent(run, packet.to, { on: 'message', message })
 }
 
@@ -221,7 +225,7 @@ export function completeSync(run: Run, seat: number): void {
 export function fireTimer(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
   updateClockReading(run, node)
-  const timers = run.mission.timers(withoutReserved(node))
+  const timers = run.mission.protocol.timers(withoutReserved(node))
   let name: string | null = null
   let dueMs = Infinity
   for (const timerName in timers) {
@@ -297,7 +301,7 @@ export function runRulesOnFiredTimers(run: Run, seat: number, newRules: Readonly
   const node = nodeAt(run, seat)
   if (newRules.size === 0 || node.reservedIds !== undefined) return
   updateClockReading(run, node)
-  for (const [name, dueMs] of Object.entries(run.mission.timers(node.self))) {
+  for (const [name, dueMs] of Object.entries(run.mission.protocol.timers(node.self))) {
     if (dueMs !== null && dueMs <= node.self.clockMs && hasFired(node, name, dueMs))
       runRules(run, seat, { on: 'timer', name, dueMs }, newRules)
   }

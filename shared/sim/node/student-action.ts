@@ -69,7 +69,7 @@ export function checkStudentAction(run: Run, seat: number, action: RecordedActio
   const parsed = parseStudentAction(run, node, action)
   if (!parsed.ok) return parsed.refusal
   const spec =
-    (run.mission.actions as ActionSpecs)[parsed.action.kind] ??
+    (run.mission.protocol.actions as ActionSpecs)[parsed.action.kind] ??
     fail(`mission ${run.mission.id} has no action ${parsed.action.kind}`)
   return checkAction(self, spec, parsed.action, self.inbox[findInboxIndex(self.inbox, parsed.action.letter ?? -1)])
 }
@@ -80,8 +80,8 @@ function parseStudentAction(
   node: NodeWorld,
   action: RecordedAction,
 ): { ok: true; action: MissionTypes['action'] } | { ok: false; refusal: Refusal } {
-  const spec = Object.hasOwn(run.mission.actions, action.kind)
-    ? (run.mission.actions as ActionSpecs)[action.kind]
+  const spec = Object.hasOwn(run.mission.protocol.actions, action.kind)
+    ? (run.mission.protocol.actions as ActionSpecs)[action.kind]
     : undefined
   if (spec === undefined) return { ok: false, refusal: { code: 'unknown-action' } }
   const resolved = toLocalAction(node, action)

@@ -43,7 +43,7 @@ export function rescheduleTimers(run: Run, seat: number): void {
   // A slow node runs no timers until it has processed its start event.
   const isStarting = node.processingMs > 0 && node.backlog[0]?.kind === 'start'
   if (node.isUp && node.pausedAtMs === null && !isStarting) {
-    const timers = run.mission.timers(withoutReserved(node))
+    const timers = run.mission.protocol.timers(withoutReserved(node))
     for (const name in timers) {
       const due = timers[name]
       if (due === null || due === undefined) continue

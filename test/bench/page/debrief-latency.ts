@@ -80,7 +80,7 @@ export async function measureDebriefLatency(missions: readonly Mission[]): Promi
       await resumeSoloRound(
         page,
         mission,
-        playWithStudents(mission, { seed: 1, seats: [mission.practiceSeat ?? 0] }).recording,
+        playWithStudents(mission, { seed: 1, seats: [mission.setup.practiceSeat ?? 0] }).recording,
         ROUND_MS - 1_000,
       )
       await page.locator('.stage canvas').waitFor()

@@ -9,7 +9,7 @@ test.each(Object.values(missions).map(mission => [mission.id, mission] as const)
     const choice: SoloChoice = {
       mission,
       level: 'L1',
-      nodes: mission.nodes.min,
+      nodes: mission.setup.nodes.min,
       minutes: 5,
       seed: 4711,
       chaos: false,

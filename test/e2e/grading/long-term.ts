@@ -65,7 +65,7 @@ export const TERM_PATH = '/grades?class=ABCDEF&tab=term#key'
 export async function mockTermApi(page: Page, roundCount: number, minutes: number): Promise<string[]> {
   const recordings = MISSIONS.map(id => {
     const mission = missions[id]!
-    return ['good', Object.keys(mission.misconceptions)[0] ?? 'idle'].map((strategy, seed) =>
+    return ['good', Object.keys(mission.protocol.misconceptions)[0] ?? 'idle'].map((strategy, seed) =>
       encodeRecording(play(mission, { seed, level: 'L1', strategy, allStudents: true, minutes }).recording),
     )
   })

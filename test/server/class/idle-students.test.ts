@@ -57,7 +57,7 @@ describe('idle students', () => {
     // The bots start an election and request Ann's vote.
     await until('somebody idle', () => idle().length > 0)
     expect(idle()).toMatchObject([{ cluster: 0, seat: 0, idleMs: 10_000 }])
-    expect(session.round?.clusters[0]?.mission.rules).toHaveProperty(idle()[0]?.rule ?? '')
+    expect(session.round?.clusters[0]?.mission.protocol.rules).toHaveProperty(idle()[0]?.rule ?? '')
     await until('twenty seconds', () => idle()[0]?.idleMs === 20_000)
     expect(players()).toBe('student bot bot bot bot')
     expect(await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toBeNull()

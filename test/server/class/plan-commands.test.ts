@@ -38,7 +38,7 @@ class ClusterRun {
   constructor(
     seed: number,
     log: readonly Entry[],
-    initialPlan: InitialPlan = { steps: mission.faultPlan, name: '', seed: null },
+    initialPlan: InitialPlan = { steps: mission.faults.plan, name: '', seed: null },
     durationMs = 300_000,
   ) {
     this.log = [...log]
@@ -119,7 +119,7 @@ test('a restored cluster starts its faults at the same random times', () => {
       }
       return run
     }
-    const drawn = missionSteps({ faultPlan }, seed, 300_000).map(({ atMs }) => atMs)
+    const drawn = missionSteps({ faults: { plan: faultPlan } }, seed, 300_000).map(({ atMs }) => atMs)
     expect(startsOf(runUntil([], 100_000).facts)).toEqual(drawn)
     expect(startsOf(runUntil(runUntil([], 35_000).log, 100_000).facts)).toEqual(drawn)
   }
@@ -129,7 +129,7 @@ test("a cluster killed at any point of the mission's plan keeps its facts and ru
   for (let seed = 1; seed <= 60; seed++) {
     const draw = (what: string, n: number, min: number, max: number): number => drawBetween(seed, what, n, 0, min, max)
     // With even seeds, the cluster is killed within 40 ms of a planned fault, while the disk is slow.
-    const planned = plannedFaultTimes(seed)[(seed >> 1) % mission.faultPlan.length] ?? 0
+    const planned = plannedFaultTimes(seed)[(seed >> 1) % mission.faults.plan.length] ?? 0
     const killedMs = seed % 2 === 0 ? planned + draw('near', 0, -40, 40) : draw('kill', 0, 1_000, 290_000)
     const before = new ClusterRun(seed, [])
     for (let n = 0; before.wallMs < killedMs; n++) {

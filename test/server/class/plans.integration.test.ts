@@ -11,7 +11,11 @@ import type { Reply, TestServer } from '../harness/classroom.ts'
 const registry = missions as { [id: string]: Mission }
 let server: TestServer
 beforeAll(async () => {
-  registry['bendable'] = { ...registry['election']!, id: 'bendable', allowsClockFaults: true }
+  registry['bendable'] = {
+    ...registry['election']!,
+    id: 'bendable',
+    faults: { ...registry['election']!.faults, allowsClockFaults: true },
+  }
   server = await startTestServer()
 })
 afterAll(async () => {
@@ -242,7 +246,7 @@ describe("the mission's plan", () => {
     await startRound(instructor, 3, true, { mission: 'heartbeat', level: 'L2', sameSeed })
     const { clusters } = await instructor.first('instructorView')
     const times = clusters.map(({ plans }) => plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)))
-    expect(times.map(({ length }) => length)).toEqual([0, 1].map(() => registry['heartbeat']!.faultPlan.length))
+    expect(times.map(({ length }) => length)).toEqual([0, 1].map(() => registry['heartbeat']!.faults.plan.length))
     expect(new Set(times.map(String)).size).toBe(sets)
     await expectOk(instructor.command({ kind: 'end' }))
   })

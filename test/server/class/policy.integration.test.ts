@@ -93,7 +93,7 @@ describe('help level L3', () => {
     const { opened, instructor, students } = await createTestClass(server.url, 1)
     const page = students[0]!
     const { token } = await page.first('welcome')
-    const ids = Object.keys(missions['heartbeat']?.metrics ?? {})
+    const ids = Object.keys(missions['heartbeat']?.scoring.metrics ?? {})
     for (const level of ['L0', 'L1', 'L2'] as const) {
       const from = framesOf(page.room.sessionId).length
       const lastValues = page.all('metrics').length

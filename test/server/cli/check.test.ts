@@ -445,9 +445,9 @@ describe('unusual files', () => {
 describe('a recording', () => {
   test('exits 2 if the mission has no history model', async () => {
     await netsplit(['sim', '--minutes', '1', '--out', 'round.jsonl'], folder)
-    const without = Object.values(missions).find(({ history }) => history === undefined)
+    const without = Object.values(missions).find(({ workload: { history } }) => history === undefined)
     expect(without).toBeDefined()
-    expect(missions['election']?.history).toBeUndefined()
+    expect(missions['election']?.workload.history).toBeUndefined()
     expect(await check('round.jsonl')).toMatchObject({
       status: 2,
       out: '',

@@ -113,7 +113,7 @@ describe('multi-seed results', () => {
 const planOf = (rules: string, seed: number): HeadlessOptions => ({
   seed,
   rules,
-  nodes: election.nodes.defaultCount,
+  nodes: election.setup.nodes.defaultCount,
   durationMs: 300_000,
   chaos: 'random',
   level: 'L2',
@@ -201,7 +201,7 @@ test('--rules all reports no failure for correct rules and the known failure of 
   )
   expect(status).toBe(0)
   expect(out).toMatch(/^good +nothing +0\.0%/m)
-  for (const [rules, { violates, missesObjective }] of Object.entries(election.misconceptions))
+  for (const [rules, { violates, missesObjective }] of Object.entries(election.protocol.misconceptions))
     expect(out).toMatch(new RegExp(`^${rules} +${violates[0] ?? missesObjective} .*\\d to \\d`, 'm'))
 })
 

@@ -22,7 +22,11 @@ type SentMessage = { [K in keyof ToClient]: { type: K; body: ToClient[K] } }[key
  */
 function createQuietCluster(): { submit(input: Input): SentMessage[]; sent: SentMessage[]; cluster: Cluster } {
   const registry = missions as { [id: string]: Mission }
-  const bendable = { ...election, id: 'bendable', allowsClockFaults: true } as unknown as Mission
+  const bendable = {
+    ...election,
+    id: 'bendable',
+    faults: { ...election.faults, allowsClockFaults: true },
+  } as unknown as Mission
   registry['bendable'] = bendable
   const settings = {
     ...createSettings(bendable, 3, 3, 300_000, 'L0', ['student', 'student', 'student']),
@@ -147,7 +151,11 @@ test('sends a paused node no clock changes, and the current clock when it resume
 
 test('timestamps past facts with the clock at that time when a round is restored', () => {
   const registry = missions as { [id: string]: Mission }
-  const bendable = { ...election, id: 'bendable', allowsClockFaults: true } as unknown as Mission
+  const bendable = {
+    ...election,
+    id: 'bendable',
+    faults: { ...election.faults, allowsClockFaults: true },
+  } as unknown as Mission
   registry['bendable'] = bendable
   try {
     const header = createHeader(

@@ -124,7 +124,7 @@ function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, d
   const round = new Round(
     [{ header: header(seed), entries: entriesOf(stored, 1, 0) }],
     1,
-    { steps: missions['election']?.faultPlan ?? [], name: '', seed: null },
+    { steps: missions['election']?.faults.plan ?? [], name: '', seed: null },
     {
       log,
       now: () => performance.now(),

@@ -49,10 +49,13 @@ beforeAll(async () => {
   registry['faulty'] = {
     ...election,
     id: 'faulty',
-    view: election.view,
-    timers: self => {
-      if (self.disk !== null && 'term' in self.disk && self.disk.term === 1) throw new Error('a mistake of ours')
-      return election.timers(self)
+    view: { ...election.view, student: election.view.student },
+    protocol: {
+      ...election.protocol,
+      timers: self => {
+        if (self.disk !== null && 'term' in self.disk && self.disk.term === 1) throw new Error('a mistake of ours')
+        return election.protocol.timers(self)
+      },
     },
   }
   server = await startTestServer({ store })

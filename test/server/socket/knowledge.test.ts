@@ -24,24 +24,27 @@ function withMarkers(mission: Mission): Mission {
       out.send(to, { ...message, word: `zq-${from}>${to}-${++messagesSent}.` } as MissionTypes['message']),
   })
   const actions = Object.fromEntries(
-    Object.entries(mission.actions as { [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> }).map(
-      ([kind, spec]) => [
-        kind,
-        {
-          ...spec,
-          perform: (self, action, out) => spec.perform(self, action, withMarkedSend(self.id, out)),
-        } satisfies ActionSpec<MissionTypes, MissionTypes['action']>,
-      ],
-    ),
+    Object.entries(
+      mission.protocol.actions as { [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> },
+    ).map(([kind, spec]) => [
+      kind,
+      {
+        ...spec,
+        perform: (self, action, out) => spec.perform(self, action, withMarkedSend(self.id, out)),
+      } satisfies ActionSpec<MissionTypes, MissionTypes['action']>,
+    ]),
   )
   return {
     ...mission,
     id: 'planted',
-    allowsClockFaults: true,
-    actions: actions as Mission['actions'],
-    initialState: (id, ...rest) => {
-      const { disk, memory } = mission.initialState(id, ...rest)
-      return { disk: { ...disk, word: `zq-disk-${id}.` }, memory: { ...memory, word: `zq-memory-${id}.` } }
+    faults: { ...mission.faults, allowsClockFaults: true },
+    protocol: {
+      ...mission.protocol,
+      actions: actions as Mission['protocol']['actions'],
+      initialState: (id, ...rest) => {
+        const { disk, memory } = mission.protocol.initialState(id, ...rest)
+        return { disk: { ...disk, word: `zq-disk-${id}.` }, memory: { ...memory, word: `zq-memory-${id}.` } }
+      },
     },
   }
 }

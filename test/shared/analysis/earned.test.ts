@@ -25,7 +25,7 @@ describe.each(testedMissions.map(item => [item.id, item] as const))('%s', (_id, 
   })
 
   // A gamble that usually pays off needs many rounds to show its cost.
-  const gambles = Object.entries(mission.misconceptions).flatMap(([id, { violates }]) =>
+  const gambles = Object.entries(mission.protocol.misconceptions).flatMap(([id, { violates }]) =>
     violates.length > 0 ? [id] : [],
   )
   test.each(ROUNDS > 100 ? gambles : [])('misconception "%s" does not score more than correct play', strategy => {
@@ -50,7 +50,7 @@ test('rewards a served client and penalises a wrong answer', () => {
 test('penalises a cascade of violations once, and never rewards a wrong answer', () => {
   const log = missions['replicated-log'] as Mission
   const watch = watchEarned(log, { seed: 1, settings: { nodes: 3, level: 'L2' } })
-  const { cascadeMs = 0 } = log.pay
+  const { cascadeMs = 0 } = log.scoring.pay
   const violation = { kind: 'breached', severity: 'severe' }
   const facts = [
     { ...violation, atMs: 0 },

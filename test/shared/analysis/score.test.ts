@@ -48,8 +48,10 @@ const healed = (atMs: number, fault = 'f') => factAt(atMs, 'fault-ended', { faul
 const violation = (severity: Severity) => factAt(1, 'breached', { invariant: 'c', key: 'k', severity, values: {} })
 
 /** A mission in which some replies are failures. */
-const mission: Pick<Mission, 'outcome' | 'dependencies'> = {
-  outcome: ({ kind }) => (kind === 'sorry' ? 'refused' : kind === 'perhaps' ? 'unknown' : 'served'),
+const mission: Pick<Mission, 'workload'> = {
+  workload: {
+    outcome: ({ kind }) => (kind === 'sorry' ? 'refused' : kind === 'perhaps' ? 'unknown' : 'served'),
+  },
 }
 
 const score = (...facts: Fact[]) => {
@@ -62,7 +64,7 @@ test('excuses a request to a partitioned node unless the nodes that it needs are
   const missedWhenPartitioned = (needs: Dependency) => {
     const state = newScore(ids)
     for (const fact of [partition(0, ['A', 'B']), requested(1_000, 'A'), expired(1_000 + deadlineMs)])
-      foldScore(state, fact, { dependencies: () => needs })
+      foldScore(state, fact, { workload: { dependencies: () => needs } })
     return scoreOf(state, true).missed
   }
   expect([
@@ -240,11 +242,14 @@ test('a cluster that fails every request serves nobody', () => {
   const state = newScore(ids)
   const refusers: Mission = {
     ...store,
-    rules: {
-      ...store.rules,
-      query: {
-        ...store.rules['query']!,
-        act: (_self, event) => (event.on === 'request' ? [{ kind: 'reply-fail', request: event.request.n }] : []),
+    protocol: {
+      ...store.protocol,
+      rules: {
+        ...store.protocol.rules,
+        query: {
+          ...store.protocol.rules['query']!,
+          act: (_self, event) => (event.on === 'request' ? [{ kind: 'reply-fail', request: event.request.n }] : []),
+        },
       },
     },
   }

@@ -55,7 +55,7 @@ export function play(
 ): PlayResult {
   const seats = allStudents === true ? NODES : 1
   const changes = ruleOverridesOf(mission, strategy, role)
-  const misconception = mission.misconceptions[strategy]
+  const misconception = mission.protocol.misconceptions[strategy]
   const durationMs = minutes * MINUTE_MS
   const settings = createSettings(
     mission,
@@ -66,14 +66,17 @@ export function play(
     Array.from({ length: NODES }, (_, seat) => (seat < seats ? ('student' as const) : ('bot' as const))),
   )
   const changed = Object.fromEntries(
-    Object.entries(changes).map(([id, change]) => [id, { ...mission.rules[id], ...change } as Rule<MissionTypes>]),
+    Object.entries(changes).map(([id, change]) => [
+      id,
+      { ...mission.protocol.rules[id], ...change } as Rule<MissionTypes>,
+    ]),
   )
-  const all = { ...mission.rules, ...misconception?.replaces, ...changed }
+  const all = { ...mission.protocol.rules, ...misconception?.replaces, ...changed }
   const manualRules = Object.entries(all).filter(
     (entry): entry is [string, Rule<MissionTypes>] =>
       entry[1] !== null &&
       !(strategy === 'idle' && appliesToRole(entry[1], role)) &&
-      (!mission.levels[level].includes(entry[0]) || entry[0] in (misconception?.replaces ?? {})),
+      (!mission.protocol.levels[level].includes(entry[0]) || entry[0] in (misconception?.replaces ?? {})),
   )
   const events: { seat: number; event: NodeEvent }[] = []
   const rng: Rng = {

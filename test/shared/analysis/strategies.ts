@@ -22,7 +22,8 @@ type RuleOverride = Partial<Rule<MissionTypes>>
 const never: RuleOverride = { when: () => false }
 /** Fires a rule for every message that offers its action. */
 const wheneverOffered = (missionId: string, kind: string): RuleOverride => ({
-  when: (self, event) => event.on === 'message' && missions[missionId]!.actions[kind]!.isOffered(self, event.message),
+  when: (self, event) =>
+    event.on === 'message' && missions[missionId]!.protocol.actions[kind]!.isOffered(self, event.message),
 })
 const isUnhandledMessage: Rule<MissionTypes>['when'] = (_self, event) =>
   event.on === 'message' && !event.message.handled
@@ -131,7 +132,7 @@ const agreeing: typeof refusing = {
   },
   lease: {
     // A worker that writes whenever it can, and holds the lock until it expires.
-    write: { when: self => missions['lease']!.actions['write']!.isOffered(self, null) },
+    write: { when: self => missions['lease']!.protocol.actions['write']!.isOffered(self, null) },
     release: { on: ['timer over'] },
     grant: wheneverOffered('lease', 'grant'),
     queue: never,
@@ -167,7 +168,7 @@ export const ruleOverridesOf = (
   Object.fromEntries(
     Object.entries(
       (strategy === 'refusing' ? refusing : strategy === 'agreeing' ? agreeing : {})[mission.id] ?? {},
-    ).filter(([id]) => appliesToRole(mission.rules[id], role)),
+    ).filter(([id]) => appliesToRole(mission.protocol.rules[id], role)),
   )
 
 /**
@@ -175,16 +176,27 @@ export const ruleOverridesOf = (
  * nodes hold. With `role`, only its nodes are idle, refusing or agreeing.
  */
 export function withStrategy(mission: Mission, strategy: string, level: 'L0' | 'L2' = 'L2', role?: string): Mission {
-  const { rules, levels, misconceptions } = mission
+  const {
+    protocol: { rules, levels, misconceptions },
+  } = mission
   const misconception = misconceptions[strategy]
   if (misconception !== undefined)
-    return { ...mission, misconceptions: { [strategy]: { ...misconception, heldBy: 'all' } } }
+    return {
+      ...mission,
+      protocol: { ...mission.protocol, misconceptions: { [strategy]: { ...misconception, heldBy: 'all' } } },
+    }
   const overrides = ruleOverridesOf(mission, strategy, role)
   // An idle node runs only the rules that the help level automates.
   const activeRules = Object.entries(rules).filter(
     ([id, rule]) => strategy !== 'idle' || !appliesToRole(rule, role) || levels[level].includes(id),
   )
-  return { ...mission, rules: Object.fromEntries(activeRules.map(([id, rule]) => [id, { ...rule, ...overrides[id] }])) }
+  return {
+    ...mission,
+    protocol: {
+      ...mission.protocol,
+      rules: Object.fromEntries(activeRules.map(([id, rule]) => [id, { ...rule, ...overrides[id] }])),
+    },
+  }
 }
 
 /** `chaos` fixes the kind of faults. `role` limits the strategy to one role. */
@@ -207,7 +219,7 @@ function earnedBy(
       seed,
       nodes: NODES,
       durationMs: ROUND_MS,
-      rules: mission.misconceptions[strategy] === undefined ? 'good' : strategy,
+      rules: mission.protocol.misconceptions[strategy] === undefined ? 'good' : strategy,
       chaos,
     },
     earned.onFact,

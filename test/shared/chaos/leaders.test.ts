@@ -45,9 +45,12 @@ const play = (mission: Mission, seed: number): { inputs: Input[]; digest: string
 /** Returns the mission with different node labels. */
 const withBadges = (override: (badge: Badge) => Partial<Badge>): Mission => ({
   ...english,
-  badge(state, self) {
-    const badge = english.badge(state, self)
-    return { ...badge, ...override(badge) }
+  view: {
+    ...english.view,
+    badge(state, self) {
+      const badge = english.view.badge(state, self)
+      return { ...badge, ...override(badge) }
+    },
   },
 })
 

@@ -25,7 +25,7 @@ describe.each(Object.entries(missions))('default fault plan of %s', (_, mission)
 
   test('delays each step by every whole second up to `jitterMs` and changes nothing else', () => {
     const plans = seeds.map(seed => planOf(seed))
-    for (const [index, { jitterMs = 0, ...step }] of mission.faultPlan.entries()) {
+    for (const [index, { jitterMs = 0, ...step }] of mission.faults.plan.entries()) {
       const allowed = Array.from({ length: jitterMs / 1_000 + 1 }, (_, second) => step.atMs + 1_000 * second)
       expect(new Set(plans.map(plan => plan[index]?.atMs))).toEqual(new Set(allowed))
       expect({ ...plans[0]?.[index], atMs: step.atMs }).toEqual(step)
@@ -35,8 +35,8 @@ describe.each(Object.entries(missions))('default fault plan of %s', (_, mission)
   test('draws new delays in each lap', () => {
     const repeats = seeds.filter(seed => {
       const times = timesOf(planOf(seed, 2 * LAP_MS)).map(atMs => atMs % LAP_MS)
-      expect(times).toHaveLength(2 * mission.faultPlan.length)
-      return times.slice(0, mission.faultPlan.length).join() === times.slice(mission.faultPlan.length).join()
+      expect(times).toHaveLength(2 * mission.faults.plan.length)
+      return times.slice(0, mission.faults.plan.length).join() === times.slice(mission.faults.plan.length).join()
     })
     expect(repeats.length).toBeLessThan(3)
   })
@@ -53,8 +53,8 @@ describe.each(Object.entries(missions))('default fault plan of %s', (_, mission)
 
 test('keeps a step only if it is at time 0 or at least 20 s before the end', () => {
   const faultPlan = [0, 40_000, 40_001].map(crashAt)
-  expect(timesOf(fitStepsToRound({ faultPlan }, 60_000))).toEqual([0, 40_000])
-  expect(timesOf(fitStepsToRound({ faultPlan }, 5_000))).toEqual([0])
+  expect(timesOf(fitStepsToRound({ faults: { plan: faultPlan } }, 60_000))).toEqual([0, 40_000])
+  expect(timesOf(fitStepsToRound({ faults: { plan: faultPlan } }, 5_000))).toEqual([0])
 })
 
 test('does not delay steps without `jitterMs`', () => {

@@ -64,8 +64,8 @@ function limitViolations(
 const testedMissions = Object.values(engineMissions)
 const sizes = testedMissions.flatMap(mission =>
   Array.from(
-    { length: mission.nodes.max - mission.nodes.min + 1 },
-    (_, index) => [mission.id, mission.nodes.min + index] as const,
+    { length: mission.setup.nodes.max - mission.setup.nodes.min + 1 },
+    (_, index) => [mission.id, mission.setup.nodes.min + index] as const,
   ),
 )
 
@@ -77,19 +77,19 @@ describe('generateRandomPlan', () => {
       const ids = nodeIds(nodes)
       const usedTypes = new Set<string>()
       for (let seed = 1; seed <= SEEDS; seed++) {
-        const plan = generateRandomPlan(seed, mission.randomFaultLimits, ids, FROM_MS, UNTIL_MS)
-        expect(limitViolations(plan, mission.randomFaultLimits, mission, ids), `seed ${seed}`).toEqual([])
+        const plan = generateRandomPlan(seed, mission.faults.randomLimits, ids, FROM_MS, UNTIL_MS)
+        expect(limitViolations(plan, mission.faults.randomLimits, mission, ids), `seed ${seed}`).toEqual([])
         for (const step of plan) if (step.do === 'fault') usedTypes.add(step.type)
       }
       // A ring of majorities needs at least four nodes.
-      const possible = Object.keys(mission.randomFaultLimits).filter(type => type !== 'ring' || nodes > 3)
+      const possible = Object.keys(mission.faults.randomLimits).filter(type => type !== 'ring' || nodes > 3)
       expect([...usedTypes].toSorted()).toEqual(possible.toSorted())
     },
   )
 
   test('the limit check used by these tests detects steps that exceed the limits', () => {
     const mission = missions['election'] as Mission
-    const good = generateRandomPlan(4, mission.randomFaultLimits, nodeIds(5), FROM_MS, UNTIL_MS)
+    const good = generateRandomPlan(4, mission.faults.randomLimits, nodeIds(5), FROM_MS, UNTIL_MS)
     const fault = (type: string, params: FaultParams, durationMs: number | null, atMs = 10_000): PlanStep => ({
       do: 'fault',
       atMs,
@@ -107,8 +107,8 @@ describe('generateRandomPlan', () => {
       [{ do: 'halt', atMs: 9_000 }, /in the middle/],
     ]
     for (const [step, pattern] of bad)
-      expect(limitViolations([step, ...good], mission.randomFaultLimits, mission, nodeIds(5)).join()).toMatch(pattern)
-    expect(limitViolations(good.slice(0, -1), mission.randomFaultLimits, mission, nodeIds(5)).join()).toMatch(
+      expect(limitViolations([step, ...good], mission.faults.randomLimits, mission, nodeIds(5)).join()).toMatch(pattern)
+    expect(limitViolations(good.slice(0, -1), mission.faults.randomLimits, mission, nodeIds(5)).join()).toMatch(
       /does not end/,
     )
   })
@@ -116,7 +116,7 @@ describe('generateRandomPlan', () => {
   test('gives the same plan for the same seed, and different plans for different seeds', () => {
     const mission = missions['election'] as Mission
     const text = (seed: number): string =>
-      JSON.stringify(generateRandomPlan(seed, mission.randomFaultLimits, nodeIds(5), FROM_MS, UNTIL_MS))
+      JSON.stringify(generateRandomPlan(seed, mission.faults.randomLimits, nodeIds(5), FROM_MS, UNTIL_MS))
     const seeds = Array.from({ length: 100 }, (_, n) => n)
     expect(seeds.map(text)).toEqual(seeds.map(text))
     expect(new Set(seeds.map(text)).size).toBe(100)
@@ -134,7 +134,7 @@ describe('generateRandomPlan', () => {
         const facts: Fact[] = []
         const { sim, inputs } = playRound(
           mission,
-          { seed, nodes: mission.nodes.defaultCount, durationMs: 240_000, rules: 'good', chaos: 'random' },
+          { seed, nodes: mission.setup.nodes.defaultCount, durationMs: 240_000, rules: 'good', chaos: 'random' },
           fact => facts.push(fact),
         )
         const planned = inputs.flatMap(input => (input.kind === 'fault' ? [input.id] : []))

@@ -18,8 +18,8 @@ const WAIT_MS_MAX = 60_000
 describe.each(Object.entries(engineMissions))('fault plan of %s', (_id, mission: Mission) => {
   test('is unchanged within one lap, and repeats in a longer round', () => {
     for (const durationMs of [60_000, 150_000, LAP_MS])
-      expect(repeatPerLap(durationMs, () => mission.faultPlan)).toEqual(mission.faultPlan)
-    const long = repeatPerLap(2.5 * LAP_MS, () => mission.faultPlan)
+      expect(repeatPerLap(durationMs, () => mission.faults.plan)).toEqual(mission.faults.plan)
+    const long = repeatPerLap(2.5 * LAP_MS, () => mission.faults.plan)
     for (const lap of [0, 1, 2]) {
       expect(
         stepsInLap(long, lap).map(step => [
@@ -27,7 +27,7 @@ describe.each(Object.entries(engineMissions))('fault plan of %s', (_id, mission:
           step.do === 'fault' ? [step.type, step.params, step.durationMs] : null,
         ]),
       ).toEqual(
-        mission.faultPlan.map(step => [
+        mission.faults.plan.map(step => [
           step.atMs,
           step.do === 'fault' ? [step.type, step.params, step.durationMs] : null,
         ]),

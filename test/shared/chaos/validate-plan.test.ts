@@ -19,7 +19,11 @@ import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
 
 const election = missions['election'] as Mission
-const lenient: Mission = { ...election, allowsClockFaults: true, corrupt: message => message }
+const lenient: Mission = {
+  ...election,
+  faults: { ...election.faults, allowsClockFaults: true },
+  protocol: { ...election.protocol, corrupt: message => message },
+}
 
 const partitionStep: PlannedFault = {
   do: 'fault',
@@ -77,7 +81,7 @@ const arbitraryFaultStep = (index: number): fc.Arbitrary<PlannedFault> =>
       fc.record({ kind: fc.constant('no-leader' as const), forMs: fc.nat(60_000) }),
       fc.record({
         kind: fc.constant('violation' as const),
-        claim: fc.constantFrom(null, ...Object.keys(election.invariants)),
+        claim: fc.constantFrom(null, ...Object.keys(election.scoring.invariants)),
       }),
       ...(index === 0
         ? []
@@ -155,8 +159,8 @@ describe('plan files', () => {
 
   test('accept the default and random plans of every mission', () => {
     for (const [id, mission] of Object.entries(missions)) {
-      for (let nodes = mission.nodes.min; nodes <= mission.nodes.max; nodes++) {
-        expect(validatePlan({ ...plan, scenario: id, steps: mission.faultPlan }, { mission, nodes })).toBeNull()
+      for (let nodes = mission.setup.nodes.min; nodes <= mission.setup.nodes.max; nodes++) {
+        expect(validatePlan({ ...plan, scenario: id, steps: mission.faults.plan }, { mission, nodes })).toBeNull()
         for (let seed = 1; seed <= 40; seed++)
           expect(
             errorTextOf(

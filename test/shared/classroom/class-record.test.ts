@@ -159,7 +159,7 @@ describe('ClassRecord', () => {
             ),
           )
           const { durationMs = 0 } = unwrap(startRound(record, recordingsFor(record), true, new Set())).playing ?? {}
-          expect([level, durationMs / mission.speed(level)]).toEqual([level, (minutes ?? 5) * 60_000])
+          expect([level, durationMs / mission.setup.speed(level)]).toEqual([level, (minutes ?? 5) * 60_000])
         }
       }
     }

@@ -107,7 +107,7 @@ describe('debrief', () => {
     expect(decided(heartbeat, 45_000, crashB, suspectB(40_500))).toMatchObject({ verdict: 'unknowable' })
     expect(decided(heartbeat, 30_000, suspectB(26_000))).toMatchObject({
       verdict: 'mistake',
-      cost: heartbeat.pay.wrongCosts,
+      cost: heartbeat.scoring.pay.wrongCosts,
       violatedInvariant: 'suspicion-earned',
     })
     const stand: Input = { kind: 'act', atMs: 61_000, seat: 0, action: { kind: 'stand', durable: true } }
@@ -193,7 +193,7 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
   })
 
   test('settles bets with any values after all nodes crash, and handles an empty round', () => {
-    const all = Object.keys(mission.bets!).flatMap(name =>
+    const all = Object.keys(mission.debrief.bets!).flatMap(name =>
       [[], [99, 2 ** 50, 0]].map(values => bet(15_000, { bet: name, values })),
     )
     const { bets } = debriefOf(mission, 50_000, fault(10_000, 'crash', { nodes: nodeIds(5) }), ...all)

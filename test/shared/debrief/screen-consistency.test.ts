@@ -11,7 +11,7 @@ test('never offers a bet that cannot be settled before the round ends', () => {
   const leftMs = Array.from({ length: 12 }, (_, seed) =>
     inputsOf(playWithStudents(election, { seed, seats: [0, 1, 2], durationMs: 100_000 }).recording).flatMap(input =>
       input.kind === 'bet'
-        ? 100_000 - (input.atMs - 3_000) - (election.bets![input.bet]!.offsetMs?.(input.values) ?? 0)
+        ? 100_000 - (input.atMs - 3_000) - (election.debrief.bets![input.bet]!.offsetMs?.(input.values) ?? 0)
         : [],
     ),
   ).flat()
@@ -27,7 +27,7 @@ test("a follower suspects only the leader, and a leader's timer never shows an e
     onFact({ kind, node }, sim) {
       if (kind !== 'timer') return
       const self = sim.self(sim.ids.indexOf(node))
-      const { isLeader, peers, countdown } = election.view(self)
+      const { isLeader, peers, countdown } = election.view.student(self)
       const others = isLeader ? [] : Object.values(peers)
       silent += others.filter(({ belief, lastHeardAtMs }) => belief === 'silent' && lastHeardAtMs !== null).length
       expect(others.filter(peer => peer.belief === 'suspected' && !peer.isLeader)).toEqual([])

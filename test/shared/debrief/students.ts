@@ -46,7 +46,7 @@ export interface ScreenEvent {
 
 /** Returns the offered actions that take no numeric input. */
 function availableActions(mission: Mission, self: Self, pick: (count: number) => number): MissionTypes['action'][] {
-  return Object.entries(mission.actions).flatMap(([kind, spec]) => {
+  return Object.entries(mission.protocol.actions).flatMap(([kind, spec]) => {
     const fields = Object.entries(spec.fields)
     const has = (type: string): boolean => fields.some(([, field]) => field.type === type)
     const targets = has('integer') ? [] : has('letter') ? self.inbox.slice(-3) : has('request') ? self.requests : [null]
@@ -143,7 +143,7 @@ export function playWithStudents(
         seat,
         bet: prompt.bet,
         values: prompt.values,
-        answer: pick(mission.bets![prompt.bet]!.answers.length),
+        answer: pick(mission.debrief.bets![prompt.bet]!.answers.length),
         agoMs: atMs - prompt.aboutMs,
       })
     const open = pendingTasks(mission, level, self).filter(({ action }) => action !== null)

@@ -12,11 +12,11 @@ function factsByKind(id: string): Map<string, Fact[]> {
   const mission = missions[id]
   if (mission === undefined) throw new Error(`no mission ${id}`)
   const kinds = new Map<string, Fact[]>()
-  for (const rules of ['good', ...Object.keys(mission.misconceptions)]) {
+  for (const rules of ['good', ...Object.keys(mission.protocol.misconceptions)]) {
     for (let seed = 1; seed <= sampleSize({ test: 2, soak: 6 }); seed++) {
       playRound(
         mission,
-        { seed, nodes: mission.nodes.defaultCount, durationMs: 300_000, rules, chaos: 'random' },
+        { seed, nodes: mission.setup.nodes.defaultCount, durationMs: 300_000, rules, chaos: 'random' },
         fact => {
           const list = kinds.get(fact.kind) ?? []
           if (list.length < 400) list.push(fact)

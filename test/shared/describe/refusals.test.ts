@@ -13,7 +13,7 @@ import { actionRefusalSamples, faultRefusalSamples } from './refusal-samples.ts'
 
 /** Every mission-specific refusal, with all the values that any of their texts needs. */
 const missionRefusals = Object.entries(missions).flatMap(([id, mission]) =>
-  Object.keys(mission.refusals).map((code): [string, string, Refusal] => [
+  Object.keys(mission.protocol.refusals).map((code): [string, string, Refusal] => [
     id,
     code,
     { code, name: 'B7', count: 5 } as Refusal,

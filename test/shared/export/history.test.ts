@@ -9,7 +9,7 @@ import type { MissionTypes } from '#shared/sim/model/types.ts'
 import { missions } from '#shared/missions/index.ts'
 import { shop, exportText, randomRound } from './shop.ts'
 
-const spec = shop.history as HistorySpec<MissionTypes>
+const spec = shop.workload.history as HistorySpec<MissionTypes>
 const election = missions['election'] as Mission
 const json = (round: Parameters<typeof formats.json.write>[0]): string =>
   exportText(formats.json.write(round, { key: null }))

@@ -259,7 +259,7 @@ describe('Jepsen export contents', () => {
       },
     ]) as unknown as Fact[]
     const round = { ...randomRound(shop, 1, 1_000), facts }
-    return exportText(jepsen.write({ ...round, mission: { ...shop, history } }, all))
+    return exportText(jepsen.write({ ...round, mission: { ...shop, workload: { ...shop.workload, history } } }, all))
       .trimEnd()
       .split('\n')
       .map(line => /:type :(\w+), .*(:f .*), :time/.exec(line)?.slice(1).join(' ') ?? line)
@@ -410,7 +410,7 @@ describe('Jepsen export contents', () => {
   test('parses back to the same clients, operations, keys, outcomes and order', () => {
     for (const seed of seeds) {
       const round = randomRound(shop, seed)
-      const { operations } = historyOf(round.facts, round.mission.history as HistorySpec<MissionTypes>)
+      const { operations } = historyOf(round.facts, round.mission.workload.history as HistorySpec<MissionTypes>)
       // Jepsen's format cannot distinguish a compare-and-set that did not match from a failure.
       const expected = operations.map(({ client, f, key, arg, status, result, call, ret }) => ({
         client,

@@ -147,7 +147,10 @@ describe('ShiViz export', () => {
   })
 
   test('keeps a description with line breaks and braces as one event', () => {
-    const hostile = { ...election, describeFact: () => 'one\r\ntwo\u2028B {"B":7}\u0085\u001b[2J' }
+    const hostile = {
+      ...election,
+      view: { ...election.view, describeFact: () => 'one\r\ntwo\u2028B {"B":7}\u0085\u001b[2J' },
+    }
     const events = readLog(textFor({ ...round, mission: hostile }))
     expect(events).toHaveLength(readLog(file).length)
     expect(

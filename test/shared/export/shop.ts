@@ -84,86 +84,87 @@ const defaultOperation: Workload<Shop>['operation'] = (client, n, rng) => {
     : { kind: 'swap', key, from: rng.between('from', String(n), 0, n), to: value }
 }
 
-const overrides: Pick<
-  Mission<Shop>,
-  'initialState' | 'actions' | 'refusals' | 'rules' | 'levels' | 'workload' | 'history' | 'misconceptions'
-> = {
-  initialState: () => ({ disk: { value: 0, registers: {} }, memory: { notes: [], ringAtMs: null, started: 0 } }),
-  refusals: {},
-  actions: {
-    serve: {
-      fields: { request: requestField() },
-      label: () => 'Serve',
-      isOffered: () => true,
-      perform(self, action, out) {
-        const pending = findRequest(self, action.request)
-        if (pending !== undefined) out.reply(pending, serve(self.disk.registers, pending.operation))
+const overrides: Pick<Mission<Shop>, 'protocol' | 'workload'> = {
+  protocol: {
+    initialState: () => ({ disk: { value: 0, registers: {} }, memory: { notes: [], ringAtMs: null, started: 0 } }),
+    refusals: {},
+    actions: {
+      serve: {
+        fields: { request: requestField() },
+        label: () => 'Serve',
+        isOffered: () => true,
+        perform(self, action, out) {
+          const pending = findRequest(self, action.request)
+          if (pending !== undefined) out.reply(pending, serve(self.disk.registers, pending.operation))
+        },
+      },
+      close: {
+        fields: { request: requestField() },
+        label: () => 'Refuse',
+        isOffered: () => true,
+        perform(self, action, out) {
+          const pending = findRequest(self, action.request)
+          if (pending !== undefined) out.reply(pending, { kind: 'closed' })
+        },
+      },
+      mumble: {
+        fields: { request: requestField() },
+        label: () => 'Mumble',
+        isOffered: () => true,
+        perform(self, action, out) {
+          const pending = findRequest(self, action.request)
+          if (pending !== undefined) {
+            serve(self.disk.registers, pending.operation)
+            out.reply(pending, { kind: 'unsure' })
+          }
+        },
+      },
+      pass: {
+        fields: { request: requestField(), to: peerField() },
+        label: () => 'Pass',
+        isOffered: () => true,
+        perform(self, action, out) {
+          const pending = findRequest(self, action.request)
+          if (pending !== undefined) out.redirect(pending, action.to)
+        },
       },
     },
-    close: {
-      fields: { request: requestField() },
-      label: () => 'Refuse',
-      isOffered: () => true,
-      perform(self, action, out) {
-        const pending = findRequest(self, action.request)
-        if (pending !== undefined) out.reply(pending, { kind: 'closed' })
-      },
+    rules,
+    levels: { L0: [], L1: ['serve'], L2: ['serve'], L3: ['serve'] },
+    misconceptions: {},
+  },
+  workload: {
+    ...{
+      clientCount: () => 3,
+      thinkTimeMs: () => [200, 900],
+      deadlineMs: 3_000,
+      redirectMs: 50,
+      stickyPercent: 50,
+      operation: defaultOperation,
     },
-    mumble: {
-      fields: { request: requestField() },
-      label: () => 'Mumble',
-      isOffered: () => true,
-      perform(self, action, out) {
-        const pending = findRequest(self, action.request)
-        if (pending !== undefined) {
-          serve(self.disk.registers, pending.operation)
-          out.reply(pending, { kind: 'unsure' })
+    history: {
+      model: 'cas-register',
+      init: null,
+      call: operation =>
+        operation.kind === 'look'
+          ? { f: 'read', key: operation.key, arg: null }
+          : operation.kind === 'put'
+            ? { f: 'write', key: operation.key, arg: operation.value }
+            : { f: 'cas', key: operation.key, arg: [operation.from, operation.to] },
+      response(_operation, reply) {
+        switch (reply.kind) {
+          case 'closed':
+            return { status: 'fail', result: undefined }
+          case 'unsure':
+            return { status: 'info', result: undefined }
+          case 'seen':
+            return { status: 'ok', result: reply.value }
+          case 'swapped':
+            return { status: 'ok', result: reply.done }
+          case 'done':
+            return { status: 'ok', result: undefined }
         }
       },
-    },
-    pass: {
-      fields: { request: requestField(), to: peerField() },
-      label: () => 'Pass',
-      isOffered: () => true,
-      perform(self, action, out) {
-        const pending = findRequest(self, action.request)
-        if (pending !== undefined) out.redirect(pending, action.to)
-      },
-    },
-  },
-  rules,
-  levels: { L0: [], L1: ['serve'], L2: ['serve'], L3: ['serve'] },
-  misconceptions: {},
-  workload: {
-    clientCount: () => 3,
-    thinkTimeMs: () => [200, 900],
-    deadlineMs: 3_000,
-    redirectMs: 50,
-    stickyPercent: 50,
-    operation: defaultOperation,
-  },
-  history: {
-    model: 'cas-register',
-    init: null,
-    call: operation =>
-      operation.kind === 'look'
-        ? { f: 'read', key: operation.key, arg: null }
-        : operation.kind === 'put'
-          ? { f: 'write', key: operation.key, arg: operation.value }
-          : { f: 'cas', key: operation.key, arg: [operation.from, operation.to] },
-    response(_operation, reply) {
-      switch (reply.kind) {
-        case 'closed':
-          return { status: 'fail', result: undefined }
-        case 'unsure':
-          return { status: 'info', result: undefined }
-        case 'seen':
-          return { status: 'ok', result: reply.value }
-        case 'swapped':
-          return { status: 'ok', result: reply.done }
-        case 'done':
-          return { status: 'ok', result: undefined }
-      }
     },
   },
 }
@@ -173,8 +174,7 @@ export const shop = {
   ...(overrides as unknown as Mission),
   id: 'shop',
   title: 'Shop',
-  timers: () => ({}),
-  onDelivery: () => {},
+  protocol: { ...(probe as unknown as Mission).protocol, timers: () => ({}), onDelivery: () => {} },
 } as Mission
 
 /** Returns a variant of the shop with other operations, another model, or another initial value of each register. */
@@ -183,7 +183,9 @@ export function shopWith(change: {
   init?: number
   model?: string
 }): Mission {
-  const { history } = shop
+  const {
+    workload: { history },
+  } = shop
   if (history === undefined) throw new Error('the shop has lost its history')
   const operation = (change.operation ?? defaultOperation) as unknown as Mission['workload']['operation']
   const registers = change.init === undefined ? {} : { x: change.init, y: change.init }
@@ -193,9 +195,12 @@ export function shopWith(change: {
   })
   return {
     ...shop,
-    initialState,
-    workload: { ...shop.workload, operation },
-    history: { ...history, init: change.init ?? history.init, model: change.model ?? history.model },
+    protocol: { ...shop.protocol, initialState },
+    workload: {
+      ...shop.workload,
+      ...{ ...shop.workload, operation },
+      history: { ...history, init: change.init ?? history.init, model: change.model ?? history.model },
+    },
   }
 }
 

@@ -25,7 +25,7 @@ import { sampleSize } from '../../sample-sizes.ts'
  * `netsplit check` on every export format.
  */
 
-const spec = shop.history as HistorySpec<MissionTypes>
+const spec = shop.workload.history as HistorySpec<MissionTypes>
 /**
  * How nodes serve requests. `careful`: only the first node holds the registers, and it replies after an fsync.
  * `careless`: it sometimes acknowledges a write without performing it. `alone`: every node serves from its own
@@ -62,7 +62,7 @@ function checkedShop(mode: ServingMode, values: number | null): Mission {
         }),
     },
   }
-  const { serve, ...actions } = shop.actions as unknown as { [kind: string]: { perform: Perform } }
+  const { serve, ...actions } = shop.protocol.actions as unknown as { [kind: string]: { perform: Perform } }
   const careful: Perform = (self, action, out) => {
     const replies: [unknown, unknown][] = []
     serve?.perform(self, action, { ...out, reply: (pending, reply) => replies.push([pending, reply]) })
@@ -97,14 +97,20 @@ function checkedShop(mode: ServingMode, values: number | null): Mission {
   }
   return {
     ...shop,
-    rules: rules as never,
-    invariants: { linearizable: linearizable(spec) as never },
-    actions: { ...actions, serve: { ...serve, perform: careful }, skip: { ...serve, perform: skip } } as never,
     workload: { ...shop.workload, clientCount: () => 3, operation },
-    randomFaultLimits: {
-      pause: { durationMs: [500, 6_000] },
-      'slow-node': { durationMs: [2_000, 10_000], params: { workMs: [100, 1_500] } },
-      crash: { durationMs: [500, 5_000] },
+    protocol: {
+      ...shop.protocol,
+      rules: rules as never,
+      actions: { ...actions, serve: { ...serve, perform: careful }, skip: { ...serve, perform: skip } } as never,
+    },
+    scoring: { ...shop.scoring, invariants: { linearizable: linearizable(spec) as never } },
+    faults: {
+      ...shop.faults,
+      randomLimits: {
+        pause: { durationMs: [500, 6_000] },
+        'slow-node': { durationMs: [2_000, 10_000], params: { workMs: [100, 1_500] } },
+        crash: { durationMs: [500, 5_000] },
+      },
     },
   }
 }

@@ -60,8 +60,10 @@ test('a mission without corruption, clock faults or power failures refuses exact
     .filter(
       ([id, fault]) =>
         checkFaultAllowed(fault, definitions[id as keyof typeof definitions].sample, {
-          allowsClockFaults: false,
-          randomFaultLimits: {},
+          faults: {
+            allowsClockFaults: false,
+            randomLimits: {},
+          },
         }) !== null,
     )
     .map(([id]) => id)
@@ -71,7 +73,7 @@ test('a mission without corruption, clock faults or power failures refuses exact
     checkFaultAllowed(
       corrupt,
       { ...definitions.corrupt.sample, damage: 'caught by a checksum' },
-      { allowsClockFaults: false, randomFaultLimits: {} },
+      { faults: { allowsClockFaults: false, randomLimits: {} } },
     ),
   ).toBe(null)
 })

@@ -39,7 +39,7 @@ const setups: [string, HaltSetup][] = [
   ],
   ...Object.values(engineMissions).map((mission): [string, HaltSetup] => [
     mission.id,
-    { mission, limits: mission.randomFaultLimits, submitActions: () => {}, observeMs: MISSION_OBSERVE_MS },
+    { mission, limits: mission.faults.randomLimits, submitActions: () => {}, observeMs: MISSION_OBSERVE_MS },
   ]),
 ]
 

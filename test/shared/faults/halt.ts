@@ -56,7 +56,14 @@ const FAULT_FACT_KINDS: ReadonlySet<FactKind> = new Set<FactKind>([
  * fail.
  */
 export function runAndHalt({ mission, limits, submitActions }: HaltSetup, seed: Seed, skipHalt = false): HaltedRun {
-  const nodes = drawBetween(seed, 'halt nodes', 0, 0, Math.max(3, mission.nodes.min), Math.min(7, mission.nodes.max))
+  const nodes = drawBetween(
+    seed,
+    'halt nodes',
+    0,
+    0,
+    Math.max(3, mission.setup.nodes.min),
+    Math.min(7, mission.setup.nodes.max),
+  )
   const facts: Fact[] = []
   const settings = createSettings(
     mission,

@@ -91,7 +91,7 @@ describe.each(ids)('a fork of %s', id => {
     const round = replayedRound(id, 'good', 4)
     const atMs = 120_000
     const changes: ForkChange[] = [
-      { kind: 'play', seat: 1, misconception: Object.keys(mission.misconceptions)[0] ?? null },
+      { kind: 'play', seat: 1, misconception: Object.keys(mission.protocol.misconceptions)[0] ?? null },
     ]
     const item = fork(mission, round, atMs, changes)
     const other = fork(mission, round, atMs, changes)
@@ -251,7 +251,7 @@ test('a bot leaves reserved messages alone, even with rules that scan the whole 
           fact.node === 'A' &&
           fact.rule !== null &&
           fact.message === input.action.letter &&
-          !mission.levels.L1.includes(fact.rule),
+          !mission.protocol.levels.L1.includes(fact.rule),
       )
       expect(early.map(fact => `${seed}: ${fact.n} ${input.action.letter}`)).toEqual([])
       checked++

@@ -49,8 +49,8 @@ describe.each(Object.keys(engineMissions))('futures of %s', id => {
 
   test('no future violates safety with correct rules, at several fork times', () => {
     const replayed = round(id, 'good', 3)
-    const safetyInvariants = Object.keys(mission.invariants).filter(
-      invariant => mission.invariants[invariant]!.severity !== 'liveness',
+    const safetyInvariants = Object.keys(mission.scoring.invariants).filter(
+      invariant => mission.scoring.invariants[invariant]!.severity !== 'liveness',
     )
     for (const atMs of sampleCases([90_000, 239_000, 0, 40_000, 150_000], 2)) {
       const runPrepared = createFutureRunner(forkOriginOf(mission, replayed, atMs), { atMs, changes: [] })

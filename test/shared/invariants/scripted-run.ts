@@ -99,56 +99,6 @@ function scriptedMission(
     title: 'Puppets',
     version: 1,
     lesson: { brief: '', ruleCard: { title: '', rules: [] }, runbook: [], questions: [], glossary: {} },
-    nodes: { min: 1, defaultCount: 3, max: 9 },
-    refusals: {},
-    timings: () => timings,
-    speed: () => 1,
-    latency: { shape: 'constant', ms: latencyMs },
-    initialState: () => ({ disk: { page: null }, memory: {} }),
-    messages: {
-      told: { glyph: 'T', family: 'order', name: 'TOLD', subject: message => JSON.stringify(message.payload) },
-    },
-    onDelivery() {},
-    actions: {
-      note: { fields: { text }, label: () => 'Note', isOffered: () => true, perform() {} },
-      tell: {
-        fields: { to: peerField(), text },
-        label: () => 'Tell',
-        isOffered: () => true,
-        perform: (_self, action, out) => out.send(action.to, { kind: 'told', payload: read(action.text) }),
-      },
-      write: {
-        fields: { text, durable: durableField() },
-        label: () => 'Write',
-        isOffered: () => true,
-        perform(self, action, out) {
-          self.disk.page = read(action.text)
-          if (action.durable) out.sync()
-        },
-      },
-      answer: {
-        fields: { request: requestField(), text },
-        label: () => 'Answer',
-        isOffered: () => true,
-        perform(self, action, out) {
-          const on = self.requests.find(candidate => candidate.n === action.request)
-          if (on !== undefined) out.reply(on, { kind: 'answered', payload: read(action.text) })
-        },
-      },
-      pass: {
-        fields: { request: requestField(), to: peerField() },
-        label: () => 'Pass on',
-        isOffered: () => true,
-        perform(self, action, out) {
-          const on = self.requests.find(candidate => candidate.n === action.request)
-          if (on !== undefined) out.redirect(on, action.to)
-        },
-      },
-    },
-    timers: () => ({}),
-    rules: {},
-    levels: { L0: [], L1: [], L2: [], L3: [] },
-    misconceptions: {},
     workload: {
       clientCount: () => requests.length,
       thinkTimeMs: () => [1_000, 1_000],
@@ -157,26 +107,86 @@ function scriptedMission(
       stickyPercent: 100,
       operation: (client, n) => ({ kind: 'asks', payload: requests[client]?.[n - 1] ?? null }),
     },
-    pay: { wrongCosts: 0 },
-    invariants,
-    metrics: {},
-    view: () => ({
-      role: '',
-      fill: 'empty',
-      isLeader: false,
-      statePanel: [],
-      peers: {},
-      countdown: null,
-      prompt: null,
-    }),
-    describeMessage: () => ({ text: '', why: null, stale: false }),
-    describeRequest: () => ({ command: '', waitReason: '' }),
-    describeReply: () => '',
-    badge: () => ({ fill: 'empty', isLeader: false, tab: '', summary: '' }),
-    allowsClockFaults: true,
-    faultPlan: [],
-    randomFaultLimits: {},
-    allows: () => true,
+    setup: {
+      nodes: { min: 1, defaultCount: 3, max: 9 },
+      timings: () => timings,
+      speed: () => 1,
+      latency: { shape: 'constant', ms: latencyMs },
+    },
+    protocol: {
+      refusals: {},
+      initialState: () => ({ disk: { page: null }, memory: {} }),
+      messages: {
+        told: { glyph: 'T', family: 'order', name: 'TOLD', subject: message => JSON.stringify(message.payload) },
+      },
+      onDelivery() {},
+      actions: {
+        note: { fields: { text }, label: () => 'Note', isOffered: () => true, perform() {} },
+        tell: {
+          fields: { to: peerField(), text },
+          label: () => 'Tell',
+          isOffered: () => true,
+          perform: (_self, action, out) => out.send(action.to, { kind: 'told', payload: read(action.text) }),
+        },
+        write: {
+          fields: { text, durable: durableField() },
+          label: () => 'Write',
+          isOffered: () => true,
+          perform(self, action, out) {
+            self.disk.page = read(action.text)
+            if (action.durable) out.sync()
+          },
+        },
+        answer: {
+          fields: { request: requestField(), text },
+          label: () => 'Answer',
+          isOffered: () => true,
+          perform(self, action, out) {
+            const on = self.requests.find(candidate => candidate.n === action.request)
+            if (on !== undefined) out.reply(on, { kind: 'answered', payload: read(action.text) })
+          },
+        },
+        pass: {
+          fields: { request: requestField(), to: peerField() },
+          label: () => 'Pass on',
+          isOffered: () => true,
+          perform(self, action, out) {
+            const on = self.requests.find(candidate => candidate.n === action.request)
+            if (on !== undefined) out.redirect(on, action.to)
+          },
+        },
+      },
+      timers: () => ({}),
+      rules: {},
+      levels: { L0: [], L1: [], L2: [], L3: [] },
+      misconceptions: {},
+      allows: () => true,
+    },
+    scoring: {
+      pay: { wrongCosts: 0 },
+      invariants,
+      metrics: {},
+    },
+    view: {
+      student: () => ({
+        role: '',
+        fill: 'empty',
+        isLeader: false,
+        statePanel: [],
+        peers: {},
+        countdown: null,
+        prompt: null,
+      }),
+      describeMessage: () => ({ text: '', why: null, stale: false }),
+      describeRequest: () => ({ command: '', waitReason: '' }),
+      describeReply: () => '',
+      badge: () => ({ fill: 'empty', isLeader: false, tab: '', summary: '' }),
+    },
+    faults: {
+      allowsClockFaults: true,
+      plan: [],
+      randomLimits: {},
+    },
   }
   return mission as unknown as Mission
 }
@@ -198,7 +208,7 @@ export function runScript(
     nodes,
     level: 'L0',
     clockOffsetsMs: ids.map(() => 0),
-    latency: mission.latency,
+    latency: mission.setup.latency,
     syncMs: 30,
     beliefs: {},
     playedBy: ids.map(() => 'student'),
@@ -243,7 +253,7 @@ export function runScript(
   }
   submit({ kind: 'end', atMs: endMs })
   return {
-    cluster: { nodes: ids, timings: mission.timings('L0'), majority: (nodes >> 1) + 1 },
+    cluster: { nodes: ids, timings: mission.setup.timings('L0'), majority: (nodes >> 1) + 1 },
     facts,
     violations: facts.filter(fact => fact.kind === 'breached'),
     recording: recordInputs(mission, 1, settings, inputs),

@@ -44,12 +44,15 @@ test('the columns are named as on the course map, and the card lists those missi
 describe('with clocks that jump and drift', () => {
   const withClockFaults = (id: string): Mission => ({
     ...missionOf(id),
-    allowsClockFaults: true,
-    randomFaultLimits: {
-      partition: DEFAULT_FAULT_LIMITS.partition,
-      latency: DEFAULT_FAULT_LIMITS.latency,
-      'clock-bump': { params: { byMs: [-60_000, 60_000] } },
-      'clock-drift': { durationMs: [30_000, 120_000], params: { msPerSecond: [-300, 300] } },
+    faults: {
+      ...missionOf(id).faults,
+      allowsClockFaults: true,
+      randomLimits: {
+        partition: DEFAULT_FAULT_LIMITS.partition,
+        latency: DEFAULT_FAULT_LIMITS.latency,
+        'clock-bump': { params: { byMs: [-60_000, 60_000] } },
+        'clock-drift': { durationMs: [30_000, 120_000], params: { msPerSecond: [-300, 300] } },
+      },
     },
   })
 

@@ -12,12 +12,12 @@ const CLIENT_FACT_KINDS: readonly Kind[] = ['asked', 'requested', 'unreached', '
 export function possibleFactKinds(mission: Mission, kinds: readonly Kind[]): Kind[] {
   const settings = botSettings(mission, {
     seed: 1,
-    nodes: mission.nodes.defaultCount,
+    nodes: mission.setup.nodes.defaultCount,
     durationMs: 60_000,
     rules: 'good',
     chaos: 'none',
   })
   const hasDiskState = createWorld(mission, 1, settings).nodes.some(({ self }) => Object.keys(self.disk).length > 0)
-  const hasClients = mission.workload.clientCount(mission.nodes.defaultCount, 'L2') > 0
+  const hasClients = mission.workload.clientCount(mission.setup.nodes.defaultCount, 'L2') > 0
   return kinds.filter(kind => (hasClients || !CLIENT_FACT_KINDS.includes(kind)) && (hasDiskState || kind !== 'stored'))
 }

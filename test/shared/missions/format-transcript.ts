@@ -15,7 +15,7 @@ export function formatTranscript(mission: Mission, facts: readonly Fact[]): stri
   const routineMessageIds = new Set<string>()
   for (const fact of facts) {
     if (fact.kind === 'acted')
-      isInRoutine.set(fact.node, fact.rule !== null && mission.rules[fact.rule]?.category === 'routine')
+      isInRoutine.set(fact.node, fact.rule !== null && mission.protocol.rules[fact.rule]?.category === 'routine')
     if (fact.kind === 'timer' || fact.kind === 'delivered') isInRoutine.delete(fact.node)
     if (fact.kind === 'sent' && isInRoutine.get(fact.node) === true) routineMessageIds.add(fact.message)
     const isOmitted =
@@ -105,7 +105,7 @@ function formatFact(mission: Mission, fact: Fact): string {
     case 'level-changed':
       return `plays at ${fact.level}`
     case 'breached':
-      return `BREACH of ${fact.claim}: ${mission.invariants[fact.claim]?.sentence(fact.values) ?? fact.key} (facts ${formatFactNumbers(fact.because)} and ${fact.n})`
+      return `BREACH of ${fact.claim}: ${mission.scoring.invariants[fact.claim]?.sentence(fact.values) ?? fact.key} (facts ${formatFactNumbers(fact.because)} and ${fact.n})`
     case 'ended':
       return 'The round is over.'
   }

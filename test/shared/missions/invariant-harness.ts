@@ -39,9 +39,13 @@ const noCauses = { before: [], because: [] } as const
 
 /** Creates a harness for the mission's invariant `id` in a cluster of `nodes` nodes. */
 export function createInvariantHarness(mission: Mission, id: string, nodes = 5): InvariantHarness {
-  const invariant = mission.invariants[id] as Invariant<unknown> | undefined
+  const invariant = mission.scoring.invariants[id] as Invariant<unknown> | undefined
   if (invariant === undefined) throw new Error(`mission ${mission.id} has no invariant ${id}`)
-  const cluster: ClusterInfo = { nodes: nodeIds(nodes), timings: mission.timings('L2'), majority: (nodes >> 1) + 1 }
+  const cluster: ClusterInfo = {
+    nodes: nodeIds(nodes),
+    timings: mission.setup.timings('L2'),
+    majority: (nodes >> 1) + 1,
+  }
   const violations: ReportedViolation[] = []
   const facts: Fact[] = []
   const checks: { atMs: SimMs; key: string }[] = []

@@ -21,12 +21,12 @@ import type { Self } from '#shared/sim/model/types.ts'
  * the drawing.
  */
 function screenTexts(mission: Mission, self: Self, { describeRefusal }: RefusalDescriber): string[] {
-  const view = mission.view(self)
+  const view = mission.view.student(self)
   const peers = Object.values(view.peers)
   const targets = [null, ...self.inbox, ...self.requests]
   const refusalOf = (refusal: Refusal | null): string | null =>
     refusal === null ? null : describeRefusal(refusal, mission)
-  const buttonTexts = Object.entries(mission.actions).flatMap(([kind, spec]) =>
+  const buttonTexts = Object.entries(mission.protocol.actions).flatMap(([kind, spec]) =>
     targets.flatMap(target => {
       const action = { kind, ...(target !== null && { ['body' in target ? 'letter' : 'request']: target.n }) } as never
       return spec.isOffered(self, target)
@@ -46,16 +46,16 @@ function screenTexts(mission: Mission, self: Self, { describeRefusal }: RefusalD
     ...view.statePanel.flatMap(({ label, value, note }) => [label, value, note]),
     ...peers.map(({ note }) => note),
     ...self.inbox.flatMap(message => {
-      const { text, why } = mission.describeMessage(self, message)
+      const { text, why } = mission.view.describeMessage(self, message)
       return [text, why]
     }),
     ...self.requests.flatMap(request => {
-      const { command, waitReason } = mission.describeRequest(self, request)
+      const { command, waitReason } = mission.view.describeRequest(self, request)
       return [command, waitReason]
     }),
     ...buttonTexts,
     ...CANVASES.flatMap(canvas => {
-      const { summary, marks = [] } = mission.drawing?.(self, canvas, self.requests[0] ?? null) ?? {}
+      const { summary, marks = [] } = mission.view.drawing?.(self, canvas, self.requests[0] ?? null) ?? {}
       return [summary, ...marks.map(mark => (mark.kind === 'text' ? mark.text : null))]
     }),
   ].map(text => text ?? '')
@@ -120,9 +120,9 @@ describe.each(Object.keys(missions))('%s in two languages', id => {
       ]),
       ...mission.lesson.runbook.flatMap(({ cue, question, answers }) => [cue, question ?? '-', ...(answers ?? [])]),
       ...mission.lesson.questions.flatMap(({ question, answers }) => [question, ...answers]),
-      ...Object.values(mission.rules).map(({ sentence }) => resolveAtL0(sentence, mission)),
-      ...Object.values(mission.timerNames ?? {}),
-      ...Object.values(mission.metrics).map(({ title }) => title),
+      ...Object.values(mission.protocol.rules).map(({ sentence }) => resolveAtL0(sentence, mission)),
+      ...Object.values(mission.view.timerNames ?? {}),
+      ...Object.values(mission.scoring.metrics).map(({ title }) => title),
     ]
     const englishTexts = allTexts(english)
     const translated = allTexts(spanish)
@@ -138,9 +138,9 @@ describe.each(Object.keys(missions))('%s in two languages', id => {
   })
 
   test("translates each invariant's statement, prevention and violation text", () => {
-    expect(Object.keys(spanish.invariants)).toEqual(Object.keys(english.invariants))
-    for (const [invariant, { statement, prevention, sentence }] of Object.entries(english.invariants)) {
-      const translated = spanish.invariants[invariant]!
+    expect(Object.keys(spanish.scoring.invariants)).toEqual(Object.keys(english.scoring.invariants))
+    for (const [invariant, { statement, prevention, sentence }] of Object.entries(english.scoring.invariants)) {
+      const translated = spanish.scoring.invariants[invariant]!
       expect([translated.statement, translated.prevention]).not.toContain(statement)
       expect([translated.statement, translated.prevention]).not.toContain(prevention)
       expect(translated.sentence).not.toBe(sentence)

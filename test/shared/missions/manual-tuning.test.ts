@@ -27,10 +27,10 @@ function startAtL3(mission: Mission, seed = 4, sink: (fact: Fact) => void = () =
     createSettings(
       mission,
       seed,
-      mission.nodes.min,
+      mission.setup.nodes.min,
       20 * MINUTE_MS,
       'L3',
-      nodeIds(mission.nodes.min).map(() => 'student'),
+      nodeIds(mission.setup.nodes.min).map(() => 'student'),
     ),
   )
   sim.runUntil(MINUTE_MS)
@@ -47,7 +47,7 @@ const setSlider = (sim: Simulation, { name, action }: Slider, value: number): vo
   act(sim, { ...action, [name]: value })
 /** Returns a parameter's current value, even while its slider is hidden. */
 const currentValue = (mission: Mission, sim: Simulation, { name, action }: Slider): number | undefined => {
-  const specs: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> } = mission.actions
+  const specs: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> } = mission.protocol.actions
   return specs[action.kind]?.currentValues?.(sim.self(SEAT), 'B')[name]
 }
 

@@ -37,9 +37,12 @@ const election = missions['election'] as Mission
 const electionVersion5: Mission = {
   ...election,
   workload: { ...election.workload, clientCount: nodes => nodes >> 1, stickyPercent: 50 },
-  initialState(...args) {
-    const { disk, memory } = election.initialState(...args)
-    return { disk, memory: { ...memory, firstTimeoutMs: null } }
+  protocol: {
+    ...election.protocol,
+    initialState(...args) {
+      const { disk, memory } = election.protocol.initialState(...args)
+      return { disk, memory: { ...memory, firstTimeoutMs: null } }
+    },
   },
 }
 

@@ -74,7 +74,7 @@ describe('a headless round', () => {
     const facts: Fact[] = []
     const { inputs } = playRound(election, plan(), fact => facts.push(fact))
     expect(facts.at(-1)).toMatchObject({ kind: 'ended', atMs: 240_000 })
-    expect(inputs.map(input => input.kind)).toEqual([...election.faultPlan.map(() => 'fault'), 'end'])
+    expect(inputs.map(input => input.kind)).toEqual([...election.faults.plan.map(() => 'fault'), 'end'])
     const partition = facts.find(fact => fact.kind === 'fault-started')
     const heartbeats = facts.filter(fact => fact.kind === 'sent' && fact.body.kind === 'beat' && fact.n < partition!.n)
     expect(partition).toHaveProperty('params.side.length', 2)

@@ -33,7 +33,7 @@ function playRecklessly(mission: Mission): { inputs: Input[]; refused: FactOf<'r
     sim.submit(input)
   }
   submit({ kind: 'seat', atMs: 0, seat: 1, playedBy: 'student' })
-  const actions = Object.entries<ActionSpec<MissionTypes, MissionTypes['action']>>(mission.actions)
+  const actions = Object.entries<ActionSpec<MissionTypes, MissionTypes['action']>>(mission.protocol.actions)
   // Start in reverse order, so that the node asks for votes before it is a candidate and is refused.
   press(500, actions.toReversed())
   for (let atMs = 1_000; atMs < UNTIL_MS; atMs += 3_000) press(atMs, actions)
@@ -83,8 +83,8 @@ test.each(Object.entries(engineMissions))(
     const { inputs, refused } = playRecklessly(spanish)
     const codes = new Set(refused.flatMap(({ reason }) => (typeof reason === 'string' ? [reason] : [reason.code])))
     expect(codes.size).toBeGreaterThan(0)
-    expect(Object.keys(english.refusals).filter(code => codes.has(code)).length > 0).toBe(
-      Object.keys(english.refusals).length > 0,
+    expect(Object.keys(english.protocol.refusals).filter(code => codes.has(code)).length > 0).toBe(
+      Object.keys(english.protocol.refusals).length > 0,
     )
     const spanishRecording = recorded(spanish, inputs)
     expect(replay(spanishRecording)).toMatchObject({ digestOk: true, divergedAtFact: null, closed: true })
@@ -96,14 +96,17 @@ test('rewording a refusal changes no digest, unless the refusal value contains t
   const mission = missions['election'] as Mission
   const { inputs } = playRecklessly(mission)
   const before = recorded(mission, inputs)
-  const withRefusalText = (text: string): Mission => ({ ...mission, refusals: { 'not-standing': () => text } })
+  const withRefusalText = (text: string): Mission => ({
+    ...mission,
+    protocol: { ...mission.protocol, refusals: { 'not-standing': () => text } },
+  })
   expect(recorded(withRefusalText('Stand first.'), inputs)).toEqual(before)
   const withTextInRefusal = (text: string): Mission => {
     const { actions } = mission as {
       actions: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> }
     }
     const again = { ...actions['ask-again']!, refusal: () => ({ code: 'not-standing', text }) }
-    return { ...mission, actions: { ...actions, 'ask-again': again } }
+    return { ...mission, protocol: { ...mission.protocol, actions: { ...actions, 'ask-again': again } } }
   }
   expect(recorded(withTextInRefusal('Stand first.'), inputs)).not.toEqual(
     recorded(withTextInRefusal('You do not stand.'), inputs),

@@ -106,7 +106,9 @@ export function queueDepthAt(node: string, factsSoFar: readonly Fact[]): number 
 
 /** Returns how far a node's disk is behind the most advanced one, or -1 if the mission does not measure lag. */
 export function lagAt(node: string, { recording: { header } }: ReplayResult, factsSoFar: readonly Fact[]): number {
-  const { replicationProgress } = missionOf(header)
+  const {
+    scoring: { replicationProgress },
+  } = missionOf(header)
   if (replicationProgress === undefined) return -1
   const progressOf = (item: string): number => {
     const stored = factsOfKind(factsSoFar, 'stored').findLast(fact => fact.node === item)
@@ -117,7 +119,7 @@ export function lagAt(node: string, { recording: { header } }: ReplayResult, fac
 
 /** Returns the longest run of consecutive lost heartbeats to a node. */
 export function longestMissed(node: string, { facts, recording: { header } }: ReplayResult): number {
-  const heartbeatKinds = Object.entries(missionOf(header).messages)
+  const heartbeatKinds = Object.entries(missionOf(header).protocol.messages)
     .filter(([, spec]) => spec.family === 'beat')
     .map(([kind]) => kind)
   const runs = facts

@@ -101,7 +101,7 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     }
     expect(metrics.queue.max).toBe(Math.max(...queues.map(({ max }) => max)))
     expect(metrics.queue.mean).toBeCloseTo(mean(queues), 9)
-    const counted = missions[id]?.replicationProgress !== undefined
+    const counted = missions[id]?.scoring.replicationProgress !== undefined
     const lags = counted
       ? header.nodes.map(node => overTime(facts, endMs, factsSoFar => lagAt(node, replayed, factsSoFar)))
       : []
@@ -115,7 +115,7 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
   })
 
   test('missed heartbeats and uptime', () => {
-    const hasHeartbeats = Object.values(missions[id]!.messages).some(({ family }) => family === 'beat')
+    const hasHeartbeats = Object.values(missions[id]!.protocol.messages).some(({ family }) => family === 'beat')
     expect(seats.map(({ missedHeartbeats }) => missedHeartbeats)).toEqual(
       header.nodes.map(node => (hasHeartbeats ? longestMissed(node, replayed) : null)),
     )
@@ -141,12 +141,17 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     expect(Math.abs(metrics.skewMs - sampled.skewMs)).toBeLessThanOrEqual(1)
     for (const [seat, offset] of sampled.offsets.entries())
       expect(Math.abs((seats[seat]?.offsetMs ?? 0) - offset)).toBeLessThanOrEqual(1)
-    const { leaderTracker, ...mission } = missions[id]!
+    const {
+      faults: { leaderTracker },
+      ...mission
+    } = missions[id]!
     const counted = { ms: sampled.leaderlessMs, share: sampled.leaderlessMs / endMs }
     const { leaderlessMetric, ...plain } = leaderTracker ?? {}
     const fallbackReport = buildReport(
       replayed,
-      leaderTracker === undefined ? mission : { ...mission, leaderTracker: plain as typeof leaderTracker },
+      leaderTracker === undefined
+        ? mission
+        : { ...mission, faults: { ...mission.faults, leaderTracker: plain as typeof leaderTracker } },
     )
     expect(fallbackReport.metrics.leaderless).toEqual(leaderTracker === undefined ? null : counted)
     // If the mission has its own leaderless metric, the report must agree with it. Otherwise it uses the generic

@@ -53,7 +53,7 @@ for (const [id, mission] of Object.entries(engineMissions)) {
     let compared = 0
     for (const seed of SEEDS) {
       const { settings, inputs } = playFuzzed(mission, seed, {
-        nodes: mission.nodes.min + (seed % 3),
+        nodes: mission.setup.nodes.min + (seed % 3),
         durationMs: 120_000,
         gapMsMax: 2_000,
         actions: 'any',

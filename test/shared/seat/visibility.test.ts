@@ -73,7 +73,7 @@ describe.each(Object.entries(missions))('%s', (_id, mission) => {
     const errors: string[] = []
     for (let seed = 1; seed <= SEEDS; seed++) {
       const { facts } = playFuzzed(mission, seed, {
-        nodes: mission.nodes.defaultCount,
+        nodes: mission.setup.nodes.defaultCount,
         durationMs: Math.max(60_000, mission.workload.deadlineMs + 20_000),
         gapMsMax: 1_500,
         actions: 'any',
@@ -96,7 +96,7 @@ describe.each(Object.entries(missions))('%s', (_id, mission) => {
 
   test('the check detects an extra field and a fact of another node', () => {
     const { facts } = playFuzzed(mission, 1, {
-      nodes: mission.nodes.defaultCount,
+      nodes: mission.setup.nodes.defaultCount,
       durationMs: 60_000,
       gapMsMax: 1_500,
       actions: 'any',
@@ -113,7 +113,7 @@ describe.each(Object.entries(missions))('%s', (_id, mission) => {
 
   test('visible facts contain no global message or request ids', () => {
     const { facts } = playFuzzed(mission, 7, {
-      nodes: mission.nodes.min,
+      nodes: mission.setup.nodes.min,
       durationMs: 120_000,
       gapMsMax: 1_000,
       actions: 'legal',
@@ -131,7 +131,14 @@ describe.each(Object.entries(missions))('%s', (_id, mission) => {
     playFuzzed(
       mission,
       9,
-      { nodes: mission.nodes.min, durationMs: 60_000, gapMsMax: 1_000, actions: 'any', faults: true, level: 'L1' },
+      {
+        nodes: mission.setup.nodes.min,
+        durationMs: 60_000,
+        gapMsMax: 1_000,
+        actions: 'any',
+        faults: true,
+        level: 'L1',
+      },
       sim => () => {
         for (const { self } of sim.world.nodes) {
           expect(Object.keys(self).toSorted()).toEqual([
@@ -142,7 +149,7 @@ describe.each(Object.entries(missions))('%s', (_id, mission) => {
             'memory',
             'peers',
             'requests',
-            ...(mission.assignRoles === undefined ? [] : ['role', 'roles']),
+            ...(mission.setup.assignRoles === undefined ? [] : ['role', 'roles']),
             'timings',
           ])
           for (const message of self.inbox)

@@ -11,7 +11,7 @@ import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 
 /** Returns the failures that a misconception declares: violated invariants or a missed objective. */
 export function failuresOf(mission: Mission, rules: string): Failure[] {
-  const { violates = [], missesObjective } = mission.misconceptions[rules] ?? {}
+  const { violates = [], missesObjective } = mission.protocol.misconceptions[rules] ?? {}
   return [
     ...violates.map((id): Failure => ({ kind: 'claim', id })),
     ...(missesObjective === undefined ? [] : [{ kind: 'metric' as const, id: missesObjective }]),
@@ -23,7 +23,7 @@ export function randomFaultRun(
   mission: Mission,
   rules: string,
   seed: Seed,
-  nodes = mission.nodes.defaultCount,
+  nodes = mission.setup.nodes.defaultCount,
 ): RunSpec {
   const { settings, inputs } = playRound(
     mission,

@@ -23,7 +23,7 @@ function shrunkOf(round: RunSpec, failure: Failure, options: Parameters<typeof s
   return shrunk
 }
 
-const cases = Object.keys(election.misconceptions).flatMap(rules =>
+const cases = Object.keys(election.protocol.misconceptions).flatMap(rules =>
   failuresOf(election, rules).map((failure): [string, Failure] => [rules, failure]),
 )
 
@@ -115,7 +115,7 @@ describe.each(cases)('a run with random faults that exposes %s', (rules, failure
 test('shrinks runs of every cluster size and many seeds correctly', () => {
   for (const [rules, failure] of cases) {
     if (failure.kind === 'metric') continue
-    for (let nodes = election.nodes.min; nodes <= election.nodes.max; nodes++) {
+    for (let nodes = election.setup.nodes.min; nodes <= election.setup.nodes.max; nodes++) {
       for (let seed = 100 * nodes; seed < 100 * nodes + sampleSize({ test: 1, soak: 4 }); seed++) {
         const round = randomFaultRun(election, rules, seed, nodes)
         if (findFailure(election, round, failure) === null) continue

@@ -71,7 +71,8 @@ function sampleField(field: Field, node: NodeWorld, randomInt: RandomInt): Json 
 }
 
 type Spec = ActionSpec<MissionTypes, MissionTypes['action']>
-const specsOf = (mission: Mission): [string, Spec][] => Object.entries(mission.actions as { [kind: string]: Spec })
+const specsOf = (mission: Mission): [string, Spec][] =>
+  Object.entries(mission.protocol.actions as { [kind: string]: Spec })
 
 /** Returns a random action that the page currently offers at this node, or null if there is none. */
 function offeredAction(mission: Mission, node: NodeWorld, randomInt: RandomInt): RecordedAction | null {

@@ -66,90 +66,6 @@ export const probe: Mission<Probe> = {
   title: 'Probe',
   version: 1,
   lesson: { brief: '', ruleCard: { title: '', rules: [] }, runbook: [], questions: [], glossary: {} },
-  nodes: { min: 2, defaultCount: 3, max: 9 },
-  refusals: { 'page-full': ({ value }) => `The page is full: it has ${value}.` },
-  timings: () => ({}),
-  speed: () => 1,
-  latency: { shape: 'constant', ms: 100 },
-  initialState: () => ({ disk: { value: 0 }, memory: { notes: [], ringAtMs: null, started: 0 } }),
-  messages: { note: { glyph: 'N', family: 'ask', name: 'NOTE', subject: message => message.text } },
-  onDelivery(self, from, message) {
-    self.memory.notes.push(`${from}:${message.text}`)
-  },
-  actions: {
-    say: {
-      fields: { to: peerField(), text: choiceField('Text', ['x', 'y', 'z', 're']) },
-      label: () => 'Say',
-      isOffered: () => true,
-      perform: (_self, action, out) => out.send(action.to, { kind: 'note', text: action.text }),
-    },
-    write: {
-      fields: { value: integerField('Value', '', 0, 99, 1), to: peerField(), durable: durableField() },
-      label: () => 'Write',
-      isOffered: () => true,
-      perform(self, action, out) {
-        self.disk.value = action.value
-        if (action.durable) out.sync()
-        out.send(action.to, { kind: 'note', text: `re wrote ${action.value}` })
-      },
-    },
-    wind: {
-      fields: { inMs: integerField('In', 'ms', 0, 60_000, 1_000) },
-      label: () => 'Wind',
-      isOffered: () => true,
-      perform(self, action) {
-        self.memory.ringAtMs = self.clockMs + action.inMs
-      },
-    },
-    aim: {
-      fields: { atMs: integerField('At', 'ms', 0, 100_000, 1_000) },
-      label: () => 'Aim',
-      isOffered: () => true,
-      perform(self, action) {
-        self.memory.ringAtMs = action.atMs
-      },
-    },
-    answer: {
-      fields: { letter: messageField('note') },
-      label: () => 'Answer',
-      isOffered: () => true,
-      perform(self, action, out) {
-        const target = self.inbox.find(item => item.n === action.letter)
-        if (target !== undefined) out.send(target.from, { kind: 'note', text: `re ${target.body.text}` })
-      },
-    },
-    serve: {
-      fields: { request: requestField() },
-      label: () => 'Serve',
-      isOffered: () => true,
-      perform(self, action, out) {
-        const target = self.requests.find(item => item.n === action.request)
-        if (target !== undefined) out.reply(target, { kind: 'told', value: self.disk.value })
-      },
-    },
-    pass: {
-      fields: { request: requestField(), to: peerField() },
-      label: () => 'Pass',
-      isOffered: () => true,
-      perform(self, action, out) {
-        const target = self.requests.find(item => item.n === action.request)
-        if (target !== undefined) out.redirect(target, action.to)
-      },
-    },
-    mark: {
-      fields: {},
-      label: () => 'Mark',
-      isOffered: () => true,
-      refusal: self => (self.disk.value === 99 ? { code: 'page-full', value: 99 } : null),
-      perform(self) {
-        self.memory.started++
-      },
-    },
-  },
-  timers: self => ({ ring: self.memory.ringAtMs }),
-  rules,
-  levels: { L0: [], L1: ['mark'], L2: ['mark', 'answer'], L3: ['mark', 'answer', 'serve'] },
-  misconceptions: { silent: { statement: '', replaces: { answer: null }, violates: [], heldBy: 'one' } },
   workload: {
     clientCount: () => 1,
     thinkTimeMs: () => [1_000, 1_000],
@@ -158,19 +74,121 @@ export const probe: Mission<Probe> = {
     stickyPercent: 100,
     operation: (_client, n) => ({ kind: 'ask', n }),
   },
-  pay: { wrongCosts: 0 },
-  invariants: {},
-  metrics: {},
-  view: () => ({ role: '', fill: 'empty', isLeader: false, statePanel: [], peers: {}, countdown: null, prompt: null }),
-  describeMessage: () => ({ text: '', why: null, stale: false }),
-  describeRequest: () => ({ command: '', waitReason: '' }),
-  describeReply: () => '',
-  badge: () => ({ fill: 'empty', isLeader: false, tab: '', summary: '' }),
-  allowsClockFaults: true,
-  corrupt: message => ({ ...message, text: `not ${message.text}` }),
-  faultPlan: [],
-  randomFaultLimits: {},
-  allows: () => true,
+  setup: {
+    nodes: { min: 2, defaultCount: 3, max: 9 },
+    timings: () => ({}),
+    speed: () => 1,
+    latency: { shape: 'constant', ms: 100 },
+  },
+  protocol: {
+    refusals: { 'page-full': ({ value }) => `The page is full: it has ${value}.` },
+    initialState: () => ({ disk: { value: 0 }, memory: { notes: [], ringAtMs: null, started: 0 } }),
+    messages: { note: { glyph: 'N', family: 'ask', name: 'NOTE', subject: message => message.text } },
+    onDelivery(self, from, message) {
+      self.memory.notes.push(`${from}:${message.text}`)
+    },
+    actions: {
+      say: {
+        fields: { to: peerField(), text: choiceField('Text', ['x', 'y', 'z', 're']) },
+        label: () => 'Say',
+        isOffered: () => true,
+        perform: (_self, action, out) => out.send(action.to, { kind: 'note', text: action.text }),
+      },
+      write: {
+        fields: { value: integerField('Value', '', 0, 99, 1), to: peerField(), durable: durableField() },
+        label: () => 'Write',
+        isOffered: () => true,
+        perform(self, action, out) {
+          self.disk.value = action.value
+          if (action.durable) out.sync()
+          out.send(action.to, { kind: 'note', text: `re wrote ${action.value}` })
+        },
+      },
+      wind: {
+        fields: { inMs: integerField('In', 'ms', 0, 60_000, 1_000) },
+        label: () => 'Wind',
+        isOffered: () => true,
+        perform(self, action) {
+          self.memory.ringAtMs = self.clockMs + action.inMs
+        },
+      },
+      aim: {
+        fields: { atMs: integerField('At', 'ms', 0, 100_000, 1_000) },
+        label: () => 'Aim',
+        isOffered: () => true,
+        perform(self, action) {
+          self.memory.ringAtMs = action.atMs
+        },
+      },
+      answer: {
+        fields: { letter: messageField('note') },
+        label: () => 'Answer',
+        isOffered: () => true,
+        perform(self, action, out) {
+          const target = self.inbox.find(item => item.n === action.letter)
+          if (target !== undefined) out.send(target.from, { kind: 'note', text: `re ${target.body.text}` })
+        },
+      },
+      serve: {
+        fields: { request: requestField() },
+        label: () => 'Serve',
+        isOffered: () => true,
+        perform(self, action, out) {
+          const target = self.requests.find(item => item.n === action.request)
+          if (target !== undefined) out.reply(target, { kind: 'told', value: self.disk.value })
+        },
+      },
+      pass: {
+        fields: { request: requestField(), to: peerField() },
+        label: () => 'Pass',
+        isOffered: () => true,
+        perform(self, action, out) {
+          const target = self.requests.find(item => item.n === action.request)
+          if (target !== undefined) out.redirect(target, action.to)
+        },
+      },
+      mark: {
+        fields: {},
+        label: () => 'Mark',
+        isOffered: () => true,
+        refusal: self => (self.disk.value === 99 ? { code: 'page-full', value: 99 } : null),
+        perform(self) {
+          self.memory.started++
+        },
+      },
+    },
+    timers: self => ({ ring: self.memory.ringAtMs }),
+    rules,
+    levels: { L0: [], L1: ['mark'], L2: ['mark', 'answer'], L3: ['mark', 'answer', 'serve'] },
+    misconceptions: { silent: { statement: '', replaces: { answer: null }, violates: [], heldBy: 'one' } },
+    corrupt: message => ({ ...message, text: `not ${message.text}` }),
+    allows: () => true,
+  },
+  scoring: {
+    pay: { wrongCosts: 0 },
+    invariants: {},
+    metrics: {},
+  },
+  view: {
+    student: () => ({
+      role: '',
+      fill: 'empty',
+      isLeader: false,
+      statePanel: [],
+      peers: {},
+      countdown: null,
+      prompt: null,
+    }),
+    describeMessage: () => ({ text: '', why: null, stale: false }),
+    describeRequest: () => ({ command: '', waitReason: '' }),
+    describeReply: () => '',
+    badge: () => ({ fill: 'empty', isLeader: false, tab: '', summary: '' }),
+  },
+  faults: {
+    allowsClockFaults: true,
+    plan: [],
+    randomLimits: {},
+  },
 }
 
 export interface Harness {
@@ -209,7 +227,7 @@ export function createHarness(
     nodes,
     level: 'L0',
     clockOffsetsMs: Array.from({ length: nodes }, () => 0),
-    latency: probe.latency,
+    latency: probe.setup.latency,
     syncMs: 30,
     beliefs: {},
     playedBy: Array.from({ length: nodes }, () => player),

@@ -28,7 +28,10 @@ function Moment({
       ) : (
         <p>
           {t.violation}{' '}
-          <b>{getMissionIfLoaded(incident.mission)?.invariants[incident.invariant]?.statement ?? incident.invariant}</b>
+          <b>
+            {getMissionIfLoaded(incident.mission)?.scoring.invariants[incident.invariant]?.statement ??
+              incident.invariant}
+          </b>
         </p>
       )}
       <p class="quiet">{t.was[nodeState](node)}</p>

@@ -30,7 +30,7 @@ function defaultChoice(id: string, submittedSheets: ReadonlySet<string>): Choice
   const mission = allMissions[id] ?? fail(`there is no mission ${id}`)
   return {
     mission,
-    level: mission.defaultLevel ?? 'L2',
+    level: mission.setup.defaultLevel ?? 'L2',
     sheets: sheetsForMission(id)
       .filter(sheet => !submittedSheets.has(sheet))
       .slice(0, 1),
@@ -57,7 +57,7 @@ export function AssignForm({ access, work, refresh, onAssigned }: TabProps & { o
     const response = await createExercise(access, {
       mission: mission.id,
       level,
-      nodes: mission.nodes.defaultCount,
+      nodes: mission.setup.nodes.defaultCount,
       minutes,
       seed,
       role: selectedRole(choice),

@@ -63,7 +63,7 @@ export function Debrief({ session, lobby }: { session: InstructorSession; lobby:
             <>
               <SuggestedReplay session={session} recordingIdOf={recordingIdOf} pars={pars} />
               <MetricsTable session={session} recordingIdOf={recordingIdOf} pars={pars} />
-              {mission?.counterfactual !== undefined && <LazyCounterfactual mission={mission} ids={ids} />}
+              {mission?.debrief.counterfactual !== undefined && <LazyCounterfactual mission={mission} ids={ids} />}
               <ViolationList session={session} recordingIdOf={recordingIdOf} />
             </>
           )}
@@ -241,7 +241,7 @@ function SuggestedReplay({ session, recordingIdOf, pars }: ResultProps) {
     (highlight.why === 'violation' ? cluster.observer.violations.find(({ n }) => n === highlight.n) : undefined)
   const reason =
     highlight.why === 'violation'
-      ? (session.mission()?.invariants[violation?.invariant ?? '']?.sentence(violation?.values ?? {}) ?? '')
+      ? (session.mission()?.scoring.invariants[violation?.invariant ?? '']?.sentence(violation?.values ?? {}) ?? '')
       : highlight.why === 'leaderless'
         ? t.noLeader(formatSecondsWithUnit(highlight.forMs, 'running'))
         : t.offPar(highlight.overPar)

@@ -52,7 +52,7 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
   const values = formValuesOf(type, fault)
   const durationMs = selectedDurationMs(type, fault)
   const mission = session.mission()
-  const isLeaderless = mission !== null && mission.leaderTracker === undefined
+  const isLeaderless = mission !== null && mission.faults.leaderTracker === undefined
   const presets = presetsFor(fault, isLeaderless)
   const preset = hoveredPreset === null ? undefined : presets[hoveredPreset]
   const preview =

@@ -91,9 +91,9 @@ export function InterceptBar({
     onDone()
   }
   const { body, node, to } = intercepted.fact
-  const name = (session.mission()?.messages as { readonly [kind: string]: { name: string } | undefined } | undefined)?.[
-    body.kind
-  ]?.name
+  const name = (
+    session.mission()?.protocol.messages as { readonly [kind: string]: { name: string } | undefined } | undefined
+  )?.[body.kind]?.name
   return (
     <div class="cut-bar caught-bar" ref={barRef} tabIndex={-1} role="group" aria-label={texts.label}>
       <p role="status">{texts.inHand(name ?? body.kind, node, to, Math.ceil(Math.max(0, remainingMs) / 1_000))}</p>

@@ -156,7 +156,7 @@ export function RunbookList({ session }: { session: InstructorSession }) {
   // `lobby.durationMs` belongs to the last round that was started, so compute the duration here.
   const endMs = mission === null || lobby === null ? Infinity : simulatedMs(mission, lobby.level, lobby.minutes)
   const upcoming = autoRunPlan.value
-    ? (session.plan.value?.steps ?? mission?.faultPlan ?? []).map(step => ({ step, atMs: step.atMs }))
+    ? (session.plan.value?.steps ?? mission?.faults.plan ?? []).map(step => ({ step, atMs: step.atMs }))
     : []
   return (
     <section class="runbook-list" aria-label={texts.runbook}>

@@ -50,11 +50,11 @@ export function ClusterParameters({
             type="number"
             min={0}
             max={WRONG_COSTS_MAX}
-            value={chosen[WRONG_COSTS] ?? mission.pay.wrongCosts}
+            value={chosen[WRONG_COSTS] ?? mission.scoring.pay.wrongCosts}
             onChange={event => {
               const value = Math.round(event.currentTarget.valueAsNumber)
-              if (value >= 0 && value <= WRONG_COSTS_MAX) choose(WRONG_COSTS, value, mission.pay.wrongCosts)
-              else event.currentTarget.value = String(chosen[WRONG_COSTS] ?? mission.pay.wrongCosts)
+              if (value >= 0 && value <= WRONG_COSTS_MAX) choose(WRONG_COSTS, value, mission.scoring.pay.wrongCosts)
+              else event.currentTarget.value = String(chosen[WRONG_COSTS] ?? mission.scoring.pay.wrongCosts)
             }}
           />
         </label>

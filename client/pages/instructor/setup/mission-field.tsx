@@ -54,7 +54,7 @@ export function MissionField({
         ))}
         <optgroup label={texts.setup.positions}>
           {courseEntries.flatMap(stop =>
-            Object.entries(getMissionIfLoaded(stop.id)?.positions ?? {}).map(([id, { title }]) => (
+            Object.entries(getMissionIfLoaded(stop.id)?.setup.positions ?? {}).map(([id, { title }]) => (
               <option key={`${stop.id}/${id}`} value={`${stop.id}/${id}`}>
                 {`${getCourseEntryText(stop).name}: ${title}`}
               </option>

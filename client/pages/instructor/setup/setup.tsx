@@ -48,7 +48,7 @@ const ROUND_MINUTES_OPTIONS: readonly number[] = [3, 5, 8, 10, 15, 20, 30, 45, 6
 /** Form for the next round: mission, help level, cluster size, length and source of faults. */
 export function SetupForm({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   const mission = session.mission()
-  const speed = mission?.speed(lobby.level) ?? 1
+  const speed = mission?.setup.speed(lobby.level) ?? 1
   const pendingSetup = useRef<RoundSetup | null>(null)
   const updateSetup = (change: Partial<RoundSetup>): void => {
     const setup: RoundSetup = {
@@ -64,7 +64,7 @@ export function SetupForm({ session, lobby }: { session: InstructorSession; lobb
     }
     const { scenario: missionId } = setup
     const nextMission = getMissionIfLoaded(missionId)
-    const { min = 3, max = 7 } = nextMission?.nodes ?? {}
+    const { min = 3, max = 7 } = nextMission?.setup.nodes ?? {}
     const size = (setup.clusterSize =
       findPosition(nextMission, setup.position)?.nodes ?? Math.max(min, Math.min(max, setup.clusterSize)))
     if (nextMission !== null) setup.minutes = Math.min(setup.minutes, maxRoundMinutes(nextMission, setup.level))
@@ -87,9 +87,9 @@ export function SetupForm({ session, lobby }: { session: InstructorSession; lobb
       void session.command({ kind: 'plan', plan: createRandomPlan(nextMission, size) })
   }
   const fixedSize = findPosition(mission, lobby.position)?.nodes
-  const minSize = fixedSize ?? mission?.nodes.min ?? 3
+  const minSize = fixedSize ?? mission?.setup.nodes.min ?? 3
   const sizes = Array.from(
-    { length: (fixedSize ?? mission?.nodes.max ?? 7) - minSize + 1 },
+    { length: (fixedSize ?? mission?.setup.nodes.max ?? 7) - minSize + 1 },
     (_, index) => minSize + index,
   )
   return (
@@ -99,7 +99,9 @@ export function SetupForm({ session, lobby }: { session: InstructorSession; lobb
         current={lobby.missionId}
         onChoose={(missionId, position) => {
           const nextMission = getMissionIfLoaded(missionId)
-          const { defaultLevel } = nextMission ?? {}
+          const {
+            setup: { defaultLevel },
+          } = nextMission ?? {}
           const { minutes } = findPosition(nextMission, position) ?? {}
           updateSetup({
             scenario: missionId,

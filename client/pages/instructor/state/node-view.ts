@@ -63,7 +63,7 @@ export function buildNodeScene(
   const crashed = snapshot.crashed !== null
   const clockMs = nodeClockMs(cluster, viewpoint, snapshot, nowMs)
   const packets = frozen || crashed ? [] : packetsVisibleTo(cluster.observer, viewpoint.node, nowMs)
-  return buildStudentScene(self.id, self.peers, mission.view({ ...self, clockMs }), {
+  return buildStudentScene(self.id, self.peers, mission.view.student({ ...self, clockMs }), {
     clockMs,
     displayTimeMs: nowMs,
     packets,

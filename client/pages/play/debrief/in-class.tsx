@@ -107,10 +107,10 @@ export async function warmUp(mission: Mission, signal: AbortSignal): Promise<voi
   const settings = createSettings(
     mission,
     1,
-    mission.nodes.defaultCount,
+    mission.setup.nodes.defaultCount,
     WARM_UP_MS,
     'L2',
-    nodeIds(mission.nodes.defaultCount).map((_, seat) => (seat === 0 ? 'student' : 'bot')),
+    nodeIds(mission.setup.nodes.defaultCount).map((_, seat) => (seat === 0 ? 'student' : 'bot')),
   )
   const recording = parseReplayable(
     encodeRecording({

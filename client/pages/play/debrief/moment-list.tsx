@@ -28,7 +28,7 @@ export function MomentList({
         const [what, why] = describeMoment(moment, mission)
         const time = formatClock(moment.atMs, 'm:ss')
         const violatedInvariant =
-          moment.kind === 'decision' ? mission.invariants[moment.violatedInvariant ?? ''] : undefined
+          moment.kind === 'decision' ? mission.scoring.invariants[moment.violatedInvariant ?? ''] : undefined
         return (
           <li key={index}>
             <button

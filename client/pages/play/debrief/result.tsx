@@ -29,11 +29,11 @@ export function ScoreSummary({
   metrics: MetricsUpdate['values'] | null
 }) {
   const t = texts.number
-  const scoredMetric = mission.metrics[mission.pay.metric ?? '']
+  const scoredMetric = mission.scoring.metrics[mission.scoring.pay.metric ?? '']
   const ownCost = moments
-    .filter(moment => moment.kind !== 'violation' || mission.pay.payer?.(moment.violation) === node)
+    .filter(moment => moment.kind !== 'violation' || mission.scoring.pay.payer?.(moment.violation) === node)
     .reduce((sum, { cost }) => sum + cost, 0)
-  const missedObjectives = Object.entries(mission.metrics).flatMap(([id, metric]) =>
+  const missedObjectives = Object.entries(mission.scoring.metrics).flatMap(([id, metric]) =>
     meetsObjective(metric, metrics?.[id] ?? null) === false
       ? [
           t.missedBy(

@@ -39,7 +39,7 @@ export function CrashedOverlay({ game, speed }: { game: StudentSession; speed: n
  * restarts.
  */
 export function PredictionForm({ game, seat }: { game: StudentSession; seat: SeatState }) {
-  const [question] = useState(() => crashQuestionOf(seat.mission.view(seat.self).statePanel))
+  const [question] = useState(() => crashQuestionOf(seat.mission.view.student(seat.self).statePanel))
   const [guess, setGuess] = useState('')
   const [confidence, setConfidence] = useState<Confidence>(75)
   const last = useRef({ guess, confidence })

@@ -23,7 +23,7 @@ function InboxCardView({
   clockMs: ClockMs
   controls: ActionPanel
 }) {
-  const spec = mission.messages[card.message.body.kind]
+  const spec = mission.protocol.messages[card.message.body.kind]
   if (spec === undefined) return null
   const answered = card.message.handled ? game.student.answerLabels.get(card.message.n) : undefined
   const isSelectable = card.buttons.length > 0 && card.state !== 'hot'

@@ -18,7 +18,7 @@ import { RuleCard } from './rule-card.tsx'
 export function policyPrompt({ mission }: SeatState): { visible: string[]; spoken: string } {
   const settableKind = tunableScope(mission)
   const lines =
-    settableKind === 'nothing' ? [texts.nothingToSet] : [mission.chart?.task ?? texts.setNow(RECENT_MS / 60_000)]
+    settableKind === 'nothing' ? [texts.nothingToSet] : [mission.view.chart?.task ?? texts.setNow(RECENT_MS / 60_000)]
   if (settableKind === 'peers too') lines.push(texts.pickPeer)
   return { visible: lines, spoken: lines.join(' ') }
 }
@@ -97,7 +97,7 @@ const RecentMetrics = ({ game: { student, sliders }, seat }: { game: StudentSess
  * Whether the L3 metrics go beside the stage, which is the case when a mission's drawing needs the stage's full height.
  */
 export const hasMetricsAside = ({ mission, level }: SeatState): boolean =>
-  level === 'L3' && mission.drawing !== undefined
+  level === 'L3' && mission.view.drawing !== undefined
 
 /** Side panel with the metrics, in place of the client requests. */
 export const MetricsAside = ({
@@ -136,8 +136,8 @@ export function PastSettingsAside({
         <span>{texts.newestFirst}</span>
       </h2>
       <div class="side-list" tabIndex={0} role="group" aria-label={texts.triedSettings}>
-        {chartData !== undefined && mission.chart !== undefined && (
-          <ViewPanels panels={[mission.chart.historyPanel(chartData)]} />
+        {chartData !== undefined && mission.view.chart !== undefined && (
+          <ViewPanels panels={[mission.view.chart.historyPanel(chartData)]} />
         )}
       </div>
       <RuleCard mission={mission} level="L3" onOpen={onRules} />
@@ -161,7 +161,7 @@ export function MissionMetrics({ mission, values, before = null, isFinal = false
   return (
     <table class="policy-metrics" aria-label={texts.clusterMetrics}>
       <tbody>
-        {Object.entries(mission.metrics).map(([id, metric]) => {
+        {Object.entries(mission.scoring.metrics).map(([id, metric]) => {
           const value = values?.[id] ?? null
           const previous = before?.[id] ?? null
           const met = meetsObjective(metric, value)

@@ -239,7 +239,7 @@ export function RoundScreen({ game, lobby, seat, tools = null, coach = null, asi
   const self = { ...seat.self, clockMs: student.clockMs() }
   const crashed = student.crash.value !== null
   const controls = crashed
-    ? emptyActionPanel(seat.mission.view(seat.self))
+    ? emptyActionPanel(seat.mission.view.student(seat.self))
     : buildActionPanel(seat.mission, self, seat.level, controller.selection.value, controller.target.value)
   const question = student.question.value
   // A layout effect, so that the controls are registered before any key can be pressed.
@@ -255,7 +255,7 @@ export function RoundScreen({ game, lobby, seat, tools = null, coach = null, asi
   const nodes = self.peers.length + 1
   const hasClients = nodeHasClients(seat.mission, nodes, self.id, self.roles)
   const roleMission = useMemo(() => missionForRole(seat.mission, self.role), [seat.mission, self.role])
-  const hasDrawing = seat.mission.drawing !== undefined
+  const hasDrawing = seat.mission.view.drawing !== undefined
   const metricsAside = hasMetricsAside(seat)
   const openRules = useMemo(() => () => setRulesOpen(true), [])
   useShortcutKeys(event => {
@@ -268,7 +268,7 @@ export function RoundScreen({ game, lobby, seat, tools = null, coach = null, asi
     return buildStudentScene(
       currentSeat.self.id,
       currentSeat.self.peers,
-      currentSeat.mission.view({ ...currentSeat.self, clockMs }),
+      currentSeat.mission.view.student({ ...currentSeat.self, clockMs }),
       {
         clockMs,
         displayTimeMs: student.displayTimeMs(),
@@ -309,7 +309,7 @@ export function RoundScreen({ game, lobby, seat, tools = null, coach = null, asi
       <h1 class="sr-only">{texts.youAre(seat.self.id)}</h1>
       {showsPauseOverlay && <PausedOverlay game={game} seat={seat} pausedForMs={pausedMs} />}
       <div class="round">
-        {seat.level === 'L3' && roleMission.chart !== undefined ? (
+        {seat.level === 'L3' && roleMission.view.chart !== undefined ? (
           <PastSettingsAside game={game} mission={roleMission} onRules={openRules} />
         ) : (
           <Inbox

@@ -56,7 +56,9 @@ export function RuleCard({ mission, level, onOpen }: { mission: Mission; level: 
 
 /** Lists which rules are left to the student at a help level and which run automatically. */
 function RuleAutomation({ mission, level }: { mission: Mission; level: Level }) {
-  const { rules, levels } = mission
+  const {
+    protocol: { rules, levels },
+  } = mission
   const ruleSentences = (isAutomated: boolean): string[] =>
     Object.entries(rules).flatMap(([id, { sentence }]) =>
       levels[level].includes(id) === isAutomated ? [resolveText(sentence, mission, level)] : [],

@@ -258,7 +258,7 @@ export function Diagram({
   const pointer = usePointer({ scene, geometry, setView, onSeek, onFact })
   const isNarrow =
     width - (hasSwitch ? VIEW_SWITCH_PX : 0) <
-    TOOLBAR_PX + nodes.length * NODE_BUTTON_PX + Object.keys(round.mission.messages).length * KIND_BUTTON_PX
+    TOOLBAR_PX + nodes.length * NODE_BUTTON_PX + Object.keys(round.mission.protocol.messages).length * KIND_BUTTON_PX
   const hoveredFact = pointer.hover === null ? undefined : facts[pointer.hover.fact]
 
   return (

@@ -78,7 +78,7 @@ function ToolbarControls({
   onLeave,
 }: DiagramToolbarProps) {
   const [searchCount, setSearchCount] = useState(0)
-  const kinds = Object.entries(mission.messages as { readonly [kind: string]: MessageSpec<never> })
+  const kinds = Object.entries(mission.protocol.messages as { readonly [kind: string]: MessageSpec<never> })
   const handleKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Enter') {
       setSearchCount(searchCount + 1)

@@ -57,7 +57,7 @@ function DiskState({ self }: { self: Self }) {
 }
 
 function LiveState({ mission, self }: { mission: Mission; self: Self }) {
-  const view = mission.view(self)
+  const view = mission.view.student(self)
   const unreadCount = self.inbox.filter(message => !message.handled).length
   return (
     <div class="node-known">

@@ -163,7 +163,7 @@ function FaultPart({
           field={field}
           value={values[name] ?? ''}
           nodes={nodes}
-          isLeaderless={round.mission.leaderTracker === undefined}
+          isLeaderless={round.mission.faults.leaderTracker === undefined}
           resolved={[params[name] ?? []].flat().filter(item => typeof item === 'string')}
           onChange={value => setValues({ ...values, [name]: value })}
         />
@@ -247,7 +247,9 @@ function RemoveFaultsPart({
 
 function PlayerPart({ round, onAdd }: { round: ReplayRound; onAdd: (part: Alternative) => void }) {
   const { nodes } = round.replayed.recording.header
-  const { misconceptions } = round.mission
+  const {
+    protocol: { misconceptions },
+  } = round.mission
   const [node, setNode] = useState<NodeId>(nodes[0] ?? '')
   const [misconception, setMisconception] = useState('')
   return (

@@ -97,7 +97,9 @@ export function WhatIfPanel({
     return () => clearTimeout(timer)
   }, [round, atMs, playing, chosen?.key])
   const violated = violatedInvariants([...shares.values(), ...curve.map(point => point.shares)])
-  const invariants = Object.keys(round.mission.invariants).filter(item => item === invariant || violated.has(item))
+  const invariants = Object.keys(round.mission.scoring.invariants).filter(
+    item => item === invariant || violated.has(item),
+  )
   return (
     <section class="what-if" aria-label={texts.head(formatClock(nowMs))}>
       <div class="what-if-choose">

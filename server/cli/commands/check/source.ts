@@ -39,7 +39,7 @@ export async function readHistorySource(file: string, options: ReadOptions): Pro
  * Returns an error message if the mission produces no history, or one of a different model than requested. Otherwise
  * returns null.
  */
-export function validateMission({ id, history: spec }: Mission, options: ReadOptions): string | null {
+export function validateMission({ workload: { history: spec }, id }: Mission, options: ReadOptions): string | null {
   if (spec === undefined)
     return `the clients of the mission ${id} use no object that a check knows; netsplit replay says which invariants broke.`
   return options.model === null || options.model === spec.model
@@ -50,7 +50,7 @@ export function validateMission({ id, history: spec }: Mission, options: ReadOpt
 /** Builds the history of a round's client operations. The mission must have passed `validateMission`. */
 export function buildClientHistory(
   round: Pick<ReplayResult, 'facts' | 'divergedAtFact' | 'damage'>,
-  { id, history: spec }: Mission,
+  { workload: { history: spec }, id }: Mission,
   options: ReadOptions,
 ): HistorySource {
   assert(spec !== undefined, `the mission ${id} says how its clients' operations read`)

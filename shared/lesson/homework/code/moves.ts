@@ -91,11 +91,11 @@ export function writeMoves(
   mission: Mission,
   nodes: readonly NodeId[],
 ): void {
-  const kinds = Object.keys(mission.actions)
+  const kinds = Object.keys(mission.protocol.actions)
   const latest = { letter: 0, request: 0 }
   writer.natural(moves.length, COUNT_ORDER)
   for (const [index, { atMs, action }] of moves.entries()) {
-    const spec = mission.actions[action.kind]
+    const spec = mission.protocol.actions[action.kind]
     assert(spec !== undefined, `mission ${mission.id} has no action ${action.kind}`)
     writer.natural(atMs - (moves[index - 1]?.atMs ?? 0), GAP_ORDER)
     writer.choice(kinds.indexOf(action.kind), kinds.length)
@@ -111,7 +111,7 @@ export function writeMoves(
 
 /** Reads moves in chronological order, without checking that they are playable. Throws `DecodeError`. */
 export function readMoves(reader: BitReader, mission: Mission, nodes: readonly NodeId[]): HomeworkMove[] {
-  const specs = Object.entries(mission.actions)
+  const specs = Object.entries(mission.protocol.actions)
   const latest = { letter: 0, request: 0 }
   let atMs = 0
   return Array.from({ length: reader.count(MOVES_MAX, COUNT_ORDER) }, () => {

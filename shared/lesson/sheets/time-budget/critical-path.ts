@@ -17,9 +17,9 @@ interface Exchange extends PeerRequest {
 
 /** Returns a message's subject, which a request shares with its reply. */
 const subjectOf = ({ mission }: OwnRound, { body }: FactOf<'sent'>): string =>
-  mission.messages[body.kind]?.subject(body) ?? ''
+  mission.protocol.messages[body.kind]?.subject(body) ?? ''
 const isReply = ({ mission }: OwnRound, { body }: FactOf<'sent'>): boolean =>
-  mission.messages[body.kind]?.family === 'answer'
+  mission.protocol.messages[body.kind]?.family === 'answer'
 
 /** Returns the local fact that released a message or reply: an action, or the completion of a disk write. */
 function releaseOf(facts: readonly Fact[], leaving: Fact): Fact | undefined {
@@ -96,7 +96,7 @@ function phasesAtNode(
 }
 
 function flightPhase(round: OwnRound, sent: FactOf<'sent'>, delivered: Fact): RequestPhase {
-  const { family = 'ask', glyph = '' } = round.mission.messages[sent.body.kind] ?? {}
+  const { family = 'ask', glyph = '' } = round.mission.protocol.messages[sent.body.kind] ?? {}
   const direction = isReply(round, sent)
     ? ({ kind: 'answer', node: sent.node } as const)
     : ({ kind: 'question', node: sent.to } as const)

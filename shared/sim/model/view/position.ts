@@ -61,7 +61,7 @@ export interface StartPosition<S extends MissionTypes = MissionTypes> {
 
 /** The part of a mission that holds its start positions. */
 export interface HasPositions {
-  positions?: { readonly [id: string]: StartPosition }
+  setup: { positions?: { readonly [id: string]: StartPosition } }
 }
 
 /** Returns the position with this id, or undefined if the id is missing or unknown. */
@@ -69,7 +69,7 @@ export const findPosition = (
   mission: HasPositions | null | undefined,
   id: string | undefined,
 ): StartPosition | undefined =>
-  id !== undefined && Object.hasOwn(mission?.positions ?? {}, id) ? mission?.positions?.[id] : undefined
+  id !== undefined && Object.hasOwn(mission?.setup.positions ?? {}, id) ? mission?.setup.positions?.[id] : undefined
 
 /** Returns an error message if the position is unknown or needs another cluster size. Null if valid or not given. */
 export function validatePosition(
@@ -79,7 +79,7 @@ export function validatePosition(
 ): string | null {
   if (id === undefined) return null
   const position = findPosition(mission, id)
-  const known = Object.keys(mission.positions ?? {})
+  const known = Object.keys(mission.setup.positions ?? {})
   if (known.length === 0) return `${mission.id} has no start position ${id}, nor any other.`
   if (position === undefined) return `${mission.id} has no start position ${id}. It has ${known.join(', ')}.`
   return position.nodes === nodes ? null : `The start position ${id} has ${position.nodes} nodes, not ${nodes}.`

@@ -356,7 +356,7 @@ describe('fault statistics on a chip', () => {
 describe('clock offsets', () => {
   test('match the simulation at every second under bumps, drift and a reset', () => {
     // A variant of the mission that allows clock faults.
-    const mission: Mission = { ...election, allowsClockFaults: true }
+    const mission: Mission = { ...election, faults: { ...election.faults, allowsClockFaults: true } }
     const settings = createSettings(
       mission,
       7,

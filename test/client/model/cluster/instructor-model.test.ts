@@ -126,7 +126,7 @@ describe('InstructorModel', () => {
     expect(model.feed(50).at(-1)).toMatchObject({
       invariant: violation.claim,
       clusterName: 'Cluster 0',
-      sentence: election.invariants[violation.claim]?.sentence(violation.values),
+      sentence: election.scoring.invariants[violation.claim]?.sentence(violation.values),
     })
   })
 
@@ -269,7 +269,11 @@ describe('fault form', () => {
     return fault
   }
   /** A mission that allows every fault, so that only invalid parameters are refused. */
-  const open: Mission = { ...election, allowsClockFaults: true, corrupt: message => message }
+  const open: Mission = {
+    ...election,
+    faults: { ...election.faults, allowsClockFaults: true },
+    protocol: { ...election.protocol, corrupt: message => message },
+  }
   const sizes = (fault: Fault): number[] => [3, 5, 7].filter(size => fault !== faults.ring || size >= 4)
 
   test.each(all)(

@@ -16,7 +16,7 @@ import type { StartPosition } from '#shared/sim/model/view/position.ts'
 import type { Badge } from '#shared/sim/model/view/screen.ts'
 import { countedInFigure8, mission } from '../../../shared/missions/replicated-log/counting.ts'
 
-const figure8 = mission.positions?.['figure-8'] as StartPosition
+const figure8 = mission.setup.positions?.['figure-8'] as StartPosition
 
 test('reports a plan that waits for a milestone, ranking clusters with idle students first', () => {
   const fakeCluster = (cluster: number, isReached: boolean) =>
@@ -39,7 +39,7 @@ test('reports a plan that waits for a milestone, ranking clusters with idle stud
 
 test('has a text for every milestone', () => {
   const milestones = Object.values(missions)
-    .flatMap(({ positions = {} }) => Object.values(positions))
+    .flatMap(({ setup: { positions = {} } }) => Object.values(positions))
     .flatMap(position => Object.keys(position.milestones ?? {}))
   expect(Object.keys(texts.attention.milestones)).toEqual(expect.arrayContaining(milestones))
 })

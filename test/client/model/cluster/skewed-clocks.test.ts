@@ -15,7 +15,10 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 
 /** A variant of the mission that allows clock faults. */
-const skewableMission: Mission = { ...(missions['election'] as Mission), allowsClockFaults: true }
+const skewableMission: Mission = {
+  ...(missions['election'] as Mission),
+  faults: { ...(missions['election'] as Mission).faults, allowsClockFaults: true },
+}
 const nodes = ['A', 'B', 'C', 'D', 'E']
 const bump = {
   do: 'fault',

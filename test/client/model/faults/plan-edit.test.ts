@@ -77,9 +77,9 @@ describe('editing pending steps', () => {
   })
   test('the visible steps always fit in one valid plan, even for a long round or random faults', () => {
     for (const mission of Object.values(missions)) {
-      const nodes = mission.nodes.max
+      const nodes = mission.setup.nodes.max
       for (const steps of [
-        jitterSteps(mission.faultPlan, 1),
+        jitterSteps(mission.faults.plan, 1),
         ...[1, 2, 3, 4, 5].map(seed => randomStepsForLap(mission, seed, nodes)),
       ]) {
         const all = [activePlan(repeatPerLap(ROUND_MS_MAX, () => steps))]

@@ -124,7 +124,7 @@ describe('exportPlan', () => {
   })
   test("lists the mission's steps as upcoming until each has started", () => {
     const { observer } = simulate('default')
-    const started = [{ name: '', steps: election.faultPlan, seed: null, fromMs: 0 }]
+    const started = [{ name: '', steps: election.faults.plan, seed: null, fromMs: 0 }]
     const pendingCounts = [0, 100_000, 200_000, endMs].map(
       nowMs =>
         upcomingSteps(
@@ -134,7 +134,7 @@ describe('exportPlan', () => {
           endMs,
         ).length,
     )
-    expect(pendingCounts[0]).toBe(election.faultPlan.length)
+    expect(pendingCounts[0]).toBe(election.faults.plan.length)
     expect(pendingCounts).toEqual(pendingCounts.toSorted((a, b) => b - a))
     expect(pendingCounts[3]).toBe(0)
   })

@@ -31,7 +31,7 @@ describe('runbook status', () => {
     expect(own.length).toBeGreaterThan(0)
     for (const entry of own) {
       expect(
-        runbookEntryStatus(mission.lesson.runbook, entry, [], planned(mission.faultPlan), 0)?.state,
+        runbookEntryStatus(mission.lesson.runbook, entry, [], planned(mission.faults.plan), 0)?.state,
         `at ${entry.atMs}`,
       ).toBe('comes')
       expect(runbookEntryStatus(mission.lesson.runbook, entry, [], [], entry.atMs)).toBeNull()
@@ -39,13 +39,13 @@ describe('runbook status', () => {
     // A plan step at the exact time of an entry without a fault would make the instructor inject it a second time.
     const same = mission.lesson.runbook.filter(
       ({ atMs, faultType }) =>
-        atMs > 0 && faultType === undefined && mission.faultPlan.some(step => step.atMs === atMs),
+        atMs > 0 && faultType === undefined && mission.faults.plan.some(step => step.atMs === atMs),
     )
     expect(same).toEqual([])
   })
 
   test('goes from upcoming to active to done, is done at once if manual, and is null without a plan', () => {
-    const plan = planned(heartbeat.faultPlan)
+    const plan = planned(heartbeat.faults.plan)
     expect(runbookEntryStatus(runbook, crash, [], plan, 60_000)).toEqual({ state: 'comes', atMs: crash.atMs })
     expect(runbookEntryStatus(runbook, crash, [startedFault('crash', 70_000, null)], [], 71_000)).toEqual({
       state: 'now',
@@ -80,12 +80,15 @@ describe('runbook status', () => {
       ),
     ).toBeNull()
     expect(
-      runbookEntryStatus(runbook, entryAt(0), [startedFault('latency', 0, null)], planned(heartbeat.faultPlan), 0),
+      runbookEntryStatus(runbook, entryAt(0), [startedFault('latency', 0, null)], planned(heartbeat.faults.plan), 0),
     ).toBeNull()
   })
 
   test('delays entries while the plan waits for a leader', () => {
-    const { lesson, faultPlan } = missions['election'] as Mission
+    const {
+      faults: { plan: faultPlan },
+      lesson,
+    } = missions['election'] as Mission
     const times = (
       ...args: [Parameters<typeof runbookEntryStatus>[2], Parameters<typeof runbookEntryStatus>[3], number]
     ) => scheduleRunbook(lesson.runbook, 300_000, ...args).map(({ atMs }) => atMs)
@@ -106,7 +109,10 @@ describe('runbook status', () => {
   })
 
   test('schedules nothing after the end of a three-minute round', () => {
-    for (const { lesson, faultPlan } of Object.values(missions)) {
+    for (const {
+      faults: { plan: faultPlan },
+      lesson,
+    } of Object.values(missions)) {
       const scheduled = scheduleRunbook(lesson.runbook, 180_000, [], planned(faultPlan), 0)
       expect(scheduled.length).toBeGreaterThan(1)
       expect(scheduled.every(({ atMs }) => atMs !== null && atMs < 180_000)).toBe(true)
@@ -193,7 +199,7 @@ describe('runbook with jittered times and repeated fault types', () => {
         const steps = missionSteps(mission, seed, 300_000).filter(step => step.do === 'fault')
         const jitteredTimes = entries
           .filter(({ faultType }) => faultType !== undefined)
-          .map(entry => steps[mission.faultPlan.findIndex(({ atMs }) => atMs === entry.atMs)]?.atMs)
+          .map(entry => steps[mission.faults.plan.findIndex(({ atMs }) => atMs === entry.atMs)]?.atMs)
         for (let nowMs = 0; nowMs < 300_000; nowMs += 5_000) {
           const faults = steps
             .filter(({ atMs }) => atMs <= nowMs)

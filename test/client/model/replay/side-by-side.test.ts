@@ -87,7 +87,7 @@ describe('comparing two clusters', () => {
     expect(rowOf('quality')?.[1]).toMatch(/^\d\d(\.\d)?%$/)
     expect(rows.filter(({ values }) => values.every(value => value === null))).toEqual([])
     expect(rows.map(({ label }) => label)).toEqual(
-      expect.arrayContaining(['Answered in time', election.metrics['leaderless']!.title]),
+      expect.arrayContaining(['Answered in time', election.scoring.metrics['leaderless']!.title]),
     )
     const first = firstViolations(other)
     expect(first.map(({ invariant }) => invariant)).toEqual([

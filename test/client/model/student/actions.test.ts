@@ -43,7 +43,14 @@ function selfWith(
   term = 1,
 ): Self {
   const rng = { between: (_purpose: string, _key: string, min: number) => min }
-  const { disk, memory } = election.initialState('A', ['B', 'C', 'D', 'E'], 10_000, election.timings('L2'), false, rng)
+  const { disk, memory } = election.protocol.initialState(
+    'A',
+    ['B', 'C', 'D', 'E'],
+    10_000,
+    election.setup.timings('L2'),
+    false,
+    rng,
+  )
   return {
     id: 'A',
     peers: ['B', 'C', 'D', 'E'],
@@ -51,7 +58,7 @@ function selfWith(
     disk: { ...disk, term },
     memory,
     requests: [],
-    timings: election.timings('L2'),
+    timings: election.setup.timings('L2'),
     inbox: messages.map(({ from, kind, term: about, atMs, handled = false }, index) => ({
       n: index + 1,
       from,
@@ -115,7 +122,7 @@ describe('buildActionPanel', () => {
           const { kind, letter: message, request, ...fields } = button.action
           expect(
             parseFields(
-              mission.actions[kind]?.fields ?? {},
+              mission.protocol.actions[kind]?.fields ?? {},
               {
                 ...fields,
                 ...(message === undefined ? {} : { letter: message }),
@@ -298,7 +305,7 @@ describe('buildActionPanel', () => {
     })
     expect(redirect(null)?.action).toMatchObject({ to: 'C' })
     expect(redirect('D')?.action).toMatchObject({ to: 'D' })
-    expect(defaultTargetPeer(mission.view(self), 'nobody')).toBe('C')
+    expect(defaultTargetPeer(mission.view.student(self), 'nobody')).toBe('C')
   })
 
   test('shows a countdown in the status line but omits it from the spoken text', () => {
@@ -508,7 +515,7 @@ describe('buildStudentScene', () => {
     },
   })
   const scene = (rest: Partial<typeof now> = {}) =>
-    buildStudentScene('A', self.peers, mission.view(self), { ...now, ...rest })
+    buildStudentScene('A', self.peers, mission.view.student(self), { ...now, ...rest })
 
   test("shows the node's belief about each peer and its age", () => {
     const nodes = Object.fromEntries(scene().nodes.map(node => [node.id, node]))
@@ -536,7 +543,7 @@ describe('buildStudentScene', () => {
 
 describe('crash prediction question', () => {
   test('asks for the one value whose durability differs', () => {
-    const statePanel = mission.view(selfWith([])).statePanel
+    const statePanel = mission.view.student(selfWith([])).statePanel
     expect(crashQuestionOf(statePanel)).toEqual({
       target: 'gone',
       options: ['Term', 'Voted for', 'Timeout'],

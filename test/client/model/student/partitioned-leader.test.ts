@@ -14,7 +14,7 @@ test("a partitioned leader's peers fade and its lease ring runs down", () => {
   const sim = startSimulation({ mission, faults, sink: () => undefined }, plan.seed, botSettings(mission, plan))
   const sceneNodes = (seat: number): StageNode[] => {
     const self = sim.self(seat)
-    return buildStudentScene(self.id, self.peers, mission.view(self), {
+    return buildStudentScene(self.id, self.peers, mission.view.student(self), {
       clockMs: self.clockMs,
       displayTimeMs: 0,
       packets: [],

@@ -105,7 +105,9 @@ describe('sliders at L3', () => {
       election: 'numbers',
       'logical-clocks': 'numbers',
     })
-    expect(tunableScope({ ...missionById('heartbeat'), actions: {} })).toBe('nothing')
+    expect(
+      tunableScope({ ...missionById('heartbeat'), protocol: { ...missionById('heartbeat').protocol, actions: {} } }),
+    ).toBe('nothing')
     expect([formatValueWithUnit(18_000, 'ms'), formatValueWithUnit(17_342, 'ms'), formatValueWithUnit(3, '')]).toEqual([
       '18 s',
       '17.3 s',

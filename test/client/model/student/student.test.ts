@@ -11,8 +11,24 @@ import type { SelfSnapshot } from '#shared/seat/messages.ts'
 
 const rng = { between: (_purpose: string, _key: string, min: number) => min }
 function self(clockMs: number): Self {
-  const { disk, memory } = election.initialState('A', ['B', 'C'], 10_000, election.timings('L2'), false, rng)
-  return { id: 'A', peers: ['B', 'C'], clockMs, disk, memory, inbox: [], requests: [], timings: election.timings('L2') }
+  const { disk, memory } = election.protocol.initialState(
+    'A',
+    ['B', 'C'],
+    10_000,
+    election.setup.timings('L2'),
+    false,
+    rng,
+  )
+  return {
+    id: 'A',
+    peers: ['B', 'C'],
+    clockMs,
+    disk,
+    memory,
+    inbox: [],
+    requests: [],
+    timings: election.setup.timings('L2'),
+  }
 }
 const snapshot = (rest: Partial<SelfSnapshot> = {}): SelfSnapshot => ({
   round: 1,

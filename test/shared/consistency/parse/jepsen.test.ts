@@ -354,7 +354,9 @@ test('an exported round is parsed back with the same operations and verdict', ()
   const verdicts = new Set<string>()
   for (let seed = 1; seed <= 8; seed++) {
     const round = randomRound(shop, seed, seed % 2 === 0 ? 1_000 : 10_000)
-    const { history: spec } = shop
+    const {
+      workload: { history: spec },
+    } = shop
     if (spec === undefined) throw new Error('the shop has lost its history')
     const original = historyOf(round.facts, spec)
     const reread = read(exportText(jepsen.write(round, { key: null })))

@@ -26,9 +26,12 @@ const botRun = (rules: string, seed: number, scenario = mission): RunFacts =>
 /** The mission accepts a commit index up to a million, so a random one would never name an entry. */
 const withSmallCommitIndex = {
   ...mission,
-  actions: {
-    ...mission.actions,
-    commit: { ...mission.actions['commit'], fields: { index: integerField('Entry', '', 1, 4, 1) } },
+  protocol: {
+    ...mission.protocol,
+    actions: {
+      ...mission.protocol.actions,
+      commit: { ...mission.protocol.actions['commit'], fields: { index: integerField('Entry', '', 1, 4, 1) } },
+    },
   },
 } as Mission
 
@@ -79,12 +82,15 @@ describe('the Raft invariants in random runs', () => {
     expect(actions.filter(kind => kind === 'lead').length).toBeGreaterThan(2 * CORRECT_SEEDS.length)
   })
 
-  test.each(Object.keys(mission.misconceptions))('agree with the oracle and give minimal witnesses under %s', rules => {
-    for (const seed of MISCONCEPTION_SEEDS) {
-      const run = botRun(rules, seed)
-      expect([...disagreements(run), ...witnessErrors(run)], `seed ${seed}`).toEqual([])
-    }
-  })
+  test.each(Object.keys(mission.protocol.misconceptions))(
+    'agree with the oracle and give minimal witnesses under %s',
+    rules => {
+      for (const seed of MISCONCEPTION_SEEDS) {
+        const run = botRun(rules, seed)
+        expect([...disagreements(run), ...witnessErrors(run)], `seed ${seed}`).toEqual([])
+      }
+    },
+  )
 
   test('agree with the oracle and give minimal witnesses when students act at random', () => {
     const violated = new Set<string>()
@@ -93,7 +99,7 @@ describe('the Raft invariants in random runs', () => {
       expect([...disagreements(run, { arbitraryCommits: true }), ...witnessErrors(run)], `seed ${seed}`).toEqual([])
       for (const id of violatedIn(run)) violated.add(id)
     }
-    expect([...violated].toSorted()).toEqual(Object.keys(mission.invariants).toSorted())
+    expect([...violated].toSorted()).toEqual(Object.keys(mission.scoring.invariants).toSorted())
   })
 
   test.each([
@@ -113,9 +119,12 @@ describe('the Raft invariants in random runs', () => {
     ['state-machine-safety', 'acted', 'takes-all'],
     ['quorum-before-ack', 'stored', 'good'],
   ])('the oracle exposes a checker of %s that ignores %s facts', (id, kind, rules) => {
-    const checker = mission.invariants[id]!
+    const checker = mission.scoring.invariants[id]!
     const faulty = { ...checker, folds: { ...checker.folds, [kind]: () => {} } }
-    const scenario = { ...mission, invariants: { ...mission.invariants, [id]: faulty } }
+    const scenario = {
+      ...mission,
+      scoring: { ...mission.scoring, invariants: { ...mission.scoring.invariants, [id]: faulty } },
+    }
     const isExposed = (seed: number): boolean =>
       disagreements(botRun(rules, seed, scenario)).some(text => text.startsWith(id))
     expect(MISCONCEPTION_SEEDS.some(isExposed)).toBe(true)

@@ -20,16 +20,19 @@ const requestName = ({ customer: client, number }: Operation): string => `reques
  */
 export const mission: Mission = {
   ...(replicatedLog as unknown as Mission),
-  invariants: {
-    ...raftInvariants,
-    'quorum-to-lead': quorumToLead(votesDelivered, leaderEvents, votesCast) as unknown as Invariant,
-    'quorum-before-ack': quorumBeforeAck(
-      {
-        disks: persistedLogs,
-        nameOf: ({ command }) => (command === null ? 'an empty entry' : requestName(command as Operation)),
-      },
-      { replied: ({ node, reply }) => ({ node, dependsOn: requestName((reply as Reply).operation) }) },
-    ) as unknown as Invariant,
+  scoring: {
+    ...(replicatedLog as unknown as Mission).scoring,
+    invariants: {
+      ...raftInvariants,
+      'quorum-to-lead': quorumToLead(votesDelivered, leaderEvents, votesCast) as unknown as Invariant,
+      'quorum-before-ack': quorumBeforeAck(
+        {
+          disks: persistedLogs,
+          nameOf: ({ command }) => (command === null ? 'an empty entry' : requestName(command as Operation)),
+        },
+        { replied: ({ node, reply }) => ({ node, dependsOn: requestName((reply as Reply).operation) }) },
+      ) as unknown as Invariant,
+    },
   },
 }
 
@@ -39,11 +42,13 @@ export const violations = ({ facts }: { facts: readonly Fact[] }): FactOf<'breac
 /** Describes each violation of a run as `INVARIANT: SENTENCE`. */
 export const sentences = (run: RunFacts): string[] =>
   violations(run).map(
-    ({ claim: invariant, values }) => `${invariant}: ${mission.invariants[invariant]!.sentence(values)}`,
+    ({ claim: invariant, values }) => `${invariant}: ${mission.scoring.invariants[invariant]!.sentence(values)}`,
   )
 
 /** Lists what is wrong with the sentences and witnesses of a run's violations. */
 export const witnessErrors = (run: RunFacts): string[] =>
   violations(run).flatMap(violation =>
-    violationErrors(mission.invariants[violation.claim]!, run, violation).map(error => `${violation.claim}: ${error}`),
+    violationErrors(mission.scoring.invariants[violation.claim]!, run, violation).map(
+      error => `${violation.claim}: ${error}`,
+    ),
   )

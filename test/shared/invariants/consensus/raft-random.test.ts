@@ -126,7 +126,7 @@ const ignoringIndex2 = (checker: Invariant): Invariant => ({
 })
 
 describe.each(['leader-completeness', 'no-lost-commit'] as const)('%s on arbitrary facts', id => {
-  const checker = mission.invariants[id]!
+  const checker = mission.scoring.invariants[id]!
 
   test('agrees with the oracle', () => {
     const { seed, violatingRuns } = compareWithOracle(id, checker, SEEDS)

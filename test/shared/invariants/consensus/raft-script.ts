@@ -26,7 +26,7 @@ const LATENCY_MS = 500
 const ACTION_MS = 100
 const DURATION_MS = 600_000
 
-const { grant } = replicatedLog.actions
+const { grant } = replicatedLog.protocol.actions
 
 /** The mission always persists a vote before it sends it. With `durable: false` this action skips the write. */
 const grantWithOptionalSync: typeof grant = {
@@ -36,7 +36,7 @@ const grantWithOptionalSync: typeof grant = {
     grant.perform(self, action, 'durable' in action && action.durable === false ? { ...out, sync: () => {} } : out),
 }
 
-const figure7 = replicatedLog.positions!['figure-7']!
+const figure7 = replicatedLog.setup.positions!['figure-7']!
 
 /**
  * Figure 7 of the Raft paper leaves open which entries are committed. Here D still leads term 6, and knows that four of
@@ -65,23 +65,29 @@ export class RaftScript {
   readonly facts: Fact[] = []
   readonly inputs: Input[] = []
   readonly #sim: Simulation
-  readonly #rules: typeof replicatedLog.rules
+  readonly #rules: typeof replicatedLog.protocol.rules
   /** Id of the latest fault on each node. */
   readonly #faultIds = new Map<NodeId, string>()
 
   constructor(nodes: number, { position, misconception, clients = false }: ScriptOptions = {}) {
     // The leader of a start position was elected before the run, so no fact shows its votes.
-    const { 'quorum-to-lead': _quorumToLead, ...withoutQuorumToLead } = mission.invariants
+    const { 'quorum-to-lead': _quorumToLead, ...withoutQuorumToLead } = mission.scoring.invariants
     this.mission = {
       ...replicatedLog,
-      invariants: position === undefined ? mission.invariants : withoutQuorumToLead,
-      actions: { ...replicatedLog.actions, grant: grantWithOptionalSync },
-      positions: { ...replicatedLog.positions, 'figure-7': figure7WithLeader },
+      scoring: {
+        ...replicatedLog.scoring,
+        invariants: position === undefined ? mission.scoring.invariants : withoutQuorumToLead,
+      },
+      protocol: {
+        ...replicatedLog.protocol,
+        actions: { ...replicatedLog.protocol.actions, grant: grantWithOptionalSync },
+      },
+      setup: { ...replicatedLog.setup, positions: { ...replicatedLog.setup.positions, 'figure-7': figure7WithLeader } },
     } as unknown as Mission
     this.#rules = {
-      ...replicatedLog.rules,
-      ...(misconception === undefined ? {} : replicatedLog.misconceptions[misconception]!.replaces),
-    } as typeof replicatedLog.rules
+      ...replicatedLog.protocol.rules,
+      ...(misconception === undefined ? {} : replicatedLog.protocol.misconceptions[misconception]!.replaces),
+    } as typeof replicatedLog.protocol.rules
     this.settings = {
       nodes,
       level: 'L0',

@@ -55,7 +55,7 @@ function recorded(script: RaftScript): RecordedRun {
 const raftExample = (id: string, story: string, violating: RaftScript, nearMiss: RaftScript): Example => ({
   name: `${id}: ${story}`,
   id,
-  invariant: mission.invariants[id]!,
+  invariant: mission.scoring.invariants[id]!,
   violating: recorded(violating),
   nearMiss: recorded(nearMiss),
 })

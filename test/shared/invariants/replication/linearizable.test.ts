@@ -37,7 +37,10 @@ const spec: HistorySpec<Store> = {
   }),
 }
 const invariant = linearizable(spec)
-const mission = { ...probe, invariants: { linearizable: invariant } } as unknown as Mission
+const mission = {
+  ...probe,
+  scoring: { ...probe.scoring, invariants: { linearizable: invariant } },
+} as unknown as Mission
 
 /** Returns helpers that feed requests and their outcomes to the invariant. */
 function requests(harness: InvariantHarness) {
@@ -218,12 +221,15 @@ describe('linearizable', () => {
   test('reports nothing for an object that exceeded a limit', () => {
     const small = {
       ...probe,
-      invariants: {
-        linearizable: linearizable(
-          spec,
-          {},
-          { waiting: 2, configurations: 9, indeterminate: 9, steps: 99, retained: 9 },
-        ),
+      scoring: {
+        ...probe.scoring,
+        invariants: {
+          linearizable: linearizable(
+            spec,
+            {},
+            { waiting: 2, configurations: 9, indeterminate: 9, steps: 99, retained: 9 },
+          ),
+        },
       },
     } as unknown as Mission
     const subject = courtOf(small, 'linearizable', 3)
@@ -347,30 +353,6 @@ function replicatedRegister(primary: boolean): Partial<Mission> {
   }
   const base = probe as unknown as Mission
   return {
-    invariants: { linearizable: linearizable(history) as unknown as Invariant },
-    onDelivery(self, _from, message) {
-      ;(self.disk as { value: number }).value = Number((message as unknown as { text: string }).text)
-    },
-    actions: {
-      ...base.actions,
-      serve: {
-        ...base.actions['serve']!,
-        perform(self, action, out) {
-          const on = self.requests.find(subject => subject.n === action.request)
-          if (on === undefined) return
-          if (primary && self.id !== 'A') return out.redirect(on, 'A')
-          const disk = self.disk as { value: number }
-          const { put } = on.operation as unknown as { put: number }
-          if (put > 0) {
-            disk.value = put
-            for (const peer of self.peers) out.send(peer, { kind: 'note', text: String(put) } as { kind: string })
-          }
-          out.reply(on, { kind: 'told', value: disk.value } as { kind: string })
-        },
-      },
-    },
-    rules: { serve: base.rules['serve']! },
-    levels: { L0: [], L1: [], L2: [], L3: ['serve'] },
     workload: {
       ...base.workload,
       clientCount: () => 4,
@@ -380,6 +362,34 @@ function replicatedRegister(primary: boolean): Partial<Mission> {
         ({ kind: 'ask', put: rng.between('put', String(n), 0, 1) * (100 * n + client) }) as unknown as {
           kind: string
         },
+    },
+    scoring: {
+      invariants: { linearizable: linearizable(history) as unknown as Invariant },
+    },
+    protocol: {
+      onDelivery(self, _from, message) {
+        ;(self.disk as { value: number }).value = Number((message as unknown as { text: string }).text)
+      },
+      actions: {
+        ...base.protocol.actions,
+        serve: {
+          ...base.protocol.actions['serve']!,
+          perform(self, action, out) {
+            const on = self.requests.find(subject => subject.n === action.request)
+            if (on === undefined) return
+            if (primary && self.id !== 'A') return out.redirect(on, 'A')
+            const disk = self.disk as { value: number }
+            const { put } = on.operation as unknown as { put: number }
+            if (put > 0) {
+              disk.value = put
+              for (const peer of self.peers) out.send(peer, { kind: 'note', text: String(put) } as { kind: string })
+            }
+            out.reply(on, { kind: 'told', value: disk.value } as { kind: string })
+          },
+        },
+      },
+      rules: { serve: base.protocol.rules['serve']! },
+      levels: { L0: [], L1: [], L2: [], L3: ['serve'] },
     },
   }
 }
@@ -401,7 +411,7 @@ describe('a round of a register with three replicas', () => {
     return {
       facts: subject.facts,
       violations: subject.factsOfKind('breached'),
-      invariant: mission.invariants!['linearizable'] as unknown as Invariant<LinearizableState>,
+      invariant: mission.scoring.invariants!['linearizable'] as unknown as Invariant<LinearizableState>,
     }
   }
   const stale = play(false)

@@ -56,7 +56,7 @@ describe('quorum-before-ack', () => {
       { replied: fact => ({ node: fact.node, dependsOn: (fact.reply as unknown as { rests: string }).rests }) },
     )
     const harness = createInvariantHarness(
-      { ...mission, invariants: { ack: invariant } } as unknown as Mission,
+      { ...mission, scoring: { ...mission.scoring, invariants: { ack: invariant } } } as unknown as Mission,
       'ack',
       3,
     )

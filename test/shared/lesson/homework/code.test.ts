@@ -121,7 +121,10 @@ describe('homework code verification', () => {
   })
 
   test("rejects a round played without the exercise's faults", () => {
-    const faultFree = solve({ ...task, mission: { ...task.mission, faultPlan: [] } }).solution
+    const faultFree = solve({
+      ...task,
+      mission: { ...task.mission, faults: { ...task.mission.faults, plan: [] } },
+    }).solution
     expect(rejectionOf(encodeSolution(task, faultFree))).toMatchObject({
       code: expect.stringMatching(/impossible|does-not-follow/),
     })

@@ -23,7 +23,7 @@ export function taskOf(id: string, overrides: Partial<Exercise> = {}): HomeworkT
     exercise: {
       id: 'first',
       mission: id,
-      level: mission.defaultLevel ?? 'L2',
+      level: mission.setup.defaultLevel ?? 'L2',
       nodes: 5,
       minutes: 2,
       seed: 4711,

@@ -144,7 +144,7 @@ test('every preset runs to its end, has the right length, and can prefill its wo
       record = commit(startDebrief(started(record)))
     }
     expect([record.round, plannedMinutes(plan)]).toEqual(plan.steps === lesson.steps ? [1, 60] : [2, 50])
-    expect(plan.mission.level).toBe(mission.defaultLevel ?? 'L2')
+    expect(plan.mission.level).toBe(mission.setup.defaultLevel ?? 'L2')
   }
 })
 

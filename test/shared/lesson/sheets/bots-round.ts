@@ -11,7 +11,7 @@ export function botsRound(missionId: string, plan: Partial<HeadlessOptions> = {}
   const facts: Fact[] = []
   const options: HeadlessOptions = {
     seed: 1,
-    nodes: mission.nodes.defaultCount,
+    nodes: mission.setup.nodes.defaultCount,
     durationMs: 150_000,
     rules: 'good',
     chaos: 'default',

@@ -68,11 +68,17 @@ const HOSTILE_MUTATIONS: readonly ((part: unknown) => unknown)[] = [
 let cachedRounds: OwnRound[] | undefined
 /** For each mission, rounds with its default faults, and with random faults in its largest cluster. */
 const rounds = (): OwnRound[] =>
-  (cachedRounds ??= Object.entries(missions).flatMap(([id, { nodes }]) =>
-    Array.from({ length: sampleSize({ test: 1, soak: 20 }) }, (_, index) => [
-      botsRound(id, { seed: index + 1 }),
-      botsRound(id, { seed: index + 1, chaos: 'random', nodes: nodes.max, durationMs: 40_000 }),
-    ]).flat(),
+  (cachedRounds ??= Object.entries(missions).flatMap(
+    ([
+      id,
+      {
+        setup: { nodes },
+      },
+    ]) =>
+      Array.from({ length: sampleSize({ test: 1, soak: 20 }) }, (_, index) => [
+        botsRound(id, { seed: index + 1 }),
+        botsRound(id, { seed: index + 1, chaos: 'random', nodes: nodes.max, durationMs: 40_000 }),
+      ]).flat(),
   ))
 
 describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('worksheet %s', (id, sheet) => {

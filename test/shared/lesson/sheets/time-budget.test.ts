@@ -65,7 +65,9 @@ describe('the slowest request of a round', () => {
 
   test.each(rounds)('%s, seed %i: its phases add up, and each flight is a message about it', (missionId, seed) => {
     const { facts, rounds: own } = playedRound(missionId, { seed, level: 'L1', seats: [0, 1, 2], durationMs: 120_000 })
-    const { messages } = missions[missionId]!
+    const {
+      protocol: { messages },
+    } = missions[missionId]!
     const sentFactOf = (fact: Fact) => facts[fact.before.at(-1)!] as FactOf<'sent'>
     let flights = 0
     for (const round of own) {

@@ -62,9 +62,9 @@ describe('the bank', () => {
       perform({ kind: 'ask-all', request: request.n })
       self.clockMs = 15_000
       expect(
-        buttons.filter(kind => cap.allows(self, { on: 'request', request }, { kind, request: request.n })),
+        buttons.filter(kind => cap.protocol.allows(self, { on: 'request', request }, { kind, request: request.n })),
       ).toEqual([best])
-      expect(buttons.map(kind => cap.actions[kind].consequence?.(self, request))).toEqual(consequences)
+      expect(buttons.map(kind => cap.protocol.actions[kind].consequence?.(self, request))).toEqual(consequences)
     },
   )
 
@@ -84,7 +84,7 @@ describe('the chat', () => {
   const reply: Post = { ...question, id: '2-2', author: 1, parent: '1-1', depth: 1 }
   const publish = (at: TestNode, post: Post): void =>
     at.perform({ kind: 'post', request: at.addRequest({ kind: 'post', post }).n })
-  const panelOf = ({ self }: TestNode) => cap.view(self).panels?.[0]
+  const panelOf = ({ self }: TestNode) => cap.view.student(self).panels?.[0]
 
   test('holds a reply back until its parent arrives', () => {
     const [a, b] = [createNode('A'), createNode('B')]

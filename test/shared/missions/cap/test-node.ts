@@ -18,8 +18,8 @@ export interface TestNode {
 
 export function createNode(id: NodeId, parameters: Settings['chosen'] = {}): TestNode {
   const peers = ['A', 'B', 'C'].filter(other => other !== id)
-  const timings = { ...cap.timings('L2'), ...initialTimings(cap, 'L2', 3, parameters) }
-  const state = cap.initialState(id, peers, 0, timings, false, { between: () => 0 })
+  const timings = { ...cap.setup.timings('L2'), ...initialTimings(cap, 'L2', 3, parameters) }
+  const state = cap.protocol.initialState(id, peers, 0, timings, false, { between: () => 0 })
   const self: Self = { id, peers, clockMs: 0, inbox: [], requests: [], timings, ...state }
   const sent: TestNode['sent'] = []
   const replies: Reply[] = []
@@ -30,7 +30,7 @@ export function createNode(id: NodeId, parameters: Settings['chosen'] = {}): Tes
     replies,
     perform(action) {
       let isAfterSync = false
-      const spec = cap.actions[action.kind] as ActionSpec<Cap, Action>
+      const spec = cap.protocol.actions[action.kind] as ActionSpec<Cap, Action>
       spec.perform(self, action, {
         sync: () => void (isAfterSync = true),
         send: (to, message) => void sent.push({ to, message, isAfterSync }),
@@ -49,7 +49,7 @@ export function createNode(id: NodeId, parameters: Settings['chosen'] = {}): Tes
     },
     receiveFrom(peer) {
       const { message } = peer.sent.findLast(({ to }) => to === id)!
-      cap.onDelivery(self, peer.self.id, message)
+      cap.protocol.onDelivery(self, peer.self.id, message)
       return self.inbox.push({
         n: self.inbox.length + 1,
         from: peer.self.id,

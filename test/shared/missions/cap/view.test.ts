@@ -12,8 +12,9 @@ import { findLayoutErrors } from '../layout-errors.ts'
 import { createNode, gossip } from './test-node.ts'
 import type { TestNode } from './test-node.ts'
 
-const cardsOf = ({ self }: TestNode): string[] => self.inbox.map(message => cap.describeMessage(self, message).text)
-const drawingOf = ({ self }: TestNode): string => JSON.stringify(cap.drawing?.(self, CANVASES[0], null).marks)
+const cardsOf = ({ self }: TestNode): string[] =>
+  self.inbox.map(message => cap.view.describeMessage(self, message).text)
+const drawingOf = ({ self }: TestNode): string => JSON.stringify(cap.view.drawing?.(self, CANVASES[0], null).marks)
 
 function borrow(requester: TestNode, lender: TestNode, amount: number): void {
   requester.perform({
@@ -52,9 +53,9 @@ test('advises waiting for a balance while all peers can answer, but not during a
   const screenTexts = (link: ReturnType<GlobalState['link']>) => {
     const global: GlobalState<Cap> = { nodes: all.map(({ self }) => ({ self, state: 'ok' })), link: () => link }
     return [
-      cap.describeRequest(a.self, request).waitReason,
-      cap.view(a.self).prompt,
-      cap.debrief?.review(a.self, { kind: 'say-so-far', request: request.n }, global)?.actual,
+      cap.view.describeRequest(a.self, request).waitReason,
+      cap.view.student(a.self).prompt,
+      cap.debrief.reviewer?.review(a.self, { kind: 'say-so-far', request: request.n }, global)?.actual,
     ]
   }
   a.perform({ kind: 'ask-all', request: request.n })
@@ -76,10 +77,10 @@ test('suggests the richest lender, unless its gossip is late and that of another
   c.perform({ kind: 'deposit', request: c.addRequest({ kind: 'deposit', amount: 10 }).n })
   for (const peer of [b, c]) gossip(peer, a)
   a.addRequest({ kind: 'withdraw', amount: 25 })
-  expect(cap.view(a.self).defaultTarget).toBe('C')
+  expect(cap.view.student(a.self).defaultTarget).toBe('C')
   a.self.clockMs = 15_000
   gossip(b, a)
-  expect(cap.view(a.self).defaultTarget).toBe('B')
+  expect(cap.view.student(a.self).defaultTarget).toBe('B')
 })
 
 test('shows a held reply below its parent, even if a newer thread arrives with the parent', () => {
@@ -91,7 +92,7 @@ test('shows a held reply below its parent, even if a newer thread arrives with t
   publish(b, first)
   publish(b, { ...first, id: '1-3', thread: '1-3', topic: 4 })
   gossip(b, a)
-  expect(cap.view(a.self).panels?.[0]).toMatchObject({
+  expect(cap.view.student(a.self).panels?.[0]).toMatchObject({
     posts: [{ text: 'I lost my cat.' }, { text: 'Found her!', depth: 1, isHeld: false }, { text: 'The build is red.' }],
   })
 })
@@ -131,7 +132,7 @@ test('fits the label of a withdrawal inside the drawing, whatever the share of t
       const request = a.addRequest({ kind: 'withdraw', amount })
       for (const mission of missions)
         for (const canvas of CANVASES) {
-          const { marks } = mission.drawing!(a.self, canvas, request)
+          const { marks } = mission.view.drawing!(a.self, canvas, request)
           expect(findLayoutErrors(marks, canvas)).toEqual([])
           expect(JSON.stringify(marks)).toMatch(new RegExp(`(wants|pide) ${amount}"`))
         }

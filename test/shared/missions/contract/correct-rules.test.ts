@@ -7,7 +7,7 @@ import { searchedMissions } from '../../../missions.ts'
 
 const ROUNDS = sampleSize({ test: 12, soak: 10_000 })
 
-describe.each(Object.entries(searchedMissions))('%s', (id, { misconceptions }) => {
+describe.each(Object.entries(searchedMissions))('%s', (id, { protocol: { misconceptions } }) => {
   test(`correct bots violate no invariant and recover in time in ${ROUNDS} rounds of random faults`, () =>
     expectSafeAndLive(id, 1, ROUNDS))
 

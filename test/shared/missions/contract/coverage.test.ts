@@ -39,7 +39,7 @@ function playWithCoverage(
 
 /** Returns the invariants that a misconception violated before anything exercised them. */
 const findUnexercisedViolations = (mission: Mission): string[] =>
-  Object.keys(mission.misconceptions).flatMap(rules =>
+  Object.keys(mission.protocol.misconceptions).flatMap(rules =>
     seedsUpTo(MISCONCEPTION_ROUNDS).flatMap(seed => {
       const errors: string[] = []
       const plan = misconceptionPlan(mission, rules, seed)
@@ -67,12 +67,12 @@ const findCreditedWhileIdle = (mission: Mission): string[] =>
         level,
       }
       const coverage = playWithCoverage(withStrategy(mission, 'idle', level), plan)
-      const states = Object.keys(mission.invariants).map(invariant => ({
+      const states = Object.keys(mission.scoring.invariants).map(invariant => ({
         invariant,
         ...coverage.outcomeOf(invariant, ROUND_MS),
       }))
       const isUnsafe = states.some(
-        ({ invariant, state }) => state === 'broken' && mission.invariants[invariant]?.severity !== 'liveness',
+        ({ invariant, state }) => state === 'broken' && mission.scoring.invariants[invariant]?.severity !== 'liveness',
       )
       return [
         ...states.flatMap(({ invariant, state }) =>
@@ -90,13 +90,13 @@ function findNeverExercised(mission: Mission): string[] {
   const coverages = seedsUpTo(ROUNDS).map(seed =>
     playWithCoverage(mission, {
       seed,
-      nodes: mission.nodes.defaultCount,
+      nodes: mission.setup.nodes.defaultCount,
       durationMs: ROUND_MS,
       rules: 'good',
       chaos: 'default',
     }),
   )
-  return Object.keys(mission.invariants).filter(invariant =>
+  return Object.keys(mission.scoring.invariants).filter(invariant =>
     coverages.every(coverage => coverage.outcomeOf(invariant, ROUND_MS).state !== 'kept'),
   )
 }
@@ -112,7 +112,13 @@ function playAndDigest(mission: Mission): { facts: Fact[]; digest: string } {
 /** Returns the mission with one invariant modified. */
 const withInvariant = (mission: Mission, id: string, overrides: Partial<Invariant>): Mission => ({
   ...mission,
-  invariants: { ...mission.invariants, [id]: { ...(mission.invariants[id] as Invariant), ...overrides } },
+  scoring: {
+    ...mission.scoring,
+    invariants: {
+      ...mission.scoring.invariants,
+      [id]: { ...(mission.scoring.invariants[id] as Invariant), ...overrides },
+    },
+  },
 })
 
 describe.each(testedMissions.map(mission => [mission.id, mission] as const))('%s', (_id, mission) => {
@@ -129,13 +135,13 @@ describe.each(testedMissions.map(mission => [mission.id, mission] as const))('%s
     const fail = (): never => {
       throw new Error('the simulation looked at trials')
     }
-    const invariants = Object.entries(mission.invariants).map(([id, invariant]) => [
+    const invariants = Object.entries(mission.scoring.invariants).map(([id, invariant]) => [
       id,
       { ...invariant, coverage: { init: fail, folds: { sent: fail, acted: fail }, open: fail } },
     ])
     const withoutCoverage = playAndDigest({
       ...mission,
-      invariants: Object.fromEntries(invariants) as Mission['invariants'],
+      scoring: { ...mission.scoring, invariants: Object.fromEntries(invariants) as Mission['scoring']['invariants'] },
     })
     expect(withoutCoverage.digest).toBe(digest)
     const coverage = watchCoverage(mission, roundStartOf({ seed: 1, nodes: 5 }))

@@ -17,9 +17,9 @@ const ROUNDS = sampleSize({ test: 1, soak: 30 })
  */
 function collectLayoutErrors(mission: Mission, seed: number): string[] {
   const errors = new Set<string>()
-  const checkDrawing = (self: Parameters<Mission['view']>[0]): void => {
+  const checkDrawing = (self: Parameters<Mission['view']['student']>[0]): void => {
     for (const canvas of CANVASES) {
-      const { marks, summary } = mission.drawing!(self, canvas, self.requests[0] ?? null)
+      const { marks, summary } = mission.view.drawing!(self, canvas, self.requests[0] ?? null)
       if (!summary.endsWith('.')) errors.add(`no summary: ${summary}`)
       for (const error of findLayoutErrors(marks, canvas)) errors.add(error)
     }
@@ -32,14 +32,17 @@ function collectLayoutErrors(mission: Mission, seed: number): string[] {
       if (fact.kind === 'acted' && fact.n % 5 === 0) checkDrawing(sim.self(sim.ids.indexOf(fact.node)))
     },
   })
-  for (const nodes of [mission.nodes.min, mission.nodes.max]) {
+  for (const nodes of [mission.setup.nodes.min, mission.setup.nodes.max]) {
     const { sim } = playRound(mission, { seed, nodes, durationMs: 90_000, rules: 'good', chaos: 'random' }, () => {})
     for (const [seat, { isUp }] of sim.world.nodes.entries()) if (isUp) checkDrawing(sim.self(seat))
   }
   return [...errors].slice(0, 10)
 }
 
-for (const { id, drawing } of Object.values(missions)) {
+for (const {
+  view: { drawing },
+  id,
+} of Object.values(missions)) {
   if (drawing === undefined) continue
   test(`${id}: the drawing fits both canvases in both languages without overlapping labels`, () => {
     for (let seed = 1; seed <= ROUNDS; seed++)

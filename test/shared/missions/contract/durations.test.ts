@@ -8,7 +8,7 @@ import { spanishMissions } from '../spanish-missions.ts'
 
 /** A literal duration in a text, such as "12 s". */
 const DURATION_PATTERN = /\d+ s\b/g
-const textsOf = ({ lesson, rules }: Mission): TimedText[] => [
+const textsOf = ({ protocol: { rules }, lesson }: Mission): TimedText[] => [
   ...lesson.ruleCard.rules.flatMap(({ strong, rest }) => [strong, rest]),
   ...Object.values(rules).map(({ sentence }) => sentence),
 ]
@@ -30,8 +30,8 @@ describe.each(missionsByLanguage)('%s in %s', (_id, _language, mission, l0Suffix
   })
 
   test('invariant texts give both the default and the L0 duration where they differ', () => {
-    const defaultTimings = mission.timings('L2')
-    const l0Timings = mission.timings('L0')
+    const defaultTimings = mission.setup.timings('L2')
+    const l0Timings = mission.setup.timings('L0')
     const formatSeconds = (ms: number | undefined): string => `${(ms ?? 0) / 1_000} s`
     const differing = Object.keys(defaultTimings)
       .filter(name => defaultTimings[name] !== l0Timings[name])
@@ -42,7 +42,7 @@ describe.each(missionsByLanguage)('%s in %s', (_id, _language, mission, l0Suffix
             `${formatSeconds(defaultTimings[name])} (${formatSeconds(l0Timings[name])} ${l0Suffix})`,
           ] as const,
       )
-    const invalidTexts = Object.values(mission.invariants)
+    const invalidTexts = Object.values(mission.scoring.invariants)
       .flatMap(({ statement, prevention }) => [statement, prevention])
       .filter(text =>
         (text.match(DURATION_PATTERN) ?? []).some(duration => {
@@ -59,7 +59,9 @@ test('rule texts show doubled durations at L0', () => {
   const read = (id: string, rule: string): string[] =>
     (['L0', 'L2'] as const).map(
       level =>
-        resolveText(missions[id]!.rules[rule]!.sentence, missions[id]!, level).match(DURATION_PATTERN)?.join() ?? '',
+        resolveText(missions[id]!.protocol.rules[rule]!.sentence, missions[id]!, level)
+          .match(DURATION_PATTERN)
+          ?.join() ?? '',
     )
   expect(read('election', 'grant')).toEqual(['36 s', '18 s'])
   expect(read('election', 'serve')).toEqual(['28 s', '14 s'])

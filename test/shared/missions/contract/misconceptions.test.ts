@@ -30,7 +30,7 @@ const FULL_CHECK_INTERVAL = sampleSize({ test: 4, soak: 20 })
  * Returns the first few rounds of correct rules and of each misconception, plus the round of each stored transcript.
  */
 const plansOf = (mission: Mission): HeadlessOptions[] =>
-  Object.entries({ good: { violates: [] }, ...mission.misconceptions }).flatMap(([rules, { violates }]) => [
+  Object.entries({ good: { violates: [] }, ...mission.protocol.misconceptions }).flatMap(([rules, { violates }]) => [
     ...Array.from({ length: SEEDS }, (_, seed) => misconceptionPlan(mission, rules, seed + 1)),
     ...violates.map(invariant => planKept(mission.id, rules, invariant)),
   ])
@@ -39,7 +39,7 @@ const plansOf = (mission: Mission): HeadlessOptions[] =>
  * Returns a run's errors against the invariant contract. For an invariant that was not violated, only its state can be
  * wrong.
  */
-const findContractErrors = ({ invariants }: Mission, run: RunFacts, checkAll: boolean): string[] => {
+const findContractErrors = ({ scoring: { invariants } }: Mission, run: RunFacts, checkAll: boolean): string[] => {
   const violated = new Set(run.facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
   return Object.entries(invariants).flatMap(([id, invariant]) =>
     violated.has(id) || checkAll ? contractErrors(id, invariant, run).map(error => `${id}: ${error}`) : [],
@@ -110,7 +110,7 @@ describe.each(Object.values(missions))('rounds of the misconceptions of $id', mi
   test('every violation satisfies the invariant contract', () => {
     expect(findings().contractErrors).toEqual([])
     expect([...findings().violated]).toEqual(
-      expect.arrayContaining(Object.values(mission.misconceptions).flatMap(({ violates }) => violates)),
+      expect.arrayContaining(Object.values(mission.protocol.misconceptions).flatMap(({ violates }) => violates)),
     )
   })
 
@@ -149,9 +149,9 @@ describe('the same number of rounds detects', () => {
       ),
     })
     const invariants = Object.fromEntries(
-      Object.entries(election.invariants).map(([id, invariant]) => [id, forgetful(invariant)]),
+      Object.entries(election.scoring.invariants).map(([id, invariant]) => [id, forgetful(invariant)]),
     )
-    const faultyMission = { ...election, invariants }
+    const faultyMission = { ...election, scoring: { ...election.scoring, invariants } }
     expect(
       plansOf(faultyMission).some(
         plan => findContractErrors(faultyMission, runMission(faultyMission, plan), false).length > 0,
@@ -160,7 +160,10 @@ describe('the same number of rounds detects', () => {
   })
 
   test('a mission whose violations are not translated into Spanish', () => {
-    const halfTranslated = { ...spanishMissions['election']!, invariants: election.invariants }
+    const halfTranslated = {
+      ...spanishMissions['election']!,
+      scoring: { ...spanishMissions['election']!.scoring, invariants: election.scoring.invariants },
+    }
     const isDetected = (plan: HeadlessOptions): boolean =>
       runMission(election, plan).facts.some(fact => findTranslationError(fact, election, halfTranslated) !== null)
     expect(plansOf(election).some(isDetected)).toBe(true)
@@ -184,7 +187,10 @@ test('the invariant harness throws if a witness alone does not reproduce the vio
     sentence: () => 'A node crashed twice.',
   }
   const harness = createInvariantHarness(
-    { ...(first as Mission), invariants: { forgetful: forgetful as unknown as Invariant } },
+    {
+      ...(first as Mission),
+      scoring: { ...(first as Mission).scoring, invariants: { forgetful: forgetful as unknown as Invariant } },
+    },
     'forgetful',
   )
   harness.crash(1_000, 'A')

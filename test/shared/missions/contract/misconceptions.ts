@@ -47,7 +47,7 @@ export function checkObjective(
   plan: HeadlessOptions,
   id: string,
 ): { value: number; isMissed: boolean } {
-  const metric = mission.metrics[id]
+  const metric = mission.scoring.metrics[id]
   if (metric === undefined || metric.objective === null)
     throw new Error(`mission ${mission.id} has no objective for a metric ${id}`)
   const { state } = createMetricFold(mission, id, metric, roundStartOf(plan))

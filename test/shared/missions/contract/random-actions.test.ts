@@ -21,9 +21,12 @@ test('the same number of rounds detects a view that throws when a node in term 3
   const election = missions['election']!
   const faultyMission: typeof election = {
     ...election,
-    view(self) {
-      if (self.requests.length === 2 && (self.disk as { term: number }).term === 3) throw new Error('nothing to see')
-      return election.view(self)
+    view: {
+      ...election.view,
+      student(self) {
+        if (self.requests.length === 2 && (self.disk as { term: number }).term === 3) throw new Error('nothing to see')
+        return election.view.student(self)
+      },
     },
   }
   expect(() => fuzzLegalActions(faultyMission, 1, ROUNDS)).toThrow('nothing to see')

@@ -47,20 +47,22 @@ export function fuzzLegalActions(mission: Mission, firstSeed: Seed, lastSeed: Se
             coverage.onFact(fact)
             if (
               fact.kind === 'breached' &&
-              !(mission.invariants[fact.claim]?.sentence(fact.values) ?? '').endsWith('.')
+              !(mission.scoring.invariants[fact.claim]?.sentence(fact.values) ?? '').endsWith('.')
             )
               throw new Error(`no sentence for ${JSON.stringify(fact)}`)
             if (fact.kind === 'stored')
               freezeListEntries(
-                (mission.immutableLists ?? []).map(part => (fact.disk as { readonly [part: string]: unknown })[part]),
+                (mission.protocol.immutableLists ?? []).map(
+                  part => (fact.disk as { readonly [part: string]: unknown })[part],
+                ),
               )
             if (fact.kind !== 'acted') return
             const { self, isUp } = sim.world.nodes[sim.ids.indexOf(fact.node)] ?? { self: null, isUp: false }
             if (self === null || !isUp) throw new Error(`${fact.node} acted and is not there`)
-            mission.view(self)
-            for (const message of self.inbox) mission.describeMessage(self, message)
-            for (const request of self.requests) mission.describeRequest(self, request)
-            mission.badge(self, self)
+            mission.view.student(self)
+            for (const message of self.inbox) mission.view.describeMessage(self, message)
+            for (const request of self.requests) mission.view.describeRequest(self, request)
+            mission.view.badge(self, self)
           }
         },
       )

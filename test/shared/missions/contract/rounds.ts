@@ -24,7 +24,7 @@ export function reproCommand(id: string, plan: HeadlessOptions): string {
 
 /** Cycles through the cluster sizes that the mission allows. */
 export function nodeCountForSeed(mission: Mission, seed: Seed): number {
-  const { min, max } = mission.nodes
+  const { min, max } = mission.setup.nodes
   return min + (seed % (max - min + 1))
 }
 
@@ -50,7 +50,7 @@ export interface RoundOutcome {
 
 /** Returns the mission's metrics that declare percentile bounds. */
 export function metricsWithBounds(mission: Mission): [id: string, Metric][] {
-  return Object.entries(mission.metrics).filter(([, metric]) => (metric.percentileBounds ?? []).length > 0)
+  return Object.entries(mission.scoring.metrics).filter(([, metric]) => (metric.percentileBounds ?? []).length > 0)
 }
 
 /**
@@ -63,7 +63,7 @@ export function playChecked(id: string, plan: HeadlessOptions): RoundOutcome {
   const ids = nodeIds(plan.nodes)
   const settings = botSettings(mission, plan)
   const historyChecker = createHistoryChecker(createWorld(mission, plan.seed, settings), settings, faults)
-  const cluster = { nodes: ids, timings: mission.timings(settings.level), majority: (ids.length >> 1) + 1 }
+  const cluster = { nodes: ids, timings: mission.setup.timings(settings.level), majority: (ids.length >> 1) + 1 }
   const metrics = metricsWithBounds(mission).map(([name, metric]) => ({ name, metric, state: metric.init(cluster) }))
   try {
     const { sim } = playRound(mission, plan, (fact: Fact) => {
@@ -87,5 +87,5 @@ export function playChecked(id: string, plan: HeadlessOptions): RoundOutcome {
 
 /** Formats a violation for a test failure message. */
 export function formatViolation(id: string, violation: FactOf<'breached'>): string {
-  return `${violation.claim}: ${missionOf(id).invariants[violation.claim]?.sentence(violation.values) ?? violation.key}`
+  return `${violation.claim}: ${missionOf(id).scoring.invariants[violation.claim]?.sentence(violation.values) ?? violation.key}`
 }

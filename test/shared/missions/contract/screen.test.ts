@@ -23,7 +23,7 @@ interface Snapshot {
   self: Self
   incarnation: string
   panel: ReturnType<typeof buildActionPanel>
-  view: ReturnType<Mission['view']>
+  view: ReturnType<Mission['view']['student']>
 }
 
 /**
@@ -48,7 +48,7 @@ function playSnapshots(mission: Mission): Snapshot[] {
       if (!node.isUp) continue
       const self = cloneJson(sim.self(seat))
       const panel = buildActionPanel(mission, self, 'L1', noSelection, null)
-      snapshots.push({ self, incarnation: `${seat} ${node.restartCount}`, panel, view: mission.view(self) })
+      snapshots.push({ self, incarnation: `${seat} ${node.restartCount}`, panel, view: mission.view.student(self) })
     }
   }
   return snapshots

@@ -20,12 +20,12 @@ const SENTENCE_PATTERN = /^["A-Z].*[.!?]"?$/
 
 describe.each(Object.entries(missions))('%s', (id, mission) => {
   const actions = Object.entries(
-    mission.actions as { [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> },
+    mission.protocol.actions as { [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> },
   )
 
   test('has its registry key as id, allows 3 to 9 nodes and has a version', () => {
     expect(mission.id).toBe(id)
-    const { min, defaultCount, max } = mission.nodes
+    const { min, defaultCount, max } = mission.setup.nodes
     expect([min >= 3, defaultCount >= min, max >= defaultCount, max <= 9]).toEqual([true, true, true, true])
     expect(Number.isInteger(mission.version) && mission.version >= 1).toBe(true)
   })
@@ -46,7 +46,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
       for (const row of table?.rows ?? []) expect(row).toHaveLength(width)
     }
     expect(questions.length).toBeGreaterThanOrEqual(3)
-    const invariantAndMetricIds = [...Object.keys(mission.invariants), ...Object.keys(mission.metrics)]
+    const invariantAndMetricIds = [...Object.keys(mission.scoring.invariants), ...Object.keys(mission.scoring.metrics)]
     for (const question of questions) expect(invariantAndMetricIds).toContain(question.facts)
     // Questions come with their options, so that the instructor need not type any during the class.
     for (const answers of [
@@ -62,21 +62,24 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
   })
 
   test('states invariants, their prevention, rules and misconceptions as full sentences', () => {
-    for (const invariant of Object.values(mission.invariants))
+    for (const invariant of Object.values(mission.scoring.invariants))
       for (const text of [invariant.statement, invariant.prevention]) expect(text).toMatch(SENTENCE_PATTERN)
-    for (const rule of Object.values(mission.rules))
+    for (const rule of Object.values(mission.protocol.rules))
       expect(resolveText(rule.sentence, mission, 'L2')).toMatch(SENTENCE_PATTERN)
-    for (const item of Object.values(mission.misconceptions)) expect(item.statement).toMatch(SENTENCE_PATTERN)
+    for (const item of Object.values(mission.protocol.misconceptions)) expect(item.statement).toMatch(SENTENCE_PATTERN)
   })
 
   test('refers only to rules, invariants, metrics, triggers and message kinds that exist', () => {
-    const kinds = Object.keys(mission.messages)
-    for (const level of LEVELS) for (const rule of mission.levels[level]) expect(mission.rules).toHaveProperty([rule])
-    for (const item of Object.values(mission.misconceptions)) {
-      for (const invariant of item.violates) expect(mission.invariants).toHaveProperty([invariant])
-      expect(Object.keys(mission.metrics)).toContain(item.missesObjective ?? Object.keys(mission.metrics)[0])
+    const kinds = Object.keys(mission.protocol.messages)
+    for (const level of LEVELS)
+      for (const rule of mission.protocol.levels[level]) expect(mission.protocol.rules).toHaveProperty([rule])
+    for (const item of Object.values(mission.protocol.misconceptions)) {
+      for (const invariant of item.violates) expect(mission.scoring.invariants).toHaveProperty([invariant])
+      expect(Object.keys(mission.scoring.metrics)).toContain(
+        item.missesObjective ?? Object.keys(mission.scoring.metrics)[0],
+      )
     }
-    for (const rule of Object.values(mission.rules)) {
+    for (const rule of Object.values(mission.protocol.rules)) {
       for (const trigger of rule.on)
         expect(
           trigger === 'request' ||
@@ -92,38 +95,40 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
   })
 
   test('each help level includes the rules of the one below, with none at L0 and all at L3', () => {
-    expect(mission.levels.L0).toEqual([])
+    expect(mission.protocol.levels.L0).toEqual([])
     for (const [low, high] of [
       ['L0', 'L1'],
       ['L1', 'L2'],
       ['L2', 'L3'],
     ] as const)
-      expect(mission.levels[high]).toEqual(expect.arrayContaining([...mission.levels[low]]))
-    expect([...mission.levels.L3].toSorted()).toEqual(Object.keys(mission.rules).toSorted())
-    for (const rule of mission.levels.L1) expect(mission.rules[rule]?.category).toBe('routine')
-    for (const rule of mission.levels.L2) expect(mission.rules[rule]?.category).not.toBe('decision')
+      expect(mission.protocol.levels[high]).toEqual(expect.arrayContaining([...mission.protocol.levels[low]]))
+    expect([...mission.protocol.levels.L3].toSorted()).toEqual(Object.keys(mission.protocol.rules).toSorted())
+    for (const rule of mission.protocol.levels.L1) expect(mission.protocol.rules[rule]?.category).toBe('routine')
+    for (const rule of mission.protocol.levels.L2) expect(mission.protocol.rules[rule]?.category).not.toBe('decision')
   })
 
   test('gives each message kind a unique glyph that is not a node id', () => {
-    const glyphs = Object.values(mission.messages as { [kind: string]: { glyph: string } }).map(spec => spec.glyph)
+    const glyphs = Object.values(mission.protocol.messages as { [kind: string]: { glyph: string } }).map(
+      spec => spec.glyph,
+    )
     expect(new Set(glyphs).size).toBe(glyphs.length)
     for (const item of glyphs) expect(item).toMatch(/^[H-Z]$/)
   })
 
   test('planned faults that target the leader wait until there is one', () => {
-    if (mission.leaderTracker === undefined) return
+    if (mission.faults.leaderTracker === undefined) return
     const targetsLeader = (step: PlanStep): boolean =>
       step.do === 'fault' && /leader|other/.test(JSON.stringify(step.params))
     expect(
-      mission.faultPlan.filter(step => targetsLeader(step) && !('when' in step && step.when?.kind === 'leader')),
+      mission.faults.plan.filter(step => targetsLeader(step) && !('when' in step && step.when?.kind === 'leader')),
     ).toEqual([])
   })
 
   test('its fault plan and fault limits are valid for every cluster size', () => {
-    for (const type of Object.keys(mission.randomFaultLimits)) expect(faultRegistry).toHaveProperty([type])
-    for (let nodes = mission.nodes.min; nodes <= mission.nodes.max; nodes++) {
+    for (const type of Object.keys(mission.faults.randomLimits)) expect(faultRegistry).toHaveProperty([type])
+    for (let nodes = mission.setup.nodes.min; nodes <= mission.setup.nodes.max; nodes++) {
       const ids = nodeIds(nodes)
-      for (const planned of mission.faultPlan) {
+      for (const planned of mission.faults.plan) {
         if (planned.do === 'halt') continue
         const input = toFaultInput(planned, 'plan', {
           world: { nowMs: planned.atMs, faults: [], violations: {}, seed: 1 },
@@ -135,7 +140,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
         expect(validateFaultParams(fault, input.params, ids)).toBeNull()
         expect(validateFaultDuration(fault, input.durationMs)).toBeNull()
         expect(checkFaultAllowed(fault, input.params as FaultParams, mission)).toBeNull()
-        expect(Object.keys(mission.randomFaultLimits)).toContain(planned.type)
+        expect(Object.keys(mission.faults.randomLimits)).toContain(planned.type)
       }
     }
   })
@@ -150,7 +155,14 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
       playFuzzed(
         mission,
         seed,
-        { nodes: mission.nodes.min, durationMs: 60_000, gapMsMax: 800, actions: 'legal', faults: true, level: 'L0' },
+        {
+          nodes: mission.setup.nodes.min,
+          durationMs: 60_000,
+          gapMsMax: 800,
+          actions: 'legal',
+          faults: true,
+          level: 'L0',
+        },
         sim => fact => {
           const node = sim.world.nodes.find(item => item.self.id === fact.node)
           if (node === undefined || !node.isUp) return
@@ -181,7 +193,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
               const chosen = rule.act(self, event, rng)
               for (const action of chosen) {
                 checkedCount++
-                if (!mission.allows(self, event, action))
+                if (!mission.protocol.allows(self, event, action))
                   throw new Error(
                     `${self.id} chose ${JSON.stringify(action)} at ${JSON.stringify(event)}, which its mission does not allow: ${JSON.stringify(self)}`,
                   )
@@ -191,13 +203,18 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
           }
     const checkedMission: Mission = {
       ...mission,
-      rules: Object.fromEntries(Object.entries(mission.rules).map(([name, rule]) => [name, withCheck(rule)])),
+      protocol: {
+        ...mission.protocol,
+        rules: Object.fromEntries(
+          Object.entries(mission.protocol.rules).map(([name, rule]) => [name, withCheck(rule)]),
+        ),
+      },
     }
     const rounds = sampleSize({ test: 6, soak: 30 })
     for (let seed = 1; seed <= rounds; seed++)
       playRound(
         checkedMission,
-        { seed, nodes: mission.nodes.defaultCount, durationMs: 300_000, rules: 'good', chaos: 'random' },
+        { seed, nodes: mission.setup.nodes.defaultCount, durationMs: 300_000, rules: 'good', chaos: 'random' },
         () => {},
       )
     expect(checkedCount).toBeGreaterThan(16 * rounds)

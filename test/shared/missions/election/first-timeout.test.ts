@@ -50,5 +50,7 @@ test('the short first timeout no longer applies after term 0 or after a heartbea
 
 test('the timeout form starts at a valid value, even if the first timeout is shorter', () => {
   for (const self of atStart())
-    expect(election.actions['set-timeout'].currentValues?.(self, null)['timeoutMs']).toBeGreaterThanOrEqual(10_000)
+    expect(election.protocol.actions['set-timeout'].currentValues?.(self, null)['timeoutMs']).toBeGreaterThanOrEqual(
+      10_000,
+    )
 })

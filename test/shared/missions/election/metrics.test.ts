@@ -13,10 +13,10 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import { faults } from '#shared/faults/index.ts'
 
 const election = missions['election'] as Mission
-const metrics = election.metrics as Record<'leaderless' | 'recovery' | 'split-votes' | 'two-believe', Metric>
+const metrics = election.scoring.metrics as Record<'leaderless' | 'recovery' | 'split-votes' | 'two-believe', Metric>
 const clusterOf = (nodes: number): ClusterInfo => ({
   nodes: nodeIds(nodes),
-  timings: election.timings('L2'),
+  timings: election.setup.timings('L2'),
   majority: (nodes >> 1) + 1,
 })
 

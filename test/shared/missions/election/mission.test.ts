@@ -23,8 +23,8 @@ function nodeA(
   overrides: { clockMs?: number; disk?: Partial<Self['disk']>; memory?: Partial<Self['memory']> } = {},
 ): Self {
   const peers = nodeIds(nodes).filter(id => id !== 'A')
-  const timings = election.timings('L2')
-  const { disk, memory } = election.initialState('A', peers, 10_000, timings, false, MIN_RNG)
+  const timings = election.setup.timings('L2')
+  const { disk, memory } = election.protocol.initialState('A', peers, 10_000, timings, false, MIN_RNG)
   return {
     id: 'A',
     peers,
@@ -71,7 +71,7 @@ describe('the lease', () => {
 
   test('expires before the vote delay ends, at every help level', () => {
     for (const level of ['L0', 'L1', 'L2', 'L3'] as const) {
-      const timings = election.timings(level)
+      const timings = election.setup.timings(level)
       expect(timings['leaseMs']).toBeLessThan(timings['voteDelayMs'] ?? 0)
       expect(timings['timeoutMinMs']).toBeGreaterThanOrEqual(timings['voteDelayMs'] ?? 0)
       // A lease must outlast a heartbeat interval plus a round trip, or it would expire between renewals.
@@ -113,17 +113,17 @@ describe('a voter', () => {
     (_case, overrides, message, mayGrant) => {
       const self = nodeA(5, overrides)
       const event = messageEvent('B', message)
-      expect(election.rules['grant']?.when(self, event)).toBe(mayGrant)
-      expect(election.allows(self, event, { kind: 'grant', letter: 1, durable: true })).toBe(mayGrant)
-      expect(election.allows(self, event, { kind: 'deny', letter: 1 })).toBe(!mayGrant)
-      expect(election.allows(self, event, 'nothing')).toBe(!mayGrant)
+      expect(election.protocol.rules['grant']?.when(self, event)).toBe(mayGrant)
+      expect(election.protocol.allows(self, event, { kind: 'grant', letter: 1, durable: true })).toBe(mayGrant)
+      expect(election.protocol.allows(self, event, { kind: 'deny', letter: 1 })).toBe(!mayGrant)
+      expect(election.protocol.allows(self, event, 'nothing')).toBe(!mayGrant)
     },
   )
 })
 
 describe('a button', () => {
   const warn = (self: Self, action: Action): string | null =>
-    (election.actions[action.kind] as { warning?(self: Self, action: Action): string | null }).warning?.(
+    (election.protocol.actions[action.kind] as { warning?(self: Self, action: Action): string | null }).warning?.(
       self,
       action,
     ) ?? null
@@ -202,7 +202,7 @@ describe('manual play', () => {
       click: (atMs, seat, action) => sim.submit({ kind: 'act', atMs, seat, action }),
       violations: () =>
         facts.flatMap(fact =>
-          fact.kind === 'breached' ? [mission.invariants[fact.claim]?.sentence(fact.values) ?? ''] : [],
+          fact.kind === 'breached' ? [mission.scoring.invariants[fact.claim]?.sentence(fact.values) ?? ''] : [],
         ),
     }
   }
@@ -231,7 +231,7 @@ describe('manual play', () => {
     self.inbox = [1, 2].map(n => ({ n, from: 'B', body: vote, atMs: 100_000, handled: false }))
     for (const message of [1, 2]) {
       const action: Action = { kind: 'count-vote', letter: message }
-      election.actions['count-vote'].perform(self, action, {} as never)
+      election.protocol.actions['count-vote'].perform(self, action, {} as never)
     }
     expect(self.memory.votes).toEqual(['A', 'B'])
   })

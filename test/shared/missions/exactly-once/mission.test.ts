@@ -78,9 +78,9 @@ describe('a till', () => {
   })
 
   test('restarts its timeout on BUSY', () => {
-    const full = { ...mission, rules: { ...mission.rules } }
+    const full = { ...mission, protocol: { ...mission.protocol, rules: { ...mission.protocol.rules } } }
     for (const id of ['take-plain', 'take', 'busy'])
-      full.rules[id] = { ...mission.rules[id]!, when: () => id === 'busy' }
+      full.rules[id] = { ...mission.protocol.rules[id]!, when: () => id === 'busy' }
     const { sim, sent } = shop({ variant: full })
     sim.runUntil(20_000)
     expect(sent('charge')).toEqual(['1 c1-1', '17 c1-1'])
@@ -113,15 +113,18 @@ describe('the bank', () => {
       sim.runUntil(21_000)
       return violations()
     }
-    const { repeat } = exactlyOnce.actions
+    const { repeat } = exactlyOnce.protocol.actions
     const withoutSync: typeof repeat = {
       ...repeat,
       perform: (self, action, out) => repeat.perform(self, action, { ...out, sync() {} }),
     }
     expect(violationsWith(mission)).toEqual([])
-    expect(violationsWith({ ...mission, actions: { ...mission.actions, repeat: withoutSync as never } })).toEqual([
-      'no-lost-payment',
-    ])
+    expect(
+      violationsWith({
+        ...mission,
+        protocol: { ...mission.protocol, actions: { ...mission.protocol.actions, repeat: withoutSync as never } },
+      }),
+    ).toEqual(['no-lost-payment'])
   })
 
   test('detects a duplicate after a crash only if it checks the ledger on disk', () => {
@@ -151,7 +154,9 @@ describe('each role', () => {
   function earnedBy(strategy: string): { bank: number; tills: number } {
     const sum = { bank: 0, tills: 0 }
     const variant = withStrategy(mission, strategy)
-    for (const plan of seeds.map(seed => roundOptions(seed, strategy in mission.misconceptions ? strategy : 'good'))) {
+    for (const plan of seeds.map(seed =>
+      roundOptions(seed, strategy in mission.protocol.misconceptions ? strategy : 'good'),
+    )) {
       const earned = watchEarned(variant, roundStartOf(plan))
       playRound(variant, plan, earned.onFact)
       for (const [seat, points] of earned.result(ROUND_MS).seats.entries())
@@ -178,7 +183,10 @@ describe('each role', () => {
     const { sim } = shop()
     const screens = [0, 1].map(seat => {
       const self = sim.self(seat)
-      const { lesson, rules } = missionForRole(mission, self.role)
+      const {
+        protocol: { rules },
+        lesson,
+      } = missionForRole(mission, self.role)
       return [
         lesson.ruleCard.title,
         'again' in rules,
@@ -240,7 +248,7 @@ function headlinesOf(rules: string): string[] {
     sim.runUntil(atMs)
     const truth = groundTruthOf(sim)
     for (const { self } of truth.nodes.filter(({ state }) => state === 'ok'))
-      found.add(`${self.role} ${mission.debrief?.surprise(self, truth)?.headline[1]}`)
+      found.add(`${self.role} ${mission.debrief.reviewer?.surprise(self, truth)?.headline[1]}`)
   }
   headlines.set(rules, [...found])
   return [...found]

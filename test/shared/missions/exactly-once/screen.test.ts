@@ -42,9 +42,9 @@ function till() {
       sim.runUntil(atMs)
       const self = sim.self(1) as Self
       return {
-        ...exactlyOnce.view(self),
-        summary: exactlyOnce.drawing?.(self, CANVAS, null).summary,
-        cards: self.inbox.map(message => exactlyOnce.describeMessage(self, message).text),
+        ...exactlyOnce.view.student(self),
+        summary: exactlyOnce.view.drawing?.(self, CANVAS, null).summary,
+        cards: self.inbox.map(message => exactlyOnce.view.describeMessage(self, message).text),
       }
     },
   }
@@ -93,7 +93,7 @@ test.each([
   const message = { n: 1, from: 'B', atMs: 0, handled: false, body: { kind: 'charge', ...charge, key } } as const
   self.memory.queue = Array.from({ length: count + 1 }, () => charge)
   self.inbox = [message]
-  expect(exactlyOnce.describeMessage(self, message).why).toBe(why)
+  expect(exactlyOnce.view.describeMessage(self, message).why).toBe(why)
   expect((['take', 'busy'] as const).filter(kind => isAllowed(self, { kind, letter: 1 }))).toEqual(allowed)
 })
 

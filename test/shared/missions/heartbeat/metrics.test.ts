@@ -10,7 +10,7 @@ import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
 const heartbeat = missions['heartbeat'] as Mission
-const cluster = { nodes: nodeIds(3), timings: heartbeat.timings('L2'), majority: 2 }
+const cluster = { nodes: nodeIds(3), timings: heartbeat.setup.timings('L2'), majority: 2 }
 
 /** Returns the value of a metric at `nowMs`, after the given facts in a cluster of three. */
 function valueOf(

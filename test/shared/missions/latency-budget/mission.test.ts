@@ -24,7 +24,7 @@ const selfOf = (id: NodeId, clockMs: number, nodes = 5): Self => ({
   ...initialState(),
   inbox: [],
   requests: [],
-  timings: latencyBudget.timings('L2'),
+  timings: latencyBudget.setup.timings('L2'),
 })
 
 /** Returns node A, outside any simulation, with a new request for page 40. The first replicas are B, C and D. */
@@ -44,7 +44,7 @@ function nodeAt(clockMs: number) {
     replies,
     /** Returns the messages that the action sends, or its refusal code. */
     act(action: Action): string[] | string {
-      const spec = mission.actions[action.kind] as ActionSpec<MissionTypes, Action>
+      const spec = mission.protocol.actions[action.kind] as ActionSpec<MissionTypes, Action>
       const refusal = spec.refusal?.(self, action) ?? null
       if (refusal !== null) return refusal.code
       spec.perform(self, action, out)
@@ -54,10 +54,10 @@ function nodeAt(clockMs: number) {
       const body = { kind, request: 1, page: 40, part }
       const n = self.inbox.length + 1
       self.inbox.push({ n, from, body, atMs: self.clockMs, handled: false })
-      latencyBudget.onDelivery(self, from, body)
+      latencyBudget.protocol.onDelivery(self, from, body)
       return n
     },
-    allows: (action: Action) => latencyBudget.allows(self, { on: 'request', request }, action),
+    allows: (action: Action) => latencyBudget.protocol.allows(self, { on: 'request', request }, action),
   }
 }
 
@@ -125,7 +125,7 @@ describe('a fan-out', () => {
 
   test('leaves the shortcuts to other requests until a part is late', () => {
     const { self, act } = nodeAt(0)
-    const isEarlyAt = (clockMs: number) => mission.describeRequest({ ...self, clockMs }, self.requests[0]!).isEarly
+    const isEarlyAt = (clockMs: number) => mission.view.describeRequest({ ...self, clockMs }, self.requests[0]!).isEarly
     expect(isEarlyAt(0)).toBe(false)
     act({ kind: 'ask', request: 1 })
     expect([11_999, 12_000].map(isEarlyAt)).toEqual([true, false])
@@ -194,7 +194,7 @@ describe('the screen', () => {
 
   test('distinguishes a new request from the one just answered for the same page', () => {
     const { self, act } = nodeAt(0)
-    const waitReason = (): string => mission.describeRequest(self, self.requests[0]!).waitReason
+    const waitReason = (): string => mission.view.describeRequest(self, self.requests[0]!).waitReason
     expect(waitReason()).toBe('No GETs sent yet.')
     act({ kind: 'degrade', request: 1 })
     self.requests[0] = { ...self.requests[0]!, n: 2 }
@@ -205,7 +205,7 @@ describe('the screen', () => {
     const { self, act, deliver } = nodeAt(0)
     const global = { nodes: [], link: () => 'open' as const }
     const reviewAt = (clockMs: number) =>
-      mission.debrief?.review({ ...self, clockMs }, { kind: 'whole', request: 1 }, global)?.actual
+      mission.debrief.reviewer?.review({ ...self, clockMs }, { kind: 'whole', request: 1 }, global)?.actual
     act({ kind: 'ask', request: 1 })
     self.clockMs = 9_000
     for (const part of PARTS) deliver(replicasOf(self, 40, part)[0], 'part', part)
@@ -217,7 +217,7 @@ describe('the screen', () => {
 })
 
 describe('misconceptions', () => {
-  test.each(Object.entries(mission.misconceptions))(
+  test.each(Object.entries(mission.protocol.misconceptions))(
     '%s violates exactly the invariants that it declares',
     (rules, { violates }) => {
       const violated = new Set<string>()

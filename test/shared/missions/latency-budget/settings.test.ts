@@ -59,7 +59,10 @@ describe('the policy', () => {
     const plan = planOf(30)
     const measured = POLICY_RESULTS.map(([hedge, places]) => {
       const policy = { ...tunedPolicy('L3'), hedgeMs: Number(hedge) * 1_000, places: Number(places) }
-      const tuned: Mission = { ...mission, timings: level => ({ ...mission.timings(level), ...policy }) }
+      const tuned: Mission = {
+        ...mission,
+        setup: { ...mission.setup, timings: level => ({ ...mission.setup.timings(level), ...policy }) },
+      }
       const [metrics, earned] = [watchMetrics(tuned, roundStartOf(plan)), watchEarned(tuned, roundStartOf(plan))]
       playRound(tuned, plan, fact => {
         metrics.onFact(fact)
@@ -113,7 +116,9 @@ describe('the evaluation', () => {
       const watch = watchMetrics(mission, roundStartOf(plan))
       playRound(mission, plan, fact => watch.onFact(fact))
       const { values } = watch.valuesAt(plan.durationMs)
-      expect(Object.keys(values).filter(id => meetsObjective(mission.metrics[id]!, values[id]!) === false)).toEqual([])
+      expect(
+        Object.keys(values).filter(id => meetsObjective(mission.scoring.metrics[id]!, values[id]!) === false),
+      ).toEqual([])
       expect(values['recovery']).not.toBeNull()
     }
   })
@@ -137,7 +142,7 @@ describe('the histogram', () => {
     expect(after(0)).toEqual({ current: null, previous: null, history: [] })
     const summary = after(30 * MINUTE_MS)
     const { pageCount, columns, missCount, missesByPart } = summary.current!
-    const { marks } = mission.chart!.draw(summary, CANVASES[0])
+    const { marks } = mission.view.chart!.draw(summary, CANVASES[0])
     const squares = marks.filter(mark => mark.kind === 'box')
     expect([pageCount, squares.length, columns.reduce((sum, count) => sum + count)]).toEqual(Array(3).fill(SAMPLES_MAX))
     expect(squares.filter(({ tone }) => tone === 'told')).toHaveLength(missCount)
@@ -161,7 +166,7 @@ describe('the histogram', () => {
   test('lists earlier policies with their p99, except those with too few pages', () => {
     const { after, act } = cluster()
     const rowsOf = (summary: LatencySummary) => {
-      const panel = mission.chart!.historyPanel(summary)
+      const panel = mission.view.chart!.historyPanel(summary)
       return panel.kind === 'table' ? panel.rows.map(({ cells }) => cells.join(' ')) : null
     }
     const first = after(8 * MINUTE_MS)
@@ -188,7 +193,9 @@ describe('the histogram', () => {
       act(0, { kind: 'set-give-up', giveUpMs })
       return [0, 20_000, MINUTE_MS, (giveUpMs === 10_000 ? 18 : 4) * MINUTE_MS].map(after)
     })
-    for (const { chart } of [mission, spanishMissions['latency-budget']!])
+    for (const {
+      view: { chart },
+    } of [mission, spanishMissions['latency-budget']!])
       for (const canvas of CANVASES)
         expect(summaries.flatMap(summary => findLayoutErrors(chart!.draw(summary, canvas).marks, canvas))).toEqual([])
   })

@@ -77,7 +77,7 @@ function startCluster(students: readonly string[]) {
     hasReceived: (id: string, kind: Message['kind']) => self(id).inbox.some(({ body }) => body.kind === kind),
     replyCount: () => facts.filter(({ kind }) => kind === 'replied').length,
     violated: () => [...new Set(facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : [])))],
-    headline: (id: string) => mission.debrief!.surprise(self(id), groundTruthOf(sim))?.headline.join(' '),
+    headline: (id: string) => mission.debrief.reviewer!.surprise(self(id), groundTruthOf(sim))?.headline.join(' '),
     isPenalised: (id: string) => earned.result(sim.world.nowMs).seats[IDS.indexOf(id)]! < 0,
   }
 }
@@ -101,10 +101,10 @@ describe('a paused holder', () => {
   test('resumes with an expired lease in memory, and can write, reacquire or release', () => {
     const cluster = startWithPausedHolder()
     cluster.wait(46_000)
-    expect(mission.drawing!(cluster.self('B'), CANVASES[0], null).summary).toMatch(
+    expect(mission.view.drawing!(cluster.self('B'), CANVASES[0], null).summary).toMatch(
       /the lock is yours.* 10 s past expiry/,
     )
-    expect(mission.drawing!(cluster.self('B'), CANVASES[0], null).marks).toContainEqual(
+    expect(mission.view.drawing!(cluster.self('B'), CANVASES[0], null).marks).toContainEqual(
       expect.objectContaining({ text: 'you were paused' }),
     )
     expect(cluster.labels('B')).toEqual([expect.stringMatching(/^Write \d/), 'Ask A again', 'Release it'])
@@ -271,7 +271,11 @@ describe('the lock service', () => {
     const ask = lock.disk.grant!.ask + newerByMs
     const isAllowed = (from: string): boolean => {
       const message = { n: 9, from, body: { kind: 'ask', ask, askedMs: ask }, atMs: lock.clockMs, handled: false }
-      return mission.allows({ ...lock, inbox: [message] }, { on: 'message', message }, { kind: 'grant', letter: 9 })
+      return mission.protocol.allows(
+        { ...lock, inbox: [message] },
+        { on: 'message', message },
+        { kind: 'grant', letter: 9 },
+      )
     }
     expect([isAllowed('B'), isAllowed('D')]).toEqual([expected, false])
   })
@@ -292,7 +296,8 @@ describe('allows', () => {
     cluster.press('B', 'ask')
     cluster.until(() => (cluster.self('B').memory.lease?.batch?.finishedAtMs ?? null) !== null)
     const worker = cluster.self('B')
-    const mayIgnore = (name: string) => mission.allows(worker, { on: 'timer', name, dueMs: worker.clockMs }, 'nothing')
+    const mayIgnore = (name: string) =>
+      mission.protocol.allows(worker, { on: 'timer', name, dueMs: worker.clockMs }, 'nothing')
     expect([mayIgnore('done'), mayIgnore('again')]).toEqual([false, true])
   })
 
@@ -303,7 +308,7 @@ describe('allows', () => {
     const lock = cluster.self('A')
     const mayIgnore = (body: Message): boolean => {
       const message = { n: 9, from: 'B', body, atMs: lock.clockMs, handled: false }
-      return mission.allows({ ...lock, inbox: [message] }, { on: 'message', message }, 'nothing')
+      return mission.protocol.allows({ ...lock, inbox: [message] }, { on: 'message', message }, 'nothing')
     }
     expect(mayIgnore({ kind: 'ask', ask: 0, askedMs: 0 })).toBe(false)
     expect(mayIgnore({ kind: 'free', token: 1 })).toBe(true)
@@ -311,7 +316,7 @@ describe('allows', () => {
 })
 
 test('each seat is the lock service once and the file server once per rotation, and each role has one slider', () => {
-  for (let count = mission.nodes.min; count <= mission.nodes.max; count++) {
+  for (let count = mission.setup.nodes.min; count <= mission.setup.nodes.max; count++) {
     const ids = nodeIds(count)
     for (const id of ids)
       expect(

@@ -84,7 +84,7 @@ export function node({
     id,
     peers: NODE_IDS.slice(0, 3).filter(peer => peer !== id),
     clockMs,
-    timings: logicalClocks.timings('L2'),
+    timings: logicalClocks.setup.timings('L2'),
     disk: { stamp, log, outbox, repeatMs },
     memory: { retransmitTimerStartedAtMs, lastHeard: Object.fromEntries(inbox.map(({ from, atMs }) => [from, atMs])) },
     inbox,
@@ -95,7 +95,7 @@ export function node({
 /** An fsync, a message or a reply. */
 export type Effect = 'sync' | [to: string, message: Message] | [request: number, reply: LogicalClocks['reply']]
 const specOf = (action: Action): ActionSpec<LogicalClocks, Action> =>
-  logicalClocks.actions[action.kind] as unknown as ActionSpec<LogicalClocks, Action>
+  logicalClocks.protocol.actions[action.kind] as unknown as ActionSpec<LogicalClocks, Action>
 
 /** Performs an action without checking its refusal, and returns its effects in order. */
 export function perform(self: Self, action: Action): Effect[] {
@@ -132,15 +132,16 @@ export const autofill = (
 export const offeredActions = (
   self: Self,
   subject: InboxMessage<Message> | PendingRequest<Operation> | null,
-): string[] => Object.keys(logicalClocks.actions).filter(kind => specOf({ kind } as Action).isOffered(self, subject))
+): string[] =>
+  Object.keys(logicalClocks.protocol.actions).filter(kind => specOf({ kind } as Action).isOffered(self, subject))
 
 /** Returns the actions that a rule takes on an event, or null if its condition does not hold. */
 export function runRule(
   self: Self,
-  rule: keyof typeof logicalClocks.rules & string,
+  rule: keyof typeof logicalClocks.protocol.rules & string,
   event: NodeEvent<LogicalClocks>,
 ): readonly Action[] | null {
-  const found = logicalClocks.rules[rule]
+  const found = logicalClocks.protocol.rules[rule]
   if (found === undefined) throw new Error(`no rule ${rule}`)
   return found.when(self, event) ? found.act(self, event, MIN_RNG) : null
 }

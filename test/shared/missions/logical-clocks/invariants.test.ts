@@ -223,13 +223,21 @@ describe('right-answer', () => {
     relation => {
       const always = {
         ...mission,
-        rules: { ...mission.rules, answer: { ...mission.rules['answer'], ...answerRule(() => relation) } },
+        protocol: {
+          ...mission.protocol,
+          rules: {
+            ...mission.protocol.rules,
+            answer: { ...mission.protocol.rules['answer'], ...answerRule(() => relation) },
+          },
+        },
       } as unknown as Mission
       let violations = 0
       for (let seed = 1; seed <= 2; seed++) {
         const result = runMission(always, { seed, nodes: 5, durationMs: 240_000, rules: 'good', chaos: 'default' })
         violations += result.facts.filter(fact => fact.kind === 'breached' && fact.claim === 'right-answer').length
-        expect(contractErrors('right-answer', always.invariants['right-answer'] as Invariant, result)).toEqual([])
+        expect(contractErrors('right-answer', always.scoring.invariants['right-answer'] as Invariant, result)).toEqual(
+          [],
+        )
       }
       expect(violations).toBeGreaterThan(5)
     },

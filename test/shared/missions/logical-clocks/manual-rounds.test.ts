@@ -20,7 +20,13 @@ test(`in ${ROUNDS} rounds with typed timestamps, the invariants report exactly t
 
 /** Returns the mission with some members of one invariant replaced. */
 const withInvariant = (id: string, invariant: object): Mission =>
-  ({ ...mission, invariants: { ...mission.invariants, [id]: { ...mission.invariants[id], ...invariant } } }) as Mission
+  ({
+    ...mission,
+    scoring: {
+      ...mission.scoring,
+      invariants: { ...mission.scoring.invariants, [id]: { ...mission.scoring.invariants[id], ...invariant } },
+    },
+  }) as Mission
 const hasMismatch = (mission: Mission, pattern: RegExp): boolean =>
   Array.from({ length: ROUNDS }, (_, seed) => seed + 1).some(seed =>
     playManualRound(seed, mission).mismatches.some(mismatch => pattern.test(mismatch)),

@@ -6,7 +6,7 @@ import { nodeIds } from '#shared/sim/create.ts'
 import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
 import { entry } from './fixtures.ts'
 
-const cluster = { nodes: nodeIds(3), timings: logicalClocks.timings('L2'), majority: 2 }
+const cluster = { nodes: nodeIds(3), timings: logicalClocks.setup.timings('L2'), majority: 2 }
 
 /** Returns the value of a metric at `nowMs`, after the given facts in a three-node cluster. */
 function valueOf(

@@ -66,7 +66,7 @@ describe('rules', () => {
 
   test('retransmit a non-empty outbox after 8 s, 16 s at L0, or the interval that a student set', () => {
     const waiting = node({ log: [A1], outbox: [{ name: 'A1', acks: [] }], retransmitTimerStartedAtMs: 92_000 })
-    expect(logicalClocks.timers(waiting)).toMatchObject({ repeat: 100_000 })
+    expect(logicalClocks.protocol.timers(waiting)).toMatchObject({ repeat: 100_000 })
     expect(runRule(waiting, 'repeat', timerEvent('repeat'))).toEqual([{ kind: 'repeat' }])
     expect(runRule({ ...waiting, clockMs: 99_999 }, 'repeat', timerEvent('repeat'))).toBeNull()
     for (const [level, repeatMs] of [
@@ -74,13 +74,14 @@ describe('rules', () => {
       ['L2', 8_000],
     ] as const)
       expect(
-        logicalClocks.initialState('A', ['B', 'C'], 0, logicalClocks.timings(level), false, MIN_RNG).disk,
+        logicalClocks.protocol.initialState('A', ['B', 'C'], 0, logicalClocks.setup.timings(level), false, MIN_RNG)
+          .disk,
       ).toMatchObject({
         repeatMs,
       })
     expect(perform(waiting, { kind: 'set-repeat', repeatMs: 3_000 })).toEqual(['sync'])
-    expect(logicalClocks.timers(waiting)).toMatchObject({ repeat: 95_000 })
-    expect(logicalClocks.timers(node())).toEqual({ repeat: null, next: null })
+    expect(logicalClocks.protocol.timers(waiting)).toMatchObject({ repeat: 95_000 })
+    expect(logicalClocks.protocol.timers(node())).toEqual({ repeat: null, next: null })
   })
 
   test('set the backlog timer only for a message or request that is not blocked', () => {
@@ -92,7 +93,7 @@ describe('rules', () => {
 })
 
 test('automates routines from L1, apply from L2, and timestamps and answers at L3', () => {
-  expect(logicalClocks.levels).toEqual({
+  expect(logicalClocks.protocol.levels).toEqual({
     L0: [],
     L1: ['ack', 'note', 'repeat'],
     L2: ['ack', 'note', 'repeat', 'apply'],
@@ -102,7 +103,7 @@ test('automates routines from L1, apply from L2, and timestamps and answers at L
 
 describe('allows', () => {
   const allows = (self: Self, event: Event, action: Action | 'nothing'): boolean =>
-    logicalClocks.allows(self, event, action)
+    logicalClocks.protocol.allows(self, event, action)
   /** Returns every timestamp that differs from the correct one by 1 in a single component. */
   const offByOne = (correct: readonly number[]): number[][] =>
     correct.flatMap((_, i) => [-1, 1].map(by => correct.map((value, j) => (j === i ? value + by : value))))

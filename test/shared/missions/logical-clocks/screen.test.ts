@@ -15,7 +15,7 @@ const session = { name: 'B1', stamp: B1.stamp }
 
 describe('the student view', () => {
   test('shows the clock, the orders and the outbox size, all as persisted state', () => {
-    const { statePanel, role } = logicalClocks.view(
+    const { statePanel, role } = logicalClocks.view.student(
       node({ stamp: [5, 2, 4, 0], log: [A1, B1], outbox: [{ name: 'A1', acks: ['B'] }] }),
     )
     expect(role).toBe('2 in the log')
@@ -30,7 +30,8 @@ describe('the student view', () => {
   })
 
   test("shows the vector in seat order, and marks the node's component", () => {
-    const vectorPanel = (self: Self): unknown => logicalClocks.view(self).panels?.find(({ kind }) => kind === 'vector')
+    const vectorPanel = (self: Self): unknown =>
+      logicalClocks.view.student(self).panels?.find(({ kind }) => kind === 'vector')
     expect(vectorPanel(node({ id: 'B', stamp: [9, 2, 5, 1] }))).toEqual({
       kind: 'vector',
       title: 'Your vector clock',
@@ -44,7 +45,7 @@ describe('the student view', () => {
 
   test("shows the last eight log entries, newest first, with their origins' timestamps", () => {
     const log = Array.from({ length: 10 }, (_, i) => entry(`A${i + 1}`, [i + 1, i + 1, 0, 0]))
-    const panel = logicalClocks.view(node({ log })).panels?.find(({ kind }) => kind === 'table')
+    const panel = logicalClocks.view.student(node({ log })).panels?.find(({ kind }) => kind === 'table')
     const rows = panel?.kind === 'table' ? panel.rows : []
     expect(rows.map(({ key }) => key)).toEqual(['A10', 'A9', 'A8', 'A7', 'A6', 'A5', 'A4', 'A3'])
     expect(rows[0]?.cells).toEqual(['A10', 'create 1', '10 [10 0 0]'])
@@ -52,7 +53,7 @@ describe('the student view', () => {
 
   test('fits a seven-node timestamp with two-digit components on one line', () => {
     const log = [entry('A19', [99, 57, 47, 58, 56, 61, 60, 59], { verb: 'cancel', order: 3 })]
-    const panel = logicalClocks.view(node({ log })).panels?.find(({ kind }) => kind === 'table')
+    const panel = logicalClocks.view.student(node({ log })).panels?.find(({ kind }) => kind === 'table')
     const cells = panel?.kind === 'table' ? (panel.rows[0]?.cells ?? []) : []
     expect(cells.join('')).toContain('99 [')
     // The number of characters that fit in a row, without the gaps between its columns.
@@ -60,7 +61,7 @@ describe('the student view', () => {
   })
 
   test('shows what each peer has not acknowledged, and the time of the next retransmission', () => {
-    const { peers, countdown } = logicalClocks.view(
+    const { peers, countdown } = logicalClocks.view.student(
       node({
         log: [A1],
         outbox: [
@@ -75,21 +76,21 @@ describe('the student view', () => {
       { note: 'may lack 2', belief: 'silent', lastHeardAtMs: null },
     ])
     expect(countdown).toEqual({ label: 'retransmit', fromMs: 99_000, dueMs: 107_000 })
-    expect(logicalClocks.view(node())).toMatchObject({ role: 'an empty log', countdown: null, prompt: null })
+    expect(logicalClocks.view.student(node())).toMatchObject({ role: 'an empty log', countdown: null, prompt: null })
   })
 
   test('counts deliverable operations, but not duplicates, handled messages or held-back operations', () => {
     const inbox = [op(1, 'B', B1), op(2, 'C', C1), op(3, 'C', entry('C2', [9, 0, 4, 4]), { handled: true })]
-    expect(logicalClocks.view(node({ inbox })).prompt).toBe('1 operation waits to be applied.')
-    expect(logicalClocks.view(node({ inbox, log: [B1] })).prompt).toBe('1 operation waits to be applied.')
-    expect(logicalClocks.view(node({ inbox: inbox.slice(1) })).prompt).toMatch(/^You hold back 1 operation: /)
+    expect(logicalClocks.view.student(node({ inbox })).prompt).toBe('1 operation waits to be applied.')
+    expect(logicalClocks.view.student(node({ inbox, log: [B1] })).prompt).toBe('1 operation waits to be applied.')
+    expect(logicalClocks.view.student(node({ inbox: inbox.slice(1) })).prompt).toMatch(/^You hold back 1 operation: /)
   })
 })
 
 describe('a message card', () => {
   test("shows the origin's timestamp, and flags a missing dependency or a duplicate", () => {
     const textOf = (self: Self, logEntry = C1): string | null =>
-      logicalClocks.describeMessage(self, op(1, 'C', logEntry)).why
+      logicalClocks.view.describeMessage(self, op(1, 'C', logEntry)).why
     expect([textOf(node()), textOf(node({ log: [B1] })), textOf(node({ log: [B1, C1] }))]).toEqual([
       'Timestamp 7 [0 4 3]. A dependency is missing.',
       'Timestamp 7 [0 4 3].',
@@ -98,7 +99,7 @@ describe('a message card', () => {
   })
 
   test('marks an acknowledgement as stale once the operation has left the outbox', () => {
-    const textOf = (self: Self): object => logicalClocks.describeMessage(self, got(1, 'B', 'A1'))
+    const textOf = (self: Self): object => logicalClocks.view.describeMessage(self, got(1, 'B', 'A1'))
     expect([textOf(node({ outbox: [{ name: 'A1', acks: [] }] })), textOf(node())]).toMatchObject([
       { text: 'B has A1', stale: false },
       { stale: true },
@@ -107,7 +108,8 @@ describe('a message card', () => {
 })
 
 describe('a request card', () => {
-  const textOf = (self: Self, request: ReturnType<typeof place>): object => logicalClocks.describeRequest(self, request)
+  const textOf = (self: Self, request: ReturnType<typeof place>): object =>
+    logicalClocks.view.describeRequest(self, request)
   test("shows the client's timestamp, or that its previous operation is missing", () => {
     expect(textOf(node(), place(1))).toEqual({ command: 'pay order 2', waitReason: 'It has no dependency.' })
     expect(textOf(node({ log: [B1] }), place(1, session))).toEqual({

@@ -15,21 +15,27 @@ const wrongAtA = (correct: Rule<Paxos>, wrong: Pick<Rule<Paxos>, 'when' | 'act'>
 /** The mission in which A always proposes south, and accepts every proposal. */
 export const withFaultyA = {
   ...paxos,
-  rules: {
-    ...paxos.rules,
-    propose: wrongAtA(
-      paxos.rules['propose']!,
-      proposeRule(() => 'south'),
-    ),
-    accept: wrongAtA(paxos.rules['accept']!, paxos.misconceptions['last-letter-wins']!.replaces['accept']!),
-    no: wrongAtA(paxos.rules['no']!, { ...paxos.rules['no']!, when: () => false }),
+  protocol: {
+    ...paxos.protocol,
+    rules: {
+      ...paxos.protocol.rules,
+      propose: wrongAtA(
+        paxos.protocol.rules['propose']!,
+        proposeRule(() => 'south'),
+      ),
+      accept: wrongAtA(
+        paxos.protocol.rules['accept']!,
+        paxos.protocol.misconceptions['last-letter-wins']!.replaces['accept']!,
+      ),
+      no: wrongAtA(paxos.protocol.rules['no']!, { ...paxos.protocol.rules['no']!, when: () => false }),
+    },
   },
 } as unknown as Mission
 
 /** Plays two minutes from a start position, with a simulated student at A who reacts in 2 to 12 s. */
 export function playFrom(mission: Mission, position: string, seed: number) {
   const facts: Fact[] = []
-  const watch = mission.positions![position]!.closing.watch()
+  const watch = mission.setup.positions![position]!.closing.watch()
   const onFact = (fact: Fact): void => void facts.push(fact)
   const { recording } = playWithStudents(mission, {
     seed,

@@ -23,9 +23,9 @@ const flight = 7
 /** Returns node C of five, without a network. Its client wants north, and it has sent Prepare for ballot 13. */
 function proposer() {
   const peers = ['A', 'B', 'D', 'E']
-  const timings = paxos.timings('L2')
+  const timings = paxos.setup.timings('L2')
   const self: Self = {
-    ...paxos.initialState('C', peers, 0, timings, false, MIN_RNG),
+    ...paxos.protocol.initialState('C', peers, 0, timings, false, MIN_RNG),
     id: 'C',
     peers,
     clockMs: 0,
@@ -43,9 +43,9 @@ function proposer() {
     sync: noop,
   }
   const perform = (action: Action): void =>
-    (paxos.actions[action.kind] as ActionSpec<Paxos, Action>).perform(self, action, out)
+    (paxos.protocol.actions[action.kind] as ActionSpec<Paxos, Action>).perform(self, action, out)
   const deliver = (from: string, body: Message): number => {
-    paxos.onDelivery(self, from, body)
+    paxos.protocol.onDelivery(self, from, body)
     return self.inbox.push({ n: self.inbox.length + 1, from, body, atMs: 0, handled: false })
   }
   perform({ kind: 'prepare', request: 1 })
@@ -72,7 +72,7 @@ test('shows the reports without revealing which value to propose', () => {
     [4, 'Propose south', null],
     [5, 'Propose west', null],
   ])
-  expect(paxos.drawing?.(self, CANVASES[0], null).marks).toContainEqual(
+  expect(paxos.view.drawing?.(self, CANVASES[0], null).marks).toContainEqual(
     expect.objectContaining({ text: 'A: in both majorities' }),
   )
   expect(GATES.filter(gate => allowsAction(self, { kind: 'propose', request: 1, gate }))).toEqual(['south'])
@@ -93,20 +93,20 @@ test.each([
       number: 13,
       accepted: number === 0 ? null : { number, gate: 'west' },
     })
-  expect(paxos.drawing?.(self, CANVASES[0], null).summary).toContain(caption)
+  expect(paxos.view.drawing?.(self, CANVASES[0], null).summary).toContain(caption)
 })
 
-const requestCard = (self: Self) => paxos.describeRequest(self, self.requests[0]!)
+const requestCard = (self: Self) => paxos.view.describeRequest(self, self.requests[0]!)
 
 test('the request card says to wait, then to back off once preempted, even past the client’s deadline', () => {
   const { self, deliver } = proposer()
   const reject = (from: string) => deliver(from, { kind: 'no', to: 'prepare', flight, number: 13, promised: 25 })
   for (const from of 'AB') reject(from)
   expect(requestCard(self)).toMatchObject({ waitReason: expect.stringMatching(/Wait for 3.$/), isEarly: true })
-  expect(paxos.view(self).countdown?.label).toBe('your attempt for flight 7 ends')
+  expect(paxos.view.student(self).countdown?.label).toBe('your attempt for flight 7 ends')
   reject('D')
   expect(requestCard(self).waitReason).toBe('25 preempted your 13. Back off, so that the other proposer can finish.')
-  expect(paxos.view(self).countdown?.label).toBe('your backoff for flight 7 ends')
+  expect(paxos.view.student(self).countdown?.label).toBe('your backoff for flight 7 ends')
   self.requests[0]!.deadlineAtMs = 16_000
   expect(requestCard(self).waitReason).toContain('even if this client times out')
 })
@@ -114,7 +114,7 @@ test('the request card says to wait, then to back off once preempted, even past 
 test('draws the flight of the selected message, unless a client’s request needs a decision', () => {
   const { self, deliver } = proposer()
   for (const other of [3, 2]) deliver('D', { kind: 'accept', flight: other, number: 14, gate: 'west' })
-  const drawn = () => paxos.drawing?.(self, CANVASES[0], self.requests[0]!, self.inbox[0]).summary
+  const drawn = () => paxos.view.drawing?.(self, CANVASES[0], self.requests[0]!, self.inbox[0]).summary
   expect(drawn()).toMatch(/^Flight 3/)
   for (const from of 'AB') deliver(from, { kind: 'promise', flight, number: 13, accepted: null })
   expect(drawn()).toMatch(/^Flight 7/)
@@ -132,7 +132,7 @@ test.each([
       deliver(self.peers[index]!, { kind: 'promise', flight, number: 13, accepted: { number, gate: 'west' } })
     perform({ kind: 'propose', request: 1, gate })
     expect(allowsAction(self, { kind: 'answer', request: 1 })).toBe(isSafe)
-    expect(paxos.drawing?.(self, CANVASES[0], null).summary.includes('did not allow')).toBe(gate === 'north')
+    expect(paxos.view.drawing?.(self, CANVASES[0], null).summary.includes('did not allow')).toBe(gate === 'north')
   },
 )
 
@@ -157,7 +157,7 @@ test('accepting implies a promise, and an acceptor may ignore a lower ballot', (
   perform({ kind: 'accept', letter: deliver('E', { kind: 'accept', flight, number: 25, gate: 'west' }), durable: true })
   const mayIgnore = (number: number): boolean => {
     deliver('A', { kind: 'accept', flight, number, gate: 'south' })
-    return paxos.allows(self, { on: 'message', message: self.inbox.at(-1)! }, 'nothing')
+    return paxos.protocol.allows(self, { on: 'message', message: self.inbox.at(-1)! }, 'nothing')
   }
   expect([mayIgnore(21), mayIgnore(31)]).toEqual([true, false])
 })
@@ -230,7 +230,7 @@ test('a student has to adopt a reported value, and to reject a ballot, several t
 })
 
 test('recovery does not count time in which no client waits', () => {
-  const { init, fold, value } = mission.metrics['recovery']!
+  const { init, fold, value } = mission.scoring.metrics['recovery']!
   const state = init({ nodes: [], timings: {}, majority: 3 })
   for (const fact of [
     { kind: 'fault-started', atMs: 0, fault: 'cut' },

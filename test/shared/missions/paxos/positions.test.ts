@@ -15,7 +15,7 @@ const mission = missions['paxos']!
 const { verdicts } = english.positions.outcome
 const SEEDS = seedsUpTo(sampleSize({ test: 2, soak: 100 }))
 
-describe.each(Object.entries(mission.positions!))('%s', (id, position) => {
+describe.each(Object.entries(mission.setup.positions!))('%s', (id, position) => {
   test('has a short briefing and a valid fault plan', () => {
     expect(position.brief.split(' ').length).toBeLessThanOrEqual(60)
     const plan = {

@@ -21,12 +21,17 @@ const percentileSeconds = (values: number[], percent: number): number =>
  * rounds of five minutes without faults.
  */
 export function measureLatency(read: number, write: number): Latency {
-  const { parameters } = quorumStore
+  const {
+    setup: { parameters },
+  } = quorumStore
   const mission = {
     ...quorumStore,
-    parameters: {
-      read: { ...parameters?.['read'], defaultValue: () => read },
-      write: { ...parameters?.['write'], defaultValue: () => write },
+    setup: {
+      ...quorumStore.setup,
+      parameters: {
+        read: { ...parameters?.['read'], defaultValue: () => read },
+        write: { ...parameters?.['write'], defaultValue: () => write },
+      },
     },
   } as unknown as Mission
   const latenciesMs: { [kind in Operation['kind']]: number[] } = { read: [], write: [] }

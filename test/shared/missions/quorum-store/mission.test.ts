@@ -40,7 +40,7 @@ describe('quorums', () => {
       ({ claim: invariant, values }) => invariant === 'linearizable' && values['shape'] === 'new-old-inversion',
     )
     expect(inversions.length).toBeGreaterThan(0)
-    expect(store.invariants['linearizable']?.sentence(inversions[0]?.values ?? {})).toMatch(
+    expect(store.scoring.invariants['linearizable']?.sentence(inversions[0]?.values ?? {})).toMatch(
       /^Customer \d read "\d+" from ([xy]) .* and after that customer \d read "\d+" from \1/,
     )
   })
@@ -48,18 +48,21 @@ describe('quorums', () => {
   test('an early acknowledgement is reported with the number of replicas that had the write', () => {
     const early = {
       ...store,
-      rules: {
-        ...store.rules,
-        'reply-ok': {
-          ...store.rules['reply-ok'],
-          when: () => true,
-          on: ['message value', 'message stored'],
-          act: (self: Self) =>
-            Object.entries(self.memory.coordinations).flatMap(([n, coordination]) =>
-              coordination.phase === 'store' && self.requests.some(request => request.n === Number(n))
-                ? [{ kind: 'reply-ok', request: Number(n) }]
-                : [],
-            ),
+      protocol: {
+        ...store.protocol,
+        rules: {
+          ...store.protocol.rules,
+          'reply-ok': {
+            ...store.protocol.rules['reply-ok'],
+            when: () => true,
+            on: ['message value', 'message stored'],
+            act: (self: Self) =>
+              Object.entries(self.memory.coordinations).flatMap(([n, coordination]) =>
+                coordination.phase === 'store' && self.requests.some(request => request.n === Number(n))
+                  ? [{ kind: 'reply-ok', request: Number(n) }]
+                  : [],
+              ),
+          },
         },
       },
     } as unknown as Mission
@@ -68,7 +71,7 @@ describe('quorums', () => {
       if (fact.kind === 'breached') found.push(fact)
     })
     const violation = found.find(({ claim: invariant }) => invariant === 'quorum-before-ack')
-    expect(store.invariants['quorum-before-ack']?.sentence(violation?.values ?? {})).toMatch(
+    expect(store.scoring.invariants['quorum-before-ack']?.sentence(violation?.values ?? {})).toMatch(
       /^[A-E] acknowledged version \d+ of [xy] to a client when [012] of 5 replicas had persisted it\. W was 3\.$/,
     )
   })
@@ -108,7 +111,7 @@ describe('a coordinator', () => {
     id: 'A',
     peers: ['B', 'C', 'D', 'E'],
     clockMs: 50_000,
-    timings: { ...quorumStore.timings('L2'), ...initialTimings(store, 'L2', 5) },
+    timings: { ...quorumStore.setup.timings('L2'), ...initialTimings(store, 'L2', 5) },
     disk: { copies: {} },
     inbox: [],
     requests: [
@@ -144,7 +147,7 @@ describe('a coordinator', () => {
   test('stores the next version, and persists it before it sends anything', () => {
     const self = createCoordinator({ responses: { A: versioned(0, ''), B: versioned(7, 'C1'), C: versioned(5, 'E9') } })
     sent.length = 0
-    quorumStore.actions.store.perform(self, { kind: 'store', request: 1, durable: true }, out)
+    quorumStore.protocol.actions.store.perform(self, { kind: 'store', request: 1, durable: true }, out)
     expect(localValue(self, 'x')).toEqual({ value: '101', version: [8, 'A1'] })
     expect(sent[0]).toBe('sync')
     expect(sent).toHaveLength(5)
@@ -161,20 +164,28 @@ describe('a coordinator', () => {
       handled: false,
     })
     sent.length = 0
-    quorumStore.actions.ack.perform(self, { kind: 'ack', letter: 1, durable: true }, out)
+    quorumStore.protocol.actions.ack.perform(self, { kind: 'ack', letter: 1, durable: true }, out)
     expect(localValue(self, 'x')).toEqual(versioned(9, 'D1'))
     expect(sent).toEqual(['sync', ['B', { kind: 'stored', op: 'B3', key: 'x', version: [8, 'B3'] }]])
   })
 
   test('refuses an R or W above the number of replicas', () => {
     expect(
-      quorumStore.actions['set-quorum'].refusal?.(createCoordinator(), { kind: 'set-quorum', read: 6, write: 1 }),
+      quorumStore.protocol.actions['set-quorum'].refusal?.(createCoordinator(), {
+        kind: 'set-quorum',
+        read: 6,
+        write: 1,
+      }),
     ).toEqual({
       code: 'only-copies',
       count: 5,
     })
     expect(
-      quorumStore.actions['set-quorum'].refusal?.(createCoordinator(), { kind: 'set-quorum', read: 5, write: 1 }),
+      quorumStore.protocol.actions['set-quorum'].refusal?.(createCoordinator(), {
+        kind: 'set-quorum',
+        read: 5,
+        write: 1,
+      }),
     ).toBeNull()
   })
 })

@@ -85,7 +85,7 @@ function playUntilAcks(acks: number): { round: Round; request: string } {
 const violationSentences = ({ facts }: Round): string[] =>
   facts.flatMap(fact =>
     fact.kind === 'breached' && fact.claim === 'quorum-before-ack'
-      ? [store.invariants[fact.claim]?.sentence(fact.values) ?? '']
+      ? [store.scoring.invariants[fact.claim]?.sentence(fact.values) ?? '']
       : [],
   )
 

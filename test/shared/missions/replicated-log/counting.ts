@@ -9,7 +9,10 @@ export const mission = missions['replicated-log']!
 /** The mission with a wrong commit rule, which also counts the replicas of entries from earlier terms. */
 export const countingOldTerms = {
   ...mission,
-  rules: { ...mission.rules, ...mission.misconceptions['counts-old-terms']!.replaces },
+  protocol: {
+    ...mission.protocol,
+    rules: { ...mission.protocol.rules, ...mission.protocol.misconceptions['counts-old-terms']!.replaces },
+  },
 } as Mission
 
 /** Plays Figure 8 with that rule at A. Returns the recording and the time at which A truncates its log. */

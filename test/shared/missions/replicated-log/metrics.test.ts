@@ -5,7 +5,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import { createNode, mission } from './node.ts'
 
 test('recovery time counts from the heal, and only while a request is pending', () => {
-  const recovery = mission.metrics['recovery']!
+  const recovery = mission.scoring.metrics['recovery']!
   const state = recovery.init({} as ClusterInfo)
   for (const fact of [
     { kind: 'fault-started', fault: 'f', atMs: 0 },

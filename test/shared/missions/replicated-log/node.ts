@@ -39,7 +39,7 @@ export const appendEntries = (
 /** Creates node A outside any simulation. No rule runs, and the messages that it sends are collected in `sent`. */
 export function createNode(terms: readonly number[], term = terms.at(-1) ?? 0, nodes = 5) {
   const [id = 'A', ...peers] = nodeIds(nodes)
-  const timings = replicatedLog.timings('L2')
+  const timings = replicatedLog.setup.timings('L2')
   const self: Self = {
     id,
     peers,
@@ -47,7 +47,7 @@ export function createNode(terms: readonly number[], term = terms.at(-1) ?? 0, n
     timings,
     inbox: [],
     requests: [],
-    memory: replicatedLog.initialState(id, peers, 0, timings, false, MIN_RNG).memory,
+    memory: replicatedLog.protocol.initialState(id, peers, 0, timings, false, MIN_RNG).memory,
     disk: { term, votedFor: null, log: logOf(terms), written: terms.length },
   }
   const sent: [to: string, message: Message][] = []
@@ -62,11 +62,11 @@ export function createNode(terms: readonly number[], term = terms.at(-1) ?? 0, n
   function perform(action: Action): void {
     const message = self.inbox.find(({ n }) => 'letter' in action && n === action.letter)
     if (message !== undefined) message.handled = true
-    ;(replicatedLog.actions[action.kind] as ActionSpec<ReplicatedLog, Action>).perform(self, action, out)
+    ;(replicatedLog.protocol.actions[action.kind] as ActionSpec<ReplicatedLog, Action>).perform(self, action, out)
   }
   function deliver(from: string, body: Message): number {
     const n = self.inbox.push({ n: self.inbox.length + 1, from, body, atMs: self.clockMs, handled: false })
-    replicatedLog.onDelivery(self, from, body)
+    replicatedLog.protocol.onDelivery(self, from, body)
     return n
   }
   return {
@@ -84,7 +84,7 @@ export function createNode(terms: readonly number[], term = terms.at(-1) ?? 0, n
     },
     /** Returns those of the actions that a correct node could take. */
     allowed: (...actions: Action[]): Action[] =>
-      actions.filter(action => replicatedLog.allows(self, { on: 'start', restarted: false }, action)),
+      actions.filter(action => replicatedLog.protocol.allows(self, { on: 'start', restarted: false }, action)),
     panel: (level: Level = 'L2') =>
       buildActionPanel(
         mission,

@@ -21,7 +21,7 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { debriefSteps } from '#shared/debrief/debrief.ts'
 import { parRounds } from '#shared/report/par.ts'
 
-const positions = mission.positions!
+const positions = mission.setup.positions!
 const { verdicts } = english.figure8
 
 interface Outcome extends PositionOutcome {
@@ -55,7 +55,7 @@ const playStudents = (variant: Mission, setup: StudentSetup): Outcome =>
 
 describe.each(Object.entries(positions))('%s', (id, position) => {
   test('has a short briefing, a Spanish translation, valid seats and a valid fault plan', () => {
-    const spanish = spanishMissions[mission.id]!.positions![id]!
+    const spanish = spanishMissions[mission.id]!.setup.positions![id]!
     expect(position.brief.split(' ').length).toBeLessThanOrEqual(60)
     expect(spanish.closing.answer).not.toBe(position.closing.answer)
     expect(spanish.runbook.map(({ atMs }) => atMs)).toEqual(position.runbook.map(({ atMs }) => atMs))
@@ -135,7 +135,10 @@ describe('figure 8', () => {
     const act = () => [{ kind: 'commit', index: 2 }]
     const commitsOnlyOldEntry = {
       ...mission,
-      rules: { ...mission.rules, commit: { ...mission.rules['commit']!, act } },
+      protocol: {
+        ...mission.protocol,
+        rules: { ...mission.protocol.rules, commit: { ...mission.protocol.rules['commit']!, act } },
+      },
     }
     const plan = optionsFor('figure-8', { chaos: 'none', durationMs: 30_000 })
     expect(outcomeOf('figure-8', onFact => playRound(commitsOnlyOldEntry, plan, onFact)).verdict).toBe(

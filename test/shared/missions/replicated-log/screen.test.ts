@@ -8,7 +8,7 @@ import { spanishMissions } from '../spanish-missions.ts'
 import { findLayoutErrors } from '../layout-errors.ts'
 import { appendEntries, createNode, mission } from './node.ts'
 
-const marksOf = (self: Self) => replicatedLog.drawing!(self, CANVASES[0], null).marks
+const marksOf = (self: Self) => replicatedLog.view.drawing!(self, CANVASES[0], null).marks
 const textsOf = (self: Self): string[] => marksOf(self).flatMap(mark => (mark.kind === 'text' ? mark.text : []))
 const boxesOf = (self: Self, tone: string): number =>
   marksOf(self).filter(mark => mark.kind === 'box' && mark.tone === tone).length
@@ -126,7 +126,7 @@ describe('the drawing', () => {
   test('compares the log with that of the candidate whose card is selected', () => {
     const a = createNode([1, 1, 1])
     for (const from of ['E', 'B']) a.deliver(from, { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
-    expect(replicatedLog.drawing!(a.self, CANVASES[0], null, a.self.inbox[0]).marks).toContainEqual(
+    expect(replicatedLog.view.drawing!(a.self, CANVASES[0], null, a.self.inbox[0]).marks).toContainEqual(
       expect.objectContaining({ text: 'not in the log of E' }),
     )
   })
@@ -146,7 +146,7 @@ describe('the drawing', () => {
       expect(textsOf(a.self)).toEqual(expect.arrayContaining(['1', '12', 'G']))
       for (const translated of [mission, spanishMissions['replicated-log']!])
         for (const canvas of CANVASES)
-          expect(findLayoutErrors(translated.drawing!(a.self, canvas, null).marks, canvas)).toEqual([])
+          expect(findLayoutErrors(translated.view.drawing!(a.self, canvas, null).marks, canvas)).toEqual([])
     }
   })
 })
@@ -156,7 +156,7 @@ describe('the debrief', () => {
     nodes: selves.map((self, seat) => ({ self: { ...self, id: 'ABCDE'.charAt(seat) }, state: 'ok' })),
     link: () => 'open',
   })
-  const { review, surprise } = replicatedLog.debrief!
+  const { review, surprise } = replicatedLog.debrief.reviewer!
 
   test('names the committed entry that a candidate lacked', () => {
     const a = createNode([1, 1, 1])

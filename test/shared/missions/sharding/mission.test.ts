@@ -125,15 +125,21 @@ describe('the service time', () => {
     })
     return minMs
   }
-  const serveImmediately = { ...sharding.rules['serve']!, when: (self: unknown) => queueOf(self as Self).length > 0 }
-  const impatient = { ...sharding, rules: { ...sharding.rules, serve: serveImmediately } }
+  const serveImmediately = {
+    ...sharding.protocol.rules['serve']!,
+    when: (self: unknown) => queueOf(self as Self).length > 0,
+  }
+  const impatient = {
+    ...sharding,
+    protocol: { ...sharding.protocol, rules: { ...sharding.protocol.rules, serve: serveImmediately } },
+  }
 
   test('limits a node to one request per 3 s, even if a rule tries to serve sooner', () => {
     expect([shortestGapMs(sharding), shortestGapMs(impatient)]).toEqual([3_000, 3_000])
   })
 
   test('is enforced only by the refusal of the serve action', () => {
-    const serve = { ...sharding.actions['serve']!, refusal: () => null }
-    expect(shortestGapMs({ ...impatient, actions: { ...sharding.actions, serve } })).toBeLessThan(3_000)
+    const serve = { ...sharding.protocol.actions['serve']!, refusal: () => null }
+    expect(shortestGapMs({ ...impatient, actions: { ...sharding.protocol.actions, serve } })).toBeLessThan(3_000)
   })
 })

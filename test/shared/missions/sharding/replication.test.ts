@@ -15,7 +15,7 @@ import { playWithStudents } from '../../debrief/students.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 
 const sharding = missions['sharding']!
-const replication = await sharding.counterfactual!.load()
+const replication = await sharding.debrief.counterfactual!.load()
 const plan: HeadlessOptions = {
   seed: 1,
   nodes: 5,
@@ -72,7 +72,9 @@ test('bots play the fork of a student round, and replication beats a class that 
 })
 
 test('the answer gives both results in both languages', () => {
-  for (const { counterfactual } of [sharding, spanishMissions['sharding']!])
+  for (const {
+    debrief: { counterfactual },
+  } of [sharding, spanishMissions['sharding']!])
     expect(counterfactual?.answer({ right: 301, wrong: 2 }, { right: 275, wrong: 4 }).match(/\d+/g)).toEqual([
       '301',
       '2',

@@ -17,7 +17,7 @@ function screenOf({ self }: Cluster, seat: number): { prompt: string | null; dra
   const panel = buildActionPanel(sharding, node, 'L2', NO_SELECTION, null)
   return {
     prompt: panel.view.prompt,
-    drawing: sharding.drawing!(node, CANVASES[0], null).summary,
+    drawing: sharding.view.drawing!(node, CANVASES[0], null).summary,
     hints: computeHints(sharding, 'L2', node, panel),
   }
 }
@@ -38,14 +38,16 @@ test('the prompt, the hint and the debrief say that moving a single hot shard do
     drawing: expect.stringContaining('a replica or smaller shards'),
     hints: [expect.stringMatching(/^Keep your only shard/)],
   })
-  expect(sharding.debrief!.surprise(self(A), groundTruthOf(sim))?.headline[1]).toBe('It needed a replica or a split.')
+  expect(sharding.debrief.reviewer!.surprise(self(A), groundTruthOf(sim))?.headline[1]).toBe(
+    'It needed a replica or a split.',
+  )
 
   act(A, { kind: 'pick', range: '0' })
   expect(screenOf(cluster, A).hints).toEqual([expect.stringMatching(/^Go back/)])
   for (const to of self(A).peers) {
     const give = { kind: 'give', to }
-    expect(sharding.allows(self(A), { on: 'timer', name: 'picked', dueMs: 0 }, give)).toBe(false)
-    expect(sharding.debrief!.review(self(A), give, groundTruthOf(sim))).toMatchObject({
+    expect(sharding.protocol.allows(self(A), { on: 'timer', name: 'picked', dueMs: 0 }, give)).toBe(false)
+    expect(sharding.debrief.reviewer!.review(self(A), give, groundTruthOf(sim))).toMatchObject({
       actual: `It was your only shard: the queue only moved to ${to}.`,
       suitedActual: false,
     })
@@ -79,7 +81,7 @@ test('a review gives both shard counts if the map of the node was stale', () => 
   const { sim, self, give } = startCluster()
   const offer = { kind: 'offer', to: 'B' }
   give(3)
-  expect(sharding.debrief!.review(self(A), offer, groundTruthOf(sim))?.actual).toContain(
+  expect(sharding.debrief.reviewer!.review(self(A), offer, groundTruthOf(sim))?.actual).toContain(
     'B owned 4 shards (your map said 5)',
   )
 })
@@ -94,7 +96,7 @@ test('the prompt and the review state the effect of a move on the queue, and tha
   const queuedShardId = shardIds.find(shardId => pendingCount(self(B), shardId) === 1)!
   act(B, { kind: 'pick', range: String(queuedShardId) })
   expect(screenOf(cluster, B).prompt).toBe(`Move shard ${queuedShardId} to whom? Queue drops to 3.`)
-  const relief = sharding.debrief!.review(self(B), toE, groundTruthOf(sim))!
+  const relief = sharding.debrief.reviewer!.review(self(B), toE, groundTruthOf(sim))!
 
   act(B, { kind: 'put-back' })
   act(B, { kind: 'pick', range: String(coldShardId) })
@@ -102,7 +104,7 @@ test('the prompt and the review state the effect of a move on the queue, and tha
     prompt: `Move shard ${coldShardId} to whom? Queue stays at 4.`,
     drawing: expect.stringContaining('helps only later'),
   })
-  const noRelief = sharding.debrief!.review(self(B), toE, groundTruthOf(sim))!
+  const noRelief = sharding.debrief.reviewer!.review(self(B), toE, groundTruthOf(sim))!
   expect(noRelief.actual).toContain('your queue stayed')
   expect(noRelief.weight).toBeLessThan(relief.weight)
 
@@ -111,7 +113,7 @@ test('the prompt and the review state the effect of a move on the queue, and tha
 })
 
 test('the student in solo practice starts with the most shards, in a cluster of any size', () => {
-  for (let nodes = sharding.nodes.min; nodes <= sharding.nodes.max; nodes++) {
+  for (let nodes = sharding.setup.nodes.min; nodes <= sharding.setup.nodes.max; nodes++) {
     const { settings } = createPracticeRound({
       mission: sharding,
       level: 'L2',

@@ -29,7 +29,7 @@ function textOf(
   facts: readonly Fact[],
   told: readonly Fact[] = facts,
 ): string {
-  const { statement, heldBy } = mission.misconceptions[plan.rules] ?? { statement: '', heldBy: 'one' }
+  const { statement, heldBy } = mission.protocol.misconceptions[plan.rules] ?? { statement: '', heldBy: 'one' }
   return [
     `${mission.title} ${heldBy === 'one' ? 'One who believes' : 'All believe'} "${statement}" ${what}`,
     `plan: seed ${plan.seed}, ${plan.nodes} nodes, chaos ${String(plan.chaos)}, ${plan.durationMs} ms${plan.position === undefined ? '' : `, from ${plan.position}`}`,
@@ -45,7 +45,7 @@ function violationText(mission: Mission, plan: HeadlessOptions, invariant: strin
   const facts = playUntilViolation(mission, plan, invariant)
   return facts === null
     ? `${invariant} is not broken by this plan any more.\n`
-    : textOf(mission, plan, `This breaks: ${mission.invariants[invariant]?.statement ?? invariant}`, facts)
+    : textOf(mission, plan, `This breaks: ${mission.scoring.invariants[invariant]?.statement ?? invariant}`, facts)
 }
 
 /** How much is told of a round in which the same happens over and over. */
@@ -54,7 +54,7 @@ const BEGINNING_MS = 45_000
 function missText(mission: Mission, plan: HeadlessOptions, id: string): string {
   const facts: Fact[] = []
   playRound(mission, plan, fact => facts.push(fact))
-  const metric = mission.metrics[id]
+  const metric = mission.scoring.metrics[id]
   const [wrong, good] = [checkObjective(mission, plan, id), checkObjective(mission, { ...plan, rules: 'good' }, id)]
   return textOf(
     mission,
@@ -91,7 +91,7 @@ const SEARCH_MS = 300_000
 const expected: string[] = []
 for (const [id, mission] of Object.entries(missions)) {
   describe(id, () => {
-    for (const [rules, { violates, missesObjective }] of Object.entries(mission.misconceptions)) {
+    for (const [rules, { violates, missesObjective }] of Object.entries(mission.protocol.misconceptions)) {
       for (const invariant of violates) {
         const name = nameOf(id, rules, invariant)
         expected.push(name)

@@ -97,10 +97,15 @@ function optionsFor(seed: number, nodesMin = 3): FuzzOptions {
 
 /** Returns the first difference between the ways of playing this seed's round, or null if there is none. */
 function difference(mission: Mission, seed: number): string | null {
-  const { settings, inputs, facts, digest } = playFuzzed(mission, seed, optionsFor(seed, mission.nodes.min), sim => {
-    const checker = createHistoryChecker(cloneJson(sim.world), sim.world.settings, faults)
-    return fact => checker.check(fact, sim.world)
-  })
+  const { settings, inputs, facts, digest } = playFuzzed(
+    mission,
+    seed,
+    optionsFor(seed, mission.setup.nodes.min),
+    sim => {
+      const checker = createHistoryChecker(cloneJson(sim.world), sim.world.settings, faults)
+      return fact => checker.check(fact, sim.world)
+    },
+  )
   const expected = JSON.stringify(facts)
   // Inspecting a node may update its clock reading, so compare the final worlds only among the unobserved runs.
   let world: string | null = null
@@ -135,13 +140,19 @@ test.each(Object.entries(missions))(
 )
 
 test('detects a mission that keeps state outside the world', () => {
-  const serve = probe.rules['serve']! as unknown as Rule<MissionTypes>
+  const serve = probe.protocol.rules['serve']! as unknown as Rule<MissionTypes>
   const callCounts = new WeakMap<object, number>()
   const act: Rule<MissionTypes>['act'] = (self, event, rng) => {
     const times = (callCounts.get(self.memory) ?? 0) + 1
     callCounts.set(self.memory, times)
     return times === 5 ? [] : serve.act(self, event, rng)
   }
-  const withHiddenState = { ...missions['probe']!, rules: { ...missions['probe']!.rules, serve: { ...serve, act } } }
+  const withHiddenState = {
+    ...missions['probe']!,
+    protocol: {
+      ...missions['probe']!.protocol,
+      rules: { ...missions['probe']!.protocol.rules, serve: { ...serve, act } },
+    },
+  }
   expect(firstDifference(withHiddenState, 1, SEEDS)).toMatch(/^seed \d+, viaClones/)
 })

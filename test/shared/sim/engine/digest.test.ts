@@ -26,7 +26,9 @@ describe('the digest', () => {
 
   test('distinguishes two corruptions of the same message', () => {
     const digests = ['1', '2'].map(text => {
-      const { sim, fault, act } = createHarness({ mission: { corrupt: message => ({ ...message, text }) } })
+      const { sim, fault, act } = createHarness({
+        mission: { protocol: { corrupt: message => ({ ...message, text }) } },
+      })
       fault(0, 'c', 'corrupt', { from: ['A'], to: ['B'], share: 100, damage: 'let through' }, null)
       act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
       sim.runUntil(2_000)

@@ -12,7 +12,7 @@ import { fakePosition } from './fake-position.ts'
 
 /** Tests what a mission can define for the whole cluster: roles, contacted nodes, start positions and parameters. */
 
-const cast: NonNullable<Mission['assignRoles']> = (nodes, specialSeat) =>
+const cast: NonNullable<Mission['setup']['assignRoles']> = (nodes, specialSeat) =>
   Object.fromEntries(nodes.map((id, seat) => [id, seat === specialSeat ? 'lock' : 'worker']))
 
 describe('a cluster', () => {
@@ -32,9 +32,10 @@ describe('a cluster', () => {
       coverage: { init: () => ({ exercisedCount: 0 }), folds: {} },
     } as unknown as Invariant
     const rolesFor = (seed: number) =>
-      createHarness({ seed, mission: { assignRoles: cast, invariants: { invariant } } }).sim.world.nodes.map(
-        ({ self }) => self.role ?? '',
-      )
+      createHarness({
+        seed,
+        mission: { setup: { assignRoles: cast }, scoring: { invariants: { invariant } } },
+      }).sim.world.nodes.map(({ self }) => self.role ?? '')
     expect(rolesFor(1).toSorted()).toEqual(['lock', 'worker', 'worker'])
     expect(received).toMatchObject({ roles: Object.fromEntries(rolesFor(1).map((role, seat) => ['ABC'[seat], role])) })
     expect(rolesFor(1)).toEqual(rolesFor(1))
@@ -62,7 +63,7 @@ describe('a cluster', () => {
     const positions = {
       seven: fakePosition({ initialState: (id, { memory }) => ({ disk: { value: id === 'A' ? 8 : 7 }, memory }) }),
     }
-    const { sim, facts } = createHarness({ position: 'seven', mission: { positions } })
+    const { sim, facts } = createHarness({ position: 'seven', mission: { setup: { positions } } })
     sim.runUntil(1_000)
     expect(facts.slice(0, 3).map(fact => [fact.kind, fact.node, 'disk' in fact ? fact.disk : null])).toEqual([
       ['stored', 'A', { value: 8 }],
@@ -104,8 +105,11 @@ describe('a cluster', () => {
 const heartbeat = missions['heartbeat'] as Mission
 
 test('metrics receive the same roles and parameters as the nodes', () => {
-  const mission = { ...(missions['quorum-store'] as Mission), assignRoles: cast }
-  const [name = ''] = Object.keys(mission.parameters ?? {})
+  const mission = {
+    ...(missions['quorum-store'] as Mission),
+    setup: { ...(missions['quorum-store'] as Mission).setup, assignRoles: cast },
+  }
+  const [name = ''] = Object.keys(mission.setup.parameters ?? {})
   const world = createWorld(
     mission,
     5,
@@ -117,10 +121,10 @@ test('metrics receive the same roles and parameters as the nodes', () => {
 })
 
 test('a start position supplies its own fault plan and is stored in the recording', () => {
-  const faultPlan = heartbeat.faultPlan.slice(0, 1)
+  const faultPlan = heartbeat.faults.plan.slice(0, 1)
   const mission = {
     ...heartbeat,
-    positions: { late: fakePosition({ faultPlan }) },
+    setup: { ...heartbeat.setup, positions: { late: fakePosition({ faultPlan }) } },
   }
   const plan = { seed: 1, nodes: 3, durationMs: 60_000, rules: 'good', chaos: 'default', position: 'late' } as const
   expect(faultStepsOf(mission, plan)).toEqual(faultPlan)
@@ -128,7 +132,10 @@ test('a start position supplies its own fault plan and is stored in the recordin
 })
 
 test("initial clock offsets stay within the mission's bound, and larger ones are rejected", () => {
-  const mission: Mission = { ...heartbeat, timings: level => ({ ...heartbeat.timings(level), clockErrorMs: 200 }) }
+  const mission: Mission = {
+    ...heartbeat,
+    setup: { ...heartbeat.setup, timings: level => ({ ...heartbeat.setup.timings(level), clockErrorMs: 200 }) },
+  }
   const settingsAt = (seed: number) => createSettings(mission, seed, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
   const furthestMs = Math.max(...seedsUpTo(50).flatMap(seed => settingsAt(seed).clockOffsetsMs.map(Math.abs)))
   expect(furthestMs).toBeGreaterThan(150)

@@ -101,7 +101,9 @@ describe('a student action', () => {
   })
 
   test('is durable by default', () => {
-    expect(parseFields(probe.actions.write.fields, { value: 1, to: 'B' }, createHarness().sim.self(0))).toEqual({
+    expect(
+      parseFields(probe.protocol.actions.write.fields, { value: 1, to: 'B' }, createHarness().sim.self(0)),
+    ).toEqual({
       ok: true,
       value: { value: 1, to: 'B', durable: true },
     })

@@ -20,12 +20,15 @@ const chaos: PlanStep[] = [
 ]
 const mission: Mission = {
   ...election,
-  positions: {
-    late: fakePosition({
-      initialState: (_id, { disk, memory }) => ({ disk: { ...disk, term: 7 }, memory }),
-      milestones: { 'next-term': { isReached: disks => disks.some(disk => termOf(disk) > 7) } },
-      faultPlan: chaos,
-    }),
+  setup: {
+    ...election.setup,
+    positions: {
+      late: fakePosition({
+        initialState: (_id, { disk, memory }) => ({ disk: { ...disk, term: 7 }, memory }),
+        milestones: { 'next-term': { isReached: disks => disks.some(disk => termOf(disk) > 7) } },
+        faultPlan: chaos,
+      }),
+    },
   },
 }
 const plan: HeadlessOptions = {
@@ -75,8 +78,8 @@ describe('a start position', () => {
   })
 
   test('is selected for a misconception that needs it', () => {
-    const eager = { ...election.misconceptions['eager']!, position: 'late' }
-    const withMisconception = { ...mission, misconceptions: { eager } }
+    const eager = { ...election.protocol.misconceptions['eager']!, position: 'late' }
+    const withMisconception = { ...mission, protocol: { ...mission.protocol, misconceptions: { eager } } }
     const { position: _none, ...plain } = { ...plan, nodes: 7 }
     expect(withStartPosition(withMisconception, { ...plain, rules: 'eager' })).toMatchObject({
       position: 'late',

@@ -77,7 +77,7 @@ function compareWithoutOneFault(
   for (let seed = 1; seed <= (compared > COMPARED_MIN ? SEEDS : 4 * SEEDS); seed++) {
     const plan: HeadlessOptions = {
       seed,
-      nodes: mission.nodes.defaultCount,
+      nodes: mission.setup.nodes.defaultCount,
       durationMs: 240_000,
       rules: 'good',
       chaos: 'random',
@@ -144,7 +144,7 @@ describe.each(Object.entries(engineMissions))('%s', (_id, mission) => {
   test('a fault that affects no link changes no delivery', () => {
     const plan: HeadlessOptions = {
       seed: 5,
-      nodes: mission.nodes.defaultCount,
+      nodes: mission.setup.nodes.defaultCount,
       durationMs: 120_000,
       rules: 'good',
       chaos: 'default',

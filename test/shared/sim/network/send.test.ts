@@ -122,7 +122,9 @@ describe('loss, duplication and latency', () => {
   test('removing one duplication fault does not change how other copies are corrupted', () => {
     const corruptedBodies = (...ids: string[]): string[] => {
       const harness = createHarness({
-        mission: { corrupt: (message, rng) => ({ ...message, text: `lie ${rng.between('lie', '', 0, 999_999)}` }) },
+        mission: {
+          protocol: { corrupt: (message, rng) => ({ ...message, text: `lie ${rng.between('lie', '', 0, 999_999)}` }) },
+        },
       })
       harness.fault(0, 'c', 'corrupt', { from: all, to: all, share: 100, damage: 'let through' }, null)
       for (const id of ids) harness.fault(0, id, 'duplicate', { from: all, to: all, share: 100 }, null)

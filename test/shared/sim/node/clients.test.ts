@@ -218,7 +218,7 @@ test('a deadline is in true time, so a clock jump during a pause does not move i
 test('a timer that waits for no pending requests fires when the last one expires', () => {
   const { sim, factsOfKind } = createHarness({
     customers: true,
-    mission: { timers: self => ({ ring: self.requests.length > 0 ? null : 13_000 }) },
+    mission: { protocol: { timers: self => ({ ring: self.requests.length > 0 ? null : 13_000 }) } },
   })
   sim.runUntil(6_500)
   const request = factsOfKind('requested')[0]?.node

@@ -275,7 +275,10 @@ test('a slow node that resumes handles its first backlog item before a missed ti
 test('a slow node fires no timer before its start event, also in a clone', () => {
   const mission = {
     ...(probe as unknown as Mission),
-    initialState: () => ({ disk: { value: 0 }, memory: { notes: [], ringAtMs: 1, started: 0 } }),
+    protocol: {
+      ...(probe as unknown as Mission).protocol,
+      initialState: () => ({ disk: { value: 0 }, memory: { notes: [], ringAtMs: 1, started: 0 } }),
+    },
   }
   const facts: Fact[] = []
   const cloned: Fact[] = []

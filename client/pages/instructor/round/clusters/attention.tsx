@@ -106,8 +106,8 @@ function formatAdvice(alert: AttentionItem, mission: Mission, { level, clusters 
   if (alert.kind === 'stood-in') return texts.stoodIn(idleNames)
   if (alert.kind === 'leaders') return texts.leadersAdvice(formatList(alert.leaders))
   if (alert.kind === 'violation')
-    return mission.invariants[alert.violation.invariant]?.sentence(alert.violation.values) ?? ''
-  const rule = mission.rules[idle.find(item => item.rule !== null)?.rule ?? '']
+    return mission.scoring.invariants[alert.violation.invariant]?.sentence(alert.violation.values) ?? ''
+  const rule = mission.protocol.rules[idle.find(item => item.rule !== null)?.rule ?? '']
   const sentence = rule === undefined ? null : resolveText(rule.sentence, mission, level)
   if (sum('letters') > 0) return texts.suggestion(texts.lookLeft(name, sum('letters')))
   if (sum('requests') > 0) return texts.suggestion(texts.lookRight(name, sum('requests')))

@@ -104,8 +104,8 @@ function paintClientFlags(
     if (fact?.kind !== 'requested' && fact?.kind !== 'replied') continue
     const label =
       fact.kind === 'replied'
-        ? round.mission.describeReply(fact.reply as never)
-        : (round.mission.describeOperation?.(fact.operation as never) ?? fact.operation.kind.replaceAll('-', ' '))
+        ? round.mission.view.describeReply(fact.reply as never)
+        : (round.mission.view.describeOperation?.(fact.operation as never) ?? fact.operation.kind.replaceAll('-', ' '))
     if (label === '') continue
     const text = label.length > FLAG_CHARS_MAX ? `${label.slice(0, FLAG_CHARS_MAX - 1)}…` : label
     const flagWidth = context.measureText(text).width + 10

@@ -21,16 +21,20 @@ const plantedBugs: [string, Mission<Election>][] = [
     'votes during the vote delay',
     {
       ...election,
-      rules: {
-        ...election.rules,
-        grant: {
-          ...election.rules['grant']!,
-          when(self, event) {
-            const requestedTerm = event.on === 'message' ? event.message.body.term : -1
-            const { term, votedFor } = self.disk
-            return (
-              self.memory.role === 'follower' && (requestedTerm > term || (requestedTerm === term && votedFor === null))
-            )
+      protocol: {
+        ...election.protocol,
+        rules: {
+          ...election.protocol.rules,
+          grant: {
+            ...election.protocol.rules['grant']!,
+            when(self, event) {
+              const requestedTerm = event.on === 'message' ? event.message.body.term : -1
+              const { term, votedFor } = self.disk
+              return (
+                self.memory.role === 'follower' &&
+                (requestedTerm > term || (requestedTerm === term && votedFor === null))
+              )
+            },
           },
         },
       },
@@ -40,13 +44,16 @@ const plantedBugs: [string, Mission<Election>][] = [
     'starts its lease when the acknowledgement arrives, not when the heartbeat was sent',
     {
       ...election,
-      actions: {
-        ...election.actions,
-        'note-ack': {
-          ...election.actions['note-ack'],
-          perform(self, action) {
-            const message = self.inbox.find(({ n }) => n === action.letter)
-            if (message !== undefined) self.memory.acks[message.from] = self.clockMs
+      protocol: {
+        ...election.protocol,
+        actions: {
+          ...election.protocol.actions,
+          'note-ack': {
+            ...election.protocol.actions['note-ack'],
+            perform(self, action) {
+              const message = self.inbox.find(({ n }) => n === action.letter)
+              if (message !== undefined) self.memory.acks[message.from] = self.clockMs
+            },
           },
         },
       },

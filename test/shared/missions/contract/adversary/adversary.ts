@@ -75,7 +75,7 @@ interface Takeover {
 const TAKEOVER_TIMEOUT_MS = 60_000
 
 /** Returns a node's persisted progress, such as its term. A challenger is ahead of the old leader. */
-const progressOf = ({ replicationProgress }: Mission, sim: Simulation, id: NodeId): number => {
+const progressOf = ({ scoring: { replicationProgress } }: Mission, sim: Simulation, id: NodeId): number => {
   const node = sim.world.nodes[sim.ids.indexOf(id)]
   return node === undefined ? 0 : (replicationProgress?.of(node.self.disk) ?? 0)
 }
@@ -104,7 +104,7 @@ function isolateLeader(leader: NodeId, randomInt: RandomInt): FaultSpec {
 export function runAdversary(mission: Mission, seed: Seed): FactOf<'breached'>[] {
   // A leaderless mission has no stale leader, so extra clients would only slow the run down.
   const loadedMission: Mission =
-    mission.leaderTracker === undefined
+    mission.faults.leaderTracker === undefined
       ? mission
       : {
           ...mission,
@@ -135,7 +135,7 @@ export function runAdversary(mission: Mission, seed: Seed): FactOf<'breached'>[]
   let faultCount = 0
   const injectFaults = (specs: readonly FaultSpec[]): void => {
     for (const spec of specs)
-      if (Object.hasOwn(mission.randomFaultLimits, spec.type))
+      if (Object.hasOwn(mission.faults.randomLimits, spec.type))
         sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: `h${faultCount++}`, ...spec })
   }
   let nextAttackAtMs = 45_000

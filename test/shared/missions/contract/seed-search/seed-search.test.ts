@@ -7,7 +7,7 @@ import { engineMissions } from '../../../../missions.ts'
 const workerPool = createFileWorkerPool(1)
 
 for (const [id, mission] of Object.entries(missions)) {
-  test.each(Object.keys(mission.misconceptions))(
+  test.each(Object.keys(mission.protocol.misconceptions))(
     `${id}: %s declares an invariant that it violates or an objective that it misses`,
     rules => expect(failuresOf(mission, rules)).not.toEqual([]),
   )

@@ -23,7 +23,7 @@ const planOf = (id: string, rules: string): HeadlessOptions =>
   withStartPosition(missionOf(id), {
     seed: 1,
     rules,
-    nodes: missionOf(id).nodes.defaultCount,
+    nodes: missionOf(id).setup.nodes.defaultCount,
     durationMs: DURATION_MS,
     chaos: 'random',
     level: 'L2',
@@ -81,7 +81,7 @@ export async function searchMisconceptions(
 ): Promise<SearchResult[]> {
   const mission = missionOf(id)
   const results: SearchResult[] = []
-  for (const rules of Object.keys(mission.misconceptions).slice(0, misconceptionsMax)) {
+  for (const rules of Object.keys(mission.protocol.misconceptions).slice(0, misconceptionsMax)) {
     const failures = failuresOf(mission, rules)
     let isComplete = false
     const totals = await playSeeds(workerPool, mission, planOf(id, rules), SEEDS_MAX, {
