@@ -22,6 +22,8 @@ const unit = without(tests, journeys, integration, server)
 
 /** Files that test three missions in the fast tier. The integration tier runs them again with every mission. */
 const perMission = containing([...unit, ...server], /\bengineMissions\b/)
+/** Server tests that reset the module cache, which would break the harness for later files in a shared worker. */
+const isolated = containing(server, /\bresetModules\b/)
 /** Files that assert how long something takes. They run before the others, two at a time. */
 const timed = find(
   'test/attack/**/*.test.ts',
@@ -96,7 +98,8 @@ function configFor(mode: string): TestUserConfig {
     ...reporters(() => false),
     projects: [
       project('browser', journeys, setup('browser')),
-      project('server', server, setup('pages')),
+      project('server', without(server, isolated), setup('pages')),
+      project('isolated', isolated, { ...setup('pages'), isolate: true }),
       project('unit', unit),
     ],
   }

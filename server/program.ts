@@ -86,9 +86,7 @@ function printStartupMessage(running: RunningServer, addresses: readonly string[
   for (const reachable of addresses)
     lines.push(`Students on the same network open:   http://${reachable}:${running.port}${path}/`)
   if (running.restored > 0)
-    lines.push(
-      running.restored === 1 ? 'One class was brought back.' : `${running.restored} classes were brought back.`,
-    )
+    lines.push(running.restored === 1 ? 'One class was restored.' : `${running.restored} classes were restored.`)
   if (running.clockWarning !== null) lines.push(running.clockWarning)
   process.stdout.write(`${lines.join('\n')}\n`)
 }
@@ -123,7 +121,7 @@ try {
     running.close().then(
       () => process.exit(0),
       (error: unknown) => {
-        logger.error({ err: error }, 'Netsplit did not stop in order.')
+        logger.error({ err: error }, 'Netsplit did not shut down cleanly.')
         process.exit(1)
       },
     )

@@ -171,7 +171,7 @@ function listen(http: Server, port: number, host: string): Promise<number> {
     http.once('error', reject)
     http.listen(port, host, () => {
       http.off('error', reject)
-      http.on('error', error => logger.error({ err: error }, "The server's port failed."))
+      http.on('error', error => logger.error({ err: error }, 'The listening socket failed.'))
       const address = http.address()
       resolve(typeof address === 'object' && address !== null ? address.port : port)
     })

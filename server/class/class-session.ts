@@ -118,8 +118,8 @@ export class ClassSession implements CommandContext {
       config.wallMs,
     )
     this.quota = new DiskQuota(config.disk, {
-      low: text => this.connections.notifyInstructors({ text, kind: 'warning' }),
-      exceeded: text => this.#rounds.endEarly(text),
+      low: reason => this.connections.notifyInstructors({ reason, kind: 'warning' }),
+      exceeded: reason => this.#rounds.endEarly(reason),
     })
     this.#isLogUnread = config.record.round > 0
     this.log = new ClassLog(config.store, config.classId, config.ownerEpoch, {
@@ -204,7 +204,7 @@ export class ClassSession implements CommandContext {
       await this.loadLog()
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
-      throw new JoinRefused(JOIN_ERROR_CODES.unavailable, 'The server cannot do this at the moment. Try again.')
+      throw new JoinRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
     }
     this.roundLoader.request(role)
     const { loading } = this.roundLoader
@@ -245,10 +245,7 @@ export class ClassSession implements CommandContext {
       )
     this.#requireAdmission(options)
     if (!this.rateLimits.takeOpening(who.rank, performance.now()))
-      throw new JoinRefused(
-        JOIN_ERROR_CODES.full,
-        'This class was opened too often. Wait a few seconds, then try again.',
-      )
+      throw new JoinRefused(JOIN_ERROR_CODES.full, { code: 'too-many-joins' })
     const before = this.connections.instructors.get(who.device)
     if (before !== undefined) this.round?.unsubscribeInstructor(before)
     this.connections.register(who, page)
@@ -345,7 +342,7 @@ export class ClassSession implements CommandContext {
   /** Stops serving a class that was deleted or now belongs to another server. Its pages have to reconnect. */
   stopServing(why: string): void {
     if (this.#hasEnded) return
-    logger.warn({ class: this.id }, `The class is not served here any more: ${why}`)
+    logger.warn({ class: this.id }, `This server stopped hosting the class: ${why}`)
     this.roundLoader.dispose()
     this.round?.dispose()
     this.events.gone()

@@ -1,5 +1,6 @@
 import { logger } from '../infra/logger.ts'
 import type { ClassContext } from './context.ts'
+import type { ServerReason } from '#shared/wire/errors.ts'
 
 type Dependencies = Pick<ClassContext, 'id' | 'round' | 'connections' | 'changed'>
 
@@ -13,18 +14,18 @@ export class FailureHandler {
 
   /**
    * Reports a bug and pauses the round. Other classes are unaffected. `what` names the part that failed and starts the
-   * sentence, such as "The round".
+   * log message, such as "The round".
    */
-  reportBug(what: string, error: unknown): void {
-    logger.error({ class: this.#context.id, err: error }, `${what} failed because of a mistake in Netsplit.`)
-    this.#freeze(`${what} failed because of a mistake in Netsplit. The round stands still; end it to go on.`)
+  reportBug(what: string, error: unknown, reason: ServerReason = { code: 'paused-by-bug' }): void {
+    logger.error({ class: this.#context.id, err: error }, `${what} failed with an internal error.`)
+    this.#freeze(reason)
   }
 
   diskFailed(why: string): void {
     logger.error({ class: this.#context.id }, `The log cannot be written: ${why}`)
-    const text = 'The server cannot write to its disk. The round stands still; what was confirmed is kept.'
-    this.#freeze(text)
-    this.#context.connections.notifyStudents({ text, kind: 'warning' })
+    const reason: ServerReason = { code: 'disk-failed' }
+    this.#freeze(reason)
+    this.#context.connections.notifyStudents({ reason, kind: 'warning' })
   }
 
   /**
@@ -32,23 +33,19 @@ export class FailureHandler {
    * so if `wasFull` is set, the notice asks for free space instead of announcing a recovery.
    */
   diskRecovered(wasFull: boolean): void {
-    this.explainPause(
-      wasFull
-        ? 'The disk of the server is full. Make room there, then press Go on.'
-        : 'The disk works again. Press Go on when you are ready.',
-    )
+    this.explainPause(wasFull ? { code: 'disk-full' } : { code: 'disk-recovered' })
   }
 
   /** Sets the displayed reason for a pause that the instructor did not request, and sends it to them as a notice. */
-  explainPause(text: string): void {
-    this.#context.round?.explain(text)
-    this.#context.connections.notifyInstructors({ text, kind: 'info' })
+  explainPause(reason: ServerReason): void {
+    this.#context.round?.explain(reason)
+    this.#context.connections.notifyInstructors({ reason, kind: 'info' })
     this.#context.changed()
   }
 
-  #freeze(text: string): void {
-    this.#context.round?.freeze(text)
-    this.#context.connections.notifyInstructors({ text, kind: 'warning' })
+  #freeze(reason: ServerReason): void {
+    this.#context.round?.freeze(reason)
+    this.#context.connections.notifyInstructors({ reason, kind: 'warning' })
     this.#context.changed()
   }
 }

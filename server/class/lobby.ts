@@ -9,6 +9,7 @@ import type { Roles } from '#shared/sim/model/types.ts'
 import { nextSoloRoleSeat } from '#shared/classroom/seatings.ts'
 import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
+import { encodeReason } from '#shared/wire/errors.ts'
 import type { ClassContext } from './context.ts'
 import type { RoundLoader } from './resources/round-loader.ts'
 
@@ -32,7 +33,7 @@ export function lobbyFields({ id, record, round, connectedIds, roundLoader: { lo
     chosen: JSON.stringify(record.setUp.chosen ?? {}),
     position: record.setUp.position ?? '',
     paused,
-    pauseReason: paused ? (round?.pauseReason ?? '') : '',
+    pauseReason: paused && round?.pauseReason ? encodeReason(round.pauseReason) : '',
     loadState,
     speed: round?.speed ?? 1,
     // Whole seconds are enough, because pages advance the time locally.

@@ -12,6 +12,7 @@ import type { CommandOrigin } from '#shared/classroom/class-record.ts'
 import { disclosureOf } from '#shared/classroom/questions/question.ts'
 import type { Answer, Answers, Disclosure, Question, CorrectAnswer } from '#shared/classroom/questions/question.ts'
 import type { QuestionView, Votes } from '#shared/wire/question.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import { applyChange, applyChangeSilently } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 import type { ChangeResult } from './record-store.ts'
@@ -53,7 +54,7 @@ export class Questions {
   async ask(
     commandId: CommandOrigin,
     { text, options, right }: Pick<Question, 'text' | 'options' | 'right'>,
-  ): Promise<string | null> {
+  ): Promise<ServerError | null> {
     const context = this.#context
     const { round, record } = context
     const fields = { text, options, ...(right === undefined ? {} : { right }) }
@@ -75,14 +76,14 @@ export class Questions {
   }
 
   /** Closes the vote. `shows` sets how much of the result the class sees. */
-  async close(commandId: CommandOrigin, nextDisclosure?: Disclosure): Promise<string | null> {
+  async close(commandId: CommandOrigin, nextDisclosure?: Disclosure): Promise<ServerError | null> {
     return this.#broadcastUnlessRefused(
       await applyChangeSilently(this.#context, commandId, record => closeQuestion(record, nextDisclosure)),
     )
   }
 
   /** Reopens the question for a second vote. */
-  async voteAgain(commandId: CommandOrigin): Promise<string | null> {
+  async voteAgain(commandId: CommandOrigin): Promise<ServerError | null> {
     const refusal = await applyChangeSilently(
       this.#context,
       commandId,
@@ -95,7 +96,7 @@ export class Questions {
   }
 
   /** Sets the right answer. Students receive an update only if the answer is already disclosed to them. */
-  async setRightAnswer(commandId: CommandOrigin, right: CorrectAnswer | null): Promise<string | null> {
+  async setRightAnswer(commandId: CommandOrigin, right: CorrectAnswer | null): Promise<ServerError | null> {
     const wasDisclosed = this.#context.record.question?.shows === 'answer'
     const refusal = await applyChangeSilently(this.#context, commandId, record => setCorrectAnswer(record, right))
     if (wasDisclosed) return this.#broadcastUnlessRefused(refusal)
@@ -103,7 +104,7 @@ export class Questions {
     return refusal
   }
 
-  async dismiss(commandId: CommandOrigin): Promise<string | null> {
+  async dismiss(commandId: CommandOrigin): Promise<ServerError | null> {
     return this.#broadcastUnlessRefused(await applyChangeSilently(this.#context, commandId, dismissQuestion))
   }
 
@@ -114,7 +115,7 @@ export class Questions {
     if (result.ok) this.sendToAll()
   }
 
-  #broadcastUnlessRefused(refusal: string | null): string | null {
+  #broadcastUnlessRefused(refusal: ServerError | null): ServerError | null {
     if (refusal === null) this.sendToAll()
     return refusal
   }
@@ -127,7 +128,7 @@ export class Questions {
     id: string,
     requestId: NonNullable<IdempotencyKey>,
     response: { question: number | null; option: number; confidence: number },
-  ): Promise<string | null> {
+  ): Promise<ServerError | null> {
     const context = this.#context
     const before = context.log.priorAppend(requestId.author, requestId.seq)
     if (before !== undefined) return before.then(() => null)
@@ -137,11 +138,11 @@ export class Questions {
     const { question } = context.record
     const place = seatOf(context.record, id)
     const cluster = context.round?.clusters[place?.cluster ?? -1]
-    if (question === undefined || question.n !== response.question || !question.open) return 'This question is closed.'
+    if (question === undefined || question.n !== response.question || !question.open) return { code: 'question-closed' }
     const answer = question.options[response.option]
     if (place === null || context.round === null || cluster === undefined || cluster.ended)
-      return 'You have no seat in this round.'
-    if (answer === undefined) return 'There is no such answer.'
+      return { code: 'not-seated' }
+    if (answer === undefined) return { code: 'answer-not-found' }
     await context.round.submit(
       [cluster],
       atMs => ({
@@ -163,7 +164,7 @@ export class Questions {
   }
 
   /** Records an answer outside a round, where a student needs no seat to answer. */
-  async #answerOutsideRound(id: string, response: { question: number } & Answer): Promise<string | null> {
+  async #answerOutsideRound(id: string, response: { question: number } & Answer): Promise<ServerError | null> {
     const queuedAnswers = this.#queuedAnswers.get(id)
     const queued = queuedAnswers ?? this.#enqueueAnswer(id, response)
     queued.response = response
@@ -194,15 +195,14 @@ export class Questions {
     id: string,
     requestId: NonNullable<IdempotencyKey>,
     response: { option: number; confidence: number },
-  ): Promise<string | null> {
+  ): Promise<ServerError | null> {
     const { round, record } = this.#context
     const place = seatOf(record, id)
     const cluster = round?.clusters[place?.cluster ?? -1]
-    if (place === null || round === null || cluster === undefined || cluster.ended)
-      return 'You have no seat in this round.'
+    if (place === null || round === null || cluster === undefined || cluster.ended) return { code: 'not-seated' }
     const nodeState = round.seatPages.lastSentState(place.cluster, place.seat)
     const input = nodeState === null ? null : toCrashPredictionInput(cluster, place.seat, nodeState, response)
-    if (input === null) return 'This question is closed.'
+    if (input === null) return { code: 'question-closed' }
     await round.submit([cluster], atMs => ({ ...input, atMs }), requestId)
     return null
   }

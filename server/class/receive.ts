@@ -13,6 +13,7 @@ import type { Cluster } from '../round/cluster/cluster.ts'
 import type { ClassContext } from './context.ts'
 import type { PlacedBet } from '#shared/sim/model/inputs.ts'
 import { findBet, QUIET_MS } from '#shared/seat/bet.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 
 /** Number of bets that each seat has placed since this server loaded the cluster. */
 const betCounts = new WeakMap<Cluster, number[]>()
@@ -26,16 +27,16 @@ export async function placeBet(
   id: string,
   seq: number,
   bet: PlacedBet,
-): Promise<string | null> {
+): Promise<ServerError | null> {
   const author = studentAuthor(id)
   const original = log.priorAppend(author, seq)
   if (original !== undefined) return original.then(() => null)
   const place = seatOf(record, id)
   const cluster = round?.clusters[place?.cluster ?? -1]
-  if (place === null || round === null || cluster === undefined || cluster.ended) return 'No round is being played.'
+  if (place === null || round === null || cluster === undefined || cluster.ended) return { code: 'no-round' }
   const counts = betCounts.get(cluster) ?? []
   const count = counts[place.seat] ?? 0
-  if (findBet(cluster.mission, bet) === null || count * QUIET_MS > cluster.nowMs) return 'This question is closed.'
+  if (findBet(cluster.mission, bet) === null || count * QUIET_MS > cluster.nowMs) return { code: 'question-closed' }
   counts[place.seat] = count + 1
   betCounts.set(cluster, counts)
   await round.submit([cluster], atMs => ({ kind: 'bet', atMs, seat: place.seat, ...bet }), { author, seq })
@@ -107,7 +108,7 @@ export async function handleMessage(
       const { seq, command } = message.body
       assert(who.role === 'instructor', UNCHECKED)
       if (who.rank === 'co' && command.kind === 'close')
-        return page.send('nack', { seq, reason: 'Only the host can end the class.' })
+        return page.send('nack', { seq, error: { code: 'only-owner-ends-class' } })
       const commandId = { author: instructorAuthor(who.device), seq }
       return replyWith(page, seq, () =>
         session.commandDeduplicator.runOnce(commandId, () => runCommand(session, commandId, command)),
@@ -122,7 +123,7 @@ async function submitAction(
   id: string,
   seq: number,
   action: Extract<BrowserMessage, { type: 'act' }>['body']['action'],
-): Promise<string | Rejection | null> {
+): Promise<ServerError | Rejection | null> {
   session.idle.recordAction(id)
   session.seats.returnToStudent(id)
   // There must be no `await` between this check and the append, or a duplicate of the action could miss the original.
@@ -131,8 +132,8 @@ async function submitAction(
   if (original !== undefined) return original.then(() => null)
   if (session.roundLoader.refusal !== null) return session.roundLoader.refusal
   const place = seatOf(session.record, id)
-  if (session.round === null || session.record.phase !== 'round' || place === null) return 'No round is being played.'
-  if (!session.round.running) return 'The instructor has paused the round.'
+  if (session.round === null || session.record.phase !== 'round' || place === null) return { code: 'no-round' }
+  if (!session.round.running) return { code: 'round-paused' }
   const refusal = await session.round.act(place.cluster, place.seat, action, { author, seq })
   if (refusal === null) session.newcomers.markActive(id)
   return refusal

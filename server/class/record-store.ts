@@ -1,13 +1,11 @@
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { syncSession } from '#shared/lesson/sessions/transitions.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import { SerialQueue } from '../infra/serial-queue.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassRow, Store } from '../store/types.ts'
 
-export type ChangeResult = { ok: true; record: ClassRecord } | { ok: false; reason: string }
-
-/** The refusal for a failed write. The change can be retried. */
-export const WRITE_FAILED = 'The server could not write this down, so it was not done. Try again.'
+export type ChangeResult = { ok: true; record: ClassRecord } | { ok: false; reason: ServerError }
 
 /** Returns the class record in a stored row, or null if the class's personal data has been erased. */
 export function recordOf({ body }: ClassRow): ClassRecord | null {
@@ -95,7 +93,7 @@ export class RecordStore {
       if (!error.isTransient) this.#onOwnershipLost(error.message)
       // A failed write may have reached the disk anyway. The next successful write overwrites it, which makes the
       // stored record consistent with this refusal.
-      return { ok: false, reason: WRITE_FAILED }
+      return { ok: false, reason: { code: 'write-failed' } }
     }
     this.#record = record
     await afterPersist(record)

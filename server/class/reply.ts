@@ -1,5 +1,7 @@
 import { DEFAULT_AUTHOR } from '#shared/classroom/class-record.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
+import { isServerReason } from '#shared/wire/error-text.ts'
 import { NotStored } from '../round/class-log.ts'
 import { inputsCounter } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'
@@ -21,9 +23,9 @@ export function instructorAuthor(device: string): string {
 export async function replyWith(
   page: Page,
   seq: number,
-  work: () => Promise<string | Rejection | null>,
+  work: () => Promise<ServerError | Rejection | null>,
 ): Promise<void> {
-  let reason: string | Rejection | null
+  let reason: ServerError | Rejection | null
   try {
     reason = await work()
   } catch (error) {
@@ -31,13 +33,13 @@ export async function replyWith(
       inputsCounter.inc({ outcome: 'failed' })
       page.send('nack', {
         seq,
-        reason: 'Netsplit made a mistake, and cannot say whether this was done. Look before you try again.',
+        error: { code: 'internal-error' },
       })
       throw error
     }
-    reason = error.message
+    reason = error.reason
   }
   inputsCounter.inc({ outcome: reason === null ? 'acknowledged' : 'refused' })
   if (reason === null) page.send('ack', { seq })
-  else page.send('nack', { seq, reason })
+  else page.send('nack', isServerReason(reason) ? { seq, error: reason } : { seq, rejection: reason })
 }

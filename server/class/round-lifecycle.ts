@@ -2,6 +2,7 @@ import { startDebrief } from '#shared/classroom/class-phases.ts'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { missions } from '#shared/missions/index.ts'
+import type { ServerReason } from '#shared/wire/errors.ts'
 import { logger } from '../infra/logger.ts'
 import { runInSlices } from '../infra/time-slices.ts'
 import type { Replayer } from '../round/cluster/cluster.ts'
@@ -66,7 +67,7 @@ export class RoundLifecycle {
       playerChanged: (cluster, seat, to) =>
         logger.info(
           { class: this.#class.id, cluster, seat },
-          to === 'bot' ? 'A bot plays this seat now.' : 'This seat has its student again.',
+          to === 'bot' ? 'A bot took over the seat.' : 'The student took the seat back.',
         ),
       over: () => {
         // A round that was unloaded just as it ended is finished when it is reloaded.
@@ -76,7 +77,8 @@ export class RoundLifecycle {
           .finally(() => this.#closing--)
           .catch((error: unknown) => this.#class.failures.reportBug('The round', error))
       },
-      failed: (cluster, error) => this.#class.failures.reportBug(`Cluster ${cluster}`, error),
+      failed: (cluster, error) =>
+        this.#class.failures.reportBug(`Cluster ${cluster}`, error, { code: 'paused-by-cluster-bug', cluster }),
     }
     const { scenario: mission, level } = playing.setUp
     const round = new Round(logged, missions[mission]?.speed(level) ?? 1, initialPlanOf(playing), ports, replayer)
@@ -126,8 +128,8 @@ export class RoundLifecycle {
     this.current = null
   }
 
-  /** Ends the round on the server's initiative and sends `text`, the reason, to all pages. */
-  endEarly(text: string): void {
+  /** Ends the round on the server's initiative and sends `reason`, the reason, to all pages. */
+  endEarly(reason: ServerReason): void {
     const round = this.current
     const { connections } = this.#class
     if (round === null || round.over || this.#endEarly.has(round)) return
@@ -137,8 +139,8 @@ export class RoundLifecycle {
     this.#inBackground(
       ended.then(
         () => {
-          connections.notifyInstructors({ text, kind: 'warning' })
-          connections.notifyStudents({ text, kind: 'warning' })
+          connections.notifyInstructors({ reason, kind: 'warning' })
+          connections.notifyStudents({ reason, kind: 'warning' })
         },
         (error: unknown) => {
           this.#endEarly.delete(round)
@@ -155,7 +157,7 @@ export class RoundLifecycle {
 
   async #over(): Promise<void> {
     this.#class.connections.cancelGracePeriods()
-    logger.info({ class: this.#class.id, round: this.current?.number ?? 0 }, 'A round is over.')
+    logger.info({ class: this.#class.id, round: this.current?.number ?? 0 }, 'Round ended.')
     const hadQuestion = this.#class.record.question !== undefined
     await createRecordings(this.#class, this.#class.record.playing)
     await this.#class.recordStore.change(startDebrief)

@@ -14,6 +14,7 @@ import type { Fact, Severity } from '#shared/sim/model/facts.ts'
 import type { RequestId } from '#shared/sim/model/types.ts'
 import type { QualitySummary, Score } from '#shared/analysis/public-results.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import { applyChange } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
@@ -185,7 +186,7 @@ export class Scores {
     this.#metrics.retainResults()
   }
 
-  async setLive(commandId: CommandOrigin, live: boolean): Promise<string | null> {
+  async setLive(commandId: CommandOrigin, live: boolean): Promise<ServerError | null> {
     const refusal = await applyChange(this.#context, commandId, record => setScoresLive(record, live))
     if (refusal === null && live) this.sendToAll()
     return refusal

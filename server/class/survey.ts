@@ -8,6 +8,7 @@ import {
   studentSurveyView,
 } from '#shared/lesson/survey/lifecycle.ts'
 import { assert } from '#shared/sim/model/assert.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import { hashSecret } from '../infra/secrets.ts'
 import type { Page } from '../round/page.ts'
 import { applyChangeSilently } from './commands/apply-change.ts'
@@ -32,7 +33,7 @@ export class Survey {
   }
 
   /** Opens or closes one of the two surveys. Resolves to null once persisted, or to the reason for refusal. */
-  async setOpen(commandId: CommandOrigin, time: SurveyTime, open: boolean): Promise<string | null> {
+  async setOpen(commandId: CommandOrigin, time: SurveyTime, open: boolean): Promise<ServerError | null> {
     const refusal = await applyChangeSilently(this.#context, commandId, record =>
       (open ? openSurvey : closeSurvey)(record, time),
     )
@@ -46,7 +47,7 @@ export class Survey {
    * Adds a student's choices, one per question, to the totals. Resolves to null once they are persisted or if the
    * student had already answered, and otherwise to the reason for refusal.
    */
-  async answer(page: Page, time: SurveyTime, choices: readonly number[]): Promise<string | null> {
+  async answer(page: Page, time: SurveyTime, choices: readonly number[]): Promise<ServerError | null> {
     const receipt = this.#receiptOf(page, time)
     const result = await this.#context.recordStore.change(
       record => answerSurvey(record, time, receipt, choices),

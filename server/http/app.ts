@@ -28,6 +28,7 @@ import type { Store } from '../store/types.ts'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
 import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import { computeBuildId, pageRoutes } from './site/pages.ts'
 import { proxyWarnings } from './site/proxy-warnings.ts'
 
@@ -40,7 +41,7 @@ const BODY_BYTES_MAX = 4_096
 const CLASSES_CREATED_MAX = 60
 const CREATION_WINDOW_MS = 300_000
 
-const NO_CLASS = 'This code has no class. Check the projector.'
+const NO_CLASS: ServerError = { code: 'class-not-found' }
 
 export interface AppOptions {
   classes: ClassRegistry
@@ -67,7 +68,7 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
   const build = computeBuildId(dist)
   router.set('trust proxy', trust ?? false)
   const failures = new WindowCounter(undefined, undefined, network => {
-    logger.warn({ network }, 'Too many wrong codes and keys came from one network: it is told to wait.')
+    logger.warn({ network }, 'Rate limiting a network after too many wrong codes or keys.')
   })
   const knownNetworks = new KnownNetworks()
   const openings = new WindowCounter(CLASSES_CREATED_MAX, CREATION_WINDOW_MS)
@@ -94,8 +95,8 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
   router.post('/api/classes', json, async (request, response) => {
     const network = networkOf(request.ip)
     if (openings.isLimitReached(network, performance.now()))
-      return sendError(response, 429, 'Too many classes were opened from here. Try again in five minutes.')
-    if (request.is('application/json') === false) return sendError(response, 415, 'Send JSON with a title.')
+      return sendError(response, 429, { code: 'too-many-classes' })
+    if (request.is('application/json') === false) return sendError(response, 415, { code: 'json-required' })
     const parsed = parseCreateClass(request.body)
     if (!parsed.ok) return sendError(response, 400, parsed.reason)
     const result = await classes.open(parsed.value.title, network)
@@ -139,7 +140,7 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
       return sendError(response, JOIN_ERROR_CODES.tooMany, TOO_MANY_ATTEMPTS)
     failures.record(network, performance.now())
     if (session === null) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
-    sendError(response, JOIN_ERROR_CODES.badSecret, "This is not the key of this class's projector.")
+    sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'wrong-projector-key' })
   })
 
   const dependencies = { classes, store, reader: new RecordingReader(store), failures, json, wallMs }
@@ -173,7 +174,7 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
       (admission.who.role !== 'newcomer' || (code !== null && knownNetworks.has(code, network)))
     if (!isTrusted && failures.isLimitReached(network, performance.now()))
       return sendError(response, JOIN_ERROR_CODES.tooMany, TOO_MANY_ATTEMPTS)
-    const reject = (status: number, reason: string): void => {
+    const reject = (status: number, reason: ServerError): void => {
       const guessStatuses: readonly number[] = [
         JOIN_ERROR_CODES.noClass,
         JOIN_ERROR_CODES.badSecret,
@@ -182,13 +183,12 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
       if (guessStatuses.includes(status)) failures.record(network, performance.now())
       sendError(response, status, reason)
     }
-    if (request.params.method !== 'joinById')
-      return reject(JOIN_ERROR_CODES.malformed, 'A class is joined by its code.')
+    if (request.params.method !== 'joinById') return reject(JOIN_ERROR_CODES.malformed, { code: 'class-code-required' })
     if (!options.ok) return reject(JOIN_ERROR_CODES.malformed, options.reason)
     if (code === null || session === null || admission === null) {
       const ended = code !== null && (await classes.summarize(code)) !== null
       return ended
-        ? reject(JOIN_ERROR_CODES.ended, 'This class has ended.')
+        ? reject(JOIN_ERROR_CODES.ended, { code: 'class-ended' })
         : reject(JOIN_ERROR_CODES.noClass, NO_CLASS)
     }
     if (!admission.ok) return reject(admission.code, admission.reason)
@@ -209,10 +209,10 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
       response,
       status,
       status === 413
-        ? 'That is too much.'
+        ? { code: 'request-too-large' }
         : status < 500
-          ? 'This request cannot be read.'
-          : 'The server cannot do this at the moment. Try again.',
+          ? { code: 'unreadable-request' }
+          : { code: 'unavailable' },
     )
   })
   return router

@@ -9,6 +9,7 @@ import { recordOf } from '../class/record-store.ts'
 import type { Requester } from './bearer-keys.ts'
 import type { NewRecording } from '../store/types.ts'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 
 /** Registers the routes that list the finished rounds of an open or closed class, for its instructors and students. */
 export function roundRoutes(router: Express, ports: RouteDependencies): void {
@@ -21,7 +22,7 @@ export function roundRoutes(router: Express, ports: RouteDependencies): void {
   const addRoute = (
     resource: 'recordings' | 'seatings',
     isAllowed: (requester: Requester) => boolean,
-    refusal: string,
+    refusal: ServerError,
     buildResponse: (
       played: NewRecording[],
       record: ClassRecord | null,
@@ -45,13 +46,13 @@ export function roundRoutes(router: Express, ports: RouteDependencies): void {
   addRoute(
     'recordings',
     ({ role }) => role !== 'anyone',
-    'Only who belongs to a class is told what it played.',
+    { code: 'members-only' },
     (played, record, requester) => ({ rounds: roundsFor(played, record, requester) }),
   )
   addRoute(
     'seatings',
     ({ role }) => role === 'instructor',
-    'Only an instructor of the class can do this.',
+    { code: 'instructor-only' },
     (played, record, requester) => ({
       rounds: withSeats(roundsFor(played, record, requester).toReversed(), played, record),
     }),

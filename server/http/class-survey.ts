@@ -15,6 +15,6 @@ export function surveyRoutes(router: Express, ports: RouteDependencies): void {
     const requester: Requester | null = row === null ? { role: 'anyone' } : authenticate(ports, row, request, response)
     if (requester === null) return
     if (row !== null && requester.role === 'instructor') return void response.json(summarizeSurveys(recordOf(row)))
-    sendUnauthorized(ports, row, request, response, 'Only the instructor can do this.')
+    sendUnauthorized(ports, row, request, response, { code: 'instructor-only' })
   })
 }

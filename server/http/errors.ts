@@ -1,10 +1,13 @@
 import type { Response } from 'express'
+import type { ErrorBody, ServerError } from '#shared/wire/errors.ts'
+import { formatServerReason } from '#shared/wire/error-text.ts'
 
-/** The error message for a network that has exceeded its limit of failed attempts. */
-export const TOO_MANY_ATTEMPTS = 'Too many wrong codes came from this network. Wait five minutes.'
+/** The error for a network that has exceeded its limit of failed attempts. */
+export const TOO_MANY_ATTEMPTS: ServerError = { code: 'too-many-attempts' }
 
-/** Sends an uncacheable JSON error response, `{ code, error }`. */
-export function sendError(response: Response, status: number, error: string): void {
+/** Sends an uncacheable JSON error response, an `ErrorBody`. */
+export function sendError(response: Response, status: number, reason: ServerError): void {
+  const body: ErrorBody = { code: status, error: formatServerReason(reason), reason }
   // Reset the content type, which may already have been set for a file.
-  response.status(status).type('json').setHeader('Cache-Control', 'no-store').json({ code: status, error })
+  response.status(status).type('json').setHeader('Cache-Control', 'no-store').json(body)
 }

@@ -61,7 +61,7 @@ export function createForwarder(classes: ClassRegistry, store: Store, trust: Pro
     lastWarningMs = performance.now()
     logger.warn(
       { server: address, err: error },
-      'Another server does not answer here. PEER_ADDRESS there must be an address that this one reaches.',
+      'A peer server is unreachable. Its PEER_ADDRESS must be reachable from this server.',
     )
   }
 

@@ -36,7 +36,7 @@ export function healthRoutes(
     store.readClass('').then(
       () => true,
       (error: unknown) => {
-        logger.warn({ err: error }, 'The store does not answer as it should.')
+        logger.warn({ err: error }, 'The store failed its readiness check.')
         return false
       },
     ),
@@ -49,9 +49,8 @@ export function healthRoutes(
       }),
     ])
   router.get('/readyz', async (_request, response) => {
-    if (!classes.isReady) return sendError(response, 503, 'Classes are being brought back, or the server is stopping.')
-    if (!(await isStoreReady()))
-      return sendError(response, 503, 'The disk or the database does not answer. The journal says why.')
+    if (!classes.isReady) return sendError(response, 503, { code: 'not-ready' })
+    if (!(await isStoreReady())) return sendError(response, 503, { code: 'store-not-responding' })
     response.setHeader('Cache-Control', 'no-store').json({ ok: true })
   })
 
@@ -61,17 +60,13 @@ export function healthRoutes(
   const tokenHash = hashSecret(metricsToken)
   router.get('/metrics', async (request, response) => {
     const network = networkOf(request.ip)
-    if (metricsToken === '') return sendError(response, 403, 'Set METRICS_TOKEN on the server to read the metrics.')
+    if (metricsToken === '') return sendError(response, 403, { code: 'metrics-disabled' })
     if (failures.isLimitReached(network, performance.now()))
-      return sendError(response, 429, 'Too many wrong tokens came from this network. Wait five minutes.')
+      return sendError(response, 429, { code: 'too-many-wrong-tokens' })
     const token = readSingleKey(request.headers)
     if (!matchesHash(token, tokenHash)) {
       failures.record(network, performance.now())
-      return sendError(
-        response.setHeader('WWW-Authenticate', 'Bearer'),
-        401,
-        'The metrics need the token that METRICS_TOKEN has on the server, as "Authorization: Bearer TOKEN".',
-      )
+      return sendError(response.setHeader('WWW-Authenticate', 'Bearer'), 401, { code: 'metrics-token-required' })
     }
     response
       .setHeader('Cache-Control', 'no-store')
@@ -108,16 +103,14 @@ function createGauges(classes: ClassRegistry): Registry {
   const sum = (count: (session: ClassRegistry['sessions'][number]) => number): number =>
     classes.sessions.reduce((all, session) => all + count(session), 0)
   gauge('netsplit_classes', 'Classes that are open.', () => classes.sessions.length)
-  gauge('netsplit_students', 'Students whose page is connected.', () =>
-    sum(({ connections }) => connections.students.size),
-  )
-  gauge('netsplit_instructors', 'Pages of instructors that are connected.', () =>
+  gauge('netsplit_students', 'Connected students.', () => sum(({ connections }) => connections.students.size))
+  gauge('netsplit_instructors', 'Connected instructor pages.', () =>
     sum(({ connections }) => connections.instructors.size),
   )
-  gauge('netsplit_rounds', 'Rounds that are being played, paused ones too.', () =>
+  gauge('netsplit_rounds', 'Rounds in progress, including paused ones.', () =>
     sum(({ record }) => (record.phase === 'round' ? 1 : 0)),
   )
-  gauge('netsplit_rounds_running', 'Rounds whose time is running.', () =>
+  gauge('netsplit_rounds_running', 'Rounds in progress that are not paused.', () =>
     sum(({ round }) => (round?.running === true ? 1 : 0)),
   )
   // Process metrics: memory, handles, garbage collection and event loop lag.

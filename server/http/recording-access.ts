@@ -2,6 +2,7 @@ import type { json, Request, Response } from 'express'
 import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { networkOf } from '../infra/networks.ts'
 import type { WindowCounter } from '../infra/rate-limits.ts'
@@ -46,16 +47,15 @@ export async function findRecording(
 ): Promise<RecordingLookup | null> {
   const direct = id.length > ID_LENGTH_MAX ? null : await reader.read(id)
   const share = direct !== null || id.length > ID_LENGTH_MAX ? null : await store.readShare(id)
-  if (share !== null && wallMs() >= share.untilMs)
-    return reject(response, 410, 'This link has expired. Ask your instructor for a new one.')
+  if (share !== null && wallMs() >= share.untilMs) return reject(response, 410, { code: 'link-expired' })
   const stored = share === null ? direct : await reader.read(share.recordingId)
   // Skip the remaining reads if the requester has disconnected.
   if (response.destroyed) return null
-  if (stored === null) return reject(response, 404, 'There is no such recording.')
+  if (stored === null) return reject(response, 404, { code: 'recording-not-found' })
   const row = classes.find(stored.classId) === null ? await store.readClass(stored.classId) : null
   const record = classes.find(stored.classId)?.record ?? (row === null ? null : recordOf(row))
   if (row?.open !== false && isPlaying(record, stored.round))
-    return reject(response, 409, 'This round is still being played.')
+    return reject(response, 409, { code: 'recording-in-progress' })
   return { stored, share, isErased: record === null }
 }
 
@@ -78,8 +78,7 @@ export function authenticate(
   response: Response,
 ): Requester | null {
   const keys = readBearerKeys(request.headers)
-  if (keys === null)
-    return reject(response, 400, `Show at most ${KEYS_PER_REQUEST_MAX} keys, with commas between them.`)
+  if (keys === null) return reject(response, 400, { code: 'too-many-keys', max: KEYS_PER_REQUEST_MAX })
   const { requester, wrongKeys } = identifyRequester(row, keys)
   const network = networkOf(request.ip)
   const nowMs = performance.now()
@@ -98,17 +97,17 @@ export function sendUnauthorized(
   row: ClassRow | null,
   request: Pick<Request, 'ip'>,
   response: Response,
-  why: string,
+  why: ServerError,
 ): null {
   const network = networkOf(request.ip)
   const nowMs = performance.now()
   if (failures.isLimitReached(network, nowMs)) return reject(response, JOIN_ERROR_CODES.tooMany, TOO_MANY_ATTEMPTS)
   if (row !== null) return reject(response, JOIN_ERROR_CODES.badSecret, why)
   failures.record(network, nowMs)
-  return reject(response, JOIN_ERROR_CODES.noClass, 'This code has no class.')
+  return reject(response, JOIN_ERROR_CODES.noClass, { code: 'class-not-found' })
 }
 
-function reject(response: Response, status: number, error: string): null {
+function reject(response: Response, status: number, error: ServerError): null {
   sendError(response, status, error)
   return null
 }

@@ -26,7 +26,7 @@ export class RecordingReader {
     const existing = this.#pending.get(id)
     if (existing !== undefined) return existing
     if (this.#pending.size >= PENDING_MAX)
-      return Promise.reject(new StoreError('overloaded', 'Too many recordings are asked for. Try again in a moment.'))
+      return Promise.reject(new StoreError('overloaded', 'Too many recording reads are pending.'))
     const read = this.#reads.run(() => this.#store.readRecording(id).finally(() => this.#pending.delete(id)))
     this.#pending.set(id, read)
     return read

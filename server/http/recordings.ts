@@ -103,7 +103,7 @@ export function recordingRoutes(router: Express, ports: RouteDependencies): void
     if (lookup === null) return
     const facts = await downloads.facts(lookup.stored, response)
     if (facts === null) return
-    if (facts.packed === null) return sendError(response, 404, 'No facts are kept of this recording.')
+    if (facts.packed === null) return sendError(response, 404, { code: 'facts-not-stored' })
     sendCompressed(response.type('json'), lookup, facts.packed)
   })
 
@@ -116,7 +116,7 @@ export function recordingRoutes(router: Express, ports: RouteDependencies): void
     const stored = { ...lookup.stored, playedSeats: text.playedSeats }
     // Read the stored record, because the class may be closed. It is persisted before pages see it, so it is current.
     const row = await store.readClass(stored.classId)
-    if (row === null) return sendError(response, 404, 'There is no such recording.')
+    if (row === null) return sendError(response, 404, { code: 'recording-not-found' })
     const record = recordOf(row)
     response.setHeader('Cache-Control', 'no-store')
     // A share link gives every requester the same response, so keys are ignored.

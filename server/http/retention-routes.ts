@@ -48,7 +48,7 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
     if ((await store.readClass(row.classId)) === null) {
       try {
         await store.unbin(row.classId, wallMs())
-        logger.info({ class: row.classId }, 'A deleted class was brought back by whoever opened it.')
+        logger.info({ class: row.classId }, 'A deleted class was restored by its instructor.')
       } catch (error) {
         if (!(error instanceof StoreError) || error.code !== 'unknown-class') throw error
         // Since the read, another request has restored the class or it has been deleted permanently.
@@ -135,5 +135,5 @@ async function requirePrimaryInstructor(
   const requester = row === null ? null : authenticate(ports, row, request, response)
   if (row !== null && requester === null) return null
   if (requester?.role === 'instructor' && requester.rank === 'primary') return row
-  return sendUnauthorized(ports, row, request, response, 'Only whoever opened the class can do this.')
+  return sendUnauthorized(ports, row, request, response, { code: 'owner-only' })
 }

@@ -36,7 +36,7 @@ export function shareRoutes(router: Express, ports: RouteDependencies): void {
     const parsed = parseShare(request.body)
     if (!parsed.ok) return sendError(response, 400, parsed.reason)
     if ((await activeShares(stored)).length >= SHARES_MAX)
-      return sendError(response, 409, `At most ${SHARES_MAX} links lead to a recording. Revoke one first.`)
+      return sendError(response, 409, { code: 'too-many-links', max: SHARES_MAX })
     const share = {
       shareId: newSecret(),
       recordingId: stored.recordingId,
@@ -70,12 +70,12 @@ async function requireInstructorRecording(
   if (lookup === null) return null
   const row = lookup.share === null ? await ports.store.readClass(lookup.stored.classId) : null
   if (row === null) {
-    sendError(response, 404, 'There is no such recording.')
+    sendError(response, 404, { code: 'recording-not-found' })
     return null
   }
   const requester = authenticate(ports, row, request, response)
   if (requester === null) return null
   if (requester.role === 'instructor') return lookup.stored
-  sendError(response, JOIN_ERROR_CODES.badSecret, 'Only an instructor of the class can do this.')
+  sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'instructor-only' })
   return null
 }

@@ -10,25 +10,25 @@ const registers = [metricsRegistry]
 /** Inputs from students and instructors, by outcome. `failed` means an internal error. */
 export const inputsCounter = new Counter<'outcome'>({
   name: 'netsplit_inputs_total',
-  help: 'Inputs of students and instructors, by what became of them.',
+  help: 'Inputs of students and instructors, by outcome.',
   labelNames: ['outcome'],
   registers,
 })
 export const restoresCounter = new Counter<'outcome'>({
   name: 'netsplit_restores_total',
-  help: 'Classes brought back from the store, by outcome.',
+  help: 'Classes restored from the store, by outcome.',
   labelNames: ['outcome'],
   registers,
 })
-export const disconnectsCounter = new Counter<'why'>({
-  name: 'netsplit_lines_cut_total',
-  help: 'Lines that the server ended, by reason.',
-  labelNames: ['why'],
+export const disconnectsCounter = new Counter<'reason'>({
+  name: 'netsplit_disconnects_total',
+  help: 'Connections that the server closed, by reason.',
+  labelNames: ['reason'],
   registers,
 })
 export const connectionsGauge = new Gauge({
-  name: 'netsplit_lines',
-  help: 'WebSocket connections into classes that are open now.',
+  name: 'netsplit_connections',
+  help: 'Open WebSocket connections to classes.',
   registers,
 })
 
@@ -36,7 +36,7 @@ export const connectionsGauge = new Gauge({
 const COMMIT_BUCKETS_S = [0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.125, 0.25, 0.5, 1, 2, 4, 8]
 export const groupCommitSeconds = new Histogram({
   name: 'netsplit_group_commit_seconds',
-  help: 'How long a group of writes waited for the store.',
+  help: 'Latency of group commits to the store.',
   buckets: COMMIT_BUCKETS_S,
   registers,
 })

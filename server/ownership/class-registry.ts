@@ -4,6 +4,7 @@ import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
 import { cleanTitle } from '#shared/classroom/names.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import { ClassSession } from '../class/class-session.ts'
 import { createDiskLimits } from '../class/resources/disk-quota.ts'
 import { MemoryBudget } from '../class/resources/memory-budget.ts'
@@ -34,8 +35,8 @@ const SWEEP_MS = 3_600_000
 /** Minimum time since its last use before an empty class is closed automatically. */
 const CLASS_EMPTY_MS = 2 * SWEEP_MS
 
-export const CLASS_RESTORING = 'This class is being brought back. Wait a moment.'
-const SERVER_FULL = `This server has ${CLASSES_MAX} classes open and takes no more. Close one.`
+export const CLASS_RESTORING: ServerError = { code: 'class-restoring' }
+const SERVER_FULL: ServerError = { code: 'server-full', max: CLASSES_MAX }
 
 interface LoadedClass {
   session: ClassSession
@@ -44,7 +45,7 @@ interface LoadedClass {
   requestedAtMs: number
 }
 
-export type OpenResult = { ok: true; opened: CreatedClass } | { ok: false; status: number; reason: string }
+export type OpenResult = { ok: true; opened: CreatedClass } | { ok: false; status: number; reason: ServerError }
 
 /**
  * The registry of the classes that this server owns, by class code. It creates and restores classes, evicts them from
@@ -68,7 +69,7 @@ export class ClassRegistry {
   /** Codes of the open classes that this server owns but does not hold in memory. */
   readonly #dormant = new Set<string>()
   /** Restores of dormant classes in progress, by code. All students join at once, and their requests share one. */
-  readonly #waking = new Map<string, Promise<string | null>>()
+  readonly #waking = new Map<string, Promise<ServerError | null>>()
   #sweeper: NodeJS.Timeout | null = null
   #disposed = false
 
@@ -161,7 +162,7 @@ export class ClassRegistry {
         // Release the class: another server, perhaps with another version, may be able to restore it.
         if (this.#lease !== null) await this.#store.acquire(classId).catch(() => {})
       }
-      logger.error({ class: classId, err: error }, 'A class cannot be brought back.')
+      logger.error({ class: classId, err: error }, 'Failed to restore a class.')
     } finally {
       this.#loading.delete(classId)
     }
@@ -171,7 +172,7 @@ export class ClassRegistry {
    * Records a request for a class from `network`, and restores the class if it is dormant. Returns a message for the
    * user if it is still dormant afterwards, otherwise null.
    */
-  async wake(code: string, network: string): Promise<string | null> {
+  async wake(code: string, network: string): Promise<ServerError | null> {
     const open = this.#open.get(code)
     if (open !== undefined) open.requestedAtMs = performance.now()
     if (!this.isDormant(code)) return null
@@ -180,7 +181,7 @@ export class ClassRegistry {
     return waking
   }
 
-  async #wake(code: string, network: string): Promise<string | null> {
+  async #wake(code: string, network: string): Promise<ServerError | null> {
     if (this.#mayRestore(code) && !this.#makeRoom(network)) return SERVER_FULL
     await this.#restore(code, network)
     return this.isDormant(code) ? CLASS_RESTORING : null
@@ -199,7 +200,9 @@ export class ClassRegistry {
   /** Starts the sweep that closes and deletes old classes. It runs now and then every hour. */
   startSweeping(): void {
     const sweep = (): void => {
-      this.#sweep().catch((error: unknown) => logger.warn({ err: error }, 'Old classes and links were not swept up.'))
+      this.#sweep().catch((error: unknown) =>
+        logger.warn({ err: error }, 'Failed to delete expired classes and links.'),
+      )
     }
     this.#sweeper = setInterval(sweep, SWEEP_MS).unref()
     sweep()
@@ -319,13 +322,12 @@ export class ClassRegistry {
         return { ok: true, opened: { code, secret } }
       } catch (error) {
         if (!(error instanceof StoreError)) throw error
-        if (error.code !== 'class-taken')
-          return { ok: false, status: 503, reason: 'The server cannot write this down at the moment. Try again.' }
+        if (error.code !== 'class-taken') return { ok: false, status: 503, reason: { code: 'storage-unavailable' } }
       } finally {
         this.#loading.delete(code)
       }
     }
-    return { ok: false, status: 503, reason: 'No free class code was found. Try again.' }
+    return { ok: false, status: 503, reason: { code: 'no-free-class-code' } }
   }
 
   /** Returns the summary of an open or closed class for the join page, or null if the code is unknown. */

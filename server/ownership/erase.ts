@@ -4,6 +4,7 @@
 import type { Entry } from '#shared/recording/format.ts'
 import { closeClass } from '#shared/classroom/class-phases.ts'
 import { createAnonymiser } from '#shared/recording/anonymise.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassRegistry } from './class-registry.ts'
 import { deleteClassNow } from './retention.ts'
 import { readInBatches } from '../store/read-in-batches.ts'
@@ -14,10 +15,10 @@ interface Dependencies {
   store: Store
 }
 
-const ROUND_IN_PROGRESS = 'A round is being played. End it first.'
+const ROUND_IN_PROGRESS: ServerError = { code: 'round-in-progress' }
 
 /** Deletes a class and all its data. If the class is open, ends it and disconnects everyone. */
-export async function eraseClass({ classes, store }: Dependencies, classId: string): Promise<string | null> {
+export async function eraseClass({ classes, store }: Dependencies, classId: string): Promise<ServerError | null> {
   const session = classes.find(classId)
   if (session?.record.phase === 'round') return ROUND_IN_PROGRESS
   // After this, the session writes nothing and accepts no joins.
@@ -36,7 +37,7 @@ export async function eraseClass({ classes, store }: Dependencies, classId: stri
  * Erases all personal data from a class: its class record (names, titles, questions), all work and grades, and free
  * text in its recordings. An open class is closed, because a later join would add a name again.
  */
-export async function eraseNames({ classes, store }: Dependencies, classId: string): Promise<string | null> {
+export async function eraseNames({ classes, store }: Dependencies, classId: string): Promise<ServerError | null> {
   const session = classes.find(classId)
   if (session?.record.phase === 'round') return ROUND_IN_PROGRESS
   if (session !== null) {

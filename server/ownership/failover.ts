@@ -55,7 +55,7 @@ export async function startFailover(
           const hasEnded = session.record.phase === 'closed' || classes.find(session.id) !== session
           if (hasEnded) continue
           if (owned.get(session.id) === session.ownerEpoch) lease.logOwnership(session.id, session.ownerEpoch)
-          else session.stopServing('Another server serves it, because this one did not renew its lease in time.')
+          else session.stopServing('Another server took it over, because this one did not renew its lease in time.')
         }
         classes.pruneDormant(owned)
         state.restoring ??= restoreAvailable([...owned.keys()])
@@ -65,7 +65,7 @@ export async function startFailover(
       warnRenewalFailed(error)
       if (performance.now() > lease.untilMs + DISCONNECT_AFTER_MS)
         for (const session of classes.sessions)
-          session.stopServing('This server cannot reach the database, and another one may serve it.')
+          session.stopServing('This server cannot reach the database, and another one may take it over.')
     },
   })
   await state.restoring
@@ -75,6 +75,6 @@ function warnRenewalFailed(error: unknown): void {
   // The message of a `StoreError` is enough; its stack trace adds nothing.
   logger.warn(
     { err: error instanceof StoreError ? error.message : error },
-    'The lease on the classes of this server was not renewed.',
+    'Failed to renew the lease on the classes of this server.',
   )
 }

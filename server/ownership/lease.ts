@@ -78,7 +78,7 @@ export class Lease {
         server: this.serverId,
         untilMs: Math.round(Date.now() + this.#untilMs - performance.now()),
       },
-      'This server has the class.',
+      'This server owns the class.',
     )
   }
 
@@ -95,7 +95,7 @@ export class Lease {
    */
   async release(): Promise<void> {
     this.#untilMs = 0
-    logger.debug({ server: this.serverId }, 'This server gives its classes up.')
+    logger.debug({ server: this.serverId }, 'This server is releasing its classes.')
     await this.#store.endLease(this.serverId)
   }
 }

@@ -58,7 +58,7 @@ export async function restoreClass(
       ...options,
     })
     outcome = 'restored'
-    logger.info({ class: classId }, 'A class was brought back.')
+    logger.info({ class: classId }, 'A class was restored.')
     return { session, createdAtMs: row.createdAtMs }
   } finally {
     restoresCounter.inc({ outcome })

@@ -55,7 +55,7 @@ export async function deleteExpiredClasses(store: Store, retentionDays: number, 
   for (let taken = await store.takeBinned(binned); taken !== null; taken = await store.takeBinned(binned)) {
     // Stop if another caller took the deletion over. Otherwise two servers could take it from each other forever.
     if (!(await deleteInSteps(store, taken.classId, taken.ownerEpoch, nowMs))) return
-    logger.info({ class: taken.classId }, 'A class was deleted for good.')
+    logger.info({ class: taken.classId }, 'A class was permanently deleted.')
   }
 }
 
@@ -64,7 +64,7 @@ async function binOldClasses(store: Store, retentionDays: number, nowMs: number,
   // becomes trusted after a few days, and clamping to it would lose them permanently. The cost is that a date chosen
   // while the clock was ahead lasts too long, until the instructor changes it.
   for (const classId of await store.repairDates(nowMs + CLOCK_SKEW_MS_MAX))
-    logger.info({ class: classId }, 'A class is back that a clock had deleted while it was ahead.')
+    logger.info({ class: classId }, 'Restored a class that was deleted while the system clock was ahead.')
   const retentionMs = retentionDays * DAY_MS
   const withWorkLongerMs = workRetentionDays(retentionDays) * DAY_MS - retentionMs
   const cutoffs = {
@@ -76,7 +76,7 @@ async function binOldClasses(store: Store, retentionDays: number, nowMs: number,
   for (let id = await store.binUnused(cutoffs); id !== null; id = await store.binUnused(cutoffs))
     logger.info(
       { class: id },
-      `A class was deleted, because nobody used it for ${retentionDays} days. Whoever opened it can bring it back for ${BIN_DAYS} days.`,
+      `A class was deleted, because it was unused for ${retentionDays} days. Its instructor can restore it for ${BIN_DAYS} days.`,
     )
 }
 

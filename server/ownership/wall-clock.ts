@@ -69,7 +69,7 @@ const formatDate = (ms: number): string => new Date(ms).toISOString().slice(0, 1
 
 /** Formats the warning for the operator. */
 export const formatClockWarning = ({ clockMs, lastRunMs }: ClockDoubt): string =>
-  `The clock of this machine says ${formatDate(clockMs)}, but Netsplit last ran on ${formatDate(lastRunMs)}: nothing is deleted by date until the clock is right, or has said so on ${DAYS_UNTIL_TRUSTED} days.`
+  `The system clock says ${formatDate(clockMs)}, but Netsplit last ran on ${formatDate(lastRunMs)}: nothing is deleted by date until the clock is corrected, or has been consistent on ${DAYS_UNTIL_TRUSTED} days.`
 
 /** The wall clock for the retention of classes and share links, with a check of whether its date can be trusted. */
 export class WallClock {
@@ -90,7 +90,7 @@ export class WallClock {
     await this.#store.writeDates(this.#history)
     const { doubt } = this
     if (doubt !== null && !wasDistrusted) logger.warn({}, formatClockWarning(doubt))
-    if (doubt === null && wasDistrusted) logger.warn({}, `The date ${formatDate(this.#wallMs())} is believed.`)
+    if (doubt === null && wasDistrusted) logger.warn({}, `The date ${formatDate(this.#wallMs())} is now trusted.`)
   }
 
   /** Null while the date is trusted. Reads the clock afresh, so it detects a jump before the next `check`. */

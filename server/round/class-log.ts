@@ -1,9 +1,15 @@
 import { StoreError } from '../store/types.ts'
 import type { NewRecord, Store, StoredRecord } from '../store/types.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 
 /** An append that stored nothing. The message is meant for the user, and the error is not fatal to the class. */
 export class NotStored extends Error {
   override name = 'NotStored'
+  readonly reason: ServerError
+  constructor(reason: ServerError) {
+    super(reason.code)
+    this.reason = reason
+  }
 }
 
 export interface LogEvents {
@@ -14,7 +20,7 @@ export interface LogEvents {
   /** Called when this server has lost the class, or the class is gone. The server must stop serving it. */
   lost(why: string): void
   /** An optional check before each append. Returns null to accept the records, or a message to reject them. */
-  admit?(records: readonly NewRecord[]): string | null
+  admit?(records: readonly NewRecord[]): ServerError | null
 }
 
 interface PendingAppend {
@@ -82,9 +88,8 @@ export class ClassLog {
    * Appends the records atomically. Resolves once they are durable. Rejects with `NotStored` if they were not stored.
    */
   append(records: readonly NewRecord[]): Promise<void> {
-    if (this.#closed) return Promise.reject(new NotStored('This class is not served here any more.'))
-    if (this.#pending.length >= PENDING_MAX)
-      return Promise.reject(new NotStored('Too much is waiting for the disk. Try again in a moment.'))
+    if (this.#closed) return Promise.reject(new NotStored({ code: 'class-moved' }))
+    if (this.#pending.length >= PENDING_MAX) return Promise.reject(new NotStored({ code: 'storage-overloaded' }))
     const refusal = this.#events.admit?.(records) ?? null
     if (refusal !== null) return Promise.reject(new NotStored(refusal))
     const done = new Promise<void>((resolve, reject) => {
@@ -139,36 +144,34 @@ export class ClassLog {
   }
 
   /** Stores the records atomically. Returns null on success, otherwise a message for the user. */
-  async #storeAll(records: readonly NewRecord[]): Promise<string | null> {
+  async #storeAll(records: readonly NewRecord[]): Promise<ServerError | null> {
     if (records.length === 0) return null
     try {
       await this.#store.append(this.#classId, this.#ownerEpoch, this.#lastSeq + 1, records)
       return null
     } catch (error) {
       if (!(error instanceof StoreError)) return this.#reportLost(reasonOf(error))
-      if (error.code === 'overloaded') return 'The server has too much to write. Try again in a moment.'
+      if (error.code === 'overloaded') return { code: 'storage-overloaded' }
       return error.isStorageFailure
         ? this.#resolveUnknownOutcome(records.length, error)
         : this.#reportLost(error.message)
     }
   }
 
-  #reportLost(why: string): string {
+  #reportLost(why: string): ServerError {
     this.#closed = true
     this.#events.lost(why)
-    return 'This class is not served here any more.'
+    return { code: 'class-moved' }
   }
 
   /** After a storage failure, polls the store until it learns whether the write of `count` records was stored. */
-  async #resolveUnknownOutcome(count: number, failure: StoreError): Promise<string | null> {
+  async #resolveUnknownOutcome(count: number, failure: StoreError): Promise<ServerError | null> {
     this.#events.failed(failure.message)
     for (;;) {
       try {
         const last = await this.#store.lastSeq(this.#classId, this.#ownerEpoch)
         this.#events.recovered(failure.code === 'storage-full')
-        return last >= this.#lastSeq + count
-          ? null
-          : 'The server could not write this down, so it was not done. Try again.'
+        return last >= this.#lastSeq + count ? null : { code: 'write-failed' }
       } catch (error) {
         if (!(error instanceof StoreError && error.isTransient) || this.#closed)
           return this.#reportLost(reasonOf(error))

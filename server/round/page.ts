@@ -1,4 +1,5 @@
 import type { ToClient } from '#shared/wire/messages.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 
 /** A connected browser page. Code outside `server/socket` sees a WebSocket only through this interface. */
 export interface Page {
@@ -7,6 +8,6 @@ export interface Page {
   /** For a student, an id of the page load that stays the same across reconnects, if known. */
   readonly load?: string | undefined
   send<K extends keyof ToClient>(type: K, body: ToClient[K]): void
-  /** Closes the connection. `reason` is a message for the user. */
-  close(code: number, reason: string): void
+  /** Closes the connection. */
+  close(code: number, reason: ServerError): void
 }

@@ -60,7 +60,7 @@ export async function createRecordings(
     }
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
-    logger.warn({ class: id }, `A recording has no name yet: ${error.message}`)
+    logger.warn({ class: id }, `Failed to register a recording: ${error.message}`)
   }
 }
 
@@ -81,7 +81,7 @@ export async function cacheFacts(
       await store.saveFacts(recordingId, await compress(JSON.stringify(packFacts(cluster.facts))))
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
-      logger.warn({ err: error }, 'The facts of a round were not kept.')
+      logger.warn({ err: error }, 'Failed to store the facts of a round.')
     }
   }
 }

@@ -38,7 +38,7 @@ export class RoundInputs {
         const input = createInput(cluster.nextTimestamp(wallMs), cluster)
         return { cluster, input, slot: cluster.enqueue(input) }
       })
-    if (prepared.length === 0) throw new NotStored('The round is over.')
+    if (prepared.length === 0) throw new NotStored({ code: 'round-over' })
     let durable = false
     try {
       await this.#log.append(

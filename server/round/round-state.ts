@@ -1,19 +1,20 @@
 import { assert } from '#shared/sim/model/assert.ts'
+import type { ServerReason } from '#shared/wire/errors.ts'
 
 /** Whether a round's simulation is advancing, and if not, why. The functions below are its transitions. */
 export type RoundState =
   | { readonly is: 'running' }
   /**
-   * Paused. `why` is a message for users if the server stopped the round, or '' if a user did. Each pause is a new
+   * Paused. `why` is set if the server stopped the round, and null if a user did. Each pause is a new
    * object, so that a resume can detect by identity whether the round was paused again meanwhile.
    */
-  | { readonly is: 'still'; why: string }
+  | { readonly is: 'still'; why: ServerReason | null }
   /** Stopped by an internal error in a cluster. The round can only be ended. */
-  | { readonly is: 'broken'; why: string }
+  | { readonly is: 'broken'; why: ServerReason | null }
   /** Discarded. The round neither advances nor sends updates. */
   | { readonly is: 'disposed' }
 
-export const paused = (): RoundState => ({ is: 'still', why: '' })
+export const paused = (): RoundState => ({ is: 'still', why: null })
 
 /** Resumes a round. Throws unless it is paused. */
 export function running(pausedState: RoundState): RoundState {
@@ -22,16 +23,16 @@ export function running(pausedState: RoundState): RoundState {
 }
 
 /** Pauses a round with the reason `why`. A failed or disposed round stays failed or disposed. */
-export function pauseWithReason(state: RoundState, why: string): RoundState {
+export function pauseWithReason(state: RoundState, why: ServerReason | null): RoundState {
   if (state.is === 'disposed') return state
   return { is: state.is === 'broken' ? 'broken' : 'still', why }
 }
 
 export function broken(state: RoundState): RoundState {
-  return state.is === 'disposed' ? state : { is: 'broken', why: '' }
+  return state.is === 'disposed' ? state : { is: 'broken', why: null }
 }
 
 /** Changes the reason in place, so that the state keeps its identity and does not count as a new pause. */
-export function explain(state: RoundState, why: string): void {
+export function explain(state: RoundState, why: ServerReason | null): void {
   if (state.is === 'still' || state.is === 'broken') state.why = why
 }

@@ -20,6 +20,7 @@ import { SeatPages } from './seat-pages.ts'
 import { onTick } from './shared-tick.ts'
 import { Watermarks } from './watermarks.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
+import type { ServerError, ServerReason } from '#shared/wire/errors.ts'
 
 /** Interval between time updates to the instructor view. */
 const TIME_UPDATE_INTERVAL_MS = 500
@@ -126,9 +127,9 @@ export class Round {
   get running(): boolean {
     return this.#state.is === 'running' && !this.over
   }
-  /** A message that explains why the server stopped the round, or '' if it is running or was paused by a user. */
-  get pauseReason(): string {
-    return 'why' in this.#state ? this.#state.why : ''
+  /** Why the server stopped the round, or null if it is running or was paused by a user. */
+  get pauseReason(): ServerReason | null {
+    return 'why' in this.#state ? this.#state.why : null
   }
   get speed(): number {
     return this.#speed
@@ -178,11 +179,10 @@ export class Round {
     seat: number,
     action: SentAction,
     requestId: IdempotencyKey,
-  ): Promise<string | Rejection | null> {
+  ): Promise<ServerError | Rejection | null> {
     const target = this.clusters[cluster]
-    if (target === undefined || target.ended) return 'The round is over.'
-    if (target.isOverBudget(seat))
-      return 'The replay is nearly full, and you have made very many moves. Wait a while: the round goes on.'
+    if (target === undefined || target.ended) return { code: 'round-over' }
+    if (target.isOverBudget(seat)) return { code: 'too-many-actions' }
     const parsed = parseAction(target, seat, action)
     if (!parsed.ok) return parsed.refusal
     await this.submit([target], atMs => ({ kind: 'act', atMs, seat, action: parsed.action }), requestId)
@@ -218,8 +218,7 @@ export class Round {
 
   async run(requestId: IdempotencyKey): Promise<void> {
     const pausedState = this.#state
-    if (pausedState.is === 'broken')
-      throw new NotStored('A cluster of this round has failed. End the round and start another one.')
+    if (pausedState.is === 'broken') throw new NotStored({ code: 'cluster-failed' })
     await this.submit(this.clusters, atMs => ({ kind: 'phase', atMs, phase: 'running' }), requestId)
     // A pause that was requested during the write is newer and takes precedence.
     if (pausedState !== this.#state || pausedState.is !== 'still') return
@@ -230,22 +229,22 @@ export class Round {
 
   /** Pauses immediately, even if the pause cannot be persisted. */
   async pause(requestId: IdempotencyKey): Promise<void> {
-    this.freeze('')
+    this.freeze(null)
     await this.submit(this.clusters, atMs => ({ kind: 'phase', atMs, phase: 'paused' }), requestId)
   }
 
   /**
-   * Pauses immediately without writing to the log, so it also works when the log is failing. `pauseReason` is a message
-   * for users, or '' if a user paused the round.
+   * Pauses immediately without writing to the log, so it also works when the log is failing. `pauseReason` is null
+   * if a user paused the round.
    */
-  freeze(pauseReason: string): void {
+  freeze(pauseReason: ServerReason | null): void {
     this.#state = state.pauseWithReason(this.#state, pauseReason)
     for (const cluster of this.clusters) cluster.pause(this.#ports.now())
     this.#reschedule()
   }
 
-  /** Replaces the message that explains why the round is stopped. */
-  explain(pauseReason: string): void {
+  /** Replaces the reason why the round is stopped. */
+  explain(pauseReason: ServerReason): void {
     state.explain(this.#state, pauseReason)
   }
 
@@ -262,7 +261,7 @@ export class Round {
    */
   async step(clusters: readonly Cluster[], requestId: IdempotencyKey): Promise<void> {
     const nextMs = clusters.flatMap(cluster => cluster.stepMs() ?? [])
-    if (nextMs.length === 0) throw new NotStored('The round is over.')
+    if (nextMs.length === 0) throw new NotStored({ code: 'round-over' })
     const firstMs = Math.min(...nextMs)
     const wallMs = this.#ports.now()
     const steps = this.clusters
@@ -350,7 +349,7 @@ export class Round {
   #fail(cluster: Cluster, error: unknown): void {
     if (this.#state.is === 'broken') return
     this.#state = state.broken(this.#state)
-    this.freeze('')
+    this.freeze(null)
     this.#ports.failed(cluster.header.cluster, error)
   }
 }

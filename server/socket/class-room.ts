@@ -1,4 +1,4 @@
-import { ClientState, Protocol, Room, ServerError } from '@colyseus/core'
+import { ClientState, Protocol, Room, ServerError as JoinError } from '@colyseus/core'
 import type { Client } from '@colyseus/core'
 import type { WebSocket as Socket } from 'ws'
 import { seatOf } from '#shared/classroom/seats.ts'
@@ -6,6 +6,8 @@ import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
 import { parseJoin, parseMessage, extractSeq } from '#shared/wire/parse.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
+import { encodeReason } from '#shared/wire/errors.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { recordDisconnect } from './disconnects.ts'
 import type { DisconnectReason } from './disconnects.ts'
@@ -29,7 +31,7 @@ const UNREAD_BYTES_MAX = { instructor: 16 * 1024 * 1024, student: 1024 * 1024 } 
 const JOIN_ACK_TIMEOUT_MS = 10_000
 /** WebSocket close code that tells the browser to reconnect. */
 const RECONNECT_CODE = 4010
-const TOO_SLOW = 'Your network is too slow for this page.'
+const TOO_SLOW: ServerError = { code: 'connection-too-slow' }
 
 interface Member {
   page: Page
@@ -64,13 +66,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       const isValid = isPageFrame(bytes) && (bytes[0] === Protocol.JOIN_ROOM) === (client.state === ClientState.JOINING)
       if (isValid && bytes[0] !== Protocol.ROOM_DATA) return read(client, bytes)
       const message = isValid ? decodeMessage(bytes) : null
-      if (message === null)
-        this.#closeConnection(
-          client,
-          'malformed',
-          CLOSE_CODES.flood,
-          'Your page sent something that is no message. Reload it to go on.',
-        )
+      if (message === null) this.#closeConnection(client, 'malformed', CLOSE_CODES.flood, { code: 'malformed-frame' })
       else this.#guard('A message', () => this.#receive(client, message.type, message.body))
     }
   }
@@ -97,12 +93,12 @@ export class ClassRoom extends Room<{ state: Lobby }> {
   override async onJoin(client: Client, options: unknown): Promise<void> {
     const session = this.#session
     const join = parseJoin(options)
-    if (!join.ok) throw new ServerError(JOIN_ERROR_CODES.malformed, join.reason)
-    if (session === null) throw new ServerError(JOIN_ERROR_CODES.noClass, 'This code has no class.')
+    if (!join.ok) throw new JoinError(JOIN_ERROR_CODES.malformed, encodeReason(join.reason))
+    if (session === null) throw new JoinError(JOIN_ERROR_CODES.noClass, encodeReason({ code: 'class-not-found' }))
     const page = createPage(
       client,
       UNREAD_BYTES_MAX[join.value.role],
-      () => this.#closeConnection(client, 'unread', RECONNECT_CODE, TOO_SLOW),
+      () => this.#closeConnection(client, 'slow-consumer', RECONNECT_CODE, TOO_SLOW),
       join.value.role === 'student' ? join.value.pageLoadId : undefined,
     )
     try {
@@ -113,10 +109,11 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       const who = await session.join(join.value, page)
       this.#joined.set(client.sessionId, { page, who, excess: 0 })
       setTimeout(() => {
-        if (client.state === ClientState.JOINING) this.#closeConnection(client, 'no-greeting', RECONNECT_CODE, TOO_SLOW)
+        if (client.state === ClientState.JOINING)
+          this.#closeConnection(client, 'join-timeout', RECONNECT_CODE, TOO_SLOW)
       }, JOIN_ACK_TIMEOUT_MS).unref()
     } catch (error) {
-      throw error instanceof JoinRefused ? new ServerError(error.code, error.message) : error
+      throw error instanceof JoinRefused ? new JoinError(error.code, encodeReason(error.reason)) : error
     }
   }
 
@@ -136,7 +133,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
 
   /** Without this handler, an exception in one room would terminate the process and every class in it. */
   override onUncaughtException(error: Error, method: string): void {
-    if (!(error.cause instanceof ServerError)) this.#session?.failures.reportBug(method, error)
+    if (!(error.cause instanceof JoinError)) this.#session?.failures.reportBug(method, error)
   }
 
   #receive(client: Client, type: unknown, body: unknown): void {
@@ -148,33 +145,28 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       joined.excess++
       inputsCounter.inc({ outcome: 'refused' })
       if (joined.excess > EXCESS_MAX)
-        this.#closeConnection(
-          client,
-          'flood',
-          CLOSE_CODES.flood,
-          'Your page sent too many messages. Reload it to go on.',
-        )
-      else page.send('nack', { seq: extractSeq(body), reason: 'Too many messages at once. Slow down.' })
+        this.#closeConnection(client, 'flood', CLOSE_CODES.flood, { code: 'message-flood' })
+      else page.send('nack', { seq: extractSeq(body), error: { code: 'too-many-messages' } })
       return
     }
     const reason = checkPermission(who, type)
     const message = reason === null ? parseMessage(type, body) : ({ ok: false, reason } as const)
     if (!message.ok) {
       inputsCounter.inc({ outcome: 'refused' })
-      return page.send('nack', { seq: extractSeq(body), reason: message.reason })
+      return page.send('nack', { seq: extractSeq(body), error: message.reason })
     }
     session.receive(who, page, message.value).catch((error: unknown) => session.failures.reportBug('A message', error))
   }
 
-  /** Closes a misbehaving connection and records why. `reason` is a message for the user. */
-  #closeConnection(client: Client, why: DisconnectReason, code: number, reason: string): void {
+  /** Closes a misbehaving connection and records why. `reason` is sent to the page. */
+  #closeConnection(client: Client, why: DisconnectReason, code: number, reason: ServerError): void {
     // Skip a connection that is already closing, so that it is counted only once.
     if (socketOf(client).readyState !== WebSocket.OPEN) return
     const who = this.#joined.get(client.sessionId)?.who
     const session = this.#session
     const place = who?.role === 'student' && session !== null ? seatOf(session.record, who.id) : null
     recordDisconnect(why, { class: this.roomId, ...place })
-    client.leave(code, reason)
+    client.leave(code, encodeReason(reason))
   }
 
   #guard(what: string, work: () => void): void {
@@ -197,6 +189,6 @@ function createPage(client: Client, unreadBytesMax: number, onTooSlow: () => voi
       if (socketOf(client).bufferedAmount > unreadBytesMax) onTooSlow()
       else client.send(type, body)
     },
-    close: (code, reason) => client.leave(code, reason),
+    close: (code, reason) => client.leave(code, encodeReason(reason)),
   }
 }

@@ -5,12 +5,12 @@ import { disconnectsCounter } from '../infra/metrics.ts'
 
 /** The reasons for which the server closes a connection. Each key is a metric label, and its value is the log text. */
 const REASONS = {
-  silent: 'it left our questions unanswered',
-  chatter: 'it sent signs of life that nobody asked for',
-  malformed: 'it sent something that is no message',
+  'ping-timeout': 'it did not answer pings',
+  'heartbeat-flood': 'it sent too many pings or unsolicited pongs',
+  malformed: 'it sent a malformed message',
   flood: 'it sent too many messages',
-  unread: 'it did not read what it was sent',
-  'no-greeting': 'it never said that it was there',
+  'slow-consumer': 'its send buffer is full',
+  'join-timeout': 'it did not acknowledge the join',
 } as const
 export type DisconnectReason = keyof typeof REASONS
 
@@ -20,7 +20,7 @@ const LOGS_PER_SECOND = 0.2
 const logLimiter = new TokenBucket(LOG_BURST, LOGS_PER_SECOND, performance.now())
 
 /** Counts a connection that the server closed, and logs it subject to the rate limit. */
-export function recordDisconnect(why: DisconnectReason, fields: LogFields = {}): void {
-  disconnectsCounter.inc({ why })
-  if (logLimiter.take(performance.now())) logger.info(fields, `A line was ended: ${REASONS[why]}.`)
+export function recordDisconnect(reason: DisconnectReason, fields: LogFields = {}): void {
+  disconnectsCounter.inc({ reason })
+  if (logLimiter.take(performance.now())) logger.info(fields, `Closed a connection: ${REASONS[reason]}.`)
 }

@@ -57,7 +57,7 @@ export class HeartbeatTransport extends WebSocketTransport {
       socket.terminate()
     }
     const countUnsolicited = (): void => {
-      if (!unsolicitedLimiter.take(performance.now())) terminate('chatter')
+      if (!unsolicitedLimiter.take(performance.now())) terminate('heartbeat-flood')
     }
     connectionsGauge.inc()
     socket.on('ping', countUnsolicited)
@@ -67,7 +67,7 @@ export class HeartbeatTransport extends WebSocketTransport {
       else unanswered = unanswered.slice(answered + 1)
     })
     const sendPing = (): void => {
-      if (unanswered.length >= UNANSWERED_MAX) return terminate('silent')
+      if (unanswered.length >= UNANSWERED_MAX) return terminate('ping-timeout')
       const nonce = randomUUID().slice(0, NONCE_LENGTH)
       unanswered.push(nonce)
       socket.ping(nonce)

@@ -24,13 +24,13 @@ export const storeErrors = {
     ),
   shareTaken: () => new StoreError('share-taken', 'There is a share with this id already.'),
   workChanged: (classId: string) =>
-    new StoreError('work-changed', `A piece of work of class ${classId} was written by another meanwhile.`),
+    new StoreError('work-changed', `A piece of work of class ${classId} was modified concurrently.`),
   unknownClass: (classId: string) => new StoreError('unknown-class', `There is no class ${classId}.`),
   unknownRecording: (recordingId: string) =>
     new StoreError('unknown-recording', `There is no recording ${recordingId}.`),
   classClosed: (classId: string) =>
     new StoreError('class-closed', `Class ${classId} is closed; nothing can be added to it.`),
-  overloaded: () => new StoreError('overloaded', 'Too much is waiting for the disk; nothing of this was stored.'),
+  overloaded: () => new StoreError('overloaded', 'The write queue is full; nothing was stored.'),
   storeClosed: () => new StoreError('store-closed', 'The store is closed.'),
   storageFailed: (what: string, isFull = false) =>
     new StoreError(isFull ? 'storage-full' : 'storage-failed', `The storage failed: ${what}`),

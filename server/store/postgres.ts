@@ -195,7 +195,7 @@ async function runGroup(client: Client, calls: readonly Call[]): Promise<readonl
   // COMMIT is not pipelined, so that a group that has already failed on this side is never committed.
   const { command } = await client.query('COMMIT')
   // PostgreSQL replies ROLLBACK to the COMMIT of a failed transaction.
-  if (command !== 'COMMIT') throw new Error('the transaction was taken back.')
+  if (command !== 'COMMIT') throw new Error('the transaction was rolled back.')
   return outcomes
 }
 

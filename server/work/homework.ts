@@ -17,8 +17,9 @@ import { roundItemOf } from '#shared/wire/homework.ts'
 import type { ExerciseChange, HomeworkPass } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { WorkItem } from '#shared/wire/work.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 
-export const UNKNOWN_HOMEWORK = 'This class has no such homework. It may have been withdrawn.'
+export const UNKNOWN_HOMEWORK: ServerError = { code: 'homework-not-found' }
 
 /** Returns a random 40-bit id. It is not secret; it stops a homework code from matching another class's exercise. */
 export const newExerciseId = (): string => randomBytes(5).toString('hex')
@@ -37,17 +38,17 @@ export function withExercise(record: ClassRecord, id: string, wanted: ExerciseSp
   const { exercises = [] } = record
   const { nodes, role, sheets } = wanted
   const mission = findMission(wanted.mission)
-  if (exercises.length >= EXERCISES_MAX) return rejectChange(`A class has at most ${EXERCISES_MAX} pieces of homework.`)
-  if (mission === undefined) return rejectChange('This server has no such mission.')
+  if (exercises.length >= EXERCISES_MAX) return rejectChange({ code: 'too-many-assignments', max: EXERCISES_MAX })
+  if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
   if (nodes < mission.nodes.min || nodes > mission.nodes.max)
-    return rejectChange(`A cluster of this mission has ${mission.nodes.min} to ${mission.nodes.max} nodes.`)
+    return rejectChange({ code: 'cluster-size-out-of-range', min: mission.nodes.min, max: mission.nodes.max })
   if (role !== undefined && !Object.hasOwn(mission.lesson.roles ?? {}, role))
-    return rejectChange('This mission has no such role.')
+    return rejectChange({ code: 'role-not-found' })
   if (
     new Set(sheets).size < sheets.length ||
     !sheets.every(candidate => isSheetId(candidate) && canPrefillFrom(candidate, mission.id))
   )
-    return rejectChange('Each worksheet must be one that a round of this mission fills, and stand there once.')
+    return rejectChange({ code: 'invalid-sheet-list' })
   return acceptChange({ ...record, exercises: [...exercises, { ...wanted, id, par: null }] })
 }
 
@@ -69,7 +70,7 @@ export async function checkRound(submission: {
   item: WorkItem
   content: Json
   replay: <R>(steps: Iterator<unknown, R>) => Promise<R>
-}): Promise<{ ok: true; summary: VerifiedResult } | { ok: false; reason: string }> {
+}): Promise<{ ok: true; summary: VerifiedResult } | { ok: false; reason: ServerError }> {
   const { record, item, content, replay } = submission
   const exercise = record.exercises?.find(candidate => itemKey(roundItemOf(candidate)) === itemKey(item))
   const mission = findMission(item.name)
@@ -80,7 +81,7 @@ export async function checkRound(submission: {
     ok: false,
     reason:
       result.refusal.code === 'other-version'
-        ? 'The game was updated since this round was played. Load the page anew, and play it again.'
-        : `This round does not pass when it is played again (${result.refusal.code}).`,
+        ? { code: 'round-outdated' }
+        : { code: 'round-not-verified', detail: result.refusal.code },
   }
 }

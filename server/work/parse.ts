@@ -25,10 +25,12 @@ const identifier = z.string().regex(ITEM_NAME_PATTERN)
 /** A loose bound, since one character may take several UTF-16 code units. `cleanName` checks the real length. */
 const name = z.string().max(NAME_LENGTH_MAX * 16)
 
-function parser<T>(shape: z.ZodType<T>, reason: string): (body: unknown) => ParseResult<T> {
+function parser<T>(shape: z.ZodType<T>, detail: string): (body: unknown) => ParseResult<T> {
   return body => {
     const result = shape.safeParse(body)
-    return result.success ? { ok: true, value: result.data } : { ok: false, reason }
+    return result.success
+      ? { ok: true, value: result.data }
+      : { ok: false, reason: { code: 'invalid-request', detail } }
   }
 }
 
@@ -40,7 +42,7 @@ export const parseWrite = parser<PieceWrite>(
     content,
     submit: z.boolean(),
   }),
-  `A write needs "baseRevision", "writer", "count", "submit", and a "content" at most ${CONTENT_DEPTH_MAX} levels deep.`,
+  `expected "baseRevision", "writer", "count", "submit", and a "content" at most ${CONTENT_DEPTH_MAX} levels deep`,
 )
 
 export const parseGrade = parser<GradeRequest>(
@@ -49,19 +51,19 @@ export const parseGrade = parser<GradeRequest>(
     level: z.enum(GRADE_LEVELS).nullable(),
     line: z.literal('').or(singleLineText(FEEDBACK_LENGTH_MAX)),
   }),
-  `A mark needs "of", a "level" (${GRADE_LEVELS.join(', ')}) and a "line" of at most ${FEEDBACK_LENGTH_MAX} characters.`,
+  `expected "of", a "level" (${GRADE_LEVELS.join(', ')}) and a "line" of at most ${FEEDBACK_LENGTH_MAX} characters`,
 )
 
 export const parseSubmissionOnBehalf = parser<WorkImport>(
   z.strictObject({ who: z.union([z.strictObject({ student: identifier }), z.strictObject({ name })]), content }),
-  'Work that is put in needs "content", and "who" with a "student" or a "name".',
+  'expected "content", and "who" with a "student" or a "name"',
 )
 
-export const parseEnrolment = parser(z.strictObject({ name }), 'A place on the list needs a "name".')
+export const parseEnrolment = parser(z.strictObject({ name }), 'expected a "name"')
 
 export const parseRemoval = parser(
   z.strictObject({ students: z.array(identifier).max(STUDENTS_MAX) }),
-  `Name at most ${STUDENTS_MAX} "students" by their ids.`,
+  `expected the ids of at most ${STUDENTS_MAX} "students"`,
 )
 
 /** The due date in ms since 1970, no later than the start of 2100. */
@@ -78,7 +80,7 @@ export const parseExercise = parser<ExerciseSpec>(
     sheets: z.array(identifier).max(EXERCISE_SHEETS_MAX),
     dueAtMs,
   }),
-  `Homework needs "mission", "level", "nodes", "seed", "dueAtMs", "minutes" (${EXERCISE_MINUTES.join(', ')}) and at most ${EXERCISE_SHEETS_MAX} "sheets".`,
+  `expected "mission", "level", "nodes", "seed", "dueAtMs", "minutes" (${EXERCISE_MINUTES.join(', ')}) and at most ${EXERCISE_SHEETS_MAX} "sheets"`,
 )
 
 export const parseExerciseChange = parser<ExerciseChange>(
@@ -86,5 +88,5 @@ export const parseExerciseChange = parser<ExerciseChange>(
     z.strictObject({ dueAtMs }),
     z.strictObject({ par: z.strictObject({ total: z.number(), low: z.number(), high: z.number() }) }),
   ]),
-  'Of homework that is set only "dueAtMs" or "par" can be changed.',
+  'expected "dueAtMs" or "par"',
 )

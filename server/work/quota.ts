@@ -1,4 +1,5 @@
 import { PIECES_MAX, STUDENT_BYTES_MAX } from '#shared/wire/work.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import { WindowCounter } from '../infra/rate-limits.ts'
 import type { Store } from '../store/types.ts'
 import type { WorkRow } from '../store/work/types.ts'
@@ -27,19 +28,18 @@ export class WorkQuota {
    * Counts a row that is about to be written and returns null, or returns the reason for refusing it. A row that does
    * not grow is always admitted.
    */
-  async admit(code: string, row: WorkRow, network: string): Promise<string | null> {
+  async admit(code: string, row: WorkRow, network: string): Promise<ServerError | null> {
     const [own, classUsage] = await Promise.all([this.#store.listWork(code, row.student), this.#store.sizeOfWork(code)])
     const before = own.find(({ item }) => item === row.item)
     const addedBytes = row.bytes - (before?.bytes ?? 0)
     const nowMs = performance.now()
     if (addedBytes <= 0) return null
-    if (before === undefined && own.length >= PIECES_MAX)
-      return `One student has at most ${PIECES_MAX} pieces of work in a class.`
+    if (before === undefined && own.length >= PIECES_MAX) return { code: 'too-many-work-items', max: PIECES_MAX }
     if (own.reduce((sum, { bytes }) => sum + bytes, addedBytes) > STUDENT_BYTES_MAX)
-      return `One student has at most ${STUDENT_BYTES_MAX / MB} MB of work in a class.`
+      return { code: 'student-quota-exceeded', maxMb: STUDENT_BYTES_MAX / MB }
     const afterBytes = classUsage.bytes + addedBytes
     if (afterBytes > CLASS_BYTES_FREE && this.#growthMb.isLimitReached(network, nowMs))
-      return 'Too much work came from this network. Try again in an hour.'
+      return { code: 'network-quota-exceeded' }
     if (Math.floor(afterBytes / MB) > Math.floor(classUsage.bytes / MB)) this.#growthMb.record(network, nowMs)
     return null
   }

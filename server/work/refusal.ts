@@ -1,11 +1,14 @@
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 
-/** A refused work request, with its HTTP status and a message for the user. */
+/** A refused work request, with its HTTP status and the reason. */
 export class WorkRefused extends Error {
   override name = 'WorkRefused'
   readonly status: number
-  constructor(status: number, reason: string) {
-    super(reason)
+  readonly reason: ServerError
+  constructor(status: number, reason: ServerError) {
+    super(reason.code)
+    this.reason = reason
     this.status = status
   }
 }
@@ -14,6 +17,6 @@ export class WorkRefused extends Error {
 export const UNPROCESSABLE = 422
 
 export const tooManyRequests = (): WorkRefused =>
-  new WorkRefused(JOIN_ERROR_CODES.tooMany, 'Too much comes at once. Wait a moment.')
+  new WorkRefused(JOIN_ERROR_CODES.tooMany, { code: 'too-many-requests' })
 
-export const notInClass = (): WorkRefused => new WorkRefused(UNPROCESSABLE, 'That student is not in this class.')
+export const notInClass = (): WorkRefused => new WorkRefused(UNPROCESSABLE, { code: 'student-not-found' })

@@ -5,10 +5,11 @@ import { cleanName } from '#shared/classroom/names.ts'
 import { addToRoster, removeStudent, renewToken } from '#shared/classroom/students.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { StudentCredentials } from '#shared/wire/work.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { withPlaces, cleanUpRemoved } from '../class/commands/roster.ts'
 import type { RemovedStudent } from '../class/commands/roster.ts'
-import { WRITE_FAILED, recordOf } from '../class/record-store.ts'
+import { recordOf } from '../class/record-store.ts'
 import { hashSecret, newSeatToken } from '../infra/secrets.ts'
 import { CLASS_RESTORING } from '../ownership/class-registry.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
@@ -23,8 +24,8 @@ export interface WorkContext {
   readonly network: string
 }
 
-const refusalOf = (reason: string): WorkRefused =>
-  new WorkRefused(reason === WRITE_FAILED ? JOIN_ERROR_CODES.unavailable : UNPROCESSABLE, reason)
+const refusalOf = (reason: ServerError): WorkRefused =>
+  new WorkRefused(reason.code === 'write-failed' ? JOIN_ERROR_CODES.unavailable : UNPROCESSABLE, reason)
 
 function requireStudent({ students }: ClassRecord, id: string): StudentCredentials['student'] {
   const student = students.find(candidate => candidate.id === id)
@@ -41,8 +42,7 @@ export function findStudentByName({ students }: ClassRecord, rawName: string): S
   if (!cleaned.ok) throw refusalOf(cleaned.reason)
   const same = students.find(({ name }) => name === cleaned.name)
   const alike = students.find(({ name }) => distinctName(cleaned.name, [name]) !== cleaned.name)
-  if (same === undefined && alike !== undefined)
-    throw refusalOf(`The list has a name like this one: ${alike.name}. Choose that student, or write another name.`)
+  if (same === undefined && alike !== undefined) throw refusalOf({ code: 'similar-name', name: alike.name })
   return same
 }
 
@@ -110,7 +110,7 @@ export class Roster {
     this.#classes
       .find(context.code)
       ?.connections.students.get(id)
-      ?.close(CLOSE_CODES.removed, 'Your instructor has made a new link to this seat. Ask for it.')
+      ?.close(CLOSE_CODES.removed, { code: 'seat-link-replaced' })
     return { student: requireStudent(record, id), token }
   }
 
@@ -171,7 +171,7 @@ export class Roster {
   async #recordOf(code: string): Promise<ClassRecord> {
     const row = await this.#store.readClass(code)
     const record = row === null ? null : recordOf(row)
-    if (record === null) throw new WorkRefused(JOIN_ERROR_CODES.noClass, 'This code has no class.')
+    if (record === null) throw new WorkRefused(JOIN_ERROR_CODES.noClass, { code: 'class-not-found' })
     return record
   }
 }

@@ -16,6 +16,7 @@ import type { ClassRegistry } from '../ownership/class-registry.ts'
 import type { Store } from '../store/types.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import { checkRound } from './homework.ts'
 import {
   classifyWrite,
@@ -49,7 +50,7 @@ interface Submission {
  * The result of a check. `summary` is included in every listing of the submission, so it should be at most a few
  * hundred bytes. `reason` is shown to the submitter.
  */
-type CheckResult = { ok: true; summary: Json } | { ok: false; reason: string }
+type CheckResult = { ok: true; summary: Json } | { ok: false; reason: ServerError }
 
 /** Validates a submission before it is stored. */
 export type SubmissionCheck = (submission: Submission) => CheckResult | Promise<CheckResult>
@@ -72,10 +73,10 @@ function isAssigned({ round, exercises = [] }: ClassRecord, { name, occasion }: 
  */
 function checkSheet({ record, item, content }: Submission): CheckResult {
   const parsed = parseSheetWork(content)
-  if (!parsed.ok) return { ok: false, reason: parsed.error }
+  if (!parsed.ok) return { ok: false, reason: { code: 'invalid-sheet', detail: parsed.error } }
   return parsed.work.sheet === item.name && isAssigned(record, item)
     ? { ok: true, summary: null }
-    : { ok: false, reason: 'This is another worksheet than the one that was set.' }
+    : { ok: false, reason: { code: 'wrong-sheet' } }
 }
 
 /** The check for each kind of item. */
@@ -110,7 +111,7 @@ const QUEUED_WRITES_MAX = 8
 function serializeContent({ kind }: WorkItem, content: Json): string {
   const text = JSON.stringify(content)
   if (Buffer.byteLength(text) > CONTENT_BYTES_MAX[kind])
-    throw new WorkRefused(413, `This is too long to be kept: at most ${CONTENT_BYTES_MAX[kind] / 1_000} KB are.`)
+    throw new WorkRefused(413, { code: 'work-too-large', maxKb: CONTENT_BYTES_MAX[kind] / 1_000 })
   return text
 }
 
@@ -120,7 +121,7 @@ function serializeContent({ kind }: WorkItem, content: Json): string {
  */
 export function requireSubmission(piece: Piece): SubmittedPiece {
   const submission = forInstructor(piece.student, piece)
-  if (submission === null) throw new WorkRefused(UNPROCESSABLE, 'Nothing was handed in for this.')
+  if (submission === null) throw new WorkRefused(UNPROCESSABLE, { code: 'no-submission' })
   return submission
 }
 

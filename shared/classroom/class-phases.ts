@@ -1,6 +1,6 @@
 import type { FaultPlan } from '../chaos/plan.ts'
 import { missions } from '../missions/index.ts'
-import { validateParameters } from '../sim/create.ts'
+import { parameterRange } from '../sim/create.ts'
 import type { Seed } from '../sim/model/types.ts'
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RoundRecord, RoundSetup } from './class-record.ts'
@@ -8,7 +8,7 @@ import { CLUSTER_SIZE_MAX, CLUSTER_SIZE_MIN, CLUSTERS_MAX } from './limits.ts'
 import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, simulatedMs } from './round-length.ts'
 import { nextSoloRoleSeat, recordSeating } from './seatings.ts'
 import { moveToPreferredSeats, formClusters } from './seats.ts'
-import { findPosition, validatePosition } from '../sim/model/view/position.ts'
+import { findPosition } from '../sim/model/view/position.ts'
 
 /** Phase transitions of a class: lobby, briefing, round, debrief and closed. */
 
@@ -17,21 +17,29 @@ import { findPosition, validatePosition } from '../sim/model/view/position.ts'
  * the briefing may no longer apply.
  */
 export function configureRound(record: ClassRecord, setup: RoundSetup): ClassChange {
-  if (record.phase === 'round' || record.phase === 'closed')
-    return rejectChange('The mission can be chosen between rounds.')
+  if (record.phase === 'round' || record.phase === 'closed') return rejectChange({ code: 'mission-locked' })
   const mission = Object.hasOwn(missions, setup.scenario) ? missions[setup.scenario] : undefined
-  if (mission === undefined) return rejectChange('There is no such mission.')
+  if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
   const min = Math.max(CLUSTER_SIZE_MIN, mission.nodes.min)
   const max = Math.min(CLUSTER_SIZE_MAX, mission.nodes.max)
   if (setup.clusterSize < min || setup.clusterSize > max)
-    return rejectChange(`A cluster of this mission has ${min} to ${max} nodes.`)
+    return rejectChange({ code: 'cluster-size-out-of-range', min, max })
   const minutesMax = maxRoundMinutes(mission, setup.level)
   if ((setup.minutes ?? ROUND_MINUTES_DEFAULT) > minutesMax)
-    return rejectChange(`At ${setup.level} a round of this mission lasts at most ${minutesMax} minutes.`)
-  const error =
-    validatePosition(mission, setup.position, setup.clusterSize) ??
-    validateParameters(mission, setup.clusterSize, setup.chosen)
-  if (error !== null) return rejectChange(error)
+    return rejectChange({ code: 'round-too-long', level: setup.level, maxMinutes: minutesMax })
+  if (setup.position !== undefined) {
+    const { position, clusterSize } = setup
+    const required = findPosition(mission, position)?.nodes
+    if (required === undefined) return rejectChange({ code: 'position-not-found', mission: mission.id, position })
+    if (required !== clusterSize)
+      return rejectChange({ code: 'position-size-mismatch', position, required, actual: clusterSize })
+  }
+  for (const [name, value] of Object.entries(setup.chosen ?? {})) {
+    const [low, high] = parameterRange(mission, setup.clusterSize, name)
+    if (high < low) return rejectChange({ code: 'parameter-not-found', mission: mission.id, name })
+    if (!Number.isInteger(value) || value < low || value > high)
+      return rejectChange({ code: 'parameter-out-of-range', name, min: low, max: high })
+  }
   return acceptChange({ ...record, phase: record.phase === 'briefing' ? 'lobby' : record.phase, setUp: { ...setup } })
 }
 
@@ -40,22 +48,18 @@ export function configureRound(record: ClassRecord, setup: RoundSetup): ClassCha
  * against the mission only when a round starts with it.
  */
 export function setFaultPlan(record: ClassRecord, plan: FaultPlan | null): ClassChange {
-  if (record.phase === 'round' || record.phase === 'closed')
-    return rejectChange('The plan of the next rounds can be chosen between rounds.')
+  if (record.phase === 'round' || record.phase === 'closed') return rejectChange({ code: 'plan-locked' })
   const { plan: _before, ...rest } = record
   return acceptChange(plan === null ? rest : { ...rest, plan })
 }
 
 /** Moves from the lobby or debrief to the briefing, and forms clusters from the connected students. */
 export function startBriefing(record: ClassRecord, connected: readonly string[]): ClassChange {
-  if (record.phase !== 'lobby' && record.phase !== 'debrief')
-    return rejectChange('The briefing comes after the lobby or a debrief.')
+  if (record.phase !== 'lobby' && record.phase !== 'debrief') return rejectChange({ code: 'briefing-not-allowed' })
   const { clusterSize, scenario: missionId, position } = record.setUp
   const clusters = formClusters(connected, clusterSize, record.clusters)
   if (clusters === null)
-    return rejectChange(
-      `${connected.length} students do not fit into ${CLUSTERS_MAX} clusters of ${clusterSize}. Choose larger clusters.`,
-    )
+    return rejectChange({ code: 'too-many-students', students: connected.length, clusters: CLUSTERS_MAX, clusterSize })
   const { question: _question, shown: _slide, ...rest } = record
   const preferredNodes = findPosition(missions[missionId], position)?.seats ?? []
   return acceptChange({
@@ -75,11 +79,11 @@ export function startRound(
   chaos: boolean,
   connected: ReadonlySet<string>,
 ): ClassChange {
-  if (record.phase !== 'briefing') return rejectChange('A round starts from the briefing.')
+  if (record.phase !== 'briefing') return rejectChange({ code: 'briefing-required' })
   const round = record.round + 1
   const { scenario: id, level, minutes = ROUND_MINUTES_DEFAULT } = record.setUp
   const mission = missions[id]
-  if (mission === undefined) return rejectChange('There is no such mission.')
+  if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
   const turns =
     mission.assignRoles === undefined
       ? undefined
@@ -109,13 +113,11 @@ export function startRound(
 /** Moves from the round to the debrief. Call it once every cluster has ended. */
 export function startDebrief(record: ClassRecord): ClassChange {
   const { question: _question, ...rest } = record
-  return record.phase === 'round'
-    ? acceptChange({ ...rest, phase: 'debrief' })
-    : rejectChange('No round is being played.')
+  return record.phase === 'round' ? acceptChange({ ...rest, phase: 'debrief' }) : rejectChange({ code: 'no-round' })
 }
 
 export function closeClass(record: ClassRecord): ClassChange {
   return record.phase === 'closed'
-    ? rejectChange('This class has ended.')
+    ? rejectChange({ code: 'class-ended' })
     : acceptChange({ ...record, phase: 'closed' })
 }

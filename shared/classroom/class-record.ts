@@ -9,6 +9,7 @@ import type { ActiveSlide } from './session/slides.ts'
 import type { Phase } from './phase.ts'
 import type { Question } from './questions/question.ts'
 import type { SurveyStates } from './questions/surveys.ts'
+import type { ServerError } from './errors.ts'
 
 /**
  * The persistent state of a class: its roster, phase, settings and past rounds. All personal data is here and none is
@@ -111,9 +112,9 @@ interface RoundCluster {
 
 const APPLIED_COMMANDS_MAX = 64
 
-export type ClassChange = { ok: true; record: ClassRecord } | { ok: false; reason: string }
+export type ClassChange = { ok: true; record: ClassRecord } | { ok: false; reason: ServerError }
 
-export const rejectChange = (reason: string): ClassChange => ({ ok: false, reason })
+export const rejectChange = (reason: ServerError): ClassChange => ({ ok: false, reason })
 
 export const acceptChange = (record: ClassRecord): ClassChange => ({ ok: true, record })
 

@@ -1,4 +1,5 @@
 import { splitCharacters, sanitizeText } from './sanitize-text.ts'
+import type { ServerError } from './errors.ts'
 
 /**
  * Names of students and clusters. A student's name is shown to the whole class, so it is sanitised, limited in length,
@@ -10,23 +11,24 @@ export const NAME_LENGTH_MAX = 20
 /** Maximum length of a name before sanitising, in UTF-16 code units. Emoji with modifiers take many units. */
 export const NAME_UNITS_MAX = 400
 
-export type CleanNameResult = { ok: true; name: string } | { ok: false; reason: string }
+export type NameError = Extract<ServerError, { code: `${'name' | 'title'}-${string}` }>
+export type CleanNameResult = { ok: true; name: string } | { ok: false; reason: NameError }
 
-/** Sanitises a name with `sanitizeText`. Returns an error message if the result is empty or too long. Never throws. */
+/** Sanitises a name with `sanitizeText`. Returns an error if the result is empty or too long. Never throws. */
 export function cleanName(raw: string): CleanNameResult {
-  return clean(raw, NAME_LENGTH_MAX, 'A name')
+  return clean(raw, NAME_LENGTH_MAX, 'name')
 }
 
 /** Like `cleanName`, for the title of a class. */
 export function cleanTitle(raw: string, lengthMax: number): CleanNameResult {
-  return clean(raw, lengthMax, 'A title')
+  return clean(raw, lengthMax, 'title')
 }
 
-function clean(raw: string, lengthMax: number, subject: string): CleanNameResult {
-  const tooLong: CleanNameResult = { ok: false, reason: `${subject} has at most ${lengthMax} characters.` }
+function clean(raw: string, lengthMax: number, subject: 'name' | 'title'): CleanNameResult {
+  const tooLong: CleanNameResult = { ok: false, reason: { code: `${subject}-too-long`, max: lengthMax } }
   if (raw.length > NAME_UNITS_MAX) return tooLong
   const name = sanitizeText(raw)
-  if (name === '') return { ok: false, reason: `${subject} needs at least one letter.` }
+  if (name === '') return { ok: false, reason: { code: `${subject}-empty` } }
   return splitCharacters(name).length > lengthMax ? tooLong : { ok: true, name }
 }
 

@@ -73,25 +73,23 @@ export const canSeatNewStudent = (record: ClassRecord, absent = NOBODY): boolean
  * Fails if the student is not on the roster or, outside a debrief, if the class is full.
  */
 export function takeSeat(record: ClassRecord, student: string, absent = NOBODY): ClassChange {
-  if (!record.students.some(entry => entry.id === student)) return rejectChange('That student is not in this class.')
+  if (!record.students.some(entry => entry.id === student)) return rejectChange({ code: 'student-not-found' })
   if (record.clusters.length === 0 || seatOf(record, student) !== null) return acceptChange(record)
   const updated = trySeat(record, student, absent)
   if (updated !== null) return acceptChange(updated)
   // No seat is needed during a debrief, because the next briefing forms the clusters again.
-  return record.phase === 'debrief'
-    ? acceptChange(record)
-    : rejectChange('This class is full: every seat has its student. Try again after this round.')
+  return record.phase === 'debrief' ? acceptChange(record) : rejectChange({ code: 'no-free-seat' })
 }
 
 /** Moves a student to another seat, swapping with its occupant. */
 export function moveStudent(record: ClassRecord, student: string, to: SeatLocation): ClassChange {
-  if (record.clusters.length === 0) return rejectChange('Clusters are formed at the briefing. Move students after it.')
+  if (record.clusters.length === 0) return rejectChange({ code: 'clusters-not-formed' })
   const occupant = record.clusters[to.cluster]?.seats[to.seat]
-  if (occupant === undefined) return rejectChange('There is no such seat.')
+  if (occupant === undefined) return rejectChange({ code: 'seat-not-found' })
   const from = seatOf(record, student)
-  if (from === null && occupant !== null) return rejectChange('That student has no seat to give in exchange.')
+  if (from === null && occupant !== null) return rejectChange({ code: 'no-seat-to-swap' })
   if (from === null && !record.students.some(entry => entry.id === student))
-    return rejectChange('That student is not in this class.')
+    return rejectChange({ code: 'student-not-found' })
   if (occupant === student) return acceptChange(record)
   return acceptChange(withSeat(from === null ? record : withSeat(record, from, occupant), to, student))
 }

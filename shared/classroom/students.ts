@@ -18,7 +18,7 @@ export function joinClass(
   tokenHash: string,
   absent?: ReadonlySet<string>,
 ): ClassChange {
-  if (record.phase === 'closed') return rejectChange('This class has ended.')
+  if (record.phase === 'closed') return rejectChange({ code: 'class-ended' })
   const added = addToRoster(record, id, rawName, tokenHash)
   return !added.ok || record.clusters.length === 0 ? added : takeSeat(added.record, id, absent)
 }
@@ -27,7 +27,7 @@ export function joinClass(
 export function addToRoster(record: ClassRecord, id: string, rawName: string, tokenHash: string): ClassChange {
   const cleaned = cleanName(rawName)
   if (!cleaned.ok) return cleaned
-  if (record.students.length >= STUDENTS_MAX) return rejectChange('This class is full.')
+  if (record.students.length >= STUDENTS_MAX) return rejectChange({ code: 'class-full' })
   const name = distinctName(
     cleaned.name,
     record.students.map(entry => entry.name),
@@ -37,7 +37,7 @@ export function addToRoster(record: ClassRecord, id: string, rawName: string, to
 
 /** Replaces a student's token, which invalidates the old one. */
 export function renewToken(record: ClassRecord, student: string, tokenHash: string): ClassChange {
-  if (!record.students.some(entry => entry.id === student)) return rejectChange('That student is not in this class.')
+  if (!record.students.some(entry => entry.id === student)) return rejectChange({ code: 'student-not-found' })
   return acceptChange({
     ...record,
     students: record.students.map(entry => (entry.id === student ? { ...entry, tokenHash } : entry)),
@@ -47,7 +47,7 @@ export function renewToken(record: ClassRecord, student: string, tokenHash: stri
 export function renameStudent(record: ClassRecord, student: string, rawName: string): ClassChange {
   const cleaned = cleanName(rawName)
   if (!cleaned.ok) return cleaned
-  if (!record.students.some(entry => entry.id === student)) return rejectChange('That student is not in this class.')
+  if (!record.students.some(entry => entry.id === student)) return rejectChange({ code: 'student-not-found' })
   const name = distinctName(
     cleaned.name,
     record.students.filter(entry => entry.id !== student).map(entry => entry.name),
@@ -61,20 +61,20 @@ export function renameStudent(record: ClassRecord, student: string, rawName: str
 /** Sets the seconds of inactivity after which a bot stands in for a student. 0 means never. */
 export function setStandInDelay(record: ClassRecord, afterS: number): ClassChange {
   return record.phase === 'closed'
-    ? rejectChange('This class has ended.')
+    ? rejectChange({ code: 'class-ended' })
     : acceptChange({ ...record, standInAfterS: afterS })
 }
 
 /** Sets whether one browser may take several seats. Seats that are already taken are unaffected. */
 export function allowSharedLaptops(record: ClassRecord, allowed: boolean): ClassChange {
   return record.phase === 'closed'
-    ? rejectChange('This class has ended.')
+    ? rejectChange({ code: 'class-ended' })
     : acceptChange({ ...record, sharedLaptops: allowed })
 }
 
 /** Removes a student from the roster. A bot takes their seat, and their token becomes invalid. */
 export function removeStudent(record: ClassRecord, student: string): ClassChange {
-  if (!record.students.some(entry => entry.id === student)) return rejectChange('That student is not in this class.')
+  if (!record.students.some(entry => entry.id === student)) return rejectChange({ code: 'student-not-found' })
   const location = seatOf(record, student)
   const without = { ...record, students: record.students.filter(entry => entry.id !== student) }
   return acceptChange(location === null ? without : withSeat(without, location, null))

@@ -68,15 +68,16 @@ export function clusterInfoOf(mission: Mission, round: RoundStart): ClusterInfo 
 export const clockErrorMs = (timings: Timings): number =>
   Math.min(timings['clockErrorMs'] ?? CLOCK_OFFSET_MS_MAX, CLOCK_OFFSET_MS_MAX)
 
+/** Returns the allowed range of a cluster-wide parameter. The range is empty if the mission has no such parameter. */
+export function parameterRange(mission: Mission, nodes: number, name: string): [min: number, max: number] {
+  const choice = Object.hasOwn(mission.parameters ?? {}, name) ? mission.parameters?.[name] : undefined
+  return name === WRONG_COSTS ? [0, WRONG_COSTS_MAX] : [choice?.min ?? 1, choice?.max(nodes) ?? 0]
+}
+
 /** Returns an error message if a cluster-wide parameter is unknown or out of range, otherwise null. */
-export function validateParameters(
-  mission: Mission,
-  nodes: number,
-  parameters: Settings['chosen'] = {},
-): string | null {
+function validateParameters(mission: Mission, nodes: number, parameters: Settings['chosen'] = {}): string | null {
   for (const [name, value] of Object.entries(parameters)) {
-    const choice = Object.hasOwn(mission.parameters ?? {}, name) ? mission.parameters?.[name] : undefined
-    const [min, max] = name === WRONG_COSTS ? [0, WRONG_COSTS_MAX] : [choice?.min ?? 1, choice?.max(nodes) ?? 0]
+    const [min, max] = parameterRange(mission, nodes, name)
     if (max < min) return `${mission.id} has no ${name} to choose.`
     if (!Number.isInteger(value) || value < min || value > max)
       return `${name} must be a whole number from ${min} to ${max}.`

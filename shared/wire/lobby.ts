@@ -44,7 +44,7 @@ export const Lobby = schema(
     /** Whether all clusters use the same seed in the next round. */
     sameLuck: t.boolean(),
     paused: t.boolean(),
-    /** A message that explains why the server paused the round by itself. Otherwise ''. */
+    /** Why the server paused the round by itself, encoded by `encodeReason`. Otherwise ''. */
     pauseReason: t.string(),
     /** A `RoundLoadState`. */
     loadState: t.string(),

@@ -14,6 +14,7 @@ import type { SurveySummaries, StudentSurveyView } from './survey.ts'
 import type { ActiveSlide } from '../classroom/session/slides.ts'
 import type { SessionCommand, SessionUpdate } from './session/messages.ts'
 import type { Rejection } from './rejection.ts'
+import type { ServerError, ServerReason } from './errors.ts'
 
 /**
  * The messages between a page and its room, and some HTTP responses. The public lobby state is synchronised separately,
@@ -153,8 +154,8 @@ export const allowedSpeeds = (level: Level): readonly number[] => (level === 'L3
 
 export interface ToClient extends SeatMessages {
   ack: { seq: number }
-  /** The request was rejected and changed nothing. `reason` is a sentence from the server or a structured rejection. */
-  nack: { seq: number; reason: string | Rejection }
+  /** The request was rejected and changed nothing. An `error` comes from the server, a `rejection` from the simulation. */
+  nack: { seq: number; error: ServerError } | { seq: number; rejection: Rejection }
   pong: { n: number }
   /** To a student: the token to store, and the next unused sequence number. */
   welcome: { token: string; student: string; nextSeq: number }
@@ -217,8 +218,8 @@ export interface ToClient extends SeatMessages {
   metrics: MetricsUpdate
   /** To a student, after a round: their decision quality. */
   quality: QualitySummary
-  /** A one-line notice, e.g. that another tab has taken over the seat. `from` is set if an instructor wrote it. */
-  notice: { text: string; kind: 'info' | 'warning'; from?: 'instructor' }
+  /** A one-line notice from the server, e.g. that another tab has taken over the seat, or one that an instructor wrote. */
+  notice: { reason: ServerReason; kind: 'info' | 'warning' } | { text: string; kind: 'info'; from: 'instructor' }
 }
 
 /**
@@ -281,7 +282,7 @@ export interface CreatedClass {
   code: string
   secret: string
 }
-/** The response to `GET /api/classes/CODE`, for the join page. An unknown code gives 404 with `{ error }`. */
+/** The response to `GET /api/classes/CODE`, for the join page. An unknown code gives 404 with an `ErrorBody`. */
 export interface ClassSummary {
   code: string
   title: string
@@ -345,7 +346,7 @@ export const MESSAGE_BYTES_MAX = 8_192
 
 /**
  * WebSocket close codes after which a page must not reconnect. After any other code, it reconnects with its token. The
- * close reason is a sentence for the page to display.
+ * close reason is a `ServerError`, encoded by `encodeReason`.
  */
 export const CLOSE_CODES = {
   /** Another tab has taken over the same seat or instructor connection. */
@@ -360,8 +361,8 @@ export const CLOSE_CODES = {
 } as const
 
 /**
- * Error codes with which `joinById` rejects. They are also HTTP status codes. The error's message is a sentence for the
- * page to display.
+ * Error codes with which `joinById` rejects. They are also HTTP status codes. The `ServerError` is in the `ErrorBody`
+ * or, once the WebSocket is open, encoded in the error's message.
  */
 export const JOIN_ERROR_CODES = {
   /** The options are not valid `JoinOptions`, or the name is unusable. */

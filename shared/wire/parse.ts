@@ -20,13 +20,14 @@ import { INTERCEPT_MODES } from '../sim/model/inputs.ts'
 import { LEVELS } from '../sim/model/types.ts'
 import type { Json } from '../sim/model/types.ts'
 import { betFields } from '../seat/bet-schema.ts'
+import type { ServerError } from './errors.ts'
 
 /**
  * Validates WebSocket messages, join options and HTTP bodies from browsers. They are parsed once, here, and later code
  * trusts the types. Unknown fields are rejected.
  */
 
-export type ParseResult<T> = { ok: true; value: T } | { ok: false; reason: string }
+export type ParseResult<T> = { ok: true; value: T } | { ok: false; reason: ServerError }
 
 /** Limits on the nesting depth and string length of JSON values in a message. */
 const JSON_DEPTH_MAX = 6
@@ -180,18 +181,16 @@ const messageSchemas = {
 /** A message from a page, discriminated by `type`. */
 export type BrowserMessage = { [K in keyof ToServer]: { type: K; body: ToServer[K] } }[keyof ToServer]
 
-function formatValidationError(error: z.ZodError): string {
-  const issue = error.issues[0]
-  const where =
-    issue === undefined || issue.path.length === 0
-      ? 'The message'
-      : `"${issue.path.map(String).join('.').slice(0, 60)}"`
-  return `${where} cannot be read: ${(issue?.message ?? 'not what was expected').slice(0, ERROR_DETAIL_LENGTH_MAX).replace(/\.$/, '')}.`
+function toServerError({ issues: [issue] }: z.ZodError): ServerError {
+  const detail = (issue?.message ?? 'not what was expected').slice(0, ERROR_DETAIL_LENGTH_MAX).replace(/\.$/, '')
+  return issue === undefined || issue.path.length === 0
+    ? { code: 'invalid-message', detail }
+    : { code: 'invalid-field', field: issue.path.map(String).join('.').slice(0, 60), detail }
 }
 
 function validate<T>(schema: z.ZodType<T>, value: unknown): ParseResult<T> {
   const result = schema.safeParse(value)
-  return result.success ? { ok: true, value: result.data } : { ok: false, reason: formatValidationError(result.error) }
+  return result.success ? { ok: true, value: result.data } : { ok: false, reason: toServerError(result.error) }
 }
 
 /** Validates the untrusted type and body of a message. Never throws. */
@@ -218,7 +217,7 @@ export function parseMessage(type: unknown, body: unknown): ParseResult<BrowserM
     case 'resync':
       return withType('resync', validate(messageSchemas.resync, body ?? {}))
     default:
-      return { ok: false, reason: 'There is no such message.' }
+      return { ok: false, reason: { code: 'unknown-message-type' } }
   }
 }
 
@@ -287,7 +286,10 @@ export function parseRetention(body: unknown): ParseResult<{ retention: Retentio
   const result = z.strictObject({ retention: z.enum(RETENTION_OPTIONS) }).safeParse(body)
   return result.success
     ? { ok: true, value: result.data }
-    : { ok: false, reason: `How long a class is kept needs "retention", one of ${RETENTION_OPTIONS.join(', ')}.` }
+    : {
+        ok: false,
+        reason: { code: 'invalid-request', detail: `expected "retention", one of ${RETENTION_OPTIONS.join(', ')}` },
+      }
 }
 
 /** Validates the body of `POST /api/recordings/ID/shares`. */
@@ -297,6 +299,9 @@ export function parseShare(body: unknown): ParseResult<ShareRequest> {
     ? { ok: true, value: result.data }
     : {
         ok: false,
-        reason: `A link needs "names", true or false, and "days", a whole number from 1 to ${SHARE_DAYS_MAX}.`,
+        reason: {
+          code: 'invalid-request',
+          detail: `expected "names", true or false, and "days", a whole number from 1 to ${SHARE_DAYS_MAX}`,
+        },
       }
 }

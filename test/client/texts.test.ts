@@ -1,6 +1,3 @@
-import { globSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { parseSync } from 'vite'
 import { describe, expect, test } from 'vitest'
 import { pickLanguage } from '#client/texts/language.ts'
 import { english as englishInstructorView } from '#client/texts/instructor-view.ts'
@@ -53,68 +50,7 @@ import { english as englishTables } from '#client/texts/tables.ts'
 import { english as englishTerm } from '#client/texts/term.ts'
 import { texts as spanishTables } from '#client/texts/es/tables.ts'
 import { texts as spanishTerm } from '#client/texts/es/term.ts'
-import { sentences } from '#client/texts/es/server-messages.ts'
-import { createTranslator } from '#client/texts/translate.ts'
-import { REPO_ROOT } from '../tools/repo-root.ts'
 import { spreadsheetLocale } from '#client/localized/spreadsheet-locale.ts'
-
-/** The files that contain sentences which the server sends to pages. */
-const serverSources = [
-  ...globSync('server/class/**/*.ts', { cwd: REPO_ROOT }),
-  ...globSync('server/{work,http/work}/*.ts', { cwd: REPO_ROOT }),
-  ...[
-    'http/class-rounds',
-    'http/recording-access',
-    'http/recordings',
-    'http/retention-routes',
-    'http/shares',
-    'ownership/class-registry',
-    'ownership/erase',
-    'round/round',
-    'round/round-inputs',
-    'socket/class-room',
-  ].map(name => `server/${name}.ts`),
-  'shared/seat/action.ts',
-  'shared/classroom/class-record.ts',
-  'shared/classroom/questions/questions.ts',
-  'shared/lesson/survey/lifecycle.ts',
-  'shared/classroom/names.ts',
-  'shared/wire/parse.ts',
-]
-/** Errors that only a foreign client can trigger, so that our pages never show them. */
-const NEVER_SHOWN = [/^\{0\} cannot be read/]
-
-/** Returns every literal sentence in a file, with `{0}`, `{1}` for interpolated values. */
-function sentencesIn(path: string): string[] {
-  const literals: string[] = []
-  const text = readFileSync(join(REPO_ROOT, path), 'utf8')
-  const visit = (value: unknown): void => {
-    if (Array.isArray(value)) {
-      value.forEach(visit)
-      return
-    }
-    if (typeof value !== 'object' || value === null) return
-    const node = value as { [field: string]: unknown }
-    // Log messages are for operators and are not translated.
-    if (
-      node['type'] === 'CallExpression' &&
-      (node['callee'] as { object?: { name?: string } }).object?.name === 'logger'
-    )
-      return
-    if (node['type'] === 'Literal' && typeof node['value'] === 'string') literals.push(node['value'])
-    if (node['type'] === 'TemplateLiteral')
-      literals.push(
-        (node['quasis'] as { value: { cooked: string } }[])
-          .map((part, index) => (index === 0 ? '' : `{${index - 1}}`) + part.value.cooked)
-          .join(''),
-      )
-    Object.values(node).forEach(visit)
-  }
-  visit(parseSync(path, text).program)
-  return literals.filter(
-    sentence => /^(?:[A-Z]|\{0\})[^.]*\s.*\.$/.test(sentence) && !NEVER_SHOWN.some(pattern => pattern.test(sentence)),
-  )
-}
 
 /** Returns every text in a catalogue with its path. Functions are called with placeholder arguments. */
 function flattenCatalogue(catalogue: object, path = ''): [string, string][] {
@@ -240,30 +176,4 @@ describe('language selection', () => {
   ] as const)('in %s with browser languages %j, formats spreadsheets for %s', (pageLanguage, preferences, locale) =>
     expect(spreadsheetLocale(pageLanguage, preferences)).toBe(locale),
   )
-})
-
-describe('server messages in Spanish', () => {
-  test('has a translation for every server sentence', () => {
-    const serverSentences = serverSources.flatMap(sentencesIn)
-    expect(serverSentences.length).toBeGreaterThan(50)
-    // Names and titles share the same error sentence.
-    const expanded = [...new Set(serverSentences)].flatMap(sentence =>
-      /^\{0\} (?:has at most|needs at least)/.test(sentence)
-        ? ['A name', 'A title'].map(subject => sentence.replace('{0}', subject).replace('{1}', '{0}'))
-        : [sentence],
-    )
-    expect(expanded.filter(sentence => !Object.hasOwn(sentences, sentence))).toEqual([])
-  })
-
-  test('preserves interpolated values and leaves unknown sentences unchanged', () => {
-    const translate = createTranslator(sentences)
-    expect(translate('Cluster Heron has ended.')).toBe('El grupo Heron ha acabado.')
-    expect(translate('A cluster of this mission has 3 to 7 nodes.')).toBe(
-      'Un grupo de esta misión tiene de 3 a 7 nodos.',
-    )
-    expect(translate('That fault is over.')).toBe('Ese fallo ha acabado.')
-    for (const other of ['Read page 4 first.', '', 'constructor', 'Cluster Heron has ended. Really.'])
-      expect(translate(other)).toBe(other)
-    expect(createTranslator({})('That fault is over.')).toBe('That fault is over.')
-  })
 })

@@ -1,6 +1,7 @@
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
+import type { ErrorBody, ServerError } from '#shared/wire/errors.ts'
 import { texts } from '../../texts/common.ts'
-import { translateServerText } from '../../texts/server-messages.ts'
+import { describeReason } from '../server-errors.ts'
 import { pathTo } from '../page/paths.ts'
 import { detectProxyError } from './proxy-error.ts'
 
@@ -21,6 +22,12 @@ export interface RequestOptions {
   timeoutMs: number
 }
 
+function describeFailure(reason: ServerError | undefined): string | Promise<string> {
+  if (reason === undefined) return texts.link.noAnswerTry
+  // A mistyped class code is common, and should not make the join page load the text of all errors.
+  return reason.code === 'class-not-found' ? texts.link.noClass : describeReason(reason)
+}
+
 /** Sends a JSON request to the page's own server. Never rejects. */
 export async function fetchJson<T>(
   path: string,
@@ -37,12 +44,12 @@ export async function fetchJson<T>(
     if (proxyError !== null) return { ok: false, reason: proxyError, isNotFound: false, isTransient: true }
     const text = await response.text()
     // The response comes from our own server, so its type is trusted.
-    const payload = text === '' ? null : (JSON.parse(text) as T & { error?: string })
+    const payload = text === '' ? null : (JSON.parse(text) as T & Partial<ErrorBody>)
     return response.ok
       ? { ok: true, value: payload as T }
       : {
           ok: false,
-          reason: translateServerText(payload?.error ?? texts.link.noAnswerTry),
+          reason: await describeFailure(payload?.reason),
           isNotFound: response.status === JOIN_ERROR_CODES.noClass,
           ...(response.status >= 500 || response.status === JOIN_ERROR_CODES.tooMany ? { isTransient: true } : {}),
         }

@@ -7,7 +7,7 @@ import type { Dial, RoomSocket } from './join-room.ts'
 import { toLobbyView } from './lobby-view.ts'
 import type { LobbyView } from './lobby-view.ts'
 import { texts } from '../../texts/common.ts'
-import { translateServerText } from '../../texts/server-messages.ts'
+import { describeReason, loadErrorText } from '../server-errors.ts'
 import { createRequestQueue } from './requests.ts'
 import type { RequestBodies, RequestResult, RequestType } from './requests.ts'
 import { onWake } from './wake-events.ts'
@@ -54,13 +54,13 @@ const REFUSAL_TEXTS: { readonly [By in RefusalCause]?: string } = { noClass, rep
 
 /**
  * Classifies a failed join or a closed connection. Returns a refusal, or null if a retry may help (no response, a
- * restart, rate limiting). `reason` is the server's text.
+ * restart, rate limiting). `reason` is the server's error, already localised.
  */
 export function classifyFailure(code: number | null, reason: string): Refusal | null {
   if (code === null) return null
   const by = NO_CLASS_CODES.includes(code) ? 'noClass' : CAUSE_BY_CODE[code]
   if (by === undefined) return null
-  return { by, text: REFUSAL_TEXTS[by] ?? (reason === '' ? texts.link.refused : translateServerText(reason)) }
+  return { by, text: REFUSAL_TEXTS[by] ?? (reason === '' ? texts.link.refused : reason) }
 }
 
 export { createClass } from '../api/classes.ts'
@@ -117,6 +117,8 @@ const staleJoinMs = 1_000
 const pingIntervalMs = 2_000
 /** A socket can look open for minutes after the network is gone. This many unanswered pings detect that sooner. */
 const pingsUnansweredMax = 3
+/** The text of errors is loaded from this pong on: by then the game has loaded, and a pong shows that the network works. */
+const ERROR_TEXT_AFTER_PINGS = 5
 /** A restarting server briefly has no classes. After this many attempts the class is considered gone. */
 const NO_CLASS_ATTEMPTS_MAX = 6
 /** Consecutive WebSocket failures that indicate a blocking network. A restart or a slow network can cause one. */
@@ -275,19 +277,14 @@ export function connect(
   function receive<K extends keyof ToClient>(type: K, message: ToClient[K]): void
   function receive(type: keyof ToClient, message: ToClient[keyof ToClient]): void {
     if ('nextSeq' in message) requests.onWelcome(message.nextSeq)
-    if ('seq' in message)
-      requests.onResponse(
-        message.seq,
-        'reason' in message
-          ? {
-              ok: false,
-              reason: typeof message.reason === 'string' ? translateServerText(message.reason) : message.reason,
-            }
-          : { ok: true },
-      )
+    if ('error' in message)
+      void describeReason(message.error).then(reason => requests.onResponse(message.seq, { ok: false, reason }))
+    else if ('seq' in message)
+      requests.onResponse(message.seq, 'rejection' in message ? { ok: false, reason: message.rejection } : { ok: true })
     if (type === 'pong' && 'n' in message) {
       const sentAtMs = unanswered.get(message.n)
       if (sentAtMs !== undefined) rttMs.value = performance.now() - sentAtMs
+      if (message.n >= ERROR_TEXT_AFTER_PINGS) void loadErrorText()
       // Earlier pings no longer matter.
       for (const n of [...unanswered.keys()]) if (n <= message.n) unanswered.delete(n)
     }

@@ -1,10 +1,13 @@
 import type { Room } from '@colyseus/sdk'
 import type { Lobby } from '#shared/wire/lobby.ts'
 import type { JoinOptions, ToClient, ToServer } from '#shared/wire/messages.ts'
+import type { ErrorBody, ServerReason } from '#shared/wire/errors.ts'
+import { decodeReason } from '#shared/wire/errors.ts'
 import { texts } from '../../texts/common.ts'
 import { basePath } from '../page/paths.ts'
 import { detectProxyError } from '../api/proxy-error.ts'
 import { reloadIfOutdated } from '../page/updates.ts'
+import { describeReason } from '../server-errors.ts'
 
 /** One open connection to a room. */
 export interface RoomSocket {
@@ -16,6 +19,7 @@ export interface RoomSocket {
 export interface RoomSocketEvents {
   message<K extends keyof ToClient>(type: K, message: ToClient[K]): void
   lobby(state: Lobby): void
+  /** `reason` is localised text, or '' if the server gave none. */
   closed(code: number, reason: string): void
   /** The HTTP part of the join succeeded some seconds ago, but the WebSocket has not opened. */
   socketStalled(): void
@@ -97,6 +101,7 @@ export const createDialer =
     const { Client } = await import('@colyseus/sdk')
     let hasSocketStarted = false
     let proxyError: ProxyError | null = null
+    let httpReason: ServerReason | undefined
     let closeSocket = (): void => {}
     let stallTimer: ReturnType<typeof setTimeout> | undefined
     let timeoutTimer: ReturnType<typeof setTimeout> | undefined
@@ -131,6 +136,14 @@ export const createDialer =
         // Remember the error, because the SDK passes on only its message.
         if (proxyErrorText !== null) throw (proxyError = new ProxyError(proxyErrorText))
         if (reloadIfOutdated(response)) throw new Error(texts.link.noAnswer)
+        // The SDK would pass on only the English sentence.
+        if (!response.ok)
+          httpReason = (
+            (await response
+              .clone()
+              .json()
+              .catch(() => null)) as ErrorBody | null
+          )?.reason
         return response
       },
     })
@@ -139,7 +152,7 @@ export const createDialer =
       signal.addEventListener('abort', () => reject(new DialError(texts.link.noAnswer, null)))
     })
     const room = await Promise.race([joining, aborted])
-      .catch((error: unknown) => {
+      .catch(async (error: unknown) => {
         // If the join succeeds after all, leave, so that no second connection stays open.
         void joining.then(
           room => room.leave(false),
@@ -149,8 +162,10 @@ export const createDialer =
         if (proxyError !== null) throw proxyError
         if (error instanceof DialError) throw error
         const code = error instanceof Error && 'code' in error && typeof error.code === 'number' ? error.code : null
+        const message = error instanceof Error ? error.message : texts.link.refused
+        const reason = httpReason ?? decodeReason(message)
         throw new DialError(
-          error instanceof Error ? error.message : texts.link.refused,
+          reason === null ? message : await describeReason(reason),
           code,
           hasSocketStarted && code === null,
         )
@@ -165,7 +180,11 @@ export const createDialer =
       if (isMessageType(kind)) room.onMessage<never>(kind, (message: never) => events.message(kind, message))
     room.onStateChange(state => events.lobby(state))
     room.onError(() => undefined)
-    room.onLeave((closeCode, reason) => events.closed(closeCode, reason ?? ''))
+    room.onLeave((closeCode, encoded = '') => {
+      const reason = decodeReason(encoded)
+      if (reason === null) events.closed(closeCode, '')
+      else void describeReason(reason).then(text => events.closed(closeCode, text))
+    })
     return {
       send: (type, message) => {
         if (room.connection.isOpen) room.send<unknown>(type, message)

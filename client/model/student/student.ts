@@ -22,7 +22,7 @@ import type {
   StudentModel,
 } from './student-types.ts'
 import { createNodeClock } from './node-clock.ts'
-import { translateServerText } from '../../texts/server-messages.ts'
+import { describeReason } from '../../link/server-errors.ts'
 
 export const OUTCOMES_MAX = 6
 const OPERATIONS_MAX = 64
@@ -211,8 +211,8 @@ export function createStudentModel(
         own === undefined ? null : { round: message.round, mission: message.mission, name: own.name, id: own.id }
     },
     notice(message) {
-      if (message.from === 'instructor') announcement.value = { key: ++count, text: translateServerText(message.text) }
-      else notify(translateServerText(message.text), message.kind)
+      if ('text' in message) announcement.value = { key: ++count, text: message.text }
+      else void describeReason(message.reason).then(text => notify(text, message.kind))
     },
     question: message => {
       question.value = message.question

@@ -9,7 +9,7 @@ import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/homework.ts'
 import { language } from '../../texts/language.ts'
 import { texts as playTexts } from '../../texts/play.ts'
-import { translateServerText } from '../../texts/server-messages.ts'
+import { texts as errorTexts } from '../../texts/errors.ts'
 import type { Homework } from './homework.ts'
 
 /** Shows the exercise, the student's name and their attempts so far. */
@@ -23,7 +23,7 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
   const play = (event: Event): void => {
     event.preventDefault()
     const cleaned = cleanName(name)
-    if (seat === null && !cleaned.ok) return setNameError(translateServerText(cleaned.reason))
+    if (seat === null && !cleaned.ok) return setNameError(errorTexts.name(cleaned.reason))
     // Not awaited: when offline, the name goes into the submission code, and submitting retries the enrolment.
     void homework.ensureSeat()
     onPlay()

@@ -14,7 +14,7 @@ import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/join.ts'
 import { Illustration } from './illustration.tsx'
 import { OpenClassForm } from './open-class-form.tsx'
-import { translateServerText } from '../../texts/server-messages.ts'
+import { texts as errorTexts } from '../../texts/errors.ts'
 import type { DroppedChars } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
@@ -159,7 +159,7 @@ function StudentForm({ start: initialCode }: { start: string }) {
     if (heldSeat !== null) return location.assign(playUrl(code, heldSeat.name, true))
     const clean = cleanName(name)
     if (!clean.ok) {
-      setError(translateServerText(clean.reason))
+      setError(errorTexts.name(clean.reason))
       nameField.current?.focus()
       return
     }

@@ -16,7 +16,7 @@ const JOIN_TIMEOUT_MS = 20_000
 /** Joins a test room and loads a mission with the same functions as a student's page. Rejects with their errors. */
 async function join(signal: AbortSignal): Promise<void> {
   const cleanedName = cleanName(suggestName(0, language))
-  if (!cleanedName.ok) throw new Error(cleanedName.reason)
+  if (!cleanedName.ok) throw new Error(cleanedName.reason.code)
   let wire: Promise<RoomSocket> | undefined
   await new Promise<void>((resolve, reject) => {
     const closed = (code: number | null): void => reject(new DialError(common.link.noAnswer, code, true))

@@ -5,6 +5,7 @@ import type { ClassRecord, Student } from '#shared/classroom/class-record.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { INSTRUCTOR_PAGES_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import { matchesHash, studentIdOf } from '../../infra/secrets.ts'
 
 /**
@@ -14,14 +15,16 @@ import { matchesHash, studentIdOf } from '../../infra/secrets.ts'
 export type Identity = { role: 'instructor'; device: string; rank: 'primary' | 'co' } | { role: 'student'; id: string }
 export type Admission =
   | { ok: true; who: Identity | { role: 'newcomer'; name: string } }
-  | { ok: false; code: number; reason: string }
+  | { ok: false; code: number; reason: ServerError }
 
-/** A refused join. `code` is one of `JOIN_ERROR_CODES`, and the message is shown to the user. */
+/** A refused join. `code` is one of `JOIN_ERROR_CODES`. */
 export class JoinRefused extends Error {
   override name = 'JoinRefused'
   readonly code: number
-  constructor(code: number, reason: string) {
-    super(reason)
+  readonly reason: ServerError
+  constructor(code: number, reason: ServerError) {
+    super(reason.code)
+    this.reason = reason
     this.code = code
   }
 }
@@ -32,7 +35,7 @@ export class JoinRefused extends Error {
  */
 const CO_PREFIX = 'co-'
 
-const refuse = (code: number, reason: string): Admission => ({ ok: false, code, reason })
+const refuse = (code: number, reason: ServerError): Admission => ({ ok: false, code, reason })
 
 /**
  * Returns the rank that an instructor key grants in an open or closed class, or null if the key does not match.
@@ -90,37 +93,32 @@ export function checkAdmission(
   options: JoinOptions,
   state: AdmissionState,
 ): Admission {
-  if (record.phase === 'closed') return refuse(JOIN_ERROR_CODES.ended, 'This class has ended.')
+  if (record.phase === 'closed') return refuse(JOIN_ERROR_CODES.ended, { code: 'class-ended' })
   if (options.role === 'instructor') {
     const { secret, device = '' } = options
     const rank = findInstructorRank(record, instructorSecretHash, secret)
-    if (rank === null) return refuse(JOIN_ERROR_CODES.badSecret, "This is not the instructor's key of this class.")
+    if (rank === null) return refuse(JOIN_ERROR_CODES.badSecret, { code: 'wrong-instructor-key' })
     const name = rank === 'co' ? CO_PREFIX + device : device
     const others = state.devices.filter(
       otherDevice => otherDevice !== name && otherDevice.startsWith(CO_PREFIX) === (rank === 'co'),
     )
     if (others.length >= INSTRUCTOR_PAGES_MAX)
-      return refuse(
-        JOIN_ERROR_CODES.full,
-        `This class is open on ${INSTRUCTOR_PAGES_MAX} pages with this key. Close one, then try again.`,
-      )
+      return refuse(JOIN_ERROR_CODES.full, { code: 'too-many-instructor-pages', max: INSTRUCTOR_PAGES_MAX })
     return { ok: true, who: { role: 'instructor', device: name, rank } }
   }
   if (options.token !== undefined) {
     const student = findStudentByToken(record, options.token)
-    if (student === null)
-      return refuse(JOIN_ERROR_CODES.badToken, 'Your seat is not known here any more. Join again with your name.')
+    if (student === null) return refuse(JOIN_ERROR_CODES.badToken, { code: 'unknown-token' })
     // An automatic reconnect, as from a laptop that wakes up, must not replace the page that the student now uses.
     // Opening a page deliberately does replace it.
     if (options.isReconnect === true && state.isConnectedElsewhere(student.id, options.pageLoadId))
-      return refuse(JOIN_ERROR_CODES.replaced, 'You opened your seat in another tab. That one has it now.')
+      return refuse(JOIN_ERROR_CODES.replaced, { code: 'seat-replaced' })
     return { ok: true, who: { role: 'student', id: student.id } }
   }
-  if (hasSeatAlready(record, options, state))
-    return refuse(JOIN_ERROR_CODES.alreadySeated, 'This browser has a seat in this class already.')
+  if (hasSeatAlready(record, options, state)) return refuse(JOIN_ERROR_CODES.alreadySeated, { code: 'already-seated' })
   const name = cleanName(options.name.trim() === '' ? suggestName(randomInt(2 ** 32)) : options.name)
   if (!name.ok) return refuse(JOIN_ERROR_CODES.malformed, name.reason)
   if ((record.students.length >= STUDENTS_MAX || !canSeatNewStudent(record, state.absent)) && !state.canEvict())
-    return refuse(JOIN_ERROR_CODES.full, 'This class is full: every seat has its student. Try again after this round.')
+    return refuse(JOIN_ERROR_CODES.full, { code: 'no-free-seat' })
   return { ok: true, who: { role: 'newcomer', name: name.name } }
 }

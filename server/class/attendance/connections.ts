@@ -1,5 +1,6 @@
 import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import type { Identity } from './admission.ts'
 import type { Page } from '../../round/page.ts'
 
@@ -7,8 +8,8 @@ import type { Page } from '../../round/page.ts'
 const BUFFERED_NOTICES_MAX = 5
 /** Close reasons shown to a student who is removed from the roster. */
 export const REMOVAL_REASONS = {
-  removed: 'The instructor took you off the list of this class.',
-  evicted: 'This class was full, and somebody else has your place now. Join again with your name.',
+  removed: { code: 'removed' },
+  evicted: { code: 'evicted' },
 } as const
 
 /** The connected pages of a class: one per student and one per instructor device. A newer tab replaces an older one. */
@@ -43,13 +44,13 @@ export class Connections {
     if (who.role === 'instructor') {
       const previous = this.#instructors.get(who.device) ?? null
       this.#instructors.set(who.device, page)
-      closeReplaced(previous, 'You opened this class in another tab. That one is in charge now.')
+      closeReplaced(previous, { code: 'instructor-page-replaced' })
       return
     }
     const previous = this.#students.get(who.id) ?? null
     this.#students.set(who.id, page)
     this.#cancelGracePeriod(who.id)
-    closeReplaced(previous, 'You opened your seat in another tab. That one has it now.')
+    closeReplaced(previous, { code: 'seat-replaced' })
   }
 
   /** Notifies the user's current page that it replaced another one, which may have belonged to a different person. */
@@ -57,10 +58,10 @@ export class Connections {
     if (who.role === 'instructor')
       this.#instructors
         .get(who.device)
-        ?.send('notice', { text: 'This class was open in another tab. That one is closed now.', kind: 'info' })
+        ?.send('notice', { reason: { code: 'other-instructor-page-closed' }, kind: 'info' })
     else
       this.#students.get(who.id)?.send('notice', {
-        text: 'Your seat was open in another tab, which is closed now. If that was not you, tell your instructor.',
+        reason: { code: 'other-seat-page-closed' },
         kind: 'warning',
       })
   }
@@ -133,11 +134,11 @@ export class Connections {
 
   closeAll(): void {
     for (const page of [...this.#instructors.values(), ...this.#students.values()])
-      page.close(CLOSE_CODES.ended, 'This class has ended.')
+      page.close(CLOSE_CODES.ended, { code: 'class-ended' })
   }
 }
 
-function closeReplaced(page: Page | null, reason: string): void {
-  page?.send('notice', { text: reason, kind: 'warning' })
+function closeReplaced(page: Page | null, reason: ServerError): void {
+  page?.send('notice', { reason, kind: 'warning' })
   page?.close(CLOSE_CODES.replaced, reason)
 }

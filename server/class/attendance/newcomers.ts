@@ -17,6 +17,7 @@ import { canSeatNewStudent, seatOf } from '#shared/classroom/seats.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassContext } from '../context.ts'
 import { hashSecret, newSeatToken } from '../../infra/secrets.ts'
 
@@ -42,7 +43,7 @@ type JoinKind = 'seat' | 'list'
 type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'connectedIds' | 'absent' | 'connections'>
 
 /** The result of adding a student. `evictedId` is the student who was evicted to make room, if any. */
-type JoinResult = { ok: true; id: string; token: string; evictedId: string | null } | { ok: false; reason: string }
+type JoinResult = { ok: true; id: string; token: string; evictedId: string | null } | { ok: false; reason: ServerError }
 
 export class Newcomers {
   readonly #context: Dependencies
@@ -133,7 +134,7 @@ export class Newcomers {
     })
     if (evictedId === null && result.record.students.length === STUDENTS_MAX)
       this.#context.connections.notifyInstructors({
-        text: 'The list of this class is full. If names are invented, remove the first one and all like it. Names that have work you remove in Marks, under Students.',
+        reason: { code: 'roster-full' },
         kind: 'warning',
       })
     return { ok: true, id, token, evictedId }

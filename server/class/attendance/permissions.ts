@@ -1,11 +1,12 @@
 import type { ToServer } from '#shared/wire/messages.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import type { Identity } from './admission.ts'
 
-type RoleRequirement = { role: Identity['role']; refusal: string }
+type RoleRequirement = { role: Identity['role']; refusal: ServerError }
 
-const INSTRUCTOR_ONLY: RoleRequirement = { role: 'instructor', refusal: 'Only the instructor can do this.' }
-const PLAYER_ONLY: RoleRequirement = { role: 'student', refusal: 'Only a student has a node to act on.' }
-const RESPONDENT_ONLY: RoleRequirement = { role: 'student', refusal: 'Only students answer.' }
+const INSTRUCTOR_ONLY: RoleRequirement = { role: 'instructor', refusal: { code: 'instructor-only' } }
+const PLAYER_ONLY: RoleRequirement = { role: 'student', refusal: { code: 'only-students-act' } }
+const RESPONDENT_ONLY: RoleRequirement = { role: 'student', refusal: { code: 'only-students-answer' } }
 
 /** The role required for each message type, or null if any role may send it. */
 const requiredRoles: ReadonlyMap<unknown, RoleRequirement | null> = new Map(
@@ -27,7 +28,7 @@ const requiredRoles: ReadonlyMap<unknown, RoleRequirement | null> = new Map(
  * Returns the reason why a user may not send this type of message, or null if they may or the type is unknown. Called
  * before the message body is parsed.
  */
-export function checkPermission({ role }: Identity, type: unknown): string | null {
+export function checkPermission({ role }: Identity, type: unknown): ServerError | null {
   const requirement = requiredRoles.get(type) ?? null
   return requirement === null || requirement.role === role ? null : requirement.refusal
 }

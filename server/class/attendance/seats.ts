@@ -68,9 +68,9 @@ export class Seats {
     const { record, connections } = this.#context
     const place = seatOf(record, student)
     if (place === null) return
-    const node = NODE_IDS[place.seat]
-    const cluster = record.clusters[place.cluster]?.name
-    connections.sendToInstructors('notice', { text: `A latecomer now plays node ${node} of ${cluster}.`, kind: 'info' })
+    const node = NODE_IDS[place.seat] ?? ''
+    const cluster = record.clusters[place.cluster]?.name ?? ''
+    connections.sendToInstructors('notice', { reason: { code: 'latecomer-seated', node, cluster }, kind: 'info' })
   }
 
   /** Handles a student's disconnect: stops sending the seat's updates and starts the grace period. */

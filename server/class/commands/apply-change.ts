@@ -1,5 +1,6 @@
 import { recordAppliedCommand, commandId } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassContext } from '../context.ts'
 
 type RecordUpdate = (record: ClassRecord) => ClassChange
@@ -14,7 +15,7 @@ export async function applyChange(
   commandId: CommandOrigin,
   update: RecordUpdate,
   afterPersist?: AfterPersist,
-): Promise<string | null> {
+): Promise<ServerError | null> {
   const refusal = await applyChangeSilently(context, commandId, update, afterPersist)
   context.changed()
   return refusal
@@ -26,7 +27,7 @@ export async function applyChangeSilently(
   origin: CommandOrigin,
   update: RecordUpdate,
   afterPersist?: AfterPersist,
-): Promise<string | null> {
+): Promise<ServerError | null> {
   const result = await context.recordStore.change(record => {
     // A duplicate of the command may have been queued before the original completed.
     if (record.applied.includes(commandId(origin))) return { ok: true, record }

@@ -2,6 +2,7 @@ import { commandId, DEFAULT_AUTHOR } from '#shared/classroom/class-record.ts'
 import type { CommandOrigin } from '#shared/classroom/class-record.ts'
 import type { ClassContext } from '../context.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 
 /**
  * Returns a unique name for the fault or fault plan that a command starts. It includes the device, because each device
@@ -19,7 +20,7 @@ export class CommandDeduplicator {
   /** The highest sequence number received from each author, completed or not. A new tab continues after it. */
   readonly #lastSeqs = new Map<string, number>()
   /** Commands in progress. A duplicate must not run: logging the same sequence number twice is fatal to the class. */
-  readonly #inFlight = new Map<string, Promise<string | Rejection | null>>()
+  readonly #inFlight = new Map<string, Promise<ServerError | Rejection | null>>()
 
   constructor(context: Pick<ClassContext, 'record' | 'log'>) {
     this.#context = context
@@ -40,8 +41,8 @@ export class CommandDeduplicator {
    */
   async runOnce(
     command: CommandOrigin,
-    run: () => Promise<string | Rejection | null>,
-  ): Promise<string | Rejection | null> {
+    run: () => Promise<ServerError | Rejection | null>,
+  ): Promise<ServerError | Rejection | null> {
     const { author, seq } = command
     this.#lastSeqs.set(author, Math.max(this.#lastSeqs.get(author) ?? 0, seq))
     const original = this.#context.log.priorAppend(author, seq)

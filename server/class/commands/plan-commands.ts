@@ -10,6 +10,7 @@ import type { Round } from '../../round/round.ts'
 import type { IdempotencyKey } from '../../round/round-log.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import { fitStepsToRound } from '#shared/chaos/mission-plan.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import { commandName } from './command-deduplicator.ts'
 
 /**
@@ -59,9 +60,9 @@ export async function runPlan(
   clusters: readonly Cluster[],
   { plan, replace }: { plan: FaultPlan; replace?: true },
   commandId: { author: string; seq: number },
-): Promise<string | Rejection | null> {
+): Promise<ServerError | Rejection | null> {
   if (replace !== true && clusters.some(cluster => cluster.plansRunning >= PLANS_MAX))
-    return `At most ${PLANS_MAX} plans run in a cluster at a time. Wait for one to end, or halt all chaos.`
+    return { code: 'too-many-active-plans', max: PLANS_MAX }
   for (const { mission, sim, header } of clusters) {
     const problem = validatePlan(plan, {
       mission,

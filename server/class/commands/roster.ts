@@ -4,6 +4,7 @@ import { moveStudent, seatOf } from '#shared/classroom/seats.ts'
 import type { SeatLocation } from '#shared/classroom/seats.ts'
 import { removeStudent } from '#shared/classroom/students.ts'
 import type { ClassChange, ClassRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import { StoreError } from '../../store/types.ts'
 import { applyChange } from './apply-change.ts'
 import type { ClassContext } from '../context.ts'
@@ -35,7 +36,7 @@ export async function removeFromRoster(
   commandId: CommandOrigin,
   student: string,
   alike = false,
-): Promise<string | null> {
+): Promise<ServerError | null> {
   let removed: readonly RemovedStudent[] = []
   const refusal = await applyChange(context, commandId, record => {
     removed = withPlaces(record, alike ? context.newcomers.findAlike(record, student) : [student])
@@ -68,7 +69,7 @@ export async function cleanUpRemoved(context: RosterContext, removed: readonly R
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
     context.connections.notifyInstructors({
-      text: 'The name is gone, but the disk did not delete its work. That goes with the next name, or with the class.',
+      reason: { code: 'work-not-deleted' },
       kind: 'warning',
     })
   }
@@ -83,7 +84,7 @@ export async function moveToSeat(
   commandId: CommandOrigin,
   student: string,
   to: SeatLocation,
-): Promise<string | null> {
+): Promise<ServerError | null> {
   const from = seatOf(context.record, student)
   const refusal = await applyChange(
     context,
@@ -109,10 +110,10 @@ export async function setStandIn(
   commandId: CommandOrigin,
   student: string,
   on: boolean,
-): Promise<string | null> {
+): Promise<ServerError | null> {
   const place = seatOf(context.record, student)
   if (place === null || context.round === null || context.record.phase !== 'round')
-    return 'No round is being played in which that student has a seat.'
+    return { code: 'student-not-playing' }
   // This only records the command as applied.
   const refusal = await applyChange(context, commandId, record => ({ ok: true, record }))
   if (refusal !== null) return refusal
@@ -127,15 +128,15 @@ export function sendInstructorMessage(
   context: Pick<ClassContext, 'connectedIds' | 'connections'>,
   student: string | null,
   text: string,
-): string | null {
+): ServerError | null {
   const notice = { text, kind: 'info', from: 'instructor' } as const
   if (student === null) {
-    if (context.connectedIds.size === 0) return 'No student is here who could read it.'
+    if (context.connectedIds.size === 0) return { code: 'no-students-connected' }
     context.connections.notifyStudents(notice)
     return null
   }
   const page = context.connections.students.get(student)
-  if (page === undefined) return 'That student is not here now.'
+  if (page === undefined) return { code: 'student-not-connected' }
   page.send('notice', notice)
   return null
 }

@@ -16,6 +16,7 @@ import { hasRoomFor } from '../../round/cluster/fact-budget.ts'
 import type { IdempotencyKey } from '../../round/round-log.ts'
 import { runPlan } from './plan-commands.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 
 // A recording's header, which holds the round's duration, is written only once, so an extension is recorded as an
 // input. The fault plan was fitted to the original duration and adds no faults for the extra time.
@@ -24,17 +25,17 @@ import type { Rejection } from '#shared/wire/rejection.ts'
  * Extends a round by one minute of wall-clock time. Resolves to null once every cluster's recording has the input, or
  * to the reason for refusal. The input holds the new end time, so two simultaneous requests add only one minute.
  */
-export async function extendRound(round: Round, commandId: IdempotencyKey): Promise<string | null> {
+export async function extendRound(round: Round, commandId: IdempotencyKey): Promise<ServerError | null> {
   const { clusters } = round
   const [first] = clusters
   // All clusters share one end time, so none may continue once another has reached it.
-  if (first === undefined || clusters.some(({ isEnding }) => isEnding)) return 'The round is over.'
+  if (first === undefined || clusters.some(({ isEnding }) => isEnding)) return { code: 'round-over' }
   const { level } = first.header.settings
   const toMs = round.durationMs + Math.round(60_000 * round.speed)
   if (toMs > simulatedMs(first.mission, level, maxRoundMinutes(first.mission, level)))
-    return `At ${level} a round of this mission cannot last longer.`
+    return { code: 'round-at-max-length', level }
   if (!clusters.every(({ facts, nowMs }) => hasRoomFor({ facts: facts.length, leftMs: toMs - nowMs })))
-    return 'The replay of this round has no room for one more minute.'
+    return { code: 'recording-full' }
   await round.submit(clusters, atMs => ({ kind: 'extend', atMs, toMs }), commandId)
   return null
 }
@@ -84,9 +85,9 @@ export async function runRoundCommand(
   context: RoundCommandContext,
   commandId: CommandOrigin,
   command: RoundCommand,
-): Promise<string | Rejection | null> {
+): Promise<ServerError | Rejection | null> {
   const { round } = context
-  if (round === null || context.record.phase !== 'round') return 'No round is being played.'
+  if (round === null || context.record.phase !== 'round') return { code: 'no-round' }
   // The round must not run while a question is on screen.
   if (command.kind === 'resume') await context.questions.clear()
   const refusal = await dispatchRoundCommand(round, command, commandId)
@@ -100,26 +101,26 @@ async function dispatchRoundCommand(
   round: Round,
   command: RoundCommand,
   commandId: CommandOrigin,
-): Promise<string | Rejection | null> {
+): Promise<ServerError | Rejection | null> {
   const targets = 'cluster' in command ? targetsOf(round, command.cluster) : round.clusters
-  if (targets === null) return 'There is no such cluster.'
-  if (targets.length === 0) return 'The round is over.'
+  if (targets === null) return { code: 'cluster-not-found' }
+  if (targets.length === 0) return { code: 'round-over' }
   switch (command.kind) {
     case 'pause':
-      if (!round.running) return 'The round is paused already.'
+      if (!round.running) return { code: 'already-paused' }
       await round.pause(commandId)
       return null
     case 'resume':
-      if (round.running) return 'The round is running already.'
+      if (round.running) return { code: 'already-running' }
       await round.run(commandId)
       return null
     case 'speed':
       if (!allowedSpeeds(round.clusters[0]?.header.settings.level ?? 'L2').includes(command.speed))
-        return 'Only a round at L3 runs as fast as that.'
+        return { code: 'speed-not-allowed' }
       await round.changeSpeed(command.speed, commandId)
       return null
     case 'step':
-      if (round.running) return 'Pause the round first.'
+      if (round.running) return { code: 'pause-required' }
       await round.step(targets, commandId)
       return null
     case 'end':
@@ -134,7 +135,7 @@ async function dispatchRoundCommand(
       return runPlan(round, targets, command, commandId)
     case 'bookmark':
       if (targets.some(({ bookmarks }) => bookmarks.length >= BOOKMARKS_MAX))
-        return `At most ${BOOKMARKS_MAX} moments of a round are marked.`
+        return { code: 'too-many-bookmarks', max: BOOKMARKS_MAX }
       await round.submit(targets, atMs => ({ kind: 'bookmark', atMs, text: '' }), commandId)
       return null
     case 'set-clocks':
@@ -142,14 +143,14 @@ async function dispatchRoundCommand(
       return null
     case 'heal':
       if (!targets.every(item => item.sim.world.faults.some(({ id }) => id === command.id)))
-        return 'That fault is over.'
+        return { code: 'fault-ended' }
       await round.submit(targets, atMs => ({ kind: 'heal', atMs, id: command.id }), commandId)
       return null
     case 'catch': {
       const { message, duplicateIndex, how } = command
       const inFlight = targets.map(({ sim }) => findInFlight(sim.world, message, duplicateIndex))[0]
-      if (inFlight === undefined) return 'That message has arrived, or was lost.'
-      if (how === 'double' && !canDuplicate(inFlight.event)) return 'There are two of that message already.'
+      if (inFlight === undefined) return { code: 'message-not-in-flight' }
+      if (how === 'double' && !canDuplicate(inFlight.event)) return { code: 'already-duplicated' }
       await round.submit(targets, atMs => ({ kind: 'catch', atMs, message, copy: duplicateIndex, how }), commandId)
       return null
     }
@@ -177,10 +178,10 @@ function targetsOf(round: Round, cluster: number | null): readonly Cluster[] | n
 function validateFault(
   cluster: Cluster,
   { type, params, durationMs }: Extract<InstructorCommand, { kind: 'fault' }>,
-): string | Rejection | null {
+): ServerError | Rejection | null {
   const fault = Object.hasOwn(faultRegistry, type) ? faultRegistry[type] : undefined
-  if (fault === undefined) return 'There is no such fault.'
-  if (cluster.ended) return `Cluster ${cluster.header.cluster} has ended.`
-  if (cluster.sim.world.faults.length >= FAULTS_MAX) return `At most ${FAULTS_MAX} faults act on a cluster at a time.`
+  if (fault === undefined) return { code: 'fault-not-found' }
+  if (cluster.ended) return { code: 'cluster-ended', cluster: cluster.header.cluster }
+  if (cluster.sim.world.faults.length >= FAULTS_MAX) return { code: 'too-many-active-faults', max: FAULTS_MAX }
   return validateFaultStart(fault, params, durationMs, cluster.sim.ids, cluster.mission)
 }

@@ -23,6 +23,7 @@ import { runRoundCommand } from './round-commands.ts'
 import { beginSession, blankProjector, goToCue, shortenStep, showSlide } from '#shared/lesson/sessions/transitions.ts'
 import type { SessionContext } from '#shared/lesson/sessions/transitions.ts'
 import type { SessionCommand } from '#shared/wire/session/messages.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassContext } from '../context.ts'
 
 type SessionCommandContext = Pick<
@@ -40,7 +41,7 @@ export async function runSessionCommand(
   context: SessionCommandContext,
   commandId: CommandOrigin,
   command: SessionCommand,
-): Promise<string | null> {
+): Promise<ServerError | null> {
   const { question: previousQuestion, plan } = context.record
   const refusal = await applyChange(context, commandId, record => {
     const connected = record.students.map(({ id }) => id).filter(id => context.connectedIds.has(id))
@@ -87,7 +88,7 @@ export async function runCommand(
   context: CommandContext,
   commandId: CommandOrigin,
   command: InstructorCommand,
-): Promise<string | Rejection | null> {
+): Promise<ServerError | Rejection | null> {
   switch (command.kind) {
     case 'set-up': {
       const { kind: _kind, ...settings } = command
@@ -148,7 +149,7 @@ export async function runCommand(
     case 'session-shorten':
       return runSessionCommand(context, commandId, command)
     case 'close': {
-      if (context.record.phase === 'round') return 'A round is being played. End it first.'
+      if (context.record.phase === 'round') return { code: 'round-in-progress' }
       const refusal = await applyChange(context, commandId, closeClass)
       if (refusal !== null) return refusal
       await context.store.closeClass(context.id, context.ownerEpoch, Date.now())
@@ -167,7 +168,7 @@ async function setPlan(
   context: CommandContext,
   commandId: CommandOrigin,
   chosen: FaultPlan | null,
-): Promise<string | null> {
+): Promise<ServerError | null> {
   const refusal = await applyChangeSilently(context, commandId, record => setFaultPlan(record, chosen))
   if (refusal === null) context.connections.sendToInstructors('plan', { plan: context.record.plan ?? null })
   return refusal
@@ -177,7 +178,7 @@ async function runStartCommand(
   context: CommandContext,
   commandId: CommandOrigin,
   chaos: boolean,
-): Promise<string | Rejection | null> {
+): Promise<ServerError | Rejection | null> {
   if (context.quota.refusal !== null) return context.quota.refusal
   const planError = chaos && context.record.phase === 'briefing' ? validateCustomPlan(context.record) : null
   if (planError !== null) return planError
@@ -207,7 +208,7 @@ async function runStartCommand(
   if (refusal !== null || playing === null || context.round?.number === playing.round) return refusal
   const round = context.createRound(playing)
   await round.run(null)
-  logger.info({ class: context.id, round: round.number }, 'A round begins.')
+  logger.info({ class: context.id, round: round.number }, 'Round started.')
   context.changed()
   return null
 }

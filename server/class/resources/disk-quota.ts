@@ -1,4 +1,5 @@
 import type { Entry } from '#shared/recording/format.ts'
+import type { ServerError, ServerReason } from '#shared/wire/errors.ts'
 import { WindowCounter } from '../../infra/rate-limits.ts'
 import type { NewRecord } from '../../store/types.ts'
 
@@ -35,9 +36,9 @@ export const createDiskLimits = (classBytesMax = CLASS_BYTES_MAX): DiskLimits =>
 
 export interface QuotaEvents {
   /** Called once when the quota is nearly used up. `text` is a warning for the instructor. */
-  low(text: string): void
+  low(reason: ServerReason): void
   /** Called for every write over the quota. The write is still allowed, because ending the round takes a few more. */
-  exceeded(text: string): void
+  exceeded(reason: ServerReason): void
 }
 
 // The cast is safe because only this program writes the log.
@@ -62,11 +63,9 @@ export class DiskQuota {
   }
 
   /** The reason why no further round may start, or null while the class is within its quota. */
-  get refusal(): string | null {
+  get refusal(): ServerError | null {
     const { classBytesMax } = this.#limits
-    return this.#bytes < classBytesMax
-      ? null
-      : `This class has used its ${classBytesMax / MB} MB on the server. Its rounds are kept. Open a new class to play on.`
+    return this.#bytes < classBytesMax ? null : { code: 'class-quota-exceeded', maxMb: classBytesMax / MB }
   }
 
   /** Adds records to the usage without checking any limit. */
@@ -83,23 +82,19 @@ export class DiskQuota {
    * Counts records that are about to be written and returns null, or returns the reason for refusing them. Only fault
    * plans are ever refused. `nowMs` is wall-clock time.
    */
-  admit(records: readonly NewRecord[], network: string, nowMs: number): string | null {
+  admit(records: readonly NewRecord[], network: string, nowMs: number): ServerError | null {
     const { plansMb, classBytesMax } = this.#limits
     const beforeMb = Math.floor(this.#plansBytes / MB)
     if (records.map(entryOf).some(isPlan)) {
-      if (this.#plansBytes >= PLANS_BYTES_MAX)
-        return `This class has used its ${PLANS_BYTES_MAX / MB} MB for plans. Set faults off by hand, or open a new class.`
-      if (beforeMb > 0 && plansMb.isLimitReached(network, nowMs))
-        return 'Too many plans came from this network. Set faults off by hand, or try again in an hour.'
+      if (this.#plansBytes >= PLANS_BYTES_MAX) return { code: 'plan-quota-exceeded', maxMb: PLANS_BYTES_MAX / MB }
+      if (beforeMb > 0 && plansMb.isLimitReached(network, nowMs)) return { code: 'too-many-plans' }
     }
     this.count(records)
     if (this.#plansBytes >= (beforeMb + 1) * MB) plansMb.record(network, nowMs)
     if (this.refusal !== null) this.#events.exceeded(this.refusal)
     else if (!this.#hasWarned && this.#bytes >= classBytesMax * WARNING_SHARE) {
       this.#hasWarned = true
-      this.#events.low(
-        `This class has used most of its ${classBytesMax / MB} MB on the server. Open a new class after this round.`,
-      )
+      this.#events.low({ code: 'class-quota-low', maxMb: classBytesMax / MB })
     }
     return null
   }

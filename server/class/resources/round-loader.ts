@@ -2,6 +2,7 @@ import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import type { RoundLoadState } from '#shared/classroom/phase.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { Entry } from '#shared/recording/format.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import { logger } from '../../infra/logger.ts'
 import { runInSlices } from '../../infra/time-slices.ts'
 import { NotStored } from '../../round/class-log.ts'
@@ -28,10 +29,9 @@ const HEADROOM = 1.5
 const PARSED_PER_STORED = 2
 
 const WHY_PAUSED = {
-  restart:
-    'The server restarted. Nothing that was confirmed is lost; the round is paused where it was. Press Go on when your students are back.',
-  deserted: 'Nobody was here, so the round was paused. Press Go on when your students are back.',
-  evicted: 'The server was short of memory, so the round was paused. There is room again: press Go on.',
+  restart: { code: 'paused-by-restart' },
+  deserted: { code: 'paused-while-empty' },
+  evicted: { code: 'paused-for-memory' },
 } as const
 
 interface Loading {
@@ -150,7 +150,7 @@ export class RoundLoader implements Tenant {
   }
 
   evict(): void {
-    logger.warn({ class: this.#class.id }, 'Memory is short: a round waits on disk.')
+    logger.warn({ class: this.#class.id }, 'Memory is low: a round was unloaded.')
     this.#unload(
       this.#isFinished ? { is: 'stored' } : { is: 'no-room', neededBytes: this.heapBytes * HEADROOM },
       'evicted',
@@ -158,18 +158,16 @@ export class RoundLoader implements Tenant {
   }
 
   /** The reason why the round in progress cannot accept inputs, or null if it is in memory or there is none. */
-  get refusal(): string | null {
+  get refusal(): ServerError | null {
     if (this.#class.record.phase !== 'round' || this.loadState === '') return null
-    return this.loadState === 'no-room'
-      ? 'The server has no memory for this round now. Wait, or end the round.'
-      : 'The round is being read. Try again in a moment.'
+    return this.loadState === 'no-room' ? { code: 'out-of-memory' } : { code: 'round-loading' }
   }
 
   /**
    * Ends a round in progress that does not fit in memory. Resolves to null, or to the reason for refusal. Rejects with
    * `NotStored`.
    */
-  async end(): Promise<string | null> {
+  async end(): Promise<ServerError | null> {
     const before = this.#state
     const playing = this.#displayedRound
     if (before.is !== 'no-room' || playing === null) return this.refusal
@@ -178,7 +176,7 @@ export class RoundLoader implements Tenant {
       await endStoredRound(this.#class, playing)
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
-      return 'The server could not write this down, so it was not done. Try again.'
+      return { code: 'write-failed' }
     } finally {
       this.#setState(before)
     }
@@ -216,13 +214,13 @@ export class RoundLoader implements Tenant {
       .catch((error: unknown) => {
         if (this.#state !== loading || error instanceof StoreError || error instanceof NotStored) throw error
         // This is a bug that would recur on every retry, so the class continues without the round.
-        logger.error({ class: this.#class.id, err: error }, 'The round of a class cannot be taken up.')
+        logger.error({ class: this.#class.id, err: error }, 'Failed to restore the round.')
         this.#rounds.unload()
-        return this.#markUnreadable(playing, loading, 'cannot be taken up because of a mistake in Netsplit')
+        return this.#markUnreadable(playing, loading, 'round-closed-by-bug')
       })
       .catch((error: unknown) => {
         if (this.#state !== loading) return
-        logger.warn({ class: this.#class.id, err: error }, 'A round was not read. It is tried again.')
+        logger.warn({ class: this.#class.id, err: error }, 'Failed to load the round. Retrying.')
         this.#setState({ is: 'retrying', atMs: this.#now() + RETRY_MS })
       })
   }
@@ -234,8 +232,7 @@ export class RoundLoader implements Tenant {
     await context.log.settled()
     const headers = await readStoredHeaders(context, playing)
     signal.throwIfAborted()
-    if (!headers.every(isCurrentVersion))
-      return this.#markUnreadable(playing, loading, 'was made by another version of Netsplit')
+    if (!headers.every(isCurrentVersion)) return this.#markUnreadable(playing, loading, 'round-closed-by-update')
     const logged = headers.map(header => ({ header, entries: [] as Entry[] }))
     for await (const batch of readRoundBatches(context, playing)) {
       signal.throwIfAborted()
@@ -253,11 +250,15 @@ export class RoundLoader implements Tenant {
   }
 
   /** Marks a round as unreadable. If it was in progress, ends it where its log ends and notifies the instructor. */
-  async #markUnreadable(playing: RoundRecord, loading: Loading, why: string): Promise<void> {
+  async #markUnreadable(
+    playing: RoundRecord,
+    loading: Loading,
+    code: 'round-closed-by-bug' | 'round-closed-by-update',
+  ): Promise<void> {
     if (this.#class.record.phase === 'round') {
       const endMs = await endStoredRound(this.#class, playing)
       this.#class.connections.notifyInstructors({
-        text: `Round ${playing.round} ${why}. It was closed at ${formatClock(endMs, 'mm:ss')}; its recording is kept.`,
+        reason: { code, round: playing.round, time: formatClock(endMs, 'mm:ss') },
         kind: 'warning',
       })
       this.#rounds.notifyEnded()

@@ -37,7 +37,7 @@ export function pageRoutes(
   router: Express,
   { dist, build, basePath }: { dist: string; build: string; basePath: string | undefined },
 ): void {
-  const sendNotFound = (response: Response): void => sendError(response, 404, 'There is nothing here.')
+  const sendNotFound = (response: Response): void => sendError(response, 404, { code: 'not-found' })
   const send = async (name: string, { path }: Request, response: Response): Promise<void> => {
     const html = await readFile(join(dist, `${name}.html`), 'utf8').catch(() => null)
     if (html === null) return sendNotFound(response)

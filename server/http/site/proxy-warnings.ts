@@ -10,19 +10,19 @@ import { isSameOrigin } from './same-origin.ts'
 export function proxyWarnings(trust: ProxyTrust | undefined): RequestHandler {
   const pendingWarnings = new Map<string, (request: Request) => boolean>([
     [
-      'A page of another address was refused. If it was ours, a proxy seems to change the Host header: pass Host on as it came.',
+      'Rejected a cross-origin request. If it came from a Netsplit page, a proxy is rewriting the Host header: forward Host unchanged.',
       ({ headers }) => !isSameOrigin(headers),
     ],
     [
-      'A proxy seems to leave a path before ours, or a second slash. Set BASE_PATH to that path, or take all of it off.',
+      'A proxy seems to forward a path prefix or a double slash. Set BASE_PATH to that prefix, or strip it in the proxy.',
       ({ path }) => path.indexOf('/assets/boot-') > 0,
     ],
     [
-      'A proxy seems to turn WebSocket connections into plain requests. Pass the headers Upgrade and Connection on.',
+      'A proxy seems to turn WebSocket connections into plain requests. Forward the Upgrade and Connection headers.',
       ({ headers }) => 'sec-websocket-key' in headers,
     ],
     [
-      'A proxy seems to stand before this server. If it is yours, name it in TRUSTED_PROXIES, or all students share its limits.',
+      'This server seems to be behind a proxy. If it is yours, add it to TRUSTED_PROXIES, or all students share one rate limit.',
       ({ headers, socket }) => 'x-forwarded-for' in headers && trust?.(socket.remoteAddress ?? '', 0) !== true,
     ],
   ])

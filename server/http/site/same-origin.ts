@@ -35,11 +35,11 @@ export function isSameOrigin({ origin, host, 'x-forwarded-host': forwarded }: In
  */
 export function refuseOrigin({ origin = '', host = '' }: IncomingHttpHeaders, response: Response): void {
   const receivedHostname = HOSTNAME_PATTERN.test(host) ? host : '?'
-  sendError(
-    response.setHeader(RECEIVED_HOST_HEADER, receivedHostname),
-    403,
-    `Only the pages of this server may ask for this. The page is at ${URL.parse(origin)?.origin ?? '?'}, but the server was asked as ${receivedHostname}. A proxy must pass the Host header on as it came, with its port.`,
-  )
+  sendError(response.setHeader(RECEIVED_HOST_HEADER, receivedHostname), 403, {
+    code: 'cross-origin',
+    origin: URL.parse(origin)?.origin ?? '?',
+    host: receivedHostname,
+  })
 }
 
 /**

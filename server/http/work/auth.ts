@@ -44,8 +44,8 @@ export type RoleGuard = <R extends Requester['role']>(
 ) => RequestHandler
 
 const ROLE_ERRORS = {
-  student: 'Your seat is not known in this class. Ask your instructor for a link to it.',
-  instructor: 'Only an instructor of the class can do this.',
+  student: { code: 'not-enrolled' },
+  instructor: { code: 'instructor-only' },
 } as const
 
 /** Creates the authorisation and rate limiting for the work routes. A body is read only after both checks pass. */
@@ -66,7 +66,7 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
     const row = code === null ? null : await ports.store.readClass(code)
     const network = networkOf(request.ip)
     const nowMs = performance.now()
-    if (row === null) return sendUnauthorized(ports, row, request, response, '')
+    if (row === null) return sendUnauthorized(ports, row, request, response, { code: 'class-not-found' })
     const requester = authenticate(ports, row, request, response)
     if (requester === null) return null
     if (role !== 'anyone' && requester.role !== role)
@@ -76,8 +76,7 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
       throw new WorkRefused(JOIN_ERROR_CODES.tooMany, TOO_MANY_ATTEMPTS)
     const record = recordOf(row)
     const key = `${row.classId} ${requester.role === 'student' ? requester.id : requester.role === 'instructor' ? requester.rank : network}`
-    if (record === null)
-      throw new WorkRefused(JOIN_ERROR_CODES.ended, 'The names of this class were removed, and all its work with them.')
+    if (record === null) throw new WorkRefused(JOIN_ERROR_CODES.ended, { code: 'names-erased' })
     if (limiters[requester.role].isLimitReached(key, nowMs)) throw tooManyRequests()
     limiters[requester.role].record(key, nowMs)
     return {
@@ -103,7 +102,7 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
       response.json(result)
     } catch (error) {
       if (!(error instanceof WorkRefused)) throw error
-      sendError(response, error.status, error.message)
+      sendError(response, error.status, error.reason)
     }
   }
 }
@@ -111,7 +110,10 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
 function itemOf(request: Request): WorkItem {
   const item = parseItemKey(String(request.params['item']))
   if (item === null)
-    throw new WorkRefused(JOIN_ERROR_CODES.malformed, 'An item is named by its kind, its name and its occasion.')
+    throw new WorkRefused(JOIN_ERROR_CODES.malformed, {
+      code: 'invalid-request',
+      detail: 'an item key consists of a kind, a name and an occasion',
+    })
   return item
 }
 

@@ -85,7 +85,7 @@ export function homeworkRoutes(
       const exercise = requireExercise(context.record, id)
       const submissions = (await store.listWork(context.code, null)).flatMap(row => listedForInstructor(row) ?? [])
       if (submissions.some(({ item }) => belongsToExercise(exercise, item)))
-        throw new WorkRefused(UNPROCESSABLE, 'Somebody has handed in this homework, so it stays.')
+        throw new WorkRefused(UNPROCESSABLE, { code: 'homework-has-submissions' })
       await roster.change(context, record => withExerciseChange(record, id, null))
       return exercise
     }),

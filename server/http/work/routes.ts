@@ -28,7 +28,7 @@ export function workRoutes(router: Express, ports: RouteDependencies): void {
       const { name } = await body(parseEnrolment)
       // A student who missed the class can still enrol to do its homework.
       if (!context.open && !hasHomework(context.record))
-        throw new WorkRefused(JOIN_ERROR_CODES.ended, 'This class has ended.')
+        throw new WorkRefused(JOIN_ERROR_CODES.ended, { code: 'class-ended' })
       return workService.roster.enrol(context, name)
     }),
   )

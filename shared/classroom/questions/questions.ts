@@ -13,12 +13,10 @@ export function openQuestion(
   record: ClassRecord,
   question: Pick<Question, 'n' | 'text' | 'options' | 'right'>,
 ): ClassChange {
-  if (record.phase === 'closed') return rejectChange('This class has ended.')
-  if (record.question?.open === true) return rejectChange('A question is open already. Close it first.')
-  if (new Set(question.options).size < question.options.length)
-    return rejectChange('Two answers are the same. Make them different.')
-  if (!isValidOption(question.right, question.options))
-    return rejectChange('The right answer must be one of the answers.')
+  if (record.phase === 'closed') return rejectChange({ code: 'class-ended' })
+  if (record.question?.open === true) return rejectChange({ code: 'question-already-open' })
+  if (new Set(question.options).size < question.options.length) return rejectChange({ code: 'duplicate-answers' })
+  if (!isValidOption(question.right, question.options)) return rejectChange({ code: 'invalid-correct-answer' })
   return acceptChange(withOpenQuestion(record, question))
 }
 
@@ -35,16 +33,16 @@ const withOpenQuestion = (record: ClassRecord, question: Omit<Question, 'open'>)
 export function answerOutsideRound(record: ClassRecord, student: string, n: number, answer: Answer): ClassChange {
   const { question } = record
   if (question?.answers === undefined || question.n !== n || !question.open)
-    return rejectChange('This question is closed.')
-  if (question.options[answer.option] === undefined) return rejectChange('There is no such answer.')
+    return rejectChange({ code: 'question-closed' })
+  if (question.options[answer.option] === undefined) return rejectChange({ code: 'answer-not-found' })
   return acceptChange({ ...record, question: { ...question, answers: { ...question.answers, [student]: answer } } })
 }
 
 /** Closes the vote and discloses results up to `disclosure`. Never hides what has already been disclosed. */
 export function closeQuestion(record: ClassRecord, disclosure: Disclosure = 'votes'): ClassChange {
   const { question } = record
-  if (question === undefined) return rejectChange('No question is open.')
-  if (disclosure === 'answer' && question.right === undefined) return rejectChange('Mark the right answer first.')
+  if (question === undefined) return rejectChange({ code: 'no-open-question' })
+  if (disclosure === 'answer' && question.right === undefined) return rejectChange({ code: 'correct-answer-required' })
   if (!question.open && DISCLOSURES.indexOf(disclosure) <= DISCLOSURES.indexOf(disclosureOf(question)))
     return acceptChange(record)
   return acceptChange({ ...record, question: { ...question, open: false, shows: disclosure } })
@@ -55,10 +53,9 @@ export function closeQuestion(record: ClassRecord, disclosure: Disclosure = 'vot
  * inputs of a round.
  */
 export function voteAgain(record: ClassRecord, roundAnswers: Answers): ClassChange {
-  if (record.question === undefined) return rejectChange('No question is open.')
-  if (record.question.first !== undefined) return rejectChange('The class has voted twice. Ask a new question.')
-  if (disclosureOf(record.question) === 'answer')
-    return rejectChange('The class has seen the answer. Ask a new question.')
+  if (record.question === undefined) return rejectChange({ code: 'no-open-question' })
+  if (record.question.first !== undefined) return rejectChange({ code: 'already-voted-twice' })
+  if (disclosureOf(record.question) === 'answer') return rejectChange({ code: 'answer-already-shown' })
   const { shows: _disclosure, answers = roundAnswers, ...question } = record.question
   return acceptChange(withOpenQuestion(record, { ...question, n: question.n + 1, first: answers }))
 }
@@ -68,15 +65,14 @@ export function voteAgain(record: ClassRecord, roundAnswers: Answers): ClassChan
  * the answer has already been disclosed.
  */
 export function setCorrectAnswer(record: ClassRecord, correctAnswer: CorrectAnswer | null): ClassChange {
-  if (record.question === undefined) return rejectChange('No question is open.')
+  if (record.question === undefined) return rejectChange({ code: 'no-open-question' })
   const { right: _before, ...question } = record.question
   if (correctAnswer === null)
     return acceptChange({
       ...record,
       question: question.shows === 'answer' ? { ...question, shows: 'votes' } : question,
     })
-  if (!isValidOption(correctAnswer, question.options))
-    return rejectChange('The right answer must be one of the answers.')
+  if (!isValidOption(correctAnswer, question.options)) return rejectChange({ code: 'invalid-correct-answer' })
   return acceptChange({ ...record, question: { ...question, right: correctAnswer } })
 }
 
@@ -93,6 +89,6 @@ export function dismissQuestion(record: ClassRecord): ClassChange {
  */
 export function setScoresLive(record: ClassRecord, live: boolean): ClassChange {
   return record.phase === 'closed'
-    ? rejectChange('This class has ended.')
+    ? rejectChange({ code: 'class-ended' })
     : acceptChange({ ...record, scoresLive: live })
 }

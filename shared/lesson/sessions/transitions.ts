@@ -25,6 +25,7 @@ import {
   wasPlayed,
 } from './cues.ts'
 import { findUnknownIdInPlan, findUnknownId } from './unknown-ids.ts'
+import type { ServerError } from '../../wire/errors.ts'
 
 /** `connected` holds the ids of the connected students. `nowMs` is Unix ms on the server's clock. */
 export interface SessionContext {
@@ -32,10 +33,10 @@ export interface SessionContext {
   nowMs: number
 }
 
-const ROUND_IN_PROGRESS = 'A round is being played. End it first.'
-const NO_SESSION = 'This class follows no session plan.'
-const NO_CUE = 'The session plan has no such step.'
-const UNKNOWN_ID = 'This server has no such card, sheet or mission.'
+const ROUND_IN_PROGRESS: ServerError = { code: 'round-in-progress' }
+const NO_SESSION: ServerError = { code: 'no-session-plan' }
+const NO_CUE: ServerError = { code: 'step-not-found' }
+const UNKNOWN_ID: ServerError = { code: 'content-not-found' }
 
 /** Number of summary sentences shown when time is short. */
 const SENTENCE_COUNT_SHORT = 2
@@ -103,7 +104,10 @@ const clusterSizeFor = (record: ClassRecord, missionId: string, position: string
  * Returns why a round of the plan cannot be played, or null, so that the error appears before the lesson and not during
  * it.
  */
-function validateRounds(record: ClassRecord, { mission: { faults, ...mission }, steps }: SessionPlan): string | null {
+function validateRounds(
+  record: ClassRecord,
+  { mission: { faults, ...mission }, steps }: SessionPlan,
+): ServerError | null {
   const rounds = steps.flatMap(({ cues }) => cues.filter(cue => cue.kind === 'round'))
   for (const { minutes, position } of [{ minutes: 1, position: undefined }, ...rounds]) {
     const clusterSize = clusterSizeFor(record, mission.scenario, position)
@@ -111,7 +115,7 @@ function validateRounds(record: ClassRecord, { mission: { faults, ...mission }, 
     if (!configured.ok) return configured.reason
   }
   return faults === 'leader-paused' && missions[mission.scenario]?.leaderTracker === undefined
-    ? 'Nobody leads in this mission. Choose other faults for the session plan.'
+    ? { code: 'mission-has-no-leader' }
     : null
 }
 

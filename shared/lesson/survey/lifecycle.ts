@@ -20,13 +20,13 @@ const withSurveyState = (record: ClassRecord, time: SurveyTime, state: SurveySta
  * student's answers. The post-course survey may be opened without the pre-course one.
  */
 export function openSurvey(record: ClassRecord, time: SurveyTime): ClassChange {
-  if (record.phase === 'closed') return rejectChange('This class has ended.')
+  if (record.phase === 'closed') return rejectChange({ code: 'class-ended' })
   const { before, after } = record.survey ?? {}
   const state = record.survey?.[time]
   if (state?.open === true) return acceptChange(record)
-  if (time === 'after' && before?.open === true) return rejectChange('The first time is still open. Close it first.')
+  if (time === 'after' && before?.open === true) return rejectChange({ code: 'first-survey-open' })
   if (after !== undefined || (state?.receipts.length ?? 0) >= SURVEY_STUDENTS_MIN)
-    return rejectChange('These questions are closed for good.')
+    return rejectChange({ code: 'survey-finished' })
   const counts = SURVEY_QUESTIONS.map(() => Array.from({ length: DO_NOT_KNOW + 1 }, () => 0))
   return withSurveyState(record, time, { receipts: [], sums: counts, ...state, open: true })
 }
@@ -34,7 +34,7 @@ export function openSurvey(record: ClassRecord, time: SurveyTime): ClassChange {
 /** Closes a survey. Closing the post-course survey shows students the correct answers. */
 export function closeSurvey(record: ClassRecord, time: SurveyTime): ClassChange {
   const state = record.survey?.[time]
-  if (state === undefined) return rejectChange('These questions are not open.')
+  if (state === undefined) return rejectChange({ code: 'survey-not-open' })
   return state.open ? withSurveyState(record, time, { ...state, open: false }) : acceptChange(record)
 }
 
@@ -50,10 +50,10 @@ export function answerSurvey(
 ): ClassChange {
   const state = record.survey?.[time]
   if (state?.receipts.includes(receipt) === true) return acceptChange(record)
-  if (state?.open !== true) return rejectChange('These questions are not open.')
+  if (state?.open !== true) return rejectChange({ code: 'survey-not-open' })
   if (choices.length !== state.sums.length || choices.some(option => option > DO_NOT_KNOW))
-    return rejectChange('Choose one answer for each question.')
-  if (state.receipts.length >= RECEIPTS_MAX) return rejectChange('Too many have answered these questions.')
+    return rejectChange({ code: 'survey-incomplete' })
+  if (state.receipts.length >= RECEIPTS_MAX) return rejectChange({ code: 'survey-full' })
   return withSurveyState(record, time, {
     open: true,
     receipts: [...state.receipts, receipt].toSorted(),

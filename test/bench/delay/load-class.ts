@@ -69,7 +69,7 @@ export class LoadClass {
   readonly plan: LoadPlan
   readonly #students: Student[] = []
   readonly #frameLog = new FrameLog()
-  readonly #answers = new Map<number, ToClient['nack']['reason'] | null>()
+  readonly #answers = new Map<number, ToClient['nack'] | null>()
   readonly #timers = new Set<NodeJS.Timeout>()
   readonly #pingTimers: NodeJS.Timeout[] = []
   #instructor: LoadClient | null = null
@@ -239,7 +239,7 @@ export class LoadClass {
     if (type !== 'ack' && type !== 'nack') return
     const message = decodeFrame(frame)
     if (message.type === 'ack') this.#answers.set(message.body.seq, null)
-    if (message.type === 'nack') this.#answers.set(message.body.seq, message.body.reason)
+    if (message.type === 'nack') this.#answers.set(message.body.seq, message.body)
   }
 
   /**

@@ -142,7 +142,7 @@ describe('HTTP API', () => {
       [404, { status: 404, error: 'Not Found' }, 'A proxy'],
       [401, {}, 'A proxy'],
       [200, { ...classSummary, phase: 'dinner' }, 'does not answer'],
-      [429, { code: 429, error: 'Wait.' }, 'Wait.'],
+      [429, { code: 429, error: 'Ignored.', reason: { code: 'too-many-attempts' } }, 'Wait five minutes.'],
     ] as const) {
       respondWith(status, body)
       await expect(fetchClassSummary('ABC234')).rejects.toThrow(expectedError)
@@ -152,8 +152,8 @@ describe('HTTP API', () => {
   test('returns the code and secret of a new class, or rejects with the reason', async () => {
     respondWith(201, { code: 'ABC234', secret: 's' })
     expect(await createClass('Day 1')).toEqual({ code: 'ABC234', secret: 's' })
-    respondWith(429, { code: 429, error: 'Too many classes.' })
-    await expect(createClass('Day 1')).rejects.toThrow('Too many classes.')
+    respondWith(429, { code: 429, error: 'Ignored.', reason: { code: 'too-many-classes' } })
+    await expect(createClass('Day 1')).rejects.toThrow('Too many classes were opened')
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('failed')))
     await expect(createClass('Day 1')).rejects.toThrow('The server does not answer.')
   })

@@ -368,7 +368,7 @@ describe('room connection', () => {
       room.events?.message('pong', { n: 1 })
       await sleep(600_000)
       // Sent before the sleep and read only now.
-      room.events?.message('notice', { text: 'old', kind: 'info' })
+      room.events?.message('notice', { text: 'old', kind: 'info', from: 'instructor' })
       expect(link.state.value).toBe('live')
       await advance(2_000)
       expect([link.state.value, room.closedByPage, room.joins.length]).toEqual(['live', 1, 2])
@@ -426,7 +426,7 @@ describe('room connection', () => {
       () => ({ role: 'student', name: 'Ann' }),
       {
         notice: message => {
-          received.push(message.text)
+          received.push('text' in message ? message.text : message.reason.code)
         },
       },
       room.dial,
@@ -436,8 +436,8 @@ describe('room connection', () => {
     const old = room.events
     old?.closed(1006, '')
     await advance(5_000)
-    old?.message('notice', { text: 'from the past', kind: 'info' })
-    room.events?.message('notice', { text: 'now', kind: 'info' })
+    old?.message('notice', { text: 'from the past', kind: 'info', from: 'instructor' })
+    room.events?.message('notice', { text: 'now', kind: 'info', from: 'instructor' })
     expect(received).toEqual(['now'])
   })
 })

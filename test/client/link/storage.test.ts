@@ -157,14 +157,21 @@ describe('recording info', () => {
       { status: 200, body: { shares: [link] } },
       { status: 201, body: link },
       { status: 204 },
-      { status: 409, body: { code: 409, error: 'At most 20 links lead to a recording. Revoke one first.' } },
+      {
+        status: 409,
+        body: {
+          code: 409,
+          error: 'A recording has at most 20 links. Revoke one first.',
+          reason: { code: 'too-many-links', max: 20 },
+        },
+      },
     )
     expect(await listShares('id')).toEqual({ ok: true, value: [link] })
     expect(await createShare('id', { names: true, days: 1 })).toEqual({ ok: true, value: link })
     expect(await revokeShare('id', 's/')).toEqual({ ok: true, value: null })
     expect(await createShare('id', { names: true, days: 1 })).toEqual({
       ok: false,
-      reason: 'At most 20 links lead to a recording. Revoke one first.',
+      reason: 'A recording has at most 20 links. Revoke one first.',
       isNotFound: false,
     })
     expect(requests.map(({ method, url }) => `${method} ${url}`)).toEqual([

@@ -65,7 +65,10 @@ export async function mockRecordingsApi(
       /\/api\/recordings\/([^/]+)(?:\/(.+))?$/.exec(new URL(route.request().url()).pathname) ?? []
     const text = texts[id]
     if (text === undefined || (subresource === 'about' && viewer === null))
-      await route.fulfill({ status: 404, json: { code: 404, error: 'There is nothing here.' } })
+      await route.fulfill({
+        status: 404,
+        json: { code: 404, error: 'There is nothing here.', reason: { code: 'not-found' } },
+      })
     else if (subresource === 'about' && viewer !== null) await route.fulfill({ json: recordingInfoFor(id, viewer) })
     else await route.fulfill({ contentType: 'text/plain; charset=utf-8', body: text })
   })

@@ -59,7 +59,7 @@ test("refuses an unknown bet or answer, an instructor's bet and a bet after the 
   expect(await bet(ann, 1, { bet: 'unknown' })).toEqual(CLOSED_REPLY)
   expect(await bet(ann, 2, { bet: 'constructor' })).toEqual(CLOSED_REPLY)
   expect(await bet(ann, 3, { answer: 2 })).toEqual(CLOSED_REPLY)
-  expect(await bet(instructor, 99)).toEqual({ ok: false, reason: 'Only students answer.' })
+  expect(await bet(instructor, 99)).toEqual({ ok: false, reason: 'Only students can answer.' })
   // Refused bets do not count towards the limit.
   expect(await bet(ann, 4)).toEqual({ ok: true })
   expect((await endAndReadRecording(instructor)).bets).toMatchObject([BET])

@@ -64,6 +64,6 @@ test('refuses bookmarks beyond the limit', async () => {
   }
   expect(await instructor.command({ kind: 'bookmark' })).toEqual({
     ok: false,
-    reason: `At most ${BOOKMARKS_MAX} moments of a round are marked.`,
+    reason: `A round has at most ${BOOKMARKS_MAX} bookmarks.`,
   })
 })

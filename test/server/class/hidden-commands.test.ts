@@ -13,7 +13,9 @@ function quietPage(): Page & { answers: string[] } {
     close() {},
     send: (type, body) => {
       if (type === 'ack' || type === 'nack')
-        answers.push(`${type} ${'reason' in body ? JSON.stringify(body.reason) : ''}`.trim())
+        answers.push(
+          `${type} ${'error' in body ? JSON.stringify(body.error) : 'rejection' in body ? JSON.stringify(body.rejection) : ''}`.trim(),
+        )
     },
   }
 }

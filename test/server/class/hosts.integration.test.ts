@@ -75,7 +75,10 @@ describe('several instructor pages', () => {
     await startRound(co, 3)
     await expectOk(co.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
-    expect(await co.command({ kind: 'close' })).toEqual({ ok: false, reason: 'Only the host can end the class.' })
+    expect(await co.command({ kind: 'close' })).toEqual({
+      ok: false,
+      reason: 'Only the instructor who opened the class can end it.',
+    })
     await expect(
       joinAt(server.url, opened.code, { role: 'instructor', secret: links.projector }),
     ).rejects.toMatchObject({
@@ -161,7 +164,7 @@ describe('the projector view', () => {
     expect((await fetchProjectorView(opened.code, links?.coInstructor ?? '')).status).toBe(200)
     expect(await fetchProjectorView(opened.code, 'guess')).toMatchObject({
       status: 403,
-      body: { error: expect.stringContaining('not the key') as string },
+      body: { error: expect.stringContaining('not the projector key') as string },
     })
     expect((await fetchProjectorView(opened.code, '')).status).toBe(403)
     expect((await fetchProjectorView('AAAAAA', links?.projector ?? '')).status).toBe(404)

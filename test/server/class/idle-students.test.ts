@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
+import { textOf } from '../harness/classroom.ts'
 
 /** Tests how idle students are reported, replaced by a bot and given their node back. */
 
@@ -141,9 +142,9 @@ describe('idle students', () => {
     const [ann, ben] = await play(['Ann', 'Ben', 'Cho'])
     await advanceSeconds(20)
     expect(await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toBeNull()
-    await expect(FakePage.student(session, 'Dan').then(() => 'in')).rejects.toThrow('This class is full')
+    await expect(FakePage.student(session, 'Dan').then(() => 'in')).rejects.toThrow('no-free-seat')
     ann?.leave()
-    await expect(FakePage.student(session, 'Dan').then(() => 'in')).rejects.toThrow('This class is full')
+    await expect(FakePage.student(session, 'Dan').then(() => 'in')).rejects.toThrow('no-free-seat')
     await advanceSeconds(11)
     const dan = await FakePage.student(session, 'Dan')
     expect(session.record.clusters[0]?.seats[0]).toBe(dan.id)
@@ -235,7 +236,7 @@ describe('idle students', () => {
     await FakePage.student(session, 'Dan')
     await advanceSeconds(1)
     expect(offered()).toBe(0)
-    expect(instructor.received.notice?.at(-1)?.text).toBe('A latecomer now plays node A of Heron.')
+    expect(textOf(instructor.received.notice?.at(-1))).toBe('A latecomer now plays node A of Heron.')
   })
 
   test('resets idle time in the next round', async () => {

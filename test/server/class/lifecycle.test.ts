@@ -11,6 +11,7 @@ import {
   startTestServer,
   startRound,
   until,
+  textOf,
 } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
 
@@ -110,7 +111,7 @@ describe('the class lifecycle', () => {
     await until('the bot gives way', () => instructor.lobby.clusters[1]?.seats[2]?.playedBy === 'student')
     await expect(joinAt(server.url, opened.code, { role: 'student', name: 'Too late' })).rejects.toMatchObject({
       code: 409,
-      message: 'This class is full: every seat has its student. Try again after this round.',
+      message: 'This class is full: every seat is taken. Try again after this round.',
     })
     // Once a bot plays for an absent student, the next latecomer takes that seat.
     await expectOk(students[0]!.act({ kind: 'stand' }))
@@ -149,7 +150,7 @@ describe('the class lifecycle', () => {
     const token = (await students[0]!.first('welcome')).token
     const second = await joinAt(server.url, opened.code, { role: 'student', name: 'x', token })
     expect(await until('the first tab', () => students[0]!.closed)).toMatchObject({ code: 4100 })
-    expect((await students[0]!.first('notice')).text).toMatch(/another tab/)
+    expect(textOf(await students[0]!.first('notice'))).toMatch(/another tab/)
     await startRound(instructor, 3)
     expect((await second.first('self')).self.id).toBe('A')
     expect(instructor.lobby.clusters[0]!.seats[0]).toMatchObject({ name: 'Student 1', here: true })
@@ -215,7 +216,7 @@ describe('the class lifecycle', () => {
     await expectOk(instructor.command({ kind: 'pause' }))
     expect(await instructor.command({ kind: 'pause' })).toMatchObject({
       ok: false,
-      reason: 'The round is paused already.',
+      reason: 'The round is already paused.',
     })
     expect(await students[0]!.act({ kind: 'stand' })).toEqual({
       ok: false,
@@ -289,7 +290,7 @@ describe('the class lifecycle', () => {
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     expect(await instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 5 })).toEqual({
       ok: false,
-      reason: 'The mission can be chosen between rounds.',
+      reason: 'The mission can be chosen only between rounds.',
     })
     await expectOk(instructor.command({ kind: 'end' }))
   })

@@ -51,7 +51,7 @@ describe('a class with a full roster', () => {
 
   test('evicts no connected student when all share one address', async () => {
     await fill(SCHOOL)
-    await expect(join('Late', SCHOOL)).rejects.toThrow('This class is full')
+    await expect(join('Late', SCHOOL)).rejects.toThrow('no-free-seat')
     expect([names().length, connected.size]).toEqual([STUDENTS_MAX, STUDENTS_MAX])
   })
 
@@ -85,7 +85,7 @@ describe('a class with a full roster', () => {
     nowMs = 600_000
     leave('Name 3')
     nowMs += 59_000
-    await expect(join('Eve', SCHOOL)).rejects.toThrow('This class is full')
+    await expect(join('Eve', SCHOOL)).rejects.toThrow('no-free-seat')
     nowMs += 1_000
     await join('Late', SCHOOL)
     expect(names()).not.toContain('Name 3')
@@ -103,7 +103,7 @@ describe('a class with a full roster', () => {
     nowMs += 600_000
     await join('Late', EVE)
     await join('Later', EVE)
-    await expect(join('Last', EVE)).rejects.toThrow('This class is full')
+    await expect(join('Last', EVE)).rejects.toThrow('no-free-seat')
     const seated = session.record.clusters.flatMap(({ seats }) => seats)
     const all = session.record.students.filter(({ id }) => seated.includes(id)).map(({ name }) => name)
     expect(all).toEqual([...Array.from({ length: 12 }, (_, n) => `Name ${n}`), 'Late', 'Later'])
@@ -114,7 +114,7 @@ describe('a class with a full roster', () => {
     await play()
     await act('Name 5', { kind: 'stand' })
     leave('Name 5')
-    await expect(join('Late', SCHOOL)).rejects.toThrow('This class is full')
+    await expect(join('Late', SCHOOL)).rejects.toThrow('no-free-seat')
     leave('Name 6')
     await join('Later', SCHOOL)
     expect([names().includes('Name 5'), names().includes('Name 6')]).toEqual([true, false])
@@ -122,7 +122,7 @@ describe('a class with a full roster', () => {
 
   test('never evicts a connected student, however many names their network has', async () => {
     await fill(SCHOOL)
-    await expect(join('Eve', EVE)).rejects.toThrow('This class is full')
+    await expect(join('Eve', EVE)).rejects.toThrow('no-free-seat')
     expect([...closed]).toEqual([])
   })
 
@@ -142,9 +142,9 @@ describe('a class with a full roster', () => {
     expect(session.newcomers.countAlike(id)).toEqual({ student: id, names: 6, connectedCount: 5 })
     expect(await removeFromRoster(session, { author: 'host', seq: 1 }, id, true)).toBeNull()
     expect(names()).toEqual(['Name 0', 'Name 1', 'Name 2', 'Late'])
-    expect(await removeFromRoster(session, { author: 'host', seq: 2 }, 'nobody', true)).toBe(
-      'That student is not in this class.',
-    )
+    expect(await removeFromRoster(session, { author: 'host', seq: 2 }, 'nobody', true)).toEqual({
+      code: 'student-not-found',
+    })
   })
 
   test('does not count an invalid action as playing', async () => {

@@ -39,7 +39,7 @@ describe('help level L3', () => {
     expect(instructor.lobby.speed).toBe(1)
     expect(await instructor.command({ kind: 'speed', speed: 10 })).toEqual({
       ok: false,
-      reason: 'Only a round at L3 runs as fast as that.',
+      reason: 'This speed is available only at L3.',
     })
     await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')

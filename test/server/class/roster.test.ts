@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { createTestClass, expectOk, joinAt, startTestServer, startRound, until } from '../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, startTestServer, startRound, until, textOf } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
 
 let server: TestServer
@@ -84,11 +84,11 @@ describe('roster commands', () => {
     )
     expect(await ann.first('notice')).toEqual({ text: 'Look at  your disk.', kind: 'info', from: 'instructor' })
     await expectOk(instructor.command({ kind: 'message', student: null, text: 'Two minutes left.' }))
-    expect((await bob.first('notice')).text).toBe('Two minutes left.')
+    expect(textOf(await bob.first('notice'))).toBe('Two minutes left.')
     expect(bob.all('notice')).toHaveLength(1)
     expect(await instructor.command({ kind: 'message', student: 'nobody', text: 'Hello' })).toEqual({
       ok: false,
-      reason: 'That student is not here now.',
+      reason: 'That student is not connected.',
     })
     expect(await instructor.command({ kind: 'message', student: null, text: ' ' })).toMatchObject({ ok: false })
     expect(await instructor.command({ kind: 'message', student: null, text: 'x'.repeat(161) })).toMatchObject({

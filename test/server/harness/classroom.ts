@@ -15,6 +15,9 @@ import type { Lobby } from '#shared/wire/lobby.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import type { InstructorCommand, JoinOptions, CreatedClass, ToClient } from '#shared/wire/messages.ts'
+import type { ServerReason } from '#shared/wire/errors.ts'
+import { decodeReason } from '#shared/wire/errors.ts'
+import { formatServerReason } from '#shared/wire/error-text.ts'
 
 /** A server and pages for room tests, with real sockets on a free loopback port and a temporary data directory. */
 
@@ -70,7 +73,7 @@ export class TestPage {
       this.received.push({ type, body } as ReceivedMessage)
     })
     room.onLeave((code, reason) => {
-      this.closed = { code, reason: reason ?? '' }
+      this.closed = { code, reason: textOf(reason ?? '') }
     })
     room.onError(() => {})
   }
@@ -98,7 +101,7 @@ export class TestPage {
     return until(`an answer to ${seq}`, () => {
       if (this.all('ack').some(item => item.seq === seq)) return { ok: true }
       const nack = this.all('nack').find(item => item.seq === seq)
-      return nack === undefined ? undefined : { ok: false, reason: formatRefusal(nack.reason) }
+      return nack === undefined ? undefined : { ok: false, reason: textOf(nack) }
     })
   }
 
@@ -153,9 +156,17 @@ export const factsOf = (instructor: TestPage, cluster: number): Fact[] =>
       .flatMap(item => item.facts),
   ])
 
-/** Formats a refusal as a page would display it. */
-function formatRefusal(refusal: string | Rejection): string {
-  if (typeof refusal === 'string') return refusal
+/** Formats a nack, a notice or a reason, which may be encoded, as an English page would display it. */
+export function textOf(value: ToClient['nack' | 'notice'] | ServerReason | string | null | undefined): string {
+  if (value === null || value === undefined) return ''
+  if (typeof value === 'string') return textOf(decodeReason(value)) || value
+  if ('code' in value) return formatServerReason(value)
+  if ('text' in value) return value.text
+  if ('rejection' in value) return formatRejection(value.rejection)
+  return formatServerReason('error' in value ? value.error : value.reason)
+}
+
+function formatRejection(refusal: Rejection): string {
   return refusal.code === 'unfit-plan'
     ? `The plan does not fit this round: ${formatPlanError(refusal.error)}`
     : describeFaultRefusal(refusal, faults)

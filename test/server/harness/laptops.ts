@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { connect } from '#client/link/room/connection.ts'
 import type { RoomConnection } from '#client/link/room/connection.ts'
 import { createDialer } from '#client/link/room/join-room.ts'
+import { textOf } from './classroom.ts'
 import { FlakyProxy } from './flaky-proxy.ts'
 
 /**
@@ -141,8 +142,8 @@ class Laptop {
         welcome: ({ token }) => {
           this.#token = token
         },
-        notice: ({ text }) => {
-          report.notices.push(text)
+        notice: notice => {
+          report.notices.push(textOf(notice))
         },
         self: ({ self }) => {
           report.node = self.id

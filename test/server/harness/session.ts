@@ -8,6 +8,7 @@ import type { Page } from '#server/round/page.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
 import type { InstructorCommand, ToClient } from '#shared/wire/messages.ts'
 import { memoryStore } from '../store/memory.ts'
+import { textOf } from './classroom.ts'
 
 /** A class session without sockets or a disk, for tests of its logic. */
 
@@ -97,6 +98,7 @@ export class FakePage implements Page {
     const seq = ++this.#seq
     if (this.#who === null) throw new Error('nobody is there')
     await this.#session.receive(this.#who, this, message(seq))
-    return this.received.nack?.find(nack => nack.seq === seq)?.reason ?? null
+    const nack = this.received.nack?.find(item => item.seq === seq)
+    return nack === undefined ? null : 'error' in nack ? textOf(nack) : nack.rejection
   }
 }

@@ -107,7 +107,7 @@ describe('assets', () => {
         path,
         404,
         'application/json',
-        '{"code":404,"error":"There is nothing here."}',
+        '{"code":404,"error":"There is nothing here.","reason":{"code":"not-found"}}',
       ])
   })
 

@@ -13,6 +13,7 @@ import {
   startTestServer,
   startRound,
   until,
+  textOf,
 } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
 
@@ -79,15 +80,15 @@ describe('invalid HTTP requests', () => {
     ['a title as long as a page', () => post('/api/classes', { title: 'x'.repeat(100) }), 400, /at most 60 characters/],
     ['a field that nobody knows', () => post('/api/classes', { title: 'x', admin: true }), 400, /cannot be read/],
     ['a prototype', () => post('/api/classes', '{"title":"x","__proto__":{"admin":true}}'), 400, /cannot be read/],
-    ['too much', () => post('/api/classes', { title: 'x'.repeat(100_000) }), 413, /too much/],
+    ['too much', () => post('/api/classes', { title: 'x'.repeat(100_000) }), 413, /too large/],
     [
       'a page of another site',
       () => post('/api/classes', { title: 'x' }, { origin: 'http://elsewhere.example' }),
       403,
-      /Only the pages of this server/,
+      /Only this server's own pages/,
     ],
-    ['an unknown code', () => rawRequest('GET', '/api/classes/ZZZZZZ'), 404, /no class/],
-    ['a code that cannot be one', () => rawRequest('GET', '/api/classes/..%2f..%2fetc'), 404, /no class/],
+    ['an unknown code', () => rawRequest('GET', '/api/classes/ZZZZZZ'), 404, /No class has this code/],
+    ['a code that cannot be one', () => rawRequest('GET', '/api/classes/..%2f..%2fetc'), 404, /No class has this code/],
     ['a path that cannot be decoded', () => rawRequest('GET', '/api/classes/%E0%A4%A'), 400, /cannot be read/],
     ['an unknown recording', () => rawRequest('GET', `/api/recordings/${'x'.repeat(500)}`), 404, /no such recording/],
     ['a path outside of the pages', () => rawRequest('GET', '/..%2fpackage.json'), 404, /nothing here/],
@@ -96,9 +97,14 @@ describe('invalid HTTP requests', () => {
       'another door into the rooms',
       () => post('/matchmake/joinOrCreate/class', { role: 'student', name: 'x' }),
       400,
-      /joined by its code/,
+      /joined only with its code/,
     ],
-    ["the room's own name", () => post('/matchmake/joinById/class', { role: 'student', name: 'x' }), 404, /no class/],
+    [
+      "the room's own name",
+      () => post('/matchmake/joinById/class', { role: 'student', name: 'x' }),
+      404,
+      /No class has this code/,
+    ],
     ['joining as nobody', () => post('/matchmake/joinById/ZZZZZZ', {}), 400, /cannot be read/],
   ]
   test.each(cases)('rejects %s with an error message', async (_name, call, status, error) => {
@@ -175,7 +181,7 @@ describe('invalid WebSocket messages', () => {
     ]
     for (const [type, body] of bad) eve.room.send(type, body)
     await until('all answers', () => eve.all('nack').length >= bad.length)
-    expect(eve.all('nack').every(({ reason }) => typeof reason === 'string' && /^.{10,}[.]$/.test(reason))).toBe(true)
+    expect(eve.all('nack').every(nack => 'error' in nack && /^.{10,}[.]$/.test(textOf(nack)))).toBe(true)
     // These are well-formed but invalid actions.
     eve.countFrom(1_000)
     const refused: [{ kind: string; [field: string]: unknown }, RegExp][] = [
@@ -289,7 +295,7 @@ describe('invalid WebSocket messages', () => {
     await startRound(instructor, 3)
     for (let n = 1; n <= 90; n++) students[0]!.room.send('ping', { n })
     await until('a warning', () =>
-      students[0]!.all('nack').some(item => item.reason === 'Too many messages at once. Slow down.'),
+      students[0]!.all('nack').some(item => textOf(item) === 'Too many messages at once. Slow down.'),
     )
     expect(students[0]!.closed).toBeNull()
     // Every excess message gets a nack, so that no page waits forever.
@@ -297,7 +303,7 @@ describe('invalid WebSocket messages', () => {
     for (let n = 1; n <= 400; n++) students[0]!.room.send('ping', { n })
     expect(await until('the end of the line', () => students[0]!.closed)).toEqual({
       code: 4102,
-      reason: 'Your page sent too many messages. Reload it to go on.',
+      reason: 'Your page sent too many messages. Reload it to continue.',
     })
     await expectStillWorking(instructor, students[1]!)
     await expectOk(instructor.command({ kind: 'end' }))

@@ -102,7 +102,7 @@ describe('the rounds of a class', () => {
       expect([keys, refused.status, refused.body]).toEqual([
         keys,
         403,
-        { code: 403, error: 'Only who belongs to a class is told what it played.' },
+        { code: 403, error: 'Only members of a class can list its rounds.', reason: { code: 'members-only' } },
       ])
     }
     expect([(await rounds('ZZZZZZ', mainClass.opened.secret)).status, (await rounds('nonsense')).status]).toEqual([

@@ -60,7 +60,7 @@ describe('/metrics', () => {
       increase('netsplit_classes'),
       increase('netsplit_students'),
       increase('netsplit_instructors'),
-      increase('netsplit_lines'),
+      increase('netsplit_connections'),
       increase('netsplit_rounds'),
       increase('netsplit_rounds_running'),
     ]).toEqual([1, 2, 1, 3, 1, 1])
@@ -72,7 +72,7 @@ describe('/metrics', () => {
     instructor.room.connection.send(new Uint8Array([99, 1, 2]))
     await until('the end of the line', () => instructor.closed)
     // Other tests in this process may already have incremented the counter.
-    const disconnects = 'netsplit_lines_cut_total{why="malformed"}'
+    const disconnects = 'netsplit_disconnects_total{reason="malformed"}'
     expect((await scrapeMetrics()).of(disconnects)).toBe((before.of(disconnects) || 0) + 1)
   })
 
@@ -98,7 +98,11 @@ describe('/healthz and /readyz', () => {
     await waitForCacheExpiry()
     expect(await get('/readyz')).toEqual({
       status: 503,
-      body: { code: 503, error: 'The disk or the database does not answer. The journal says why.' },
+      body: {
+        code: 503,
+        error: 'The disk or the database does not respond. See the server log.',
+        reason: { code: 'store-not-responding' },
+      },
     })
     expect(await get('/healthz')).toEqual({ status: 200, body: { ok: true } })
     unblock()

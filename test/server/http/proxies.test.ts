@@ -42,7 +42,7 @@ test('reports a rewritten Host header and logs it once, and accepts X-Forwarded-
   const warn = vi.spyOn(logger, 'warn').mockImplementation(() => {})
   const headers = { host: 'inner:2567', origin: 'https://school.example' }
   for (let n = 0; n < 2; n++) expect(await open(headers)).toMatch(/^403 .*school\.example.*inner:2567.*proxy.*Host/)
-  expect(warn.mock.calls).toEqual([[{}, expect.stringContaining('change the Host header')]])
+  expect(warn.mock.calls).toEqual([[{}, expect.stringContaining('rewriting the Host header')]])
   warn.mockRestore()
   expect(await open({ ...headers, 'x-forwarded-host': 'school.example:443, middle' })).toMatch(/^201/)
 })

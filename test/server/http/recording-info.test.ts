@@ -139,7 +139,7 @@ describe('recording metadata', () => {
     )
     expect([refused.status, refused.body.error]).toEqual([
       400,
-      `Show at most ${KEYS_PER_REQUEST_MAX} keys, with commas between them.`,
+      `Send at most ${KEYS_PER_REQUEST_MAX} keys, separated by commas.`,
     ])
     for (const bad of [['a', '', 'b'], ['x'.repeat(201)]])
       expect((await fetchRecordingInfo(server.url, mainClass.recordings[0]!, ...bad)).status).toBe(400)
@@ -180,7 +180,11 @@ describe('recording metadata', () => {
       const info = await fetchRecordingInfo(server.url, rows[0]!.recordingId, ...keys)
       expect([info.status, info.text]).toEqual([
         409,
-        JSON.stringify({ code: 409, error: 'This round is still being played.' }),
+        JSON.stringify({
+          code: 409,
+          error: 'This round is still being played.',
+          reason: { code: 'recording-in-progress' },
+        }),
       ])
       expect((await httpRequest(server.url, `/api/recordings/${rows[0]!.recordingId}/facts`, { keys })).status).toBe(
         409,

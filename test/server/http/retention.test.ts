@@ -232,7 +232,7 @@ describe('deleting a class', () => {
           keys,
           method,
           403,
-          'Only whoever opened the class can do this.',
+          'Only the instructor who opened the class can do this.',
         ])
       }
     }
@@ -266,7 +266,7 @@ describe('deleting a class', () => {
       const refused = await erase(server.url, path, opened.secret)
       expect([refused.status, refused.body]).toEqual([
         409,
-        { code: 409, error: 'A round is being played. End it first.' },
+        { code: 409, error: 'A round is being played. End it first.', reason: { code: 'round-in-progress' } },
       ])
     }
     await expectOk(instructor.command({ kind: 'end' }))

@@ -132,11 +132,7 @@ describe('a share link', () => {
           method,
           ...(method === 'POST' ? { body: { names: true, days: 7 } } : {}),
         })
-        expect([key, refused.status, refused.body.error]).toEqual([
-          key,
-          403,
-          'Only an instructor of the class can do this.',
-        ])
+        expect([key, refused.status, refused.body.error]).toEqual([key, 403, 'Only the instructor can do this.'])
       }
     }
     for (const through of [link.id, 'nobody', 'x'.repeat(500)])
@@ -166,14 +162,18 @@ describe('a share link', () => {
       })
       expect([expired.status, expired.body]).toEqual([
         410,
-        { code: 410, error: 'This link has expired. Ask your instructor for a new one.' },
+        {
+          code: 410,
+          error: 'This link has expired. Ask your instructor for a new one.',
+          reason: { code: 'link-expired' },
+        },
       ])
     }
     expect(await shares(id, otherClass.opened.secret)).toEqual([long])
     expect((await fetchRecordingInfo(server.url, long.id)).status).toBe(200)
   })
 
-  const expected = `A link needs "names", true or false, and "days", a whole number from 1 to ${SHARE_DAYS_MAX}.`
+  const expected = `The request is invalid: expected "names", true or false, and "days", a whole number from 1 to ${SHARE_DAYS_MAX}.`
   test.each<[string, unknown, number, string]>([
     ['nothing', undefined, 400, expected],
     ['no days', { names: true }, 400, expected],
@@ -185,7 +185,7 @@ describe('a share link', () => {
     ['an id of their own', { names: true, days: 1, id: 'mine' }, 400, expected],
     ['an end of their own', { names: true, days: 1, untilMs: 9e15 }, 400, expected],
     ['broken JSON', '{"names":', 400, 'This request cannot be read.'],
-    ['far too much', { names: true, days: 1, more: 'x'.repeat(10_000) }, 413, 'That is too much.'],
+    ['far too much', { names: true, days: 1, more: 'x'.repeat(10_000) }, 413, 'The request is too large.'],
   ])('rejects a request with %s and says what was expected', async (_name, body, status, error) => {
     const before = await shares(mainClass.recordings[1]!, mainClass.co)
     const refused = await httpRequest(server.url, `/api/recordings/${mainClass.recordings[1]}/shares`, {
@@ -205,7 +205,7 @@ describe('a share link', () => {
     const refused = await createShareLink(server.url, id, otherClass.opened.secret)
     expect([refused.status, refused.body.error]).toEqual([
       409,
-      `At most ${SHARES_MAX} links lead to a recording. Revoke one first.`,
+      `A recording has at most ${SHARES_MAX} links. Revoke one first.`,
     ])
     const foreign = await fetch(`${server.url}/api/recordings/${mainClass.recordings[0]}/shares`, {
       method: 'POST',

@@ -44,10 +44,10 @@ test("logs a class's events with seats, but no key, token, recording id or name"
     .split('\n')
     .map(line => JSON.parse(line) as { [field: string]: unknown })
   expect(lines).toContainEqual(
-    expect.objectContaining({ level: 'info', class: code, cluster: 0, seat: 0, msg: 'A bot plays this seat now.' }),
+    expect.objectContaining({ level: 'info', class: code, cluster: 0, seat: 0, msg: 'A bot took over the seat.' }),
   )
   expect(lines).toContainEqual(
-    expect.objectContaining({ class: code, seat: 0, msg: 'A line was ended: it sent something that is no message.' }),
+    expect.objectContaining({ class: code, seat: 0, msg: 'Closed a connection: it sent a malformed message.' }),
   )
   for (const hidden of [
     secret,

@@ -12,6 +12,7 @@ import {
   joinAt,
   startRound,
   until,
+  textOf,
 } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 
@@ -38,12 +39,12 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
     await startRound(instructor, 3)
     await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
     await database.kill()
-    expect((await instructor.first('notice', notice => notice.kind === 'warning')).text).toMatch(
+    expect(textOf(await instructor.first('notice', notice => notice.kind === 'warning'))).toMatch(
       /cannot write to its disk/,
     )
     await until('the pause', () => instructor.lobby.paused)
     await database.start()
-    await instructor.first('notice', notice => /works again/.test(notice.text))
+    await instructor.first('notice', notice => /works again/.test(textOf(notice)))
     await expectOk(instructor.command({ kind: 'resume' }))
     await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
     const timeouts = (): number[] =>

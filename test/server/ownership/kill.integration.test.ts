@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { Entry } from '#shared/recording/format.ts'
 import { SIM_VERSION } from '#shared/sim/simulation.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
-import { expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
+import { expectOk, factsOf, joinAt, openClassAt, startRound, until, textOf } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 
@@ -70,11 +70,11 @@ describe('a server killed in the middle of a round', () => {
     expect([...acknowledged.values()].reduce((a, b) => a + b)).toBeGreaterThan(20)
 
     const second = await programs.serve()
-    expect(second.out()).toContain('One class was brought back.')
+    expect(second.out()).toContain('One class was restored.')
     const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
     expect(host2.lobby).toMatchObject({ phase: 'round', paused: true, round: 1, speed: 4 })
-    expect((await host2.first('notice')).text).toMatch(/restarted/)
-    expect(host2.lobby.pauseReason).toMatch(/restarted/)
+    expect(textOf(await host2.first('notice'))).toMatch(/restarted/)
+    expect(textOf(host2.lobby.pauseReason)).toMatch(/restarted/)
     for (const [cluster, before] of factsBefore.entries()) {
       const after = await until('the facts', () =>
         factsOf(host2, cluster).length >= before.length ? factsOf(host2, cluster) : undefined,
@@ -145,7 +145,7 @@ describe('a server killed in the middle of a round', () => {
     db.close()
     const second = await programs.serve()
     const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
-    expect((await host2.first('notice')).text).toMatch(
+    expect(textOf(await host2.first('notice'))).toMatch(
       /^Round 1 was made by another version of Netsplit\. It was closed at 00:0\d; its recording is kept\.$/,
     )
     expect(host2.lobby.phase).toBe('debrief')

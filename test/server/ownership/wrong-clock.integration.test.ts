@@ -44,7 +44,7 @@ describe('a server that starts with a wrong date', () => {
 
   const dayOf = (days: number): string => new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10)
   const sentence = (days: number): string =>
-    `The clock of this machine says ${dayOf(days)}, but Netsplit last ran on ${dayOf(0)}`
+    `The system clock says ${dayOf(days)}, but Netsplit last ran on ${dayOf(0)}`
 
   /** Creates one open and one closed class. */
   async function twoClasses(url: string): Promise<CreatedClass[]> {
@@ -86,7 +86,7 @@ describe('a server that starts with a wrong date', () => {
     const last = await programs.serve()
     expect([await classStates(last.url, opened), last.out()]).toEqual([
       expectedStates('undefined'),
-      expect.not.stringContaining('The clock of this machine'),
+      expect.not.stringContaining('The system clock'),
     ])
   })
 

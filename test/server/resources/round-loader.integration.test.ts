@@ -10,7 +10,7 @@ import { restoreClass } from '#server/ownership/restore.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { RECORDS_PER_READ } from '#server/store/limits.ts'
 import { storeErrors } from '#server/store/errors.ts'
-import { until } from '../harness/classroom.ts'
+import { until, textOf } from '../harness/classroom.ts'
 import { LONG_PLAN } from '../harness/long-plan.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
 
@@ -73,7 +73,7 @@ test('keeps a round through a one-minute outage, unloads an unwatched one and re
   expect([session.round, memory.freeBytes]).toEqual([null, BUDGET_BYTES])
   await ana.rejoin()
   await session.roundLoader.loading
-  expect(session.round?.pauseReason).toMatch(/^Nobody was here/)
+  expect(textOf(session.round?.pauseReason)).toMatch(/^Nobody was here/)
   expect(factsIn(session).slice(0, factsBefore.length)).toEqual(factsBefore)
   expect(await instructor.command({ kind: 'resume' })).toBeNull()
 })
@@ -169,14 +169,14 @@ test('warns near the disk quota, then ends the round and refuses new ones, even 
   await instructor.command({ kind: 'pause' })
   for (let n = 0; n < 40; n++) await instructor.command(LONG_PLAN)
   await until('the debrief', () => ana.received.score)
-  expect(instructor.received.notice?.map(({ text }) => text)).toEqual([
+  expect(instructor.received.notice?.map(textOf)).toEqual([
     expect.stringMatching(/most of its/),
-    session.quota.refusal,
+    textOf(session.quota.refusal),
   ])
-  expect(ana.received.notice?.at(-1)?.text).toMatch(/has used its 0.1 MB/)
+  expect(textOf(ana.received.notice?.at(-1))).toMatch(/has used its 0.1 MB/)
   await instructor.command({ kind: 'brief' })
   expect(await instructor.command({ kind: 'start', chaos: false })).toMatch(/has used its/)
   const again = await restart()
   await FakePage.instructor(again)
-  expect(again.quota.refusal).toMatch(/has used its/)
+  expect(textOf(again.quota.refusal)).toMatch(/has used its/)
 })

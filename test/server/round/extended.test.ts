@@ -119,10 +119,10 @@ test('refuses to extend past the maximum length or the replay limit, or once a c
   const second = round.clusters[1] as Cluster
   const { length } = second.facts
   second.facts.length = REPLAY_FACTS_MAX - 1_000
-  expect(await extendRound(round, null)).toBe('The replay of this round has no room for one more minute.')
+  expect(await extendRound(round, null)).toEqual({ code: 'recording-full' })
   second.facts.length = length
   second.enqueue({ kind: 'end', atMs: 60_000 })
-  expect(await extendRound(round, null)).toBe('The round is over.')
+  expect(await extendRound(round, null)).toEqual({ code: 'round-over' })
   expect(round.clusters.map(({ durationMs }) => durationMs)).toEqual([60_000, 60_000])
   await session.dispose()
 })

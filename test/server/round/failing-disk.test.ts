@@ -11,6 +11,7 @@ import {
   startTestServer,
   startRound,
   until,
+  textOf,
 } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
@@ -74,18 +75,20 @@ describe('when the disk fails', () => {
     await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
     failures = { append: 'storage-failed', lastSeq: 'storage-failed' }
     const reply = students[0]!.act({ kind: 'set-timeout', timeoutMs: 44_000 })
-    expect((await instructor.first('notice', item => item.kind === 'warning')).text).toMatch(/cannot write to its disk/)
-    expect((await students[0]!.first('notice')).text).toMatch(/cannot write to its disk/)
+    expect(textOf(await instructor.first('notice', item => item.kind === 'warning'))).toMatch(
+      /cannot write to its disk/,
+    )
+    expect(textOf(await students[0]!.first('notice'))).toMatch(/cannot write to its disk/)
     await until(
       'the pause, and why',
-      () => instructor.lobby.paused && /cannot write to its disk/.test(instructor.lobby.pauseReason),
+      () => instructor.lobby.paused && /cannot write to its disk/.test(textOf(instructor.lobby.pauseReason)),
     )
     failures = {}
-    await instructor.first('notice', item => /works again/.test(item.text))
-    await until('the new reason', () => /works again/.test(students[0]!.lobby.pauseReason))
+    await instructor.first('notice', item => /works again/.test(textOf(item)))
+    await until('the new reason', () => /works again/.test(textOf(students[0]!.lobby.pauseReason)))
     expect(await reply).toEqual({
       ok: false,
-      reason: 'The server could not write this down, so it was not done. Try again.',
+      reason: 'The server could not save this, so it was not done. Try again.',
     })
     await expectOk(instructor.command({ kind: 'resume' }))
     await until('no reason', () => !instructor.lobby.paused && instructor.lobby.pauseReason === '')
@@ -108,10 +111,10 @@ describe('when the disk fails', () => {
     await startRound(instructor, 3)
     failures = { append: 'storage-full' }
     expect(await students[0]!.act({ kind: 'stand' })).toMatchObject({ ok: false })
-    expect((await instructor.first('notice', item => item.kind === 'info')).text).toBe(
-      'The disk of the server is full. Make room there, then press Go on.',
+    expect(textOf(await instructor.first('notice', item => item.kind === 'info'))).toBe(
+      "The server's disk is full. Free some space, then resume the round.",
     )
-    await until('why it stands still', () => /is full/.test(instructor.lobby.pauseReason))
+    await until('why it stands still', () => /is full/.test(textOf(instructor.lobby.pauseReason)))
     failures = {}
     await expectOk(instructor.command({ kind: 'end' }))
   })
@@ -122,7 +125,7 @@ describe('when the disk fails', () => {
     failures = { append: 'overloaded' }
     expect(await students[0]!.act({ kind: 'stand' })).toEqual({
       ok: false,
-      reason: 'The server has too much to write. Try again in a moment.',
+      reason: 'The server has too many pending writes. Try again in a moment.',
     })
     failures = {}
     expect(await students[0]!.act({ kind: 'stand' })).toEqual({ ok: true })
@@ -156,7 +159,7 @@ describe('when the disk fails', () => {
     await memory.acquire(item.opened.code)
     await until('the line', () => item.students[0]!.closed)
     expect(printed.join('')).toMatch(
-      new RegExp(`"class":"${item.opened.code}","msg":"The class is not served here any more`),
+      new RegExp(`"class":"${item.opened.code}","msg":"This server stopped hosting the class`),
     )
     expect((await fetch(`${server.url}/api/classes/${item.opened.code}`)).status).toBe(404)
     await startRound(other.instructor, 3)
@@ -174,8 +177,8 @@ describe('on an internal error', () => {
     await expectOk(item.instructor.command({ kind: 'brief' }))
     await expectOk(item.instructor.command({ kind: 'start', chaos: false }))
     item.students[0]!.room.send('act', { seq: 1, action: { kind: 'stand' } })
-    expect((await item.instructor.first('notice')).text).toBe(
-      'Cluster Heron failed because of a mistake in Netsplit. The round stands still; end it to go on.',
+    expect(textOf(await item.instructor.first('notice'))).toBe(
+      'An internal error in cluster Heron stopped the round. End it to continue.',
     )
     expect(printed.join('')).toContain('a mistake of ours')
     expect(await item.instructor.command({ kind: 'resume' })).toMatchObject({ ok: false })

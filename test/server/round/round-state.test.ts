@@ -11,13 +11,16 @@ test('only a paused round can start running', () => {
 })
 
 test('pausing leaves a failed round failed and a disposed round disposed', () => {
-  expect(pauseWithReason(broken(running(paused())), 'why')).toEqual({ is: 'broken', why: 'why' })
-  expect([pauseWithReason(disposed, 'why'), broken(disposed)]).toEqual([disposed, disposed])
+  expect(pauseWithReason(broken(running(paused())), { code: 'disk-full' })).toEqual({
+    is: 'broken',
+    why: { code: 'disk-full' },
+  })
+  expect([pauseWithReason(disposed, { code: 'disk-full' }), broken(disposed)]).toEqual([disposed, disposed])
 })
 
 test("changing the reason keeps the state's identity, and pausing again does not", () => {
-  const state = pauseWithReason(running(paused()), 'The disk fails.')
-  explain(state, 'The disk works again.')
-  expect(state).toEqual({ is: 'still', why: 'The disk works again.' })
-  expect(pauseWithReason(state, '')).not.toBe(state)
+  const state = pauseWithReason(running(paused()), { code: 'disk-failed' })
+  explain(state, { code: 'disk-recovered' })
+  expect(state).toEqual({ is: 'still', why: { code: 'disk-recovered' } })
+  expect(pauseWithReason(state, null)).not.toBe(state)
 })

@@ -81,7 +81,7 @@ test('only an instructor creates, changes or withdraws homework, and only with v
   await unwrap(submit(ada, encodeAttempt(task, solve(task).solution)))
   expect(await api.withdrawExercise(instructor, id)).toMatchObject({
     ok: false,
-    reason: expect.stringContaining('it stays'),
+    reason: expect.stringContaining('cannot be withdrawn'),
   })
   expect((await unwrap(fetchOwnWork(ada))).exercises).toEqual([{ ...exercise, dueAtMs: 2 }])
 })

@@ -121,7 +121,7 @@ test('refuses an invalid or wrong worksheet and a look-alike name, without enrol
   expect(
     await api.importSubmission(instructor, ITEM, { who: { name: 'student 1' }, content: makeWorksheet('text') }),
   ).toMatchObject({
-    reason: expect.stringContaining('like this one: Student 1'),
+    reason: expect.stringContaining('similar name: Student 1'),
   })
   expect([await pieces(), (await unwrap(api.fetchClassWork(instructor))).students.length]).toEqual([[], 1])
 })
@@ -187,11 +187,11 @@ test("limits pieces per student and growth per network, exempting each class's f
   const put = async (code: string, ...piece: Parameters<typeof aPiece>): Promise<string | null> => {
     const refusal = await quota.admit(code, aPiece(...piece), 'school')
     if (refusal === null) await own.putWork(code, 1, aPiece(...piece), 1)
-    return refusal
+    return refusal?.code ?? null
   }
   for (const student of ['a', 'b', 'c']) expect(await put('BIG', student, { bytes: 900_000 })).toBeNull()
-  expect(await put('BIG', 'd')).toMatch(/this network/)
+  expect(await put('BIG', 'd')).toBe('network-quota-exceeded')
   expect(await put('BIG', 'a', { version: 2 })).toBeNull()
   for (let n = 0; n < PIECES_MAX; n++) expect(await put('SMALL', 'a', { item: `${n}` })).toBeNull()
-  expect(await put('SMALL', 'a')).toMatch(/100 pieces/)
+  expect(await put('SMALL', 'a')).toBe('too-many-work-items')
 })

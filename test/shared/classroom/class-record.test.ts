@@ -19,13 +19,14 @@ import { missions } from '#shared/missions/index.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
+import { formatServerReason } from '#shared/wire/error-text.ts'
 import { headersOf } from '#server/round/recordings.ts'
 
 const unwrap = (change: ClassChange): ClassRecord => {
-  if (!change.ok) throw new Error(change.reason)
+  if (!change.ok) throw new Error(change.reason.code)
   return change.record
 }
-const rejectionOf = (change: ClassChange): string => (change.ok ? '' : change.reason)
+const rejectionOf = (change: ClassChange): string => (change.ok ? '' : formatServerReason(change.reason))
 const createClass = (students: number, size = 5): ClassRecord => {
   let record = unwrap(configureRound(newClass('A class'), { scenario: 'election', level: 'L1', clusterSize: size }))
   for (let n = 0; n < students; n++) record = unwrap(joinClass(record, `s${n}`, `Student ${n}`, 'hash'))
@@ -106,7 +107,7 @@ describe('ClassRecord', () => {
     record = unwrap(joinClass(record, 'late', 'Late', 'hash'))
     expect(seatOf(record, 'late')).toEqual({ cluster: 1, seat: 2 })
     expect(rejectionOf(joinClass(record, 'later', 'Later', 'hash'))).toBe(
-      'This class is full: every seat has its student. Try again after this round.',
+      'This class is full: every seat is taken. Try again after this round.',
     )
     expect(takeSeat(record, 's1')).toEqual({ ok: true, record })
     // A seat becomes available when its student is removed.
@@ -290,7 +291,7 @@ describe('ClassRecord', () => {
     expect([
       rejectionOf(setFaultPlan(playing, null)),
       rejectionOf(setFaultPlan(unwrap(closeClass(chosen)), null)),
-    ]).toEqual(Array(2).fill('The plan of the next rounds can be chosen between rounds.'))
+    ]).toEqual(Array(2).fill('The fault plan can be chosen only between rounds.'))
     const after = unwrap(setFaultPlan(unwrap(startDebrief(playing)), null))
     expect(after).not.toHaveProperty('plan')
     expect(after.playing?.plan).toEqual(plan)

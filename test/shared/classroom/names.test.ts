@@ -45,7 +45,7 @@ describe('names', () => {
   ])('rejects %s', (_what, raw) => {
     expect(cleanName(raw)).toEqual({
       ok: false,
-      reason: expect.stringMatching(/^A name (needs at least one letter|has at most 20 characters)\.$/) as string,
+      reason: expect.toBeOneOf([{ code: 'name-empty' }, { code: 'name-too-long', max: 20 }]) as unknown,
     })
   })
 

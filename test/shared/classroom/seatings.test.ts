@@ -8,7 +8,7 @@ import { PACKED_SEATINGS_MAX, RECENT_SEATINGS_MAX, seatingOf } from '#shared/cla
 import { headersOf } from '#server/round/recordings.ts'
 
 const unwrap = (change: ClassChange): ClassRecord => {
-  if (!change.ok) throw new Error(change.reason)
+  if (!change.ok) throw new Error(change.reason.code)
   return change.record
 }
 const join = (record: ClassRecord, id: string): ClassRecord => unwrap(joinClass(record, id, `Student ${id}`, 'hash'))

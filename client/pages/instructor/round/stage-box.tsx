@@ -9,7 +9,7 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import { playSound } from '../../../sound/index.ts'
 import type { NodePosition, StageScene } from '../../../stage/scene.ts'
 import { texts } from '../../../texts/instructor-view.ts'
-import { translateServerText } from '../../../texts/server-messages.ts'
+import { formatReason } from '../../../texts/server-errors.ts'
 import { stageHighlight, startFault } from '../faults/fault-commands.ts'
 import { InterceptBar } from '../faults/intercept-bar.tsx'
 import type { InterceptedMessage } from '../faults/intercept-bar.tsx'
@@ -31,6 +31,7 @@ import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { theme } from '../state/theme.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import { formatClock } from '#shared/i18n/format.ts'
+import { decodeReason } from '#shared/wire/errors.ts'
 
 /** Stage height below which only one line of text fits under a node. */
 const SHORT_STAGE_PX = 440
@@ -142,9 +143,7 @@ export function StageBox(props: StageBoxProps) {
               <small>{texts.eyes.description(viewpoint.node)}</small>
             </b>
           )}
-          {lobby.paused && (
-            <b>{lobby.pauseReason === '' ? texts.stage.paused : translateServerText(lobby.pauseReason)}</b>
-          )}
+          {lobby.paused && <b>{describePause(lobby.pauseReason)}</b>}
         </div>
         <div class="stage-right">
           <Button
@@ -320,4 +319,9 @@ function Clock({ cluster, viewpoint }: { cluster: ObservedCluster; viewpoint: Vi
     return () => clearInterval(timer)
   }, [cluster, viewpoint])
   return <time class="mono stage-clock" ref={timeRef} />
+}
+
+function describePause(encodedReason: string): string {
+  const reason = decodeReason(encodedReason)
+  return reason === null ? texts.stage.paused : formatReason(reason)
 }

@@ -18,7 +18,7 @@ import { describePlanError } from '../../../localized/plan-errors.ts'
 import { describeFaultRefusal } from '../../../localized/refusals.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import { texts } from '../../../texts/instructor.ts'
-import { translateServerText } from '../../../texts/server-messages.ts'
+import { formatReason } from '../../../texts/server-errors.ts'
 import { storeSecret } from './class-secret.ts'
 
 /** Minimum interval between full resyncs, which a gap in the facts triggers. */
@@ -139,7 +139,7 @@ export function openSession(code: string, secret: string): InstructorSession {
     instructors: message => {
       instructorCount.value = message.pages
     },
-    notice: message => showNotice(translateServerText(message.text)),
+    notice: message => showNotice('text' in message ? message.text : formatReason(message.reason)),
   }
   // Server messages are queued while the round's mission is loading.
   const link = connectAsInstructor(

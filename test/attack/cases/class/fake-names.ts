@@ -1,5 +1,5 @@
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
-import { expectOk, joinAt, openClassAt, until } from '../../../server/harness/classroom.ts'
+import { expectOk, joinAt, openClassAt, until, textOf } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
@@ -52,7 +52,7 @@ export const fakeNames: Attack = {
       }
       // Connected fake names look like students. The instructor is notified and removes them with one command.
       if (staysConnected) {
-        await instructor.first('notice', ({ text }) => text.startsWith('The list of this class is full.'))
+        await instructor.first('notice', notice => textOf(notice).startsWith('The roster of this class is full.'))
         const first = [...instructor.lobby.clusters]
           .flatMap(({ seats }) => [...seats])
           .find(({ name }) => name === 'Nobody 1')

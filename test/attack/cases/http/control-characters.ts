@@ -1,4 +1,4 @@
-import { joinAt, openClassAt, expectOk, startRound, until } from '../../../server/harness/classroom.ts'
+import { joinAt, openClassAt, expectOk, startRound, until, textOf } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
@@ -30,7 +30,7 @@ export const controlCharacters: Attack = {
     await expectOk(instructor.command({ kind: 'message', student: null, text: INVISIBLE }))
     await expectOk(instructor.command({ kind: 'ask', text: INVISIBLE, options: [INVISIBLE, `2 ${INVISIBLE}`] }))
     const { question } = await eve.first('question', item => item.question !== null)
-    const { text } = await eve.first('notice')
+    const text = textOf(await eve.first('notice'))
     const plan = await instructor.command({
       kind: 'run-plan',
       cluster: null,

@@ -29,7 +29,9 @@ export const fullReplay: Attack = {
     for (; moves < MOVES_MAX && !isThrottled; moves += BATCH_SIZE) {
       eve!.clearReceived()
       const responses = await Promise.all(Array.from({ length: BATCH_SIZE }, () => eve!.act({ kind: 'stand' })))
-      isThrottled = responses.some(response => !response.ok && response.reason.startsWith('The replay is nearly full'))
+      isThrottled = responses.some(
+        response => !response.ok && response.reason.startsWith('The recording is nearly full'),
+      )
     }
     await expectOk(ada!.act({ kind: 'stand' }))
     const rejoined = await joinAt(url, code, { role: 'instructor', secret })

@@ -1,6 +1,6 @@
 import { INSTRUCTOR_PAGES_MAX } from '#shared/classroom/limits.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { createTestClass, joinAt } from '../../../server/harness/classroom.ts'
+import { createTestClass, joinAt, textOf } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
@@ -16,7 +16,7 @@ export const manyInstructorViews: Attack = {
         () => true,
         (error: Error & { code?: number }) => {
           assertBlocked(
-            error.code === JOIN_ERROR_CODES.full && error.message.endsWith('try again.'),
+            error.code === JOIN_ERROR_CODES.full && textOf(error.message).endsWith('try again.'),
             `a page read: ${error.message}`,
           )
           return false

@@ -1,6 +1,6 @@
 import { Protocol } from '@colyseus/core'
 import { CLOSE_CODES } from '#shared/wire/messages.ts'
-import { createTestClass, startRound, until } from '../../../server/harness/classroom.ts'
+import { createTestClass, startRound, until, textOf } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { encodeFrame, encodeMessage, OPCODE, RawSocket, studentJoinOptions } from '../../raw-socket.ts'
@@ -31,7 +31,7 @@ export const floods: Attack = {
     } = await createTestClass(url, 1)
     await startRound(instructor, 3)
     for (let n = 1; n <= MESSAGES_UNTIL_WARNING; n++) clumsy!.room.send('ping', { n })
-    await clumsy!.first('nack', ({ reason }) => reason === 'Too many messages at once. Slow down.')
+    await clumsy!.first('nack', nack => textOf(nack) === 'Too many messages at once. Slow down.')
     assertBlocked(clumsy!.closed === null, 'the first message too many closed the line, without a warning')
     for (let n = 1; n <= MESSAGES_UNTIL_WARNING * 5; n++) clumsy!.room.send('ping', { n })
     assertBlocked(

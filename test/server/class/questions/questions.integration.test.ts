@@ -46,7 +46,7 @@ describe('class questions', () => {
     await until('the question everywhere', () => students.every(page => lastQuestion(page)?.open === true))
     expect(await instructor.command({ kind: 'ask', text: 'Another?', options: ['x', 'y'] })).toMatchObject({
       ok: false,
-      reason: 'A question is open already. Close it first.',
+      reason: 'A question is already open. Close it first.',
     })
     const before = framesOf(cyd.room.sessionId).length
     expect(await answer(ann, 1, 1, 0, 95)).toEqual({ ok: true })

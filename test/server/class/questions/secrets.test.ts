@@ -114,7 +114,7 @@ test('counts each survey response once across a restart, discloses nothing early
   await Promise.all([...students, ann].map(page => expectOk(send(page, 'survey', before(CORRECT_OPTIONS)))))
   expect(await send(instructor, 'survey', before(CORRECT_OPTIONS))).toEqual({
     ok: false,
-    reason: 'Only students answer.',
+    reason: 'Only students can answer.',
   })
   expect(instructor.all('sittings').map(item => item.before?.counts)).toEqual(Array(6).fill(null))
   expect(JSON.parse((await fetchSurvey(opened.secret)).text)).toEqual({

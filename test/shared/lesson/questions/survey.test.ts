@@ -14,12 +14,13 @@ import {
   studentSurveyView,
 } from '#shared/lesson/survey/lifecycle.ts'
 import { surveyText } from '#shared/lesson/survey/text/en.ts'
+import { formatServerReason } from '#shared/wire/error-text.ts'
 
 function unwrap(change: ClassChange): ClassRecord {
-  if (!change.ok) throw new Error(change.reason)
+  if (!change.ok) throw new Error(change.reason.code)
   return change.record
 }
-const rejectionOf = (change: ClassChange): string | null => (change.ok ? null : change.reason)
+const rejectionOf = (change: ClassChange): string | null => (change.ok ? null : formatServerReason(change.reason))
 
 const allUnknown = SURVEY_QUESTIONS.map(() => DO_NOT_KNOW)
 /** All correct except the first, which is "B has crashed". */
@@ -70,12 +71,12 @@ describe('survey', () => {
     const closed = unwrap(closeSurvey(open, 'before'))
     expect(unwrap(answerSurvey(open, 'before', 'r0', allUnknown))).toBe(open)
     expect(unwrap(answerSurvey(closed, 'before', 'r0', oneWrong))).toBe(closed)
-    expect(rejectionOf(answerSurvey(closed, 'before', 'new', oneWrong))).toBe('These questions are not open.')
-    expect(rejectionOf(answerSurvey(open, 'after', 'new', oneWrong))).toBe('These questions are not open.')
+    expect(rejectionOf(answerSurvey(closed, 'before', 'new', oneWrong))).toBe('This survey is not open.')
+    expect(rejectionOf(answerSurvey(open, 'after', 'new', oneWrong))).toBe('This survey is not open.')
     for (const bad of [[], oneWrong.slice(1), [...oneWrong, 0], oneWrong.with(3, DO_NOT_KNOW + 1)])
       expect(rejectionOf(answerSurvey(open, 'before', 'new', bad))).toBe('Choose one answer for each question.')
     const full = answered(empty, 'before', times(RECEIPTS_MAX, oneWrong))
-    expect(rejectionOf(answerSurvey(full, 'before', 'new', oneWrong))).toMatch(/^Too many/)
+    expect(rejectionOf(answerSurvey(full, 'before', 'new', oneWrong))).toMatch(/limit of responses/)
   })
 
   test('discloses counts only after closing, and only for five or more students', () => {
@@ -86,7 +87,7 @@ describe('survey', () => {
     expect(summarizeSurveys(four).before).toEqual({ open: false, responseCount: 4, counts: null })
     expect(summarizeSurveys(closedWithFive).before?.counts?.[0]).toEqual([5, 0, 0, 0, 0])
     expect(summarizeSurveys({ ...five, phase: 'closed' })).toEqual(summarizeSurveys(closedWithFive))
-    expect(rejectionOf(openSurvey(closedWithFive, 'before'))).toBe('These questions are closed for good.')
+    expect(rejectionOf(openSurvey(closedWithFive, 'before'))).toBe('This survey is permanently closed.')
     expect(summarizeSurveys(unwrap(openSurvey(four, 'before'))).before).toMatchObject({ open: true, responseCount: 4 })
   })
 

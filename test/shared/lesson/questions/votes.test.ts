@@ -14,12 +14,13 @@ import { answers as spanish } from '#shared/lesson/questions/answers-es.ts'
 import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
 import { missions } from '#shared/missions/index.ts'
 import { EXPLANATION_LENGTH_MAX } from '#shared/wire/question.ts'
+import { formatServerReason } from '#shared/wire/error-text.ts'
 
 function unwrap(change: ClassChange): ClassRecord {
-  if (!change.ok) throw new Error(change.reason)
+  if (!change.ok) throw new Error(change.reason.code)
   return change.record
 }
-const rejectionOf = (change: ClassChange): string | null => (change.ok ? null : change.reason)
+const rejectionOf = (change: ClassChange): string | null => (change.ok ? null : formatServerReason(change.reason))
 
 describe('a question with a correct answer', () => {
   const question = { n: 1, text: 'Who leads?', options: ['A', 'B'] }

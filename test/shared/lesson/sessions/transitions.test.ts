@@ -26,7 +26,7 @@ const atMinute = (minute: number) => ({ connected: ['ada'], nowMs: minute * 60_0
 
 /** Unwraps a change and synchronises the session, as the server does. */
 function commit(change: ClassChange, minute = 0): ClassRecord {
-  if (!change.ok) throw new Error(change.reason)
+  if (!change.ok) throw new Error(change.reason.code)
   return syncSession(change.record, minute * 60_000)
 }
 const begun = (plan: SessionPlan): ClassRecord => commit(beginSession(newClass('Tuesday'), plan, atMinute(0)))
@@ -84,7 +84,7 @@ test('a round cue sets up and briefs the round, and paging back retains its resu
 
 test('no slide can cover a running round', () => {
   const playing = started(commit(showSlide(go(begun(lesson), 2), { kind: 'card', card: 'cap' }, 0)))
-  const refused = { ok: false, reason: 'A round is being played. End it first.' }
+  const refused = { ok: false, reason: { code: 'round-in-progress' } }
   expect(playing.shown).toBeUndefined()
   expect(showSlide(playing, { kind: 'terms' }, 0)).toEqual(refused)
   expect(blankProjector(playing, true, 0)).toEqual(refused)
@@ -160,10 +160,10 @@ test('rejects a plan with an unplayable round when the session starts', () => {
   }
   expect(tryBegin({ level: 'L3' }, 10)).toMatchObject({ ok: true })
   expect(tryBegin({ level: 'L3' }, 11)).toMatchObject({
-    reason: 'At L3 a round of this mission lasts at most 10 minutes.',
+    reason: { code: 'round-too-long', level: 'L3', maxMinutes: 10 },
   })
   expect(tryBegin({ faults: 'leader-paused' }, 5)).toMatchObject({
-    reason: expect.stringContaining('Nobody leads') as string,
+    reason: { code: 'mission-has-no-leader' },
   })
 })
 
@@ -196,6 +196,6 @@ test('the replicated log class plays Figure 8 second with five nodes; unknown po
   expect(go(first, 4)).toMatchObject({ phase: 'briefing', setUp: { position: 'figure-8', clusterSize: 5 } })
   expect(go(go(first, 4), 2).setUp.position).toBeUndefined()
   expect(beginSession(fresh, { ...plan, mission: game.mission }, atMinute(0))).toMatchObject({
-    reason: 'election has no start position figure-8, nor any other.',
+    reason: { code: 'position-not-found', mission: 'election', position: 'figure-8' },
   })
 })

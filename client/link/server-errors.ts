@@ -1,0 +1,33 @@
+// Loads the text of the server's errors lazily, because it does not fit the download budget of the join page or the
+// game page. A connected page fetches it in the background, and an error that arrives earlier waits for it.
+
+import { texts } from '../texts/errors.ts'
+import { preload } from './page/updates.ts'
+
+/** Longest time that an error waits for its text. */
+const TEXT_TIMEOUT_MS = 3_000
+
+let format: ((reason: { code: string }) => string) | undefined
+let loading: Promise<void> | undefined
+
+/** Loads the text unless it is loaded or loading. Never rejects; after a failure, the next call tries again. */
+export function loadErrorText(): Promise<void> {
+  return (loading ??= preload(async () => {
+    format = (await import('../texts/server-errors.ts')).formatReason
+  }).then(() => {
+    if (format === undefined) loading = undefined
+  }))
+}
+
+/**
+ * Formats an error or notice from the server in the page's language. If the text cannot be loaded in time, resolves to
+ * a generic sentence with the code. Never rejects.
+ */
+export async function describeReason(reason: { code: string }): Promise<string> {
+  if (format === undefined)
+    await new Promise(resolve => {
+      setTimeout(resolve, TEXT_TIMEOUT_MS)
+      void loadErrorText().then(resolve)
+    })
+  return format?.(reason) ?? texts.unknown(reason.code)
+}

@@ -1,0 +1,190 @@
+// The catalogue of the server's errors and notices. Each travels as a code with parameters, and the page formats it in
+// its own language with `shared/wire/error-text.ts` or its translation.
+// `shared/wire/errors.ts` defines the encoding.
+
+import type { Level } from '../sim/model/types.ts'
+
+/**
+ * Why the server rejected a request or closed a connection. A `detail` is technical English text from validation and is
+ * not translated. Codes must differ from those of a `Rejection`.
+ */
+export type ServerError =
+  // Any request
+  | { code: 'invalid-field'; field: string; detail: string }
+  | { code: 'invalid-message'; detail: string }
+  | { code: 'invalid-request'; detail: string }
+  | { code: 'unreadable-request' }
+  | { code: 'request-too-large' }
+  | { code: 'json-required' }
+  | { code: 'not-found' }
+  | { code: 'cross-origin'; origin: string; host: string }
+  | { code: 'unknown-message-type' }
+  | { code: 'too-many-messages' }
+  | { code: 'too-many-requests' }
+  | { code: 'too-many-attempts' }
+  | { code: 'too-many-keys'; max: number }
+  | { code: 'internal-error' }
+  | { code: 'unavailable' }
+  // Storage
+  | { code: 'write-failed' }
+  | { code: 'storage-unavailable' }
+  | { code: 'storage-overloaded' }
+  | { code: 'class-moved' }
+  | { code: 'class-quota-exceeded'; maxMb: number }
+  | { code: 'plan-quota-exceeded'; maxMb: number }
+  | { code: 'too-many-plans' }
+  // Permissions
+  | { code: 'instructor-only' }
+  | { code: 'owner-only' }
+  | { code: 'only-owner-ends-class' }
+  | { code: 'only-students-act' }
+  | { code: 'only-students-answer' }
+  | { code: 'members-only' }
+  | { code: 'wrong-instructor-key' }
+  | { code: 'wrong-projector-key' }
+  // Opening and joining a class
+  | { code: 'class-not-found' }
+  | { code: 'class-ended' }
+  | { code: 'class-restoring' }
+  | { code: 'class-full' }
+  | { code: 'no-free-seat' }
+  | { code: 'server-full'; max: number }
+  | { code: 'no-free-class-code' }
+  | { code: 'too-many-classes' }
+  | { code: 'too-many-joins' }
+  | { code: 'too-many-instructor-pages'; max: number }
+  | { code: 'class-code-required' }
+  | { code: 'unknown-token' }
+  | { code: 'already-seated' }
+  | { code: 'name-empty' }
+  | { code: 'name-too-long'; max: number }
+  | { code: 'title-empty' }
+  | { code: 'title-too-long'; max: number }
+  // Closed connections
+  | { code: 'seat-replaced' }
+  | { code: 'instructor-page-replaced' }
+  | { code: 'removed' }
+  | { code: 'evicted' }
+  | { code: 'seat-link-replaced' }
+  | { code: 'message-flood' }
+  | { code: 'malformed-frame' }
+  | { code: 'connection-too-slow' }
+  // Students and seats
+  | { code: 'student-not-found' }
+  | { code: 'student-not-connected' }
+  | { code: 'no-students-connected' }
+  | { code: 'student-not-playing' }
+  | { code: 'no-seat-to-swap' }
+  | { code: 'seat-not-found' }
+  | { code: 'clusters-not-formed' }
+  | { code: 'not-seated' }
+  // Setting up a round
+  | { code: 'mission-not-found' }
+  | { code: 'mission-locked' }
+  | { code: 'plan-locked' }
+  | { code: 'cluster-size-out-of-range'; min: number; max: number }
+  | { code: 'round-too-long'; level: Level; maxMinutes: number }
+  | { code: 'position-not-found'; mission: string; position: string }
+  | { code: 'position-size-mismatch'; position: string; required: number; actual: number }
+  | { code: 'parameter-not-found'; mission: string; name: string }
+  | { code: 'parameter-out-of-range'; name: string; min: number; max: number }
+  | { code: 'too-many-students'; students: number; clusters: number; clusterSize: number }
+  | { code: 'briefing-not-allowed' }
+  | { code: 'briefing-required' }
+  // During a round
+  | { code: 'no-round' }
+  | { code: 'round-in-progress' }
+  | { code: 'round-over' }
+  | { code: 'round-paused' }
+  | { code: 'already-paused' }
+  | { code: 'already-running' }
+  | { code: 'pause-required' }
+  | { code: 'round-loading' }
+  | { code: 'out-of-memory' }
+  | { code: 'speed-not-allowed' }
+  | { code: 'round-at-max-length'; level: Level }
+  | { code: 'recording-full' }
+  | { code: 'too-many-actions' }
+  | { code: 'too-many-bookmarks'; max: number }
+  | { code: 'cluster-not-found' }
+  | { code: 'cluster-ended'; cluster: string }
+  | { code: 'cluster-failed' }
+  | { code: 'fault-not-found' }
+  | { code: 'fault-ended' }
+  | { code: 'too-many-active-faults'; max: number }
+  | { code: 'too-many-active-plans'; max: number }
+  | { code: 'message-not-in-flight' }
+  | { code: 'already-duplicated' }
+  // Questions and surveys
+  | { code: 'question-closed' }
+  | { code: 'question-already-open' }
+  | { code: 'no-open-question' }
+  | { code: 'answer-not-found' }
+  | { code: 'duplicate-answers' }
+  | { code: 'invalid-correct-answer' }
+  | { code: 'correct-answer-required' }
+  | { code: 'already-voted-twice' }
+  | { code: 'answer-already-shown' }
+  | { code: 'first-survey-open' }
+  | { code: 'survey-finished' }
+  | { code: 'survey-not-open' }
+  | { code: 'survey-incomplete' }
+  | { code: 'survey-full' }
+  // Session plans
+  | { code: 'no-session-plan' }
+  | { code: 'step-not-found' }
+  | { code: 'content-not-found' }
+  | { code: 'mission-has-no-leader' }
+  // Homework and worksheets
+  | { code: 'not-enrolled' }
+  | { code: 'names-erased' }
+  | { code: 'similar-name'; name: string }
+  | { code: 'homework-not-found' }
+  | { code: 'too-many-assignments'; max: number }
+  | { code: 'homework-has-submissions' }
+  | { code: 'role-not-found' }
+  | { code: 'invalid-sheet-list' }
+  | { code: 'invalid-sheet'; detail: string }
+  | { code: 'wrong-sheet' }
+  | { code: 'round-outdated' }
+  | { code: 'round-not-verified'; detail: string }
+  | { code: 'no-submission' }
+  | { code: 'work-too-large'; maxKb: number }
+  | { code: 'too-many-work-items'; max: number }
+  | { code: 'student-quota-exceeded'; maxMb: number }
+  | { code: 'network-quota-exceeded' }
+  // Recordings
+  | { code: 'recording-not-found' }
+  | { code: 'facts-not-stored' }
+  | { code: 'recording-in-progress' }
+  | { code: 'link-expired' }
+  | { code: 'too-many-links'; max: number }
+  // Monitoring
+  | { code: 'not-ready' }
+  | { code: 'store-not-responding' }
+  | { code: 'metrics-disabled' }
+  | { code: 'metrics-token-required' }
+  | { code: 'too-many-wrong-tokens' }
+
+/** An event that the server reports without being asked. */
+type ServerNotice =
+  // Why the server paused a round
+  | { code: 'paused-by-bug' }
+  | { code: 'paused-by-cluster-bug'; cluster: string }
+  | { code: 'disk-failed' }
+  | { code: 'disk-full' }
+  | { code: 'disk-recovered' }
+  | { code: 'paused-by-restart' }
+  | { code: 'paused-while-empty' }
+  | { code: 'paused-for-memory' }
+  // Other events
+  | { code: 'round-closed-by-bug'; round: number; time: string }
+  | { code: 'round-closed-by-update'; round: number; time: string }
+  | { code: 'class-quota-low'; maxMb: number }
+  | { code: 'other-instructor-page-closed' }
+  | { code: 'other-seat-page-closed' }
+  | { code: 'latecomer-seated'; node: string; cluster: string }
+  | { code: 'roster-full' }
+  | { code: 'work-not-deleted' }
+
+export type ServerReason = ServerError | ServerNotice

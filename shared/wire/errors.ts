@@ -1,0 +1,31 @@
+// How the server's errors and notices travel. The catalogue of codes is one layer down, because the rules of a class
+// return them too. The game page loads this module, so it must contain no text.
+
+import type { ServerError, ServerReason } from '../classroom/errors.ts'
+
+export type { ServerError, ServerReason }
+
+/** The body of an HTTP error response. */
+export interface ErrorBody {
+  /** The HTTP status. The Colyseus SDK expects it under this name. */
+  code: number
+  /** `reason` in English, for people who use curl. Programs must not match on it. */
+  error: string
+  reason: ServerError
+}
+
+/**
+ * Encodes a reason for the places that carry only a string: the lobby's pause reason, a Colyseus join error and a
+ * WebSocket close reason. A close reason is limited to 123 bytes.
+ */
+export const encodeReason = (reason: ServerReason): string => JSON.stringify(reason)
+
+/** Reverses `encodeReason`. Returns null for any other text, such as an error from Colyseus or a proxy. */
+export function decodeReason(text: string): ServerReason | null {
+  try {
+    const value = JSON.parse(text) as ServerReason | null
+    return typeof value?.code === 'string' ? value : null
+  } catch {
+    return null
+  }
+}

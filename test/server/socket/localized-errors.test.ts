@@ -1,0 +1,81 @@
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, expectTypeOf, test, vi } from 'vitest'
+import type { ServerReason } from '#shared/wire/errors.ts'
+import type { JoinOptions } from '#shared/wire/messages.ts'
+import type { Rejection } from '#shared/wire/rejection.ts'
+import { createTestClass, startTestServer, until } from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
+
+const LANGUAGE_MODULE = '#client/texts/language.ts'
+const TEXT_MODULE = '#client/texts/server-errors.ts'
+let server: TestServer
+
+beforeAll(async () => {
+  server = await startTestServer()
+})
+afterAll(() => server.stop())
+beforeEach(() => {
+  // Every test starts like a new page, which has not loaded the text yet.
+  vi.resetModules()
+  vi.doMock(LANGUAGE_MODULE, () => ({ language: 'es' }))
+})
+afterEach(() => {
+  vi.unstubAllGlobals()
+  vi.doUnmock(TEXT_MODULE)
+  vi.doUnmock(LANGUAGE_MODULE)
+  vi.resetModules()
+})
+
+async function connectPage(code: string, options: JoinOptions) {
+  const { connect } = await import('#client/link/room/connection.ts')
+  const { createDialer } = await import('#client/link/room/join-room.ts')
+  return connect(
+    code,
+    () => options,
+    {},
+    createDialer(() => server.url),
+  )
+}
+
+describe('a Spanish page', () => {
+  test('shows a rejected command in Spanish, with its parameters', async () => {
+    const { opened } = await createTestClass(server.url, 0)
+    const page = await connectPage(opened.code, { role: 'instructor', secret: opened.secret, device: 'b' })
+    const command = { kind: 'set-up', scenario: 'election', level: 'L3', clusterSize: 5, minutes: 11 } as const
+    expect(await page.request('command', { command })).toEqual({
+      ok: false,
+      reason: 'En L3, una ronda de esta misión dura como máximo 10 minutos.',
+    })
+    page.close()
+  })
+
+  test('shows a refused join in Spanish', async () => {
+    const { opened } = await createTestClass(server.url, 0)
+    const page = await connectPage(opened.code, { role: 'instructor', secret: 'wrong' })
+    expect(await until('the refusal', () => page.refusal.value)).toBe('Esta no es la clave de docente de esta clase.')
+    page.close()
+  })
+
+  test('shows an HTTP error in Spanish', async () => {
+    const realFetch = fetch
+    vi.stubGlobal('fetch', (path: string, init: RequestInit) => realFetch(new URL(path, server.url), init))
+    const { createClass } = await import('#client/link/api/classes.ts')
+    await expect(createClass(' ')).rejects.toThrow('Un título necesita al menos una letra.')
+  })
+
+  test.each(['from-a-newer-server', 'constructor'])('shows a generic sentence for the unknown code %s', async code => {
+    const { describeReason } = await import('#client/link/server-errors.ts')
+    expect(await describeReason({ code })).toBe(`El servidor informó de un problema (${code}).`)
+  })
+
+  test('shows a generic sentence while the text fails to load, and tries again for the next error', async () => {
+    vi.doMock(TEXT_MODULE, () => Promise.reject(new Error('offline')))
+    const { describeReason } = await import('#client/link/server-errors.ts')
+    expect(await describeReason({ code: 'round-over' })).toBe('El servidor informó de un problema (round-over).')
+    vi.doUnmock(TEXT_MODULE)
+    expect(await describeReason({ code: 'round-over' })).toBe('La ronda ha terminado.')
+  })
+})
+
+test('no code of the server is also the code of a rejection', () => {
+  expectTypeOf<ServerReason['code'] & Rejection['code']>().toBeNever()
+})
