@@ -3,19 +3,19 @@ import { UsageError } from './usage.ts'
 
 const help = `netsplit [command] [options]
 
-  serve    serves the pages and the classes (the default)
-  sim      plays a mission with bots, for one seed or many, and says what broke
-  plan     checks a chaos plan and tells it as a timeline, or writes a random one
+  serve    starts the server (the default)
+  sim      plays a mission with bots, for one seed or many, and lists the violations
+  plan     validates a fault plan and prints it as a timeline, or generates a random one
   replay   runs a recording again, verifies its digests and lists its violations
   report   reports on a recorded round and on each of its nodes: text, JSON or a table
-  check    judges histories of operations, and shows the smallest part that is wrong
-  lab      runs the heartbeat experiment: wrong suspicions against late ones
-  export   writes a recording in a form that other tools read: Jepsen, ShiViz, JSON, CSV
-  strip    takes out of a recording what people typed into it, where somebody may be named
+  check    checks histories against a consistency model and prints a minimal violation
+  lab      runs the heartbeat experiment: false suspicions against detection time
+  export   converts a recording for other tools: Jepsen, ShiViz, JSON, CSV
+  strip    removes typed text, which may name a person, from a recording
 
-netsplit COMMAND --help says more.
-Exit status: 0 fine, 1 something broke, a digest differs or a recording is damaged, 2 bad arguments or a file that cannot be read or written,
-3 a verdict is unknown, 130 stopped by Ctrl-C.`
+Run netsplit COMMAND --help for details.
+Exit status: 0 success, 1 a violation, a digest mismatch or a damaged recording,
+2 bad arguments or a file that cannot be read or written, 3 a verdict is unknown, 130 stopped by Ctrl-C.`
 
 type Status = SwarmStatus | 2 | 3
 
@@ -52,7 +52,9 @@ async function run(args: readonly string[]): Promise<CommandResult | null> {
   if (name === 'help' || name === '--help' || name === '-h') return { lines: [help], status: 0 }
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined
   if (command === undefined)
-    throw new UsageError(`There is no command ${JSON.stringify(name)}; there is ${Object.keys(commands).join(', ')}.`)
+    throw new UsageError(
+      `There is no command ${JSON.stringify(name)}; the commands are ${Object.keys(commands).join(', ')}.`,
+    )
   return command(rest)
 }
 

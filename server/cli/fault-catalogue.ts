@@ -7,12 +7,12 @@ import { formatSeconds } from '#shared/i18n/format.ts'
 function describeField(field: FaultField): string {
   switch (field.type) {
     case 'nodes':
-      return `a list of nodes or words${field.proper ? ', not all of the nodes' : ''}`
+      return `a list of nodes or selectors${field.proper ? ', not all of the nodes' : ''}`
     case 'node':
-      return 'a node or a word'
+      return 'a node or a selector'
     case 'integer':
       return (
-        `a whole number from ${field.min} to ${field.max} ${field.unit}`.trimEnd() + `; usually ${field.defaultValue}`
+        `a whole number from ${field.min} to ${field.max} ${field.unit}`.trimEnd() + `; default ${field.defaultValue}`
       )
     case 'choice':
       return `one of ${field.options.join(', ')}`
@@ -40,7 +40,7 @@ export function formatFaultCatalogue(faults: FaultRegistry): string[] {
     ),
   ])
   return [
-    'A step of a plan names its fault in type, has these parameters in params, and lasts durationMs. Nodes are named A, B, C and so on, or by words:',
+    'A step of a plan names its fault in type, has these parameters in params, and lasts durationMs. Nodes are named A, B, C and so on, or by selectors:',
     ...indented(formatTable(Object.entries(SELECTOR_LABELS))),
     ...entries,
   ]

@@ -12,16 +12,16 @@ export function describeFileError(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
   const descriptions: { readonly [code: string]: string } = {
     ENOENT: 'there is no such file or folder',
-    EACCES: 'it may not be opened',
-    EPERM: 'it may not be opened',
+    EACCES: 'permission was denied',
+    EPERM: 'permission was denied',
     EISDIR: 'it is a folder',
-    ENOTDIR: 'a part of its path is no folder',
+    ENOTDIR: 'a part of its path is not a folder',
     ENOSPC: 'the disk is full',
     EROFS: 'the disk is read-only',
     ENAMETOOLONG: 'its name is too long',
-    ELOOP: 'its links lead round in a circle',
+    ELOOP: 'its symbolic links form a loop',
     EMFILE: 'too many files are open',
-    EIO: 'the disk does not answer',
+    EIO: 'there was an I/O error',
   }
   return descriptions[code] ?? (error instanceof Error ? error.message : 'unknown reason')
 }
@@ -48,7 +48,7 @@ function readBytes(bytes: Uint8Array): ReadResult {
       why:
         error instanceof Error && 'code' in error && error.code === 'ERR_BUFFER_TOO_LARGE'
           ? tooLarge
-          : 'it is packed with gzip, and damaged',
+          : 'it is a damaged gzip file',
     }
   }
 }

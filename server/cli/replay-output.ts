@@ -18,7 +18,7 @@ export function versionLines(replayed: ReplayResult): string[] {
   const formatVersions = ({ simulation, mission }: Versions['current']): string =>
     `simulation ${simulation} and ${header.scenario} ${mission}`
   return [
-    `Recorded with ${formatVersions(recorded)}; this program has ${formatVersions(current)}.${isVerified(replayed) ? '' : ' It need not replay to the same facts.'}`,
+    `Recorded with ${formatVersions(recorded)}; this program has ${formatVersions(current)}.${isVerified(replayed) ? '' : ' It may replay to different facts.'}`,
   ]
 }
 
@@ -82,7 +82,7 @@ export function formatViolations(violations: readonly ViolationReport[]): string
 
 /** Describes the objective that a misconception misses when it violates no invariant. */
 export const describeMissedObjective = (metric: Metric): string =>
-  `${metric.title}: good rules keep it ${formatObjective(metric)} at this seed, these do not.`
+  `${metric.title}: the correct rules keep it ${formatObjective(metric)} at this seed; these rules do not.`
 
 /** Formats an objective, e.g. `at most 180.0 s`. */
 export function formatObjective(metric: Pick<Metric, 'objective' | 'unit'>): string {

@@ -21,19 +21,19 @@ const PROGRESS_SECONDS_MAX = 3_600
 
 export const simHelp = `netsplit sim [options]
 
-Plays a mission with bots only, without a clock, and says which invariants broke.
+Plays a mission with bots only, as fast as possible, and lists the violated invariants.
 
-  --mission ID    the mission: ${Object.keys(missions).join(', ')} (election)
+  --mission ID     the mission: ${Object.keys(missions).join(', ')} (election)
   --seed N         the seed of the round, or of the first one (1)
-  --seeds N        plays N seeds, counted up from --seed, and prints shares instead of one round (1)
+  --seeds N        plays N seeds, counted up from --seed, and prints statistics instead of one round (1)
   --seeds A..B     plays the seeds A to B
-  --rules NAME     good; a misconception that one bot or all of them hold; or all: good rules and then each misconception (good)
-  --chaos NAME     none; random: hostile, within the mission's limits, over after three fifths of the round; default: the mission's own
-                   plan; or a plan's file, which ends in .json (default)
+  --rules NAME     good; a misconception that one bot or all of them hold; or all: good, and then each misconception (good)
+  --chaos NAME     none; random: random faults within the mission's limits, in the first 60% of the round;
+                   default: the mission's own plan; or a fault plan file ending in .json (default)
   --minutes N      simulated length of the round, 1 to ${MINUTES_MAX} (5)
-  --nodes N        nodes of the cluster (the mission's usual number)
-  --position ID    a start position of the mission, such as figure-8 of replicated-log: it brings its nodes, and its plan as the
-                   default one (the beginning; with --rules all, a misconception that shows only from a position is played from there)
+  --nodes N        the cluster size (the mission's default)
+  --position ID    a start position of the mission, such as figure-8 of replicated-log: it sets the cluster size and
+                   the default plan (none; with --rules all, a misconception that needs a position starts from it)
   --level L        help level, which sets the mission's pace: ${LEVELS.join(', ')} (L2)
   --json           one JSON object instead of text
 
@@ -41,18 +41,18 @@ One seed:
   --out FILE       writes the recording of the round
 
 Many seeds:
-  --jobs N         threads that play, 1 to ${JOBS_MAX} (one for each core); the results do not depend on it
+  --jobs N         worker threads, 1 to ${JOBS_MAX} (one for each core); the results do not depend on it
   --quiet          no progress on stderr
-  --progress N     seconds between two lines of progress where stderr is no terminal, 1 to ${PROGRESS_SECONDS_MAX} (10)
-  --no-shrink      leaves the round that failed as it is; else all is taken away from it that the failure does without
-  --out FILE       where the recording of the first failure goes (netsplit-MISSION-RULES-CLAIM-SEED.jsonl, in this folder)
-  --no-out         writes none; so does --out -
+  --progress N     seconds between progress lines when stderr is not a terminal, 1 to ${PROGRESS_SECONDS_MAX} (10)
+  --no-shrink      does not minimise the first failing run
+  --out FILE       where the recording of the first failure goes (netsplit-MISSION-RULES-INVARIANT-SEED.jsonl, in this folder)
+  --no-out         writes no recording; the same as --out -
 
-Ctrl-C ends a run of many seeds in order, with what was found so far; a second one ends it at once.
+Ctrl-C stops a run of many seeds and prints the results so far; a second Ctrl-C exits at once.
 
-Exit status: 0 nothing failed, 1 an invariant broke, a misconception showed or a seed could not be played, 2 bad arguments or a file that
-cannot be read or written, 130 stopped by Ctrl-C.
-With --rules all: 0 good rules broke nothing and every misconception showed, 1 otherwise.`
+Exit status: 0 nothing failed, 1 an invariant was violated, a misconception was detected or a seed could not be played,
+2 bad arguments or a file that cannot be read or written, 130 stopped by Ctrl-C.
+With --rules all: 0 the correct rules passed and every misconception was detected, 1 otherwise.`
 
 /** The parsed options of `sim`. */
 export interface SimRequest {
@@ -81,7 +81,7 @@ export interface SimRequest {
 /** Returns the mission with this id. Throws `UsageError` if there is none. */
 export function findMission(id = 'election'): Mission {
   const mission = missions[parseChoice('mission', id, Object.keys(missions))]
-  assert(mission !== undefined, `mission ${id} is registered`)
+  assert(mission !== undefined, `mission ${id} is not registered`)
   return mission
 }
 
@@ -130,7 +130,7 @@ export function parseSimRequest(args: readonly string[]): SimRequest | null {
     throw new UsageError('--out names a file, and --no-out asks for none: leave one of them out.')
   if (rules.length > 1 && values.out !== undefined && values.out !== '-')
     throw new UsageError(
-      '--out names one file, and --rules all may write one for each misconception: leave it out, or say --no-out.',
+      '--out names one file, and --rules all may write one for each misconception: leave it out, or use --no-out.',
     )
   return {
     mission,
@@ -173,7 +173,7 @@ function parseSeeds(text: string, seedText: string | undefined): { seed: number;
     parseInteger('seeds', bound, 0, Number.MAX_SAFE_INTEGER - 1),
   )
   if (seed === undefined || last === undefined || last < seed)
-    throw new UsageError(`--seeds ${text} is empty: the first seed comes first.`)
+    throw new UsageError(`--seeds ${text} is empty: put the lower seed first.`)
   if (last - seed >= SEEDS_MAX) throw new UsageError(`--seeds ${text} has more than ${formatInteger(SEEDS_MAX)} seeds.`)
   return { seed, seeds: last - seed + 1 }
 }

@@ -26,11 +26,11 @@ export function parseOptions<const O extends Options>(
   try {
     parsed = parseArgs({ args: [...args], options, allowPositionals: true, strict: true })
   } catch (error) {
-    throw new UsageError(formatParseError(error instanceof Error ? error.message : 'These arguments cannot be read'))
+    throw new UsageError(formatParseError(error instanceof Error ? error.message : 'The arguments cannot be parsed'))
   }
   if (parsed.positionals.length > positionals)
     throw new UsageError(
-      `What is ${JSON.stringify(parsed.positionals[positionals])}? ${positionals === 0 ? 'No file is expected.' : 'One file is expected.'}`,
+      `Unexpected argument ${JSON.stringify(parsed.positionals[positionals])}. ${positionals === 0 ? 'No file is expected.' : 'One file is expected.'}`,
     )
   return parsed
 }

@@ -52,6 +52,6 @@ export function ensureInstalled() {
     shell: windows,
   })
   if (npm.status === 0) return
-  process.stderr.write(`npm ci failed${npm.error ? ` (${npm.error.message})` : ''}; its words are above.\n`)
+  process.stderr.write(`npm ci failed${npm.error ? ` (${npm.error.message})` : ''}; its output is above.\n`)
   process.exit(npm.status || 1)
 }

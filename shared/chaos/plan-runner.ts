@@ -116,7 +116,7 @@ export class RunningPlan {
       .map((step, index) => ({ step, id: this.#qualifyId(stepId(step, index)), dueMs: fromMs + step.atMs }))
       .toSorted((a, b) => a.dueMs - b.dueMs)
     const names = this.#pending.map(({ id }) => id)
-    assert(new Set(names).size === names.length, `each step of a plan has a name of its own, not ${names.join(', ')}`)
+    assert(new Set(names).size === names.length, `the steps of a plan must have unique names, not ${names.join(', ')}`)
   }
 
   #qualifyId(id: string): string {

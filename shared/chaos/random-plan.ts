@@ -96,7 +96,7 @@ export function generateRandomPlan(
     atMs += draw('gap', n, ...GAP_MS)
     const type = types[draw('type', n, 0, types.length - 1)] ?? ''
     const fault = faultRegistry[type]
-    assert(fault !== undefined, `the limits name a fault ${type}, and there is none`)
+    assert(fault !== undefined, `the limits name an unknown fault ${type}`)
     const [min, max] = limits[type]?.durationMs ?? DEFAULT_DURATION_MS
     const durationMs = draw('duration', n, Math.min(min, fault.durationMsMax), Math.min(max, fault.durationMsMax))
     if (atMs + durationMs > untilMs) break

@@ -45,7 +45,7 @@ function createCheck(level: CausalLevel, title: string, statement: string, prope
     title,
     statement,
     concept: 'causal consistency',
-    prevention: 'Send with each write what its writer had seen, and show it nowhere before that is there.',
+    prevention: 'Send each write with its causal dependencies, and make it visible only after they are.',
     run(history: History, budget: Budget): Verdict {
       const unsupportedReason = registerUnsupportedReason(history, 'Causal consistency')
       if (unsupportedReason !== null) return { verdict: 'unknown', why: unsupportedReason }
@@ -86,7 +86,7 @@ export const causalChecks = {
   'weak-causal': createCheck(
     'weak',
     'Weak causal consistency',
-    'Nobody reads a value when it knows of a newer one.',
+    'No client reads a value when it knows of a newer one.',
     'weak causal consistency',
   ),
   causal: createCheck(

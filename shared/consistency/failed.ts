@@ -87,14 +87,18 @@ export function withFailedOperations(witness: Witness, history: History): Witnes
     ...(failed.length > LISTED_MAX ? [`and ${failed.length - LISTED_MAX} more`] : []),
   ].join('; ')
   if (!THIN_AIR_ANOMALIES.includes(witness.anomaly))
-    return { ...witness, operations, sentence: `${witness.sentence} What failed would explain it: ${failuresText}.` }
+    return {
+      ...witness,
+      operations,
+      sentence: `${witness.sentence} A failed operation would explain it: ${failuresText}.`,
+    }
   const read = completed[0]!
   return {
     ...witness,
     operations,
     anomaly: 'aborted-read',
     sentence: capitalize(
-      `${describeWithClient(read)}${formatCallTime(read)}, but only what failed can explain that: ${failuresText}.`,
+      `${describeWithClient(read)}${formatCallTime(read)}, but only a failed operation can explain that: ${failuresText}.`,
     ),
   }
 }

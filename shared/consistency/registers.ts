@@ -56,7 +56,7 @@ export interface RegisterHistory {
 export function registerUnsupportedReason(history: History, propertyName: string): string | null {
   const swap = history.operations.find(returnsPrevious)
   if (swap !== undefined)
-    return `${propertyName} is checked for plain reads and writes only, and operation ${swap.id} is both: it answers the value that it replaced.`
+    return `${propertyName} is checked for plain reads and writes only, and operation ${swap.id} is both: it returns the value that it replaced.`
   if (history.model.type === 'set') return `${propertyName} is checked for registers only, and this is a set.`
   const other = history.operations.find(
     ({ f, status }) => status !== 'fail' && !READS.includes(f) && !WRITES.includes(f),

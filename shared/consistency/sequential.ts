@@ -79,7 +79,7 @@ function buildWitness(context: CheckContext, operations: readonly Operation[]): 
       ...base,
       edges: [],
       anomaly: 'no-order',
-      sentence: `No one order of all operations explains their answers and keeps each client's own: ${describeByClient(minimal)}.`,
+      sentence: `No total order of the operations explains their results and preserves each client's order: ${describeByClient(minimal)}.`,
     }
   return {
     ...base,
@@ -167,9 +167,9 @@ function run(history: History, budget: Budget): Verdict {
  */
 export const sequential: Check = {
   title: 'Sequential consistency',
-  statement: 'All operations have one order that explains their answers and keeps the order of each client.',
+  statement: "One total order of all operations explains their results and preserves each client's order.",
   concept: 'sequential consistency',
   prevention:
-    'Put all writes into one order, of all objects together, and let no client read before its own writes are in it.',
+    'Put the writes to all objects into one total order, and let no client read before its own writes are in it.',
   run,
 }

@@ -114,8 +114,7 @@ function createCheck(
   }
 }
 
-const UNKNOWN_REASON =
-  'Many writes have equal values, and the budget ended before all ways to tell them apart were tried.'
+const UNKNOWN_REASON = 'Many writes have equal values, and time ran out before all ways to tell them apart were tried.'
 
 /**
  * The session guarantees of Terry et al. (1994), for register histories: `read` and `write`, or `get` and `put`. Other
@@ -148,34 +147,34 @@ export const sessionChecks = {
     'A client that wrote never reads an older version.',
     ['read-your-writes'],
     'read your writes',
-    'Remember the version of your last write, and read only from a copy that has it.',
+    'Remember the version of your last write, and read only from a replica that has it.',
   ),
   'monotonic-reads': createCheck(
     'Monotonic reads',
     'A client never reads an older version than it has read.',
     ['monotonic-reads'],
     'monotonic reads',
-    'Remember the newest version that you read, and read only from a copy that has it.',
+    'Remember the newest version that you read, and read only from a replica that has it.',
   ),
   'monotonic-writes': createCheck(
     'Monotonic writes',
     'The writes of a client take effect in its order.',
     ['monotonic-writes'],
     'monotonic writes',
-    'Let a copy take a write only when it has the earlier writes of that session.',
+    'Let a replica apply a write only when it has the earlier writes of that session.',
   ),
   'writes-follow-reads': createCheck(
     'Writes follow reads',
     'A write comes after the versions that its client had read.',
     ['writes-follow-reads'],
     'that writes follow reads',
-    'Let a copy take a write only when it has what its session had read before.',
+    'Let a replica apply a write only when it has what its session had read before.',
   ),
   sessions: createCheck(
     'Session guarantees',
     'Each object has one order of its versions that no client sees go backwards.',
     GUARANTEES,
     'all four session guarantees',
-    'Carry the versions that a session wrote and read along with its requests, and serve it only from copies that have them.',
+    'Carry the versions that a session wrote and read along with its requests, and serve it only from replicas that have them.',
   ),
 } as const satisfies { readonly [id: string]: Check }

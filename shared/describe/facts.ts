@@ -26,22 +26,22 @@ export function formatBody(body: { readonly kind: string }): string {
 
 const lost: { readonly [R in LossReason]: string } = {
   loss: 'was lost on the way',
-  cut: 'was lost: the network is cut',
+  cut: 'was lost in a partition',
   crashed: 'was lost: the node has crashed',
-  corrupted: 'was damaged, and thrown away',
+  corrupted: 'was corrupted and discarded',
   rate: 'was dropped: the link is full',
-  overflow: 'was lost: too much was waiting',
-  caught: 'was taken out of the air',
+  overflow: 'was lost: the queue is full',
+  caught: 'was dropped by hand',
 }
 const caught: { readonly [H in InterceptMode]: string } = {
-  lose: 'is caught',
-  hold: 'is caught, and held back',
-  hurry: 'is hurried on',
-  double: 'is sent a second time',
+  lose: 'is intercepted',
+  hold: 'is intercepted and delayed',
+  hurry: 'is sped up',
+  double: 'is duplicated',
 }
 const held: { readonly [R in FactOf<'held'>['why']]: string } = {
-  hold: 'is kept back',
-  rate: 'waits its turn',
+  hold: 'is held',
+  rate: 'is queued',
   overtaken: 'waits to be overtaken',
 }
 
@@ -54,35 +54,36 @@ const english = {
   seconds: (ms: number): string => formatSecondsWithUnit(ms, 'tenths'),
   requests: (client: string, node: string, what: string): string => `${capitalize(client)} asks ${node}: ${what}.`,
   requestsAfterRedirect: (client: string, node: string, what: string): string =>
-    `${capitalize(client)}, sent on, asks ${node}: ${what}.`,
+    `${capitalize(client)}, redirected, asks ${node}: ${what}.`,
   waits: (client: string, node: string, what: string): string =>
     `${capitalize(client)} asks ${node}: ${what}. It has to wait.`,
-  takesUp: (node: string, client: string, what: string): string => `${node} takes up what ${client} asked: ${what}.`,
+  takesUp: (node: string, client: string, what: string): string => `${node} handles the request of ${client}: ${what}.`,
   unreached: (client: string, node: string): string => `${capitalize(client)} cannot reach ${node}.`,
   sends: (node: string, what: string, to: string): string => `${node} sends ${what} to ${to}.`,
   reaches: (what: string, from: string, node: string): string => `${what} from ${from} reaches ${node}.`,
   message: (from: string, to: string, fate: string): string => `A message from ${from} to ${to} ${fate}.`,
-  goesOn: 'goes on',
+  goesOn: 'continues',
   decides: (node: string, what: string): string => `${node} decides: ${what}.`,
-  chosen: (node: string, by: string, values: string): string => `${node} goes by what ${by} set for all: ${values}.`,
-  refused: (node: string, reason: string): string => `${node} tries what cannot be done. ${reason}`,
-  stored: (node: string): string => `${node} has it on disk.`,
-  timer: (node: string, name: string): string => `${node}'s timer goes off: ${name}.`,
+  chosen: (node: string, by: string, values: string): string =>
+    `${node} applies the settings that ${by} set for all: ${values}.`,
+  refused: (node: string, reason: string): string => `${node} attempts an invalid action. ${reason}`,
+  stored: (node: string): string => `${node} completes a disk write.`,
+  timer: (node: string, name: string): string => `${node}'s timer fires: ${name}.`,
   answers: (node: string, client: string, seconds: string, what: string): string =>
     `${node} answers ${client} after ${seconds}: ${what}.`,
-  redirects: (node: string, client: string, to: string): string => `${node} sends ${client} on to ${to}.`,
+  redirects: (node: string, client: string, to: string): string => `${node} redirects ${client} to ${to}.`,
   givesUp: (client: string, node: string | null): string =>
     node === null ? `${capitalize(client)} gives up.` : `${capitalize(client)} gives up waiting for ${node}.`,
   jumps: (node: string, back: boolean, seconds: string): string =>
     `The clock of ${node} jumps ${back ? 'back' : 'ahead'} by ${seconds}.`,
   drifts: (node: string, msPerSecond: number): string =>
-    `The clock of ${node} ${msPerSecond === 0 ? 'runs true' : `${msPerSecond < 0 ? 'loses' : 'gains'} ${Math.abs(msPerSecond)} ms a second`} from now on.`,
+    `The clock of ${node} ${msPerSecond === 0 ? 'runs at the correct rate' : `${msPerSecond < 0 ? 'loses' : 'gains'} ${Math.abs(msPerSecond)} ms a second`} from now on.`,
   crashes: (node: string, lostWrite: boolean): string =>
-    `${node} crashes. Its memory is lost${lostWrite ? ', and what it had not synced' : ''}.`,
-  back: (node: string): string => `${node} is back, with what was on its disk.`,
-  pauses: (node: string): string => `${node} stands still, and does not notice.`,
+    `${node} crashes. Its memory is lost${lostWrite ? ', along with its unsynced writes' : ''}.`,
+  back: (node: string): string => `${node} restarts with the state on its disk.`,
+  pauses: (node: string): string => `${node} is paused without noticing.`,
   resumes: (node: string, seconds: string, itemCount: number): string =>
-    `${node} goes on after ${seconds}; ${itemCount === 1 ? '1 thing' : `${itemCount} things`} waited for it.`,
+    `${node} resumes after ${seconds} with ${itemCount === 1 ? '1 event' : `${itemCount} events`} queued.`,
   faultBegins: (type: string): string => `A fault begins: ${type}.`,
   faultTurns: (title: string, on: boolean): string => `${title}: ${on ? 'on' : 'off'} again.`,
   faultEnds: (title: string, healed: boolean): string =>
@@ -90,9 +91,9 @@ const english = {
   faultRefused: (reason: string): string => `A fault was refused. ${reason}`,
   plays: (node: string, bot: boolean): string => `A ${bot ? 'bot' : 'student'} plays ${node} from now on.`,
   level: (node: string, level: string): string => `${node} plays at help level ${level} from now on.`,
-  broke: (invariant: string): string => `The invariant ${invariant} broke.`,
+  broke: (invariant: string): string => `The invariant ${invariant} was violated.`,
   ends: 'The round ends.',
-  secondCopy: 'It is a second copy.',
+  secondCopy: 'It is a duplicate.',
 }
 export type FactText = Translation<typeof english>
 

@@ -23,7 +23,7 @@ const expected: PlanErrorText['expected'] = {
   text: ({ most: max }) => `ser un texto de como mucho ${max} caracteres`,
   list: ({ most: max }) => `ser una lista de como mucho ${max} valores`,
   'fault-name': () => 'ser el nombre de un fallo',
-  'claim-name-or-null': () => 'ser el nombre de una garantía, o null',
+  'claim-name-or-null': () => 'ser el nombre de un invariante, o null',
   'mission-name-or-null': () => 'ser el nombre de una misión, o null',
   fields: ({ most: max }) => `ser un objeto de como mucho ${max} campos`,
   steps: ({ most: max }) => `ser una lista de como mucho ${max} pasos`,
@@ -51,7 +51,7 @@ const spanish: PlanErrorText = {
     'other-mission': ({ planMission, mission }) =>
       `scenario: este plan se hizo para ${planMission}, no para ${mission}.`,
     'too-long': ({ chars, max }) =>
-      `steps: el plan tiene ${chars} caracteres sin blancos; a una clase se pueden enviar como mucho ${max}.`,
+      `steps: el plan tiene ${chars} caracteres sin contar espacios; a una clase se pueden enviar como mucho ${max}.`,
     'unknown-field': ({ path }) => `${path}: no existe ese campo.`,
     'same-name': ({ path, other, name }) => `${path}: ${other} ya se llama ${JSON.stringify(name)}.`,
     circle: ({ path, names }) =>

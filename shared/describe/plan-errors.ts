@@ -28,7 +28,7 @@ const expected: PlanErrorText['expected'] = {
   'no-lock': () => 'be something that can happen in this mission (it has no lock)',
   'step-name': ({ most: max }) => `be a name of 1 to ${max} letters, digits and dashes`,
   line: ({ most: max }) => `be a line of 1 to ${max} characters`,
-  text: ({ most: max }) => `be a text of at most ${max} characters`,
+  text: ({ most: max }) => `be a string of at most ${max} characters`,
   list: ({ most: max }) => `be a list of at most ${max} values`,
   'fault-name': () => 'be the name of a fault',
   'claim-name-or-null': () => 'be the name of an invariant, or null',
@@ -55,14 +55,14 @@ const english: PlanErrorText = {
   actual: actualText,
   errors: {
     'text-too-long': ({ max }) => `The plan has more than ${max} characters.`,
-    'not-json': ({ reason }) => `The plan is no JSON: ${reason ?? 'it cannot be read'}.`,
+    'not-json': ({ reason }) => `The plan is not valid JSON: ${reason ?? 'it cannot be read'}.`,
     'wrong-shape': () => 'The plan is not of the expected shape.',
     'other-format': ({ actual: value, supported }) =>
       `format ${value.code === 'nothing' ? 'is missing' : `is ${formatByCode(actualText, value)}`}; this program reads ${supported}.`,
     'other-mission': ({ planMission, mission }) =>
       `scenario: this plan was made for ${planMission}, not for ${mission}.`,
     'too-long': ({ chars, max }) =>
-      `steps: the plan has ${chars} characters without blanks; at most ${max} can be sent to a class.`,
+      `steps: the plan has ${chars} characters without whitespace; at most ${max} can be sent to a class.`,
     'unknown-field': ({ path }) => `${path}: there is no such field.`,
     'same-name': ({ path, other, name }) => `${path}: ${other} is named ${JSON.stringify(name)} already.`,
     circle: ({ path, names }) => `${path}: these steps wait for each other, so none begins: ${names.join(' > ')}.`,

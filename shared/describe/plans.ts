@@ -24,7 +24,7 @@ export const SELECTOR_LABELS: { readonly [W in NodeSelector]: string } = {
   'any-till': 'one till',
   lock: 'the lock',
   file: 'the file',
-  holder: 'the holder of the lock',
+  holder: 'the lock holder',
 }
 const labelSelectors = (value: Json): Json =>
   Array.isArray(value)
@@ -50,16 +50,20 @@ export function describeStep(step: PlanStep): string {
 export function describeCondition(when: PlanCondition): string {
   switch (when.kind) {
     case 'leader':
-      return when.forMs === 0 ? 'when somebody leads' : `when somebody has led for ${formatSeconds(when.forMs)} s`
+      return when.forMs === 0
+        ? 'when there is a leader'
+        : `when there has been a leader for ${formatSeconds(when.forMs)} s`
     case 'no-leader':
-      return when.forMs === 0 ? 'when nobody leads' : `when nobody has led for ${formatSeconds(when.forMs)} s`
+      return when.forMs === 0
+        ? 'when there is no leader'
+        : `when there has been no leader for ${formatSeconds(when.forMs)} s`
     case 'holder-at-work':
-      return 'when the holder of the lock is at work'
+      return 'when the lock holder is working'
     case 'after':
       return when.ms === 0 ? `when ${when.fault} is over` : `${formatSeconds(when.ms)} s after the end of ${when.fault}`
     case 'reached':
       return `when ${when.milestone} is reached`
     case 'violation':
-      return when.claim === null ? 'when an invariant breaks' : `when ${when.claim} breaks`
+      return when.claim === null ? 'when an invariant is violated' : `when ${when.claim} is violated`
   }
 }

@@ -27,17 +27,16 @@ export const spanish: RefusalText = {
     'must-be': ({ name, expected: expectation }) =>
       `${name} tiene que ${formatByCode(expected, expectation) ?? 'ser otra cosa'}.`,
     'unknown-fault': ({ type }) => `No existe el fallo ${JSON.stringify(type)}.`,
-    'fault-active': ({ id }) => `Ya actúa un fallo llamado ${JSON.stringify(id)}.`,
-    'too-many-faults': ({ most: max }) => `Actúan como mucho ${max} fallos a la vez.`,
+    'fault-active': ({ id }) => `Ya hay un fallo activo llamado ${JSON.stringify(id)}.`,
+    'too-many-faults': ({ most: max }) => `Puede haber como mucho ${max} fallos a la vez.`,
     'no-parameters': () => 'Los parámetros tienen que ser un objeto.',
     'unknown-parameter': ({ name }) => `Este fallo no tiene el parámetro ${JSON.stringify(name)}.`,
     endless: ({ mostMs: maxMs }) => `Este fallo necesita un final: dura como mucho ${maxMs} ms.`,
     lasts: ({ mostMs: maxMs }) => `Este fallo dura de 1 a ${maxMs} ms.`,
-    lies: () => 'En esta misión un mensaje dañado siempre se ve y se tira: nadie miente.',
+    lies: () => 'En esta misión los mensajes corruptos siempre se detectan y se descartan: no hay fallos bizantinos.',
     'bent-clocks': () =>
-      'En esta misión ningún reloj se tuerce a mitad de la ronda: su seguridad descansa en relojes que van bien.',
-    'lost-writes': () =>
-      'En esta misión no se pierde nada de lo escrito: los nodos siguen contando desde lo que tienen sus discos.',
+      'En esta misión no se pueden alterar los relojes durante la ronda: su seguridad depende de que sean precisos.',
+    'lost-writes': () => 'En esta misión no se pueden perder escrituras: los nodos recuperan sus contadores del disco.',
   },
   unknown: code => `No se puede hacer (${code}).`,
 }

@@ -41,14 +41,14 @@ export const english: RefusalText = {
     'too-many-faults': ({ most: max }) => `At most ${max} faults at a time.`,
     'no-parameters': () => 'The parameters must be an object.',
     'unknown-parameter': ({ name }) => `This fault has no parameter ${JSON.stringify(name)}.`,
-    endless: ({ mostMs: maxMs }) => `This fault needs an end: at most ${maxMs} ms.`,
+    endless: ({ mostMs: maxMs }) => `This fault needs a duration of at most ${maxMs} ms.`,
     lasts: ({ mostMs: maxMs }) => `This fault lasts from 1 to ${maxMs} ms.`,
-    lies: () => 'In this mission a damaged message is always caught and thrown away: nobody lies.',
-    'bent-clocks': () => 'In this mission no clock is bent in mid-round: its safety rests on clocks that run true.',
-    'lost-writes': () =>
-      'In this mission nothing that was written is lost: its nodes count on from what their disks have.',
+    lies: () => 'In this mission corrupt messages are always detected and discarded: there are no Byzantine faults.',
+    'bent-clocks': () =>
+      'In this mission clocks cannot be changed during a round: its safety depends on accurate clocks.',
+    'lost-writes': () => 'In this mission writes cannot be lost: its nodes recover their counters from disk.',
   },
-  unknown: code => `It cannot be done (${code}).`,
+  unknown: code => `This is not possible (${code}).`,
 }
 
 /** Formats `value` with the catalogue's entry for its code. Returns null if there is no such entry. */

@@ -7,7 +7,7 @@ import type { Cell, CsvDialect } from './csv-dialect.ts'
 import type { ExportFormat } from './format.ts'
 
 export const csv: ExportFormat = {
-  title: 'a table for spreadsheets, one fact a row',
+  title: 'a table for spreadsheets, one fact per row',
   supportsKey: false,
   write({ facts, mission }, { locale = 'en' }) {
     const dialect = csvDialectFor(locale)

@@ -22,7 +22,7 @@ export const elle: ExportFormat = {
     if (history === undefined)
       return {
         ok: false,
-        error: `The clients of ${round.mission.id} act on no object, so Elle has nothing to judge.`,
+        error: `The clients of ${round.mission.id} act on no object, so Elle has nothing to check.`,
       }
     const error = validateForElle(round, history)
     return error === null
@@ -102,12 +102,12 @@ function validateForElle({ facts }: ExportRound, spec: HistorySpec<MissionTypes>
     const { f, key, arg } = spec.call(fact.operation)
     const transaction = transactionOf(f, arg)
     if (transaction === null)
-      return `Elle's rw-register knows reads and writes; the clients of this round do ${JSON.stringify(f)}.`
+      return `Elle's rw-register supports only reads and writes; the clients of this round do ${JSON.stringify(f)}.`
     const { writes } = transaction
     if (writes === undefined) continue
     const keySuffix = key === null ? '' : ` to ${JSON.stringify(key)}`
     if (writes === null || sameJson(writes, spec.init))
-      return `Elle takes it that nobody writes what a register begins with; ${fact.request} writes ${JSON.stringify(writes)}${keySuffix}.`
+      return `Elle assumes that no client writes the initial value of a register; ${fact.request} writes ${JSON.stringify(writes)}${keySuffix}.`
     const name = `${formatKey(key)} ${toEdn(writes)}`
     const other = written.get(name)
     if (other !== undefined)

@@ -25,12 +25,12 @@ export const jepsen: ExportFormat = {
     if (history !== undefined) {
       const keys = keysOf(round, history)
       if (options.key !== null && !keys.includes(options.key))
-        return { ok: false, error: `Nobody asked for ${JSON.stringify(options.key)}; ${describeKeys(keys)}.` }
+        return { ok: false, error: `No operation uses the key ${JSON.stringify(options.key)}; ${describeKeys(keys)}.` }
       const mapping = modelMapping(history, keys, options)
       return mapping === null
         ? {
             ok: false,
-            error: `Jepsen's checkers know no ${history.model} that begins with ${JSON.stringify(history.init)}.`,
+            error: `Jepsen's checkers support no ${history.model} with the initial value ${JSON.stringify(history.init)}.`,
           }
         : { ok: true, chunks: toChunks(ednLines(round, mapping)) }
     }
@@ -171,7 +171,7 @@ function describeKeys(keys: readonly (string | null)[]): string {
   const named = keys.filter(key => key !== null)
   if (named.length === 0) return 'there are no keys in this round'
   const more = named.length - KEYS_LISTED_MAX
-  return `there is ${named
+  return `the keys are ${named
     .slice(0, KEYS_LISTED_MAX)
     .map(key => JSON.stringify(key))
     .join(', ')}${more > 0 ? ` and ${more} more` : ''}`

@@ -88,14 +88,14 @@ function* formatEach<T>(items: readonly T[], format: (item: T) => string): Gener
  * the facts of a mission with a history model can also be exported.
  */
 export const facts: ExportFormat = {
-  title: 'every fact, one a line of one JSON object (netsplit-facts/1)',
+  title: 'all facts in one JSON object, one per line (netsplit-facts/1)',
   supportsKey: false,
   write: round => ({ ok: true, chunks: toChunks(factLines(round)) }),
 }
 
 /** Exports `history/1` if the mission has a history model, and otherwise the facts. The `format` member says which. */
 export const json: ExportFormat = {
-  title: "what the clients did, as `check` reads it (history/1); where a mission's clients act on no object, its facts",
+  title: 'client operations for `check` (history/1), or all facts if the mission has no such history',
   supportsKey: false,
   write: (round, options) => {
     const { history } = round.mission

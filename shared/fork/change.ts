@@ -37,7 +37,7 @@ export function validateFork(
   { atMs, changes }: ForkPlan,
 ): string | null {
   if (!Number.isInteger(atMs) || atMs < 0 || atMs > endMs)
-    return `A fork is at a whole number of ms from 0 to ${endMs}, not at ${atMs}.`
+    return `A fork must be at a whole number of ms from 0 to ${endMs}, not at ${atMs}.`
   const inputs = inputsOf(recording)
   for (const change of changes) {
     const error = validateChange(mission, recording, inputs, atMs, change)
@@ -55,7 +55,7 @@ function validateChange(
 ): string | null {
   switch (change.kind) {
     case 'drop-fault':
-      return inputs[change.input]?.kind === 'fault' ? null : `Input ${change.input} began no fault.`
+      return inputs[change.input]?.kind === 'fault' ? null : `Input ${change.input} did not start a fault.`
     case 'add-fault': {
       const { id, type, params, durationMs, atMs: startMs } = change.fault
       const fault = (faults as FaultRegistry)[type]
@@ -68,7 +68,7 @@ function validateChange(
     case 'withdraw':
     case 'decide': {
       const input = inputs[change.input]
-      if (input?.kind !== 'act') return `Input ${change.input} is no decision.`
+      if (input?.kind !== 'act') return `Input ${change.input} is not a decision.`
       return input.atMs < atMs ? `That was decided at ${input.atMs} ms, before the fork at ${atMs} ms.` : null
     }
     case 'play':

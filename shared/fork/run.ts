@@ -52,7 +52,7 @@ export function forkOriginOf(
   const inputs = inputsOf(recording)
   const from = countInputsBefore(inputs, atMs)
   const checkpoint = checkpoints.findLast(candidate => candidate.atMs <= atMs && candidate.inputs <= from)
-  assert(checkpoint !== undefined, 'a replay that was played has a checkpoint at 0')
+  assert(checkpoint !== undefined, 'the replay has no checkpoint at 0')
   return { mission, header: recording.header, inputs, checkpoint, endMs, facts }
 }
 
@@ -165,14 +165,14 @@ function simAt({ mission, inputs, checkpoint }: ForkOrigin, until: InputIndex, a
  */
 export function simulationBeforeInput(origin: ForkOrigin, index: InputIndex): Simulation {
   const input = origin.inputs[index]
-  assert(input !== undefined, `the recording has input ${index}`)
+  assert(input !== undefined, `the recording has no input ${index}`)
   return simAt(origin, index, input.atMs)
 }
 
 /** Returns the world at the fork time, after the shared history and before any re-evaluated input. */
 function worldAt(origin: ForkOrigin, atMs: SimMs): World {
   if (origin.preparedWorld === undefined) return simAt(origin, countInputsBefore(origin.inputs, atMs), atMs).world
-  assert(origin.preparedWorld.nowMs === atMs, 'the fork is made where its world was brought to')
+  assert(origin.preparedWorld.nowMs === atMs, 'the world must be at the time of the fork')
   return cloneJson(origin.preparedWorld)
 }
 

@@ -85,20 +85,20 @@ export function decodeRecording(
   const lines = text.split(/\r?\n/)
   const head = decodeLine(lines[0] ?? '')
   if (head === undefined)
-    return { ok: false, error: 'Line 1 is damaged or this is no recording: expected a header with its checksum.' }
+    return { ok: false, error: 'Line 1 is damaged or this is not a recording: expected a header with its checksum.' }
   const headerError = validateHeader(head)
   if (headerError !== null) return { ok: false, error: `Line 1: ${headerError}` }
   const entries: Entry[] = []
   let damage: string | null =
-    lines[lines.length - 1] === '' ? null : `Line ${lines.length} has no end: the file is cut off.`
+    lines[lines.length - 1] === '' ? null : `Line ${lines.length} is incomplete: the file is truncated.`
   for (let index = 1; index < lines.length; index++) {
     const line = lines[index] as string
     if (line === '' && index === lines.length - 1) break
     const entry = decodeLine(line)
-    const entryError = entry === undefined ? 'its checksum does not fit' : validateEntry(entry)
+    const entryError = entry === undefined ? 'its checksum does not match' : validateEntry(entry)
     if (entryError !== null) {
       const unread = lines.slice(index + 1).filter(rest => rest !== '').length
-      damage = `Line ${index + 1} is damaged (${entryError}). Entries before it that are whole: ${entries.length}. Lines after it that were not read: ${unread}.`
+      damage = `Line ${index + 1} is damaged (${entryError}). Intact entries before it: ${entries.length}. Lines after it that were not read: ${unread}.`
       break
     }
     entries.push(entry as Entry)

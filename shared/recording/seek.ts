@@ -105,6 +105,6 @@ function findCheckpoint(checkpoints: readonly Checkpoint[], atMs: SimMs): Checkp
     else high = middle - 1
   }
   const checkpoint = checkpoints[low]
-  if (checkpoint === undefined) throw new Error('a replay has a checkpoint at 0')
+  if (checkpoint === undefined) throw new Error('the replay has no checkpoint at 0')
   return checkpoint
 }

@@ -167,11 +167,11 @@ export function validateHeader(value: unknown): string | null {
     return `the format is ${JSON.stringify(value.format)?.slice(0, 60)}; this program reads ${RECORDING_FORMAT}.`
   }
   const parsed = header.safeParse(value)
-  if (!parsed.success) return `the header is wrong (${formatFirstIssue(parsed.error)}).`
+  if (!parsed.success) return `the header is invalid (${formatFirstIssue(parsed.error)}).`
   const { scenario: id, seed, settings: headerSettings, nodes } = parsed.data
   const mission = Object.hasOwn(missions, id) ? missions[id] : undefined
   if (mission === undefined)
-    return `there is no mission ${JSON.stringify(id)} here; there is ${Object.keys(missions).join(', ')}.`
+    return `there is no mission ${JSON.stringify(id)} here; the missions are ${Object.keys(missions).join(', ')}.`
   const { latency: shape } = headerSettings
   if ('leastMs' in shape && shape.leastMs > shape.mostMs) return 'the shortest latency is longer than the longest.'
   const error = validateSettings(mission, seed, headerSettings satisfies Settings)
@@ -200,7 +200,7 @@ export function createEntryValidator(
     if (item.atMs < inputMs) return `its time runs backwards, from ${inputMs} to ${item.atMs} ms`
     if ('seat' in item && item.seat >= nodes) return `there is no seat ${item.seat} in a cluster of ${nodes}`
     if (item.kind === 'fault' && !Object.hasOwn(faults, item.type))
-      return `there is no fault ${JSON.stringify(item.type)}; there is ${Object.keys(faults).join(', ')}`
+      return `there is no fault ${JSON.stringify(item.type)}; the faults are ${Object.keys(faults).join(', ')}`
     if (item.kind === 'seat' && typeof item.belief === 'string' && !Object.hasOwn(misconceptions, item.belief))
       return `the misconceptions of ${context.scenario} are ${Object.keys(misconceptions).join(', ')}; not ${JSON.stringify(item.belief)}`
     if (item.kind === 'extend' && item.toMs <= context.settings.durationMs)

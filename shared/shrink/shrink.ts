@@ -77,7 +77,7 @@ export function shrink(
 
 function sizeOf({ header, entries }: ReturnType<typeof recordInputs>): RunSize {
   const closed = entries.find(entry => entry.t === 'closed')
-  assert(closed !== undefined, 'a recorded round has an end')
+  assert(closed !== undefined, 'the recorded round has no end')
   return {
     inputs: entries.filter(entry => entry.t === 'input').length,
     nodes: header.settings.nodes,
@@ -101,7 +101,7 @@ export function verifyReproduction(mission: Mission, text: string, failure: Fail
     failure.kind === 'claim'
       ? replayed.violations.some(item => item.claim === failure.id)
       : findFailure(mission, { seed: header.seed, settings: header.settings, inputs }, failure) !== null
-  return reproduces ? null : `does not show it`
+  return reproduces ? null : `does not reproduce the failure`
 }
 
 /** The state of the search: the smallest failing run so far, the rejected candidates and the budget used. */
@@ -124,7 +124,7 @@ class Search {
   }
 
   get round(): RunSpec {
-    assert(this.#round !== null, 'a search begins with a round that fails')
+    assert(this.#round !== null, 'shrinking must start from a failing round')
     return this.#round
   }
 

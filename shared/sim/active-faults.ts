@@ -205,7 +205,7 @@ function emitFaultEnded(run: Run, fault: ActiveFault, how: 'undone' | 'over' | '
 /** Moves an intermittent fault to its next phase. */
 function toggleFault(run: Run, active: ActiveFault): Change {
   const fault = run.faults[active.type]
-  assert(fault !== undefined, `a fault that acts is known, unlike ${active.type}`)
+  assert(fault !== undefined, `an active fault has an unknown type: ${active.type}`)
   active.phase++
   const fact = emit(run, {
     n: 0,

@@ -105,7 +105,7 @@ export function validateSettings(mission: Mission, seed: Seed, settings: Setting
   }
   if (settings.playedBy.length !== nodes || !settings.playedBy.every(by => by === 'bot' || by === 'student'))
     return `There must be ${nodes} seats, each played by a bot or a student.`
-  if (!isInRange(settings.syncMs, 0, 10_000)) return 'A disk takes 0 to 10000 ms.'
+  if (!isInRange(settings.syncMs, 0, 10_000)) return 'The disk latency must be 0 to 10000 ms.'
   if (!isInRange(settings.durationMs, DURATION_MS_MIN, TIME_MS_MAX))
     return `A round lasts from ${DURATION_MS_MIN} to ${TIME_MS_MAX} ms.`
   const positionError = validatePosition(mission, settings.position, nodes)

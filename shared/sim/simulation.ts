@@ -70,7 +70,7 @@ export function startSimulation(deps: SimulationDeps, seed: Seed, settings: Sett
 
 /** Continues from a world, which it mutates. Pass a clone to preserve the original. */
 export function resumeSimulation(deps: SimulationDeps, world: World): Simulation {
-  assert(deps.mission.id === world.missionId, `this world is of mission ${world.missionId}`)
+  assert(deps.mission.id === world.missionId, `this world belongs to mission ${world.missionId}`)
   const run = assembleRun(deps, world)
   return {
     world,
@@ -87,7 +87,7 @@ export function resumeSimulation(deps: SimulationDeps, world: World): Simulation
       )
     },
     digest() {
-      assert(run.computesDigest, 'no digest is kept of this run')
+      assert(run.computesDigest, 'this run computes no digest')
       return digestHex(world.digest)
     },
     refusalOf: (seat, action) =>
@@ -120,7 +120,7 @@ function nextEventTime(run: Run): SimMs | null {
 function runUntil(run: Run, atMs: SimMs): void {
   assert(
     Number.isInteger(atMs) && atMs <= TIME_MS_MAX,
-    `simulated time is a whole number of ms up to ${TIME_MS_MAX}, not ${atMs}`,
+    `simulated time must be a whole number of ms up to ${TIME_MS_MAX}, not ${atMs}`,
   )
   const { world } = run
   let firings = 0
@@ -139,7 +139,7 @@ function runUntil(run: Run, atMs: SimMs): void {
     if (eventMs <= timerMs) dispatch(run, (pop(world.queue) as QueueEntry).event)
     else {
       if (++firings > TIMERS_PER_MS_MAX * run.ids.length)
-        fail(`the alarms of ${run.ids[seat]} never come to rest at ${world.nowMs} ms`)
+        fail(`the timers of ${run.ids[seat]} fire endlessly at ${world.nowMs} ms`)
       fireTimer(run, seat)
     }
   }

@@ -19,55 +19,55 @@ const DEFAULT_CHECK = 'linearizable'
 /** Help text for the operations of each model. */
 const OPERATIONS: { readonly [model: string]: string } = {
   register: 'read; write: arg is the value, null for a delete; result, if any, is the value that it replaced',
-  'cas-register': 'the same; cas: arg is [from, to], result true (done) or false (refused)',
-  kv: 'get, put, append, each with a key; values are texts; the result of put or append, if any, is the text before',
-  mutex: 'acquire, release; anybody may release',
+  'cas-register': 'as for register; cas: arg is [from, to], result true (done) or false (refused)',
+  kv: 'get, put, append, each with a key; values are strings; the result of put or append, if any, is the previous value',
+  mutex: 'acquire, release; any client may release',
   'owned-mutex':
     'acquire, release; only the holder may release; arg is the owner, absent for the client (Jepsen: the process)',
-  counter: 'read; increment, decrement: arg is by how much, absent for 1 (Jepsen also: add)',
+  counter: 'read; increment, decrement: arg is the amount, 1 by default (Jepsen also: add)',
   queue: 'enqueue: arg is the value, not null; dequeue: result null if it was empty; first in, first out',
-  'unordered-queue': 'enqueue, dequeue as of a queue, in any order',
+  'unordered-queue': 'enqueue, dequeue as for queue, but in any order',
   set: 'add: arg is the element; read: result is an array of all elements',
 }
 
 export const checkHelp = `netsplit check FILE... [options]
 
-Judges histories: what clients asked of an object, and what they were answered. For each file it prints the verdict, and for a violation
-the smallest set of operations found that still is one, in a sentence and as a table.
+Checks histories of client operations against a consistency model. Prints a verdict for each file. For a violation, it also
+prints the smallest violating set of operations that it found, as a sentence and as a table.
 
-  FILE             a history as history/1 (JSON) or as Jepsen's operations (EDN or JSON, one a line or all in one list; history.txt;
-                   jepsen.log); a recording, whose clients' operations are judged; or - for stdin
-  --check NAME     what must hold (${DEFAULT_CHECK}):
+  FILE             a history as history/1 (JSON) or as Jepsen's operations (EDN or JSON, one per line or in one list; history.txt;
+                   jepsen.log); a recording, whose client operations are checked; or - for stdin
+  --check NAME     the consistency model (${DEFAULT_CHECK}):
 ${formatTable(Object.entries(checks).map(([name, { statement }]) => [name, statement]))
   .map(line => `                   ${line}`)
   .join('\n')}
   --model NAME     the object: ${Object.keys(models).join(', ')}
-                   (as the file says; for Jepsen the first of these that fits all its operations)
-  --init VALUE     the state of each object at the start, in JSON or EDN (as the file says, or else the model's usual one)
-  --nil MEANING    a read of nil in a Jepsen history: unknown, any answer will do, as in Knossos; or absent, nothing was there (unknown)
+                   (from the file; for Jepsen, the first of these that fits all its operations)
+  --init VALUE     the initial state of each object, in JSON or EDN (from the file, or else the model's default)
+  --nil MEANING    a read of nil in a Jepsen history: unknown matches any value, as in Knossos; absent means no value (unknown)
   --keyed          the values of a Jepsen history are [key value], as jepsen.independent writes them, or the names of locks
-  --budget-ms N    ms for each file, 1 to ${BUDGET_MS_MAX}; a search that needs more says unknown (${DEFAULT_BUDGET_MS})
+  --budget-ms N    time limit per file, 1 to ${BUDGET_MS_MAX}; if it runs out, the verdict is unknown (${DEFAULT_BUDGET_MS})
   --svg FILE       draws the first violation into FILE: clients as rows, operations as bars, the witness numbered
-  --json           one JSON object instead of text; a value that JSON has no word for is {"#edn": its text}
+  --json           one JSON object instead of text; a value with no JSON equivalent is {"#edn": its text}
 
 history/1 is {"format": "history/1", "model": {"type": ..., "init": ...}, "ops": [...]}. An operation has id and client, whole numbers; f;
-key, a text, where there are several objects; arg; status: ok, fail (it had no effect) or info (nobody knows: it may take effect at any
+key, a string, if there are several objects; arg; status: ok, fail (it had no effect) or info (indeterminate: it may take effect at any
 time after its call, or never); call and ret, whole numbers, its times in any unit (ret null for info; as in Porcupine, [10, 20] and
-[20, 30] overlap); result, absent where any answer will do; callTime and retTime in ns, if they are known. What f may be:
+[20, 30] overlap); result, omitted to match any result; callTime and retTime in ns, if known. The values of f:
 ${formatTable(Object.entries(OPERATIONS))
   .map(line => `  ${line}`)
   .join('\n')}
 
-Jepsen: an :info, or no completion, may take effect at any later time, or never; its process is dead, and may invoke no more. The value
-of an :ok goes before that of its invocation. A :delete is a write of nil. Keys are in :key, or in [key value]: without --keyed that is
+Jepsen: an :info, or no completion, may take effect at any later time, or never; its process may not invoke again. The value
+of an :ok overrides that of its invocation. A :delete is a write of nil. Keys are in :key, or in [key value]: without --keyed that is
 assumed when every invocation's value is a vector of two, [key nil] for a read and [key [from to]] for a cas. An answer such as "OK"
-means done, and false from a cas or an acquire means refused. A counter changes by what was invoked. Writes of [nil value] are answered
-and read as [version value]. A :drain dequeues until the queue is empty. Notes say what was assumed, and what was not judged.
+means done, and false from a cas or an acquire means refused. A counter changes by the invoked amount. Writes of [nil value] are returned
+and read as [version value]. A :drain dequeues until the queue is empty. Notes list what was assumed and what was not checked.
 
-Transactions are not judged yet: Elle and elle-cli read them.
+Transactions are not supported yet: use Elle or elle-cli.
 
-Exit status: 2 bad arguments, or the drawing cannot be written, or a file cannot be read or is no history (its line and what was expected
-go to stderr; the others are judged all the same), else 1 a violation, else 3 a verdict is unknown, else 0 all fine.`
+Exit status: 2 bad arguments, an unwritable diagram, or an unreadable or invalid history (the error goes to stderr, and the
+other files are still checked); otherwise 1 for a violation, 3 for an unknown verdict, or 0 if all histories pass.`
 
 /**
  * The output of `check --json`. `svg` names the drawing and the history file that it shows, or is null if none was
@@ -99,9 +99,9 @@ export async function runCheck(
     Infinity,
   )
   if (values.help === true) return { lines: [checkHelp], notes: [], status: 0 }
-  if (files.length === 0) throw new UsageError('Which history? netsplit check FILE...')
+  if (files.length === 0) throw new UsageError('No history given. Usage: netsplit check FILE...')
   if (files.filter(file => file === '-').length > 1)
-    throw new UsageError('- stands twice, but stdin can be read only once.')
+    throw new UsageError('- is given twice, but stdin can be read only once.')
   const name = parseChoice('check', values.check ?? DEFAULT_CHECK, Object.keys(checks))
   const check = checks[name] as Check
   const model = values.model === undefined ? null : parseChoice('model', values.model, Object.keys(models))
@@ -118,7 +118,7 @@ export async function runCheck(
       ? undefined
       : files.find(file => file !== '-' && resolveUserPath(file) === resolveUserPath(values.svg as string))
   if (overwrittenFile !== undefined)
-    throw new UsageError(`--svg names ${overwrittenFile}, a history to be judged, which would be lost.`)
+    throw new UsageError(`--svg names ${overwrittenFile}, an input file, which would be overwritten.`)
   const budgetMs = parseInteger('budget-ms', values['budget-ms'] ?? String(DEFAULT_BUDGET_MS), 1, BUDGET_MS_MAX)
 
   const results: CheckedFile[] = []
@@ -153,9 +153,9 @@ export async function runCheck(
       : [
           ...reports.flatMap(report => formatFileReport(report, check.title)),
           ...(svg !== null
-            ? [`The drawing in ${svg.file} is of ${svg.of}.`]
+            ? [`The diagram in ${svg.file} shows ${svg.of}.`]
             : values.svg !== undefined && first === undefined
-              ? ['Nothing was violated, so nothing was drawn.']
+              ? ['No violation was found, so no diagram was written.']
               : []),
         ]
   return {

@@ -12,28 +12,28 @@ const names = Object.keys(formats) as FormatName[]
 
 const exportHelp = `netsplit export FILE --format FORMAT [--key KEY] [--out FILE] [--locale TAG]
 
-Runs a recording again and writes what happened in a form that other tools read. No student's name is in it.
+Replays a recording and converts it for other tools. The output contains no student names.
 
   FILE            a recording, as \`sim --out\` or the replay page saves it
   --format        one of these:
 ${indented(indented(formatTable(names.map(name => [name, formats[name].title])))).join('\n')}
-  --key KEY       only the operations on this object, told as if there were no other: Knossos knows no keys (jepsen)
-  --out FILE      where to write; without it, to stdout
-  --locale TAG    of the spreadsheet: en has commas, es semicolons and decimal commas; without it, this machine's (csv)
+  --key KEY       only the operations on this key, as a single object, because Knossos has no keys (jepsen)
+  --out FILE      the output file (stdout)
+  --locale TAG    for csv: en uses commas, es uses semicolons and decimal commas (the system's locale)
 
-jepsen, elle  A client whose operation nobody answered goes on as another process. Faults are what the nemesis does.
-              A request that reached no node is left out: it did nothing, and no fact says what it was. One that a node kept waiting
-              and never took up has failed.
-jepsen        What a register holds at the start is written first, by a client of its own. Its null is :null, since
-              nil is an answer that nobody knows.
+jepsen, elle  A client whose operation got no response continues as a new process. Faults are nemesis operations.
+              A request that reached no node is omitted: it had no effect, and no fact describes it. A request that a node
+              queued and never processed counts as failed.
+jepsen        An extra client first writes the initial value of each register. A null value is :null, because
+              nil means an unknown result.
 shiviz        Load the file, or paste it: its first line is the expression that ShiViz uses by default,
               ${SHIVIZ_PARSER}
-              Every node is a host; what a client carries from one node to the next is an arrow between them.
-csv           Rows end with CR LF. Text that a spreadsheet would carry out begins with an apostrophe.
+              Every node is a host; a client that goes from one node to the next appears as an arrow between them.
+csv           Rows end with CR LF. Text that looks like a formula is prefixed with an apostrophe.
 
-A damaged recording: what precedes the damage is written, and the damage is named.
-Exit status: 0 written, 1 written as far as it can be trusted: the recording is damaged or a digest differs,
-2 bad arguments, no recording, or a round that cannot be told in this form.`
+A damaged recording is exported up to the damage, and the damage is reported.
+Exit status: 0 written, 1 written, but the recording is damaged or a digest differs,
+2 bad arguments, no recording, or a round that the format cannot represent.`
 
 /**
  * Runs `export`. Returns the export for stdout or, with `--out`, a summary line, along with notes and the exit status.
@@ -54,13 +54,13 @@ export function runExport(
   )
   if (values.help === true) return { lines: [exportHelp], status: 0 }
   const [file] = positionals
-  if (file === undefined) throw new UsageError('Which recording? netsplit export FILE --format FORMAT')
-  if (values.format === undefined) throw new UsageError(`In which form? --format is one of ${names.join(', ')}.`)
+  if (file === undefined) throw new UsageError('No recording given. Usage: netsplit export FILE --format FORMAT')
+  if (values.format === undefined) throw new UsageError(`No format given. --format must be one of ${names.join(', ')}.`)
   const format: ExportFormat = formats[parseChoice('format', values.format, names)]
   if (values.key !== undefined && !format.supportsKey)
     throw new UsageError(`--key is for ${names.filter(name => formats[name].supportsKey).join(', ')}.`)
   if (values.out !== undefined && resolveUserPath(values.out) === resolveUserPath(file))
-    throw new UsageError('--out names the recording itself, which would be lost.')
+    throw new UsageError('--out names the recording itself, which would be overwritten.')
   const locale = parseLocale(values.locale)
   const parsed = parseRecording(readText(file))
   if (!parsed.ok) throw new UsageError(`${file}: ${parsed.error}`)

@@ -16,18 +16,19 @@ const CURVE_SECONDS = 20_000
 
 const labHelp = `netsplit lab heartbeat [options]
 
-Nodes beat, now and then late; an observer polls them and suspects whoever has been silent for longer than the timeout. How often is it wrong,
-and how soon does it notice a crash? The long run, beside what calculus says, and a curve over other timeouts. All times in seconds.
+Simulates a failure detector. Nodes send heartbeats, some of them late. An observer polls the nodes and suspects any that has
+been silent for longer than the timeout. Prints how often a live node is suspected, the analytical value for comparison, the
+time to detect a crash, and a table for other timeouts. All times are in seconds.
 
-  --interval S     a beat every so long, ${LAB_LIMITS.intervalS.join(' to ')} (${LESSON_SETTINGS.intervalS})
-  --slow P         how often a beat is late, 0 to 1 (${LESSON_SETTINGS.slowShare})
-  --extra A..B     by how much, evenly spread (${LESSON_SETTINGS.extraS.join('..')})
-  --timeout S      suspected after so long a silence (${LESSON_SETTINGS.timeoutS})
-  --poll S         asked so often (${LESSON_SETTINGS.pollS})
-  --nodes N        how many nodes beat, 1 to ${LAB_LIMITS.nodes[1]} (${LESSON_SETTINGS.nodes})
+  --interval S     the heartbeat interval, ${LAB_LIMITS.intervalS.join(' to ')} (${LESSON_SETTINGS.intervalS})
+  --slow P         the probability that a heartbeat is late, 0 to 1 (${LESSON_SETTINGS.slowShare})
+  --extra A..B     the extra delay of a late heartbeat, uniformly distributed (${LESSON_SETTINGS.extraS.join('..')})
+  --timeout S      the silence after which a node is suspected (${LESSON_SETTINGS.timeoutS})
+  --poll S         the polling interval (${LESSON_SETTINGS.pollS})
+  --nodes N        the number of nodes, 1 to ${LAB_LIMITS.nodes[1]} (${LESSON_SETTINGS.nodes})
   --seconds N      simulated seconds, 1 to ${SECONDS_MAX.toLocaleString('en')} (10,000,000)
   --seed N         the seed of the run (1)
-  --json           one JSON object instead of tables; suspectedShare is the share of polls that suspect
+  --json           one JSON object instead of tables; suspectedShare is the share of polls that suspect a live node
 
 Exit status: 0 done, 2 bad arguments.`
 
@@ -73,8 +74,8 @@ export function runLab(args: readonly string[]): { lines: string[]; status: 0 } 
   if (positionals[0] !== 'heartbeat')
     throw new UsageError(
       positionals[0] === undefined
-        ? 'Which experiment? netsplit lab heartbeat'
-        : `There is no experiment ${JSON.stringify(positionals[0])}; there is heartbeat.`,
+        ? 'No experiment given. Usage: netsplit lab heartbeat'
+        : `There is no experiment ${JSON.stringify(positionals[0])}; the only one is heartbeat.`,
     )
   const settings: LabSettings = {
     intervalS: parseSeconds('interval', values.interval, LESSON_SETTINGS.intervalS),
@@ -100,12 +101,12 @@ export function runLab(args: readonly string[]): { lines: string[]; status: 0 } 
   const percent = (share: number): string => `${formatPercent(share, 2)}%`
   return {
     lines: [
-      `${settings.nodes} nodes that beat every ${settings.intervalS} s, ${percent(settings.slowShare)} of the beats late by ${settings.extraS.join(' to ')} s, polled every ${settings.pollS} s for ${durationS.toLocaleString('en')} s.`,
-      `With a timeout of ${settings.timeoutS} s ${percent(point.suspectedShare)} of ${point.polls.toLocaleString('en')} polls suspect a node that lives; calculus says ${percent(expected)}. A crash is noticed after ${point.detectionS.toFixed(2)} s on average.`,
+      `${settings.nodes} nodes send a heartbeat every ${settings.intervalS} s, ${percent(settings.slowShare)} of them late by ${settings.extraS.join(' to ')} s, polled every ${settings.pollS} s for ${durationS.toLocaleString('en')} s.`,
+      `With a timeout of ${settings.timeoutS} s ${percent(point.suspectedShare)} of ${point.polls.toLocaleString('en')} polls suspect a live node; the analytical value is ${percent(expected)}. A crash is detected after ${point.detectionS.toFixed(2)} s on average.`,
       '',
       ...formatTable(
         [
-          ['timeout', 'suspected', 'crash noticed after'],
+          ['timeout', 'suspected', 'crash detected after'],
           ...curve.map(curvePoint => [
             `${curvePoint.timeoutS.toFixed(2)} s`,
             percent(curvePoint.suspectedShare),

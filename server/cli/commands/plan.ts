@@ -19,17 +19,17 @@ const planHelp = `netsplit plan FILE [--json]
 netsplit plan --random SEED [options] > FILE
 netsplit plan --faults
 
-The first checks a chaos plan and tells it as a timeline. The second writes the plan that a monkey makes of a seed, to be edited and shared:
+The first form validates a fault plan and prints it as a timeline. The second generates a random plan that you can edit and share:
 \`sim --chaos FILE\` plays it, and the instructor view loads it. The third lists all faults with their parameters and limits.
 
   FILE             a plan, as this command or the instructor view saves it
-  --json           the plan itself instead of the timeline, in one order of its fields
-  --random SEED    the seed of a random plan: faults until three fifths of the round, then all is healed
-  --mission ID    the mission whose limits it keeps: ${Object.keys(missions).join(', ')} (election)
-  --nodes N        nodes of the cluster (the mission's usual number)
+  --json           the normalised plan instead of the timeline
+  --random SEED    the seed of a random plan: all faults end within the first 60% of the round
+  --mission ID     the mission whose fault limits apply: ${Object.keys(missions).join(', ')} (election)
+  --nodes N        the cluster size (the mission's default)
   --minutes N      simulated length of the round, 1 to ${MINUTES_MAX} (5)
 
-Exit status: 0 a plan, 2 bad arguments or no plan.`
+Exit status: 0 a valid plan, 2 bad arguments or an invalid plan.`
 
 /** Runs `plan` and returns the lines for stdout. */
 export function runPlan(args: readonly string[]): { lines: string[]; status: 0 } {
@@ -49,20 +49,21 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
   if (values.help === true) return { lines: [planHelp], status: 0 }
   const [file] = positionals
   if (values.faults === true) {
-    if (file !== undefined || Object.keys(values).length > 1) throw new UsageError('--faults stands alone.')
+    if (file !== undefined || Object.keys(values).length > 1)
+      throw new UsageError('--faults takes no file or other option.')
     return { lines: formatFaultCatalogue(faults), status: 0 }
   }
   if (values.random === undefined) {
-    if (file === undefined) throw new UsageError('Which plan? netsplit plan FILE')
+    if (file === undefined) throw new UsageError('No plan given. Usage: netsplit plan FILE')
     for (const option of ['mission', 'nodes', 'minutes'] as const)
       if (values[option] !== undefined)
         throw new UsageError(
-          `--${option} is for a monkey's plan: netsplit plan --random SEED --${option} ${values[option]}`,
+          `--${option} is only for a random plan: netsplit plan --random SEED --${option} ${values[option]}`,
         )
     const plan = readPlanFile(file)
     return { lines: values.json === true ? [encodePlan(plan).trimEnd()] : formatTimeline(plan), status: 0 }
   }
-  if (file !== undefined) throw new UsageError('A monkey makes its plan of a seed alone; no file is expected.')
+  if (file !== undefined) throw new UsageError('--random generates a plan from a seed; no file is expected.')
   const mission = findMission(values.mission)
   const seed = parseInteger('random', values.random, 0, Number.MAX_SAFE_INTEGER)
   const nodes =
@@ -80,9 +81,7 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
   const text = encodePlan(plan)
   const read = parsePlan(text, { mission, nodes })
   if (!read.ok)
-    throw new UsageError(
-      `This monkey's plan is too long for a file: ${formatPlanError(read.error)} Take fewer minutes.`,
-    )
+    throw new UsageError(`This random plan is too long for a file: ${formatPlanError(read.error)} Use fewer minutes.`)
   return { lines: [text.trimEnd()], status: 0 }
 }
 
@@ -98,7 +97,7 @@ function formatTimeline({ title, scenario: missionId, seed, steps }: FaultPlan):
       describeStep(step) + (step.when !== undefined ? ` Waits: ${describeCondition(step.when)}.` : ''),
     ])
   return [
-    `${title} (${missionId ?? 'any mission'}), ${formatCount(steps.length, 'step')}, ${seed === null ? 'each round draws afresh' : `seed ${seed}`}`,
+    `${title} (${missionId ?? 'any mission'}), ${formatCount(steps.length, 'step')}, ${seed === null ? 'a new seed in each round' : `seed ${seed}`}`,
     ...(rows.length === 0 ? [] : ['', ...formatTable([['at', 'step', 'lasts', ''], ...rows])]),
   ]
 }

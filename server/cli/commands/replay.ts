@@ -12,14 +12,14 @@ import { formatClock } from '#shared/i18n/format.ts'
 
 const replayHelp = `netsplit replay FILE [--json]
 
-Runs a recording again, compares its digests on the way, and lists the broken invariants with their witnesses, and the metrics
+Runs a recording again, compares its digests on the way, and lists the violated invariants with their witnesses, and the metrics
 that missed their objectives.
-A damaged recording: what precedes the damage is replayed, and the damage is named.
+A damaged recording is replayed up to the damage, and the damage is reported.
 
   FILE     a recording, as \`sim --out\` or the replay page saves it
   --json   one JSON object instead of text
 
-Exit status: 0 no invariant broke and every digest agrees, 1 an invariant broke, a digest differs or the recording is damaged,
+Exit status: 0 no violation and all digests match, 1 a violation, a digest mismatch or a damaged recording,
 2 bad arguments or no recording.`
 
 /** The output of `replay --json`. */
@@ -53,7 +53,7 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
   )
   if (values.help === true) return { lines: [replayHelp], status: 0 }
   const [file] = positionals
-  if (file === undefined) throw new UsageError('Which recording? netsplit replay FILE')
+  if (file === undefined) throw new UsageError('No recording given. Usage: netsplit replay FILE')
   const parsed = parseRecording(readText(file))
   if (!parsed.ok) throw new UsageError(`${file}: ${parsed.error}`)
   const replayed = replay(parsed.recording, parsed.damage)
@@ -90,15 +90,17 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
       ...(header.whatIf === undefined
         ? []
         : [
-            `No round that was played, but a what-if from ${formatClock(header.whatIf.fromMs)} on: ${toSingleLine(header.whatIf.words)}`,
+            `Not a played round, but a what-if from ${formatClock(header.whatIf.fromMs)} on: ${toSingleLine(header.whatIf.words)}`,
           ]),
       `${mission.title} (${mission.id}), cluster ${header.cluster}, round ${header.round}: ${header.settings.nodes} nodes, seed ${header.seed}, ${formatClock(replayed.endMs)}`,
       ...versionLines(replayed),
-      ...(replayed.closed ? [] : ['The round was not brought to its end.']),
+      ...(replayed.closed ? [] : ['The round was not finished.']),
       digestLine(replayed),
       ...(replayed.damage === null ? [] : [`Damaged: ${replayed.damage}`]),
       '',
-      violations.length === 0 ? 'No invariant broke.' : `${formatCount(violations.length, 'violation', 'violations')}:`,
+      violations.length === 0
+        ? 'No invariant was violated.'
+        : `${formatCount(violations.length, 'violation', 'violations')}:`,
       ...formatViolations(violations),
       ...missed.map(
         ({ metric, value }) =>

@@ -18,22 +18,22 @@ const outputFormats = ['text', 'json', 'csv'] as const
 
 const reportHelp = `netsplit report FILE [--format text|json|csv] [--output FILE] [--table NAME] [--locale TAG]
 
-Runs a recording again and reports on the round and on each node: what clients got and how soon, errors by cause, queues, replication
-lag, missed heartbeats, clocks, time without a leader, the mission's metrics, violations, and how good the decisions were that students took.
-No student's name is in it: a recording holds none.
+Runs a recording again and reports on the round and on each node: client results and latency, errors by cause, queues, replication
+lag, missed heartbeats, clocks, time without a leader, the mission's metrics, violations, and the quality of the students' decisions.
+The report contains no student names.
 
   FILE            a recording, as \`sim --out\` or the replay page saves it
-  --format        text: tables for people (the default)
+  --format        text: readable tables (the default)
                   json: one object, exact; durations in ms, shares from 0 to 1
-                  csv: one table for a spreadsheet. Text that a spreadsheet would carry out begins with an apostrophe.
-  --table NAME    which one (csv): seats, a row for each node (the default); clusters, one row of metrics; violations
-  --output FILE   where to write; without it, to stdout. --out is the same.
-  --locale TAG    of the spreadsheet: en has commas, es semicolons and decimal commas; without it, this machine's (csv)
+                  csv: one table for a spreadsheet. Text that looks like a formula is prefixed with an apostrophe.
+  --table NAME    the table for csv: seats, a row for each node (the default); clusters, one row of metrics; violations
+  --output FILE   the output file (stdout). --out is the same.
+  --locale TAG    for csv: en uses commas, es uses semicolons and decimal commas (the system's locale)
 
-Percentiles are by nearest rank over all answers of the round. What waits at a node is letters that nobody has handled and requests.
-A live leader is a node that takes itself for the leader and is neither crashed nor paused; whether it held a lease is the mission's own metric.
-A damaged recording: what precedes the damage is reported, and the damage is named.
-Exit status: 0 written, 1 written as far as it can be trusted: the recording is damaged or a digest differs,
+Percentiles are by nearest rank over all responses in the round. A node's queue counts unhandled messages and requests.
+A live leader is a node that believes it is the leader and is neither crashed nor paused; holding a lease is a mission metric.
+A damaged recording is analysed up to the damage, and the damage is reported.
+Exit status: 0 written, 1 written, but the recording is damaged or a digest differs,
 2 bad arguments or no recording.`
 
 /** Runs `report` and returns the output for stdout, the notes for stderr and the exit status. */
@@ -55,14 +55,14 @@ export function runReport(
   if (values.help === true) return { lines: [reportHelp], status: 0 }
   const [file] = positionals
   const outputFile = values.output ?? values.out
-  if (file === undefined) throw new UsageError('Which recording? netsplit report FILE')
+  if (file === undefined) throw new UsageError('No recording given. Usage: netsplit report FILE')
   if (values.output !== undefined && values.out !== undefined)
     throw new UsageError('--output and --out are the same: give one.')
   const outputFormat = parseChoice('format', values.format ?? 'text', outputFormats)
   const tableName = parseChoice('table', values.table ?? 'seats', REPORT_TABLES)
-  if (values.table !== undefined && outputFormat !== 'csv') throw new UsageError('--table goes with --format csv.')
+  if (values.table !== undefined && outputFormat !== 'csv') throw new UsageError('--table requires --format csv.')
   if (outputFile !== undefined && resolveUserPath(outputFile) === resolveUserPath(file))
-    throw new UsageError('--output names the recording itself, which would be lost.')
+    throw new UsageError('--output names the recording itself, which would be overwritten.')
   const locale = parseLocale(values.locale)
   const parsed = parseRecording(readText(file))
   if (!parsed.ok) throw new UsageError(`${file}: ${parsed.error}`)
@@ -106,7 +106,7 @@ function formatReport(report: Report, mission: Mission): string[] {
   const seats = report.seats.map(seat => seatMetricRows(seat, report, words))
   return [
     `${mission.title} (${mission.id}), cluster ${report.cluster}, round ${report.round}: ${formatCount(report.nodes.length, 'node')}, seed ${report.seed}, level ${report.level}, ${formatClock(report.endMs)}`,
-    ...(report.closed ? [] : ['The round was not brought to its end.']),
+    ...(report.closed ? [] : ['The round was not finished.']),
     ...metricGroups([report], words).flatMap(({ title, lines }) => [
       '',
       title,
@@ -131,7 +131,7 @@ function formatReport(report: Report, mission: Mission): string[] {
     ),
     '',
     report.violations.length === 0
-      ? 'No invariant broke.'
+      ? 'No invariant was violated.'
       : `${formatCount(report.violations.length, 'violation', 'violations')}:`,
     ...report.violations.flatMap(violation => [
       `${formatClock(violation.atMs)}  ${violation.invariant} (${violation.severity})`,

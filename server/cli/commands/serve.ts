@@ -7,11 +7,11 @@ Serves everything on one port, as npm start does, and prints the addresses to op
 
   --port N        the port (PORT, or 2567)
   --host NAME     the address to listen on (HOST, or 0.0.0.0: all of them)
-  --data FOLDER   where classes and recordings are kept (NETSPLIT_DATA, or ./data)
+  --data FOLDER   where classes and recordings are stored (NETSPLIT_DATA, or ./data)
 
-DATABASE_URL, such as postgres://USER:PASSWORD@HOST:5432/DATABASE, keeps them in PostgreSQL instead, unless --data is given.
-LOG_LEVEL (debug, info, warn, error, silent) is the least that it tells on stderr. /metrics has metrics for Prometheus, for whoever
-sends the token that METRICS_TOKEN has, and for nobody else.
+DATABASE_URL, such as postgres://USER:PASSWORD@HOST:5432/DATABASE, stores them in PostgreSQL instead, unless --data is given.
+LOG_LEVEL (debug, info, warn, error, silent) is the lowest level logged to stderr.
+/metrics serves Prometheus metrics, only to requests that carry the token in METRICS_TOKEN.
 KEEP_DAYS says how many days after its last use a class is deleted (30), unless its instructor keeps it.
 
 Exit status: 0 stopped by a signal, 2 bad arguments, a port in use, or a folder or database that cannot be used.`

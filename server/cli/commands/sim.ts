@@ -82,19 +82,21 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
       titleOf(request),
       `${formatCount(facts.length, 'fact')}, digest ${sim.digest()}, ${formatCount(faultFacts.length, 'fault')}`,
       '',
-      violations.length === 0 ? 'No invariant broke.' : `${formatCount(violations.length, 'violation', 'violations')}:`,
+      violations.length === 0
+        ? 'No invariant was violated.'
+        : `${formatCount(violations.length, 'violation', 'violations')}:`,
       ...formatViolations(violations),
       ...(exposed === null ? [] : [describeMissedObjective(exposed)]),
       '',
       ...formatTable(
         [
-          ['Safety', safety === null ? 'not tried' : String(safety), ''],
+          ['Safety', safety === null ? 'not exercised' : String(safety), ''],
           [
             'In time',
             onTimePercent === null ? '-' : `${onTimePercent}%`,
             `${served} served, ${missed} missed, ${excused} could not be served`,
           ],
-          ['99th percentile', formatMetric(p99Ms, 'ms'), 'of the time to an answer'],
+          ['99th percentile', formatMetric(p99Ms, 'ms'), 'of response time'],
           ...metrics.map(({ metric, value }) => [
             metric.title,
             formatMetric(value, metric.unit),

@@ -7,14 +7,14 @@ import { parseOptions, UsageError } from '../usage.ts'
 
 const stripHelp = `netsplit strip FILE [--out FILE]
 
-Writes a recording again without what people typed into it. A recording holds no student's name of its own, but an instructor's question, its
-answers, or a note at a marked moment may name somebody. A question is called by its number from then on, and so are its answers; a note is gone.
-The round stays the same to the last digest.
+Removes the text that people typed from a recording. A recording stores no student names, but an instructor's question, its
+answers or a bookmark note may name a person. Questions and answers are replaced by their numbers, and notes are removed.
+The result replays to the same digest.
 
   FILE            a recording, as the replay page saves it
-  --out FILE      where to write; without it, to stdout
+  --out FILE      the output file (stdout)
 
-The name of the file is yours to choose: it stays as it is. Of a damaged recording what precedes the damage is written, and the damage is named.
+The file name is not anonymised. A damaged recording is written up to the damage, and the damage is reported.
 Exit status: 0 written, 1 written as far as the damage, 2 bad arguments or no recording.`
 
 /**
@@ -31,10 +31,10 @@ export function runStrip(
   )
   if (values.help === true) return { lines: [stripHelp], status: 0 }
   const [file] = positionals
-  if (file === undefined) throw new UsageError('Which recording? netsplit strip FILE')
+  if (file === undefined) throw new UsageError('No recording given. Usage: netsplit strip FILE')
   if (values.out !== undefined && resolveUserPath(values.out) === resolveUserPath(file))
     throw new UsageError(
-      '--out names the recording itself. Choose another name, and delete the old file when you are content.',
+      '--out names the recording itself. Choose another name, and delete the old file once you have checked the new one.',
     )
   const parsed = parseRecording(readText(file))
   if (!parsed.ok) throw new UsageError(`${file}: ${parsed.error}`)

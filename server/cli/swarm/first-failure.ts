@@ -74,7 +74,7 @@ export async function shrinkAndSaveFirstFailure(
 function describeFailure({ mission, invariants }: Totals, { failure }: FirstFailure): string {
   if (failure.kind === 'claim') {
     const violation = invariants.get(failure.id)?.first?.violation
-    assert(violation !== undefined, `an invariant ${failure.id} that broke has a first breach`)
+    assert(violation !== undefined, `the violated invariant ${failure.id} has no first violation`)
     return describeViolation(violation, mission)
   }
   const metric = mission.metrics[failure.id]

@@ -133,7 +133,7 @@ function errorLines(request: SimRequest, { errors, rules }: Totals): string[] {
     ? []
     : [
         '',
-        `${formatCount(errors.length, 'seed')} could not be played, which is a mistake of the simulation:`,
+        `${formatCount(errors.length, 'seed')} could not be played, because of a bug in the simulation:`,
         ...errors
           .slice(0, LISTED_ERRORS_MAX)
           .flatMap(({ seed, message }) => [`  seed ${seed}: ${message}`, `    ${commandFor(request, seed, rules)}`]),
@@ -144,7 +144,7 @@ function formatFailure(failureReport: FailureReport): string[] {
   return [
     '',
     `First: seed ${failureReport.seed}${failureReport.atMs === null ? '' : ` at ${formatClock(failureReport.atMs)}`}, ${failureReport.failure.id}. ${failureReport.sentence}`,
-    `The whole round again: ${failureReport.command}`,
+    `Repeat the whole round: ${failureReport.command}`,
     ...(failureReport.shrunk === null ? [] : [formatShrinkResult(failureReport.shrunk)]),
     ...(failureReport.problem === null ? [] : [failureReport.problem]),
     ...(failureReport.file === null ? [] : [recordingLine(failureReport.file)]),
@@ -182,24 +182,24 @@ export function formatSwarmReport(request: SimRequest, result: SwarmResult): str
   return [
     titleOf(request),
     ...[stopText(request, totals)].filter(line => line !== ''),
-    `${formatCount(totals.facts, 'fact')}. ${failingSeeds === 0 ? `No invariant broke in any of ${formatCount(seeds, 'seed')}.` : `An invariant broke in ${formatInteger(failingSeeds)} of ${formatCount(seeds, 'seed')}, ${percent(failingSeeds, seeds)}.`}`,
+    `${formatCount(totals.facts, 'fact')}. ${failingSeeds === 0 ? `No invariant was violated in any of ${formatCount(seeds, 'seed')}.` : `An invariant was violated in ${formatInteger(failingSeeds)} of ${formatCount(seeds, 'seed')}, ${percent(failingSeeds, seeds)}.`}`,
     ...(exposedSeeds === 0
       ? []
-      : [`In ${formatCount(exposedSeeds, 'seed')} a metric was missed that good rules meet there.`]),
+      : [`In ${formatCount(exposedSeeds, 'seed')} an objective was missed that the correct rules meet.`]),
     '',
     ...formatTable(
-      [['claim', 'severity', 'seeds', 'share', 'violations', 'first seed'], ...invariantRows],
+      [['invariant', 'severity', 'seeds', 'share', 'violations', 'first seed'], ...invariantRows],
       [2, 3, 4, 5],
     ),
     '',
-    ...formatTable([['metric', 'median', '90%', '99%', 'most', 'met', 'objective'], ...metricRows], [1, 2, 3, 4, 5]),
+    ...formatTable([['metric', 'median', '90%', '99%', 'max', 'met', 'objective'], ...metricRows], [1, 2, 3, 4, 5]),
     ...(shares.length === 0
       ? []
       : [
           '',
           ...formatTable(
             [
-              ['share of seeds', 'within', 'share', 'wanted', ''],
+              ['share of seeds', 'within', 'share', 'required', ''],
               ...shares.map(({ id, wanted, atMost, within, met }) => {
                 const metric = mission.metrics[id]
                 return [
@@ -247,7 +247,7 @@ export function formatAllRulesReport(request: SimRequest, results: readonly Swar
     ),
     '',
     ...formatTable(
-      [['rules', 'broke first', 'seeds', 'first seed', 'inputs', 'nodes', 'facts', 'recording'], ...rows],
+      [['rules', 'violated first', 'seeds', 'first seed', 'inputs', 'nodes', 'facts', 'recording'], ...rows],
       [2, 3, 4, 5, 6],
     ),
     ...results.flatMap(({ totals }) => errorLines(request, totals)),

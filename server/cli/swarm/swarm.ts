@@ -134,7 +134,7 @@ export async function runSwarm(request: SimRequest): Promise<{ lines: string[]; 
     pool.interrupt()
     if (!request.quiet)
       process.stderr.write(
-        `${process.stderr.isTTY ? '\n' : ''}Stopping: the seeds under way are finished first. Ctrl-C again ends at once.\n`,
+        `${process.stderr.isTTY ? '\n' : ''}Stopping: the running seeds will finish first. Press Ctrl-C again to exit at once.\n`,
       )
   })
   try {

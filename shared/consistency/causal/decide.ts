@@ -23,7 +23,7 @@ export type CausalVerdict =
 
 /** Memory limit for the vector clocks of one order, in 32-bit words (256 MB). Above it the verdict is `unknown`. */
 const CLOCK_INT32S_MAX = 1 << 26
-const BUDGET_EXHAUSTED_REASON = 'The budget ended before the search did.'
+const BUDGET_EXHAUSTED_REASON = 'The search ran out of time.'
 
 /**
  * Checks a register history against a consistency level. If all written values are distinct, the bad patterns decide.
@@ -43,7 +43,7 @@ export function decideCausal(
   if (registers.operations.length * registers.lanes.length > CLOCK_INT32S_MAX)
     return {
       verdict: 'unknown',
-      why: `There are too many clients for so many operations: ${registers.operations.length} operations of ${registers.lanes.length} clients, each unanswered write counted as one more.`,
+      why: `There are too many clients for so many operations: ${registers.operations.length} operations of ${registers.lanes.length} clients, counting each unanswered write as another client.`,
     }
   const certain = certainReads(registers)
   const ambiguousReads = layout.reads.filter(index => registers.sources[index]!.length > 1)
@@ -85,7 +85,7 @@ export function involvedOperations({ operations }: RegisterHistory, violation: C
 const EDGE_LABELS: { readonly [why in PathEdge['reason']]: string } = {
   session: 'the same client, in order',
   'reads-from': 'its value was read there',
-  overwritten: 'known to who read the other',
+  overwritten: 'known to the reader of the other',
   missed: 'it did not see that write',
 }
 

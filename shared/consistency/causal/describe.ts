@@ -63,11 +63,11 @@ export function describeCausalViolation(
   const read = (access: number): string => capitalize(describeWithClient(operations[access]!))
   switch (violation.kind) {
     case 'thin-air-read':
-      return `${read(violation.read)}, which nobody wrote and which was not there at the start.`
+      return `${read(violation.read)}, which nobody wrote and which is not the initial value.`
     case 'cyclic-co':
       return `Each of these comes before the next, and the last before the first: ${describePath(registers, patternPath(violation))}.`
     case 'write-co-init-read':
-      return `${read(violation.read)}, the value at the start, but it knew of a write: ${describePath(registers, patternPath(violation))}.`
+      return `${read(violation.read)}, the initial value, but it knew of a write: ${describePath(registers, patternPath(violation))}.`
     case 'write-co-read':
       return `${read(violation.read)}, but it knew that ${formatAccessValue(operations[violation.newer]!)} had come after that: ${describePath(registers, patternPath(violation))}.`
     case 'cyclic-cf':
@@ -76,11 +76,11 @@ export function describeCausalViolation(
     case 'cyclic-hb': {
       const client =
         operations[violation.kind === 'cyclic-hb' ? violation.inferred.at(-1)!.reader : violation.read]!.client
-      return `Client ${client} cannot have seen the writes in any one order: ${describeWithJustification(registers, violation)}.`
+      return `Client ${client} cannot have seen the writes in any single order: ${describeWithJustification(registers, violation)}.`
     }
     case 'cyclic-view':
-      return `There is no one order of all this: ${describeWithJustification(registers, violation)}.`
+      return `No single order fits these operations: ${describeWithJustification(registers, violation)}.`
     case 'no-assignment':
-      return `Whichever of the equal values each read saw, this breaks ${propertyName}: ${describeByClient(operations)}.`
+      return `Whichever of the equal values each read saw, this violates ${propertyName}: ${describeByClient(operations)}.`
   }
 }

@@ -46,7 +46,7 @@ const REASONS_IN_ONE_COLUMN = 3
  */
 export function drawWitness(witness: Witness, history: History, captions: DiagramCaptions): string {
   const model = models[history.model.type]?.create(history.model.init)
-  assert(model !== undefined, `a history that was read has a model, not ${history.model.type}`)
+  assert(model !== undefined, `a parsed history has an unknown model: ${history.model.type}`)
   const layout = computeLayout(witness, history, model, PLOT_FROM, PLOT_TO)
   const clientName = captions.client ?? ((client: number): string => `client ${client}`)
   const parts: string[] = []
@@ -214,7 +214,7 @@ const jaggedEdge = (height: number): string =>
 
 /** Describes an operation for tooltips and screen readers. */
 function describeBar({ number, key, label, ret, relaxed, operation }: Bar, client: string): string {
-  const end = ret === null ? 'never answered' : `to ${ret}${relaxed ? ', and may as well happen later' : ''}`
+  const end = ret === null ? 'never answered' : `to ${ret}${relaxed ? ', and could also take effect later' : ''}`
   return `${number === null ? '' : `${number}: `}${client}, ${key === null ? '' : `${key}: `}${label}, from ${operation.call} ${end}`
 }
 
@@ -263,7 +263,7 @@ function drawAxis({ bars, rows }: DiagramLayout, y: number): string[] {
   if (rows.length === 0) return []
   return [
     ...labels,
-    `<text x="${PLOT_FROM}" y="${formatCoordinate(y + 42)}" font-size="12" fill="${colour.quiet}">${timed ? 'time, minutes and seconds' : 'place in the order of events'}; not to scale</text>`,
+    `<text x="${PLOT_FROM}" y="${formatCoordinate(y + 42)}" font-size="12" fill="${colour.quiet}">${timed ? 'time, minutes and seconds' : 'position in the order of events'}; not to scale</text>`,
   ]
 }
 
@@ -272,14 +272,14 @@ function legendLines({ bars, witnessOmitted, neighboursOmitted }: DiagramLayout)
   const more = (count: number, what: string): string =>
     `And ${count} more ${count === 1 ? 'operation' : 'operations'} ${what}.`
   return [
-    `Numbered, with a thick edge: ${bars.some(({ number }) => number === null) ? 'these alone are wrong already. Grey: what else went on meanwhile.' : 'these alone are wrong already.'}`,
+    `Numbered, with a thick edge: ${bars.some(({ number }) => number === null) ? 'these alone form a violation. Grey: concurrent operations.' : 'these alone form a violation.'}`,
     ...(bars.some(({ relaxed }) => relaxed)
-      ? ['Dashed edge: it is wrong as well if this one took effect later, or never.']
+      ? ['Dashed edge: still a violation if this one took effect later, or never.']
       : []),
     ...(bars.some(({ ret }) => ret === null)
       ? ['Torn end: never answered, so it may take effect at any later time, or never.']
       : []),
-    ...(witnessOmitted > 0 ? [more(witnessOmitted, 'that belong to them')] : []),
+    ...(witnessOmitted > 0 ? [more(witnessOmitted, 'in the witness')] : []),
     ...(neighboursOmitted > 0 ? [more(neighboursOmitted, 'meanwhile')] : []),
   ]
 }

@@ -197,7 +197,7 @@ function placeEvents(bars: readonly Bar[], fromX: number, toX: number): Spacing 
   }
   const sum = (gaps: readonly number[]): number => gaps.reduce((total, gap) => total + gap, 0)
   const spacing = SPACINGS.find(item => sum(gapsWith(item)) <= toX - fromX) ?? SPACINGS.at(-1)
-  assert(spacing !== undefined, 'there is a spacing')
+  assert(spacing !== undefined, 'no spacing fits')
   const gaps = gapsWith(spacing)
   const scale = (toX - fromX) / sum(gaps)
   const eventXs = [fromX]

@@ -38,13 +38,13 @@ const create: ModelKind['create'] = (init): Model<string> => ({
 const validate: ModelKind['validate'] = ({ f, key, arg, result }) => {
   if (f !== 'get' && f !== 'put' && f !== 'append') return unknownOperationError('get', 'put', 'append')
   if (key === null) return `${f} needs a key`
-  if (result !== undefined && typeof result !== 'string') return `the result of ${f} must be a text, or left out`
+  if (result !== undefined && typeof result !== 'string') return `the result of ${f} must be a string, or left out`
   if (f === 'get') return validateNoArg('get', arg)
-  return typeof arg === 'string' ? null : `the arg of ${f} must be a text`
+  return typeof arg === 'string' ? null : `the arg of ${f} must be a string`
 }
 
 const validateInit: ModelKind['validateInit'] = init =>
-  typeof init === 'string' ? null : 'init must be a text, which every key holds at the start'
+  typeof init === 'string' ? null : 'init must be a string, which every key holds at the start'
 
 /**
  * A store of strings with `get`, `put` and `append`, as in the MIT 6.824 lab whose histories Porcupine publishes. The

@@ -25,11 +25,11 @@ const validate: ModelKind['validate'] = ({ f, arg, result }) => {
   if (f !== 'acquire' && f !== 'release') return unknownOperationError('acquire', 'release')
   return isOwner(arg)
     ? validateNoResult(f, result)
-    : `the arg of ${f} must be the owner, a number or a text, or left out`
+    : `the arg of ${f} must be the owner, a number or a string, or left out`
 }
 
 const validateInit: ModelKind['validateInit'] = init =>
-  init === null || isOwner(init) ? null : 'init must be null (free) or who holds it, a number or a text'
+  init === null || isOwner(init) ? null : 'init must be null (free) or the holder, a number or a string'
 
 /**
  * A non-reentrant lock that only its holder can release: the `OwnerAwareMutex` of Jepsen's Hazelcast test. `arg` is the

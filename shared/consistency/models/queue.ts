@@ -70,7 +70,7 @@ const validate: ModelKind['validate'] = ({ f, arg, result }) => {
 const validateInit: ModelKind['validateInit'] = init =>
   Array.isArray(init) && init.every((value: Json) => value !== null)
     ? null
-    : 'init must be an array of values, none of them null: what waits at the start'
+    : 'init must be an array of values, none of them null: the initial contents'
 
 /**
  * A FIFO queue, as in Herlihy and Wing, "Linearizability" (1990). A dequeue from an empty queue returns null and

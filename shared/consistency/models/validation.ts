@@ -15,7 +15,7 @@ export const unknownOperationError = (...names: readonly string[]): string => `f
  * a missing result.
  */
 export const validateNoResult = (operationName: string, result: Json | undefined): string | null =>
-  result === undefined || result === null ? null : `${operationName} answers nothing: leave result out`
+  result === undefined || result === null ? null : `${operationName} returns nothing: leave result out`
 
 export const validateNoArg = (operationName: string, arg: Json): string | null =>
   arg === null ? null : `${operationName} takes no arg`

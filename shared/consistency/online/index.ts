@@ -72,7 +72,7 @@ export function recordCall(state: OnlineState, model: Model, operation: Operatio
   return giveUp(
     object,
     object.stuck
-      ? `more than ${state.limits.configurations} ways in which it may have gone`
+      ? `more than ${state.limits.configurations} possible configurations`
       : `more than ${state.limits.waiting} operations wait for one answer`,
   )
 }

@@ -43,7 +43,7 @@ export function parseEdn(text: string, countMax = Infinity): { value: Edn; offse
   /** Skips whitespace, comments and discarded values. */
   const skipToValue = (depth: number): void => {
     if (depth > NESTING_MAX)
-      throw new HistoryParseError(`expected at most ${NESTING_MAX} values within one another`, scanner.offset)
+      throw new HistoryParseError(`expected at most ${NESTING_MAX} levels of nesting`, scanner.offset)
     for (skipBlanks(); scanner.text.startsWith('#_', scanner.offset); skipBlanks()) {
       const from = scanner.offset
       scanner.offset += 2
@@ -82,7 +82,7 @@ export function parseEdn(text: string, countMax = Infinity): { value: Edn; offse
     for (let n = 0; n < elements.length; n += 2) {
       const key = elements[n] as Edn
       if (keys.has(key))
-        throw new HistoryParseError(`the key ${quoteInput(formatEdn(key))} stands twice in this map`, offset)
+        throw new HistoryParseError(`the key ${quoteInput(formatEdn(key))} appears twice in this map`, offset)
       keys.add(key)
       entries.push([key, elements[n + 1] as Edn])
     }
@@ -140,7 +140,7 @@ export function parseEdn(text: string, countMax = Infinity): { value: Edn; offse
       keywords.set(token, keyword)
       return keyword
     }
-    if (token === '' || /^[@^`~'#]/.test(token)) scanner.failExpected('a value of EDN', offset)
+    if (token === '' || /^[@^`~'#]/.test(token)) scanner.failExpected('an EDN value', offset)
     return { kind: 'symbol', text: token }
   }
 

@@ -47,7 +47,10 @@ export function parseJsonHistory({ value: file, offsetOf }: ParsedJson, options:
     )
   const { model, ops } = file
   if (!isObject(model) || typeof model['type'] !== 'string')
-    throw new HistoryParseError(`expected "model" with its "type", a text; found ${quoteValue(model)}`, offsetOf(file))
+    throw new HistoryParseError(
+      `expected "model" with its "type", a string; found ${quoteValue(model)}`,
+      offsetOf(file),
+    )
   if (!Array.isArray(ops))
     throw new HistoryParseError(`expected "ops", an array of operations; found ${quoteValue(ops)}`, offsetOf(file))
   for (const item of ops as readonly Json[])
@@ -75,10 +78,12 @@ export function parseJsonHistory({ value: file, offsetOf }: ParsedJson, options:
 
   const notes: ParseNote[] = []
   const swap = located.find(({ operation }) => returnsPrevious(operation))
-  if (type !== model['type']) notes.push({ text: `Taken for the model ${type}; the file says ${model['type']}.` })
+  if (type !== model['type']) notes.push({ text: `Checked with the model ${type}; the file says ${model['type']}.` })
   if (init === undefined && located.length > 0) notes.push(defaultInitNote(history))
   if (hasTies)
-    notes.push({ text: 'Some times stand twice. Operations that touch were taken to overlap, as in Porcupine.' })
+    notes.push({
+      text: 'Some timestamps are equal. Operations that touch are treated as overlapping, as in Porcupine.',
+    })
   if (swap !== undefined)
     notes.push({
       text: `The result of each ${swap.operation.f} was taken as the value just before it; leave it out if it means something else.`,
@@ -131,8 +136,8 @@ function parseOperation(item: Json, n: number, offset: number): TimedOperation {
         offset,
       )
   if (!isNonNegativeInteger(client)) return failField('client', 'a whole number from 0')
-  if (typeof f !== 'string') return failField('f', 'the name of what is done')
-  if (key !== null && typeof key !== 'string') return failField('key', 'a text, null or absent')
+  if (typeof f !== 'string') return failField('f', 'the name of the operation')
+  if (key !== null && typeof key !== 'string') return failField('key', 'a string, null or absent')
   if (!isStatus(status)) return failField('status', '"ok", "fail" or "info"')
   // Otherwise a write whose value was omitted by mistake would be checked as a delete.
   if (f === 'write' && item['arg'] === undefined) return failField('arg', 'the value written, null for a delete')

@@ -53,7 +53,7 @@ export function readHistory(text: string, options: ReadOptions): ReadHistoryResu
   const notes = [...duplicateNotes(parsed), ...parsed.notes].map(note =>
     note.offset === undefined ? note.text : `${note.text} First on line ${lineAt(note.offset)}.`,
   )
-  if (located.length === 0) notes.push('It holds no operation, so nothing in it can be wrong.')
+  if (located.length === 0) notes.push('The history has no operations, so it passes trivially.')
   return { ok: true, history, notes, lineOf: id => lineAt(offsets.get(id)) }
 }
 
@@ -65,7 +65,7 @@ function parse(text: string, options: ReadOptions): ParsedHistory {
   const from = text.search(/\S/)
   if (from < 0) throw new HistoryParseError('expected a history, found nothing', null)
   if (CONTROL_CHARS.test(text.slice(0, SNIFF_CHARS)) || text.slice(0, SNIFF_CHARS).includes('\ufffd'))
-    throw new HistoryParseError('expected a history in UTF-8, found what is no text', null)
+    throw new HistoryParseError('expected a history in UTF-8, found binary data', null)
   if (JSON_START.test(text)) {
     const json = parseJsonStrict(text, TIMESTAMP_MEMBERS, isJepsenJson)
     const entries = parseJsonEvents(json)

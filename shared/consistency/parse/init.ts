@@ -25,7 +25,7 @@ function parseValue(input: string, notation: Notation): Edn {
     )
   // A bare word is far more likely to be a string whose quotes the shell removed than a symbol.
   if (typeof first.value === 'object' && first.value?.kind === 'symbol')
-    throw new HistoryParseError(`expected a text in double quotes, found ${quoteInput(input)}`, null)
+    throw new HistoryParseError(`expected a string in double quotes, found ${quoteInput(input)}`, null)
   return first.value
 }
 

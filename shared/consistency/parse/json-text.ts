@@ -56,7 +56,7 @@ export function parseJsonStrict(
     const raw = text.slice(from, scanner.offset)
     if (CONTROL_CHARS.test(raw) || /[\t\n\r\f\v]/.test(raw))
       throw new HistoryParseError(
-        'expected no control character within a text; write \\n, \\t or \\u and four digits',
+        'expected no control character within a string; write \\n, \\t or \\u and four digits',
         from,
       )
     return value
@@ -72,7 +72,7 @@ export function parseJsonStrict(
     if (Number.isSafeInteger(value) || !losesDigits(digits)) return value === 0 ? 0 : value
     if (mayBeLong) return ednLiteral(digits)
     throw new HistoryParseError(
-      `${quoteInput(digits)} has more digits than a number keeps: expected at most ${Number.MAX_SAFE_INTEGER}, ${DIGITS_MAX} digits of a fraction, or a text`,
+      `${quoteInput(digits)} has more digits than a number keeps: expected at most ${Number.MAX_SAFE_INTEGER}, ${DIGITS_MAX} digits of a fraction, or a string`,
       from,
     )
   }
@@ -83,7 +83,7 @@ export function parseJsonStrict(
 
   const value = (depth: number, mayBeLong: boolean): Json => {
     if (depth > NESTING_MAX)
-      throw new HistoryParseError(`expected at most ${NESTING_MAX} values within one another`, scanner.offset)
+      throw new HistoryParseError(`expected at most ${NESTING_MAX} levels of nesting`, scanner.offset)
     skipBlanks()
     const from = scanner.offset
     switch (scanner.peek()) {
@@ -101,7 +101,7 @@ export function parseJsonStrict(
             const name = string()
             if (members.has(name))
               throw new HistoryParseError(
-                `the name ${JSON.stringify(quoteInput(name))} stands twice in one object`,
+                `the name ${JSON.stringify(quoteInput(name))} appears twice in one object`,
                 nameAt,
               )
             skipBlanks()

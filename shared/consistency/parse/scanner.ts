@@ -91,7 +91,7 @@ export class Scanner {
       value += this.take(/[^"\\]+/y)
       if (this.skip('"')) return value
       if (this.skip('\\')) value += escape()
-      else throw new HistoryParseError('expected the closing quote of this text, found the end', from)
+      else throw new HistoryParseError('expected the closing quote of this string, found the end', from)
     }
   }
 

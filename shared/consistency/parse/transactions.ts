@@ -20,7 +20,7 @@ function isStep(step: Json): boolean {
 export function assertNotTransaction(f: Json | undefined, value: Json | undefined, offset: number | null): void {
   if (TRANSACTION_NAMES.includes(f) || (Array.isArray(value) && value.length > 0 && value.every(isStep)))
     throw new HistoryParseError(
-      'expected operations on one object each, found a transaction. Transactions are not judged yet. Elle reads them (github.com/jepsen-io/elle), and so does elle-cli (github.com/ligurio/elle-cli)',
+      'expected operations on one object each, found a transaction. Transactions are not supported yet. Elle reads them (github.com/jepsen-io/elle), and so does elle-cli (github.com/ligurio/elle-cli)',
       offset,
     )
 }

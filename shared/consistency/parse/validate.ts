@@ -58,7 +58,7 @@ export function requireModel(type: string, offset: number | null): ModelKind {
  * verdict may depend on that state.
  */
 export const defaultInitNote = ({ model: { init } }: History): ParseNote => ({
-  text: `Taken to begin as ${quoteValue(init)}; --init says otherwise.`,
+  text: `The initial state was assumed to be ${quoteValue(init)}; use --init to change it.`,
 })
 
 /** Returns a note if a read of a set lists an element twice. The set model ignores duplicates. */
@@ -89,7 +89,7 @@ export function validateHistory(
   const initError = kind.validateInit(start)
   if (initError !== null)
     throw new HistoryParseError(
-      `the state at the start does not fit the model ${type}: ${initError}; found ${quoteValue(start)}`,
+      `the initial state does not fit the model ${type}: ${initError}; found ${quoteValue(start)}`,
       modelOffset,
     )
   const operations = located.map(({ operation: original, offset }) => {

@@ -28,13 +28,13 @@ export function describeSessionViolation(
     edge[end] === INITIAL ? 'the initial value' : value(edge[end])
   switch (violation.kind) {
     case 'thin-air':
-      return `${capitalize(describeWithClient(operationAt(violation.read)))}, which nobody wrote and which was not there at the start.`
+      return `${capitalize(describeWithClient(operationAt(violation.read)))}, which nobody wrote and which is not the initial value.`
     case 'circle': {
       const [only] = violation.edges
       if (only !== undefined && violation.edges.length === 1) {
         const { first, second, from } = only
         if (from === only.to)
-          return `${capitalize(describeWithClient(operationAt(first)))} before it wrote that itself, and no other write made it (${guaranteeName(only.guarantee)}).`
+          return `${capitalize(describeWithClient(operationAt(first)))} before it wrote that itself, and no other write produced it (${guaranteeName(only.guarantee)}).`
         return `${capitalize(describeWithClient(operationAt(first)))} and then read ${value(second)}, which was there only before the first write (${guaranteeName(only.guarantee)}).`
       }
       const parts = violation.edges.map(edge => {
@@ -44,6 +44,6 @@ export function describeSessionViolation(
       return `${capitalize(parts.join('; '))}. No order of the writes${keyPhrase(operationAt(violation.edges[0]!.first), 'to')} fits all of that.`
     }
     case 'no-assignment':
-      return `Whichever of the equal values each read saw, no order of the writes keeps ${propertyName}: ${describeByClient(operations)}.`
+      return `Whichever of the equal values each read saw, no order of the writes satisfies ${propertyName}: ${describeByClient(operations)}.`
   }
 }

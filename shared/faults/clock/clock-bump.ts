@@ -5,7 +5,7 @@ import { formatSeconds } from '../../i18n/format.ts'
 
 /** A single jump of a node's clock. The offset remains after the fault ends. */
 export const clockBump = {
-  title: 'Bump a clock',
+  title: 'Clock jump',
   sentence: params =>
     `At ${formatNodes(params['nodes'])}, the clock jumps ${intParam(params, 'byMs') < 0 ? 'back' : 'ahead'} by ${formatSeconds(Math.abs(intParam(params, 'byMs')))} s.`,
   fields: { ...nodeFields, byMs: integerField('By', 'ms', -60_000, 60_000, 10_000, 100) },
@@ -15,7 +15,7 @@ export const clockBump = {
   ],
   ...standardDuration,
   compositionHelp:
-    'Shifts add up, and drift goes on from there. When it ends the clock stays bent: undo bends it back, and so does setting all clocks. A clock never shows less than 0.',
+    'Jumps add up, and drift continues from the new time. The offset remains after the fault ends, until you undo it or set all clocks. A clock never shows less than 0.',
   needs: () => 'bent-clocks',
   clock: (params, node) => (includesNode(params['nodes'], node) ? { shiftMs: intParam(params, 'byMs') } : null),
 } as const satisfies Fault

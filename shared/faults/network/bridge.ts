@@ -9,16 +9,16 @@ export const bridge = {
   presets: [
     {
       title: 'The leader is the bridge',
-      leaderlessTitle: 'One is the bridge',
+      leaderlessTitle: 'One node is the bridge',
       params: { bridge: 'leader', side: ['half-of-others'] },
     },
   ],
   ...standardDuration,
-  compositionHelp: 'As a cut between the two sides.',
+  compositionHelp: 'Acts as a partition between the two sides.',
   validator: paramValidator(
     {
-      'bridge-on-a-side': 'The bridge stands on neither side.',
-      'bridge-to-nobody': 'Somebody must be left on the other side of the bridge.',
+      'bridge-on-a-side': 'The bridge cannot be on either side.',
+      'bridge-to-nobody': 'At least one node must be on the other side of the bridge.',
     },
     (params, ids) =>
       includesNode(params['side'], String(params['bridge']))

@@ -8,22 +8,22 @@ import { linkFields, ALL_LINKS, standardDuration, selectsLink, ppmParam, formatL
  * players send too few messages to measure a burst in them.
  */
 export const burstLoss = {
-  title: 'Loss in spells',
+  title: 'Burst loss',
   sentence: params =>
-    `Messages ${formatLinks(params)} meet bad spells of about ${Math.round(100 / intParam(params, 'r'))} s, in which ${intParam(params, 'lossBad')}% are lost; between them, ${intParam(params, 'lossGood')}%.`,
+    `Messages ${formatLinks(params)} suffer loss bursts of about ${Math.round(100 / intParam(params, 'r'))} s, in which ${intParam(params, 'lossBad')}% are lost; between them, ${intParam(params, 'lossGood')}%.`,
   fields: {
     ...linkFields,
-    p: integerField('Begins (p), each second', '%', 1, 99, 5),
-    r: integerField('Ends (r), each second', '%', 1, 99, 20),
-    lossBad: integerField('Lost in spells (1-h)', '%', 0, 100, 100),
+    p: integerField('Starts (p), per second', '%', 1, 99, 5),
+    r: integerField('Ends (r), per second', '%', 1, 99, 20),
+    lossBad: integerField('Lost in bursts (1-h)', '%', 0, 100, 100),
     lossGood: integerField('Lost between (1-k)', '%', 0, 100, 0),
   },
   presets: [
-    { title: 'Short spells', params: { ...ALL_LINKS, p: 5, r: 20, lossBad: 100, lossGood: 0 } },
-    { title: 'Long, leaky spells', params: { ...ALL_LINKS, p: 3, r: 6, lossBad: 70, lossGood: 2 } },
+    { title: 'Short bursts', params: { ...ALL_LINKS, p: 5, r: 20, lossBad: 100, lossGood: 0 } },
+    { title: 'Long, partial bursts', params: { ...ALL_LINKS, p: 3, r: 6, lossBad: 70, lossGood: 2 } },
   ],
   ...standardDuration,
-  compositionHelp: 'After even loss. Every link has spells of its own; each such fault draws for itself.',
+  compositionHelp: 'Applies after uniform loss. Bursts are independent for each link and each fault.',
   link: (params, from, to) =>
     selectsLink(params, from, to)
       ? {

@@ -12,19 +12,19 @@ const UNDETECTED = 'let through'
 export const corrupt = {
   title: 'Corrupt messages',
   sentence: params =>
-    `Of the messages ${formatLinks(params)}, ${intParam(params, 'share')}% are damaged. ${params['damage'] === UNDETECTED ? 'Nobody can tell which.' : 'A checksum shows it, and they are thrown away.'}`,
+    `Of the messages ${formatLinks(params)}, ${intParam(params, 'share')}% are corrupted. ${params['damage'] === UNDETECTED ? 'The corruption is not detected.' : 'A checksum detects it, and they are discarded.'}`,
   fields: {
     ...linkFields,
-    share: integerField('Share damaged', '%', 1, 100, 10),
-    damage: { type: 'choice', options: [DETECTED, UNDETECTED], label: 'Damage is' },
+    share: integerField('Share corrupted', '%', 1, 100, 10),
+    damage: { type: 'choice', options: [DETECTED, UNDETECTED], label: 'Corruption is' },
   },
   presets: [
     { title: '10%, caught', params: { ...ALL_LINKS, share: 10, damage: DETECTED } },
-    { title: '10%, let through', params: { ...ALL_LINKS, share: 10, damage: UNDETECTED } },
+    { title: '10%, undetected', params: { ...ALL_LINKS, share: 10, damage: UNDETECTED } },
   ],
   ...standardDuration,
   compositionHelp:
-    'After copies are made: each copy is damaged or not by itself, and once at most. It still takes its place in a rate limit, and its time.',
+    'Applies after duplication: each copy is corrupted independently, at most once. It still counts towards a rate limit and has the usual latency.',
   needs: params => (params['damage'] === UNDETECTED ? 'lies' : null),
   link: (params, from, to) =>
     selectsLink(params, from, to)

@@ -6,10 +6,10 @@ import { linkFields, ALL_LINKS, standardDuration, selectsLink, ppmParam, formatL
 export const duplicate = {
   title: 'Duplicate messages',
   sentence: params => `Of the messages ${formatLinks(params)}, ${intParam(params, 'share')}% arrive twice.`,
-  fields: { ...linkFields, share: integerField('Share doubled', '%', 1, 100, 30) },
+  fields: { ...linkFields, share: integerField('Share duplicated', '%', 1, 100, 30) },
   presets: [{ title: 'A third, everywhere', params: { ...ALL_LINKS, share: 33 } }],
   ...standardDuration,
   compositionHelp:
-    'After loss: a lost message has no copy. Each fault adds one copy at most, and there are never more than four.',
+    'Applies after loss: a lost message is not duplicated. Each fault adds one copy at most, and there are never more than four.',
   link: (params, from, to) => (selectsLink(params, from, to) ? { duplicatePpm: ppmParam(params, 'share') } : null),
 } as const satisfies Fault

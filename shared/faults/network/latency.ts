@@ -39,21 +39,21 @@ export const latency = {
     `${intParam(params, 'share') === 100 ? `Messages ${formatLinks(params)}` : `Of the messages ${formatLinks(params)}, ${intParam(params, 'share')}%`} take about ${formatSeconds(intParam(params, 'extraMs'))} s longer, one way.`,
   fields: {
     ...linkFields,
-    extraMs: integerField('Extra, one way', 'ms', 1, 40_000, defaults.extraMs),
-    spreadMs: integerField('Spread', 'ms', 0, 20_000, defaults.spreadMs),
+    extraMs: integerField('Extra delay, one way', 'ms', 1, 40_000, defaults.extraMs),
+    spreadMs: integerField('Jitter', 'ms', 0, 20_000, defaults.spreadMs),
     share: integerField('Share of messages', '%', 1, 100, defaults.share),
-    shape: { type: 'choice', options: SHAPES, label: 'Shape' },
-    correlation: integerField('How alike from second to second', '%', 0, 99, defaults.correlation),
+    shape: { type: 'choice', options: SHAPES, label: 'Distribution' },
+    correlation: integerField('Correlation between seconds', '%', 0, 99, defaults.correlation),
   },
   presets: [
     { title: 'Slow, not dead', params: { ...LEADER_LINKS, ...defaults, extraMs: 25_000, spreadMs: 5_000, share: 30 } },
     { title: 'Slow everywhere', params: { ...ALL_LINKS, ...defaults } },
     { title: 'Heavy tail', params: { ...ALL_LINKS, ...defaults, extraMs: 500, spreadMs: 1_500, shape: 'pareto' } },
-    { title: 'Spells of delay', params: { ...ALL_LINKS, ...defaults, shape: 'exponential', correlation: 90 } },
+    { title: 'Bursts of delay', params: { ...ALL_LINKS, ...defaults, shape: 'exponential', correlation: 90 } },
   ],
   ...standardDuration,
   compositionHelp:
-    "Extra latencies add up, on top of the link's own; each is drawn for itself. It is one way: for a slow way back choose both directions.",
+    "Extra latencies add up, on top of the link's own; each is drawn independently. The delay is one-way: choose both directions to slow replies too.",
   link: (params, from, to) =>
     selectsLink(params, from, to)
       ? {

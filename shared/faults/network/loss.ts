@@ -18,9 +18,9 @@ export const loss = {
   fields: { ...linkFields, share: integerField('Share lost', '%', 1, 100, 20) },
   presets: [
     { title: '10% everywhere', params: { ...ALL_LINKS, share: 10 } },
-    { title: 'The leader loses half', leaderlessTitle: 'One loses half', params: { ...LEADER_LINKS, share: 50 } },
+    { title: 'The leader loses half', leaderlessTitle: 'One node loses half', params: { ...LEADER_LINKS, share: 50 } },
   ],
   ...standardDuration,
-  compositionHelp: 'Each lossy fault draws for itself: with 20% and 50%, 60% are lost.',
+  compositionHelp: 'Loss faults are independent: with 20% and 50%, 60% are lost.',
   link: (params, from, to) => (selectsLink(params, from, to) ? { lossPpm: ppmParam(params, 'share') } : null),
 } as const satisfies Fault

@@ -3,24 +3,24 @@ import { linkFields, formatNodes, standardDuration, selectsLink } from '../commo
 
 /** An asymmetric partition: messages are dropped in one direction only. */
 export const oneWay = {
-  title: 'Cut one way',
+  title: 'One-way partition',
   sentence: params =>
-    `Nothing from ${formatNodes(params['from'])} reaches ${formatNodes(params['to'])}. The way back is open.`,
+    `Nothing from ${formatNodes(params['from'])} reaches ${formatNodes(params['to'])}. The reverse direction works.`,
   fields: linkFields,
   presets: [
     {
-      title: 'The leader is not heard',
-      leaderlessTitle: 'One is not heard',
+      title: 'The leader cannot send',
+      leaderlessTitle: 'One node cannot send',
       params: { from: ['leader'], to: ['others'] },
     },
     {
-      title: 'The leader hears nobody',
-      leaderlessTitle: 'One hears nobody',
+      title: 'The leader cannot receive',
+      leaderlessTitle: 'One node cannot receive',
       params: { from: ['others'], to: ['leader'] },
     },
     { title: 'One link', params: { from: ['any-other'], to: ['leader'] } },
   ],
   ...standardDuration,
-  compositionHelp: 'As a cut, for one direction.',
+  compositionHelp: 'Acts as a partition in one direction.',
   link: (params, from, to) => (selectsLink(params, from, to) ? { partitioned: true } : null),
 } as const satisfies Fault

@@ -12,26 +12,26 @@ const intervalMs = (perMinute: number): number => Math.round(MINUTE_MS / perMinu
  * rate is in messages per minute, because human players send so few.
  */
 export const rate = {
-  title: 'Narrow links',
+  title: 'Rate limit',
   sentence: params =>
     `Each link ${formatLinks(params)} lets one message pass every ${formatSeconds(intervalMs(intParam(params, 'perMinute')))} s; ${intParam(params, 'queue')} may wait, then the ${String(params['drop'])} is dropped.`,
   fields: {
     ...linkFields,
-    perMinute: integerField('Messages a minute', '', 1, 6_000, 12),
-    queue: integerField('May wait', 'messages', 0, 100, 4),
-    drop: { type: 'choice', options: DROPS, label: 'Full: drop the' },
+    perMinute: integerField('Messages per minute', '', 1, 6_000, 12),
+    queue: integerField('Queue length', 'messages', 0, 100, 4),
+    drop: { type: 'choice', options: DROPS, label: 'When full, drop the' },
   },
   presets: [
     { title: 'One every 5 s', params: { ...ALL_LINKS, perMinute: 12, queue: 4, drop: 'newest' } },
     {
       title: 'The leader is throttled',
-      leaderlessTitle: 'One is throttled',
+      leaderlessTitle: 'One node is throttled',
       params: { ...LEADER_LINKS, perMinute: 6, queue: 2, drop: 'oldest' },
     },
   ],
   ...standardDuration,
   compositionHelp:
-    'After loss, copies and corruption: only what is under way takes a place. Travel time begins when a message leaves the queue. Of two limits on a link the slower one holds. When it ends, all that waits leaves at once.',
+    'Applies after loss, duplication and corruption: lost messages do not count. Latency starts when a message leaves the queue. Of two limits on a link, the lower applies. When the fault ends, all queued messages leave at once.',
   link: (params, from, to) =>
     selectsLink(params, from, to)
       ? {

@@ -9,8 +9,8 @@ export const reorder = {
     `Of the messages ${formatLinks(params)}, ${intParam(params, 'share')}% arrive only after the next ${intParam(params, 'gap') === 1 ? 'one' : `${intParam(params, 'gap')} that are sent`}.`,
   fields: {
     ...linkFields,
-    share: integerField('Share overtaken', '%', 1, 100, 25),
-    gap: integerField('By the next', 'messages', 1, 10, 1),
+    share: integerField('Share reordered', '%', 1, 100, 25),
+    gap: integerField('Overtaken by', 'messages', 1, 10, 1),
   },
   presets: [
     { title: 'Swap neighbours', params: { ...ALL_LINKS, share: 25, gap: 1 } },
@@ -18,7 +18,7 @@ export const reorder = {
   ],
   ...standardDuration,
   compositionHelp:
-    'On arrival, after a cut and a hold. Nobody waits longer than 20 s to be overtaken. Latency that varies reorders messages too.',
+    'Applies on arrival, after partitions and holds. No message waits longer than 20 s to be overtaken. Variable latency reorders messages too.',
   link: (params, from, to) =>
     selectsLink(params, from, to)
       ? { reorder: { ppm: ppmParam(params, 'share'), gap: intParam(params, 'gap') } }

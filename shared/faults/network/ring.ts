@@ -20,7 +20,7 @@ export const ring = {
   fields: {},
   presets: [{ title: 'Ring of majorities', params: {} }],
   ...standardDuration,
-  compositionHelp: 'As a cut between all nodes that are no near neighbours on the ring.',
+  compositionHelp: 'Acts as a partition between nodes that are not close neighbours on the ring.',
   validator: paramValidator({ 'ring-too-small': 'A ring of majorities needs at least four nodes.' }, (_params, ids) =>
     ids.length < 4 ? 'ring-too-small' : null,
   ),

@@ -7,7 +7,7 @@ export const crash = {
   sentence: params => `Crash of ${formatNodes(params['nodes'])}: memory is lost, the disk is kept.`,
   fields: nodeFields,
   presets: [
-    { title: 'Crash the leader', leaderlessTitle: 'Crash one', params: { nodes: ['leader'] } },
+    { title: 'Crash the leader', leaderlessTitle: 'Crash one node', params: { nodes: ['leader'] } },
     { title: 'Crash a minority', params: { nodes: ['minority'] } },
   ],
   // Long enough for the rules to detect the crash. A shorter one would not test them.
@@ -16,6 +16,6 @@ export const crash = {
   durationMsMax: 30_000,
   canLastUntilHealed: false,
   compositionHelp:
-    'A crash comes before a pause. What arrives at a crashed node is lost. It restarts when its last crash ends.',
+    'A crash overrides a pause. Messages to a crashed node are lost. The node restarts when its last crash ends.',
   node: (params, node) => (includesNode(params['nodes'], node) ? { power: 'crash' } : null),
 } as const satisfies Fault

@@ -8,16 +8,15 @@ import { PAUSE_MS_MAX } from '../../sim/model/limits.ts'
  */
 export const pause = {
   title: 'Pause',
-  sentence: params =>
-    `Pause of ${formatNodes(params['nodes'])}: nothing moves there, and nobody there notices while it lasts.`,
+  sentence: params => `Pause of ${formatNodes(params['nodes'])}: execution stops, and a paused node does not notice.`,
   fields: nodeFields,
   presets: [
-    { title: 'The 45 s collector pause', params: { nodes: ['leader'] }, durationMs: 45_000 },
+    { title: 'A 45 s GC pause', params: { nodes: ['leader'] }, durationMs: 45_000 },
     { title: 'A short stall', params: { nodes: ['any'] }, durationMs: 10_000 },
   ],
   defaultDurationMs: 30_000,
   durationMsMax: PAUSE_MS_MAX,
   canLastUntilHealed: false,
-  compositionHelp: 'Links work as before. On waking, what queued comes first, in order, then the alarms.',
+  compositionHelp: 'Links work as before. On resuming, the node handles its queue in order, then its timers.',
   node: (params, node) => (includesNode(params['nodes'], node) ? { power: 'pause' } : null),
 } as const satisfies Fault

@@ -3,12 +3,12 @@ import { includesNode, formatNodes, nodeFields } from '../common.ts'
 
 /** A power failure: a crash that also loses the writes that were not yet synced to disk. */
 export const powerCut = {
-  title: 'Crash, last write lost',
+  title: 'Power failure',
   sentence: params =>
-    `Power cut at ${formatNodes(params['nodes'])}: memory is lost, and what was not yet synced to the disk.`,
+    `Power failure at ${formatNodes(params['nodes'])}: memory and writes not yet synced to disk are lost.`,
   fields: nodeFields,
   presets: [
-    { title: 'The leader loses power', leaderlessTitle: 'One loses power', params: { nodes: ['leader'] } },
+    { title: 'The leader loses power', leaderlessTitle: 'One node loses power', params: { nodes: ['leader'] } },
     { title: 'All lose power', params: { nodes: ['all'] } },
   ],
   defaultDurationMs: 20_000,
@@ -16,6 +16,6 @@ export const powerCut = {
   canLastUntilHealed: false,
   needs: () => 'lost-writes',
   compositionHelp:
-    'As a crash. Of a crash and a power cut the first one counts: a node that is down already has nothing left to lose.',
+    'Acts as a crash. If a crash and a power failure overlap, the first counts: a node that is already down loses nothing more.',
   node: (params, node) => (includesNode(params['nodes'], node) ? { power: 'power-cut' } : null),
 } as const satisfies Fault

@@ -7,12 +7,12 @@ export const restart = {
   sentence: params => `Restart of ${formatNodes(params['nodes'])}: memory is lost, the disk is kept.`,
   fields: nodeFields,
   presets: [
-    { title: 'Restart the leader', leaderlessTitle: 'Restart one', params: { nodes: ['leader'] } },
+    { title: 'Restart the leader', leaderlessTitle: 'Restart one node', params: { nodes: ['leader'] } },
     { title: 'Restart all', params: { nodes: ['all'] } },
   ],
   defaultDurationMs: 1_000,
   durationMsMax: 5_000,
   canLastUntilHealed: false,
-  compositionHelp: 'As a crash.',
+  compositionHelp: 'Acts as a crash.',
   node: (params, node) => (includesNode(params['nodes'], node) ? { power: 'crash' } : null),
 } as const satisfies Fault

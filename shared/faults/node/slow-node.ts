@@ -10,14 +10,14 @@ import { formatSeconds } from '../../i18n/format.ts'
 export const slowNode = {
   title: 'Slow node',
   sentence: params =>
-    `At ${formatNodes(params['nodes'])}, each thing that comes takes ${formatSeconds(intParam(params, 'workMs'))} s.`,
-  fields: { ...nodeFields, workMs: integerField('Each thing takes', 'ms', 100, 20_000, 3_000, 100) },
+    `At ${formatNodes(params['nodes'])}, processing each event takes ${formatSeconds(intParam(params, 'workMs'))} s.`,
+  fields: { ...nodeFields, workMs: integerField('Time per event', 'ms', 100, 20_000, 3_000, 100) },
   presets: [
     { title: 'A slow leader', leaderlessTitle: 'A slow node', params: { nodes: ['leader'], workMs: 3_000 } },
-    { title: 'One sinks', params: { nodes: ['any'], workMs: 8_000 } },
+    { title: 'An overloaded node', params: { nodes: ['any'], workMs: 8_000 } },
   ],
   ...standardDuration,
   compositionHelp:
-    'Links work as before. Of several, the longest counts. While the node is paused nothing is done, and its timers are late from its waking; a crash empties the queue. When it ends, the node catches up at once.',
+    'Links work as before. If several apply, the slowest counts. A paused node processes nothing, and its timers are delayed from when it resumes; a crash empties the queue. When the fault ends, the node catches up at once.',
   node: (params, node) => (includesNode(params['nodes'], node) ? { workMs: intParam(params, 'workMs') } : null),
 } as const satisfies Fault

@@ -21,41 +21,41 @@ const messageUnits = { messages: 'mensajes' }
 /** The Spanish text of every fault. */
 export const spanish: { readonly [F in FaultId]: FaultTextOf<(typeof faults)[F]> } = {
   partition: {
-    title: 'Cortar la red',
-    sentence: p => `Nada pasa entre ${formatNodes(p['side'])} y el resto.`,
+    title: 'Partición',
+    sentence: p => `No pasan mensajes entre ${formatNodes(p['side'])} y el resto.`,
     fields: { side: 'Un lado' },
-    presets: ['En mitades', 'Aislar al líder', 'Aislar a uno', 'Líder en la minoría', 'Líder en la mayoría'],
+    presets: ['En mitades', 'Aislar al líder', 'Aislar un nodo', 'Líder en la minoría', 'Líder en la mayoría'],
     compositionHelp:
-      'Un corte va primero: lo cortado no se pierde otra vez, ni se copia, ni se retrasa. Lo que va de camino cuando empieza se pierde si al llegar sigue cortado.',
+      'La partición se aplica primero: los demás fallos no afectan a un mensaje bloqueado. Un mensaje en tránsito se pierde si la partición sigue activa cuando iba a llegar.',
   },
   'one-way': {
-    title: 'Cortar en un sentido',
-    sentence: p => `Nada de ${formatNodes(p['from'])} llega a ${formatNodes(p['to'])}. La vuelta está abierta.`,
+    title: 'Partición en un sentido',
+    sentence: p => `Nada de ${formatNodes(p['from'])} llega a ${formatNodes(p['to'])}. El sentido contrario funciona.`,
     fields: linkLabels,
     presets: [
-      ['Al líder no se le oye', 'A uno no se le oye'],
-      ['El líder no oye a nadie', 'Uno no oye a nadie'],
+      ['El líder no puede enviar', 'Un nodo no puede enviar'],
+      ['El líder no puede recibir', 'Un nodo no puede recibir'],
       'Un enlace',
     ],
-    compositionHelp: 'Como un corte, en un solo sentido.',
+    compositionHelp: 'Actúa como una partición en un solo sentido.',
   },
   flapping: {
-    title: 'Corte intermitente',
+    title: 'Partición intermitente',
     sentence: p =>
-      `La red entre ${formatNodes(p['side'])} y el resto está cortada ${formatSecondsParam(p, 'everyMs')} s y abierta otros tantos, una y otra vez.`,
+      `La red entre ${formatNodes(p['side'])} y el resto se particiona durante ${formatSecondsParam(p, 'everyMs')} s y funciona otros tantos, una y otra vez.`,
     fields: { side: 'Un lado', everyMs: 'Cambia cada' },
-    presets: [['El líder va y viene', 'Uno va y viene'], 'Las mitades van y vienen'],
-    compositionHelp: 'Como un corte mientras corta; empieza cortado.',
+    presets: [['El líder va y viene', 'Un nodo va y viene'], 'Las mitades van y vienen'],
+    compositionHelp: 'Actúa como una partición mientras los enlaces están caídos. Empiezan caídos.',
   },
   bridge: {
     title: 'Puente',
     sentence: p => `Solo ${String(p['bridge'])} une a ${formatNodes(p['side'])} con el resto.`,
     fields: { bridge: 'El puente', side: 'Un lado' },
-    presets: [['El líder es el puente', 'Uno es el puente']],
-    compositionHelp: 'Como un corte entre los dos lados.',
+    presets: [['El líder es el puente', 'Un nodo es el puente']],
+    compositionHelp: 'Actúa como una partición entre los dos lados.',
     invalid: {
-      'bridge-on-a-side': 'El puente no está en ninguno de los lados.',
-      'bridge-to-nobody': 'Alguien tiene que quedar al otro lado del puente.',
+      'bridge-on-a-side': 'El puente no puede estar en ninguno de los lados.',
+      'bridge-to-nobody': 'Tiene que quedar algún nodo al otro lado del puente.',
     },
   },
   ring: {
@@ -63,7 +63,7 @@ export const spanish: { readonly [F in FaultId]: FaultTextOf<(typeof faults)[F]>
     sentence: () => 'Cada nodo alcanza una mayoría, sus vecinos en un anillo; no hay dos nodos que alcancen la misma.',
     fields: {},
     presets: ['Anillo de mayorías'],
-    compositionHelp: 'Como un corte entre todos los nodos que no son vecinos cercanos en el anillo.',
+    compositionHelp: 'Actúa como una partición entre todos los nodos que no son vecinos cercanos en el anillo.',
     invalid: {
       'ring-too-small': 'Un anillo de mayorías necesita al menos cuatro nodos.',
     },
@@ -74,11 +74,11 @@ export const spanish: { readonly [F in FaultId]: FaultTextOf<(typeof faults)[F]>
       `${intParam(p, 'share') === 100 ? `Los mensajes ${formatLinks(p)}` : `De los mensajes ${formatLinks(p)}, el ${intParam(p, 'share')} %`} ${intParam(p, 'share') === 100 ? 'tardan' : 'tarda'} unos ${formatSecondsParam(p, 'extraMs')} s más, en un sentido.`,
     fields: {
       ...linkLabels,
-      extraMs: 'Más, en un sentido',
-      spreadMs: 'Dispersión',
+      extraMs: 'Retraso extra, en un sentido',
+      spreadMs: 'Variación (jitter)',
       share: 'Parte de los mensajes',
-      shape: 'Forma',
-      correlation: 'Parecido de un segundo a otro',
+      shape: 'Distribución',
+      correlation: 'Correlación entre segundos',
     },
     options: {
       constant: 'constante',
@@ -88,31 +88,31 @@ export const spanish: { readonly [F in FaultId]: FaultTextOf<(typeof faults)[F]>
       'log-normal': 'lognormal',
       pareto: 'de Pareto',
     },
-    presets: ['Lento, no muerto', 'Lento en todas partes', 'Cola pesada', 'Rachas de retraso'],
+    presets: ['Lento, no muerto', 'Lento en todas partes', 'Cola pesada', 'Ráfagas de retraso'],
     compositionHelp:
-      'Los retrasos se suman, sobre el propio del enlace; cada uno se sortea por su cuenta. Es en un sentido: para una vuelta lenta elige ambos.',
+      'Los retrasos se suman a la latencia del enlace y son independientes. Afectan a un solo sentido: elige ambos para retrasar también las respuestas.',
   },
   loss: {
     title: 'Enlaces con pérdidas',
     sentence: p => `De los mensajes ${formatLinks(p)}, se pierde el ${intParam(p, 'share')} %.`,
     fields: { ...linkLabels, share: 'Parte perdida' },
-    presets: ['10 % en todas partes', ['El líder pierde la mitad', 'Uno pierde la mitad']],
-    compositionHelp: 'Cada fallo sortea por su cuenta: con 20 % y 50 % se pierde el 60 %.',
+    presets: ['10 % en todas partes', ['El líder pierde la mitad', 'Un nodo pierde la mitad']],
+    compositionHelp: 'Las pérdidas son independientes: con 20 % y 50 % se pierde el 60 %.',
   },
   'burst-loss': {
-    title: 'Pérdidas a rachas',
+    title: 'Pérdidas en ráfagas',
     sentence: p =>
-      `Los mensajes ${formatLinks(p)} topan con rachas malas de unos ${Math.round(100 / intParam(p, 'r'))} s, en las que se pierde el ${intParam(p, 'lossBad')} %; entre ellas, el ${intParam(p, 'lossGood')} %.`,
+      `Los mensajes ${formatLinks(p)} sufren ráfagas de pérdidas de unos ${Math.round(100 / intParam(p, 'r'))} s, en las que se pierde el ${intParam(p, 'lossBad')} %; entre ellas, el ${intParam(p, 'lossGood')} %.`,
     fields: {
       ...linkLabels,
       p: 'Empieza (p), por segundo',
       r: 'Acaba (r), por segundo',
-      lossBad: 'Perdido en rachas (1-h)',
+      lossBad: 'Perdido en ráfagas (1-h)',
       lossGood: 'Perdido entre ellas (1-k)',
     },
-    presets: ['Rachas cortas', 'Rachas largas con fugas'],
+    presets: ['Ráfagas cortas', 'Ráfagas largas y parciales'],
     compositionHelp:
-      'Después de la pérdida uniforme. Cada enlace tiene sus propias rachas; cada fallo así sortea por su cuenta.',
+      'Se aplica tras la pérdida uniforme. Las ráfagas son independientes para cada enlace y cada fallo.',
   },
   duplicate: {
     title: 'Duplicar mensajes',
@@ -120,95 +120,100 @@ export const spanish: { readonly [F in FaultId]: FaultTextOf<(typeof faults)[F]>
     fields: { ...linkLabels, share: 'Parte duplicada' },
     presets: ['Un tercio, en todas partes'],
     compositionHelp:
-      'Después de la pérdida: un mensaje perdido no tiene copia. Cada fallo añade una copia como mucho, y nunca hay más de cuatro.',
+      'Se aplica tras la pérdida: un mensaje perdido no se duplica. Cada fallo añade una copia como mucho, y nunca hay más de cuatro.',
   },
   reorder: {
     title: 'Desordenar mensajes',
     sentence: p =>
       `De los mensajes ${formatLinks(p)}, el ${intParam(p, 'share')} % llega solo tras ${intParam(p, 'gap') === 1 ? 'el siguiente' : `los ${intParam(p, 'gap')} siguientes`} que se envíen.`,
-    fields: { ...linkLabels, share: 'Parte adelantada', gap: 'Por los siguientes' },
+    fields: { ...linkLabels, share: 'Parte desordenada', gap: 'Adelantado por' },
     units: messageUnits,
-    presets: ['Cambiar vecinos', 'Muy atrás'],
+    presets: ['Intercambiar vecinos', 'Muy atrás'],
     compositionHelp:
-      'Al llegar, después de un corte y de una retención. Nadie espera más de 20 s a que lo adelanten. Una latencia que varía también desordena.',
+      'Se aplica al llegar, tras particiones y retenciones. Ningún mensaje espera más de 20 s a que lo adelanten. Una latencia que varía también desordena.',
   },
   corrupt: {
-    title: 'Dañar mensajes',
+    title: 'Corromper mensajes',
     sentence: p =>
-      `De los mensajes ${formatLinks(p)}, se daña el ${intParam(p, 'share')} %. ${p['damage'] === 'let through' ? 'Nadie puede saber cuáles.' : 'Una suma de control lo muestra, y se tiran.'}`,
-    fields: { ...linkLabels, share: 'Parte dañada', damage: 'El daño' },
-    options: { 'caught by a checksum': 'lo ve una suma de control', 'let through': 'pasa' },
-    presets: ['10 %, se ve', '10 %, pasa'],
+      `De los mensajes ${formatLinks(p)}, se corrompe el ${intParam(p, 'share')} %. ${p['damage'] === 'let through' ? 'La corrupción no se detecta.' : 'Una suma de control lo detecta y se descartan.'}`,
+    fields: { ...linkLabels, share: 'Parte corrupta', damage: 'La corrupción' },
+    options: { 'caught by a checksum': 'la detecta una suma de control', 'let through': 'pasa' },
+    presets: ['10 %, se detecta', '10 %, pasa'],
     compositionHelp:
-      'Después de las copias: cada copia se daña o no por su cuenta, y una vez como mucho. Aun así ocupa su lugar en un enlace estrecho, y su tiempo.',
+      'Se aplica tras la duplicación: cada copia se corrompe de forma independiente, una vez como mucho. Sigue contando para un límite de tasa y tiene la latencia habitual.',
   },
   rate: {
-    title: 'Enlaces estrechos',
+    title: 'Límite de tasa',
     sentence: p =>
-      `Cada enlace ${formatLinks(p)} deja pasar un mensaje cada ${formatSeconds(Math.round(60_000 / intParam(p, 'perMinute')), 'short', ',')} s; ${intParam(p, 'queue')} pueden esperar, luego se tira el más ${p['drop'] === 'oldest' ? 'viejo' : 'nuevo'}.`,
-    fields: { ...linkLabels, perMinute: 'Mensajes por minuto', queue: 'Pueden esperar', drop: 'Lleno: tirar el' },
+      `Cada enlace ${formatLinks(p)} deja pasar un mensaje cada ${formatSeconds(Math.round(60_000 / intParam(p, 'perMinute')), 'short', ',')} s; ${intParam(p, 'queue')} pueden esperar, luego se descarta el más ${p['drop'] === 'oldest' ? 'viejo' : 'nuevo'}.`,
+    fields: {
+      ...linkLabels,
+      perMinute: 'Mensajes por minuto',
+      queue: 'Longitud de la cola',
+      drop: 'Si se llena, descartar el',
+    },
     units: messageUnits,
     options: { newest: 'más nuevo', oldest: 'más viejo' },
-    presets: ['Uno cada 5 s', ['El líder va estrecho', 'Uno va estrecho']],
+    presets: ['Uno cada 5 s', ['Limitar al líder', 'Limitar un nodo']],
     compositionHelp:
-      'Después de pérdidas, copias y daños: solo lo que está de camino ocupa sitio. El viaje empieza cuando el mensaje sale de la cola. De dos límites en un enlace vale el más lento. Al acabar, todo lo que espera sale a la vez.',
+      'Se aplica tras pérdida, duplicación y corrupción: los mensajes perdidos no cuentan. La latencia empieza al salir de la cola. De dos límites en un enlace se aplica el menor. Al acabar el fallo, toda la cola sale a la vez.',
   },
   hold: {
     title: 'Retener y soltar',
-    sentence: p => `Los mensajes ${formatLinks(p)} se retienen, y llegan todos a la vez cuando esto acaba.`,
+    sentence: p => `Los mensajes ${formatLinks(p)} se retienen, y llegan todos a la vez cuando acaba el fallo.`,
     fields: linkLabels,
-    presets: ['Retenerlo todo', ['Retener lo que dice el líder', 'Retener lo que dice uno']],
+    presets: ['Retenerlo todo', ['Retener mensajes del líder', 'Retener mensajes de un nodo']],
     compositionHelp:
-      'Al llegar, después de un corte: lo cortado se pierde, no se retiene. Lo soltado topa con lo que actúe entonces en el enlace. En un enlace esperan 512 como mucho.',
+      'Se aplica al llegar, tras las particiones: un mensaje bloqueado se pierde, no se retiene. A los mensajes liberados les afectan los fallos activos entonces. En un enlace esperan 512 como mucho.',
   },
   crash: {
     title: 'Caída',
     sentence: p => `Caída de ${formatNodes(p['nodes'])}: la memoria se pierde, el disco se conserva.`,
     fields: nodeLabels,
-    presets: [['Cae el líder', 'Cae uno'], 'Cae una minoría'],
+    presets: [['Cae el líder', 'Cae un nodo'], 'Cae una minoría'],
     compositionHelp:
-      'Una caída va antes que una pausa. Lo que llega a un nodo caído se pierde. Vuelve cuando acaba su última caída.',
+      'Una caída prevalece sobre una pausa. Los mensajes a un nodo caído se pierden. El nodo se reinicia cuando acaba su última caída.',
   },
   'power-cut': {
-    title: 'Caída, última escritura perdida',
+    title: 'Corte de energía',
     sentence: p =>
-      `Apagón en ${formatNodes(p['nodes'])}: se pierde la memoria, y lo que aún no estaba a salvo en el disco.`,
+      `Corte de energía en ${formatNodes(p['nodes'])}: se pierden la memoria y las escrituras aún sin persistir.`,
     fields: nodeLabels,
-    presets: [['El líder se queda sin luz', 'Uno se queda sin luz'], 'Todos se quedan sin luz'],
+    presets: [['El líder se queda sin luz', 'Un nodo se queda sin luz'], 'Todos se quedan sin luz'],
     compositionHelp:
-      'Como una caída. De una caída y un apagón cuenta el primero: a un nodo que ya está abajo no le queda nada que perder.',
+      'Actúa como una caída. Si coinciden una caída y un corte de energía, cuenta el primero: un nodo ya caído no pierde nada más.',
   },
   restart: {
     title: 'Reinicio',
     sentence: p => `Reinicio de ${formatNodes(p['nodes'])}: la memoria se pierde, el disco se conserva.`,
     fields: nodeLabels,
-    presets: [['Reiniciar al líder', 'Reiniciar a uno'], 'Reiniciar a todos'],
-    compositionHelp: 'Como una caída.',
+    presets: [['Reiniciar al líder', 'Reiniciar un nodo'], 'Reiniciar a todos'],
+    compositionHelp: 'Actúa como una caída.',
   },
   pause: {
     title: 'Pausa',
-    sentence: p => `Pausa de ${formatNodes(p['nodes'])}: allí nada se mueve, y nadie lo nota mientras dura.`,
+    sentence: p => `Pausa de ${formatNodes(p['nodes'])}: la ejecución se detiene, y un nodo en pausa no lo nota.`,
     fields: nodeLabels,
-    presets: ['La pausa de 45 s del recolector', 'Un parón corto'],
+    presets: ['Una pausa de GC de 45 s', 'Un parón corto'],
     compositionHelp:
-      'Los enlaces funcionan como antes. Al despertar va primero lo que esperaba, en orden, y luego las alarmas.',
+      'Los enlaces funcionan como antes. Al reanudarse, el nodo atiende su cola en orden y luego sus temporizadores.',
   },
   'slow-node': {
     title: 'Nodo lento',
-    sentence: p => `En ${formatNodes(p['nodes'])}, cada cosa que llega tarda ${formatSecondsParam(p, 'workMs')} s.`,
-    fields: { ...nodeLabels, workMs: 'Cada cosa tarda' },
-    presets: [['Un líder lento', 'Un nodo lento'], 'Uno se hunde'],
+    sentence: p => `En ${formatNodes(p['nodes'])}, procesar cada evento tarda ${formatSecondsParam(p, 'workMs')} s.`,
+    fields: { ...nodeLabels, workMs: 'Tiempo por evento' },
+    presets: [['Un líder lento', 'Un nodo lento'], 'Un nodo sobrecargado'],
     compositionHelp:
-      'Los enlaces funcionan como antes. De varios cuenta el más largo. Mientras el nodo está en pausa no se hace nada, y sus alarmas se retrasan desde que despierta; una caída vacía la cola. Al acabar, el nodo se pone al día de golpe.',
+      'Los enlaces funcionan como antes. Si hay varios, cuenta el más lento. Un nodo en pausa no procesa nada, y sus temporizadores se retrasan desde que se reanuda; una caída vacía la cola. Al acabar, el nodo se pone al día de golpe.',
   },
   'clock-bump': {
-    title: 'Saltar un reloj',
+    title: 'Salto de reloj',
     sentence: p =>
       `En ${formatNodes(p['nodes'])}, el reloj salta ${intParam(p, 'byMs') < 0 ? 'atrás' : 'adelante'} ${formatSecondsParam(p, 'byMs')} s.`,
     fields: { ...nodeLabels, byMs: 'Cuánto' },
     presets: ['10 s adelante', '10 s atrás'],
     compositionHelp:
-      'Los saltos se suman, y la deriva sigue desde ahí. Al acabar, el reloj se queda torcido: deshacer lo endereza, y poner en hora todos los relojes también. Un reloj nunca muestra menos de 0.',
+      'Los saltos se suman, y la deriva sigue desde ahí. El desfase se mantiene tras el fallo, hasta deshacerlo o poner en hora todos los relojes. Un reloj nunca muestra menos de 0.',
   },
   'clock-strobe': {
     title: 'Reloj que oscila',
@@ -216,15 +221,15 @@ export const spanish: { readonly [F in FaultId]: FaultTextOf<(typeof faults)[F]>
       `En ${formatNodes(p['nodes'])}, el reloj salta ${formatSecondsParam(p, 'byMs')} s y vuelve, cada ${formatSecondsParam(p, 'everyMs')} s.`,
     fields: { ...nodeLabels, byMs: 'Cuánto', everyMs: 'Cambia cada' },
     presets: ['4 s, cada 2 s'],
-    compositionHelp: 'Los saltos se suman. Empieza adelantado, y se recoge acabe como acabe.',
+    compositionHelp: 'Los saltos se suman. El reloj empieza adelantado, y el desfase se elimina al acabar el fallo.',
   },
   'clock-drift': {
-    title: 'Dejar derivar un reloj',
+    title: 'Deriva de reloj',
     sentence: p =>
       `En ${formatNodes(p['nodes'])}, el reloj ${intParam(p, 'msPerSecond') < 0 ? 'pierde' : 'gana'} ${Math.abs(intParam(p, 'msPerSecond'))} ms por segundo.`,
-    fields: { ...nodeLabels, msPerSecond: 'Gana, por segundo' },
+    fields: { ...nodeLabels, msPerSecond: 'Adelanto por segundo' },
     presets: ['5 % rápido', '5 % lento'],
     compositionHelp:
-      'Las derivas se suman, hasta 900 ms por segundo: un reloj nunca se para. Al acabar, el reloj vuelve a ir bien, desde donde está.',
+      'Las derivas se suman, hasta 900 ms por segundo: un reloj nunca se para. Al acabar, el reloj conserva su desfase y vuelve a su ritmo normal.',
   },
 }

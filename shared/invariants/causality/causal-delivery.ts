@@ -164,7 +164,7 @@ export const causalDelivery = (deliveries: Extractor<Delivery>, overrides: TextO
   statement: 'No operation is applied at a node before one in its causal past.',
   severity: 'severe',
   concept: 'causal order',
-  prevention: 'Hold an operation back until everything that its maker knew has been applied here.',
+  prevention: 'Buffer an operation until all its causal dependencies have been applied locally.',
   ...overrides,
   init: newState,
   folds: createFolds(deliveries),

@@ -54,10 +54,10 @@ function checkEdge(first: EventRecord, second: EventRecord, checker: Checker): v
  * pair would be. O(1) per edge; stores one record per event.
  */
 export const clockCondition = (events: Extractor<LamportEvent>, overrides: TextOverrides = {}): Invariant<State> => ({
-  statement: 'What happened before has the lower Lamport stamp.',
+  statement: 'If one event happened before another, it has the lower Lamport timestamp.',
   severity: 'severe',
   concept: 'logical clocks',
-  prevention: 'Count every event, and on whatever you are told take the maximum of both clocks first.',
+  prevention: 'Increment the clock at every event. On receiving a message, first take the maximum of both clocks.',
   ...overrides,
   init: () => ({ latest: {}, named: {} }),
   folds: foldEvents(events, (state, { name, node, after, clock }, fact, checker) => {
@@ -82,5 +82,5 @@ export const clockCondition = (events: Extractor<LamportEvent>, overrides: TextO
     }),
   }),
   sentence: v =>
-    `"${v['first']}" at ${v['firstNode']} (${formatSeconds(v['firstMs'])}) happened before "${v['second']}" at ${v['secondNode']} (${formatSeconds(v['secondMs'])}), yet their stamps are ${v['firstClock']} and ${v['secondClock']}.`,
+    `"${v['first']}" at ${v['firstNode']} (${formatSeconds(v['firstMs'])}) happened before "${v['second']}" at ${v['secondNode']} (${formatSeconds(v['secondMs'])}), yet their timestamps are ${v['firstClock']} and ${v['secondClock']}.`,
 })

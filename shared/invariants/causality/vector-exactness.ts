@@ -66,11 +66,10 @@ const formatVector = (vector: readonly number[]): string => `[${vector.join(', '
  * events for a violation. Stores two vectors per event.
  */
 export const vectorExactness = (events: Extractor<VectorEvent>, overrides: TextOverrides = {}): Invariant<State> => ({
-  statement: 'One vector is below another exactly when its event happened before the other.',
+  statement: 'One vector is less than another exactly when its event happened before the other.',
   severity: 'severe',
   concept: 'vector clocks',
-  prevention:
-    'Raise your own entry at every event, and of each other entry take the maximum of what you have and what you are told.',
+  prevention: 'Increment your own entry at every event. On receiving a message, take the maximum of each entry.',
   ...overrides,
   init: () => ({ logs: {}, named: {} }),
   folds: foldEvents(events, (state, { name, node, after, vector }, fact, checker, cluster) => {
@@ -141,8 +140,8 @@ export const vectorExactness = (events: Extractor<VectorEvent>, overrides: TextO
     const first = `"${v['first']}" at ${v['firstNode']} (${formatSeconds(v['firstMs'])})`
     const second = `"${v['second']}" at ${v['secondNode']} (${formatSeconds(v['secondMs'])})`
     if (v['happened'] === 'before')
-      return `${first} happened before ${second}, yet its vector ${v['firstVector']} is not below ${v['secondVector']}.`
+      return `${first} happened before ${second}, yet its vector ${v['firstVector']} is not less than ${v['secondVector']}.`
     const [low, high] = v['below'] === 'first' ? ['first', 'second'] : ['second', 'first']
-    return `Neither of ${first} and ${second} happened before the other, yet the vector of the ${low}, ${v[`${low}Vector`]}, is below that of the ${high}, ${v[`${high}Vector`]}.`
+    return `Neither of ${first} and ${second} happened before the other, yet the vector of the ${low}, ${v[`${low}Vector`]}, is less than that of the ${high}, ${v[`${high}Vector`]}.`
   },
 })

@@ -19,7 +19,7 @@ export const electionSafety = (
   votes: Extractor<VoteCast>,
   overrides: TextOverrides = {},
 ): Invariant<State> => ({
-  statement: 'At most one node leads a term.',
+  statement: 'Each term has at most one leader.',
   severity: 'severe',
   concept: 'leader election',
   prevention: 'Lead only with a majority of votes; two majorities always share a node, and that node votes once.',

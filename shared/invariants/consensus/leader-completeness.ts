@@ -109,11 +109,11 @@ export const leaderCompleteness = (
   commits: Extractor<CommitEvent>,
   overrides: TextOverrides = {},
 ): Invariant<State> => ({
-  statement: 'What was committed in a term is in the log of every leader of a later term.',
+  statement: 'An entry committed in a term is in the log of every leader of a later term.',
   severity: 'severe',
   concept: 'replicated log',
   prevention:
-    'Vote only for logs that are at least as up to date as your own, and commit by counting copies of entries of your own term only.',
+    'Vote only for logs that are at least as up to date as your own, and commit by counting replicas only for entries of your own term.',
   ...overrides,
   init: () => ({ disks: createDiskLogs(), leading: {}, leaders: [], commits: [] }),
   folds: combineFolds(

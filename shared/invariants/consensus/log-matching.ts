@@ -27,11 +27,11 @@ interface State {
  * well as current ones. `disks` extracts the persisted logs. O(1) per persisted entry.
  */
 export const logMatching = (disks: Extractor<DiskLog>, overrides: TextOverrides = {}): Invariant<State> => ({
-  statement: 'Two logs that have an entry of the same index and term are the same up to there.',
+  statement: 'Two logs that have an entry of the same index and term are identical up to that entry.',
   severity: 'severe',
   concept: 'replicated log',
   prevention:
-    'Take entries only if your log has the one right before them, with the same term; and a leader writes one entry a place.',
+    'Accept entries only if your log has the preceding entry with the same term. A leader writes at most one entry per index.',
   ...overrides,
   init: () => ({ written: {}, entries: {} }),
   folds: foldEvents<State, DiskLog>(disks, (state, { node, entries }, fact, checker) => {

@@ -66,7 +66,7 @@ export const noLostCommit = (
   commits: Extractor<CommitEvent>,
   overrides: TextOverrides = {},
 ): Invariant<State> => ({
-  statement: 'A committed entry is on the disks of a majority, for ever, and no other takes its place.',
+  statement: 'A committed entry stays on the disks of a majority and is never replaced.',
   severity: 'severe',
   concept: 'commit',
   prevention:
@@ -96,6 +96,6 @@ export const noLostCommit = (
   coverage: exercisedByEach(commits),
   sentence: v =>
     v['instead'] === null
-      ? `${v['by']} committed entry ${v['index']} of term ${v['term']}, but the disks of ${v['without']} did not have it: at most ${v['most']} of ${v['nodes']} had. It takes ${v['majority']}.`
+      ? `${v['by']} committed entry ${v['index']} of term ${v['term']}, but the disks of ${v['without']} did not have it: at most ${v['most']} of ${v['nodes']} had. A majority is ${v['majority']}.`
       : `${v['by']} committed entry ${v['index']} of term ${v['term']}, and ${v['also']} committed one of term ${v['instead']} in its place.`,
 })

@@ -55,10 +55,10 @@ export const oneVote = (
   requests: Extractor<VoteRequestDelivered>,
   overrides: TextOverrides = {},
 ): Invariant<State> => ({
-  statement: 'Every node votes for at most one candidate a term, crashes included.',
+  statement: 'Every node votes for at most one candidate per term, even across crashes.',
   severity: 'severe',
   concept: 'quorum',
-  prevention: 'Write the vote to disk before you send it, and look there before you vote again.',
+  prevention: 'Persist your vote before you send it, and check it before you vote again.',
   ...overrides,
   init: () => ({ votesCast: {} }),
   folds: foldEvents(votes, (state, { node, term, to }, fact, checker) => {

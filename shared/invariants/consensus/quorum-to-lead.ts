@@ -58,5 +58,5 @@ export const quorumToLead = (
   ),
   coverage: candidateCoverage(votes, leads, 0),
   sentence: v =>
-    `${v['node']} led term ${v['term']} with ${v['count']} of ${v['nodes']} votes: ${v['voters']}. It takes ${v['majority']}.`,
+    `${v['node']} led term ${v['term']} with ${v['count']} of ${v['nodes']} votes: ${v['voters']}. A majority is ${v['majority']}.`,
 })

@@ -31,7 +31,7 @@ export const stateMachineSafety = (applies: ApplyExtractor, overrides: TextOverr
   statement: 'All nodes apply the same command at the same index.',
   severity: 'severe',
   concept: 'replicated state machine',
-  prevention: 'Apply only what is committed, in the order of the log.',
+  prevention: 'Apply only committed entries, in log order.',
   ...overrides,
   init: () => ({ first: {} }),
   folds: foldApplied<State>(applies, (state, { node, index, command }, fact, checker) => {

@@ -30,10 +30,10 @@ interface State {
  * write several times; the lock service is responsible for giving each grant a unique token. O(1) per fact.
  */
 export const fencingMonotonic = (writes: Extractor<FencedWrite>, overrides: TextOverrides = {}): Invariant<State> => ({
-  statement: 'A storage never accepts a token below the highest that it has seen.',
+  statement: 'Storage never accepts a fencing token below the highest that it has seen.',
   severity: 'severe',
   concept: 'fencing token',
-  prevention: 'Keep the highest token on disk, compare before every write, and refuse what is lower.',
+  prevention: 'Persist the highest token, compare before every write, and reject lower tokens.',
   ...overrides,
   init: () => ({ highest: {} }),
   folds: foldEvents(writes, (state, { store, token, accepted }, fact, checker) => {

@@ -49,11 +49,11 @@ interface Holders {
  * the number of concurrent holders, which is one until the invariant is violated.
  */
 export const oneHolder = (lockEvents: Extractor<LockEvent>, overrides: TextOverrides = {}): Invariant<Holders> => ({
-  statement: 'No two hold one lock at once.',
+  statement: 'A lock has at most one holder at a time.',
   severity: 'severe',
   concept: 'mutual exclusion',
   prevention:
-    'Give a lock away only when its holder has left it, or when its lease is over on every clock that may matter.',
+    'Grant a lock only when its holder has released it, or when its lease has expired on every relevant clock.',
   ...overrides,
   init: () => ({ locks: {} }),
   folds: foldEvents(lockEvents, (state, event, fact, checker) => {
@@ -108,7 +108,7 @@ export const oneHolder = (lockEvents: Extractor<LockEvent>, overrides: TextOverr
   }),
   sentence: v =>
     v['untilMs'] === null
-      ? `${v['first']} took ${v['lock']} at ${formatSeconds(v['firstMs'])} and had not left it when ${v['second']} took it at ${formatSeconds(v['secondMs'])}.`
+      ? `${v['first']} took ${v['lock']} at ${formatSeconds(v['firstMs'])} and had not released it when ${v['second']} took it at ${formatSeconds(v['secondMs'])}.`
       : `${v['first']} took ${v['lock']} at ${formatSeconds(v['firstMs'])} and held it until ${formatSeconds(v['untilMs'])}; ${v['second']} took it at ${formatSeconds(v['secondMs'])}.`,
 })
 
@@ -142,11 +142,11 @@ export const writesApart = (
   writes: Extractor<AppliedWrite>,
   overrides: TextOverrides = {},
 ): Invariant<WritesState> => ({
-  statement: 'No write of another holder lands between the writes of one holder.',
+  statement: 'Writes by different lock holders are never interleaved.',
   severity: 'severe',
   concept: 'mutual exclusion',
   prevention:
-    'Send the number of your grant with every write, and let the storage refuse a write whose number is lower than one it has seen.',
+    'Send your grant number as a fencing token with every write, and have the storage reject a token lower than one it has seen.',
   ...overrides,
   init: () => ({ resources: {} }),
   folds: foldEvents(writes, (state, { resource, holder, grant }, fact, checker) => {

@@ -128,8 +128,7 @@ export const appliedEverywhere = (
   statement: `Every node applies every update within ${formatSeconds(withinMs)}, or within that time of the last heal.`,
   severity: 'liveness',
   concept: 'convergence',
-  prevention:
-    'Send an update again until each node has acknowledged it, or compare notes with the others from time to time.',
+  prevention: 'Retransmit an update until every node has acknowledged it, or run anti-entropy periodically.',
   ...overrides,
   init: newState,
   folds: createFolds(updates, withinMs),
@@ -153,5 +152,5 @@ export const appliedEverywhere = (
       reportMissing(state, [update], withinMs, checker, cluster)
   },
   sentence: v =>
-    `${v['maker']} made "${v['operation']}" at ${formatSeconds(v['madeMs'])}${v['healedMs'] === null ? '' : `, and all was healed at ${formatSeconds(v['healedMs'])}`}; ${formatSeconds(v['withinMs'])} later ${v['node']} had not applied it.`,
+    `${v['maker']} made "${v['operation']}" at ${formatSeconds(v['madeMs'])}${v['healedMs'] === null ? '' : `, and all faults were healed at ${formatSeconds(v['healedMs'])}`}; ${formatSeconds(v['withinMs'])} later ${v['node']} had not applied it.`,
 })

@@ -75,7 +75,7 @@ const digestOf = (state: Json): string => `${finalizeHash(mixValue(0, state))} $
  * per set.
  */
 export const strongConvergence = (replicas: Extractor<Replica>, overrides: TextOverrides = {}): Invariant<State> => ({
-  statement: 'Nodes into which the same updates went have the same state.',
+  statement: 'Nodes that have applied the same updates have the same state.',
   severity: 'severe',
   concept: 'convergence',
   prevention: 'Merge so that neither the order of the updates, nor how often each arrives, makes a difference.',

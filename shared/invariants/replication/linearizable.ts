@@ -140,7 +140,7 @@ export function linearizable<S extends MissionTypes>(
         from: readonly Json[]
       }
       if (shape === TOO_FAR)
-        return `${capitalize(describeOperation(operations[0] as Operation, naming))}. No order of all that happened to ${object === '' ? 'it' : object} explains that, but the reason lies too far back to be shown.`
+        return `${capitalize(describeOperation(operations[0] as Operation, naming))}. No order of the operations on ${object === '' ? 'it' : object} explains that, but the reason lies too far back to be shown.`
       return explainViolation(type, { operations, from, before: realTimeOrder }, naming).sentence
     },
   }

@@ -101,7 +101,7 @@ export const mergeLaws = (
   severity: 'severe',
   concept: 'merge',
   prevention:
-    'Merge with a least upper bound: the union of sets, the maximum of each entry, the later of two that have an order.',
+    'Merge with a least upper bound: the union of sets, the maximum of each entry, the later of two ordered values.',
   ...overrides,
   init: () => ({ merges: {} }),
   folds: foldEvents(extractor, (state, { node, by, left, right }, fact, checker) => {

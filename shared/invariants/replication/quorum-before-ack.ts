@@ -41,10 +41,10 @@ export const quorumBeforeAck = <E extends PersistedEntry>(
   replies: Extractor<ReplyEvent>,
   overrides: TextOverrides = {},
 ): Invariant<State> => ({
-  statement: 'A client is answered only after more than half of all disks took what the answer rests on.',
+  statement: 'A client gets a response only after a majority of nodes has persisted the data it depends on.',
   severity: 'minor',
   concept: 'quorum',
-  prevention: 'Write to disk, then acknowledge; wait for a majority of acknowledgements, then answer.',
+  prevention: 'Persist before you acknowledge, and wait for a majority of acknowledgements before you respond.',
   ...overrides,
   init: () => ({ written: {}, stored: {} }),
   folds: combineFolds(
@@ -77,5 +77,5 @@ export const quorumBeforeAck = <E extends PersistedEntry>(
     }),
   }),
   sentence: v =>
-    `${v['node']} answered a client when ${v['count']} of ${v['nodes']} disks had taken ${v['rests']}${v['count'] === 0 ? '' : `: ${v['holders']}`}. It takes ${v['majority']}.`,
+    `${v['node']} answered a client when ${v['count']} of ${v['nodes']} disks had stored ${v['rests']}${v['count'] === 0 ? '' : `: ${v['holders']}`}. A majority is ${v['majority']}.`,
 })

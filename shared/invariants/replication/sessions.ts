@@ -131,7 +131,7 @@ const guarantee =
         then === 'read'
           ? `then read the older version ${version}`
           : version === newest
-            ? 'then made that same version by a write'
+            ? 'then wrote that same version'
             : `then wrote the older version ${version}`
       return capitalize(
         `${v['session']} ${first} version ${newest} of ${v['key']} at ${formatSeconds(v['newestMs'])} and ${later} at ${formatSeconds(v['atMs'])}.`,
@@ -144,7 +144,7 @@ export const readYourWrites = guarantee({
   statement: 'A session never reads an older version than it has written.',
   first: 'wrote',
   then: 'read',
-  prevention: 'Remember the version of your last write, and read only from a copy that has it.',
+  prevention: 'Remember the version of your last write, and read only from a replica that has it.',
 })
 
 /** Checks monotonic reads: a session never reads an older version than it has already read. */
@@ -152,7 +152,7 @@ export const monotonicReads = guarantee({
   statement: 'A session never reads an older version than it has read.',
   first: 'read',
   then: 'read',
-  prevention: 'Remember the newest version that you read, and read only from a copy that has it.',
+  prevention: 'Remember the newest version that you read, and read only from a replica that has it.',
 })
 
 /** Checks monotonic writes: every reader sees a session's writes in the order in which they were made. */
@@ -160,7 +160,7 @@ export const monotonicWrites = guarantee({
   statement: 'Each write of a session comes after its earlier writes, for every reader.',
   first: 'wrote',
   then: 'wrote',
-  prevention: 'Let a copy take a write only when it has the earlier writes of that session.',
+  prevention: 'Let a replica apply a write only when it has the earlier writes of that session.',
 })
 
 /** Checks writes-follow-reads: every reader sees a session's write ordered after what the session had read. */
@@ -168,5 +168,5 @@ export const writesFollowReads = guarantee({
   statement: 'Each write of a session comes after what the session had read, for every reader.',
   first: 'read',
   then: 'wrote',
-  prevention: 'Let a copy take a write only when it has what its session had read before.',
+  prevention: 'Let a replica apply a write only when it has what its session had read before.',
 })

@@ -24,8 +24,8 @@ const describeOperation = ({ client, f, arg, result, status, atMs: [call, ret] }
 
 /** For missions whose objects are registers. */
 export const linearizableInSpanish: InvariantText = {
-  statement: 'Cada operación parece suceder en un solo momento, entre su petición y su respuesta.',
-  prevention: 'Responde solo cuando quien lea después no pueda ver algo más antiguo.',
+  statement: 'Cada operación parece suceder en un solo instante, entre su petición y su respuesta.',
+  prevention: 'Responde solo cuando ninguna lectura posterior pueda ver un valor más antiguo.',
   sentence: v =>
     `Ningún orden explica lo que pasó con ${v['object'] === '' ? 'el objeto' : v['object']}: ${(v['operations'] as unknown as WitnessOperation[]).map(describeOperation).join(', ')}.`,
 }
@@ -33,13 +33,14 @@ export const linearizableInSpanish: InvariantText = {
 export const votingInvariantsInSpanish: { readonly [C in 'one-vote' | 'election-safety']: InvariantText } = {
   'one-vote': {
     statement: 'Cada nodo vota como mucho por un candidato en cada mandato, también tras una caída.',
-    prevention: 'Escribe el voto en el disco antes de enviarlo, y míralo antes de votar otra vez.',
+    prevention: 'Persiste el voto antes de enviarlo y compruébalo antes de votar otra vez.',
     sentence: v =>
       `${v['node']} votó por ${v['first']} en el mandato ${v['term']}, y luego por ${v['second']} en el mismo mandato.`,
   },
   'election-safety': {
-    statement: 'Como mucho un nodo manda en cada mandato.',
-    prevention: 'Manda solo con una mayoría de votos; dos mayorías comparten siempre un nodo, y ese nodo vota una vez.',
-    sentence: v => `${v['first']} y ${v['second']} mandaron los dos en el mandato ${v['term']}.`,
+    statement: 'Cada mandato tiene como mucho un líder.',
+    prevention:
+      'Sé líder solo con una mayoría de votos; dos mayorías comparten siempre un nodo, y ese nodo vota una vez.',
+    sentence: v => `${v['first']} y ${v['second']} fueron ambos líderes en el mandato ${v['term']}.`,
   },
 }

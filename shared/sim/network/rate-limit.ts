@@ -70,7 +70,7 @@ export function departNext(run: Run, from: number, to: number): void {
 export function updateRateLimiters(run: Run): void {
   for (const [name, limiter] of Object.entries(run.world.rateLimiters)) {
     const [from, to] = name.split('>').map(Number)
-    assert(from !== undefined && to !== undefined, `a lane is named by two seats, not ${name}`)
+    assert(from !== undefined && to !== undefined, `a lane name must consist of two seats, not ${name}`)
     const rate = linkAt(run.links, run.ids.length, from, to)?.rate ?? null
     if (rate === null) delete run.world.rateLimiters[name]
     else if (limiter.nextDepartureMs !== null && limiter.nextDepartureMs !== earliestDepartureMs(run, limiter, rate))

@@ -20,7 +20,7 @@ export function getIdPrefix(
   kind: string,
 ): MessageIdPrefix {
   const linkCache = cache[from * ids.length + to]
-  assert(linkCache !== undefined, 'both are seats')
+  assert(linkCache !== undefined, 'sender and receiver must be seats')
   const cached = linkCache.get(kind)
   if (cached !== undefined) return cached
   const text = `${ids[from]}>${ids[to]} ${kind} `
@@ -134,7 +134,7 @@ function corruptBody(
 ): MissionTypes['message'] {
   const { corrupt } = run.mission
   const rng = run.nodeRngs[seat]
-  assert(corrupt !== undefined && rng !== undefined, `mission ${run.mission.id} allows no lies`)
+  assert(corrupt !== undefined && rng !== undefined, `mission ${run.mission.id} allows no undetected corruption`)
   return corrupt.call(run.mission, cloneJson(body) as never, {
     between: (purpose, key, min, max) => rng.between(`garble ${purpose}`, `${message} ${copyKey} ${key}`, min, max),
   })

@@ -58,7 +58,7 @@ export function createEffects(run: Run, seat: number): Effects<MissionTypes> {
   const takeRequest = (localNumber: number): string => {
     const index = node.self.requests.findIndex(request => request.n === localNumber)
     const id = node.requestIds[localNumber]
-    if (index < 0 || id === undefined) fail(`request ${localNumber} does not wait at ${node.self.id}`)
+    if (index < 0 || id === undefined) fail(`request ${localNumber} is not pending at ${node.self.id}`)
     node.self.requests.splice(index, 1)
     delete node.requestIds[localNumber]
     return id

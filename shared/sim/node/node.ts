@@ -237,7 +237,7 @@ export function fireTimer(run: Run, seat: number): void {
       dueMs = timerDueMs
     }
   }
-  assert(name !== null, 'an alarm was expected and none is due')
+  assert(name !== null, 'a timer was expected and none is due')
   recordFired(node, name, dueMs)
   emitAt(run, node, {
     n: 0,

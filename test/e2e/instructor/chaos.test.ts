@@ -83,8 +83,8 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     const marked = await screenshot()
     await page.getByRole('button', { name: 'Isolate the leader' }).hover()
     await page.getByText('Isolate the leader: touches 8 of 20 directions, 5 of 5 nodes.').waitFor()
-    await page.getByText(/^Nothing passes between [A-E] and the rest\./).waitFor()
-    await page.getByText('A cut comes first').waitFor()
+    await page.getByText(/^No messages pass between [A-E] and the rest\./).waitFor()
+    await page.getByText('A partition applies first').waitFor()
     await expect
       .poll(async () => difference(await screenshot(), marked), { message: 'another preset is marked' })
       .toBeGreaterThan(NOISE_PIXELS)
@@ -102,7 +102,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
       .join(' ')
     await page.getByRole('button', { name: 'In halves' }).click()
     // The random half is chosen in advance, so the fault matches its preview.
-    await chip(page, 'Cut the network')
+    await chip(page, 'Partition')
       .getByText(previewedNodes ?? 'nothing was said')
       .waitFor()
     await page.getByRole('button', { name: 'Undo last' }).click()
@@ -287,7 +287,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     const page = await startRoundInBrowser()
     for (const type of ['clock-bump', 'clock-strobe', 'clock-drift']) {
       await faultButton(page, type).click()
-      await page.locator('.preview').getByText('In this mission no clock is bent in mid-round').waitFor()
+      await page.locator('.preview').getByText('In this mission clocks cannot be changed during a round').waitFor()
       for (const button of [page.locator('.preset').first(), page.locator('.palette-start .button')]) {
         expect(await button.getAttribute('aria-disabled')).toBe('true')
         await button.dispatchEvent('click')

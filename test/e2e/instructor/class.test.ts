@@ -96,11 +96,11 @@ describe.skipIf(isMissing('chromium'))('a full class session', () => {
     await candidate.page.waitForTimeout(CONFIRM_MS_MIN)
     await lead.click()
     await instructor.locator('.feed .violation', { hasText: 'quorum-to-lead' }).waitFor()
-    const sentence = `${candidate.node} led term 1 with 2 of 5 votes: ${candidate.node} and ${voter.node}. It takes 3.`
+    const sentence = `${candidate.node} led term 1 with 2 of 5 votes: ${candidate.node} and ${voter.node}. A majority is 3.`
     expect(await instructor.locator('.feed .violation').first().textContent()).toContain(sentence)
     await instructor.locator('.invariant-status-broken', { hasText: 'quorum-to-lead' }).waitFor()
     // The students do not see the violation during the round.
-    for (const { page } of players) expect(await page.getByText('It takes 3').count()).toBe(0)
+    for (const { page } of players) expect(await page.getByText('A majority is 3').count()).toBe(0)
 
     await instructor.getByRole('button', { name: 'End', exact: true }).click()
     await instructor.getByRole('button', { name: 'Really end' }).click()

@@ -97,12 +97,12 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
   test('draws a partition with the mouse, and stops, undoes and halts faults', async () => {
     const { page } = await startRoundInBrowser(5)
     await drawPartition(page)
-    await page.locator('.fault-chip', { hasText: 'Cut the network' }).waitFor()
+    await page.locator('.fault-chip', { hasText: 'Partition' }).waitFor()
     const partitionText = await page.locator('.stage-twin li', { hasText: 'Cut:' }).textContent()
     // Two nodes are left of the line and three are right of it.
     expect(partitionText).toMatch(/^Cut: (A E from B C D|B C D from A E), cut since \d\d:\d\d, heals in 0:\d\d$/)
     await page.getByRole('button', { name: /^Heron.*1 fault/ }).waitFor()
-    await page.getByRole('button', { name: 'Stop: Cut the network' }).click()
+    await page.getByRole('button', { name: 'Stop: Partition' }).click()
     await page.getByText('Baseline restored').waitFor()
 
     await page.locator('.stage-twin button').nth(2).focus()
@@ -162,7 +162,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     await first.act({ kind: 'lead' })
     await page.locator('.feed .violation', { hasText: 'quorum-to-lead' }).waitFor()
     expect(await page.locator('.feed .violation').first().textContent()).toMatch(
-      /[A-E] led term 1 with 1 of 5 votes: only its own\. It takes 3\./,
+      /[A-E] led term 1 with 1 of 5 votes: only its own\. A majority is 3\./,
     )
     await page.locator('.invariant-status-broken', { hasText: 'quorum-to-lead' }).waitFor()
     await page.getByRole('button', { name: /^Heron.*1 violation/ }).waitFor()

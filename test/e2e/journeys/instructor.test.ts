@@ -53,7 +53,7 @@ describe('an instructor', () => {
 
   test('sees the violation when a student leads without a majority, and opens it in the replay', async () => {
     const { page, students } = await startRound()
-    const sentence = 'A led term 1 with 1 of 3 votes: only its own. It takes 2.'
+    const sentence = 'A led term 1 with 1 of 3 votes: only its own. A majority is 2.'
     await page.getByText('Nothing has tried an invariant yet.').waitFor()
     await expectOk(students[0]!.act({ kind: 'stand' }))
     await expectOk(students[0]!.act({ kind: 'lead' }))

@@ -414,7 +414,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     await page.getByRole('button', { name: 'Elle', exact: true }).click()
     await expect
       .poll(() => page.getByRole('alert').innerText())
-      .toContain('act on no object, so Elle has nothing to judge')
+      .toContain('act on no object, so Elle has nothing to check')
     await page.keyboard.press('Escape')
     await page.locator('dialog').waitFor({ state: 'detached' })
   })

@@ -122,7 +122,7 @@ describe('a plan started during a round', () => {
       [
         null,
         makePlan([partitionStep(0, { type: 'clock-bump', params: { nodes: ['any'], byMs: 500 } })]),
-        /steps\[0\]\.type: In this mission no clock is bent/,
+        /steps\[0\]\.type: In this mission clocks cannot be changed/,
       ],
       [null, makePlan([partitionStep(0, { id: 'x.y' })]), /"command\.plan" cannot be read: steps\[0\]\.id must be/],
       [null, null, /The plan must be an object, not null/],
@@ -281,10 +281,10 @@ describe('clocks', () => {
     const fault = (type: string, params: { [name: string]: unknown }): Promise<Reply> =>
       instructor.command({ kind: 'fault', cluster: null, type, params: params as never, durationMs: null })
     expect(await fault('clock-bump', { nodes: ['A'], byMs: 4_000 })).toEqual(
-      refusedWith(/^In this mission no clock is bent/),
+      refusedWith(/^In this mission clocks cannot be changed/),
     )
     expect(await fault('corrupt', { from: ['A'], to: ['B'], share: 20, damage: 'let through' })).toEqual(
-      refusedWith(/^In this mission a damaged message/),
+      refusedWith(/^In this mission corrupt messages/),
     )
     await expectOk(instructor.command({ kind: 'set-clocks', cluster: null }))
     expect(await instructor.command({ kind: 'set-clocks', cluster: 9 })).toEqual({

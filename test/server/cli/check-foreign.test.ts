@@ -42,7 +42,7 @@ const register = { type: 'register', init: null }
 describe('values', () => {
   test('takes the written value from the :ok', async () => {
     const write = jepsenOp(0, 'write', '"fig"', '{:v "fig" :rev 3}')
-    expect(await checkOutput(write + read('{:rev 3 :v "fig"}'))).toMatch(/fine.* That of the :ok counts.* line 2/)
+    expect(await checkOutput(write + read('{:rev 3 :v "fig"}'))).toMatch(/fine.* The value of the :ok counts.* line 2/)
     expect(await checkOutput(write + read('{:v "fig" :rev 2}'))).toContain('read {:rev 2, :v "fig"}, but nobody')
     expect(
       await checkOutput(jepsenOp(0, 'write', '1') + jepsenOp(0, 'cas', '[1 2]', '[1 [2 7]]') + read('[2 7]')),
@@ -61,7 +61,9 @@ describe('values', () => {
       jepsenOp(0, 'put', '[:k 4]') + jepsenOp(0, 'delete', '[:k nil]') + jepsenOp(1, 'get', '[:k nil]', '[:k 4]'),
     ],
     ['a write of null', file(register, { f: 'write', arg: 4 }, { f: 'write', arg: null }, { f: 'read', result: 4 })],
-  ])('treats %s as a delete', async (_, text) => expect(await checkOutput(text)).toMatch(/violated.* was over by then/))
+  ])('treats %s as a delete', async (_, text) =>
+    expect(await checkOutput(text)).toMatch(/violated.* had completed by then/),
+  )
 
   test('allows a timed-out delete to have taken effect', async () => {
     const text = jepsenOp(0, 'write', '4') + jepsenOp(0, 'write', 'nil', ':timed-out', 'info') + read('nil')
@@ -88,7 +90,7 @@ describe('values', () => {
     expect(await checkOutput(read('{"a" [nil 7.0]}'), '--init', '{"a":[null,7.0]}')).toContain(FINE)
     expect(await checkOutput(read('7'), '--init', '7.0')).toContain(VIOLATED)
     expect(await checkOutput(file(register, { f: 'read', result: 7 }), '--init', '7.0')).toContain(FINE)
-    expect(await checkOutput(read('"a"'), '--init', 'a')).toContain('expected a text in double quotes')
+    expect(await checkOutput(read('"a"'), '--init', 'a')).toContain('expected a string in double quotes')
   })
 
   test.each([
@@ -121,7 +123,7 @@ describe('completion values', () => {
     ['add', '1'],
   ])('changes a counter by the invoked amount: %s %s', async (f, amount) => {
     const text = jepsenOp(0, f, amount, '1') + jepsenOp(0, f, amount, '2')
-    expect(await checkOutput(text + read('2'))).toMatch(/fine.*NOT judged/)
+    expect(await checkOutput(text + read('2'))).toMatch(/fine.*NOT checked/)
     expect(await checkOutput(text + read('3'))).toContain(VIOLATED)
   })
 
@@ -162,7 +164,7 @@ describe('suggests --keyed instead of guessing ambiguous keys', () => {
       read('[:b 4]'),
     ],
   ])('%s', async (_, text, violatingOp) => {
-    expect(await checkOutput(text)).toMatch(/violated.*--keyed judges each/)
+    expect(await checkOutput(text)).toMatch(/violated.*--keyed checks each/)
     expect(await checkOutput(text, '--keyed')).toContain(FINE)
     expect(await checkOutput(text + violatingOp, '--keyed')).toContain(VIOLATED)
   })
@@ -197,7 +199,7 @@ describe.each(['_', '[:k _]'])('versions in %s', form => {
 
   test('checks only the values if there is a compare-and-set', async () => {
     const text = first + jepsenOp(0, 'cas', put('[nil [4 5]]'), put('[2 [4 5]]'))
-    expect(await checkOutput(text + readOp('[2 5]'))).toMatch(/fine.*versions were NOT judged/)
+    expect(await checkOutput(text + readOp('[2 5]'))).toMatch(/fine.*versions were NOT checked/)
     expect(await checkOutput(text + readOp('[1 4]'))).toContain(VIOLATED)
   })
 })
@@ -216,7 +218,7 @@ describe('a drain', () => {
 
   test('may share the items with concurrent dequeues', async () => {
     const others = jepsenOp(2, 'dequeue', 'nil', '5') + jepsenOp(2, 'enqueue', '6')
-    expect(await checkOutput(filled + drain('[4 6]', others))).toMatch(/fine.*To judge their order/)
+    expect(await checkOutput(filled + drain('[4 6]', others))).toMatch(/fine.*To check their order/)
     expect(await checkOutput(filled + drain('[6]', others))).toContain(VIOLATED)
     expect(await checkOutput(filled + drain('[4 6]', others), '--check', 'sequential')).toMatch(/h: (fine|unknown)/)
   })
@@ -235,7 +237,7 @@ describe('failed operations in a witness', () => {
       check,
     )
     expect(text).toContain(
-      'Client 9 read 5, but only what failed can explain that: client 1 asked to write 5, and was told that it failed.',
+      'Client 9 read 5, but only a failed operation can explain that: client 1 asked to write 5, and was told that it failed.',
     )
     expect(text).toContain('write 5 2 3 line 3, failed')
   })
@@ -277,7 +279,7 @@ describe('models', () => {
     const text = await checkOutput(
       all.map(n => jepsenOp(0, 'add', n)).join('') + read(`#{${all.toSpliced(250, 1).join(' ')}}`),
     )
-    expect(text).toContain("Client 9 read the set without 250, but client 0's add of 250 was over by then.")
+    expect(text).toContain("Client 9 read the set without 250, but client 0's add of 250 had completed by then.")
     expect(text).toContain('to 251 0 add 250 500 501 line 501 301 9 read 299 elements 600 601 line 601 And 299 more')
   })
 
@@ -289,7 +291,7 @@ describe('models', () => {
     const got = (result: string): string => file({ type: 'kv' }, ...puts, { f: 'get', key: 'k', result })
     expect(await checkOutput(got('b'))).toMatch(/fine.*taken as the value just before it/)
     expect(await checkOutput(got('a'))).toMatch(/violated.*put "b" at k where it found "a".*\(was "a"\)/)
-    expect(await checkOutput(got('a'), '--check', 'causal')).toMatch(/unknown.*answers the value that it replaced/)
+    expect(await checkOutput(got('a'), '--check', 'causal')).toMatch(/unknown.*returns the value that it replaced/)
   })
 
   test('treats null as the old value only if other writes return theirs', async () => {
@@ -305,7 +307,7 @@ describe('models', () => {
     ['in JSON', '[{"type": "invoke", "process": 0, "f": "txn", "value": [["w", "x", 1]]}]'],
     ['in history/1', file({ type: 'bank' }, { f: 'transfer' })],
   ])('rejects a transaction and recommends Elle: %s', async (_, text) =>
-    expect(await checkOutput(text)).toMatch(/line 1: .*Transactions are not judged yet.*Elle.*elle-cli/),
+    expect(await checkOutput(text)).toMatch(/line 1: .*Transactions are not supported yet.*Elle.*elle-cli/),
   )
 })
 

@@ -78,7 +78,7 @@ describe('verdicts and exit status', () => {
     const { status, out, err } = await check('fine.edn')
     expect([status, err]).toEqual([0, ''])
     expect(out).toMatch(
-      /^fine\.edn: fine\. Linearizability, model register, 3 operations, \d+\.\d ms\.\n {2}Note: Model register, by the names of its operations\.\n {2}Note: Taken to begin as null; --init says otherwise\.\n$/,
+      /^fine\.edn: fine\. Linearizability, model register, 3 operations, \d+\.\d ms\.\n {2}Note: Model register, inferred from the operation names\.\n {2}Note: The initial state was assumed to be null; use --init to change it\.\n$/,
     )
   })
 
@@ -106,7 +106,7 @@ describe('verdicts and exit status', () => {
       `{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, :value 7}\n{:process 1, :type :invoke, :f :write, :value 7}\n{:process 1, :type :ok, :f :write, :value 7}\n`,
     )
     expect((await check('early.edn')).out).toMatch(
-      /\n {2}2 {7}1 {2}write 7 {4}2 {5}3 {3}line 3, may as well happen later\n/,
+      /\n {2}2 {7}1 {2}write 7 {4}2 {5}3 {3}line 3, could also take effect later\n/,
     )
   })
 
@@ -194,13 +194,13 @@ describe('options', () => {
 
   test('--svg draws the first violation and names its file', async () => {
     const { out } = await check('fine.edn', 'stale.json', 'stale.edn', '--svg', 'out.svg')
-    expect(out).toMatch(/\nThe drawing in out\.svg is of stale\.json\.\n$/)
+    expect(out).toMatch(/\nThe diagram in out\.svg shows stale\.json\.\n$/)
     expect(readFileSync(join(folder, 'out.svg'), 'utf8')).toMatch(
       /^<svg [^]*Linearizability: violated[^]*stale\.json[^]*<\/svg>\n$/,
     )
     expect((await jsonReport('stale.edn', '--svg', 'out.svg')).svg).toEqual({ file: 'out.svg', of: 'stale.edn' })
     expect((await check('fine.edn', '--svg', 'none.svg')).out).toMatch(
-      /Nothing was violated, so nothing was drawn\.\n$/,
+      /No violation was found, so no diagram was written\.\n$/,
     )
     expect(existsSync(join(folder, 'none.svg'))).toBe(false)
   })
@@ -210,7 +210,7 @@ describe('options', () => {
       expect(await check('fine.edn', 'stale.edn', '--svg', name)).toEqual({
         status: 2,
         out: '',
-        err: 'netsplit: --svg names stale.edn, a history to be judged, which would be lost.\n',
+        err: 'netsplit: --svg names stale.edn, an input file, which would be overwritten.\n',
       })
     }
     expect(readFileSync(join(folder, 'stale.edn'), 'utf8')).toBe(stale)
@@ -247,22 +247,22 @@ describe('options', () => {
         ).report,
         'All',
       )
-    expect(reportOf([0]).join()).not.toContain('Just before')
-    expect(reportOf([3])).toContain('  Just before these, its state was 3.')
+    expect(reportOf([0]).join()).not.toContain('The state just before')
+    expect(reportOf([3])).toContain('  The state just before these operations was 3.')
     expect(reportOf(Array.from({ length: 10 }, (_, n) => n))).toContain(
-      '  Just before these, its state was 0, 1, 2, 3, 4, 5, 6, 7, or one of 2 more, which --json lists.',
+      '  The state just before these operations was 0, 1, 2, 3, 4, 5, 6, 7, or one of 2 more, which --json lists.',
     )
   })
 
   test.each([
-    [[], 'Which history?'],
+    [[], 'No history given'],
     [['a', '--check', 'fast'], '--check must be one of linearizable'],
     [['a', '--model', 'stack'], '--model must be one of register'],
     [['a', '--budget-ms', '0'], '--budget-ms must be a whole number from 1'],
     [['a', '--budget-ms', '1e3'], '--budget-ms'],
     [['a', '--budget-ms', '-1'], '--budget-ms needs a value; one that begins with a dash is written --budget-ms=-1'],
     [['a', '--init'], '--init needs a value'],
-    [['-', 'a', '-'], '- stands twice'],
+    [['-', 'a', '-'], '- is given twice'],
     [['a', '--init', '{'], '--init must be JSON'],
     [['a', '--speed', '1'], 'speed'],
   ])('%s: exit 2 and one line', async (args, error) => {
@@ -308,13 +308,9 @@ describe('options', () => {
 describe('unusual files', () => {
   test.each<[what: string, bytes: string | Uint8Array, error: RegExp]>([
     ['empty', '', /expected a history, found nothing/],
-    ['binary', new Uint8Array([0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0, 0, 0]), /no text/],
-    [
-      'compressed, and cut off',
-      new Uint8Array([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 3, 0xff]),
-      /packed with gzip, and damaged/,
-    ],
-    ['binary, compressed', gzipSync(new Uint8Array([0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0, 0, 0])), /no text/],
+    ['binary', new Uint8Array([0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0, 0, 0]), /binary data/],
+    ['compressed, and cut off', new Uint8Array([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 3, 0xff]), /a damaged gzip file/],
+    ['binary, compressed', gzipSync(new Uint8Array([0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0, 0, 0])), /binary data/],
     ['prose', 'Dear all,\n', /line 1: expected \{, \[ or \(/],
     ['a chaos plan', '{"format":"netsplit-plan/1"}', /expected "format": "history\/1", found "netsplit-plan\/1"/],
     ['half a recording', '["8f0645ec",{"format":"netsp', /Line 1 is damaged/],
@@ -366,7 +362,7 @@ describe('unusual files', () => {
     expect(await check(name)).toMatchObject({
       status: 0,
       out: expect.stringMatching(
-        /^\S+: fine\. .* 0 operations, .*\n {2}Note: It holds no operation, so nothing in it can be wrong\.\n$/,
+        /^\S+: fine\. .* 0 operations, .*\n {2}Note: The history has no operations, so it passes trivially\.\n$/,
       ),
     })
   })
@@ -451,7 +447,7 @@ describe('a recording', () => {
     expect(await check('round.jsonl')).toMatchObject({
       status: 2,
       out: '',
-      err: 'netsplit: round.jsonl: the clients of the mission election use no object that a check knows; netsplit replay says which invariants broke.\n',
+      err: 'netsplit: round.jsonl: the clients of the mission election use no object that can be checked; netsplit replay lists the violated invariants.\n',
     })
   })
 
@@ -471,7 +467,7 @@ describe('a recording', () => {
       )
       expect(source).toMatchObject({
         ok: true,
-        notes: ['What the clients of a round of shop did.', 'Damaged, and judged up to there: Line 9 is damaged.'],
+        notes: ['Client operations from a round of shop.', 'Checked only up to the damage: Line 9 is damaged.'],
       })
       return checkFile('round.jsonl', source, 'linearizable', linearizable, 10_000, () => 0).report
     })
@@ -522,8 +518,8 @@ test('truncates long lists of operations and states, and counts the rest', () =>
   const lines = formatFileReport(checkFile('a', source, 'all', failingCheck, 1, () => 0).report, 'All')
   expect(lines).toContain('  And 10 more operations, which --json lists.')
   expect(lines).toContain(
-    '  Just before these, its state was 0, 1, 2, 3, 4, 5, 6, 7, or one of 42 more, which --json lists.',
+    '  The state just before these operations was 0, 1, 2, 3, 4, 5, 6, 7, or one of 42 more, which --json lists.',
   )
   expect(lines).toContain('  4 before 6: so it was')
-  expect(lines).toContain('  All of this is about "x"; other keys do not matter for it.')
+  expect(lines).toContain('  The violation is on key "x"; no other key is involved.')
 })

@@ -51,7 +51,7 @@ describe('netsplit sim', () => {
     const { status, out, err } = await netsplit(['sim', '--seed', '7', '--minutes', '2'])
     expect(err).toBe('')
     expect(status).toBe(0)
-    expect(out).toContain('No invariant broke.')
+    expect(out).toContain('No invariant was violated.')
   })
 
   test('exits 1 for a misconception and prints the options, the violation and its witness', async () => {
@@ -66,7 +66,7 @@ describe('netsplit sim', () => {
     const round = ['sim', '--seed', '4', '--chaos', 'random', '--no-out', '--rules']
     const { status, out } = await netsplit([...round, 'in-step'])
     expect(out).toContain(
-      'No invariant broke.\nWithout a leader: good rules keep it at most 80% at this seed, these do not.',
+      'No invariant was violated.\nWithout a leader: the correct rules keep it at most 80% at this seed; these rules do not.',
     )
     expect([status, (await netsplit([...round, 'good'])).status]).toEqual([1, 0])
   })
@@ -122,7 +122,7 @@ describe('netsplit sim', () => {
       file,
     ])
     expect(status).toBe(0)
-    expect(out).toContain('No invariant broke in any of 10 seeds.')
+    expect(out).toContain('No invariant was violated in any of 10 seeds.')
     expect(out).toMatch(/From repair to leader +\S+ s/)
     expect(out).toMatch(
       /From repair to leader +60\.0 s +100\.0% +90% {2}met\n.* 110\.0 s .* 99% {2}met\n.* 240\.0 s .* 100% {2}met/,
@@ -242,14 +242,14 @@ describe('netsplit replay', () => {
     writeFileSync(bare, encodeRecording({ header: older, entries: entries.filter(({ t }) => t === 'input') }))
     const versions = `Recorded with simulation 2 and election ${header.scenarioVersion}; this program has simulation ${header.simVersion} and election ${header.scenarioVersion}.`
     expect((await netsplit(['replay', path])).out).toContain(`\n${versions}\nReplayed to the same digest`)
-    expect((await netsplit(['replay', bare])).out).toContain(`\n${versions} It need not replay to the same facts.\n`)
+    expect((await netsplit(['replay', bare])).out).toContain(`\n${versions} It may replay to different facts.\n`)
     expect(JSON.parse((await netsplit(['replay', path, '--json'])).out)).toMatchObject({
       version: 'other',
       versions: { recorded: { simulation: 2 }, current: { simulation: header.simVersion } },
     })
     expect([(await netsplit(['report', path])).err, (await netsplit(['report', bare])).err]).toEqual([
       '',
-      expect.stringContaining(`${versions} It need not`),
+      expect.stringContaining(`${versions} It may replay to different`),
     ])
   })
 
@@ -282,8 +282,8 @@ describe('netsplit replay', () => {
     )
     for (const [name, bytes, text] of [
       ['bomb.gz', gzipSync(Buffer.alloc(RECORDING_CHARS_MAX + 1)), 'it is too large: more than 64 million bytes.'],
-      ['cut.gz', packed.subarray(0, -9), 'it is packed with gzip, and damaged.'],
-      ['bent.gz', corrupted, 'it is packed with gzip, and damaged.'],
+      ['cut.gz', packed.subarray(0, -9), 'it is a damaged gzip file.'],
+      ['bent.gz', corrupted, 'it is a damaged gzip file.'],
     ] as const) {
       const path = written(name, bytes)
       expect(await netsplit(['replay', path])).toEqual({
@@ -309,7 +309,7 @@ describe('netsplit replay', () => {
   })
 
   test.each([
-    ['no file named', [], 'Which recording?'],
+    ['no file named', [], 'No recording given'],
     ['two files', ['a', 'b'], 'One file is expected'],
     [
       'a file that is not there',
@@ -317,7 +317,7 @@ describe('netsplit replay', () => {
       'Cannot read /nowhere/round.jsonl: there is no such file or folder.',
     ],
     ['a folder', ['/'], 'Cannot read /: it is a folder.'],
-    ['another file', ['package.json'], 'this is no recording'],
+    ['another file', ['package.json'], 'this is not a recording'],
     ['a name of two lines', ['no\nwhere\u001b[2J'], 'Cannot read no?where?[2J: there is no such file or folder.'],
     ['a device without end', ['/dev/zero'], 'Cannot read /dev/zero: it is a device.'],
     ['a name too long', ['x'.repeat(300)], 'its name is too long.'],
@@ -344,7 +344,7 @@ describe('netsplit', () => {
     const { status, err } = await netsplit(['fly'])
     expect(status).toBe(2)
     expect(err).toBe(
-      'netsplit: There is no command "fly"; there is serve, sim, plan, replay, report, check, lab, export, strip.\n',
+      'netsplit: There is no command "fly"; the commands are serve, sim, plan, replay, report, check, lab, export, strip.\n',
     )
   })
 

@@ -122,8 +122,8 @@ describe('netsplit export', () => {
   })
 
   test.each([
-    [['--format', 'json'], 'Which recording? netsplit export FILE --format FORMAT'],
-    [['round.jsonl'], 'In which form? --format is one of jepsen, elle, shiviz, json, facts, csv.'],
+    [['--format', 'json'], 'No recording given. Usage: netsplit export FILE --format FORMAT'],
+    [['round.jsonl'], 'No format given. --format must be one of jepsen, elle, shiviz, json, facts, csv.'],
     [['round.jsonl', '--format', 'xml'], '--format must be one of jepsen, elle, shiviz, json, facts, csv; not "xml".'],
     [
       ['round.jsonl', '--format', 'toString'],
@@ -136,18 +136,18 @@ describe('netsplit export', () => {
     ],
     [
       ['round.jsonl', '--format', 'elle'],
-      'round.jsonl: The clients of election act on no object, so Elle has nothing to judge.',
+      'round.jsonl: The clients of election act on no object, so Elle has nothing to check.',
     ],
     [
       ['round.jsonl', '--format', 'csv', '--out', './round.jsonl'],
-      '--out names the recording itself, which would be lost.',
+      '--out names the recording itself, which would be overwritten.',
     ],
     [
       ['round.jsonl', '--format', 'csv', '--out', 'no/such/folder'],
       'Cannot write no/such/folder: there is no such file or folder.',
     ],
     [['nothing.jsonl', '--format', 'csv'], 'Cannot read nothing.jsonl: there is no such file or folder.'],
-    [['round.jsonl', 'other.jsonl', '--format', 'csv'], 'What is "other.jsonl"? One file is expected.'],
+    [['round.jsonl', 'other.jsonl', '--format', 'csv'], 'Unexpected argument "other.jsonl". One file is expected.'],
   ])('%j: exits 2 with a one-line error', async (args, message) => {
     expect(await runExport(...args)).toEqual({ status: 2, out: '', err: `netsplit: ${message}\n` })
   })
@@ -173,7 +173,7 @@ describe('netsplit export', () => {
     expect(await exportText('{"hello":1}\n', '--format', 'csv')).toEqual({
       status: 2,
       out: '',
-      err: 'netsplit: changed.jsonl: Line 1 is damaged or this is no recording: expected a header with its checksum.\n',
+      err: 'netsplit: changed.jsonl: Line 1 is damaged or this is not a recording: expected a header with its checksum.\n',
     })
   })
 

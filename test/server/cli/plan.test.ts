@@ -55,10 +55,10 @@ describe('netsplit plan', () => {
     const { status, out, err } = await netsplit(['plan', writeTempFile('plan.json', encodePlan(plan))])
     expect([status, err]).toEqual([0, ''])
     expect(out.split('\n')).toEqual([
-      'Whoever leads (election), 3 steps, each round draws afresh',
+      'Whoever leads (election), 3 steps, a new seed in each round',
       '',
       'at       step   lasts',
-      '00:01.0  cut    20 s          Nothing passes between the leader and the rest. Waits: when somebody has led for 5 s.',
+      '00:01.0  cut    20 s          No messages pass between the leader and the rest. Waits: when there has been a leader for 5 s.',
       '00:02.0  plan2  until healed  Of the messages from all nodes to half of the others, 20% are lost. Waits: 2.5 s after the end of cut.',
       '03:00.0  plan0  -             All faults end.',
       '',
@@ -123,7 +123,7 @@ describe('netsplit plan', () => {
   })
 
   test.each([
-    ['no file', () => ['plan'], 'Which plan? netsplit plan FILE'],
+    ['no file', () => ['plan'], 'No plan given. Usage: netsplit plan FILE'],
     ['a file that is not there', () => ['plan', join(folder, 'nowhere.json')], 'there is no such file'],
     [
       'a field that is wrong',
@@ -135,17 +135,17 @@ describe('netsplit plan', () => {
       () => ['plan', writeTempFile('other.json', encodePlan(plan).replace('plan/1', 'plan/2'))],
       'this program reads netsplit-plan/1.',
     ],
-    ['no JSON', () => ['plan', writeTempFile('none.json', 'steps:')], 'The plan is no JSON'],
+    ['no JSON', () => ['plan', writeTempFile('none.json', 'steps:')], 'The plan is not valid JSON'],
     [
       'a file and what a monkey needs',
       () => ['plan', writeTempFile('whole.json', encodePlan(plan)), '--minutes', '3'],
-      "--minutes is for a monkey's plan: netsplit plan --random SEED --minutes 3",
+      '--minutes is only for a random plan: netsplit plan --random SEED --minutes 3',
     ],
     ['a monkey and a file', () => ['plan', 'plan.json', '--random', '7'], 'no file is expected'],
     [
       "a monkey's plan that no class could be sent",
       () => ['plan', '--random', '7', '--minutes', '60'],
-      'Take fewer minutes.',
+      'Use fewer minutes.',
     ],
     ['a seed that is none', () => ['plan', '--random', 'x'], '--random must be a whole number'],
     [
@@ -178,7 +178,9 @@ test('--faults lists every fault with its parameters, and all node selectors', a
     const [, part = ''] = out.split(`\n${type}: ${title}. `)
     for (const name of Object.keys(fields)) expect(part.split('\n\n')[0]).toMatch(new RegExp(`^ {2}${name} `, 'm'))
   }
-  expect(out).toContain('extraMs      Extra, one way: a whole number from 1 to 40000 ms; usually 2500')
+  expect(out).toContain('extraMs      Extra delay, one way: a whole number from 1 to 40000 ms; default 2500')
   expect(out).toContain('  leaders-minority  the leader with a minority')
-  expect((await netsplit(['plan', '--faults', '--random', '7'])).err).toBe('netsplit: --faults stands alone.\n')
+  expect((await netsplit(['plan', '--faults', '--random', '7'])).err).toBe(
+    'netsplit: --faults takes no file or other option.\n',
+  )
 })

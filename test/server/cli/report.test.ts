@@ -85,7 +85,7 @@ describe('netsplit report', () => {
       )
     }
     expect((await runReport('round.jsonl', '--output', 'round.jsonl')).err).toBe(
-      'netsplit: --output names the recording itself, which would be lost.\n',
+      'netsplit: --output names the recording itself, which would be overwritten.\n',
     )
     expect(readFileSync(join(folder, 'round.jsonl'), 'utf8')).toBe(text)
   })
@@ -93,16 +93,16 @@ describe('netsplit report', () => {
   test('exits 1 for a damaged recording, and 2 for bad arguments or no recording', async () => {
     writeFileSync(join(folder, 'cut.jsonl'), text.split('\n').slice(0, 4).join('\n'))
     const truncated = await runReport('cut.jsonl')
-    expect([truncated.status, truncated.out.includes('The round was not brought to its end.')]).toEqual([1, true])
+    expect([truncated.status, truncated.out.includes('The round was not finished.')]).toEqual([1, true])
     expect(truncated.err).toMatch(/^netsplit: Damaged: Line 4 /)
     writeFileSync(join(folder, 'none.jsonl'), 'none')
     for (const [args, message] of [
       [['none.jsonl'], /Line 1 is damaged/],
       [['nowhere.jsonl'], /there is no such file/],
-      [[], /Which recording\?/],
+      [[], /No recording given/],
       [['round.jsonl', '--format', 'pdf'], /one of text, json, csv/],
       [['round.jsonl', '--format', 'csv', '--table', 'all'], /one of clusters, seats, violations/],
-      [['round.jsonl', '--table', 'seats'], /goes with --format csv/],
+      [['round.jsonl', '--table', 'seats'], /requires --format csv/],
       [['round.jsonl', '--locale', 'es_ES'], /such as en, es or es-MX/],
       [['round.jsonl', '--out', 'a', '--output', 'b'], /give one/],
     ] as const) {

@@ -59,13 +59,13 @@ describe('netsplit strip', () => {
   })
 
   test.each([
-    [[], 'Which recording? netsplit strip FILE'],
+    [[], 'No recording given. Usage: netsplit strip FILE'],
     [
       ['round.jsonl', '--out', './round.jsonl'],
-      '--out names the recording itself. Choose another name, and delete the old file when you are content.',
+      '--out names the recording itself. Choose another name, and delete the old file once you have checked the new one.',
     ],
     [['none.jsonl'], 'Cannot read none.jsonl: there is no such file or folder.'],
-    [['round.jsonl', 'plain.jsonl'], 'What is "plain.jsonl"? One file is expected.'],
+    [['round.jsonl', 'plain.jsonl'], 'Unexpected argument "plain.jsonl". One file is expected.'],
   ])('%j is refused in one line', async (args, error) => {
     expect(await netsplit(['strip', ...args], folder)).toEqual({ status: 2, out: '', err: `netsplit: ${error}\n` })
   })

@@ -180,7 +180,7 @@ describe('the first failure', () => {
     const { status, out } = await runSwarm('--seeds', '1..20', '--rules', 'in-step', '--out', 'in-step.jsonl')
     expect(status).toBe(1)
     expect((await netsplit(['replay', 'in-step.jsonl'], folder)).out).toMatch(
-      /^No invariant broke\.\nMissed: Without a leader \d+%, at most 80%\.$/m,
+      /^No invariant was violated\.\nMissed: Without a leader \d+%, at most 80%\.$/m,
     )
     expect(parsed(out).first).toMatchObject({ kind: 'metric', invariant: 'leaderless' })
     expect(parsed(out).exposedSeeds).toBeGreaterThan(0)
@@ -207,7 +207,7 @@ test('--rules all reports no failure for correct rules and the known failure of 
 
 describe('arguments', () => {
   test.each([
-    ['a range backwards', ['--seeds', '9..3'], '--seeds 9..3 is empty: the first seed comes first.'],
+    ['a range backwards', ['--seeds', '9..3'], '--seeds 9..3 is empty: put the lower seed first.'],
     ['half a range', ['--seeds', '9..'], '--seeds must be a number of seeds or a range such as 1..10000, not "9..".'],
     [
       'a range of words',

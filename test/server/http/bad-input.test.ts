@@ -212,7 +212,7 @@ describe('invalid WebSocket messages', () => {
       ['partition', { side: ['A', 'B', 'C'] }, 1_000, /not all/],
       ['partition', { side: ['Q'] }, 1_000, /nodes A, B, C/],
       ['partition', null, 1_000, /object/],
-      ['crash', { nodes: ['A'] }, null, /needs an end/],
+      ['crash', { nodes: ['A'] }, null, /needs a duration/],
       ['pause', { nodes: ['A'] }, 10 ** 9, /lasts from/],
       ['loss', { from: ['A'], to: ['B'], share: 1_000 }, 1_000, /whole number/],
     ]

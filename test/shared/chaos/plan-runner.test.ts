@@ -214,7 +214,7 @@ describe('RunningPlan', () => {
   })
 
   test('throws if two steps have the same id', () => {
-    expect(() => new RunningPlan([partitionAt(1, { id: 'plan1' }), partitionAt(2)])).toThrow(/a name of its own/)
+    expect(() => new RunningPlan([partitionAt(1, { id: 'plan1' }), partitionAt(2)])).toThrow(/must have unique names/)
   })
 })
 

@@ -183,9 +183,9 @@ describe('plan errors name the offending path', () => {
     ],
     ['no version', { ...plan, format: undefined }, 'format is missing; this program reads netsplit-plan/1.'],
     ['no object', '7', 'The plan must be an object, not 7.'],
-    ['no JSON', '{"format": ', /^The plan is no JSON: .+[^.]\.$/],
-    ['no JSON, on several lines', '{\n  "format": x\n}\n', /^The plan is no JSON: [^\n]+\.$/],
-    ['no JSON, but bytes', '\u001b[2J\u0000', /^The plan is no JSON: \P{C}+\.$/u],
+    ['no JSON', '{"format": ', /^The plan is not valid JSON: .+[^.]\.$/],
+    ['no JSON, on several lines', '{\n  "format": x\n}\n', /^The plan is not valid JSON: [^\n]+\.$/],
+    ['no JSON, but bytes', '\u001b[2J\u0000', /^The plan is not valid JSON: \P{C}+\.$/u],
     ['a list', [], 'format is missing; this program reads netsplit-plan/1.'],
     ['no title', { ...plan, title: '' }, 'title must be a line of 1 to 80 characters, not "".'],
     ['a title of two lines', { ...plan, title: 'a\nb' }, 'title must be a line of 1 to 80 characters, not "a\\nb".'],
@@ -279,7 +279,7 @@ describe('plan errors name the offending path', () => {
     [
       'parameters that do not go together',
       { ...plan, steps: [{ ...partitionStep, type: 'bridge', params: { bridge: 'A', side: ['A', 'B'] } }] },
-      'steps[0].params: The bridge stands on neither side.',
+      'steps[0].params: The bridge cannot be on either side.',
     ],
     [
       'parameters deep down',
@@ -299,7 +299,7 @@ describe('plan errors name the offending path', () => {
     [
       'a crash without end',
       { ...plan, steps: [{ ...partitionStep, type: 'crash', params: { nodes: ['leader'] }, durationMs: null }] },
-      'steps[0].durationMs: This fault needs an end: at most 30000 ms.',
+      'steps[0].durationMs: This fault needs a duration of at most 30000 ms.',
     ],
     [
       'a pause of an hour',
@@ -309,7 +309,7 @@ describe('plan errors name the offending path', () => {
     [
       'a fault that the mission does not allow',
       { ...plan, steps: [{ ...partitionStep, type: 'clock-bump', params: { nodes: ['any'], byMs: 500 } }] },
-      /^steps\[0\]\.type: In this mission no clock is bent/,
+      /^steps\[0\]\.type: In this mission clocks cannot be changed/,
     ],
     [
       'two steps of one id',
@@ -415,7 +415,7 @@ describe('plan errors name the offending path', () => {
           when: { kind: 'leader', forMs: 1 },
         })),
       },
-      new RegExp(`^steps: the plan has \\d+ characters without blanks; at most ${PLAN_CHARS_MAX} `),
+      new RegExp(`^steps: the plan has \\d+ characters without whitespace; at most ${PLAN_CHARS_MAX} `),
     ],
     ['a text as long as a library', ' '.repeat(100_000), 'The plan has more than 65536 characters.'],
   ]
@@ -492,7 +492,9 @@ describe('plan errors name the offending path', () => {
       'it was taken',
       'it was taken',
     ])
-    expect(errorTextOf(withClockFault, { mission: election })).toMatch(/^steps\[0\]\.type: In this mission no clock/)
+    expect(errorTextOf(withClockFault, { mission: election })).toMatch(
+      /^steps\[0\]\.type: In this mission clocks cannot be changed/,
+    )
   })
 })
 

@@ -158,10 +158,12 @@ test('draws a relaxed operation dashed, at its original length, with a legend en
     historyOf([...witnessOps.filter(({ id }) => id !== 1), completed]),
     captions,
   )
-  expect(textsOf(svg, 'title').join()).toContain('2: client 0, write 2, from 4 to 6.5, and may as well happen later')
+  expect(textsOf(svg, 'title').join()).toContain(
+    '2: client 0, write 2, from 4 to 6.5, and could also take effect later',
+  )
   expect(svg.match(/stroke-dasharray="6 4"/g)).toHaveLength(1)
   expect(textsOf(svg)).not.toContain('no answer')
-  expect(textsOf(svg).join()).toContain('Dashed edge: it is wrong as well if this one took effect later, or never.')
+  expect(textsOf(svg).join()).toContain('Dashed edge: still a violation if this one took effect later, or never.')
 })
 
 test('omits operations on other keys', () => {
@@ -206,7 +208,7 @@ test('labels the axis with times if all are known, and otherwise with positions'
     expect.arrayContaining(['01:01.000', 'time, minutes and seconds; not to scale']),
   )
   expect(textsOf(drawWitness(witnessOf(witnessOps), history, captions))).toEqual(
-    expect.arrayContaining(['0', '12', 'place in the order of events; not to scale']),
+    expect.arrayContaining(['0', '12', 'position in the order of events; not to scale']),
   )
 })
 
@@ -259,7 +261,7 @@ test('counts the omitted operations of a large witness', () => {
   const svg = drawWitness(witnessOf(count), historyOf([...count, ...neighbours]), captions)
   // Ten clients already exceed the row limit.
   expect(textsOf(svg)).toEqual(
-    expect.arrayContaining(['And 70 more operations that belong to them.', 'And 50 more operations meanwhile.']),
+    expect.arrayContaining(['And 70 more operations in the witness.', 'And 50 more operations meanwhile.']),
   )
   expect(svg.match(/<g>/g)).toHaveLength(30)
 })

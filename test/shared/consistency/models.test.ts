@@ -144,14 +144,14 @@ describe('model validation says what was expected', () => {
     ],
     ['kv', request('read', null), 'f must be "get", "put" or "append"'],
     ['kv', request('get', null), 'get needs a key'],
-    ['kv', request('get', null, 3, 'x'), 'the result of get must be a text, or left out'],
-    ['kv', request('append', 3, undefined, 'x'), 'the arg of append must be a text'],
+    ['kv', request('get', null, 3, 'x'), 'the result of get must be a string, or left out'],
+    ['kv', request('append', 3, undefined, 'x'), 'the arg of append must be a string'],
     ['mutex', request('lock', null), 'f must be "acquire" or "release"'],
-    ['mutex', request('acquire', null, false), 'acquire answers nothing: leave result out'],
+    ['mutex', request('acquire', null, false), 'acquire returns nothing: leave result out'],
     ['counter', request('add', 1), 'f must be "increment", "decrement" or "read"'],
     ['counter', request('increment', 1.5), 'the arg of increment must be a whole number, or left out for 1'],
     ['counter', request('read', null, '3'), 'the result of a read must be a whole number, or left out'],
-    ['owned-mutex', request('acquire', [1]), 'the arg of acquire must be the owner, a number or a text, or left out'],
+    ['owned-mutex', request('acquire', [1]), 'the arg of acquire must be the owner, a number or a string, or left out'],
     ['set', request('remove', 1), 'f must be "add" or "read"'],
     ['set', request('read', null, 1), 'the result of a read must be an array of all elements, or left out'],
     ['queue', request('pop', null), 'f must be "enqueue" or "dequeue"'],
@@ -160,10 +160,10 @@ describe('model validation says what was expected', () => {
   ])('%s: %o', (type, operation, errorText) => expect(kindOf(type).validate(operation)).toBe(errorText))
 
   test.each([
-    ['kv', null, 'init must be a text, which every key holds at the start'],
+    ['kv', null, 'init must be a string, which every key holds at the start'],
     ['mutex', 0, 'init must be true (locked) or false (free)'],
     ['counter', '0', 'init must be a whole number'],
-    ['queue', [null], 'init must be an array of values, none of them null: what waits at the start'],
+    ['queue', [null], 'init must be an array of values, none of them null: the initial contents'],
   ])('initial state of a %s: %o', (type, init, errorText) => expect(kindOf(type).validateInit(init)).toBe(errorText))
 
   test('accepts valid operations', () => {

@@ -228,7 +228,7 @@ const sentenceRules: readonly (readonly [
       ),
   ],
   [
-    `(.*), but (client.*) was over by then, and nobody can have written ${V} after it`,
+    `(.*), but (client.*) had completed by then, and nobody can have written ${V} after it`,
     (context, [, b, a, v]) =>
       someOrderedPair(
         matchNounPhrase(context, a!),
@@ -237,14 +237,14 @@ const sentenceRules: readonly (readonly [
       ),
   ],
   [
-    `(.*), but (client.*) was over by then, and ${V} had last been written before it, by client (\\d+)`,
+    `(.*), but (client.*) had completed by then, and ${V} had last been written before it, by client (\\d+)`,
     (context, [, b, a, v, client]) =>
       someOrderedPair(matchNounPhrase(context, a!), matchClause(context, b!), (write, read) =>
         lastBy(client, lastWriter(context, v!, read), last => endOf(last) < write.call),
       ),
   ],
   [
-    `(.*), so it did not hold ${V}; and after that (.*), but nobody can have written ${V} between`,
+    `(.*), so it did not hold ${V}; and after that (.*), but nobody can have written ${V} in between`,
     (context, [, a, v, b]) =>
       someOrderedPair(
         matchClause(context, a!),
@@ -263,7 +263,7 @@ const sentenceRules: readonly (readonly [
       ),
   ],
   [
-    `(.*), and after that (.*), but nobody can have written ${V} between`,
+    `(.*), and after that (.*), but nobody can have written ${V} in between`,
     (context, [, a, b, v]) =>
       someOrderedPair(
         matchClause(context, a!),
@@ -322,7 +322,7 @@ const sentenceRules: readonly (readonly [
       ),
   ],
   [
-    `(\\d+) compare-and-sets from ${V} were done, by .*, but (?:nobody can have written ${V}|${V} was written only ${T}) (between|by then)`,
+    `(\\d+) compare-and-sets from ${V} were done, by .*, but (?:nobody can have written ${V}|${V} was written only ${T}) (in between|by then)`,
     (context, [, countText, v, , , written, when]) => {
       const taking = witnessOps(context, 'cas').filter(op => op.result === true && observedBy(op) === v)
       const end = Math.max(...taking.map(endOf))
@@ -332,12 +332,12 @@ const sentenceRules: readonly (readonly [
       return (
         taking.length === Number(countText) &&
         writeCount <= (written === undefined ? 0 : parseCount(written)) &&
-        (when === 'between' || text(context.init) !== v)
+        (when === 'in between' || text(context.init) !== v)
       )
     },
   ],
   [
-    `(.*), though it held ${V}, the value at the start, all the time`,
+    `(.*), though it held ${V}, the initial value, all the time`,
     (context, [, a, v]) =>
       matchClause(context, a!).some(
         refused =>
@@ -346,7 +346,7 @@ const sentenceRules: readonly (readonly [
       ),
   ],
   [
-    `(.*), and after that (.*), though it held ${V} all the time: nobody can have changed it between`,
+    `(.*), and after that (.*), though it held ${V} all the time: nobody can have changed it in between`,
     (context, [, a, b, v]) =>
       someOrderedPair(
         matchClause(context, a!),
@@ -364,7 +364,7 @@ const sentenceRules: readonly (readonly [
       ),
   ],
   [
-    '(.*), but what had been put and appended by then cannot make that text',
+    '(.*), but the puts and appends up to then cannot produce that text',
     (context, [, a]) =>
       matchClause(context, a!).some(
         get =>
@@ -391,7 +391,7 @@ const sentenceRules: readonly (readonly [
       }),
   ],
   [
-    `(.*) was over before client (\\d+) asked for the text, but the answer ${V} lacks it, and no put between explains that`,
+    `(.*) had completed before client (\\d+) asked for the text, but the answer ${V} lacks it, and no put in between explains that`,
     (context, [, a, client, v]) =>
       someOrderedPair(
         matchNounPhrase(context, a!),
@@ -400,7 +400,7 @@ const sentenceRules: readonly (readonly [
       ),
   ],
   [
-    '(.*), and after that (.*), which does not begin with the earlier text, and no put between explains that',
+    '(.*), and after that (.*), which does not begin with the earlier text, and no put in between explains that',
     (context, [, a, b]) =>
       someOrderedPair(
         matchClause(context, a!),
@@ -409,7 +409,7 @@ const sentenceRules: readonly (readonly [
       ),
   ],
   [
-    '(.*) and (client .*): neither is the beginning of the other, and no put between explains that',
+    '(.*) and (client .*): neither is a prefix of the other, and no put in between explains that',
     (context, [, a, b]) =>
       somePair(
         matchClause(context, a!),
@@ -418,7 +418,7 @@ const sentenceRules: readonly (readonly [
       ),
   ],
   [
-    '(.*) and (client .*), which goes on from there, but nobody can have appended the rest between, and no put between explains it',
+    '(.*) and (client .*), which extends it, but nobody can have appended the rest in between, and no put in between explains it',
     (context, [, a, b]) =>
       somePair(
         matchClause(context, a!),
@@ -436,7 +436,7 @@ const sentenceRules: readonly (readonly [
       ),
   ],
   [
-    '(.*), and after that client (\\d+) (?:acquir|releas)ed it (?:too|again), but nobody can have (releas|acquir)ed it between',
+    '(.*), and after that client (\\d+) (?:acquir|releas)ed it (?:too|again), but nobody can have (releas|acquir)ed it in between',
     (context, [, a, client, other]) =>
       someOrderedPair(
         matchClause(context, a!),
@@ -446,7 +446,7 @@ const sentenceRules: readonly (readonly [
       ),
   ],
   [
-    '.* (?:both|twice) (?:acquir|releas)ed the lock, but nobody can have (releas|acquir)ed it between',
+    '.* (?:both|twice) (?:acquir|releas)ed the lock, but nobody can have (releas|acquir)ed it in between',
     (context, [, other]) => {
       const both = witnessOps(context, other === 'releas' ? 'acquire' : 'release')
       const begin = Math.min(...both.map(({ call }) => call))
@@ -466,7 +466,7 @@ const sentenceRules: readonly (readonly [
       ),
   ],
   [
-    `The lock was (?:(locked|free) at the start and )?(acquir|releas)ed ${T}, by .*, but (?:nobody can have (?:acquir|releas)ed it|can have been (?:acquir|releas)ed only ${T}) (by then|between)`,
+    `The lock was (?:(locked|free) at the start and )?(acquir|releas)ed ${T}, by .*, but (?:nobody can have (?:acquir|releas)ed it|can have been (?:acquir|releas)ed only ${T}) (by then|in between)`,
     (context, [, state, f, countText, max, when]) => {
       const done = witnessOps(context, `${f}e`)
       const begin = Math.min(...done.map(({ call }) => call))
@@ -482,21 +482,21 @@ const sentenceRules: readonly (readonly [
     },
   ],
   [
-    '(client \\d+ read -?\\d+), but .*, it can have been no (less|more) than (-?\\d+)',
+    '(client \\d+ read -?\\d+), but .*, the value was at (least|most) (-?\\d+)',
     (context, [, a, side, bound]) =>
       matchClause(context, a!).some(read => {
         const [min, max] = counterBounds(context, Number(context.init), null, read)
-        return side === 'less'
+        return side === 'least'
           ? min >= Number(bound) && Number(read.result) < Number(bound)
           : max <= Number(bound) && Number(read.result) > Number(bound)
       }),
   ],
   [
-    '(client \\d+ read -?\\d+), and after that (client \\d+ read -?\\d+), but .*, it can have been no (less|more) than (-?\\d+)',
+    '(client \\d+ read -?\\d+), and after that (client \\d+ read -?\\d+), but .*, the value was at (least|most) (-?\\d+)',
     (context, [, a, b, side, bound]) =>
       someOrderedPair(matchClause(context, a!), matchClause(context, b!), (first, read) => {
         const [min, max] = counterBounds(context, Number(first.result), first, read)
-        return side === 'less' ? min >= Number(bound) : max <= Number(bound)
+        return side === 'least' ? min >= Number(bound) : max <= Number(bound)
       }),
   ],
   [
@@ -535,7 +535,7 @@ const sentenceRules: readonly (readonly [
     (context, groups) => matchClause(context, groups[1]!).some(op => hasSurplus(context, op, groups)),
   ],
   [
-    '(.*), and after that (.*), but (?:client )?(\\d+) (?:still held it|held it no more)',
+    '(.*), and after that (.*), but (?:client )?(\\d+) (?:still held it|no longer held it)',
     (context, [, a, b, owner]) =>
       someOrderedPair(
         matchClause(context, a!),
@@ -572,7 +572,7 @@ const sentenceRules: readonly (readonly [
       ),
   ],
   [
-    `${SET}, but (.*) was over by then`,
+    `${SET}, but (.*) had completed by then`,
     (context, [, b, a]) => someOrderedPair(matchNounPhrase(context, a!), setReads(context, b!), () => true),
   ],
   [
@@ -581,7 +581,7 @@ const sentenceRules: readonly (readonly [
       (after === undefined ? somePair : someOrderedPair)(setReads(context, a!), setReads(context, b!), () => true),
   ],
   [
-    `${SET}, but (.*) was over before anybody began to add ${V}`,
+    `${SET}, but (.*) had completed before anybody began to add ${V}`,
     (context, [, b, a, v]) =>
       setReads(context, b!).length > 0 &&
       someOrderedPair(matchNounPhrase(context, a!), addsOf(context, v!).slice(0, 1), () => true),

@@ -137,7 +137,7 @@ test('describing a recording in Spanish changes neither the recording nor its fa
   const sentences = replayed.facts.map(fact => enEspanol(fact, own))
   const badges = createCursor(replayed, own).at(30_000).badges
   expect(
-    sentences.filter(sentence => sentence.includes('No te presentas') || sentence.includes('El puente no está')),
+    sentences.filter(sentence => sentence.includes('No te presentas') || sentence.includes('El puente no puede estar')),
   ).toHaveLength(2)
   expect(JSON.stringify(badges)).not.toBe(JSON.stringify(createCursor(replayed).at(30_000).badges))
   expect([JSON.stringify(recording), JSON.stringify(replayed.facts)]).toEqual([text, factsJson])

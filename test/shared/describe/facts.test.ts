@@ -99,9 +99,9 @@ test('describes direct, redirected, queued and dequeued requests with their node
     ),
   ).toEqual([
     'Customer 1 asks C: stamp parcel 1004.',
-    'Customer 1, sent on, asks C: stamp parcel 1004.',
+    'Customer 1, redirected, asks C: stamp parcel 1004.',
     'Customer 1 asks C: stamp parcel 1004. It has to wait.',
-    'C takes up what customer 1 asked: stamp parcel 1004.',
+    'C handles the request of customer 1: stamp parcel 1004.',
   ])
 })
 

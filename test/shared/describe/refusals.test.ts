@@ -66,8 +66,8 @@ test.each([english, spanish] as readonly RefusalDescriber[])(
   'returns legacy refusal text unchanged, and names an unknown code',
   ({ describeRefusal, describeFaultRefusal }) => {
     expect(describeRefusal('No te presentas.', missions['election']!)).toBe('No te presentas.')
-    expect(describeFaultRefusal('The bridge stands on neither side.', faultRegistry)).toBe(
-      'The bridge stands on neither side.',
+    expect(describeFaultRefusal('The bridge cannot be on either side.', faultRegistry)).toBe(
+      'The bridge cannot be on either side.',
     )
     for (const code of ['gone-with-version-7', 'constructor', '__proto__'])
       expect(describeRefusal({ code }, missions['election']!)).toContain(`(${code})`)

@@ -51,13 +51,13 @@ describe('Elle export', () => {
       return result.ok ? 'written' : result.error
     }
     expect(refused(randomRound(election, 1))).toBe(
-      'The clients of election act on no object, so Elle has nothing to judge.',
+      'The clients of election act on no object, so Elle has nothing to check.',
     )
     expect(refused(randomRound(shopWith({ operation: () => ({ kind: 'put', key: 'x', value: 4 }) }), 1))).toMatch(
       /^Elle tells writes apart by their values; c\d\/\d+ and c\d\/\d+ both write 4 to "x"\.$/,
     )
     expect(
       refused(randomRound(shopWith({ init: 4, operation: () => ({ kind: 'put', key: 'x', value: 4 }) }), 1)),
-    ).toMatch(/^Elle takes it that nobody writes what a register begins with; c\d\/\d+ writes 4 to "x"\.$/)
+    ).toMatch(/^Elle assumes that no client writes the initial value of a register; c\d\/\d+ writes 4 to "x"\.$/)
   })
 })

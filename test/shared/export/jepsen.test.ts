@@ -195,7 +195,7 @@ describe('Jepsen export contents', () => {
     )
     expect(jepsen.write(randomRound(shopWith({ init: 5, model: 'abacus' }), 2), all)).toEqual({
       ok: false,
-      error: "Jepsen's checkers know no abacus that begins with 5.",
+      error: "Jepsen's checkers support no abacus with the initial value 5.",
     })
   })
 
@@ -442,7 +442,7 @@ describe('Jepsen export contents', () => {
   test('rejects a key that does not exist', () => {
     expect(jepsen.write(randomRound(shop, 1), { key: 'z' })).toMatchObject({
       ok: false,
-      error: expect.stringMatching(/^Nobody asked for "z"; there is "[xy]", "[xy]"\.$/) as unknown,
+      error: expect.stringMatching(/^No operation uses the key "z"; the keys are "[xy]", "[xy]"\.$/) as unknown,
     })
     expect(jepsen.write(randomRound(election, 1), { key: 'x' })).toEqual({
       ok: false,

@@ -152,7 +152,7 @@ describe('ShiViz export', () => {
     expect(events).toHaveLength(readLog(file).length)
     expect(
       events.every(({ text }) =>
-        /^\d\d:\d\d\.\d{3} one two B \("B":7\) \[2J (It is a second copy\. )?Fact \d+\.$/.test(text),
+        /^\d\d:\d\d\.\d{3} one two B \("B":7\) \[2J (It is a duplicate\. )?Fact \d+\.$/.test(text),
       ),
     ).toBe(true)
   })

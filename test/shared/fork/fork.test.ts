@@ -309,11 +309,11 @@ test('validateFork explains why a fork is invalid', () => {
   assert(fault !== undefined, 'the mission has a fault in its plan')
   const errorFor = (atMs: number, ...changes: ForkChange[]): string | null =>
     validateFork(mission, round.recording, round.endMs, { atMs, changes })
-  expect(errorFor(-1)).toBe(`A fork is at a whole number of ms from 0 to ${round.endMs}, not at -1.`)
-  expect(errorFor(round.endMs + 1)).toContain('A fork is at a whole number')
+  expect(errorFor(-1)).toBe(`A fork must be at a whole number of ms from 0 to ${round.endMs}, not at -1.`)
+  expect(errorFor(round.endMs + 1)).toContain('A fork must be at a whole number')
   expect(errorFor(1.5)).toContain('not at 1.5')
-  expect(errorFor(0, { kind: 'drop-fault', input: act })).toBe(`Input ${act} began no fault.`)
-  expect(errorFor(0, { kind: 'withdraw', input: 9_999 })).toBe('Input 9999 is no decision.')
+  expect(errorFor(0, { kind: 'drop-fault', input: act })).toBe(`Input ${act} did not start a fault.`)
+  expect(errorFor(0, { kind: 'withdraw', input: 9_999 })).toBe('Input 9999 is not a decision.')
   expect(errorFor(round.endMs, { kind: 'withdraw', input: act })).toMatch(
     /^That was decided at \d+ ms, before the fork/,
   )

@@ -72,9 +72,9 @@ describe('one-holder', () => {
         taken('z', null),
       ]),
     ).toEqual([
-      'x took l at 2 s and had not left it when y took it at 4 s.',
-      'x took l at 2 s and had not left it when z took it at 5 s.',
-      'y took l at 4 s and had not left it when z took it at 5 s.',
+      'x took l at 2 s and had not released it when y took it at 4 s.',
+      'x took l at 2 s and had not released it when z took it at 5 s.',
+      'y took l at 4 s and had not released it when z took it at 5 s.',
     ])
     expect(violationSentences(invariant, [taken('x', null), taken('x', 2_500), taken('y', null)])).toEqual([])
   })
@@ -171,8 +171,8 @@ describe('clock-condition', () => {
   })
   test('reports each violating edge of an event, and a duplicate edge once', () => {
     expect(violationSentences(invariant, [event('A', 'a', 5), event('B', 'b', 5), event('B', 'c', 5, 'a')])).toEqual([
-      '"b" at B (2 s) happened before "c" at B (3 s), yet their stamps are 5 and 5.',
-      '"a" at A (1 s) happened before "c" at B (3 s), yet their stamps are 5 and 5.',
+      '"b" at B (2 s) happened before "c" at B (3 s), yet their timestamps are 5 and 5.',
+      '"a" at A (1 s) happened before "c" at B (3 s), yet their timestamps are 5 and 5.',
     ])
     expect(violationSentences(invariant, [event('A', 'a', 5), event('A', 'b', 4, 'a')])).toHaveLength(1)
   })
@@ -183,7 +183,7 @@ describe('clock-condition', () => {
   test('detects a violating edge even if the ends of the path are in order', () => {
     expect(
       violationSentences(invariant, [event('A', 'a', 3), event('B', 'b', 2, 'a'), event('C', 'c', 9, 'b')]),
-    ).toEqual(['"a" at A (1 s) happened before "b" at B (2 s), yet their stamps are 3 and 2.'])
+    ).toEqual(['"a" at A (1 s) happened before "b" at B (2 s), yet their timestamps are 3 and 2.'])
   })
 })
 
@@ -215,7 +215,7 @@ describe('vector-exactness', () => {
         event('B', 'b', [2, 1], 'a1'),
       ]),
     ).toEqual([
-      'Neither of "a2" at A (2 s) and "b" at B (4 s) happened before the other, yet the vector of the first, [2, 0], is below that of the second, [2, 1].',
+      'Neither of "a2" at A (2 s) and "b" at B (4 s) happened before the other, yet the vector of the first, [2, 0], is less than that of the second, [2, 1].',
     ])
   })
   test('resolves a repeated name to the first event', () => {
@@ -237,7 +237,7 @@ describe('vector-exactness', () => {
         event('B', 'b', [1, 1, 0], 'a'),
         event('C', 'c', [0, 1, 1], 'b'),
       ]),
-    ).toEqual(['"b" at B (2 s) happened before "c" at C (3 s), yet its vector [1, 1, 0] is not below [0, 1, 1].'])
+    ).toEqual(['"b" at B (2 s) happened before "c" at C (3 s), yet its vector [1, 1, 0] is not less than [0, 1, 1].'])
   })
 })
 

@@ -70,16 +70,16 @@ test('old refusals are translated in a new replay, and shown as stored from cach
   expect(replayed).toMatchObject({ version: 'other', digestOk: false, closed: true, damage: null })
   expect(refusalsIn(replayed)).toEqual([
     [
-      'B tries what cannot be done. You are no candidate, so there is no vote to ask for.',
-      'B intenta lo que no se puede hacer. No te presentas, así que no hay voto que pedir.',
+      'B attempts an invalid action. You are no candidate, so there is no vote to ask for.',
+      'B intenta una acción no permitida. No te presentas, así que no hay voto que pedir.',
     ],
     [
-      'A fault was refused. The bridge stands on neither side.',
-      'Se rechazó un fallo. El puente no está en ninguno de los lados.',
+      'A fault was refused. The bridge cannot be on either side.',
+      'Se rechazó un fallo. El puente no puede estar en ninguno de los lados.',
     ],
     [
-      'B tries what cannot be done. That message is gone.',
-      'B intenta lo que no se puede hacer. Ese mensaje ya no está.',
+      'B attempts an invalid action. That message is gone.',
+      'B intenta una acción no permitida. Ese mensaje ya no está.',
     ],
   ])
   const cachedFacts = parseCachedFacts(cachedFactsInSpanish, recording.header)
@@ -89,8 +89,8 @@ test('old refusals are translated in a new replay, and shown as stored from cach
     replayed.facts.map(({ kind, atMs }) => [kind, atMs]),
   )
   expect(refusalsIn(cached)[0]).toEqual([
-    'B tries what cannot be done. No te presentas, así que no hay voto que pedir.',
-    'B intenta lo que no se puede hacer. No te presentas, así que no hay voto que pedir.',
+    'B attempts an invalid action. No te presentas, así que no hay voto que pedir.',
+    'B intenta una acción no permitida. No te presentas, así que no hay voto que pedir.',
   ])
   for (const fact of cached.facts) expect(describeFact(fact, missionOf(recording.header))).toMatch(/\.$/)
 })

@@ -57,7 +57,7 @@ describe('reportCsv', () => {
       String(report.violations[0]?.atMs),
       'quorum-to-lead',
       'severe',
-      'B led term 7 with 2 of 5 votes: B and E. It takes 3.',
+      'B led term 7 with 2 of 5 votes: B and E. A majority is 3.',
     ])
     expect(csv([{ report, recordingInfo: null }]).startsWith('\ufeff')).toBe(true)
   })

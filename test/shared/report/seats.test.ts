@@ -96,7 +96,7 @@ describe('seat reports', () => {
       mission,
     )
     expect(wrong.violations.map(({ invariant, sentence }) => [invariant, sentence])).toEqual([
-      ['quorum-to-lead', 'B led term 4 with 2 of 5 votes: B and D. It takes 3.'],
+      ['quorum-to-lead', 'B led term 4 with 2 of 5 votes: B and D. A majority is 3.'],
     ])
     expect(
       wrong.seats.map(({ node, misconception, violations }) => [

@@ -86,7 +86,7 @@ describe.each(cases)('a run with random faults that exposes %s', (rules, failure
         .filter(input => input.atMs <= shrunk.after.ms - 2_000),
     })
     expect(shrinkErrors(election, round, failure, tooShort)).toEqual(
-      expect.arrayContaining(['its recording does not show it', 'it does not fail so']),
+      expect.arrayContaining(['its recording does not reproduce the failure', 'it does not fail so']),
     )
     const grown = withRun({
       ...shrunk.round,

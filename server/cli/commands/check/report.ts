@@ -119,7 +119,7 @@ export function checkFile(
 
 function operationsOf(witness: Witness, history: History, lineOf: (id: number) => number | null): WitnessOperation[] {
   const model = models[history.model.type]?.create(history.model.init)
-  assert(model !== undefined, `a history that was read has a model, not ${history.model.type}`)
+  assert(model !== undefined, `a parsed history has an unknown model: ${history.model.type}`)
   const originals = new Map(history.operations.map(operation => [operation.id, operation]))
   return witness.operations.map(operation => {
     const { id, client, f, key, arg, status, call } = operation
@@ -165,10 +165,10 @@ export function formatFileReport(report: FileReport, title: string): string[] {
           report.sentence,
           ...(report.key === null || report.key === ''
             ? []
-            : [`All of this is about ${JSON.stringify(report.key)}; other keys do not matter for it.`]),
+            : [`The violation is on key ${JSON.stringify(report.key)}; no other key is involved.`]),
           ...(isInitialState(report.from, report.init) || report.from.length === 0
             ? []
-            : [`Just before these, its state was ${formatStates(report.from)}.`]),
+            : [`The state just before these operations was ${formatStates(report.from)}.`]),
           ...formatTable(
             [
               ['', 'client', ...(keyed ? ['key'] : []), 'operation', 'from', 'to', ''],
@@ -181,7 +181,7 @@ export function formatFileReport(report: FileReport, title: string): string[] {
                 op.ret === null ? 'no answer' : formatPosition(op.timestamps?.[1] ?? op.ret, op.retMs),
                 [
                   op.line === null ? '' : `line ${op.line}`,
-                  op.relaxed ? 'may as well happen later' : '',
+                  op.relaxed ? 'could also take effect later' : '',
                   op.status === 'fail' ? 'failed' : '',
                 ]
                   .filter(note => note !== '')

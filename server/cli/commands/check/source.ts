@@ -41,7 +41,7 @@ export async function readHistorySource(file: string, options: ReadOptions): Pro
  */
 export function validateMission({ id, history: spec }: Mission, options: ReadOptions): string | null {
   if (spec === undefined)
-    return `the clients of the mission ${id} use no object that a check knows; netsplit replay says which invariants broke.`
+    return `the clients of the mission ${id} use no object that can be checked; netsplit replay lists the violated invariants.`
   return options.model === null || options.model === spec.model
     ? null
     : `the clients of the mission ${id} use an object of the model ${spec.model}, not ${options.model}.`
@@ -53,7 +53,7 @@ export function buildClientHistory(
   { id, history: spec }: Mission,
   options: ReadOptions,
 ): HistorySource {
-  assert(spec !== undefined, `the mission ${id} says how its clients' operations read`)
+  assert(spec !== undefined, `the mission ${id} does not define a history of client operations`)
   if (round.divergedAtFact !== null)
     return {
       ok: false,
@@ -67,11 +67,11 @@ export function buildClientHistory(
     return {
       ok: false,
       line: null,
-      error: `the state at the start does not fit the model ${spec.model}: ${initError}.`,
+      error: `the initial state does not fit the model ${spec.model}: ${initError}.`,
     }
   const notes = [
-    `What the clients of a round of ${id} did.`,
-    ...(round.damage === null ? [] : [`Damaged, and judged up to there: ${round.damage}`]),
+    `Client operations from a round of ${id}.`,
+    ...(round.damage === null ? [] : [`Checked only up to the damage: ${round.damage}`]),
   ]
   return { ok: true, history: { ...history, model: { type: spec.model, init } }, lineOf: () => null, notes }
 }

@@ -39,8 +39,8 @@ function createDoubleDetector(f: 'acquire' | 'release', verb: string, oppositeVe
                 sentence: naming =>
                   capitalize(
                     history.before(op, other)
-                      ? `${describeOperation(op, naming)}${formatReturnTime(op)}, and after that ${naming.client(other.client)} ${verb} it${formatReturnTime(other)} ${op.client === other.client ? 'again' : 'too'}, but nobody can have ${oppositeVerb} it between.`
-                      : `${formatClients([op, other], naming)} ${op.client === other.client ? 'twice' : 'both'} ${verb} ${formatLock(op)}, but nobody can have ${oppositeVerb} it between.`,
+                      ? `${describeOperation(op, naming)}${formatReturnTime(op)}, and after that ${naming.client(other.client)} ${verb} it${formatReturnTime(other)} ${op.client === other.client ? 'again' : 'too'}, but nobody can have ${oppositeVerb} it in between.`
+                      : `${formatClients([op, other], naming)} ${op.client === other.client ? 'twice' : 'both'} ${verb} ${formatLock(op)}, but nobody can have ${oppositeVerb} it in between.`,
                   ),
               }
         }),
@@ -129,7 +129,7 @@ export const createExcessDetector = (...operationNames: readonly ('acquire' | 'r
               opposites.length === 0
                 ? `nobody can have ${other} it`
                 : `can have been ${other} only ${formatTimes(opposites.length)}`
-            } ${fromStart ? 'by then' : 'between'}.`,
+            } ${fromStart ? 'by then' : 'in between'}.`,
           ),
       }
     })
@@ -149,7 +149,7 @@ export const countTooLow: AnomalyDetector = {
             mentioned: [read],
             sentence: naming =>
               capitalize(
-                `${describeOperation(read, naming)}${formatCallTime(read)}, but after all that was over before, it can have been no less than ${min}.`,
+                `${describeOperation(read, naming)}${formatCallTime(read)}, but given the operations completed by then, the value was at least ${min}.`,
               ),
           }
     })
@@ -166,7 +166,7 @@ export const countTooHigh: AnomalyDetector = {
             mentioned: [read],
             sentence: naming =>
               capitalize(
-                `${describeOperation(read, naming)}${formatCallTime(read)}, but with all that had begun by then, it can have been no more than ${max}.`,
+                `${describeOperation(read, naming)}${formatCallTime(read)}, but given the operations begun by then, the value was at most ${max}.`,
               ),
           }
     })
@@ -193,7 +193,7 @@ export const countJump: AnomalyDetector = {
               mentioned: [earlier, later],
               sentence: naming =>
                 capitalize(
-                  `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, but with what can have come between, it can have been no ${count < min ? `less than ${min}` : `more than ${max}`}.`,
+                  `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, but given the operations in between, the value was ${count < min ? `at least ${min}` : `at most ${max}`}.`,
                 ),
             }
       }),

@@ -51,7 +51,7 @@ export const stillHeld = createUnreversedDetector(
 
 export const noLongerHeld = createUnreversedDetector(
   'release',
-  'held it no more',
+  'no longer held it',
   (first, last) => last.f === 'release' && last.arg === first.arg,
 )
 

@@ -160,7 +160,7 @@ export const staleRead: AnomalyDetector = {
           mentioned: older === null ? [newer, op] : [older, newer, op],
           sentence: naming =>
             capitalize(
-              `${describeOperation(op, naming)}${formatCallTime(op)}, but ${describeAsNoun(newer, naming)} was over by then${formatReturnTime(newer)}, and ${
+              `${describeOperation(op, naming)}${formatCallTime(op)}, but ${describeAsNoun(newer, naming)} had completed by then${formatReturnTime(newer)}, and ${
                 older === null
                   ? `nobody can have written ${formatValue(value)} after it`
                   : `${formatValue(value)} had last been written before it, by ${naming.client(older.client)}`
@@ -194,7 +194,7 @@ export const newOldInversion: AnomalyDetector = {
             ? `${formatValue(value)} had last been written before ${naming.client(earlier.client)} asked, by ${naming.client(older.client)}`
             : olderStill !== null
               ? `${formatValue(value)} had last been written before anybody began to write ${formatValue(newer)}, by ${naming.client(olderStill.client)}`
-              : `nobody can have written ${formatValue(value)} between`
+              : `nobody can have written ${formatValue(value)} in between`
         return {
           mentioned: [
             ...(older !== null ? [older] : olderStill !== null ? [olderStill, ...newerWriters] : []),
@@ -271,7 +271,7 @@ export const rejectedThenObserved: AnomalyDetector = {
               mentioned: [rejected, op],
               sentence: naming =>
                 capitalize(
-                  `${describeOperation(rejected, naming)}${formatReturnTime(rejected)}, so it did not hold ${formatValue(value)}; and after that ${describeOperation(op, naming)}${formatCallTime(op)}, but nobody can have written ${formatValue(value)} between.`,
+                  `${describeOperation(rejected, naming)}${formatReturnTime(rejected)}, so it did not hold ${formatValue(value)}; and after that ${describeOperation(op, naming)}${formatCallTime(op)}, but nobody can have written ${formatValue(value)} in between.`,
                 ),
             }
       }),
@@ -378,8 +378,8 @@ export const casTwice: AnomalyDetector = {
             sentence: naming =>
               `${successes.length} compare-and-sets from ${formatValue(value)}${successes[0]!.key === null ? '' : ` of ${successes[0]!.key}`} were done, by ${formatClients(successes, naming)}, but ${
                 start && writes.length === 0
-                  ? `nobody can have written ${formatValue(value)} between`
-                  : `${formatValue(value)} was written only ${formatTimes(writes.length)} ${start ? 'between' : 'by then'}`
+                  ? `nobody can have written ${formatValue(value)} in between`
+                  : `${formatValue(value)} was written only ${formatTimes(writes.length)} ${start ? 'in between' : 'by then'}`
               }.`,
           }
     })
@@ -406,7 +406,7 @@ export const casRejected: AnomalyDetector = {
             mentioned: [rejected],
             sentence: naming =>
               capitalize(
-                `${describeOperation(rejected, naming)}${formatCallTime(rejected)}${ending(`${formatValue(value)}, the value at the start,`)}.`,
+                `${describeOperation(rejected, naming)}${formatCallTime(rejected)}${ending(`${formatValue(value)}, the initial value,`)}.`,
               ),
           }
         }
@@ -425,7 +425,7 @@ export const casRejected: AnomalyDetector = {
             mentioned: [evidence, rejected],
             sentence: naming =>
               capitalize(
-                `${describeOperation(evidence, naming)}${formatReturnTime(evidence)}, and after that ${describeOperation(rejected, naming)}${formatCallTime(rejected)}${ending(formatValue(value))}: nobody can have changed it between.`,
+                `${describeOperation(evidence, naming)}${formatReturnTime(evidence)}, and after that ${describeOperation(rejected, naming)}${formatCallTime(rejected)}${ending(formatValue(value))}: nobody can have changed it in between.`,
               ),
           }
         })

@@ -91,7 +91,7 @@ export const lostElement: AnomalyDetector = {
         mentioned: [add, read],
         sentence: naming =>
           capitalize(
-            `${describeRead(read, naming, add.arg)}, but ${describeAsNoun(add, naming)} was over by then${formatReturnTime(add)}.`,
+            `${describeRead(read, naming, add.arg)}, but ${describeAsNoun(add, naming)} had completed by then${formatReturnTime(add)}.`,
           ),
       }
     }),
@@ -163,7 +163,7 @@ export const addOrder: AnomalyDetector = {
           mentioned: [earlier, read],
           sentence: naming =>
             capitalize(
-              `${describeRead(read, naming, element, earlier.arg)}, but ${describeAsNoun(earlier, naming)} was over${formatReturnTime(earlier)} before anybody began to add ${formatValue(element)}.`,
+              `${describeRead(read, naming, element, earlier.arg)}, but ${describeAsNoun(earlier, naming)} had completed${formatReturnTime(earlier)} before anybody began to add ${formatValue(element)}.`,
             ),
         }
       }

@@ -37,7 +37,7 @@ export const textFromThinAir: AnomalyDetector = {
             mentioned: [get],
             sentence: naming =>
               capitalize(
-                `${describeOperation(get, naming)}${formatCallTime(get)}, but what had been put and appended by then cannot make that text.`,
+                `${describeOperation(get, naming)}${formatCallTime(get)}, but the puts and appends up to then cannot produce that text.`,
               ),
           },
     )
@@ -91,7 +91,7 @@ export const lostAppend: AnomalyDetector = {
           mentioned: [append, get],
           sentence: naming =>
             capitalize(
-              `${describeAsNoun(append, naming)} was over${formatReturnTime(append)} before ${naming.client(get.client)} asked for the text${formatCallTime(get)}, but the answer ${formatValue(text)} lacks it, and no put between explains that.`,
+              `${describeAsNoun(append, naming)} had completed${formatReturnTime(append)} before ${naming.client(get.client)} asked for the text${formatCallTime(get)}, but the answer ${formatValue(text)} lacks it, and no put in between explains that.`,
             ),
         }
       }),
@@ -115,7 +115,7 @@ export const textShrank: AnomalyDetector = {
           mentioned: [earlier, later],
           sentence: naming =>
             capitalize(
-              `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, which does not begin with the earlier text, and no put between explains that.`,
+              `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, which does not begin with the earlier text, and no put in between explains that.`,
             ),
         }
       }),
@@ -136,7 +136,7 @@ export const appendOrder: AnomalyDetector = {
               mentioned: [op, other],
               sentence: naming =>
                 capitalize(
-                  `${describeOperation(op, naming)}${formatCallTime(op)} and ${describeOperation(other, naming)}${formatCallTime(other)}: neither is the beginning of the other, and no put between explains that.`,
+                  `${describeOperation(op, naming)}${formatCallTime(op)} and ${describeOperation(other, naming)}${formatCallTime(other)}: neither is a prefix of the other, and no put in between explains that.`,
                 ),
             }
       }),
@@ -161,7 +161,7 @@ export const textsDisagree: AnomalyDetector = {
           mentioned: [shorter, longer],
           sentence: naming =>
             capitalize(
-              `${describeOperation(shorter, naming)}${formatCallTime(shorter)} and ${describeOperation(longer, naming)}${formatCallTime(longer)}, which goes on from there, but nobody can have appended the rest between, and no put between explains it.`,
+              `${describeOperation(shorter, naming)}${formatCallTime(shorter)} and ${describeOperation(longer, naming)}${formatCallTime(longer)}, which extends it, but nobody can have appended the rest in between, and no put in between explains it.`,
             ),
         }
       }),

@@ -64,7 +64,7 @@ const dialects: readonly Dialect[] = [
     model: 'mutex',
     mappings: lock,
     assumption:
-      'Taken as a lock that anybody may release; with --model owned-mutex only the process that holds it may.',
+      'Treated as a lock that any process may release; with --model owned-mutex only the process that holds it may.',
   },
   { model: 'owned-mutex', mappings: lock, onlyByName: true },
   {
@@ -74,7 +74,7 @@ const dialects: readonly Dialect[] = [
   {
     model: 'queue',
     mappings: queue,
-    assumption: 'Taken as first in, first out; with --model unordered-queue items may leave in any order.',
+    assumption: 'Treated as first in, first out; with --model unordered-queue items may leave in any order.',
   },
   { model: 'unordered-queue', mappings: queue, onlyByName: true },
   { model: 'set', mappings: { read: { ...reads, nil: [] }, add: sets } },

@@ -18,7 +18,7 @@ function itemsOf(drain: EventPair): readonly Edn[] {
   const response = responseValue(drain)
   if (typeof response === 'object' && (response?.kind === 'vector' || response?.kind === 'list')) return response.items
   throw new HistoryParseError(
-    `expected a :drain to answer a vector of all that it took, found ${drain.ret === null ? 'no answer' : quoteInput(formatEdn(response))}. Log each :dequeue instead`,
+    `expected a :drain to return a vector of all dequeued items, found ${drain.ret === null ? 'no answer' : quoteInput(formatEdn(response))}. Log each :dequeue instead`,
     (drain.end ?? drain.invoke).at,
   )
 }
@@ -60,7 +60,7 @@ export function expandDrains(pairs: readonly EventPair[], { mappings }: Dialect)
         ? []
         : [
             {
-              text: 'A :drain overlaps other operations, so its dequeues were taken to overlap each other. To judge their order, log each :dequeue.',
+              text: 'A :drain overlaps other operations, so its dequeues were taken to overlap each other. To check their order, log each :dequeue.',
               offset: disturbed.invoke.at,
             },
           ]),

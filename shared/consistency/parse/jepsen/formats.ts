@@ -124,7 +124,7 @@ export function parseLogEvents(text: string): RawEvents | null {
         ? []
         : [
             {
-              text: 'Lines that are no operations were skipped; history.edn has the history whole.',
+              text: 'Lines that are not operations were skipped; history.edn has the complete history.',
               offset: skippedAt,
             },
           ],

@@ -37,7 +37,7 @@ function parseEvent({ fields, offset }: RawEvent): JepsenEvent | null {
   if (type !== 'invoke' && type !== 'ok' && type !== 'fail' && type !== 'info')
     return failField('type', ':invoke, :ok, :fail or :info')
   const f = keywordField('f')
-  if (f === null) return failField('f', 'a keyword, the name of what is done')
+  if (f === null) return failField('f', 'a keyword, the name of the operation')
   const time = fields.get('time') ?? null
   const timeNs =
     typeof time === 'number' ? time : typeof time === 'object' && time?.kind === 'number' ? Number(time.text) : null
@@ -144,14 +144,14 @@ function parseWithDialect(
 
   const notes: ParseNote[] = []
   const nilRead = findSuspiciousNilRead(located)
-  if (options.model === null) notes.push({ text: `Model ${model}, by the names of its operations.` })
+  if (options.model === null) notes.push({ text: `Model ${model}, inferred from the operation names.` })
   if (options.model === null && assumption !== undefined) notes.push({ text: assumption })
   notes.push(...keyed.notes, ...versioned.notes, ...drained.notes)
   if (options.init === undefined) notes.push(defaultInitNote(history))
   notes.push(...responseNotes)
   if (nilRead !== undefined)
     notes.push({
-      text: 'A read answered nil after a write was acknowledged or seen. As in Knossos, nil was taken as an unknown answer. If it means "not there", a write may be lost: --nil absent judges so.',
+      text: 'A read answered nil after a write was acknowledged or seen. As in Knossos, nil was taken as an unknown answer. If it means "not there", a write may be lost: use --nil absent to check that.',
       offset: nilRead.offset,
     })
   return { history, located, notes }

@@ -44,7 +44,7 @@ function keyHints(pairs: readonly EventPair[], dialect: Dialect): ParseNote[] {
   if (named !== undefined)
     return [
       {
-        text: 'Taken as one lock, whatever its values say. If they name different locks, --keyed judges each alone.',
+        text: 'Treated as one lock, whatever its values say. If they name different locks, --keyed checks each separately.',
         offset: named.invoke.at,
       },
     ]
@@ -52,7 +52,11 @@ function keyHints(pairs: readonly EventPair[], dialect: Dialect): ParseNote[] {
   const allPairs = tuples.every(tuple => tuple !== null)
   if (!allPairs || ofKind('sets').every(({ invoke }) => invoke.f === 'cas')) return []
   return new Set(tuples.map(([first]) => formatEdn(first))).size > 1
-    ? [{ text: 'Taken as one object whose values are pairs. If they are [key value], --keyed judges each key alone.' }]
+    ? [
+        {
+          text: 'Treated as one object whose values are pairs. If they are [key value], --keyed checks each key separately.',
+        },
+      ]
     : []
 }
 

@@ -51,12 +51,12 @@ export function interpretUpdate(pair: EventPair, model: string): Update {
     return {
       arg: invoked,
       assumption:
-        'The counter was taken to change by what was invoked, 1 for nil. The numbers answered were NOT judged: if they are its values, log them as reads too; if they are the amounts, put them into the :invoke.',
+        'The counter was taken to change by what was invoked, 1 for nil. The numbers answered were NOT checked: if they are its values, log them as reads too; if they are the amounts, put them into the :invoke.',
     }
   if (invoked === null) return { arg: response }
   return {
     arg: response,
     assumption:
-      'An :ok says another value than was invoked. That of the :ok counts, as in Knossos. If it is only a reply, such as a count or the old value, log nil there.',
+      'An :ok has a different value from its :invoke. The value of the :ok counts, as in Knossos. If it is only a reply, such as a count or the old value, log nil there.',
   }
 }

@@ -66,7 +66,7 @@ export function normalizeVersions(pairs: readonly EventPair[], dialect: Dialect)
       })),
       notes: [
         {
-          text: `${notePrefix} The versions were NOT judged, since a :cas names only values. To judge them, log it as [[version from] [version to]].`,
+          text: `${notePrefix} The versions were NOT checked, since a :cas names only values. To check them, log it as [[version from] [version to]].`,
         },
       ],
     }
@@ -80,7 +80,7 @@ export function normalizeVersions(pairs: readonly EventPair[], dialect: Dialect)
       written.has(pair) ? { ...pair, invoke: { ...pair.invoke, value: written.get(pair) } } : pair,
     ),
     notes: [
-      { text: `${notePrefix} Whether versions rise was not judged.` },
+      { text: `${notePrefix} Whether versions increase was not checked.` },
       ...(first === undefined
         ? []
         : [

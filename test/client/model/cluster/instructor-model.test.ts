@@ -333,7 +333,7 @@ describe('fault form', () => {
     })
     expect(apply('one-way', { from: ['A'], to: ['B', 'C'] })).toMatchObject({
       touches: 'Touches 2 of 20 directions, 3 of 5 nodes.',
-      sentence: 'Nothing from A reaches B and C. The way back is open.',
+      sentence: 'Nothing from A reaches B and C. The reverse direction works.',
       aim: {
         nodes: [],
         links: [
@@ -348,7 +348,7 @@ describe('fault form', () => {
   })
   test("reports the mission's restrictions before other errors", () => {
     expect(previewFault(faultOf('clock-bump'), { nodes: [], byMs: 10_000 }, ids, election).refusal).toMatch(
-      /no clock is bent/,
+      /clocks cannot be changed/,
     )
     expect(all.filter(([, fault]) => disallowedReason(fault, election) !== null).map(([type]) => type)).toEqual([
       'clock-bump',
@@ -358,7 +358,7 @@ describe('fault form', () => {
     expect(
       previewFault(faultOf('corrupt'), { from: ['A'], to: ['B'], share: 10, damage: 'let through' }, ids, election)
         .refusal,
-    ).toMatch(/nobody lies/)
+    ).toMatch(/there are no Byzantine faults/)
     expect(
       previewFault(
         faultOf('corrupt'),
@@ -377,27 +377,27 @@ describe('fault form', () => {
       summarizeParams(faultOf('latency'), { from: ['A'], to: ['B'], extraMs: 2_500, share: 100, shape: 'constant' }),
     ).toBe('A to B, 2,500 ms')
     expect(summarizeParams(faultOf('rate'), { from: ['A'], to: ['B'], perMinute: 12, queue: 4, drop: 'newest' })).toBe(
-      'A to B, 12 messages a minute',
+      'A to B, 12 messages per minute',
     )
     expect(summarizeParams(faultOf('ring'), {})).toBe('')
     expect(summarizeParams(faultOf('bridge'), { bridge: 'A', side: ['D', 'E'] })).toBe('A, one side D E')
     expect(summarizeParams(faultOf('rate'), { from: ['A'], to: ['B'], perMinute: 1, queue: 4, drop: 'newest' })).toBe(
-      'A to B, 1 message a minute',
+      'A to B, 1 message per minute',
     )
   })
   test('describes a fault for one node, several nodes and identical ends', () => {
     const apply = (type: string, params: { [name: string]: Json }) => faultOf(type).sentence(params)
     expect(['slow-node', 'crash'].map(type => apply(type, { nodes: ['B'], workMs: 3_000 }))).toEqual([
-      'At B, each thing that comes takes 3 s.',
+      'At B, processing each event takes 3 s.',
       'Crash of B: memory is lost, the disk is kept.',
     ])
     expect(['slow-node', 'crash'].map(type => apply(type, { nodes: ['B', 'C'], workMs: 3_000 }))).toEqual([
-      'At B and C, each thing that comes takes 3 s.',
+      'At B and C, processing each event takes 3 s.',
       'Crash of B and C: memory is lost, the disk is kept.',
     ])
     expect(apply('bridge', { bridge: 'A', side: ['E'] })).toBe('Only A connects E with the rest.')
     expect(apply('hold', { from: ids, to: ids })).toBe(
-      'Messages between A, B, C, D and E are kept back, and all arrive at once when this is over.',
+      'Messages between A, B, C, D and E are held, and all arrive at once when the fault ends.',
     )
     expect(apply('loss', { from: ['A'], to: ['B', 'C'], share: 10 })).toBe(
       'Of the messages from A to B and C, 10% are lost.',

@@ -82,7 +82,7 @@ const cases: [
     'held-no-more',
     ['a'],
     [op(1, 'release', 'a', [0, 1]), op(2, 'release', 'a', [2, 3])],
-    'Client 1 released the lock for "a", and after that client 2 released the lock for "a", but "a" held it no more.',
+    'Client 1 released the lock for "a", and after that client 2 released the lock for "a", but "a" no longer held it.',
   ],
   [
     'owned-mutex',
@@ -106,7 +106,7 @@ const cases: [
     'lost-element',
     [[]],
     [add(1, 4, [0, 1]), read(2, [], [2, 3])],
-    "Client 2 read the set without 4, but client 1's add of 4 was over by then.",
+    "Client 2 read the set without 4, but client 1's add of 4 had completed by then.",
     [add(1, 4, [0, 4]), read(2, [], [2, 3])],
   ],
   [
@@ -136,7 +136,7 @@ const cases: [
     'add-order',
     [[]],
     [read(1, [5], [0, 5]), add(2, 4, [1, 2]), add(3, 5, [3, null])],
-    "Client 1 read the set with 5 and without 4, but client 2's add of 4 was over before anybody began to add 5.",
+    "Client 1 read the set with 5 and without 4, but client 2's add of 4 had completed before anybody began to add 5.",
     [read(1, [5], [0, 5]), add(2, 4, [1, 4]), add(3, 5, [3, null])],
   ],
   [
@@ -161,7 +161,7 @@ const cases: [
     'stale-read',
     [null],
     [write(1, 1, [0, 1]), write(2, 2, [2, 3]), read(3, 1, [4, 5])],
-    "Client 3 read 1, but client 2's write of 2 was over by then, and 1 had last been written before it, by client 1.",
+    "Client 3 read 1, but client 2's write of 2 had completed by then, and 1 had last been written before it, by client 1.",
     [write(1, 1, [0, 1]), write(2, 2, [2, 5]), read(3, 1, [4, 6])],
     [write(1, 1, [0, 3]), write(2, 2, [2, 4]), read(3, 1, [5, 6])],
   ],
@@ -170,7 +170,7 @@ const cases: [
     'stale-read',
     [null],
     [write(2, 2, [2, 3]), read(3, null, [4, 5])],
-    "Client 3 read null, but client 2's write of 2 was over by then, and nobody can have written null after it.",
+    "Client 3 read null, but client 2's write of 2 had completed by then, and nobody can have written null after it.",
     [write(2, 2, [2, null]), read(3, null, [4, 5])],
   ],
   [
@@ -217,7 +217,7 @@ const cases: [
     'cas-refused',
     [null],
     [write(1, 1, [0, 1]), cas(2, 1, 2, [2, 3], false)],
-    'Client 1 wrote 1, and after that client 2 was refused a compare-and-set from 1 to 2, though it held 1 all the time: nobody can have changed it between.',
+    'Client 1 wrote 1, and after that client 2 was refused a compare-and-set from 1 to 2, though it held 1 all the time: nobody can have changed it in between.',
     [write(1, 1, [0, 1]), write(3, 3, [0, null]), cas(2, 1, 2, [2, 3], false)],
   ],
   [
@@ -225,7 +225,7 @@ const cases: [
     'cas-refused',
     [0],
     [cas(2, 0, 2, [2, 3], false)],
-    'Client 2 was refused a compare-and-set from 0 to 2, though it held 0, the value at the start, all the time.',
+    'Client 2 was refused a compare-and-set from 0 to 2, though it held 0, the initial value, all the time.',
     [write(1, 1, [0, null]), cas(2, 0, 2, [2, 3], false)],
   ],
   [
@@ -233,7 +233,7 @@ const cases: [
     'refused-then-met',
     [0, 1],
     [cas(1, 1, 5, [0, 1], false), read(2, 1, [2, 3])],
-    'Client 1 was refused a compare-and-set from 1 to 5, so it did not hold 1; and after that client 2 read 1, but nobody can have written 1 between.',
+    'Client 1 was refused a compare-and-set from 1 to 5, so it did not hold 1; and after that client 2 read 1, but nobody can have written 1 in between.',
     [cas(1, 1, 5, [0, 1], false), write(3, 1, [0, null]), read(2, 1, [2, 3])],
   ],
   [
@@ -241,7 +241,7 @@ const cases: [
     'thin-air',
     [''],
     [append(1, 'a', [0, 1]), get(2, 'ab', [2, 3])],
-    'Client 2 got "ab", but what had been put and appended by then cannot make that text.',
+    'Client 2 got "ab", but the puts and appends up to then cannot produce that text.',
     [append(1, 'ab', [0, null]), get(2, 'ab', [2, 3])],
   ],
   [
@@ -257,7 +257,7 @@ const cases: [
     'lost-append',
     [''],
     [append(1, 'a', [0, 1]), append(2, 'b', [2, 3]), get(3, 'a', [4, 5])],
-    `Client 2's append of "b" was over before client 3 asked for the text, but the answer "a" lacks it, and no put between explains that.`,
+    `Client 2's append of "b" had completed before client 3 asked for the text, but the answer "a" lacks it, and no put in between explains that.`,
     [append(1, 'a', [0, 1]), append(2, 'b', [2, 6]), get(3, 'a', [4, 7])],
   ],
   [
@@ -265,7 +265,7 @@ const cases: [
     'text-shrank',
     [''],
     [append(1, 'a', [0, 20]), append(2, 'b', [1, 21]), get(3, 'ab', [2, 3]), get(4, 'a', [4, 5])],
-    'Client 3 got "ab", and after that client 4 got "a", which does not begin with the earlier text, and no put between explains that.',
+    'Client 3 got "ab", and after that client 4 got "a", which does not begin with the earlier text, and no put in between explains that.',
     [append(1, 'a', [0, 20]), append(2, 'b', [1, 21]), get(3, 'a', [2, 3]), get(4, 'ab', [4, 5])],
   ],
   [
@@ -273,7 +273,7 @@ const cases: [
     'append-order',
     [''],
     [append(1, 'a', [0, 20]), append(2, 'b', [1, 21]), get(3, 'ab', [2, 4]), get(4, 'ba', [3, 5])],
-    'Client 3 got "ab" and client 4 got "ba": neither is the beginning of the other, and no put between explains that.',
+    'Client 3 got "ab" and client 4 got "ba": neither is a prefix of the other, and no put in between explains that.',
     [append(1, 'a', [0, 20]), append(2, 'b', [1, 21]), get(3, 'ab', [2, 4]), get(4, 'a', [3, 5])],
   ],
   [
@@ -281,7 +281,7 @@ const cases: [
     'texts-disagree',
     ['', 'a', 'ab', 'aba'],
     [append(1, 'a', [0, 3]), get(2, 'a', [1, 5]), get(3, 'aba', [2, 4])],
-    'Client 2 got "a" and client 3 got "aba", which goes on from there, but nobody can have appended the rest between, and no put between explains it.',
+    'Client 2 got "a" and client 3 got "aba", which extends it, but nobody can have appended the rest in between, and no put in between explains it.',
     [append(1, 'a', [0, 3]), append(4, 'b', [1, null]), get(2, 'ab', [1, 5]), get(3, 'aba', [2, 4])],
   ],
   [
@@ -289,7 +289,7 @@ const cases: [
     'double-acquire',
     [false],
     [op(1, 'acquire', null, [0, 1]), op(2, 'acquire', null, [2, 3])],
-    'Client 1 acquired the lock, and after that client 2 acquired it too, but nobody can have released it between.',
+    'Client 1 acquired the lock, and after that client 2 acquired it too, but nobody can have released it in between.',
     [op(1, 'acquire', null, [0, 1]), op(1, 'release', null, [2, null]), op(2, 'acquire', null, [3, 4])],
   ],
   [
@@ -297,14 +297,14 @@ const cases: [
     'double-acquire',
     [false],
     [op(1, 'acquire', null, [0, 2]), op(2, 'acquire', null, [1, 3])],
-    'Client 1 and client 2 both acquired the lock, but nobody can have released it between.',
+    'Client 1 and client 2 both acquired the lock, but nobody can have released it in between.',
   ],
   [
     'mutex',
     'double-release',
     [true],
     [op(1, 'release', null, [0, 1]), op(2, 'release', null, [2, 3])],
-    'Client 1 released the lock, and after that client 2 released it too, but nobody can have acquired it between.',
+    'Client 1 released the lock, and after that client 2 released it too, but nobody can have acquired it in between.',
     [op(1, 'release', null, [0, 1]), op(3, 'acquire', null, [0, null]), op(2, 'release', null, [2, 3])],
   ],
   [
@@ -325,7 +325,7 @@ const cases: [
       op(3, 'acquire', null, [2, 12]),
       op(4, 'release', null, [3, 13]),
     ],
-    'The lock was acquired 3 times, by client 1, client 2 and client 3, but can have been released only once between.',
+    'The lock was acquired 3 times, by client 1, client 2 and client 3, but can have been released only once in between.',
     [op(1, 'acquire', null, [0, 10]), op(2, 'acquire', null, [1, 11]), op(4, 'release', null, [3, 13])],
   ],
   [
@@ -349,7 +349,7 @@ const cases: [
     'count-too-low',
     [0],
     [op(1, 'increment', null, [0, 1]), op(2, 'increment', 2, [0, 2]), read(3, 2, [3, 4])],
-    'Client 3 read 2, but after all that was over before, it can have been no less than 3.',
+    'Client 3 read 2, but given the operations completed by then, the value was at least 3.',
     [op(1, 'increment', null, [0, 5]), op(2, 'increment', 2, [0, 2]), read(3, 2, [3, 4])],
   ],
   [
@@ -357,7 +357,7 @@ const cases: [
     'count-too-high',
     [0],
     [op(1, 'increment', null, [0, 1]), read(3, 2, [3, 4])],
-    'Client 3 read 2, but with all that had begun by then, it can have been no more than 1.',
+    'Client 3 read 2, but given the operations begun by then, the value was at most 1.',
     [op(1, 'increment', null, [0, 1]), op(1, 'increment', null, [2, null]), read(3, 2, [3, 4])],
   ],
   [
@@ -365,7 +365,7 @@ const cases: [
     'count-jump',
     [0],
     [op(1, 'increment', null, [0, null]), read(2, 1, [1, 2]), read(3, 0, [3, 4])],
-    'Client 2 read 1, and after that client 3 read 0, but with what can have come between, it can have been no less than 1.',
+    'Client 2 read 1, and after that client 3 read 0, but given the operations in between, the value was at least 1.',
     [op(1, 'increment', null, [0, null]), read(2, 0, [1, 2]), read(3, 1, [3, 4])],
   ],
   [
@@ -478,7 +478,7 @@ describe('violation explanations', () => {
         { client: client => `client c${client}` },
       ).sentence,
     ).toBe(
-      "Client c3 read 1 from x (at 02:14), but client c2's write of 2 was over by then (at 01:03), and 1 had last been written before it, by client c1.",
+      "Client c3 read 1 from x (at 02:14), but client c2's write of 2 had completed by then (at 01:03), and 1 had last been written before it, by client c1.",
     )
   })
 

@@ -201,7 +201,7 @@ describe('verdicts of each causal level', () => {
       witness: {
         anomaly: 'write-co-init-read',
         sentence:
-          'Client 3 read 0 from x, the value at the start, but it knew of a write: client 1 asked to write 1 to x; client 3 read 1 from x and then read 0 from x.',
+          'Client 3 read 0 from x, the initial value, but it knew of a write: client 1 asked to write 1 to x; client 3 read 1 from x and then read 0 from x.',
       },
     })
   })

@@ -224,7 +224,7 @@ describe('sequential consistency verdicts', () => {
           { why: 'the same client, in order' },
         ],
         sentence: expect.stringMatching(
-          /^There is no one order of all this: client \d read 0 from \w and not yet the 1 of client \d in \w, so that came later; /,
+          /^No single order fits these operations: client \d read 0 from \w and not yet the 1 of client \d in \w, so that came later; /,
         ) as string,
       },
     })

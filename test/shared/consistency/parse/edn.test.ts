@@ -135,8 +135,8 @@ test.each<[text: string, error: RegExp]>([
   ['[1 }', /expected a value or \], found }/],
   [']', /expected a value, found \]/],
   ['{:a 1 :b}', /a value for each key/],
-  ['{:a 1 :a 2}', /:a stands twice/],
-  ['{"a" 1 "a" 2}', /"a" stands twice/],
+  ['{:a 1 :a 2}', /:a appears twice/],
+  ['{"a" 1 "a" 2}', /"a" appears twice/],
   ['"abc', /closing quote/],
   ['"\\q"', /after a backslash, found q/],
   ['"\\u12"', /four hexadecimal digits/],
@@ -149,10 +149,10 @@ test.each<[text: string, error: RegExp]>([
   ['--', /^read$/],
   ['-1-', /found -1-/],
   [':', /a name after the colon/],
-  ['@a', /a value of EDN, found @a/],
-  ['^{:a 1} b', /a value of EDN/],
-  ['#', /a value of EDN/],
-  ['#"regex"', /a value of EDN/],
+  ['@a', /an EDN value, found @a/],
+  ['^{:a 1} b', /an EDN value/],
+  ['#', /an EDN value/],
+  ['#"regex"', /an EDN value/],
   ['#_', /a value to discard/],
   ['[#_]', /a value to discard/],
   ['#a', /a value after the tag #a/],
@@ -162,7 +162,7 @@ test.each<[text: string, error: RegExp]>([
 describe('hostile input', () => {
   test.each(['[', '(', '{', '#{', '#_', '#a ', '{1 '])(
     'rejects %s nested 100,000 times without overflowing the stack',
-    text => expect(parseErrorOf(text.repeat(100_000))).toMatch(/at most 100 values within one another/),
+    text => expect(parseErrorOf(text.repeat(100_000))).toMatch(/at most 100 levels of nesting/),
   )
   test('parses ten million characters of strings, comments, whitespace and keywords', () => {
     const size = 10_000_000

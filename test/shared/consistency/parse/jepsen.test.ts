@@ -51,14 +51,15 @@ test.each([
 ])('%s gives the same operations', (_, text) => {
   expect(read(text)).toMatchObject({
     ok: true,
-    notes: ['Model cas-register, by the names of its operations.', defaultInitNote('null')],
+    notes: ['Model cas-register, inferred from the operation names.', defaultInitNote('null')],
     history: { model: { type: 'cas-register', init: null } },
   })
   expect(operationsOf(text)).toEqual(expected)
 })
 
 /** Returns the note about a default initial state. */
-const defaultInitNote = (init: string): string => `Taken to begin as ${init}; --init says otherwise.`
+const defaultInitNote = (init: string): string =>
+  `The initial state was assumed to be ${init}; use --init to change it.`
 
 test('maps an operation to the line of its invocation', () => {
   const result = read(sample.join('\n'))
@@ -114,7 +115,7 @@ describe('values', () => {
   test('infers a register from reads and a counter from adds, unless a model is given', () => {
     expect(read(completedOp(0, 'read', 'nil', '1'))).toMatchObject({
       history: { model: { type: 'register' } },
-      notes: ['Model register, by the names of its operations.', defaultInitNote('null')],
+      notes: ['Model register, inferred from the operation names.', defaultInitNote('null')],
     })
     expect(read(completedOp(0, 'read', 'nil', '1') + completedOp(0, 'add', '1', '1'))).toMatchObject({
       history: { model: { type: 'counter', init: 0 } },
@@ -142,7 +143,7 @@ describe('keys', () => {
   test('detects [key value] if every value is a pair and every read is invoked with [key nil]', () => {
     expect(read(tuples)).toMatchObject({
       notes: [
-        'Model cas-register, by the names of its operations.',
+        'Model cas-register, inferred from the operation names.',
         'Its values were taken as [key value].',
         defaultInitNote('null'),
       ],

@@ -68,15 +68,15 @@ test("options override the file's model and state, and the file's state applies 
   expect(read(text, { model: 'cas-register' })).toMatchObject({
     history: { model: { type: 'cas-register', init: null } },
     notes: [
-      'Taken for the model cas-register; the file says register.',
-      'Taken to begin as null; --init says otherwise.',
+      'Checked with the model cas-register; the file says register.',
+      'The initial state was assumed to be null; use --init to change it.',
     ],
   })
   expect(read(text, { init: '0' })).toMatchObject({ history: { model: { type: 'register', init: 0 } } })
   expect(read(text)).toMatchObject({ history: { model: { init: 5 } }, notes: [] })
   expect(read(file([validOp], { type: 'register' }))).toMatchObject({
     history: { model: { init: null } },
-    notes: ['Taken to begin as null; --init says otherwise.'],
+    notes: ['The initial state was assumed to be null; use --init to change it.'],
   })
 })
 
@@ -95,7 +95,7 @@ describe('reports errors with the line, the expected input and the actual input'
   test.each<[what: string, text: string, line: number | null, error: RegExp]>([
     ['nothing', '', null, /^expected a history, found nothing\.$/],
     ['blanks', ' \n\n', null, /found nothing/],
-    ['what is no text', '\u0000\u0001\u0002', null, /no text/],
+    ['what is no text', '\u0000\u0001\u0002', null, /binary data/],
     ['bytes that are not UTF-8', '{"format\ufffd', null, /UTF-8/],
     ['prose', '\n\nHello', 3, /expected \{, \[ or \(.*found Hello/],
     ['an empty object', '{}', 1, /expected "format": "history\/1", found nothing/],
@@ -122,7 +122,7 @@ describe('reports errors with the line, the expected input and the actual input'
     ],
     ['a fraction that would lose digits', file(['{"id":0.123456789012345678}']), 3, /more digits than a number keeps/],
     ['a number beyond all', file(['{"id":1e999}']), 3, /1e999 is too large/],
-    ['a name twice', file(['{"id":0,"client":0,"id":1}']), 3, /the name "id" stands twice/],
+    ['a name twice', file(['{"id":0,"client":0,"id":1}']), 3, /the name "id" appears twice/],
     ['a comma too many', file([validOp, '']), 5, /expected a JSON value, found ]/],
     ['no comma', '{"format":"history/1" "ops":[]}', 1, /expected a comma or a closing brace, found "/],
     ['an end of line in a text', '{"format":"his\ntory/1"}', 1, /no control character/],
@@ -152,7 +152,7 @@ describe('reports errors with the line, the expected input and the actual input'
       'a key that is no text',
       file([{ ...validOp, key: 3 }]),
       3,
-      /expected "key" to be a text, null or absent, found 3/,
+      /expected "key" to be a string, null or absent, found 3/,
     ],
     ['an unknown status', file([{ ...validOp, status: 'lost' }]), 3, /"ok", "fail" or "info", found "lost"/],
     ['half a position', file([{ ...validOp, call: 0.5 }]), 3, /expected "call"/],
@@ -203,7 +203,7 @@ describe('reports errors with the line, the expected input and the actual input'
       3,
       /operation 0 does not fit the model register: f must be .*; found f "pop"/,
     ],
-    ['far too deep', `${'['.repeat(200_000)}{"`, 1, /at most 100 values within one another/],
+    ['far too deep', `${'['.repeat(200_000)}{"`, 1, /at most 100 levels of nesting/],
   ])('%s', (_, text, line, error) => {
     const result = errorOf(text)
     expect(result).toEqual([line, expect.stringMatching(error)])

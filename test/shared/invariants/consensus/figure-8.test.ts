@@ -76,7 +76,7 @@ describe('Figure 8 of the Raft paper', () => {
       expect(new Set(script.logs())).toEqual(new Set(['1 3 5']))
       expect(sentences(script)).toEqual([
         'leader-completeness: E led term 5 without entry 2 of term 2, which A committed as leader of term 4: E had one of term 3 in its place.',
-        'no-lost-commit: A committed entry 2 of term 2, but the disks of B, D and E did not have it: at most 2 of 5 had. It takes 3.',
+        'no-lost-commit: A committed entry 2 of term 2, but the disks of B, D and E did not have it: at most 2 of 5 had. A majority is 3.',
         expect.stringMatching(/^state-machine-safety: At index 2, A applied .+, and E applied .+\.$/),
       ])
       const [incompleteLeader, , differentCommands] = violations(script)

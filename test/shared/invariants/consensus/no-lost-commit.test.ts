@@ -22,7 +22,7 @@ describe('no-lost-commit', () => {
     script.replicate('A', ['B'])
     script.act('A', { kind: 'commit', index: 2 })
     expect(sentences(script)).toEqual([
-      'no-lost-commit: A committed entry 2 of term 2, but the disks of C, D and E did not have it: at most 2 of 5 had. It takes 3.',
+      'no-lost-commit: A committed entry 2 of term 2, but the disks of C, D and E did not have it: at most 2 of 5 had. A majority is 3.',
     ])
     expect(witnessErrors(script)).toEqual([])
   })
@@ -31,7 +31,7 @@ describe('no-lost-commit', () => {
     const script = secondTerm()
     script.act('A', { kind: 'commit', index: 2 })
     expect(sentences(script)).toEqual([
-      'no-lost-commit: A committed entry 2 of term 2, but the disks of B, C and D did not have it: at most 2 of 5 had. It takes 3.',
+      'no-lost-commit: A committed entry 2 of term 2, but the disks of B, C and D did not have it: at most 2 of 5 had. A majority is 3.',
     ])
     expect(witnessErrors(script)).toEqual([])
   })
@@ -74,7 +74,7 @@ describe('no-lost-commit', () => {
   test('is violated when followers acknowledge an entry before they persist it, and lose power', () => {
     const script = commitAfterPowerFailures({ durable: false })
     expect(sentences(script)).toEqual([
-      'no-lost-commit: A committed entry 1 of term 1, but the disks of B and C did not have it: at most 1 of 3 had. It takes 2.',
+      'no-lost-commit: A committed entry 1 of term 1, but the disks of B and C did not have it: at most 1 of 3 had. A majority is 2.',
     ])
     expect(witnessErrors(script)).toEqual([])
   })
@@ -137,7 +137,7 @@ describe('no-lost-commit', () => {
       {
         witness: [a, b, commit],
         sentence:
-          'C committed entry 1 of term 2, but the disks of A and B did not have it: at most 1 of 3 had. It takes 2.',
+          'C committed entry 1 of term 2, but the disks of A and B did not have it: at most 1 of 3 had. A majority is 2.',
       },
     ])
   })

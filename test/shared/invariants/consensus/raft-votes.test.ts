@@ -36,7 +36,7 @@ describe('election-safety', () => {
 describe('quorum-to-lead', () => {
   test('is violated when a node leads with two of five votes', () => {
     const script = leadWithVotes(['B'])
-    expect(sentences(script)).toEqual(['quorum-to-lead: A led term 1 with 2 of 5 votes: A and B. It takes 3.'])
+    expect(sentences(script)).toEqual(['quorum-to-lead: A led term 1 with 2 of 5 votes: A and B. A majority is 3.'])
     expect(witnessErrors(script)).toEqual([])
   })
 

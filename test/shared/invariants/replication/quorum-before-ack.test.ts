@@ -6,7 +6,7 @@ import { mission, sentences, violations, witnessErrors } from '../consensus/raft
 import { pendingRequest } from '../consensus/raft-script.ts'
 
 const ONLY_ON_LEADER =
-  'quorum-before-ack: A answered a client when 1 of 3 disks had taken request 1 of client 1: A. It takes 2.'
+  'quorum-before-ack: A answered a client when 1 of 3 disks had stored request 1 of client 1: A. A majority is 2.'
 
 describe('quorum-before-ack', () => {
   test('is violated when a leader answers while only its own disk has the command', () => {
@@ -71,7 +71,7 @@ describe('quorum-before-ack', () => {
     stores('B')
     harness.answers(0, 'C', { rests: 'constructor' } as unknown as { kind: string })
     expect(harness.verdicts.map(verdict => verdict.sentence)).toEqual([
-      'A answered a client when 0 of 3 disks had taken constructor. It takes 2.',
+      'A answered a client when 0 of 3 disks had stored constructor. A majority is 2.',
     ])
   })
 })

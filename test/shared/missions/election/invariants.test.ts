@@ -74,7 +74,7 @@ describe('quorum-to-lead', () => {
     const got = one.hears(1_000, 'A', 'C', vote(3))
     const led = one.says(2_000, 'A', 'B', beat(3))
     expect(one.verdicts).toMatchObject([
-      { witness: [got, led], sentence: 'A led term 3 with 2 of 5 votes: A and C. It takes 3.' },
+      { witness: [got, led], sentence: 'A led term 3 with 2 of 5 votes: A and C. A majority is 3.' },
     ])
   })
 
@@ -82,7 +82,7 @@ describe('quorum-to-lead', () => {
     const one = court('quorum-to-lead')
     const served = one.answers(2_000, 'A', stamped(3))
     expect(one.verdicts).toMatchObject([
-      { witness: [served], sentence: 'A led term 3 with 1 of 5 votes: only its own. It takes 3.' },
+      { witness: [served], sentence: 'A led term 3 with 1 of 5 votes: only its own. A majority is 3.' },
     ])
   })
 
@@ -94,7 +94,7 @@ describe('quorum-to-lead', () => {
     one.hears(1_300, 'A', 'D', vote(2))
     one.hears(1_400, 'B', 'D', vote(3))
     one.says(2_000, 'A', 'B', beat(3))
-    expect(one.verdicts).toMatchObject([{ sentence: 'A led term 3 with 2 of 5 votes: A and C. It takes 3.' }])
+    expect(one.verdicts).toMatchObject([{ sentence: 'A led term 3 with 2 of 5 votes: A and C. A majority is 3.' }])
   })
 
   test('half of four is no majority; two of three is', () => {

@@ -280,7 +280,7 @@ describe('by hand', () => {
     click(29_000, 0, { kind: 'lead' })
     expect(violations()).toEqual([])
     click(30_000, 0, { kind: 'beat' })
-    expect(violations()).toEqual(['A led term 1 with 1 of 3 votes: only its own. It takes 2.'])
+    expect(violations()).toEqual(['A led term 1 with 1 of 3 votes: only its own. A majority is 2.'])
   })
 
   test('to vote twice is possible, and judged', () => {

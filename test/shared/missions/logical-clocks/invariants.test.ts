@@ -31,7 +31,7 @@ describe('clock-condition', () => {
     expect(one.verdicts).toMatchObject([
       {
         witness: [made, late],
-        sentence: '"A1" at A (1 s) happened before "A1 at B" at B (4 s), yet their stamps are 5 and 5.',
+        sentence: '"A1" at A (1 s) happened before "A1 at B" at B (4 s), yet their timestamps are 5 and 5.',
       },
     ])
   })
@@ -63,7 +63,7 @@ describe('vector-exactness', () => {
       {
         witness: [made, late],
         sentence:
-          '"A1" at A (1 s) happened before "A1 at B" at B (4 s), yet its vector [1, 0, 0] is not below [0, 1, 0].',
+          '"A1" at A (1 s) happened before "A1 at B" at B (4 s), yet its vector [1, 0, 0] is not less than [0, 1, 0].',
       },
     ])
   })

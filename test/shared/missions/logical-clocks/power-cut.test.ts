@@ -23,7 +23,7 @@ const steps = Array.from({ length: 40 }, (_, n): PlanStep => ({
 }))
 const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Power cuts', scenario: null, seed: null, steps }
 const refusal = { code: 'lost-writes' }
-const words = 'In this mission nothing that was written is lost: its nodes count on from what their disks have.'
+const words = 'In this mission writes cannot be lost: its nodes recover their counters from disk.'
 
 test('power cuts make bots that play well break clock-condition, so neither a person nor a plan can cut the power', () => {
   const broken = new Set<string>()

@@ -2,15 +2,15 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 
-/** Where the transcripts are. */
+/** The directory of the transcripts. */
 export const folder = fileURLToPath(new URL('.', import.meta.url))
 
-/** The transcript of how a misconception of a mission breaks a claim, or misses a figure. */
+/** Returns the file name of the transcript in which a misconception violates an invariant or misses an objective. */
 export const nameOf = (mission: string, rules: string, failure: string): string => `${mission}-${rules}-${failure}.txt`
 
 const PLAN = /^plan: seed (\d+), (\d+) nodes, chaos (default|random|none), (\d+) ms(?:, from ([\w-]+))?$/m
 
-/** The plan of the round that a transcript tells of. */
+/** Parses the options of the round that a transcript describes. */
 export function planIn(text: string, rules: string): HeadlessOptions {
   const found = PLAN.exec(text)
   if (found === null) throw new Error('the transcript has no line that starts with "plan:"')
@@ -25,6 +25,6 @@ export function planIn(text: string, rules: string): HeadlessOptions {
   }
 }
 
-/** The plan of the round that was kept of how a misconception breaks a claim. */
+/** Reads the options of the stored round in which a misconception violates an invariant. */
 export const planKept = (mission: string, rules: string, invariant: string): HeadlessOptions =>
   planIn(readFileSync(`${folder}${nameOf(mission, rules, invariant)}`, 'utf8'), rules)

@@ -11,9 +11,9 @@ import { storyOf } from '../story.ts'
 import { folder, nameOf, planIn } from './plan.ts'
 
 /**
- * The shortest way found in which each misconception breaks its claim, as a story. A change of the simulation or of the
- * mission shows here in words. `TRANSCRIPTS=write` looks for the shortest runs again: read what changed before
- * committing it.
+ * Each transcript describes the shortest known run in which a misconception violates its invariant, so a change to the
+ * simulation or the mission appears as a readable diff. `TRANSCRIPTS=write` rewrites them from their recorded seeds, and
+ * `TRANSCRIPTS=search` searches for the shortest runs again. Read the diff before committing it.
  */
 const write = ['write', 'search'].includes(process.env['TRANSCRIPTS'] ?? '')
 
@@ -22,16 +22,16 @@ function textOf(
   plan: HeadlessOptions,
   what: string,
   facts: readonly Fact[],
-  told: readonly Fact[] = facts,
+  included: readonly Fact[] = facts,
 ): string {
   const { statement, heldBy } = mission.misconceptions[plan.rules] ?? { statement: '', heldBy: 'one' }
   return [
-    `${mission.title} ${heldBy === 'one' ? 'One who believes' : 'All believe'} "${statement}" ${what}`,
+    `${mission.title} ${heldBy === 'one' ? 'One node believes' : 'All nodes believe'} "${statement}" ${what}`,
     `plan: seed ${plan.seed}, ${plan.nodes} nodes, chaos ${String(plan.chaos)}, ${plan.durationMs} ms${plan.position === undefined ? '' : `, from ${plan.position}`}`,
     `repeat: ${repeat(mission.id, plan)}`,
-    `Lines with a star are the witness. Chores are left out: ${facts.length} facts in all.`,
+    `Starred lines are the witness. Routine steps are omitted: ${facts.length} facts in all.`,
     '',
-    ...storyOf(mission, told),
+    ...storyOf(mission, included),
     '',
   ].join('\n')
 }
@@ -39,11 +39,11 @@ function textOf(
 function violationText(mission: Mission, plan: HeadlessOptions, invariant: string): string {
   const facts = firstViolation(mission, plan, invariant)
   return facts === null
-    ? `${invariant} is not broken by this plan any more.\n`
-    : textOf(mission, plan, `This breaks: ${mission.invariants[invariant]?.statement ?? invariant}`, facts)
+    ? `${invariant} is no longer violated by this plan.\n`
+    : textOf(mission, plan, `This violates: ${mission.invariants[invariant]?.statement ?? invariant}`, facts)
 }
 
-/** How much is told of a round in which the same happens over and over. */
+/** How much of a repetitive round a transcript includes. */
 const BEGINNING_MS = 45_000
 
 function missText(mission: Mission, plan: HeadlessOptions, id: string): string {
@@ -54,18 +54,18 @@ function missText(mission: Mission, plan: HeadlessOptions, id: string): string {
   return textOf(
     mission,
     plan,
-    `"${metric?.title}" comes to ${wrong.value} ${metric?.unit}; bots that play well need ${good.value} at this seed. It goes on as it begins:`,
+    `"${metric?.title}" is ${wrong.value} ${metric?.unit}; the correct rules reach ${good.value} at this seed. The start of the round is typical of the rest:`,
     facts,
     facts.filter(fact => fact.atMs < BEGINNING_MS),
   )
 }
 
-/** Compares with the file, or looks for the shortest run anew and writes it. */
-function keep(
+/** Compares a transcript with its file, after rewriting the file if `TRANSCRIPTS` is set. */
+function checkTranscript(
   name: string,
   rules: string,
   find: () => { plan: HeadlessOptions } | null,
-  tell: (plan: HeadlessOptions) => string,
+  format: (plan: HeadlessOptions) => string,
 ): void {
   const path = `${folder}${name}`
   if (write) {
@@ -74,11 +74,11 @@ function keep(
         ? { plan: planIn(readFileSync(path, 'utf8'), rules) }
         : find()
     if (best === null) throw new Error(`no run for ${name}`)
-    writeFileSync(path, tell(best.plan))
+    writeFileSync(path, format(best.plan))
   }
-  expect(existsSync(path), `${name} is missing: TRANSCRIPTS=write makes it`).toBe(true)
+  expect(existsSync(path), `${name} is missing: TRANSCRIPTS=write creates it`).toBe(true)
   const text = readFileSync(path, 'utf8')
-  expect(tell(planIn(text, rules))).toBe(text)
+  expect(format(planIn(text, rules))).toBe(text)
 }
 
 /** Looking for the shortest run plays every seed. */
@@ -91,9 +91,9 @@ for (const [id, mission] of Object.entries(missions)) {
         const name = nameOf(id, rules, invariant)
         expected.push(name)
         test(
-          `the story of how ${rules} breaks ${invariant}`,
+          `matches the transcript in which ${rules} violates ${invariant}`,
           () =>
-            keep(
+            checkTranscript(
               name,
               rules,
               () => shortest(mission, rules, invariant),
@@ -106,9 +106,9 @@ for (const [id, mission] of Object.entries(missions)) {
       const name = nameOf(id, rules, missesObjective)
       expected.push(name)
       test(
-        `the story of how ${rules} misses ${missesObjective}`,
+        `matches the transcript in which ${rules} misses ${missesObjective}`,
         () =>
-          keep(
+          checkTranscript(
             name,
             rules,
             () => shortestMiss(mission, rules, missesObjective),
