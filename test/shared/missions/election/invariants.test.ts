@@ -75,7 +75,7 @@ describe('quorum-to-lead', () => {
     const voteArrived = history.deliver(1_000, 'A', 'C', vote(3))
     const firstHeartbeat = history.send(2_000, 'A', 'B', heartbeat(3))
     expect(history.verdicts).toMatchObject([
-      { witness: [voteArrived, firstHeartbeat], sentence: 'A led term 3 with 2 of 5 votes: A and C. It takes 3.' },
+      { witness: [voteArrived, firstHeartbeat], sentence: 'A led term 3 with 2 of 5 votes: A and C. A majority is 3.' },
     ])
   })
 
@@ -83,7 +83,7 @@ describe('quorum-to-lead', () => {
     const history = historyFor('quorum-to-lead')
     const served = history.reply(2_000, 'A', reply(3))
     expect(history.verdicts).toMatchObject([
-      { witness: [served], sentence: 'A led term 3 with 1 of 5 votes: only its own. It takes 3.' },
+      { witness: [served], sentence: 'A led term 3 with 1 of 5 votes: only its own. A majority is 3.' },
     ])
   })
 
@@ -95,7 +95,7 @@ describe('quorum-to-lead', () => {
     history.deliver(1_300, 'A', 'D', vote(2))
     history.deliver(1_400, 'B', 'D', vote(3))
     history.send(2_000, 'A', 'B', heartbeat(3))
-    expect(history.verdicts).toMatchObject([{ sentence: 'A led term 3 with 2 of 5 votes: A and C. It takes 3.' }])
+    expect(history.verdicts).toMatchObject([{ sentence: 'A led term 3 with 2 of 5 votes: A and C. A majority is 3.' }])
   })
 
   test('accepts two of three votes as a majority, but not two of four', () => {

@@ -288,7 +288,7 @@ describe('manual play', () => {
     click(29_000, 0, { kind: 'lead' })
     expect(violations()).toEqual([])
     click(30_000, 0, { kind: 'beat' })
-    expect(violations()).toEqual(['A led term 1 with 1 of 3 votes: only its own. It takes 2.'])
+    expect(violations()).toEqual(['A led term 1 with 1 of 3 votes: only its own. A majority is 2.'])
   })
 
   test('lets a student vote twice, and reports the violation', () => {

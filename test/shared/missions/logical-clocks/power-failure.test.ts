@@ -24,7 +24,7 @@ const steps = Array.from({ length: 40 }, (_, n): PlanStep => ({
 }))
 const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Power cuts', scenario: null, seed: null, steps }
 const refusal = { code: 'lost-writes' }
-const refusalText = 'In this mission nothing that was written is lost: its nodes count on from what their disks have.'
+const refusalText = 'In this mission writes cannot be lost: its nodes recover their counters from disk.'
 
 test('refuses power failures, because they make correct bots violate clock-condition', () => {
   const violated = new Set<string>()
