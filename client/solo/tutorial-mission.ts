@@ -248,4 +248,5 @@ export const tutorialMission: Mission<Hello> = {
     describeReply: () => '',
     badge: () => ({ fill: 'empty', isLeader: false, tab: '', summary: '' }),
   },
+  debrief: {},
 }

@@ -41,7 +41,11 @@ export function withExercise(record: ClassRecord, id: string, wanted: ExerciseSp
   if (exercises.length >= EXERCISES_MAX) return rejectChange({ code: 'too-many-assignments', max: EXERCISES_MAX })
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
   if (nodes < mission.setup.nodes.min || nodes > mission.setup.nodes.max)
-    return rejectChange({ code: 'cluster-size-out-of-range', min: mission.setup.nodes.min, max: mission.setup.nodes.max })
+    return rejectChange({
+      code: 'cluster-size-out-of-range',
+      min: mission.setup.nodes.min,
+      max: mission.setup.nodes.max,
+    })
   if (role !== undefined && !Object.hasOwn(mission.lesson.roles ?? {}, role))
     return rejectChange({ code: 'role-not-found' })
   if (

@@ -3,8 +3,8 @@
 // A slice therefore holds one search for one mission, and a share of the other files.
 
 export const SEARCHES = [
-  'clicking.test.ts',
-  'good.test.ts',
+  'random-actions.test.ts',
+  'correct-rules.test.ts',
   'adversary/adversary.test.ts',
   'seed-search/seed-search.soak.ts',
 ].map(file => `test/shared/missions/contract/${file}`)

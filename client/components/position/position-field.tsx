@@ -12,7 +12,7 @@ interface Props {
 
 /** Selects the start position of the next round. Renders nothing if the mission has none. */
 export function PositionField({ mission, value, labels, class: name, onChange }: Props) {
-  if (mission.positions === undefined) return null
+  if (mission.setup.positions === undefined) return null
   return (
     <label class={name}>
       <span>{labels.label}</span>
@@ -22,7 +22,7 @@ export function PositionField({ mission, value, labels, class: name, onChange }:
         onChange={({ currentTarget: { value: id } }) => onChange(id || undefined, findPosition(mission, id))}
       >
         <option value="">{labels.beginning}</option>
-        {Object.entries(mission.positions).map(([id, { title }]) => (
+        {Object.entries(mission.setup.positions).map(([id, { title }]) => (
           <option key={id} value={id}>
             {title}
           </option>

@@ -140,7 +140,9 @@ test('describing a recording in Spanish changes neither the recording nor its fa
   const sentences = replayed.facts.map(fact => enEspanol(fact, own))
   const badges = createCursor(replayed, own).at(30_000).badges
   expect(
-    sentences.filter(sentence => sentence.includes('Solo un candidato') || sentence.includes('El puente no puede estar')),
+    sentences.filter(
+      sentence => sentence.includes('Solo un candidato') || sentence.includes('El puente no puede estar'),
+    ),
   ).toHaveLength(2)
   expect(JSON.stringify(badges)).not.toBe(JSON.stringify(createCursor(replayed).at(30_000).badges))
   expect([JSON.stringify(recording), JSON.stringify(replayed.facts)]).toEqual([text, factsJson])

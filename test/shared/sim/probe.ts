@@ -63,6 +63,7 @@ const rules: { [id: string]: Rule<Probe> } = {
 
 export const probe: Mission<Probe> = {
   id: 'probe',
+  debrief: {},
   title: 'Probe',
   version: 1,
   lesson: { brief: '', ruleCard: { title: '', rules: [] }, runbook: [], questions: [], glossary: {} },

@@ -99,9 +99,7 @@ export function SetupForm({ session, lobby }: { session: InstructorSession; lobb
         current={lobby.missionId}
         onChoose={(missionId, position) => {
           const nextMission = getMissionIfLoaded(missionId)
-          const {
-            setup: { defaultLevel },
-          } = nextMission ?? {}
+          const defaultLevel = nextMission?.setup.defaultLevel
           const { minutes } = findPosition(nextMission, position) ?? {}
           updateSetup({
             scenario: missionId,
