@@ -137,7 +137,7 @@ function corruptBody(
   } = run.mission
   const rng = run.nodeRngs[seat]
   assert(corrupt !== undefined && rng !== undefined, `mission ${run.mission.id} allows no undetected corruption`)
-  return corrupt.call(run.mission, cloneJson(body) as never, {
+  return corrupt.call(run.mission.protocol, cloneJson(body) as never, {
     between: (purpose, key, min, max) => rng.between(`garble ${purpose}`, `${message} ${copyKey} ${key}`, min, max),
   })
 }

@@ -11,6 +11,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MissionStep, PlanStep } from '#shared/sim/model/plan.ts'
+import { withOverrides } from '../../shared/sim/probe.ts'
 
 /**
  * Tests one cluster's fault plans with a fake clock and disk. The disk can be slow, and the cluster can be killed at
@@ -110,6 +111,7 @@ test('a restored cluster starts its faults at the same random times', () => {
     params: { nodes: ['any'] },
     durationMs: 2_000,
   }))
+  const planned = withOverrides(mission, { faults: { plan: faultPlan } })
   for (const seed of [1, 2, 3]) {
     const runUntil = (log: readonly Entry[], untilMs: number): ClusterRun => {
       const run = new ClusterRun(seed, log, { steps: faultPlan, name: '', seed: null })
@@ -119,7 +121,7 @@ test('a restored cluster starts its faults at the same random times', () => {
       }
       return run
     }
-    const drawn = missionSteps({ faults: { plan: faultPlan } }, seed, 300_000).map(({ atMs }) => atMs)
+    const drawn = missionSteps(planned, seed, 300_000).map(({ atMs }) => atMs)
     expect(startsOf(runUntil([], 100_000).facts)).toEqual(drawn)
     expect(startsOf(runUntil(runUntil([], 35_000).log, 100_000).facts)).toEqual(drawn)
   }

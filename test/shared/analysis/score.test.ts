@@ -5,6 +5,7 @@ import type { FactDraft, Fact, Severity } from '#shared/sim/model/facts.ts'
 import type { Dependency, Mission } from '#shared/sim/model/mission.ts'
 import { missions } from '#shared/missions/index.ts'
 import { BUCKET_MS } from '#shared/missions/kit/histogram.ts'
+import { probe, withOverrides } from '../sim/probe.ts'
 
 const ids = ['A', 'B', 'C', 'D', 'E']
 const deadlineMs = 20_000
@@ -48,11 +49,11 @@ const healed = (atMs: number, fault = 'f') => factAt(atMs, 'fault-ended', { faul
 const violation = (severity: Severity) => factAt(1, 'breached', { invariant: 'c', key: 'k', severity, values: {} })
 
 /** A mission in which some replies are failures. */
-const mission: Pick<Mission, 'workload'> = {
+const mission = withOverrides(probe as unknown as Mission, {
   workload: {
     outcome: ({ kind }) => (kind === 'sorry' ? 'refused' : kind === 'perhaps' ? 'unknown' : 'served'),
   },
-}
+})
 
 const score = (...facts: Fact[]) => {
   const state = newScore(ids)
@@ -64,7 +65,7 @@ test('excuses a request to a partitioned node unless the nodes that it needs are
   const missedWhenPartitioned = (needs: Dependency) => {
     const state = newScore(ids)
     for (const fact of [partition(0, ['A', 'B']), requested(1_000, 'A'), expired(1_000 + deadlineMs)])
-      foldScore(state, fact, { workload: { dependencies: () => needs } })
+      foldScore(state, fact, withOverrides(mission, { workload: { dependencies: () => needs } }))
     return scoreOf(state, true).missed
   }
   expect([

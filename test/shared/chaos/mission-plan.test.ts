@@ -3,6 +3,7 @@ import { jitterSteps, fitStepsToRound, missionSteps } from '#shared/chaos/missio
 import { LAP_MS } from '#shared/chaos/repeat-plan.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
+import { withOverrides } from '../sim/probe.ts'
 
 const seeds = Array.from({ length: 200 }, (_, n) => n + 1)
 const timesOf = (steps: readonly MissionStep[]): number[] => steps.map(({ atMs }) => atMs)
@@ -52,9 +53,9 @@ describe.each(Object.entries(missions))('default fault plan of %s', (_, mission)
 })
 
 test('keeps a step only if it is at time 0 or at least 20 s before the end', () => {
-  const faultPlan = [0, 40_000, 40_001].map(crashAt)
-  expect(timesOf(fitStepsToRound({ faults: { plan: faultPlan } }, 60_000))).toEqual([0, 40_000])
-  expect(timesOf(fitStepsToRound({ faults: { plan: faultPlan } }, 5_000))).toEqual([0])
+  const mission = withOverrides(missions['election']!, { faults: { plan: [0, 40_000, 40_001].map(crashAt) } })
+  expect(timesOf(fitStepsToRound(mission, 60_000))).toEqual([0, 40_000])
+  expect(timesOf(fitStepsToRound(mission, 5_000))).toEqual([0])
 })
 
 test('does not delay steps without `jitterMs`', () => {

@@ -15,11 +15,8 @@ import { INTERCEPT_MODES } from '#shared/sim/model/inputs.ts'
 
 /** Returns the mission without its own descriptions, so that only the generic text is used. */
 function withGenericText(mission: Mission): Mission {
-  const {
-    view: { describeFact: _describeFact, describeOperation: _describeOperation },
-    ...rest
-  } = mission
-  return { ...rest, view: { ...rest.view, describeReply: () => 'x 7' } }
+  const { describeFact: _describeFact, describeOperation: _describeOperation, ...view } = mission.view
+  return { ...mission, view: { ...view, describeReply: () => 'x 7' } }
 }
 const english = withGenericText(missions['election']!)
 const spanish = withGenericText(spanishMissions['election']!)

@@ -4,7 +4,8 @@ import { requestField, peerField } from '#shared/sim/model/fields.ts'
 import { createHeader } from '#shared/recording/header.ts'
 import type { ExportRound } from '#shared/export/format.ts'
 import type { Rule, Mission, Workload } from '#shared/sim/model/mission.ts'
-import { probe } from '../sim/probe.ts'
+import { probe, withOverrides } from '../sim/probe.ts'
+import type { MissionOverrides } from '../sim/probe.ts'
 import { playFuzzed } from '../sim/fuzz.ts'
 
 type Key = 'x' | 'y'
@@ -84,10 +85,12 @@ const defaultOperation: Workload<Shop>['operation'] = (client, n, rng) => {
     : { kind: 'swap', key, from: rng.between('from', String(n), 0, n), to: value }
 }
 
-const overrides: Pick<Mission<Shop>, 'protocol' | 'workload'> = {
+const overrides: MissionOverrides<Shop> = {
   protocol: {
     initialState: () => ({ disk: { value: 0, registers: {} }, memory: { notes: [], ringAtMs: null, started: 0 } }),
     refusals: {},
+    timers: () => ({}),
+    onDelivery: () => {},
     actions: {
       serve: {
         fields: { request: requestField() },
@@ -134,14 +137,12 @@ const overrides: Pick<Mission<Shop>, 'protocol' | 'workload'> = {
     misconceptions: {},
   },
   workload: {
-    ...{
-      clientCount: () => 3,
-      thinkTimeMs: () => [200, 900],
-      deadlineMs: 3_000,
-      redirectMs: 50,
-      stickyPercent: 50,
-      operation: defaultOperation,
-    },
+    clientCount: () => 3,
+    thinkTimeMs: () => [200, 900],
+    deadlineMs: 3_000,
+    redirectMs: 50,
+    stickyPercent: 50,
+    operation: defaultOperation,
     history: {
       model: 'cas-register',
       init: null,
@@ -170,12 +171,10 @@ const overrides: Pick<Mission<Shop>, 'protocol' | 'workload'> = {
 }
 
 export const shop = {
-  ...(probe as unknown as Mission),
-  ...(overrides as unknown as Mission),
+  ...withOverrides(probe as unknown as Mission<Shop>, overrides),
   id: 'shop',
   title: 'Shop',
-  protocol: { ...(probe as unknown as Mission).protocol, timers: () => ({}), onDelivery: () => {} },
-} as Mission
+} as unknown as Mission
 
 /** Returns a variant of the shop with other operations, another model, or another initial value of each register. */
 export function shopWith(change: {
@@ -193,15 +192,13 @@ export function shopWith(change: {
     disk: { value: 0, registers: { ...registers } },
     memory: { notes: [], ringAtMs: null, started: 0 },
   })
-  return {
-    ...shop,
-    protocol: { ...shop.protocol, initialState },
+  return withOverrides(shop, {
+    protocol: { initialState },
     workload: {
-      ...shop.workload,
-      ...{ ...shop.workload, operation },
+      operation,
       history: { ...history, init: change.init ?? history.init, model: change.model ?? history.model },
     },
-  }
+  })
 }
 
 /** Wraps facts as the round that an export format takes. */

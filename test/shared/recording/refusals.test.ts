@@ -102,7 +102,7 @@ test('rewording a refusal changes no digest, unless the refusal value contains t
   })
   expect(recorded(withRefusalText('Stand first.'), inputs)).toEqual(before)
   const withTextInRefusal = (text: string): Mission => {
-    const { actions } = mission as {
+    const { actions } = mission.protocol as {
       actions: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> }
     }
     const again = { ...actions['ask-again']!, refusal: () => ({ code: 'not-standing', text }) }

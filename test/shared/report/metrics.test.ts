@@ -141,10 +141,8 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     expect(Math.abs(metrics.skewMs - sampled.skewMs)).toBeLessThanOrEqual(1)
     for (const [seat, offset] of sampled.offsets.entries())
       expect(Math.abs((seats[seat]?.offsetMs ?? 0) - offset)).toBeLessThanOrEqual(1)
-    const {
-      faults: { leaderTracker },
-      ...mission
-    } = missions[id]!
+    const mission = missions[id]!
+    const { leaderTracker } = mission.faults
     const counted = { ms: sampled.leaderlessMs, share: sampled.leaderlessMs / endMs }
     const { leaderlessMetric, ...plain } = leaderTracker ?? {}
     const fallbackReport = buildReport(

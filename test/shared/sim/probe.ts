@@ -7,7 +7,7 @@ import {
   requestField,
 } from '#shared/sim/model/fields.ts'
 import { faults } from '#shared/faults/index.ts'
-import type { Seed, Level, PlayedBy, Settings } from '#shared/sim/model/types.ts'
+import type { Seed, Level, MissionTypes, PlayedBy, Settings } from '#shared/sim/model/types.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
@@ -192,6 +192,26 @@ export const probe: Mission<Probe> = {
   },
 }
 
+type Group = 'setup' | 'protocol' | 'workload' | 'faults' | 'scoring' | 'view' | 'debrief'
+export type MissionOverrides<S extends MissionTypes = MissionTypes> = { [G in Group]?: Partial<Mission<S>[G]> }
+
+/** Returns the mission with the given members replaced. Each group keeps its other members. */
+export function withOverrides<S extends MissionTypes>(
+  mission: Mission<S>,
+  overrides: NoInfer<MissionOverrides<S>>,
+): Mission<S> {
+  return {
+    ...mission,
+    setup: { ...mission.setup, ...overrides.setup },
+    protocol: { ...mission.protocol, ...overrides.protocol },
+    workload: { ...mission.workload, ...overrides.workload },
+    faults: { ...mission.faults, ...overrides.faults },
+    scoring: { ...mission.scoring, ...overrides.scoring },
+    view: { ...mission.view, ...overrides.view },
+    debrief: { ...mission.debrief, ...overrides.debrief },
+  }
+}
+
 export interface Harness {
   sim: Simulation
   facts: Fact[]
@@ -219,7 +239,7 @@ export function createHarness(
     level?: Level
     seed?: Seed
     registry?: FaultRegistry
-    mission?: Partial<Mission>
+    mission?: MissionOverrides
   } = {},
 ): Harness {
   const { player = 'student', nodes = 3, seed = 1, registry = faults, mission = {}, ...rest } = overrides
@@ -237,7 +257,7 @@ export function createHarness(
     ...rest,
   }
   const sim = startSimulation(
-    { mission: { ...(probe as unknown as Mission), ...mission }, faults: registry, sink: fact => facts.push(fact) },
+    { mission: withOverrides(probe as unknown as Mission, mission), faults: registry, sink: fact => facts.push(fact) },
     seed,
     settings,
   )

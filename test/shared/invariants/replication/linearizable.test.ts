@@ -16,7 +16,7 @@ import { eventsOf } from '../../consistency/online/events.ts'
 import { randomHistory, SMALL_SIZES } from '../../consistency/random.ts'
 import { createInvariantHarness as courtOf } from '../../missions/invariant-harness.ts'
 import type { InvariantHarness } from '../../missions/invariant-harness.ts'
-import { createHarness, probe } from '../../sim/probe.ts'
+import { createHarness, probe, withOverrides } from '../../sim/probe.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 
 interface Store extends MissionTypes {
@@ -336,7 +336,7 @@ describe('random client histories with minimal retention', () => {
  * Returns a mission with three replicas. A put is stored where it arrives and sent to the others, and a get is served
  * locally. With `primary`, every request is redirected to A.
  */
-function replicatedRegister(primary: boolean): Partial<Mission> {
+function replicatedRegister(primary: boolean): Mission {
   const history: HistorySpec<MissionTypes> = {
     model: 'register',
     init: 0,
@@ -352,9 +352,8 @@ function replicatedRegister(primary: boolean): Partial<Mission> {
     }),
   }
   const base = probe as unknown as Mission
-  return {
+  return withOverrides(base, {
     workload: {
-      ...base.workload,
       clientCount: () => 4,
       thinkTimeMs: () => [500, 2_000],
       stickyPercent: 0,
@@ -391,7 +390,7 @@ function replicatedRegister(primary: boolean): Partial<Mission> {
       rules: { serve: base.protocol.rules['serve']! },
       levels: { L0: [], L1: [], L2: [], L3: ['serve'] },
     },
-  }
+  })
 }
 
 describe('a round of a register with three replicas', () => {
@@ -411,7 +410,7 @@ describe('a round of a register with three replicas', () => {
     return {
       facts: subject.facts,
       violations: subject.factsOfKind('breached'),
-      invariant: mission.scoring.invariants!['linearizable'] as unknown as Invariant<LinearizableState>,
+      invariant: mission.scoring.invariants['linearizable'] as unknown as Invariant<LinearizableState>,
     }
   }
   const stale = play(false)

@@ -80,7 +80,7 @@ describe('a till', () => {
   test('restarts its timeout on BUSY', () => {
     const full = { ...mission, protocol: { ...mission.protocol, rules: { ...mission.protocol.rules } } }
     for (const id of ['take-plain', 'take', 'busy'])
-      full.rules[id] = { ...mission.protocol.rules[id]!, when: () => id === 'busy' }
+      full.protocol.rules[id] = { ...mission.protocol.rules[id]!, when: () => id === 'busy' }
     const { sim, sent } = shop({ variant: full })
     sim.runUntil(20_000)
     expect(sent('charge')).toEqual(['1 c1-1', '17 c1-1'])

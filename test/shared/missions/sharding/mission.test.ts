@@ -6,6 +6,7 @@ import type { Reply, Self } from '#shared/missions/sharding/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { B, E, sharding, startCluster } from './students.ts'
+import { withOverrides } from '../../sim/probe.ts'
 
 const violatedInvariants = (facts: readonly Fact[]): string[] =>
   facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : []))
@@ -140,6 +141,7 @@ describe('the service time', () => {
 
   test('is enforced only by the refusal of the serve action', () => {
     const serve = { ...sharding.protocol.actions['serve']!, refusal: () => null }
-    expect(shortestGapMs({ ...impatient, actions: { ...sharding.protocol.actions, serve } })).toBeLessThan(3_000)
+    const unlimited = withOverrides(impatient, { protocol: { actions: { ...sharding.protocol.actions, serve } } })
+    expect(shortestGapMs(unlimited)).toBeLessThan(3_000)
   })
 })

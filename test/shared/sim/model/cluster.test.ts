@@ -47,10 +47,10 @@ describe('a cluster', () => {
 
   test('receives requests at the nodes that the mission names, or at all by default', () => {
     const contactedNodes = (contactNodes?: Mission['workload']['contactNodes']) => {
-      const workload = { ...probe.workload, stickyPercent: 0, ...(contactNodes === undefined ? {} : { contactNodes }) }
+      const workload = { stickyPercent: 0, ...(contactNodes === undefined ? {} : { contactNodes }) }
       const harness = createHarness({
         customers: true,
-        mission: { assignRoles: cast, workload } as unknown as Partial<Mission>,
+        mission: { setup: { assignRoles: cast }, workload },
       })
       harness.sim.runUntil(60_000)
       return new Set(harness.factsOfKind('requested').map(({ node }) => node))
@@ -81,11 +81,11 @@ describe('a cluster', () => {
       grow: {
         fields: {},
         label: () => '',
-        offered: () => true,
+        isOffered: () => true,
         perform: (_self: unknown, _action: unknown, out: { choose(values: object): void }) => out.choose({ size: 5 }),
       },
     }
-    const mission = { parameters, actions } as unknown as Partial<Mission>
+    const mission = { setup: { parameters }, protocol: { actions } }
     const { sim, act, factsOfKind } = createHarness({ mission })
     const sizes = () => sim.world.nodes.map(({ self }) => self.timings['size'])
     expect([sizes(), createHarness({ mission, chosen: { size: 4 } }).sim.world.nodes[2]?.self.timings['size']]).toEqual(

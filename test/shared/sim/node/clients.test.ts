@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { REDIRECTS_MAX } from '#shared/sim/model/limits.ts'
-import { createHarness, probe } from '../probe.ts'
+import { createHarness } from '../probe.ts'
 import type { Harness } from '../probe.ts'
 
 /**
@@ -40,7 +40,7 @@ test('the round-robin order does not depend on whether requests were answered', 
       customers: true,
       player,
       nodes: 5,
-      mission: { workload: { ...probe.workload, stickyPercent: 50 } },
+      mission: { workload: { stickyPercent: 50 } },
     })
     harness.sim.runUntil(300_000)
     return harness.factsOfKind('requested').map(({ node }) => node)
