@@ -49,11 +49,11 @@ const formatFactNumbers = (numbers: readonly FactNo[]): string => numbers.join('
 function formatFact(mission: Mission, fact: Fact): string {
   switch (fact.kind) {
     case 'requested':
-      return `customer ${fact.customer} asks: ${formatTagged(fact.operation)} (${fact.request})`
+      return `client ${fact.customer} asks: ${formatTagged(fact.operation)} (${fact.request})`
     case 'asked':
-      return `customer ${fact.customer} asks ${fact.to}, which takes nothing up yet (${fact.request})`
+      return `client ${fact.customer} asks ${fact.to}, which takes nothing up yet (${fact.request})`
     case 'unreached':
-      return `customer ${fact.customer} cannot reach ${fact.to} (${fact.request})`
+      return `client ${fact.customer} cannot reach ${fact.to} (${fact.request})`
     case 'sent':
       return `says to ${fact.to}: ${formatTagged(fact.body)}`
     case 'delivered':
@@ -79,13 +79,13 @@ function formatFact(mission: Mission, fact: Fact): string {
     case 'stored':
       return `has on disk: ${formatFields(fact.disk)}`
     case 'timer':
-      return `alarm: ${fact.name}`
+      return `timer: ${fact.name}`
     case 'replied':
       return `answers client ${fact.customer}: ${formatTagged(fact.reply)} (${fact.request})`
     case 'redirected':
       return `sends client ${fact.customer} on to ${fact.to} (${fact.request})`
     case 'expired':
-      return `customer ${fact.customer} waited too long (${fact.request})`
+      return `client ${fact.customer} waited too long (${fact.request})`
     case 'crashed':
       return fact.lostWrite ? 'crashes, and loses what it had not synced' : 'crashes'
     case 'restarted':
@@ -105,7 +105,7 @@ function formatFact(mission: Mission, fact: Fact): string {
     case 'level-changed':
       return `plays at ${fact.level}`
     case 'breached':
-      return `BREACH of ${fact.claim}: ${mission.scoring.invariants[fact.claim]?.sentence(fact.values) ?? fact.key} (facts ${formatFactNumbers(fact.because)} and ${fact.n})`
+      return `VIOLATION of ${fact.claim}: ${mission.scoring.invariants[fact.claim]?.sentence(fact.values) ?? fact.key} (facts ${formatFactNumbers(fact.because)} and ${fact.n})`
     case 'ended':
       return 'The round is over.'
   }
