@@ -154,7 +154,7 @@ export const allowedSpeeds = (level: Level): readonly number[] => (level === 'L3
 
 export interface ToClient extends SeatMessages {
   ack: { seq: number }
-  /** The request was rejected and changed nothing. An `error` comes from the server, a `rejection` from the simulation. */
+  /** The request failed and changed nothing. An `error` comes from the server, a `rejection` from the simulation. */
   nack: { seq: number; error: ServerError } | { seq: number; rejection: Rejection }
   pong: { n: number }
   /** To a student: the token to store, and the next unused sequence number. */
@@ -218,7 +218,7 @@ export interface ToClient extends SeatMessages {
   metrics: MetricsUpdate
   /** To a student, after a round: their decision quality. */
   quality: QualitySummary
-  /** A one-line notice from the server, e.g. that another tab has taken over the seat, or one that an instructor wrote. */
+  /** A one-line notice from an instructor or from the server, e.g. that another tab has taken over the seat. */
   notice: { reason: ServerReason; kind: 'info' | 'warning' } | { text: string; kind: 'info'; from: 'instructor' }
 }
 

@@ -117,7 +117,7 @@ const staleJoinMs = 1_000
 const pingIntervalMs = 2_000
 /** A socket can look open for minutes after the network is gone. This many unanswered pings detect that sooner. */
 const pingsUnansweredMax = 3
-/** The text of errors is loaded from this pong on: by then the game has loaded, and a pong shows that the network works. */
+/** Error text is loaded from this pong on: by then the game has loaded, and a pong shows that the network works. */
 const ERROR_TEXT_AFTER_PINGS = 5
 /** A restarting server briefly has no classes. After this many attempts the class is considered gone. */
 const NO_CLASS_ATTEMPTS_MAX = 6

@@ -149,8 +149,8 @@ export const cardRegistry: { readonly [Id in CardId]: CardInfo } = {
     part: 'coordination',
     minutes: 3,
     missions: ['quorum-store', 'election', 'paxos', 'replicated-log'],
-    en: { title: 'Quorums', terms: ['quorum', 'replica', 'write back'] },
-    es: { title: 'Quórums', terms: ['quórum', 'réplica', 'reescribir'] },
+    en: { title: 'Quorums', terms: ['quorum', 'replica', 'write-back'] },
+    es: { title: 'Quórums', terms: ['quórum', 'réplica', 'reescritura'] },
   },
   lease: {
     part: 'coordination',

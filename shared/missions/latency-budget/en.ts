@@ -156,7 +156,7 @@ const lesson: Lesson = {
     budget:
       'How long a page may take, and how often it may take longer. Misses add up: if 1 page in 100 may be late, each of its three parts may be late only once in 300.',
     replica: 'A node that stores the same data as another. Here, two replicas can serve each part of a page.',
-    'fan out': 'To send requests to several nodes in parallel, in order to answer one client request.',
+    'fan-out': 'Sending requests to several nodes in parallel, in order to answer one client request.',
     queue: 'The requests that a node has accepted and not yet served. It serves them one at a time, oldest first.',
     stall: 'A period in which a node serves nothing from its queue, as during garbage collection.',
     'hedged request':

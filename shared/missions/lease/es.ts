@@ -341,7 +341,8 @@ const drawing: LeaseText['drawing'] = {
   holderStartedEarlier: holder => `a ${holder} le queda menos: empezó antes`,
   holdsLease: 'Crees: el cerrojo es tuyo',
   holdsExpiredLease: 'Recuerdas: el cerrojo es tuyo',
-  tokenAndCount: (token, count) => (count === null ? `Token ${token}` : `Token ${token} · el archivo decía ${count}`),
+  tokenAndCount: (token, count) =>
+    count === null ? `Token n.º ${token}` : `Token n.º ${token} · el archivo decía ${count}`,
   reading: 'Tu lectura va de camino',
   ready: 'No hay trabajo en curso',
   working: (count, time) => `Preparas el ${count}: faltan ${time}`,
@@ -358,7 +359,7 @@ const drawing: LeaseText['drawing'] = {
   heldBy: node => `${node} tiene el cerrojo`,
   releasedBy: node => `${node} lo liberó`,
   neverReleased: node => `${node} no lo liberó`,
-  latestToken: token => `Token ${token}`,
+  latestToken: token => `Token n.º ${token}`,
   queue: 'En cola:',
   emptyQueue: 'No hay nadie en cola',
   highestToken: token => `El token más alto que has visto: ${token}`,

@@ -91,8 +91,8 @@ describe('invalid HTTP requests', () => {
     ['a code that cannot be one', () => rawRequest('GET', '/api/classes/..%2f..%2fetc'), 404, /No class has this code/],
     ['a path that cannot be decoded', () => rawRequest('GET', '/api/classes/%E0%A4%A'), 400, /cannot be read/],
     ['an unknown recording', () => rawRequest('GET', `/api/recordings/${'x'.repeat(500)}`), 404, /no such recording/],
-    ['a path outside of the pages', () => rawRequest('GET', '/..%2fpackage.json'), 404, /nothing here/],
-    ['a page that is not there', () => rawRequest('GET', '/nowhere'), 404, /nothing here/],
+    ['a path outside of the pages', () => rawRequest('GET', '/..%2fpackage.json'), 404, /page not found/],
+    ['a page that is not there', () => rawRequest('GET', '/nowhere'), 404, /page not found/],
     [
       'another door into the rooms',
       () => post('/matchmake/joinOrCreate/class', { role: 'student', name: 'x' }),

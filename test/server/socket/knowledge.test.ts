@@ -109,7 +109,9 @@ const FORBIDDEN = [
  */
 function leaksIn(frames: readonly Uint8Array[], node: string, lost: ReadonlySet<string>): string[] {
   const text = framesToText(frames)
-  const leaks = FORBIDDEN.filter(name => text.includes(name))
+  // Every node knows these timings, whose names happen to end in `inMs`.
+  const withoutTimings = text.replaceAll(/timeoutMinMs|firstTimeoutMinMs|stepDownWithinMs/g, ' ')
+  const leaks = FORBIDDEN.filter(name => withoutTimings.includes(name))
   // `heldCount` is allowed: a node may count the messages that are waiting when it resumes.
   if (/held(?!Count)/.test(text)) leaks.push('held')
   for (const [marker, , of] of text.matchAll(/zq-(disk|memory)-([A-G])\./g)) if (of !== node) leaks.push(marker)

@@ -159,9 +159,9 @@ describe('a damaged recording replays up to the damage and reports it', () => {
 
 describe('an invalid recording is rejected with a one-line error', () => {
   test.each([
-    ['nothing at all', '', 'no recording'],
-    ['another file', 'PK\u0003\u0004 not a recording', 'no recording'],
-    ['a header without its checksum', `${JSON.stringify(recording.header)}\n`, 'no recording'],
+    ['nothing at all', '', 'this is not a recording'],
+    ['another file', 'PK\u0003\u0004 not a recording', 'this is not a recording'],
+    ['a header without its checksum', `${JSON.stringify(recording.header)}\n`, 'this is not a recording'],
     ['another format', withHeader({ format: 'netsplit-recording/9' }), 'netsplit-recording/9'],
     ['an unknown mission', withHeader({ scenario: 'chess' }), 'no mission "chess"'],
     ['a mission named like a part of every object', withHeader({ scenario: '__proto__' }), 'no mission'],

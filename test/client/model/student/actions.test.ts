@@ -301,7 +301,7 @@ describe('buildActionPanel', () => {
       )
     expect(redirect(null)?.openFields.map(openField => openField.name)).toEqual(['to'])
     Object.assign(self.memory, {
-      heard: { C: { atMs: 58_000, term: 1, says: 'beat' }, D: { atMs: 59_000, term: 1, says: 'vote' } },
+      lastMessage: { C: { atMs: 58_000, term: 1, kind: 'beat' }, D: { atMs: 59_000, term: 1, kind: 'vote' } },
     })
     expect(redirect(null)?.action).toMatchObject({ to: 'C' })
     expect(redirect('D')?.action).toMatchObject({ to: 'D' })
@@ -508,10 +508,10 @@ describe('buildStudentScene', () => {
   }
   const self = selfWith([])
   Object.assign(self.memory, {
-    heard: {
-      B: { atMs: 59_000, term: 1, says: 'beat' },
-      C: { atMs: 20_000, term: 1, says: 'beat' },
-      E: { atMs: 20_000, term: 1, says: 'vote' },
+    lastMessage: {
+      B: { atMs: 59_000, term: 1, kind: 'beat' },
+      C: { atMs: 20_000, term: 1, kind: 'beat' },
+      E: { atMs: 20_000, term: 1, kind: 'vote' },
     },
   })
   const scene = (rest: Partial<typeof now> = {}) =>

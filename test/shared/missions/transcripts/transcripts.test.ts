@@ -17,8 +17,8 @@ import { folder, nameOf, planIn } from './plan.ts'
 
 /**
  * Each transcript describes the shortest known run in which a misconception violates its invariant, so a change to the
- * simulation or the mission appears as a readable diff. `TRANSCRIPTS=write` rewrites them from their recorded seeds, and
- * `TRANSCRIPTS=search` searches for the shortest runs again. Read the diff before committing it.
+ * simulation or the mission appears as a readable diff. `TRANSCRIPTS=write` rewrites them from their recorded seeds,
+ * and `TRANSCRIPTS=search` searches for the shortest runs again. Read the diff before committing it.
  */
 const write = ['write', 'search'].includes(process.env['TRANSCRIPTS'] ?? '')
 
