@@ -371,7 +371,7 @@ const drawing: LeaseText['drawing'] = {
 
 const buttons: LeaseText['buttons'] = {
   to: node => `a ${node}`,
-  token: token => `token ${token}`,
+  token: token => `token n.º ${token}`,
   acquire: 'Pedir el cerrojo',
   reacquire: lock => `Pedir otra vez a ${lock}`,
   newLease: 'una concesión nueva',

@@ -280,9 +280,9 @@ describe('buildActionPanel', () => {
   test('warns a leader without a lease before it serves, and hints at the lease', () => {
     const self = withRequests(selfWith([]), 1)
     const panel = (): ActionPanel => buildActionPanel(mission, self, 'L2', NO_SELECTION, null)
-    Object.assign(self.memory, { role: 'leader', ledAtMs: 50_000 })
+    Object.assign(self.memory, { role: 'leader', electedAtMs: 50_000 })
     expect(panel().tickets[0]?.buttons[0]?.warning).toContain('no lease')
-    expect(computeHints(mission, 'L2', self, panel())).toEqual([expect.stringContaining('under lease')])
+    expect(computeHints(mission, 'L2', self, panel())).toEqual([expect.stringContaining('as a leader with a lease')])
     Object.assign(self.memory, { acks: { B: 59_000, C: 59_000 } })
     expect(panel().tickets[0]?.buttons[0]?.warning).toBeNull()
   })

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { createWorld, validateSettings } from '#shared/sim/create.ts'
 import type { Invariant, ClusterInfo } from '#shared/sim/model/invariant.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { createHarness, probe } from '../probe.ts'
+import { createHarness, probe, withOverrides } from '../probe.ts'
 import { missions } from '#shared/missions/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { createMetricFolds } from '#shared/analysis/mission-metrics.ts'
@@ -105,10 +105,9 @@ describe('a cluster', () => {
 const heartbeat = missions['heartbeat'] as Mission
 
 test('metrics receive the same roles and parameters as the nodes', () => {
-  const mission = {
-    ...(missions['quorum-store'] as Mission),
-    setup: { ...(missions['quorum-store'] as Mission).setup, assignRoles: cast },
-  }
+  const store = missions['quorum-store'] as Mission
+  const spy = { ...Object.values(store.scoring.metrics)[0]!, init: (cluster: ClusterInfo) => ({ cluster }) }
+  const mission = withOverrides(store, { setup: { assignRoles: cast }, scoring: { metrics: { spy } } })
   const [name = ''] = Object.keys(mission.setup.parameters ?? {})
   const world = createWorld(
     mission,
