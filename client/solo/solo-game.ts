@@ -44,7 +44,7 @@ export interface SoloGame extends Readonly<LocalGame> {
   readonly seat: number
   readonly isOver: ReadonlySignal<boolean>
   score(): Score
-  readonly violations: readonly FactOf<'breached'>[]
+  readonly violations: readonly FactOf<'violated'>[]
   /** Returns the student's decision quality. */
   quality(): QualitySummary | null
   /** Returns the recording so far. It has no digests, so it needs no replay. */
@@ -109,7 +109,7 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame 
   const score = newScore(ids)
   const earned = watchEarned(mission, { seed, settings })
   const coverage = watchCoverage(mission, { seed, settings })
-  const violations: FactOf<'breached'>[] = []
+  const violations: FactOf<'violated'>[] = []
   const isOver = signal(false)
   const local = createLocalGame(
     {
@@ -126,7 +126,7 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame 
       foldScore(score, fact, mission)
       earned.onFact(fact)
       coverage.onFact(fact)
-      if (fact.kind === 'breached') violations.push(fact)
+      if (fact.kind === 'violated') violations.push(fact)
       if (fact.kind === 'ended') isOver.value = true
     },
   )

@@ -17,8 +17,8 @@ export interface Hello {
   action:
     | { kind: 'hello'; peer: NodeId }
     | { kind: 'doubt'; peer: NodeId }
-    | { kind: 'answer'; letter: number }
-    | { kind: 'trust'; letter: number }
+    | { kind: 'answer'; message: number }
+    | { kind: 'trust'; message: number }
   operation: { kind: 'none' }
   reply: { kind: 'none' }
   refusal: never
@@ -135,7 +135,7 @@ export const tutorialMission: Mission<Hello> = {
     nodes: { min: 3, defaultCount: 3, max: 3 },
     timings: () => ({ patienceMs: SUSPECT_AFTER_MS }),
     speed: () => 1,
-    latency: { shape: 'log-normal', medianMs: 1_600, leastMs: 1_200, mostMs: 2_500 },
+    latency: { shape: 'log-normal', medianMs: 1_600, minMs: 1_200, maxMs: 2_500 },
   },
   protocol: {
     initialState: (_id, peers) => ({
@@ -163,17 +163,17 @@ export const tutorialMission: Mission<Hello> = {
     actions: {
       answer: {
         shortcut: 4,
-        fields: { letter: messageField('hello') },
+        fields: { message: messageField('hello') },
         label: () => t.answer,
         consequence: (_self, on) => (on !== null && 'from' in on ? texts.tutorial.to(on.from) : ''),
         isOffered: (_self, on) => on !== null && 'body' in on && on.body.kind === 'hello' && !on.handled,
         perform(self, action, out) {
-          out.send(senderOf(self, action.letter), { kind: 'reply' })
+          out.send(senderOf(self, action.message), { kind: 'reply' })
         },
       },
       trust: {
         shortcut: 3,
-        fields: { letter: messageField('reply') },
+        fields: { message: messageField('reply') },
         label: () => t.trust,
         consequence: (_self, on) => (on !== null && 'from' in on ? t.again(on.from) : ''),
         // A reply that arrived before the suspicion does not refute it.
@@ -183,7 +183,7 @@ export const tutorialMission: Mission<Hello> = {
           return belief === 'suspected' && helloSentAtMs === null
         },
         perform(self, action) {
-          const peerState = self.memory.of[senderOf(self, action.letter)]
+          const peerState = self.memory.of[senderOf(self, action.message)]
           if (peerState !== undefined) peerState.belief = 'alive'
         },
       },
@@ -220,7 +220,7 @@ export const tutorialMission: Mission<Hello> = {
         category: 'handler',
         sentence: t.answerRule,
         when: () => true,
-        act: (_self, event) => (event.on === 'message' ? [{ kind: 'answer', letter: event.message.n }] : []),
+        act: (_self, event) => (event.on === 'message' ? [{ kind: 'answer', message: event.message.n }] : []),
       },
     },
     levels: { L0: [], L1: [], L2: [], L3: [] },

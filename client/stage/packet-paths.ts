@@ -6,7 +6,7 @@ export const packetPaths: Record<StagePacket['family'], string> = {
   ask: 'M0-.72L.72 0L0 .72L-.72 0z',
   answer: 'M-.58-.46H.26L.72 0L.26.46H-.58z',
   order: 'M-.36-.6H.36L.7 0L.36.6H-.36L-.7 0z',
-  customer: 'M-.72-.46H.72V-.14A.14.14 0 0 0 .72.14V.46H-.72V.14A.14.14 0 0 0-.72-.14z',
+  client: 'M-.72-.46H.72V-.14A.14.14 0 0 0 .72.14V.46H-.72V.14A.14.14 0 0 0-.72-.14z',
 }
 
 /** The SVG path of the violation icon: a cracked disc, centred on the origin and 18 px high. */

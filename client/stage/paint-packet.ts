@@ -28,7 +28,7 @@ export function paintPacket(
     ? colour
     : packet.family === 'ask'
       ? palette['on-ask']
-      : packet.family === 'customer'
+      : packet.family === 'client'
         ? palette.stage
         : palette['on-packet']
   paintText(context, packet.glyph, 0, 0, sizePx * 0.64, textColour, palette.font)

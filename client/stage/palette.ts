@@ -14,7 +14,7 @@ const names = [
   'ask',
   'answer',
   'order',
-  'customer',
+  'client',
   'on-packet',
   'on-ask',
   'packet-edge',

@@ -33,7 +33,7 @@ export interface StagePacket {
   key: string
   from: string
   to: string
-  family: 'beat' | 'ask' | 'answer' | 'order' | 'customer'
+  family: 'beat' | 'ask' | 'answer' | 'order' | 'client'
   glyph: string
   /** A hollow packet is a rejection. */
   hollow: boolean

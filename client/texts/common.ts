@@ -1,5 +1,6 @@
 import { language } from './language.ts'
 import type { Translation } from './language.ts'
+import type { SimVersions } from '#shared/recording/format.ts'
 
 const timesText = (times: number): string => (times === 1 ? 'once' : times === 2 ? 'twice' : `${times} times`)
 
@@ -19,6 +20,8 @@ export const english = {
   leaving: (cost: number): string => `A client who leaves without an answer costs ${cost}.`,
   degraded: (cost: number): string => `Refused, marked or missing answers cost ${cost}.`,
   forfeited: (count: number): string => `Not counted: ${count} that bots earned for idle or absent students.`,
+  otherSimVersion: ({ recorded, current }: SimVersions): string =>
+    `This round was recorded with simulation version ${recorded}. This Netsplit has version ${current} and cannot replay it.`,
   /** Why the server cannot show a round. */
   loadState: {
     reading: 'Loading the round from its recording.',
@@ -125,3 +128,7 @@ export const english = {
 }
 
 export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/common.ts')).texts
+
+/** Explains why the server cannot show a round. */
+export const describeLoadState = (state: keyof typeof texts.loadState, simVersions?: SimVersions): string =>
+  simVersions === undefined ? texts.loadState[state] : texts.otherSimVersion(simVersions)

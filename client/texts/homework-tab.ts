@@ -98,7 +98,7 @@ export const english = {
     why: {
       over: 'the round was over.',
       crashed: 'the node was down.',
-      'letter-gone': 'the message that it answers was not there.',
+      'message-gone': 'the message that it answers was not there.',
       'request-gone': 'the client whom it answers was not there.',
       value: 'it has a value that nobody can choose.',
     },

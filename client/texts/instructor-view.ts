@@ -93,8 +93,8 @@ export const english = {
     /** What has to happen next, by start position milestone. */
     milestones: {
       'new-term-on-majority': 'Until E is elected, and two more take its entry.',
-      'own-term-on-majority': 'Until two more take entry 3 from A.',
-      'logs-mended': 'Until somebody is elected, and all take its entry.',
+      'current-term-on-majority': 'Until two more take entry 3 from A.',
+      'logs-repaired': 'Until somebody is elected, and all take its entry.',
       'a-has-promised': 'Until A gives a promise.',
       'e-has-proposed': 'Until E has the promises of A and B, and proposes.',
     } as { readonly [milestone: string]: string },

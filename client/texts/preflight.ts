@@ -35,7 +35,7 @@ export const english = {
     proxy: 'A proxy keeps this laptop from joining.',
     noConnection: 'Joining needs the connection.',
     late: 'The test was over before this page had joined. Test again.',
-    unreached: 'The server can be reached, but joining fails.',
+    unreachable: 'The server can be reached, but joining fails.',
     unreachedAdvice: 'Test again. If it fails again, send this result to whoever runs the server.',
     storageUnavailable: 'This browser can join, but it cannot store data: a closed tab loses its seat or its class.',
     storageAdvice: 'Allow this site to keep data, or bookmark your page after you have joined.',

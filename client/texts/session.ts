@@ -175,7 +175,7 @@ export const english = {
     mission: 'Mission',
     level: 'Help level',
     faults: 'Faults',
-    sameLuck: 'Same seed for all',
+    sameSeed: 'Same seed for all',
     step: (n: number): string => `Step ${n}`,
     kind: 'Name',
     minutes: 'Minutes',
@@ -223,12 +223,12 @@ export const english = {
       array: 'must be a list',
       object: 'must be an object',
     },
-    most: {
+    max: {
       text: (bound: number): string => `may have ${bound} characters at most`,
       list: (bound: number): string => `may have ${bound} entries at most`,
       number: (bound: number): string => `must be ${bound} or less`,
     },
-    least: {
+    min: {
       text: (_bound: number): string => 'must not be empty',
       list: (bound: number): string => `must have at least ${bound} entry`,
       number: (bound: number): string => `must be ${bound} or more`,

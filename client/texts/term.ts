@@ -1,6 +1,7 @@
 import { termText } from '#shared/lesson/term/text.ts'
 import { language } from './language.ts'
 import type { Translation } from './language.ts'
+import type { SimVersions } from '#shared/recording/format.ts'
 
 /** Text of the tab with the term's results table. */
 export const english = {
@@ -34,6 +35,8 @@ export const english = {
   },
   unreadable: (count: number): string =>
     `${count === 1 ? 'One recording' : `${count} recordings`} could not be read. Students who played there are not counted as absent.`,
+  otherSimVersion: ({ recorded, current }: SimVersions): string =>
+    `Some rounds were recorded with simulation version ${recorded}. This Netsplit has version ${current} and cannot replay them.`,
   print: 'Print',
   csv: 'CSV',
   tables: {

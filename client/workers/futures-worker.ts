@@ -55,6 +55,6 @@ addEventListener('message', ({ data }: MessageEvent<FuturesRequest>) => {
     void handleRun(data).then(response => postMessage(response))
     return
   }
-  round = { round: data.round, mission: loadMission(data.round.recording.header.scenario) }
+  round = { round: data.round, mission: loadMission(data.round.recording.header.missionId) }
   runners.clear()
 })

@@ -240,7 +240,7 @@ export class ClassSession implements CommandContext {
       await this.recordStore.change(record =>
         acceptChange({
           ...record,
-          keys: { coHash: hashSecret(links.coInstructor), wallHash: hashSecret(links.projector) },
+          keys: { coInstructorHash: hashSecret(links.coInstructor), projectorHash: hashSecret(links.projector) },
         }),
       )
     this.#requireAdmission(options)

@@ -14,27 +14,35 @@ import type { ClassContext } from './context.ts'
 import type { RoundLoader } from './resources/round-loader.ts'
 
 type Dependencies = Pick<ClassContext, 'id' | 'record' | 'round' | 'connectedIds'> & {
-  readonly roundLoader: Pick<RoundLoader, 'loadState'>
+  readonly roundLoader: Pick<RoundLoader, 'loadState' | 'simVersions'>
 }
 
 /** Returns the public state of a class, except for the seating. */
-export function lobbyFields({ id, record, round, connectedIds, roundLoader: { loadState } }: Dependencies) {
+export function lobbyFields({
+  id,
+  record,
+  round,
+  connectedIds,
+  roundLoader: { loadState, simVersions },
+}: Dependencies) {
   const paused = record.phase === 'round' && (round === null ? loadState !== '' : !round.running)
   return {
     title: record.title,
     code: id,
     phase: record.phase,
     round: record.round,
-    scenario: record.setUp.scenario,
-    level: record.setUp.level,
-    clusterSize: record.setUp.clusterSize,
-    minutes: record.setUp.minutes ?? ROUND_MINUTES_DEFAULT,
-    sameLuck: record.setUp.sameLuck === true,
-    chosen: JSON.stringify(record.setUp.chosen ?? {}),
-    position: record.setUp.position ?? '',
+    missionId: record.setup.missionId,
+    level: record.setup.level,
+    clusterSize: record.setup.clusterSize,
+    minutes: record.setup.minutes ?? ROUND_MINUTES_DEFAULT,
+    sameSeed: record.setup.sameSeed === true,
+    chosen: JSON.stringify(record.setup.chosen ?? {}),
+    position: record.setup.position ?? '',
     paused,
     pauseReason: paused && round?.pauseReason ? encodeReason(round.pauseReason) : '',
     loadState,
+    recordedSimVersion: simVersions?.recorded ?? 0,
+    currentSimVersion: simVersions?.current ?? 0,
     speed: round?.speed ?? 1,
     // Whole seconds are enough, because pages advance the time locally.
     elapsedMs: round === null ? 0 : Math.floor(round.elapsedMs / 1_000) * 1_000,
@@ -101,7 +109,7 @@ export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = fals
 
 /** Returns the roles of a cluster's nodes in the upcoming round. Empty outside the briefing. */
 function upcomingRoles(record: ClassRecord, seats: SeatedCluster['seats']): Roles {
-  const { scenario: mission } = record.setUp
+  const { missionId: mission } = record.setup
   if (record.phase !== 'briefing') return {}
   return missions[mission]?.setup.assignRoles?.(nodeIds(seats.length), nextSoloRoleSeat(record, mission, seats)) ?? {}
 }
@@ -114,7 +122,7 @@ export function lobbyClusters({
   if (record.clusters.length > 0) return record.clusters
   const waiting = record.students.map(({ id }) => id).filter(id => connectedIds.has(id))
   // Use the largest cluster size if the students do not fit: the instructor can only remove students who are shown.
-  return formClusters(waiting, record.setUp.clusterSize, []) ?? formClusters(waiting, CLUSTER_SIZE_MAX, []) ?? []
+  return formClusters(waiting, record.setup.clusterSize, []) ?? formClusters(waiting, CLUSTER_SIZE_MAX, []) ?? []
 }
 
 function assign<T extends object>(target: T, values: Partial<T>): void {

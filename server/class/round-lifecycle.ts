@@ -80,7 +80,7 @@ export class RoundLifecycle {
       failed: (cluster, error) =>
         this.#class.failures.reportBug(`Cluster ${cluster}`, error, { code: 'paused-by-cluster-bug', cluster }),
     }
-    const { scenario: mission, level } = playing.setUp
+    const { missionId: mission, level } = playing.setup
     const round = new Round(logged, missions[mission]?.setup.speed(level) ?? 1, initialPlanOf(playing), ports, replayer)
     return round
   }
@@ -183,7 +183,7 @@ export class RoundLifecycle {
     const { phase, playing } = this.#class.record
     if (phase !== 'debrief' || playing === null) return
     const all = playing.clusters.map(({ name, recordingId }, cluster) => ({ cluster, name, id: recordingId }))
-    const { scenario: mission, position } = playing.setUp
+    const { missionId: mission, position } = playing.setup
     const roundInfo = { round: playing.round, mission, ...(position === undefined ? {} : { position }) }
     this.#class.connections.sendToInstructors('recordings', { ...roundInfo, recordings: all })
     for (const [id, page] of this.#class.connections.students) {

@@ -69,15 +69,15 @@ class ClusterResults {
         replied: fact.n,
         outcome: isServed(this.#cluster.mission, fact) ? 'answered' : 'ran-out',
       })
-    if (fact.kind === 'expired' || fact.kind === 'unreached')
+    if (fact.kind === 'expired' || fact.kind === 'unreachable')
       this.#addRequest({ request: fact.request, replied: null, outcome: 'ran-out' })
-    if (fact.kind !== 'breached') return
+    if (fact.kind !== 'violated') return
     // Of the replies that the violation cites, the latest one caused it.
     const wrongReply = this.#recentRequests.findLast(
       ({ replied }) => replied !== null && (fact.before.includes(replied) || fact.because.includes(replied)),
     )
     if (wrongReply !== undefined) wrongReply.outcome = 'wrong'
-    this.#broken.push({ claim: fact.claim, severity: fact.severity, atMs: fact.atMs, values: fact.values })
+    this.#broken.push({ invariant: fact.invariant, severity: fact.severity, atMs: fact.atMs, values: fact.values })
   }
 
   #addRequest(recentRequest: RecentRequest): void {

@@ -16,7 +16,7 @@ export function versionLines(replayed: ReplayResult): string[] {
   const { header } = replayed.recording
   const { recorded, current } = versionsOf(header)
   const formatVersions = ({ simulation, mission }: Versions['current']): string =>
-    `simulation ${simulation} and ${header.scenario} ${mission}`
+    `simulation ${simulation} and ${header.missionId} ${mission}`
   return [
     `Recorded with ${formatVersions(recorded)}; this program has ${formatVersions(current)}.${isVerified(replayed) ? '' : ' It may replay to different facts.'}`,
   ]
@@ -49,17 +49,17 @@ export interface ViolationReport {
 
 /** Describes a violation and its witness. `facts` is indexed by fact number and must include at least the witness. */
 export function describeReportedViolation(
-  violation: FactOf<'breached'>,
+  violation: FactOf<'violated'>,
   facts: readonly Fact[],
   mission: Mission,
 ): ViolationReport {
   return {
     fact: violation.n,
     atMs: violation.atMs,
-    invariant: violation.claim,
+    invariant: violation.invariant,
     severity: violation.severity,
     sentence: describeViolation(violation, mission),
-    prevention: mission.scoring.invariants[violation.claim]?.prevention ?? '',
+    prevention: mission.scoring.invariants[violation.invariant]?.prevention ?? '',
     witness: violation.because.flatMap(n => {
       const fact = facts[n]
       return fact === undefined ? [] : [{ fact: n, atMs: fact.atMs, description: describeFact(fact, mission) }]

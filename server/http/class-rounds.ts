@@ -10,6 +10,7 @@ import type { Requester } from './bearer-keys.ts'
 import type { NewRecording } from '../store/types.ts'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import { simVersionMismatch } from '#shared/recording/header.ts'
 
 /** Registers the routes that list the finished rounds of an open or closed class, for its instructors and students. */
 export function roundRoutes(router: Express, ports: RouteDependencies): void {
@@ -91,13 +92,15 @@ function roundsFor(
   const rounds = new Map<number, PlayedRound>()
   for (const item of recordings) {
     if (requester.role === 'anyone' || (requester.role === 'student' && !hadSeat(item, requester.id))) continue
-    // The cast is safe because only this program writes the store.
-    const { scenario: mission, cluster } = item.header as Header
+    // The cast is safe because only this program writes the store. Before version 7, the mission was `scenario`.
+    const header = item.header as Pick<Header, 'cluster'> & ({ missionId: string } | { scenario: string })
+    const simVersions = simVersionMismatch(header)
     const { clusters } = rounds.get(item.round) ?? { clusters: [] }
     rounds.set(item.round, {
       round: item.round,
-      mission,
-      clusters: [...clusters, { id: item.recordingId, name: cluster }],
+      mission: 'missionId' in header ? header.missionId : header.scenario,
+      ...(simVersions === null ? {} : { simVersions }),
+      clusters: [...clusters, { id: item.recordingId, name: header.cluster }],
     })
   }
   return [...rounds.values()].toSorted((a, b) => b.round - a.round)

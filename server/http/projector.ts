@@ -9,7 +9,10 @@ import { lobbyClusters, lobbyFields } from '../class/lobby.ts'
 /** Returns whether a key grants access to the projector view: the projector key or either instructor key. */
 export function isProjectorKey(session: ClassSession, key: string): boolean {
   const { keys } = session.record
-  const known = [session.instructorSecretHash, ...(keys === undefined ? [] : [keys.coHash, keys.wallHash])]
+  const known = [
+    session.instructorSecretHash,
+    ...(keys === undefined ? [] : [keys.coInstructorHash, keys.projectorHash]),
+  ]
   return known.some(hash => matchesHash(key, hash))
 }
 
@@ -33,12 +36,13 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
   session.roundLoader.request('projector')
   const { record, round, connectedIds, scores } = session
   const { title, code, phase, paused, loadState, speed, elapsedMs, durationMs } = lobbyFields(session)
+  const { simVersions } = session.roundLoader
   // During the debrief, show the finished round's settings, even if the next mission has already been chosen.
   const {
-    scenario: mission,
+    missionId: mission,
     level,
     position,
-  } = (phase === 'debrief' ? record.playing?.setUp : undefined) ?? record.setUp
+  } = (phase === 'debrief' ? record.playing?.setup : undefined) ?? record.setup
   return {
     title,
     code,
@@ -49,6 +53,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
     level,
     paused,
     loadState: scores.areAvailable ? '' : loadState,
+    ...(simVersions === null ? {} : { simVersions }),
     speed,
     elapsedMs,
     durationMs,

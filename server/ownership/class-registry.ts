@@ -296,7 +296,10 @@ export class ClassRegistry {
     const secret = newSecret()
     const instructorSecretHash = hashSecret(secret)
     const { coInstructor, projector } = deriveKeys(secret)
-    const record = newClass(title.name, { coHash: hashSecret(coInstructor), wallHash: hashSecret(projector) })
+    const record = newClass(title.name, {
+      coInstructorHash: hashSecret(coInstructor),
+      projectorHash: hashSecret(projector),
+    })
     for (let attempt = 0; attempt < CODE_ATTEMPTS_MAX; attempt++) {
       const code = newCode()
       const createdAtMs = this.clock.nowMs()

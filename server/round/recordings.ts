@@ -24,7 +24,7 @@ export interface OwnedClass {
 
 /** Returns the header of each cluster's recording. The headers depend only on the class record. */
 export function headersOf(playing: RoundRecord): Header[] {
-  const { scenario: id, level, clusterSize, chosen, position } = playing.setUp
+  const { missionId: id, level, clusterSize, chosen, position } = playing.setup
   const mission = missions[id]
   assert(mission !== undefined, `there is no mission ${id}`)
   return playing.clusters.map(({ seed, name, playedBy, turn }) =>
@@ -65,9 +65,9 @@ export async function createRecordings(
 }
 
 /**
- * Caches the facts of a finished round with its recordings, so that a later version of this program can show the round
- * as it happened. The format is the gzipped JSON array that is sent to browsers. Store errors are only logged, because
- * the facts can be derived from the recording.
+ * Caches the facts of a finished round with its recordings, so that the round can still be shown
+ * after its mission changes. The format is the gzipped JSON array that is sent to browsers. Store errors are only logged,
+ * because the facts can be derived from the recording.
  */
 export async function cacheFacts(
   store: Store,

@@ -72,7 +72,7 @@ export class Round {
   constructor(logged: readonly ClusterLog[], speed: number, plan: InitialPlan, ports: RoundPorts, replayer?: Replayer) {
     this.#ports = ports
     assert(logged[0] !== undefined, 'a round has a cluster')
-    const { round, scenario: mission, settings } = logged[0].header
+    const { round, missionId: mission, settings } = logged[0].header
     this.number = round
     this.#log = new RoundLog(ports.log, this.number)
     this.seatPages = new SeatPages((cluster, seat) => ports.pageAt(cluster, seat))

@@ -1,8 +1,15 @@
+import { upgradeClassRecord, upgradeSheetWork } from '#shared/sim/model/stored-names.ts'
+import { queryAll, queryOne } from './sql/steps.ts'
+import type { Steps } from './sql/steps.ts'
+
+/** SQL in SQLite's dialect, or a function that rewrites data. All pending migrations run in one transaction. */
+type Migration = string | (() => Steps<void>)
+
 /**
- * The schema in SQLite's dialect, one entry per version. Never change a released entry: each database stores only how
- * many it has applied. The unique index `records_input` makes it safe for a browser to resend an input.
+ * The migrations, one entry per version. Never change a released entry: each database stores only how many it has
+ * applied. The unique index `records_input` makes it safe for a browser to resend an input.
  */
-const migrations: readonly string[] = [
+const migrations: readonly Migration[] = [
   `CREATE TABLE classes (
      class_id TEXT PRIMARY KEY, created_at_ms INTEGER NOT NULL, host_secret_hash TEXT NOT NULL,
      body TEXT NOT NULL, owner_epoch INTEGER NOT NULL, closed_at_ms INTEGER
@@ -47,7 +54,48 @@ const migrations: readonly string[] = [
      version INTEGER NOT NULL, bytes INTEGER NOT NULL, handed_in INTEGER NOT NULL, head TEXT NOT NULL,
      draft TEXT, content TEXT, PRIMARY KEY (class_id, student, item)
    ) STRICT;`,
+  renameStoredFields,
 ]
+
+/**
+ * Gives class records and worksheets the field names of simulation version 7. Recordings stay as they were written. It
+ * reads one class at a time, to bound its memory use.
+ */
+function* renameStoredFields(): Steps<void> {
+  for (const { id } of yield* queryAll<{ id: string }>('SELECT class_id AS id FROM classes')) {
+    const stored = yield* queryOne<{ body: string }>('SELECT body FROM classes WHERE class_id = ?', id)
+    const body = upgradeJson(stored?.body ?? null, upgradeClassRecord)
+    if (body !== stored?.body) yield* queryAll('UPDATE classes SET body = ? WHERE class_id = ?', body, id)
+
+    const rows = yield* queryAll<{ student: string; item: string; draft: string | null; content: string | null }>(
+      'SELECT student, item, draft, content FROM work WHERE class_id = ?',
+      id,
+    )
+    for (const row of rows) {
+      const draft = upgradeJson(row.draft, upgradeSheetWork)
+      const content = upgradeJson(row.content, upgradeSheetWork)
+      if (draft === row.draft && content === row.content) continue
+      const addedBytes = bytesOf(draft) + bytesOf(content) - bytesOf(row.draft) - bytesOf(row.content)
+      yield {
+        text: 'UPDATE work SET draft = ?, content = ?, bytes = bytes + ? WHERE class_id = ? AND student = ? AND item = ?',
+        runs: [[draft, content, addedBytes, id, row.student, row.item]],
+      }
+    }
+  }
+}
+
+const bytesOf = (text: string | null): number => Buffer.byteLength(text ?? '')
+
+/** Applies `upgrade` to JSON text. Damaged text is left as it is, so that one row cannot stop the server's start. */
+function upgradeJson(text: string | null, upgrade: (value: unknown) => unknown): string | null {
+  if (text === null) return null
+  try {
+    return JSON.stringify(upgrade(JSON.parse(text)))
+  } catch (error) {
+    if (error instanceof SyntaxError) return text
+    throw error
+  }
+}
 
 /**
  * Translates a migration to PostgreSQL's type names. Text gets the "C" collation, so that it sorts bytewise as in
@@ -64,7 +112,7 @@ export function forPostgres(migration: string): string {
 export const SCHEMA_VERSION = migrations.length
 
 /** Returns the migrations that a database at `version` lacks. Throws if the database is newer than this program. */
-export function migrationsFrom(version: number): readonly string[] {
+export function migrationsFrom(version: number): readonly Migration[] {
   if (version > migrations.length) throw new Error('its data was written by a newer version of Netsplit.')
   return migrations.slice(version)
 }

@@ -149,7 +149,10 @@ async function migrate(client: Client): Promise<void> {
   await client.query('CREATE TABLE IF NOT EXISTS netsplit_schema (version BIGINT NOT NULL)')
   const { rows } = await client.query<{ version: number }>('SELECT version FROM netsplit_schema')
   const missing = migrationsFrom(rows[0]?.version ?? 0)
-  for (const migration of missing) await client.query(forPostgres(migration))
+  for (const migration of missing) {
+    if (typeof migration === 'string') await client.query(forPostgres(migration))
+    else await runSteps(client, migration())
+  }
   if (missing.length > 0)
     await client.query(`DELETE FROM netsplit_schema; INSERT INTO netsplit_schema VALUES (${SCHEMA_VERSION})`)
   await client.query('COMMIT')

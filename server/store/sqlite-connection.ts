@@ -39,7 +39,10 @@ export function openDatabase(file: string, databaseBytesMax: number | null): Dat
 function migrate(db: DatabaseSync): void {
   db.exec('BEGIN IMMEDIATE')
   const version = Number(db.prepare('PRAGMA user_version').get()?.['user_version'])
-  for (const migration of migrationsFrom(version)) db.exec(migration)
+  for (const migration of migrationsFrom(version)) {
+    if (typeof migration === 'string') db.exec(migration)
+    else runSteps({ db, statements: new Map() }, migration())
+  }
   db.exec(`PRAGMA user_version = ${SCHEMA_VERSION}; COMMIT`)
 }
 

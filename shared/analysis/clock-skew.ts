@@ -23,7 +23,7 @@ export function trackClocks(nodes: readonly NodeId[], initialOffsetsMs: readonly
     offsetMs,
     faultOffsetMs: (node, nowMs) => offsetMs(node, nowMs) - (initialOffsetsMs[nodes.indexOf(node)] ?? 0),
     add(fact) {
-      if (fact.kind === 'clock-bent')
+      if (fact.kind === 'clock-changed')
         clocks.get(fact.node)?.push({ offsetMs: fact.offsetMs, driftPpm: fact.driftPpm, sinceMs: fact.atMs })
     },
   }

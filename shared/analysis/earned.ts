@@ -88,7 +88,7 @@ export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
         replies.push({ fact: fact.n, node: fact.node, isWrong: false })
         if (replies.length > RECENT_REPLIES_MAX) replies.shift()
       }
-      if (fact.kind !== 'breached' || fact.severity !== 'severe') return
+      if (fact.kind !== 'violated' || fact.severity !== 'severe') return
       // Blame the last reply that the violation cites. It is penalised once, even if it violates several invariants.
       const reply = replies.findLast(({ fact: n }) => fact.before.includes(n) || fact.because.includes(n))
       if (reply === undefined) charge(fact.atMs, mission.scoring.pay.payer?.(fact))

@@ -75,7 +75,7 @@ export function watchCoverage(mission: Mission, round: RoundStart): CoverageWatc
       factMs = fact.atMs
       if (fact.kind === 'ended') ended = true
       for (const fold of folds.get(fact.kind) ?? []) fold(fact)
-      const entry = fact.kind === 'breached' ? tracked.get(fact.claim) : undefined
+      const entry = fact.kind === 'violated' ? tracked.get(fact.invariant) : undefined
       if (entry !== undefined) entry.violationCount++
     },
     outcomeOf(invariant, nowMs = factMs) {

@@ -71,9 +71,9 @@ export function foldLoad(
     case 'expired':
       dequeueRequest(state, fact.request)
       return 'timeout'
-    case 'unreached':
+    case 'unreachable':
       return 'unreachable'
-    case 'breached': {
+    case 'violated': {
       const cited = new Set([...fact.before, ...fact.because])
       return state.recentReplies.some(n => cited.has(n)) ? 'wrong' : null
     }
@@ -84,7 +84,7 @@ export function foldLoad(
       setUnhandledMessages(state, fact.node, [])
       return null
     case 'acted': {
-      const { letter: message } = fact.action
+      const { message } = fact.action
       if (message !== undefined)
         setUnhandledMessages(
           state,
@@ -101,8 +101,8 @@ export function foldLoad(
       if (mission.protocol.messages[fact.body.kind]?.family === 'beat') state.missedHeartbeats[fact.node] = 0
       // A full inbox drops its oldest message, handled or not.
       setUnhandledMessages(state, fact.node, [
-        ...(state.unhandledMessages[fact.node] ?? []).filter(n => n > fact.letter - INBOX_MAX),
-        fact.letter,
+        ...(state.unhandledMessages[fact.node] ?? []).filter(n => n > fact.inboxNumber - INBOX_MAX),
+        fact.inboxNumber,
       ])
       return null
     case 'stored':
@@ -123,9 +123,12 @@ export function replicationLag(state: LoadState, nodes: readonly NodeId[]): { [n
 export const usesHeartbeats = ({ protocol: { messages } }: MeasuredMission): boolean =>
   Object.values(messages).some(({ family }) => family === 'beat')
 
-/** A `lost` fact has only the message id, such as `A>B beat 3.1 #0`, whose second word is the kind. */
+/** A `lost` fact has only the message id, such as `A>B beat 3.1 #0`, whose second word identifies the kind. */
 function isHeartbeat(mission: MeasuredMission, message: string): boolean {
-  return mission.protocol.messages[message.split(' ')[1] ?? '']?.family === 'beat'
+  const label = message.split(' ')[1]
+  return Object.entries(mission.protocol.messages).some(
+    ([kind, { idLabel = kind, family }]) => idLabel === label && family === 'beat',
+  )
 }
 
 function enqueueRequest(state: LoadState, request: RequestId, node: NodeId): void {

@@ -94,25 +94,25 @@ export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Mission, 
       return
     case 'replied': {
       if (!isServed(mission, fact)) {
-        const pending = state.waiting[fact.customer]
-        delete state.waiting[fact.customer]
+        const pending = state.waiting[fact.client]
+        delete state.waiting[fact.client]
         // A refusal ends the request's time early.
         if (pending !== undefined) countUnserved(state, pending, fact.atMs, fact.atMs)
         return
       }
       state.served++
       recordDuration(state.latencies, fact.tookMs)
-      delete state.waiting[fact.customer]
+      delete state.waiting[fact.client]
       return
     }
-    case 'unreached':
+    case 'unreachable':
     case 'expired': {
-      const pending = state.waiting[fact.customer]
-      delete state.waiting[fact.customer]
+      const pending = state.waiting[fact.client]
+      delete state.waiting[fact.client]
       if (pending?.request === fact.request) countUnserved(state, pending, fact.atMs)
       // No node registered the request. The target was crashed or paused, or its queue was full, which is the cluster's
       // own fault.
-      else if (fact.kind === 'unreached' && canServe(state, fact.to, 'majority')) state.missed++
+      else if (fact.kind === 'unreachable' && canServe(state, fact.to, 'majority')) state.missed++
       else state.excused++
       return
     }
@@ -127,7 +127,7 @@ export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Mission, 
       updateServability(state, fact.atMs)
       return
     case 'fault-started':
-    case 'fault-turned': {
+    case 'fault-toggled': {
       const blockedLinks = blockedLinksOf(fact, state.nodes)
       if (blockedLinks.length > 0) state.blockedLinks[fact.fault] = blockedLinks
       else if (state.blockedLinks[fact.fault] !== undefined) delete state.blockedLinks[fact.fault]
@@ -142,7 +142,7 @@ export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Mission, 
       }
       return
     }
-    case 'breached':
+    case 'violated':
       state.violations[fact.severity]++
       return
     default:
@@ -152,7 +152,7 @@ export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Mission, 
 /** Starts tracking a request when the client sends it, even if the node receives it later. */
 function trackRequest(
   state: ScoreState,
-  { request, customer: client, operation, atMs, deadlineAtMs }: FactOf<'asked' | 'requested'>,
+  { request, client, operation, atMs, deadlineAtMs }: FactOf<'asked' | 'requested'>,
   node: NodeId,
   mission: Pick<Mission, 'workload'>,
 ): void {
@@ -173,8 +173,8 @@ function trackRequest(
 }
 
 /** Returns the directed links that a fault blocks, including those that drop or hold every message. */
-function blockedLinksOf(fact: FactOf<'fault-started'> | FactOf<'fault-turned'>, ids: readonly NodeId[]): string[] {
-  const phase = fact.kind === 'fault-turned' ? fact.phase : 0
+function blockedLinksOf(fact: FactOf<'fault-started'> | FactOf<'fault-toggled'>, ids: readonly NodeId[]): string[] {
+  const phase = fact.kind === 'fault-toggled' ? fact.phase : 0
   return fact.links
     .filter(([from, to]) => blocksLink(linkEffectOf(fact, from, to, { ids, phase })))
     .map(([from, to]) => `${from}>${to}`)

@@ -21,7 +21,7 @@ export type PlanError =
 /** The expected value of a plan's field. */
 export type PlanExpectedValue =
   | ExpectedValue
-  | { code: 'whole-or-null'; least: number; most: number; unit: string }
+  | { code: 'whole-or-null'; min: number; max: number; unit: string }
   | { code: 'one-of-or-null'; options: readonly string[] }
   /** A node id, or a selector such as `leader`. */
   | { code: 'node-or-word'; selectors: readonly string[] }
@@ -32,15 +32,15 @@ export type PlanExpectedValue =
   | { code: 'own-milestone'; position: string }
   /** The condition needs a lock, and the mission has none. */
   | { code: 'no-lock' }
-  | { code: 'step-name'; most: number }
-  | { code: 'line'; most: number }
-  | { code: 'text'; most: number }
-  | { code: 'list'; most: number }
-  | { code: 'fields'; most: number }
+  | { code: 'step-name'; max: number }
+  | { code: 'line'; max: number }
+  | { code: 'text'; max: number }
+  | { code: 'list'; max: number }
+  | { code: 'fields'; max: number }
   | { code: 'fault-name' }
-  | { code: 'claim-name-or-null' }
+  | { code: 'invariant-or-null' }
   | { code: 'mission-name-or-null' }
-  | { code: 'steps'; most: number }
+  | { code: 'steps'; max: number }
   | { code: 'object' }
   | { code: 'plain-value' }
   | { code: 'plain-values' }

@@ -204,9 +204,9 @@ export class RunningPlan {
       case 'reached':
         return hasReached?.(when.milestone) === true
       case 'violation':
-        return when.claim === null
+        return when.invariant === null
           ? Object.values(world.violations).some(keys => keys.length > 0)
-          : (world.violations[when.claim] ?? []).length > 0
+          : (world.violations[when.invariant] ?? []).length > 0
     }
   }
 }

@@ -34,14 +34,14 @@ export const decodeExpected = (message: string): PlanExpectedValue | null => exp
 
 const boundedInt = (min: number, max: number, errorOptions: { error: string }) =>
   z.int(errorOptions).min(min, errorOptions).max(max, errorOptions)
-const ms = boundedInt(0, TIME_MS_MAX, expecting({ code: 'whole', least: 0, most: TIME_MS_MAX, unit: 'ms' }))
+const ms = boundedInt(0, TIME_MS_MAX, expecting({ code: 'whole', min: 0, max: TIME_MS_MAX, unit: 'ms' }))
 const nullableInt = (min: number, max: number, unit: string) =>
-  boundedInt(min, max, expecting({ code: 'whole-or-null', least: min, most: max, unit })).nullable()
+  boundedInt(min, max, expecting({ code: 'whole-or-null', min, max, unit })).nullable()
 const nameSchema = (expected: PlanExpectedValue) =>
   z.string(expecting(expected)).min(1, expecting(expected)).max(NAME_LENGTH_MAX, expecting(expected))
-const STEP_NAME = { code: 'step-name', most: NAME_LENGTH_MAX } as const
+const STEP_NAME = { code: 'step-name', max: NAME_LENGTH_MAX } as const
 const stepName = nameSchema(STEP_NAME).regex(/^[A-Za-z0-9-]+$/, expecting(STEP_NAME))
-const title = expecting({ code: 'line', most: TITLE_LENGTH_MAX })
+const title = expecting({ code: 'line', max: TITLE_LENGTH_MAX })
 
 /**
  * Returns a schema for a record whose values are primitives or flat lists of primitives. `lengthMax` limits the length
@@ -51,15 +51,15 @@ export function flatRecordSchema(
   lengthMax: number,
 ): z.ZodType<{ [name: string]: string | number | boolean | null | (string | number | boolean | null)[] }> {
   // If one member of a union almost matches, Zod reports that member's error, so each member needs its own.
-  const text = z.string().max(lengthMax, expecting({ code: 'text', most: lengthMax }))
+  const text = z.string().max(lengthMax, expecting({ code: 'text', max: lengthMax }))
   const plain = z.union([z.null(), z.boolean(), z.number(), text], expecting({ code: 'plain-value' }))
-  const list = z.array(plain).max(NODES_MAX, expecting({ code: 'list', most: NODES_MAX }))
+  const list = z.array(plain).max(NODES_MAX, expecting({ code: 'list', max: NODES_MAX }))
   const record = z.record(
     z.string().max(NAME_LENGTH_MAX),
     z.union([plain, list], expecting({ code: 'plain-values' })),
     expecting({ code: 'object' }),
   )
-  return boundedKeyCount(expecting({ code: 'fields', most: FIELDS_MAX }))
+  return boundedKeyCount(expecting({ code: 'fields', max: FIELDS_MAX }))
     .check(({ value, issues }) => {
       if (value !== null && typeof value === 'object' && Object.hasOwn(value, '__proto__'))
         issues.push({ code: 'unrecognized_keys', keys: ['__proto__'], input: value as { [name: string]: unknown } })
@@ -78,7 +78,7 @@ const when = z.discriminatedUnion(
     z.strictObject({ kind: z.literal('no-leader'), forMs: ms }),
     z.strictObject({ kind: z.literal('holder-at-work') }),
     z.strictObject({ kind: z.literal('after'), fault: stepName, ms }),
-    z.strictObject({ kind: z.literal('violation'), claim: nameSchema({ code: 'claim-name-or-null' }).nullable() }),
+    z.strictObject({ kind: z.literal('violation'), invariant: nameSchema({ code: 'invariant-or-null' }).nullable() }),
     z.strictObject({ kind: z.literal('reached'), milestone: stepName }),
   ],
   unionError('leader', 'no-leader', 'holder-at-work', 'after', 'violation', 'reached'),
@@ -101,7 +101,7 @@ const step = z.discriminatedUnion(
   unionError('fault', 'halt'),
 )
 
-const STEPS = { code: 'steps', most: PLAN_STEPS_MAX } as const
+const STEPS = { code: 'steps', max: PLAN_STEPS_MAX } as const
 const steps: z.ZodType<PlanStep[]> = boundedList(step, PLAN_STEPS_MAX, expecting(STEPS))
 const seed = nullableInt(0, Number.MAX_SAFE_INTEGER, '')
 
@@ -116,7 +116,7 @@ export const planSchema = z.strictObject(
       .min(1, title)
       .max(TITLE_LENGTH_MAX, title)
       .regex(/^\P{C}+$/u, title),
-    scenario: nameSchema({ code: 'mission-name-or-null' }).nullable(),
+    missionId: nameSchema({ code: 'mission-name-or-null' }).nullable(),
     seed,
     steps,
   },

@@ -8,7 +8,7 @@ export interface FaultPlan {
   format: typeof PLAN_FORMAT
   title: string
   /** The mission that the plan was written for, or null for any mission. */
-  scenario: string | null
+  missionId: string | null
   /** The seed for random node selectors such as `half`. If null, each round uses its own seed. */
   seed: Seed | null
   steps: readonly PlanStep[]
@@ -48,13 +48,13 @@ function withCondition(fields: { [field: string]: Json }, when: PlanCondition | 
     case 'reached':
       return { ...fields, when: { kind: when.kind, milestone: when.milestone } }
     case 'violation':
-      return { ...fields, when: { kind: when.kind, claim: when.claim } }
+      return { ...fields, when: { kind: when.kind, invariant: when.invariant } }
   }
 }
 
 /** Serializes a plan as canonical JSON with one line per step. Equal plans produce the same text. */
-export function encodePlan({ format, title, scenario: mission, seed, steps }: FaultPlan): string {
-  const head = Object.entries({ format, title, scenario: mission, seed }).map(
+export function encodePlan({ format, title, missionId: mission, seed, steps }: FaultPlan): string {
+  const head = Object.entries({ format, title, missionId: mission, seed }).map(
     ([name, value]) => `  ${JSON.stringify(name)}: ${JSON.stringify(value)},`,
   )
   return [

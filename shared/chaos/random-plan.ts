@@ -88,6 +88,7 @@ export function generateRandomPlan(
   fromMs: SimMs,
   untilMs: SimMs,
 ): PlanStep[] {
+  // The prefix only seeds the draws. Changing it would change every random plan.
   const draw: Draw = (purpose, n, min, max) => drawBetween(seed, `monkey ${purpose}`, n, 0, min, max)
   const types = Object.keys(limits)
   const plan: PlanStep[] = []

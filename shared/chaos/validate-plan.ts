@@ -20,6 +20,7 @@ import type { PlanCondition, PlannedFault, PlanStep } from '../sim/model/plan.ts
 import type { FaultRefusal } from '../sim/model/refusals.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { Json, NodeId } from '../sim/model/types.ts'
+import { upgradeFaultPlan } from '../sim/model/stored-names.ts'
 
 export type ParsePlanResult = { ok: true; plan: FaultPlan } | { ok: false; error: PlanError }
 /**
@@ -103,8 +104,9 @@ export function parsePlan(input: unknown, target: PlanTarget = {}): ParsePlanRes
   const format = valueAt(value.value, ['format'])
   if (format !== PLAN_FORMAT && value.value !== null && typeof value.value === 'object')
     return { ok: false, error: { code: 'other-format', actual: summarizeValue(format), supported: PLAN_FORMAT } }
-  const result = planSchema.safeParse(value.value)
-  if (!result.success) return { ok: false, error: toPlanError(result.error, value.value) }
+  const upgraded = upgradeFaultPlan(value.value)
+  const result = planSchema.safeParse(upgraded)
+  if (!result.success) return { ok: false, error: toPlanError(result.error, upgraded) }
   const plan: FaultPlan = result.data
   const error = validatePlan(plan, target)
   return error === null ? { ok: true, plan } : { ok: false, error }
@@ -123,10 +125,10 @@ function parseJson(text: string): { ok: true; value: unknown } | { ok: false; er
 
 /** Validates a plan that matches the schema against its intended use. Returns the first error, or null. */
 export function validatePlan(plan: FaultPlan, target: PlanTarget = {}): PlanError | null {
-  const { scenario: missionId, steps } = plan
+  const { missionId, steps } = plan
   const planMission = missionId === null ? undefined : Object.hasOwn(missions, missionId) ? missions[missionId] : null
   if (planMission === null)
-    return mustBeError(['scenario'], { code: 'one-of-or-null', options: Object.keys(missions) }, missionId)
+    return mustBeError(['missionId'], { code: 'one-of-or-null', options: Object.keys(missions) }, missionId)
   if (planMission !== undefined && target.mission !== undefined && planMission.id !== target.mission.id)
     return { code: 'other-mission', planMission: planMission.id, mission: target.mission.id }
   const chars = JSON.stringify(plan).length
@@ -293,9 +295,9 @@ function validateCondition(
       const invariants = (mission === undefined ? Object.values(missions) : [mission]).flatMap(item =>
         Object.keys(item.scoring.invariants),
       )
-      return when.claim === null || invariants.includes(when.claim)
+      return when.invariant === null || invariants.includes(when.invariant)
         ? null
-        : mustBeError([...path, 'claim'], { code: 'one-of-or-null', options: invariants }, when.claim)
+        : mustBeError([...path, 'invariant'], { code: 'one-of-or-null', options: invariants }, when.invariant)
     }
   }
 }

@@ -18,7 +18,7 @@ import { findPosition } from '../sim/model/view/position.ts'
  */
 export function configureRound(record: ClassRecord, setup: RoundSetup): ClassChange {
   if (record.phase === 'round' || record.phase === 'closed') return rejectChange({ code: 'mission-locked' })
-  const mission = Object.hasOwn(missions, setup.scenario) ? missions[setup.scenario] : undefined
+  const mission = Object.hasOwn(missions, setup.missionId) ? missions[setup.missionId] : undefined
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
   const min = Math.max(CLUSTER_SIZE_MIN, mission.setup.nodes.min)
   const max = Math.min(CLUSTER_SIZE_MAX, mission.setup.nodes.max)
@@ -40,7 +40,7 @@ export function configureRound(record: ClassRecord, setup: RoundSetup): ClassCha
     if (!Number.isInteger(value) || value < low || value > high)
       return rejectChange({ code: 'parameter-out-of-range', name, min: low, max: high })
   }
-  return acceptChange({ ...record, phase: record.phase === 'briefing' ? 'lobby' : record.phase, setUp: { ...setup } })
+  return acceptChange({ ...record, phase: record.phase === 'briefing' ? 'lobby' : record.phase, setup: { ...setup } })
 }
 
 /**
@@ -56,7 +56,7 @@ export function setFaultPlan(record: ClassRecord, plan: FaultPlan | null): Class
 /** Moves from the lobby or debrief to the briefing, and forms clusters from the connected students. */
 export function startBriefing(record: ClassRecord, connected: readonly string[]): ClassChange {
   if (record.phase !== 'lobby' && record.phase !== 'debrief') return rejectChange({ code: 'briefing-not-allowed' })
-  const { clusterSize, scenario: missionId, position } = record.setUp
+  const { clusterSize, missionId, position } = record.setup
   const clusters = formClusters(connected, clusterSize, record.clusters)
   if (clusters === null)
     return rejectChange({ code: 'too-many-students', students: connected.length, clusters: CLUSTERS_MAX, clusterSize })
@@ -81,16 +81,16 @@ export function startRound(
 ): ClassChange {
   if (record.phase !== 'briefing') return rejectChange({ code: 'briefing-required' })
   const round = record.round + 1
-  const { scenario: id, level, minutes = ROUND_MINUTES_DEFAULT } = record.setUp
+  const { missionId: id, level, minutes = ROUND_MINUTES_DEFAULT } = record.setup
   const mission = missions[id]
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
   const turns =
     mission.setup.assignRoles === undefined
       ? undefined
-      : { scenario: id, seats: record.clusters.map(({ seats }) => nextSoloRoleSeat(record, id, seats)) }
+      : { missionId: id, seats: record.clusters.map(({ seats }) => nextSoloRoleSeat(record, id, seats)) }
   const playing: RoundRecord = {
     round,
-    setUp: record.setUp,
+    setup: record.setup,
     durationMs: simulatedMs(mission, level, minutes),
     chaos,
     ...(record.plan === undefined ? {} : { plan: record.plan }),

@@ -23,7 +23,7 @@ export interface ClassRecord {
   /** Number of rounds started so far. */
   round: number
   students: readonly Student[]
-  setUp: RoundSetup
+  setup: RoundSetup
   /** The fault plan for the next rounds. Defaults to the mission's own. */
   plan?: FaultPlan
   /** Empty until the first briefing forms the clusters. */
@@ -33,7 +33,7 @@ export interface ClassRecord {
   /** Ids (from `commandId`) of the latest instructor commands that changed this record, used to discard duplicates. */
   applied: readonly (number | string)[]
   /** Hashes of the co-instructor and projector keys. Absent in an older class until its instructor next joins. */
-  keys?: { coHash: string; wallHash: string }
+  keys?: { coInstructorHash: string; projectorHash: string }
   /** Seatings of the latest rounds, oldest first. Absent in records that predate this field. */
   seatings?: readonly Seating[]
   /** Seatings of the rounds before those, in compact form. */
@@ -73,11 +73,11 @@ export interface Student {
  * defaults. `position` is the start position and defaults to the mission's initial state.
  */
 export interface RoundSetup {
-  scenario: string
+  missionId: string
   level: Level
   clusterSize: number
   minutes?: number | undefined
-  sameLuck?: boolean | undefined
+  sameSeed?: boolean | undefined
   chosen?: { readonly [name: string]: number } | undefined
   position?: string | undefined
 }
@@ -94,7 +94,7 @@ export interface SeatedCluster {
  */
 export interface RoundRecord {
   round: number
-  setUp: RoundSetup
+  setup: RoundSetup
   durationMs: SimMs
   chaos: boolean
   plan?: FaultPlan
@@ -130,8 +130,8 @@ export function newClass(title: string, keys?: ClassRecord['keys']): ClassRecord
     playing: null,
     applied: [],
     ...(keys === undefined ? {} : { keys }),
-    setUp: {
-      scenario: first?.id ?? '',
+    setup: {
+      missionId: first?.id ?? '',
       level: first?.setup.defaultLevel ?? 'L2',
       clusterSize: first?.setup.nodes.defaultCount ?? CLUSTER_SIZE_MIN,
     },

@@ -11,7 +11,7 @@ export interface Seating {
   round: number
   clusters: readonly (readonly (string | null)[])[]
   /** For a mission with roles: its id, and the seat in each cluster with the role that only one node has. */
-  turns?: { scenario: string; seats: readonly number[] }
+  turns?: { missionId: string; seats: readonly number[] }
 }
 
 /** Old seatings, packed into a fifth of the space. Each seat is an index into `students`, or -1 for no student. */
@@ -110,7 +110,7 @@ export function nextSoloRoleSeat(
   seats: readonly (string | null)[],
 ): number {
   const holders = seatings.flatMap(({ clusters, turns: soloRoles }) =>
-    soloRoles?.scenario === mission ? [soloRoles.seats.map((seat, cluster) => clusters[cluster]?.[seat])] : [],
+    soloRoles?.missionId === mission ? [soloRoles.seats.map((seat, cluster) => clusters[cluster]?.[seat])] : [],
   )
   const students = seats.filter(student => student !== null)
   const lastHeldIndex = (student: string): number => holders.findLastIndex(round => round.includes(student))

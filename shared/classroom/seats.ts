@@ -60,7 +60,7 @@ function trySeat(record: ClassRecord, student: string, absent: ReadonlySet<strin
   if (free !== null) return withSeat(record, free, student)
   if (record.phase !== 'briefing') return null
   const students = record.clusters.flatMap(({ seats }) => seats.filter(occupant => occupant !== null))
-  const clusters = formClusters([...students, student], record.setUp.clusterSize, record.clusters)
+  const clusters = formClusters([...students, student], record.setup.clusterSize, record.clusters)
   return clusters === null ? null : { ...record, clusters }
 }
 

@@ -47,7 +47,7 @@ function findBeliefError(
   self: Self,
   truth: GlobalState,
   partitionedForMs: number,
-  violations: readonly FactOf<'breached'>[],
+  violations: readonly FactOf<'violated'>[],
 ): BeliefError | null {
   const living = nodesWhere(truth, node => node.state === 'ok' && node.self.id !== self.id)
   const relevantPeers = partitionedForMs >= NOTICEABLE_SILENCE_MS ? living : []
@@ -108,11 +108,11 @@ export function watchBeliefs(
   let worst: BeliefSnapshot | null = null
   let worstInterest = 0
   let partition: BeliefSnapshot['partition'] = null
-  const violations: FactOf<'breached'>[] = []
+  const violations: FactOf<'violated'>[] = []
   return {
     onFact(fact, sim) {
       const id = sim.ids[seat] ?? ''
-      if (fact.kind === 'breached') violations.push(fact)
+      if (fact.kind === 'violated') violations.push(fact)
       if (fact.kind === 'seat-changed' && fact.node === id && fact.reason === 'latecomer') worst = null
       if (fact.kind === 'lost' && fact.reason === 'cut' && partition !== null && (fact.from === id || fact.to === id))
         partition = { ...partition, lost: partition.lost + 1 }

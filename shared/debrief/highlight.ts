@@ -26,7 +26,7 @@ interface Arrow {
 const ARROWS_MAX = 6
 
 export type Highlight = { map: ClusterMap } & (
-  | { why: 'violation'; violation: FactOf<'breached'>; arrows: readonly Arrow[]; witness: readonly Fact[] }
+  | { why: 'violation'; violation: FactOf<'violated'>; arrows: readonly Arrow[]; witness: readonly Fact[] }
   | { why: 'leaderless'; fromMs: SimMs; forMs: number; sent: number; unserved: number }
   /** No violation and no leaderless period: the node whose beliefs were furthest from the truth. */
   | { why: 'blind'; node: NodeId; snapshot: BeliefSnapshot }
@@ -87,7 +87,7 @@ export function* highlightSteps(
     for (const fact of facts) leaderless.observe(fact)
     outcomes.push({
       cluster,
-      violations: facts.filter(fact => fact.kind === 'breached'),
+      violations: facts.filter(fact => fact.kind === 'violated'),
       leaderless: leaderless.longest(recordingEndMs(recording)),
       overPar: null,
     })
@@ -106,12 +106,12 @@ export function* highlightSteps(
       fromMs,
       forMs,
       sent: count('sent'),
-      unserved: count('expired') + count('unreached'),
+      unserved: count('expired') + count('unreachable'),
       map: yield* mapAt(mission, recording, fromMs + Math.floor(forMs / 2)),
     }
   }
   const violation = facts[pick.n]
-  assert(violation?.kind === 'breached', 'facts are numbered by their place')
+  assert(violation?.kind === 'violated', 'facts are numbered by their place')
   const witness = violation.because.flatMap(n => facts[n] ?? [])
   return {
     why: 'violation',

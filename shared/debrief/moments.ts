@@ -43,7 +43,7 @@ export type Moment = {
    * this node.
    */
   | { kind: 'slump'; untilMs: SimMs; points: number; unserved: number; unservedHere: number }
-  | { kind: 'violation'; violation: FactOf<'breached'> }
+  | { kind: 'violation'; violation: FactOf<'violated'> }
 )
 
 /** Returns true if correct rules would have acted differently. */
@@ -176,7 +176,7 @@ export function watchMoments(
       .find(item => item.seat === seat)
       ?.decisions.filter(({ isSound }) => !isSound) ?? []
 
-  function onViolation(violation: FactOf<'breached'>, cost: number): void {
+  function onViolation(violation: FactOf<'violated'>, cost: number): void {
     const witnessMs = [...violation.before, ...violation.because].flatMap(n => timesMs.get(n) ?? [])
     const cause = unsoundDecisions()
       .flatMap(({ fact }) => decisionMoments.get(fact) ?? [])
@@ -184,7 +184,7 @@ export function watchMoments(
     if (cause === undefined) others.push({ kind: 'violation', atMs: violation.atMs, verdict: null, cost, violation })
     else {
       cause.cost += cost
-      cause.violatedInvariant ??= violation.claim
+      cause.violatedInvariant ??= violation.invariant
     }
   }
   function onOwnFact(fact: Fact, sim: Simulation, { level, playedBy }: NodeWorld): void {
@@ -224,9 +224,9 @@ export function watchMoments(
       currentSim = sim
       quality.onFact(fact)
       unserved.onFact(fact, sim)
-      const before = fact.kind === 'breached' ? earned.result(fact.atMs).wrong : 0
+      const before = fact.kind === 'violated' ? earned.result(fact.atMs).wrong : 0
       earned.onFact(fact)
-      if (fact.kind === 'breached') {
+      if (fact.kind === 'violated') {
         const { wrong, wrongCosts } = earned.result(fact.atMs)
         onViolation(fact, (wrong - before) * wrongCosts)
       }

@@ -16,7 +16,7 @@ import type { RefusalDescriber } from './refusals.ts'
  * command line.
  */
 
-/** Formats a JSON body as its kind followed by field names and values, e.g. `stamp parcel 1004`. */
+/** Formats a JSON body as its kind followed by field names and values, e.g. `request id 1004`. */
 export function formatBody(body: { readonly kind: string }): string {
   const fields = Object.entries(body)
     .filter(([name]) => name !== 'kind')
@@ -58,7 +58,7 @@ const english = {
   waits: (client: string, node: string, what: string): string =>
     `${capitalize(client)} asks ${node}: ${what}. It has to wait.`,
   takesUp: (node: string, client: string, what: string): string => `${node} handles the request of ${client}: ${what}.`,
-  unreached: (client: string, node: string): string => `${capitalize(client)} cannot reach ${node}.`,
+  unreachable: (client: string, node: string): string => `${capitalize(client)} cannot reach ${node}.`,
   sends: (node: string, what: string, to: string): string => `${node} sends ${what} to ${to}.`,
   reaches: (what: string, from: string, node: string): string => `${what} from ${from} reaches ${node}.`,
   message: (from: string, to: string, fate: string): string => `A message from ${from} to ${to} ${fate}.`,
@@ -100,9 +100,9 @@ export type FactText = Translation<typeof english>
 /** Formatters for facts in one language. */
 export interface FactDescriber {
   /** Describes a fact with the mission's own text if it has any, otherwise with the generic text. */
-  describeFact(fact: Fact, mission: Mission, violation?: FactOf<'breached'>): string
+  describeFact(fact: Fact, mission: Mission, violation?: FactOf<'violated'>): string
   /** Explains a violation, using the values recorded in the fact. */
-  describeViolation(fact: Pick<FactOf<'breached'>, 'claim' | 'values'>, mission: Mission): string
+  describeViolation(fact: Pick<FactOf<'violated'>, 'invariant' | 'values'>, mission: Mission): string
   /** Returns the title of a fault type, as shown in the fault palette. */
   faultTitle(type: string): string
 }
@@ -126,12 +126,12 @@ export function createFactDescriber(
   const faultTitle = (type: string): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.title : undefined) ?? type
   const describeViolation: FactDescriber['describeViolation'] = (fact, mission) =>
-    mission.scoring.invariants[fact.claim]?.sentence(fact.values) ?? t.broke(fact.claim)
+    mission.scoring.invariants[fact.invariant]?.sentence(fact.values) ?? t.broke(fact.invariant)
   const faultSentence = (type: string, params: Json): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.sentence(params as FaultParams) : undefined) ?? t.faultBegins(type)
   /** A request with a cause arrived earlier, while the node was paused or busy, and is only being handled now. */
   const describeRequested = (
-    { node, customer: client, because, hop, operation }: FactOf<'requested'>,
+    { node, client, because, hop, operation }: FactOf<'requested'>,
     mission: Mission,
   ): string =>
     because.length > 0
@@ -145,11 +145,11 @@ export function createFactDescriber(
   function describeGeneric(fact: Fact, mission: Mission): string {
     switch (fact.kind) {
       case 'asked':
-        return t.waits(t.client(fact.customer), fact.to, describeOperation(mission, fact.operation))
+        return t.waits(t.client(fact.client), fact.to, describeOperation(mission, fact.operation))
       case 'requested':
         return describeRequested(fact, mission)
-      case 'unreached':
-        return t.unreached(t.client(fact.customer), fact.to)
+      case 'unreachable':
+        return t.unreachable(t.client(fact.client), fact.to)
       case 'sent':
         return t.sends(fact.node, messageName(mission, fact.body), fact.to)
       case 'delivered':
@@ -169,21 +169,21 @@ export function createFactDescriber(
       case 'replied':
         return t.answers(
           fact.node,
-          t.client(fact.customer),
+          t.client(fact.client),
           t.seconds(fact.tookMs),
           mission.view.describeReply(fact.reply),
         )
       case 'redirected':
-        return t.redirects(fact.node, t.client(fact.customer), fact.to)
+        return t.redirects(fact.node, t.client(fact.client), fact.to)
       case 'expired':
-        return t.givesUp(t.client(fact.customer), fact.node)
+        return t.givesUp(t.client(fact.client), fact.node)
       case 'held':
         return t.message(fact.from, fact.to, t.held[fact.why])
       case 'caught':
         return t.message(fact.from, fact.to, t.caught[fact.how])
       case 'released':
         return t.message(fact.from, fact.to, t.goesOn)
-      case 'clock-bent':
+      case 'clock-changed':
         return fact.byMs === 0
           ? t.drifts(fact.node, fact.driftPpm / 1_000)
           : t.jumps(fact.node, fact.byMs < 0, t.seconds(Math.abs(fact.byMs)))
@@ -197,7 +197,7 @@ export function createFactDescriber(
         return t.resumes(fact.node, t.seconds(fact.pausedMs), fact.heldCount)
       case 'fault-started':
         return faultSentence(fact.type, fact.params)
-      case 'fault-turned':
+      case 'fault-toggled':
         return t.faultTurns(faultTitle(fact.type), fact.phase % 2 === 0)
       case 'fault-ended':
         return t.faultEnds(faultTitle(fact.type), fact.healed)
@@ -207,7 +207,7 @@ export function createFactDescriber(
         return t.plays(fact.node, fact.playedBy === 'bot')
       case 'level-changed':
         return t.level(fact.node, fact.level)
-      case 'breached':
+      case 'violated':
         return describeViolation(fact, mission)
       case 'ended':
         return t.ends

@@ -18,15 +18,15 @@ const expected: PlanErrorText['expected'] = {
   'own-milestone': ({ position }) =>
     `ser un hito que esta ronda pueda alcanzar (este necesita la posición inicial ${position})`,
   'no-lock': () => 'ser algo que pueda ocurrir en esta misión (no tiene cerrojo)',
-  'step-name': ({ most: max }) => `ser un nombre de 1 a ${max} letras, cifras y guiones`,
-  line: ({ most: max }) => `ser una línea de 1 a ${max} caracteres`,
-  text: ({ most: max }) => `ser un texto de como mucho ${max} caracteres`,
-  list: ({ most: max }) => `ser una lista de como mucho ${max} valores`,
+  'step-name': ({ max }) => `ser un nombre de 1 a ${max} letras, cifras y guiones`,
+  line: ({ max }) => `ser una línea de 1 a ${max} caracteres`,
+  text: ({ max }) => `ser un texto de como mucho ${max} caracteres`,
+  list: ({ max }) => `ser una lista de como mucho ${max} valores`,
   'fault-name': () => 'ser el nombre de un fallo',
-  'claim-name-or-null': () => 'ser el nombre de un invariante, o null',
+  'invariant-or-null': () => 'ser el nombre de un invariante, o null',
   'mission-name-or-null': () => 'ser el nombre de una misión, o null',
-  fields: ({ most: max }) => `ser un objeto de como mucho ${max} campos`,
-  steps: ({ most: max }) => `ser una lista de como mucho ${max} pasos`,
+  fields: ({ max }) => `ser un objeto de como mucho ${max} campos`,
+  steps: ({ max }) => `ser una lista de como mucho ${max} pasos`,
   object: () => 'ser un objeto',
   'plain-value': () => 'ser un valor simple',
   'plain-values': () => 'ser un valor simple o una lista de ellos',
@@ -49,7 +49,7 @@ const spanish: PlanErrorText = {
     'other-format': ({ actual: value, supported }) =>
       `${value.code === 'nothing' ? 'falta format' : `format es ${formatByCode(actualText, value)}`}; este programa lee ${supported}.`,
     'other-mission': ({ planMission, mission }) =>
-      `scenario: este plan se hizo para ${planMission}, no para ${mission}.`,
+      `missionId: este plan se hizo para ${planMission}, no para ${mission}.`,
     'too-long': ({ chars, max }) =>
       `steps: el plan tiene ${chars} caracteres sin contar espacios; a una clase se pueden enviar como mucho ${max}.`,
     'unknown-field': ({ path }) => `${path}: no existe ese campo.`,

@@ -26,15 +26,15 @@ const expected: PlanErrorText['expected'] = {
   'own-milestone': ({ position }) =>
     `be a milestone that this round can reach (this one needs the start position ${position})`,
   'no-lock': () => 'be something that can happen in this mission (it has no lock)',
-  'step-name': ({ most: max }) => `be a name of 1 to ${max} letters, digits and dashes`,
-  line: ({ most: max }) => `be a line of 1 to ${max} characters`,
-  text: ({ most: max }) => `be a string of at most ${max} characters`,
-  list: ({ most: max }) => `be a list of at most ${max} values`,
+  'step-name': ({ max }) => `be a name of 1 to ${max} letters, digits and dashes`,
+  line: ({ max }) => `be a line of 1 to ${max} characters`,
+  text: ({ max }) => `be a string of at most ${max} characters`,
+  list: ({ max }) => `be a list of at most ${max} values`,
   'fault-name': () => 'be the name of a fault',
-  'claim-name-or-null': () => 'be the name of an invariant, or null',
+  'invariant-or-null': () => 'be the name of an invariant, or null',
   'mission-name-or-null': () => 'be the name of a mission, or null',
-  fields: ({ most: max }) => `be an object of at most ${max} fields`,
-  steps: ({ most: max }) => `be a list of at most ${max} steps`,
+  fields: ({ max }) => `be an object of at most ${max} fields`,
+  steps: ({ max }) => `be a list of at most ${max} steps`,
   object: () => 'be an object',
   'plain-value': () => 'be a plain value',
   'plain-values': () => 'be a plain value or a list of them',
@@ -60,7 +60,7 @@ const english: PlanErrorText = {
     'other-format': ({ actual: value, supported }) =>
       `format ${value.code === 'nothing' ? 'is missing' : `is ${formatByCode(actualText, value)}`}; this program reads ${supported}.`,
     'other-mission': ({ planMission, mission }) =>
-      `scenario: this plan was made for ${planMission}, not for ${mission}.`,
+      `missionId: this plan was made for ${planMission}, not for ${mission}.`,
     'too-long': ({ chars, max }) =>
       `steps: the plan has ${chars} characters without whitespace; at most ${max} can be sent to a class.`,
     'unknown-field': ({ path }) => `${path}: there is no such field.`,

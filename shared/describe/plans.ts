@@ -64,6 +64,6 @@ export function describeCondition(when: PlanCondition): string {
     case 'reached':
       return `when ${when.milestone} is reached`
     case 'violation':
-      return when.claim === null ? 'when an invariant is violated' : `when ${when.claim} is violated`
+      return when.invariant === null ? 'when an invariant is violated' : `when ${when.invariant} is violated`
   }
 }

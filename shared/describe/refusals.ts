@@ -1,4 +1,3 @@
-import type { LegacyRefusalText } from '../sim/model/facts.ts'
 import type { FaultRegistry } from '../sim/model/fault.ts'
 import type { ActionRefusal, ExpectedValue, FaultRefusal, Refusal, RefusalFormatters } from '../sim/model/refusals.ts'
 import type { Mission } from '../sim/model/mission.ts'
@@ -18,11 +17,11 @@ export interface RefusalText {
 }
 
 const expected: RefusalText['expected'] = {
-  whole: ({ least: min, most: max, unit }) => `be a whole number from ${min} to ${max}${unit === '' ? '' : ` ${unit}`}`,
+  whole: ({ min, max, unit }) => `be a whole number from ${min} to ${max}${unit === '' ? '' : ` ${unit}`}`,
   'one-of': ({ options }) => `be one of ${options.join(', ')}`,
-  letter: ({ kinds }) => `be a message of kind ${kinds.join(' or ')}`,
+  message: ({ kinds }) => `be a message of kind ${kinds.join(' or ')}`,
   boolean: () => 'be true or false',
-  stamp: ({ numbers, most: max }) => `be ${numbers} whole numbers from 0 to ${max}: the clock, and one for each node`,
+  stamp: ({ numbers, max }) => `be ${numbers} whole numbers from 0 to ${max}: the clock, and one for each node`,
   nodes: ({ nodes, proper }) => `list some${proper ? ', not all,' : ''} of the nodes ${nodes.join(', ')}, each once`,
 }
 
@@ -30,7 +29,7 @@ export const english: RefusalText = {
   expected,
   refusals: {
     crashed: () => 'Your node has crashed. It comes back by itself.',
-    'letter-gone': () => 'That message is gone.',
+    'message-gone': () => 'That message is gone.',
     'request-gone': () => 'That request is gone.',
     'unknown-action': () => 'There is no such action.',
     'unknown-field': ({ name }) => `This action has no field ${JSON.stringify(name)}.`,
@@ -38,11 +37,11 @@ export const english: RefusalText = {
       `${name} must ${formatByCode(expected, expectation) ?? 'be something else'}.`,
     'unknown-fault': ({ type }) => `There is no fault ${JSON.stringify(type)}.`,
     'fault-active': ({ id }) => `A fault named ${JSON.stringify(id)} is active already.`,
-    'too-many-faults': ({ most: max }) => `At most ${max} faults at a time.`,
+    'too-many-faults': ({ max }) => `At most ${max} faults at a time.`,
     'no-parameters': () => 'The parameters must be an object.',
     'unknown-parameter': ({ name }) => `This fault has no parameter ${JSON.stringify(name)}.`,
-    endless: ({ mostMs: maxMs }) => `This fault needs a duration of at most ${maxMs} ms.`,
-    lasts: ({ mostMs: maxMs }) => `This fault lasts from 1 to ${maxMs} ms.`,
+    endless: ({ maxMs }) => `This fault needs a duration of at most ${maxMs} ms.`,
+    lasts: ({ maxMs }) => `This fault lasts from 1 to ${maxMs} ms.`,
     lies: () => 'In this mission corrupt messages are always detected and discarded: there are no Byzantine faults.',
     'bent-clocks': () =>
       'In this mission clocks cannot be changed during a round: its safety depends on accurate clocks.',
@@ -57,31 +56,25 @@ export function formatByCode(catalogue: object, value: { readonly code: string }
   return (catalogue as { readonly [code: string]: (value: object) => string })[value.code]?.(value) ?? null
 }
 
-/**
- * Formatters for rejections in one language. Earlier versions stored rejections as sentences, which are returned
- * unchanged.
- */
+/** Formatters for rejections in one language. */
 export interface RefusalDescriber {
   /**
    * Formats a rejected action. `mission` supplies mission-specific text in the same language; null uses only generic
    * text.
    */
-  describeRefusal(refusal: Refusal | LegacyRefusalText, mission: Pick<Mission, 'protocol'> | null): string
+  describeRefusal(refusal: Refusal, mission: Pick<Mission, 'protocol'> | null): string
   /** Formats a rejected fault or a generic action rejection. `registry` must be in the same language. */
-  describeFaultRefusal(refusal: FaultRefusal | ActionRefusal | LegacyRefusalText, registry: FaultRegistry): string
+  describeFaultRefusal(refusal: FaultRefusal | ActionRefusal, registry: FaultRegistry): string
 }
 
 /** Creates the formatters for a catalogue. */
 export function createRefusalDescriber(t: RefusalText): RefusalDescriber {
   return {
     describeRefusal: (refusal, mission) =>
-      typeof refusal === 'string'
-        ? refusal
-        : (formatByCode(mission?.protocol.refusals ?? {}, refusal) ??
-          formatByCode(t.refusals, refusal) ??
-          t.unknown(refusal.code)),
+      formatByCode(mission?.protocol.refusals ?? {}, refusal) ??
+      formatByCode(t.refusals, refusal) ??
+      t.unknown(refusal.code),
     describeFaultRefusal(refusal, registry) {
-      if (typeof refusal === 'string') return refusal
       if (refusal.code !== 'invalid') return formatByCode(t.refusals, refusal) ?? t.unknown(refusal.code)
       const { why } = refusal
       const fault = Object.values(registry).find(({ validator }) => Object.hasOwn(validator?.sentences ?? {}, why))

@@ -9,7 +9,7 @@ export function callEventOf(open: PendingCalls, fact: Fact): CallEvent | null {
     case 'requested':
     case 'replied':
     case 'expired':
-    case 'unreached':
+    case 'unreachable':
       return trackCall(open, fact)
     default:
       return null

@@ -27,7 +27,7 @@ const columns: { readonly [name: string]: (fact: Fact, mission: Mission, dialect
   to: fact => ('to' in fact ? fact.to : fact.kind === 'delivered' ? fact.node : null),
   message: fact => ('message' in fact ? fact.message : null),
   request: fact => ('request' in fact ? fact.request : null),
-  customer: fact => ('customer' in fact ? fact.customer + 1 : null),
+  client: fact => ('client' in fact ? fact.client + 1 : null),
   words: (fact, mission) => describeFact(fact, mission),
   before: ({ before }) => before.join(' '),
   because: ({ because }) => because.join(' '),
@@ -58,10 +58,10 @@ function subtypeOf(fact: Fact): Cell {
       return fact.name
     case 'fault-started':
     case 'fault-ended':
-    case 'fault-turned':
+    case 'fault-toggled':
       return fact.type
-    case 'breached':
-      return fact.claim
+    case 'violated':
+      return fact.invariant
     case 'seat-changed':
       return fact.playedBy
     case 'level-changed':

@@ -53,11 +53,11 @@ export function* ednLines(round: ExportRound, mapping: JepsenMapping): Generator
       time: String(atMs * NS_PER_MS),
       ...extraFields,
     })
-  const errorKeyword = (fact: FactOf<'expired' | 'unreached'>): string =>
+  const errorKeyword = (fact: FactOf<'expired' | 'unreachable'>): string =>
     fact.kind === 'expired' ? ':timeout' : ':unreached'
   const indeterminateLine = (invocation: InvocationFact, call: EdnCall, atMs: number, error: string): string => {
-    const written = line('info', processOf(invocation.customer), call, atMs, { error })
-    processes[invocation.customer] = (processes[invocation.customer] ?? invocation.customer) + clientCount
+    const written = line('info', processOf(invocation.client), call, atMs, { error })
+    processes[invocation.client] = (processes[invocation.client] ?? invocation.client) + clientCount
     return written
   }
 
@@ -73,14 +73,14 @@ export function* ednLines(round: ExportRound, mapping: JepsenMapping): Generator
     if (event === null || call === null) continue
     switch (event.kind) {
       case 'called':
-        yield line('invoke', processOf(event.invocation.customer), call, fact.atMs, {
+        yield line('invoke', processOf(event.invocation.client), call, fact.atMs, {
           node: toEdn(event.invocation.kind === 'asked' ? event.invocation.to : event.invocation.node),
         })
         break
       case 'given-up':
         yield event.accepted
           ? indeterminateLine(event.invocation, call, fact.atMs, errorKeyword(event.fact))
-          : line('fail', processOf(event.invocation.customer), call, fact.atMs, { error: errorKeyword(event.fact) })
+          : line('fail', processOf(event.invocation.client), call, fact.atMs, { error: errorKeyword(event.fact) })
         break
       case 'answered': {
         const completion = mapping.completion(event.invocation, event.fact)
@@ -90,7 +90,7 @@ export function* ednLines(round: ExportRound, mapping: JepsenMapping): Generator
         }
         yield line(
           completion.type,
-          processOf(event.invocation.customer),
+          processOf(event.invocation.client),
           { f: call.f, value: completion.type === 'ok' ? completion.value : call.value },
           fact.atMs,
           { node: toEdn(event.fact.node), ...(completion.type === 'ok' ? completion.extraFields : {}) },

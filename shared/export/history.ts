@@ -23,7 +23,7 @@ export function historyOf(facts: Iterable<Fact>, spec: HistorySpec<MissionTypes>
       indexByRequest.set(invocation.request, operations.length)
       operations.push({
         id: operations.length,
-        client: invocation.customer,
+        client: invocation.client,
         f,
         key,
         arg,

@@ -12,8 +12,8 @@ const FACTS_FORMAT = 'netsplit-facts/1'
 
 const sourceOf = ({ header, endMs, damage }: ExportRound): object => ({
   program: 'netsplit',
-  mission: header.scenario,
-  missionVersion: header.scenarioVersion,
+  mission: header.missionId,
+  missionVersion: header.missionVersion,
   simVersion: header.simVersion,
   seed: header.seed,
   cluster: header.cluster,
@@ -56,7 +56,7 @@ function* historyLines(
   const { model, operations } = historyOf(round.facts, spec)
   yield '{'
   yield `"format":${safeJson(HISTORY_FORMAT)},`
-  yield `"id":${safeJson(`${round.header.scenario}-${round.header.seed}-${round.header.cluster}-${round.header.round}`)},`
+  yield `"id":${safeJson(`${round.header.missionId}-${round.header.seed}-${round.header.cluster}-${round.header.round}`)},`
   yield `"source":${safeJson(sourceOf(round))},`
   yield `"model":${safeJson(model)},`
   yield '"expected":{},'

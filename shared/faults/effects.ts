@@ -11,7 +11,7 @@ import type {
 import type { Json, NodeId } from '../sim/model/types.ts'
 import { faultRegistry } from './index.ts'
 
-/** A fault as it appears in a `fault-started` or `fault-turned` fact, or in a list of active faults. */
+/** A fault as it appears in a `fault-started` or `fault-toggled` fact, or in a list of active faults. */
 export interface FaultRef {
   type: string
   params: Json

@@ -105,7 +105,7 @@ export function toSavedFork(
   const inputs = recording.entries.filter(entry => entry.t === 'input')
   const last: Entry[] = facts.length === 0 ? [] : [{ t: 'digest', fact: facts.length - 1, digest }]
   return {
-    header: { ...recording.header, whatIf: { fromMs, words: description.slice(0, TEXT_LENGTH_MAX) } },
+    header: { ...recording.header, whatIf: { fromMs, description: description.slice(0, TEXT_LENGTH_MAX) } },
     entries: [...inputs, { t: 'watermark', toMs: endMs }, ...last],
   }
 }
@@ -120,7 +120,7 @@ interface PendingInput {
 const isAct = (input: Input): input is Extract<Input, { kind: 'act' }> => input.kind === 'act'
 /** Returns the ids of the message and the client request that a decision responds to. */
 const subjectIdsOf = ({ action }: Extract<Input, { kind: 'act' }>): string[] =>
-  [action.letter, action.request].filter(id => id !== undefined)
+  [action.message, action.request].filter(id => id !== undefined)
 
 /**
  * Runs a fork to its end incrementally: each `next()` advances by at most one simulated second and yields the time.

@@ -1,4 +1,4 @@
-// The facts of a finished round are cached next to its recording. A recording made by another version may not replay to
+// The facts of a finished round are cached next to its recording. A recording of a changed mission may not replay to
 // the same facts, so it is displayed from this cache instead. The cache can be discarded, and a simulation is never
 // resumed from it.
 
@@ -50,8 +50,7 @@ export function parseCachedFacts(text: string, header: Header): Fact[] | null {
       return null
     lastMs = fact.atMs
   }
-  // Kind-specific fields are not validated, because this program wrote them. Older versions stored whole disks instead
-  // of changes; unpacking accepts both.
+  // Kind-specific fields are not validated, because this program wrote them.
   return unpackFacts(parsed.data as unknown as PackedFact[])
 }
 
@@ -72,7 +71,7 @@ export function replayFromCache(recording: Recording, damage: string | null, fac
     recording,
     facts,
     damage,
-    violations: facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached'),
+    violations: facts.filter((fact): fact is FactOf<'violated'> => fact.kind === 'violated'),
     checkpoints: [],
     fromCache: true,
     digest: running.hex,

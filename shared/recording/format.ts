@@ -14,8 +14,8 @@ export const RECORDING_CHARS_MAX = 64_000_000
 export interface Header {
   format: typeof RECORDING_FORMAT
   simVersion: number
-  scenario: string
-  scenarioVersion: number
+  missionId: string
+  missionVersion: number
   seed: Seed
   settings: Settings
   nodes: readonly NodeId[]
@@ -23,7 +23,13 @@ export interface Header {
   cluster: string
   round: number
   /** Present if this is a fork and not a played round: when it diverges, and a description of the change. */
-  whatIf?: { fromMs: SimMs; words: string }
+  whatIf?: { fromMs: SimMs; description: string }
+}
+
+/** The simulation version that made a recording, and this program's. */
+export interface SimVersions {
+  recorded: number
+  current: number
 }
 
 /** Maximum length of a text field in a recording. */

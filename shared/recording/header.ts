@@ -4,7 +4,7 @@ import type { Mission } from '../sim/model/mission.ts'
 import type { Level, PlayedBy, Seed, Settings } from '../sim/model/types.ts'
 import { SIM_VERSION } from '../sim/simulation.ts'
 import { RECORDING_FORMAT } from './format.ts'
-import type { Header } from './format.ts'
+import type { Header, SimVersions } from './format.ts'
 
 /** Builds the settings of a round. Clock offsets are drawn from the seed, within the mission's clock error bound. */
 export function createSettings(
@@ -24,7 +24,7 @@ export function createSettings(
     durationMs,
     beliefs: misconceptions,
     playedBy,
-    customers: true,
+    hasClients: true,
     syncMs: 30,
     latency: mission.setup.latency,
     ...(parameters === undefined ? {} : { chosen: parameters }),
@@ -38,12 +38,22 @@ export function createHeader(mission: Mission, seed: Seed, settings: Settings, c
   return {
     format: RECORDING_FORMAT,
     simVersion: SIM_VERSION,
-    scenario: mission.id,
-    scenarioVersion: mission.version,
+    missionId: mission.id,
+    missionVersion: mission.version,
     seed,
     settings,
     nodes: nodeIds(settings.nodes),
     cluster,
     round,
   }
+}
+
+/**
+ * Returns both versions if `header`, which need not be valid, names another simulation version than this program's.
+ * Such a recording cannot be replayed. Returns null otherwise.
+ */
+export function simVersionMismatch(header: unknown): SimVersions | null {
+  if (typeof header !== 'object' || header === null || !('simVersion' in header)) return null
+  const { simVersion: recorded } = header
+  return typeof recorded === 'number' && recorded !== SIM_VERSION ? { recorded, current: SIM_VERSION } : null
 }

@@ -4,7 +4,8 @@
 
 import { faults } from '../faults/index.ts'
 import { decodeRecording, recordingEndMs, RECORDING_CHARS_MAX, plannedDurationMs } from './format.ts'
-import type { Entry, Header, Recording } from './format.ts'
+import type { Entry, Header, Recording, SimVersions } from './format.ts'
+import { simVersionMismatch } from './header.ts'
 import { createEntryValidator, validateHeader } from './validate.ts'
 import { missions } from '../missions/index.ts'
 import { assert, AssertionFailed } from '../sim/model/assert.ts'
@@ -31,7 +32,7 @@ const SLICE_MS = 1_000
 export interface ReplayResult {
   recording: Recording
   facts: readonly Fact[]
-  violations: readonly FactOf<'breached'>[]
+  violations: readonly FactOf<'violated'>[]
   /** The digest of all facts. `digestOk` is true if every compared digest matched the recording's. */
   digest: string
   digestOk: boolean
@@ -45,7 +46,7 @@ export interface ReplayResult {
   /** A description of the damage to the recording, or null. Everything before the damage was replayed. */
   damage: string | null
   endMs: SimMs
-  /** `other` if a different version of the simulation or the mission made the recording. */
+  /** `other` if a different version of the mission made the recording. */
   version: 'same' | 'other'
   /** True if the facts came from the cache and not from a simulation. Node state is then unavailable. */
   fromCache: boolean
@@ -62,10 +63,13 @@ export interface Checkpoint {
   world: string
 }
 
-/** A parsed recording, or a sentence that explains why the text is not one. */
+/**
+ * A parsed recording, or a sentence that explains why the text is not one. `simVersions` is present if the reason is
+ * that another version of the simulation made it.
+ */
 export type ParseRecordingResult =
   | { ok: true; recording: Recording; damage: string | null }
-  | { ok: false; error: string }
+  | { ok: false; error: string; simVersions?: SimVersions }
 
 /**
  * Parses and validates a recording. If it is damaged, returns the entries before the damage and a description of it.
@@ -77,21 +81,32 @@ export function parseRecording(text: string): ParseRecordingResult {
       error: `This is too long for a recording: more than ${RECORDING_CHARS_MAX / 1_000_000} million characters.`,
     }
   let check: (value: unknown) => string | null = () => 'there is no header'
-  return decodeRecording(
+  let simVersions = null as SimVersions | null
+  const result = decodeRecording(
     text,
     value => {
+      // Check the version first, because the header of another version may have other fields.
+      simVersions = simVersionMismatch(value)
+      if (simVersions !== null) return 'another version'
       const error = validateHeader(value)
       if (error === null) check = createEntryValidator(value as Header)
       return error
     },
     value => check(value),
   )
+  if (simVersions === null) return result
+  const { recorded, current } = simVersions
+  return {
+    ok: false,
+    error: `This recording was made with simulation version ${recorded}. This program has version ${current} and cannot replay it.`,
+    simVersions,
+  }
 }
 
 /** Returns the mission of a validated header. Throws if the mission is unknown. */
-export function missionOf(header: Pick<Header, 'scenario'>): Mission {
-  const mission = Object.hasOwn(missions, header.scenario) ? missions[header.scenario] : undefined
-  assert(mission !== undefined, `there is no mission ${header.scenario}`)
+export function missionOf(header: Pick<Header, 'missionId'>): Mission {
+  const mission = Object.hasOwn(missions, header.missionId) ? missions[header.missionId] : undefined
+  assert(mission !== undefined, `there is no mission ${header.missionId}`)
   return mission
 }
 
@@ -101,9 +116,9 @@ export interface Versions {
   current: { simulation: number; mission: number }
 }
 
-export function versionsOf(header: Pick<Header, 'simVersion' | 'scenario' | 'scenarioVersion'>): Versions {
+export function versionsOf(header: Pick<Header, 'simVersion' | 'missionId' | 'missionVersion'>): Versions {
   return {
-    recorded: { simulation: header.simVersion, mission: header.scenarioVersion },
+    recorded: { simulation: header.simVersion, mission: header.missionVersion },
     current: { simulation: SIM_VERSION, mission: missionOf(header).version },
   }
 }
@@ -173,7 +188,7 @@ export function* replaySteps(
 ): Generator<number, ReplayResult, void> {
   const { header, entries } = recording
   const facts: Fact[] = []
-  const violations: FactOf<'breached'>[] = []
+  const violations: FactOf<'violated'>[] = []
   let checkpoints: Checkpoint[] = []
   const digests = new DigestVerifier(entries)
   const mission = missionOf(header)
@@ -186,7 +201,7 @@ export function* replaySteps(
         // Checked for each fact and not for each slice, because any number of facts can occur at one instant.
         if (facts.length >= REPLAY_FACTS_MAX) throw new AssertionFailed(`it has more than ${REPLAY_FACTS_MAX} facts`)
         facts.push(fact)
-        if (fact.kind === 'breached') violations.push(fact)
+        if (fact.kind === 'violated') violations.push(fact)
         digests.check(fact.n, () => sim.digest())
       },
     },

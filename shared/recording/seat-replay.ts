@@ -138,7 +138,7 @@ export class SeatReplay {
       if (fact.atMs > ms) break
       if (fact.kind === 'paused' || fact.kind === 'crashed') stoppedAtMs ??= fact.atMs
       if (fact.kind === 'resumed' || fact.kind === 'restarted') stoppedAtMs = null
-      if (fact.kind === 'clock-bent') {
+      if (fact.kind === 'clock-changed') {
         clockMinMs = Math.max(clockMinMs, clockAt(clock, stoppedAtMs ?? fact.atMs))
         adjustClock(clock, fact.atMs, fact.byMs, fact.driftPpm)
       }

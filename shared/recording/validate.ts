@@ -37,8 +37,8 @@ const ms = z.int().min(0).max(TIME_MS_MAX)
 const latencyMs = z.int().min(0).max(LATENCY_MS_MAX)
 const latency = z.discriminatedUnion('shape', [
   z.strictObject({ shape: z.literal('constant'), ms }),
-  z.strictObject({ shape: z.literal('uniform'), leastMs: ms, mostMs: ms }),
-  z.strictObject({ shape: z.literal('log-normal'), medianMs: ms, leastMs: ms, mostMs: ms }),
+  z.strictObject({ shape: z.literal('uniform'), minMs: ms, maxMs: ms }),
+  z.strictObject({ shape: z.literal('log-normal'), medianMs: ms, minMs: ms, maxMs: ms }),
   z.strictObject({
     shape: z.literal('tail'),
     of: z.enum(['normal', 'exponential', 'log-normal', 'pareto']),
@@ -55,7 +55,7 @@ const settings = z.strictObject({
   syncMs: ms,
   beliefs: z.record(z.string().max(2), z.string().max(80)),
   playedBy: z.array(playedBy).max(NODES_MAX),
-  customers: z.boolean(),
+  hasClients: z.boolean(),
   durationMs: ms,
   position: z.string().max(80).exactOptional(),
   chosen: z.record(z.string().max(40), z.int()).exactOptional(),
@@ -65,14 +65,14 @@ const settings = z.strictObject({
 const header = z.strictObject({
   format: z.literal(RECORDING_FORMAT),
   simVersion: z.int(),
-  scenario: z.string().max(80),
-  scenarioVersion: z.int(),
+  missionId: z.string().max(80),
+  missionVersion: z.int(),
   seed,
   settings,
   nodes: z.array(z.string().max(2)).max(NODES_MAX),
   cluster: shortText,
   round: z.int().min(0),
-  whatIf: z.strictObject({ fromMs: atMs, words: shortText }).exactOptional(),
+  whatIf: z.strictObject({ fromMs: atMs, description: shortText }).exactOptional(),
 })
 
 const input = z.discriminatedUnion('kind', [
@@ -82,7 +82,7 @@ const input = z.discriminatedUnion('kind', [
     seat,
     action: z.intersection(
       values,
-      z.looseObject({ kind: z.string().max(80), letter: shortText.optional(), request: shortText.optional() }),
+      z.looseObject({ kind: z.string().max(80), message: shortText.optional(), request: shortText.optional() }),
     ),
   }),
   z.strictObject({
@@ -159,7 +159,7 @@ function formatFirstIssue(error: z.ZodError): string {
 }
 
 /**
- * Returns an error message if `value` is not a valid header, or null. The mission must be known, but the versions may
+ * Returns an error message if `value` is not a valid header, or null. The mission must be known, but its version may
  * differ from this program's.
  */
 export function validateHeader(value: unknown): string | null {
@@ -168,12 +168,12 @@ export function validateHeader(value: unknown): string | null {
   }
   const parsed = header.safeParse(value)
   if (!parsed.success) return `the header is invalid (${formatFirstIssue(parsed.error)}).`
-  const { scenario: id, seed, settings: headerSettings, nodes } = parsed.data
+  const { missionId: id, seed, settings: headerSettings, nodes } = parsed.data
   const mission = Object.hasOwn(missions, id) ? missions[id] : undefined
   if (mission === undefined)
     return `there is no mission ${JSON.stringify(id)} here; the missions are ${Object.keys(missions).join(', ')}.`
   const { latency: shape } = headerSettings
-  if ('leastMs' in shape && shape.leastMs > shape.mostMs) return 'the shortest latency is longer than the longest.'
+  if ('minMs' in shape && shape.minMs > shape.maxMs) return 'the shortest latency is longer than the longest.'
   const error = validateSettings(mission, seed, headerSettings satisfies Settings)
   if (error !== null) return error
   return nodes.join() === nodeIds(headerSettings.nodes).join()
@@ -187,12 +187,12 @@ export function validateHeader(value: unknown): string | null {
  * an error message, or null for a valid entry.
  */
 export function createEntryValidator(
-  context: Pick<Header, 'settings' | 'scenario'>,
+  context: Pick<Header, 'settings' | 'missionId'>,
 ): (value: unknown) => string | null {
   const { nodes } = context.settings
   const {
     protocol: { misconceptions },
-  } = missions[context.scenario] ?? { protocol: { misconceptions: {} } }
+  } = missions[context.missionId] ?? { protocol: { misconceptions: {} } }
   // An action that was being persisted when the round ended follows the `end` input and has no effect.
   let inputMs = 0
   let endMs: number | null = null
@@ -204,7 +204,7 @@ export function createEntryValidator(
     if (item.kind === 'fault' && !Object.hasOwn(faults, item.type))
       return `there is no fault ${JSON.stringify(item.type)}; the faults are ${Object.keys(faults).join(', ')}`
     if (item.kind === 'seat' && typeof item.belief === 'string' && !Object.hasOwn(misconceptions, item.belief))
-      return `the misconceptions of ${context.scenario} are ${Object.keys(misconceptions).join(', ')}; not ${JSON.stringify(item.belief)}`
+      return `the misconceptions of ${context.missionId} are ${Object.keys(misconceptions).join(', ')}; not ${JSON.stringify(item.belief)}`
     if (item.kind === 'extend' && item.toMs <= context.settings.durationMs)
       return `it must extend the round beyond ${context.settings.durationMs} ms, not to ${item.toMs} ms`
     inputMs = item.atMs

@@ -76,7 +76,7 @@ export function* reportSteps(
   const leaderlessMs = leaderlessFold?.metric.totals?.at(leaderlessFold.state, endMs)['withoutMs'] ?? null
   return {
     format: REPORT_FORMAT,
-    missionId: header.scenario,
+    missionId: header.missionId,
     cluster: header.cluster,
     round: header.round,
     seed: header.seed,
@@ -90,7 +90,7 @@ export function* reportSteps(
     damage: replayed.damage,
     metrics: {
       clients:
-        settings.customers && mission.workload.clientCount(settings.nodes, settings.level) > 0
+        settings.hasClients && mission.workload.clientCount(settings.nodes, settings.level) > 0
           ? { ...requestMetrics.cluster, missed, excused, onTimeShare: computeOnTimeShare(finalScore.served, missed) }
           : null,
       earned: earned.result(endMs),
@@ -110,11 +110,11 @@ export function* reportSteps(
     violations: sortWorstFirst(replayed.violations).map((violation): ReportedViolation => ({
       fact: violation.n,
       atMs: violation.atMs,
-      invariant: violation.claim,
+      invariant: violation.invariant,
       severity: violation.severity,
       witness: violation.because,
       sentence: formatter.describeViolation(violation, mission),
-      prevention: mission.scoring.invariants[violation.claim]?.prevention ?? '',
+      prevention: mission.scoring.invariants[violation.invariant]?.prevention ?? '',
     })),
     seats: nodes.flatMap((node, seat): SeatReport[] => {
       const seatActivity = activity[node]

@@ -72,7 +72,7 @@ export function metricGroups(reports: readonly Report[], t: ReportText): MetricG
     ? why.factsOnly
     : why.noStudents
   return [
-    group('customers', [
+    group('clients', [
       metricRow('earned', earned.total),
       metricRow('asked', clients?.asked ?? null),
       metricRow('answered', clients?.answered ?? null),

@@ -64,7 +64,7 @@ export function watchRequests(
           count(fact.node, 'expired')
           return
         // A request that reached no node may have no earlier fact.
-        case 'unreached':
+        case 'unreachable':
           requestIds.add(fact.request)
           abandoned++
           count(fact.to, 'unreachable')

@@ -55,7 +55,7 @@ export function watchSeats(
   const byNode = new Map(seats.map(item => [item.node, item]))
   return {
     onFact(fact) {
-      if (fact.kind === 'breached') {
+      if (fact.kind === 'violated') {
         for (const seat of seats) {
           const ownFacts = fact.because.filter(n => {
             const item = facts[n]
@@ -71,7 +71,7 @@ export function watchSeats(
         case 'acted': {
           if (fact.rule === null) seatState.decided++
           else seatState.byRule++
-          const { letter: message } = fact.action
+          const { message } = fact.action
           if (message !== undefined && seatState.inbox.delete(message)) seatState.handled++
           return
         }
@@ -80,7 +80,7 @@ export function watchSeats(
           return
         case 'delivered':
           seatState.received++
-          seatState.inbox.add(fact.letter)
+          seatState.inbox.add(fact.inboxNumber)
           return
         case 'level-changed':
           seatState.level = fact.level

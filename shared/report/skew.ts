@@ -23,7 +23,7 @@ export function watchSkew(
   sample(0)
   return {
     onFact(fact) {
-      if (fact.kind !== 'clock-bent') return
+      if (fact.kind !== 'clock-changed') return
       sample(fact.atMs)
       clocks.add(fact)
       sample(fact.atMs)

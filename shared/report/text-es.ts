@@ -3,7 +3,7 @@ import type { ReportText } from './text.ts'
 /** The Spanish labels of a report. */
 export const reportText: ReportText = {
   groups: {
-    customers: 'Clientes',
+    clients: 'Clientes',
     errors: 'Errores por causa',
     nodes: 'Nodos y líderes',
     load: 'Colas, réplicas y relojes',

@@ -3,7 +3,7 @@ import type { Translation } from '../i18n/catalogue.ts'
 /** The English labels of a report. Other locales have the same shape. */
 export const reportText = {
   groups: {
-    customers: 'Clients',
+    clients: 'Clients',
     errors: 'Errors by cause',
     nodes: 'Nodes and leaders',
     load: 'Queues, replicas and clocks',

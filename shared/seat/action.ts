@@ -32,13 +32,13 @@ export function parseAction(
   const autofilled = autofillFields(node, spec, sent)
   const parsed = parseFields(spec.fields, { ...autofilled, ...sent }, node.self)
   if (!parsed.ok) return parsed
-  const { letter: message, request, ...fields } = parsed.value
+  const { message, request, ...fields } = parsed.value
   for (const name in autofilled) if (sent[name] === undefined) delete fields[name]
   const action: RecordedAction = { ...fields, kind: sent.kind }
   if (typeof message === 'number') {
     const id = toGlobalMessageId(node, message)
-    if (id === undefined) return refuse({ code: 'letter-gone' })
-    action.letter = id
+    if (id === undefined) return refuse({ code: 'message-gone' })
+    action.message = id
   }
   if (typeof request === 'number') {
     const id = node.requestIds[request]

@@ -17,7 +17,7 @@ import { toLocalAction } from '../sim/node/student-action.ts'
 
 /** A cluster that is being played, on the server or locally in the browser. */
 export interface LiveCluster {
-  readonly header: { readonly round: number; readonly scenario: string }
+  readonly header: { readonly round: number; readonly missionId: string }
   readonly mission: Mission
   readonly sim: Simulation
 }
@@ -149,7 +149,7 @@ export class SeatView {
     const node = this.#node
     return {
       round: header.round,
-      mission: header.scenario,
+      mission: header.missionId,
       level: node.level,
       self: this.#selfNow(),
       visibleFacts: this.#visibleFacts.slice(-RECENT_FACTS_MAX),

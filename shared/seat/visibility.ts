@@ -12,7 +12,7 @@ import type { ClockMs, InboxMessage, NodeId, PendingRequest, MissionTypes } from
 export type VisibleFact = { atMs: ClockMs } & (
   | { kind: 'requested'; request: PendingRequest['n']; operation: MissionTypes['operation'] }
   | { kind: 'sent'; to: NodeId; body: MissionTypes['message'] }
-  | { kind: 'delivered'; letter: InboxMessage['n']; from: NodeId; body: MissionTypes['message'] }
+  | { kind: 'delivered'; inboxNumber: InboxMessage['n']; from: NodeId; body: MissionTypes['message'] }
   | { kind: 'acted'; action: MissionTypes['action']; rule: string | null }
   | { kind: 'refused'; reason: FactOf<'refused'>['reason'] }
   | { kind: 'stored' }
@@ -44,7 +44,7 @@ export function visibleTo(fact: Fact, viewer: Viewer): VisibleFact | Fact | null
     case 'sent':
       return { kind: 'sent', atMs, to: fact.to, body: fact.body }
     case 'delivered':
-      return { kind: 'delivered', atMs, letter: fact.letter, from: fact.from, body: fact.body }
+      return { kind: 'delivered', atMs, inboxNumber: fact.inboxNumber, from: fact.from, body: fact.body }
     case 'acted':
       return { kind: 'acted', atMs, action: fact.action, rule: fact.rule }
     case 'refused':
@@ -73,8 +73,8 @@ export function visibleTo(fact: Fact, viewer: Viewer): VisibleFact | Fact | null
     case 'paused':
     case 'seat-changed':
     case 'level-changed':
-    case 'clock-bent':
-    case 'breached':
+    case 'clock-changed':
+    case 'violated':
       return null
     default:
       return unreachable(fact)

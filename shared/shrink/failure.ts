@@ -21,7 +21,7 @@ export interface RunSpec {
  * misconception.
  */
 export interface Failure {
-  kind: 'claim' | 'metric'
+  kind: 'invariant' | 'metric'
   id: string
 }
 
@@ -74,7 +74,7 @@ function findViolation(mission: Mission, round: RunSpec, invariant: string): Fai
     round,
     fact => {
       if (atMs < 0 || fact.atMs === atMs) facts++
-      if (atMs < 0 && fact.kind === 'breached' && fact.claim === invariant) atMs = fact.atMs
+      if (atMs < 0 && fact.kind === 'violated' && fact.invariant === invariant) atMs = fact.atMs
     },
     (_nowMs, inputs) => {
       if (atMs >= 0) point = { atMs, inputs, facts }
@@ -131,7 +131,7 @@ const withoutMisconceptions = (round: RunSpec): RunSpec => ({ ...round, settings
  * the simulation.
  */
 export function findFailure(mission: Mission, round: RunSpec, failure: Failure): FailurePoint | null {
-  return failure.kind === 'claim'
+  return failure.kind === 'invariant'
     ? findViolation(mission, round, failure.id)
     : findMissedObjective(mission, round, failure.id)
 }

@@ -98,10 +98,10 @@ function renameAction(mission: Mission, action: RecordedAction, renamed: NodeRen
     if (peer === undefined) return null
     changed[name] = peer
   }
-  if (action.letter === undefined) return changed
-  const [endpoints = '', from = '', to = ''] = ENDPOINTS_PATTERN.exec(action.letter) ?? []
+  if (action.message === undefined) return changed
+  const [endpoints = '', from = '', to = ''] = ENDPOINTS_PATTERN.exec(action.message) ?? []
   const [sender, receiver] = [renamed.get(from), renamed.get(to)]
   return sender === undefined || receiver === undefined
     ? null
-    : { ...changed, letter: `${sender}>${receiver}${action.letter.slice(endpoints.length)}` }
+    : { ...changed, message: `${sender}>${receiver}${action.message.slice(endpoints.length)}` }
 }

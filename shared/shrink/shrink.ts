@@ -98,8 +98,8 @@ export function verifyReproduction(mission: Mission, text: string, failure: Fail
   if (!replayed.digestOk) return `replays to another digest from fact ${replayed.divergedAtFact} on`
   const inputs = inputsOf(parsed.recording)
   const reproduces =
-    failure.kind === 'claim'
-      ? replayed.violations.some(item => item.claim === failure.id)
+    failure.kind === 'invariant'
+      ? replayed.violations.some(item => item.invariant === failure.id)
       : findFailure(mission, { seed: header.seed, settings: header.settings, inputs }, failure) !== null
   return reproduces ? null : `does not reproduce the failure`
 }
@@ -158,7 +158,7 @@ class Search {
 
   /** The cost of one attempt. A metric needs a second run, without misconceptions, for comparison. */
   get #runsPerAttempt(): number {
-    return this.#failure.kind === 'claim' ? 1 : 2
+    return this.#failure.kind === 'invariant' ? 1 : 2
   }
 
   #runCandidate(candidate: RunSpec): RunSpec | null {

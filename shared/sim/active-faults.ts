@@ -80,7 +80,7 @@ function checkStartable(
   if (fault === undefined) return { code: 'unknown-fault', type: type.slice(0, NAME_LENGTH_MAX) }
   if (run.world.faults.some(activeFault => activeFault.id === id))
     return { code: 'fault-active', id: id.slice(0, NAME_LENGTH_MAX) }
-  if (run.world.faults.length >= FAULTS_MAX) return { code: 'too-many-faults', most: FAULTS_MAX }
+  if (run.world.faults.length >= FAULTS_MAX) return { code: 'too-many-faults', max: FAULTS_MAX }
   return validateFaultInput(fault, params, durationMs, run.ids, run.mission) ?? fault
 }
 
@@ -210,7 +210,7 @@ function toggleFault(run: Run, active: ActiveFault): Change {
   const fact = emit(run, {
     n: 0,
     atMs: 0,
-    kind: 'fault-turned',
+    kind: 'fault-toggled',
     node: null,
     fault: active.id,
     type: active.type,

@@ -81,9 +81,9 @@ function createChecker(run: Run, id: string, invariant: Invariant): Checker {
       emit(run, {
         n: 0,
         atMs: 0,
-        kind: 'breached',
+        kind: 'violated',
         node: null,
-        claim: id,
+        invariant: id,
         key,
         severity: invariant.severity,
         values,

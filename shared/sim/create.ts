@@ -206,7 +206,7 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
   }
   for (let seat = 0; seat < settings.nodes; seat++)
     push(world.queue, { atMs: 0, sequence: world.nextSequence++, event: { kind: 'start', seat } })
-  const clientCount = settings.customers ? mission.workload.clientCount(settings.nodes, settings.level) : 0
+  const clientCount = settings.hasClients ? mission.workload.clientCount(settings.nodes, settings.level) : 0
   const firstSeat = drawBetween(seed, 'first seat', 0, 0, 0, settings.nodes - 1)
   for (let client = 0; client < clientCount; client++) {
     // Clients start their round-robin evenly spread over the nodes, so that every node soon gets a request.

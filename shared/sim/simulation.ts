@@ -29,8 +29,8 @@ import { createWorld } from './create.ts'
 import type { NodeWorld, QueueEntry, ScheduledEvent, World } from './model/world.ts'
 import { findPosition } from './model/view/position.ts'
 
-/** The version of the simulation. A recording from another version may not replay to the same facts. */
-export const SIM_VERSION = 6
+/** The version of the simulation. A recording from another version is refused. */
+export const SIM_VERSION = 7
 
 /**
  * One simulated cluster. Only `submit` and `runUntil` advance it, and the result does not depend on how often

@@ -20,9 +20,7 @@ function validateField(field: FaultField, value: Json | undefined, ids: readonly
     case 'node':
       return ids.includes(value as string) ? null : { code: 'one-of', options: ids }
     case 'integer':
-      return isIntegerInRange(value, field)
-        ? null
-        : { code: 'whole', least: field.min, most: field.max, unit: field.unit }
+      return isIntegerInRange(value, field) ? null : { code: 'whole', min: field.min, max: field.max, unit: field.unit }
     case 'choice':
       return field.options.includes(value as string) ? null : { code: 'one-of', options: field.options }
   }
@@ -68,10 +66,10 @@ export function checkFaultAllowed(
 
 /** Returns why the duration is invalid for this fault, or null if it is valid. */
 export function validateFaultDuration(fault: Fault, durationMs: number | null): FaultRefusal | null {
-  if (durationMs === null) return fault.canLastUntilHealed ? null : { code: 'endless', mostMs: fault.durationMsMax }
+  if (durationMs === null) return fault.canLastUntilHealed ? null : { code: 'endless', maxMs: fault.durationMsMax }
   return Number.isInteger(durationMs) && durationMs >= 1 && durationMs <= fault.durationMsMax
     ? null
-    : { code: 'lasts', mostMs: fault.durationMsMax }
+    : { code: 'lasts', maxMs: fault.durationMsMax }
 }
 
 /** Returns why a fault cannot be started in this cluster and mission, or null if it can. */

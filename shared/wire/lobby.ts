@@ -32,7 +32,7 @@ export const Lobby = schema(
     phase: t.string(),
     /** The round number. 0 before the first round. */
     round: t.number(),
-    scenario: t.string(),
+    missionId: t.string(),
     level: t.string(),
     clusterSize: t.number(),
     /** Length of the next round, in wall-clock minutes. */
@@ -42,12 +42,15 @@ export const Lobby = schema(
     /** The start position of the next round, or '' for the mission's initial state. */
     position: t.string(),
     /** Whether all clusters use the same seed in the next round. */
-    sameLuck: t.boolean(),
+    sameSeed: t.boolean(),
     paused: t.boolean(),
     /** Why the server paused the round by itself, encoded by `encodeReason`. Otherwise ''. */
     pauseReason: t.string(),
     /** A `RoundLoadState`. */
     loadState: t.string(),
+    /** The `SimVersions` of a round that another simulation version recorded. Both are 0 for any other round. */
+    recordedSimVersion: t.uint16(),
+    currentSimVersion: t.uint16(),
     speed: t.number(),
     /**
      * The round timer in simulated ms, rounded down to whole seconds. It is updated only occasionally, so pages advance

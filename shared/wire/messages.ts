@@ -15,6 +15,7 @@ import type { ActiveSlide } from '../classroom/session/slides.ts'
 import type { SessionCommand, SessionUpdate } from './session/messages.ts'
 import type { Rejection } from './rejection.ts'
 import type { ServerError, ServerReason } from './errors.ts'
+import type { SimVersions } from '../recording/format.ts'
 
 /**
  * The messages between a page and its room, and some HTTP responses. The public lobby state is synchronised separately,
@@ -69,11 +70,11 @@ export type InstructorCommand =
    */
   | {
       kind: 'set-up'
-      scenario: string
+      missionId: string
       level: Level
       clusterSize: number
       minutes?: number | undefined
-      sameLuck?: boolean | undefined
+      sameSeed?: boolean | undefined
       /** Cluster-wide parameters, including the penalty for a wrong answer. Omitted ones have their defaults. */
       chosen?: { readonly [name: string]: number } | undefined
       /** A start position, which must allow `clusterSize` nodes. Defaults to the mission's initial state. */
@@ -230,7 +231,7 @@ export interface IdleSeat {
   cluster: number
   seat: number
   idleMs: number
-  letters: number
+  messages: number
   requests: number
   rule: string | null
   /** Whether a bot is already standing in, so that the student no longer blocks the cluster. */
@@ -305,6 +306,8 @@ export interface ProjectorView {
   level: Level
   paused: boolean
   loadState: RoundLoadState
+  /** Present if the round is unreadable because another simulation version recorded it. */
+  simVersions?: SimVersions
   speed: number
   elapsedMs: SimMs
   durationMs: SimMs
@@ -337,7 +340,7 @@ export interface ProjectorCluster {
    * Violated invariants, most severe first, with the values for their descriptions. The values name nodes and never
    * students. Empty until the round is over, unless scores are live.
    */
-  violations: readonly { claim: string; atMs: SimMs; values: { readonly [name: string]: Json } }[]
+  violations: readonly { invariant: string; atMs: SimMs; values: { readonly [name: string]: Json } }[]
 }
 /** `GET /api/recordings/ID` returns the recording as text. */
 

@@ -70,11 +70,11 @@ const correctAnswer = z.strictObject({ option, why: singleLineText(EXPLANATION_L
 const command = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('set-up'),
-    scenario: id,
+    missionId: id,
     level: z.enum(LEVELS),
     clusterSize: z.int().min(1).max(99),
     minutes: z.int().min(1).max(ROUND_MINUTES_MAX).optional(),
-    sameLuck: z.boolean().optional(),
+    sameSeed: z.boolean().optional(),
     position: id.optional(),
     chosen: boundedKeyCount({ error: `must have at most ${FIELDS_MAX} fields` })
       .pipe(z.record(id, z.int()))

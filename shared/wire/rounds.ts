@@ -1,3 +1,5 @@
+import type { SimVersions } from '../recording/format.ts'
+
 /**
  * A finished round, with the recordings that the requester may watch, one for each cluster. `mission` is the mission's
  * id.
@@ -5,6 +7,8 @@
 export interface PlayedRound {
   round: number
   mission: string
+  /** Present if another simulation version recorded the round, so that it cannot be replayed. */
+  simVersions?: SimVersions
   clusters: readonly { id: string; name: string }[]
 }
 
@@ -23,6 +27,8 @@ export interface PlayedRounds {
 export interface SeatedRound {
   round: number
   mission: string
+  /** Present if another simulation version recorded the round, so that it cannot be replayed. */
+  simVersions?: SimVersions
   clusters: readonly { id: string; name: string; seats: readonly (string | null)[] }[]
 }
 

@@ -52,7 +52,7 @@ async function play(url: string): Promise<void> {
   for (let n = 1; n <= STUDENTS; n++) pages.push(await joinAt(url, code, { role: 'student', name: `Other ${n}` }))
   // Normal speed, and longer than any attack.
   await expectOk(
-    instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: STUDENTS, minutes: 60 }),
+    instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: STUDENTS, minutes: 60 }),
   )
   await expectOk(instructor.command({ kind: 'brief' }))
   await expectOk(instructor.command({ kind: 'start', chaos: true }))

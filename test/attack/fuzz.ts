@@ -40,7 +40,7 @@ const EDGE_CASE_VALUES: readonly unknown[] = [
   'G',
   'Z',
   'leader',
-  'stand',
+  'start-election',
   '__proto__',
   'constructor',
   '\u0000',
@@ -53,7 +53,7 @@ const EDGE_CASE_VALUES: readonly unknown[] = [
   ['A'],
   ['A', 'B', 'C'],
   {},
-  { kind: 'stand' },
+  { kind: 'start-election' },
   { a: { b: { c: { d: { e: { f: 1 } } } } } },
   Array.from({ length: 300 }, (_, index) => index),
   JSON.parse('{"__proto__":{"polluted":1}}'),
@@ -83,7 +83,7 @@ const actions = [
 const plan = {
   format: 'netsplit-plan/1',
   title: 'Made up',
-  scenario: null,
+  missionId: null,
   seed: null,
   steps: [
     {
@@ -120,7 +120,7 @@ const COMMANDS: readonly object[] = [
   { kind: 'mark-answer', right: { option: 1, why: 'It was cut off.' } },
   { kind: 'dismiss' },
   { kind: 'scores', live: true },
-  { kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 5 },
+  { kind: 'set-up', missionId: 'election', level: 'L1', clusterSize: 5 },
   { kind: 'brief' },
   { kind: 'start', chaos: true },
 ]
@@ -171,7 +171,7 @@ export function fuzzBytes(seed: number): Buffer {
     case 3:
       return encodeFrame(
         OPCODE.bytes,
-        encodeMessage('act', { seq: 1, action: { kind: 'stand', more: pick(rng, EXTENSION_VALUES) } }),
+        encodeMessage('act', { seq: 1, action: { kind: 'start-election', more: pick(rng, EXTENSION_VALUES) } }),
       )
     case 4:
       return encodeFrame(rng(16), payload.subarray(0, 125), rng(256))

@@ -49,9 +49,9 @@ const builders: { readonly [description: string]: () => string[] } = {
   'a round of a whole day': () => [watermarkLine(TIME_MS_MAX)],
   'a million empty lines of time': () => fillToLimit(() => watermarkLine(1_000)),
   'all at once in one moment': () =>
-    fillToLimit(n => inputLine({ kind: 'act', atMs: 5_000, seat: n % NODES, action: { kind: 'stand' } })),
+    fillToLimit(n => inputLine({ kind: 'act', atMs: 5_000, seat: n % NODES, action: { kind: 'start-election' } })),
   'an act every millisecond': () =>
-    fillToLimit(n => inputLine({ kind: 'act', atMs: 5_000 + n, seat: n % NODES, action: { kind: 'stand' } })),
+    fillToLimit(n => inputLine({ kind: 'act', atMs: 5_000 + n, seat: n % NODES, action: { kind: 'start-election' } })),
   'a world of 50 million characters': () => [
     ...seats.map(seat =>
       inputLine({

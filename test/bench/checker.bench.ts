@@ -136,7 +136,7 @@ printReport(
     processorShare,
     ok: limits.every(({ ok }) => ok),
   },
-  ['whole histories', 'ms', 'least', 'most', 'CPU ms', 'hashed words'],
+  ['whole histories', 'ms', 'min', 'max', 'CPU ms', 'hashed words'],
   batchResults.map(({ title, ms, minMs, maxMs, cpuMs, hashEquivalent }) => [
     title,
     ...[ms, minMs, maxMs, cpuMs].map(item => item.toFixed(1)),

@@ -36,7 +36,7 @@ printReport(
   ['what', 'ms', 'at most'],
   [
     ["the lesson's numbers", `${metrics.lessonMs}`, `${MS_MAX}`],
-    ['a beat every 0.05 s', `${metrics.fastestMs}`, `${MS_MAX}`],
+    ['a heartbeat every 0.05 s', `${metrics.fastestMs}`, `${MS_MAX}`],
     ['reference', `${metrics.referenceMs}`, '-'],
   ],
   [`Ratio to ${HASH_ITERATIONS / 1_000_000} M words hashed: ${metrics.ratio}.`],

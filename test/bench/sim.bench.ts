@@ -101,15 +101,7 @@ printReport(
     processorShare,
     ok,
   },
-  [
-    '5 nodes, invariants, causes, digest',
-    'facts/s',
-    'least',
-    'most',
-    'facts/CPU s',
-    'x real time',
-    'hashed words a fact',
-  ],
+  ['5 nodes, invariants, causes, digest', 'facts/s', 'min', 'max', 'facts/CPU s', 'x real time', 'hashed words a fact'],
   results.map(({ title, facts, cpu, timesReal, hashesPerFact }) => [
     title,
     formatCompact(facts.median),

@@ -25,7 +25,7 @@ async function visit(
   const { code, secret } = await openClassAt(url, 'Bench')
   const instructor = await joinAt(url, code, { role: 'instructor', secret })
   // Set the mission first, or the page would also load the class's default mission.
-  await expectOk(instructor.command({ kind: 'set-up', scenario: missionId, level: 'L2', clusterSize: 5 }))
+  await expectOk(instructor.command({ kind: 'set-up', missionId, level: 'L2', clusterSize: 5 }))
   const { context, page, cdp, bytes } = await openPage(browser, null)
   await page.goto(`${url}/?code=${code}`)
   await page.waitForTimeout(SETTLE_MS)

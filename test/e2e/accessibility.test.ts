@@ -72,7 +72,7 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
       expect(await findUnreachableControls(instructorView)).toEqual([])
       const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret, device: 'comfort' })
       await expectOk(
-        instructor.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 5, minutes: 10 }),
+        instructor.command({ kind: 'set-up', missionId: 'election', level: 'L1', clusterSize: 5, minutes: 10 }),
       )
       await expectOk(instructor.command({ kind: 'brief' }))
       await student.getByText('Your mission').waitFor()
@@ -205,7 +205,7 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
     const tooltip = page.locator('.meanings')
     await page.getByRole('button', { name: 'Join the class' }).click()
     await page.getByText('You are A.').waitFor()
-    await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
+    await expectOk(instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 3 }))
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     await page.locator('.state-panel [data-term="term"]').first().hover()

@@ -73,13 +73,13 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
       await page.getByText('You are A.').waitFor()
       const peer = await joinAt(app.served.url, code, { role: 'student', name: 'Peer' })
       await expectOk(
-        instructor.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }),
+        instructor.command({ kind: 'set-up', missionId: 'election', level: 'L1', clusterSize: 3, minutes: 10 }),
       )
       await expectOk(instructor.command({ kind: 'brief' }))
       await page.getByText('Your mission').waitFor()
       await expectOk(instructor.command({ kind: 'start', chaos: false }))
       await page.locator('.dock').waitFor()
-      await expectOk(peer.act({ kind: 'stand' }))
+      await expectOk(peer.act({ kind: 'start-election' }))
       await page.locator('.slip-hot').waitFor()
       await page.waitForTimeout(600)
       await page.keyboard.press('1')

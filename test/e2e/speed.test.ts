@@ -86,13 +86,13 @@ describe.skipIf(isMissing('chromium'))('page latency', () => {
     // At this level the leader's heartbeats are automatic, and the first one shows that it leads.
     await startRound(instructor, 5, false, { level: 'L2' })
     await page.locator('.stage-label').nth(4).waitFor()
-    await expectOk(students[0]!.act({ kind: 'stand' }))
+    await expectOk(students[0]!.act({ kind: 'start-election' }))
     const violationSeenAt = page
       .locator('.feed .violation', { hasText: 'quorum-to-lead' })
       .waitFor()
       .then(() => performance.now())
     const startedAtMs = performance.now()
-    await expectOk(students[0]!.act({ kind: 'lead' }))
+    await expectOk(students[0]!.act({ kind: 'become-leader' }))
     expect((await violationSeenAt) - startedAtMs).toBeLessThan(VIOLATION_MS_MAX)
   })
 

@@ -68,14 +68,14 @@ const SHAPES: {
     { shape: 'constant', ms: 40 },
   ],
   uniform: [
-    { shape: 'uniform', leastMs: 0, mostMs: 1 },
-    { shape: 'uniform', leastMs: 200, mostMs: 600 },
-    { shape: 'uniform', leastMs: 3, mostMs: 60_000 },
+    { shape: 'uniform', minMs: 0, maxMs: 1 },
+    { shape: 'uniform', minMs: 200, maxMs: 600 },
+    { shape: 'uniform', minMs: 3, maxMs: 60_000 },
   ],
   'log-normal': [
-    { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 },
-    { shape: 'log-normal', medianMs: 7, leastMs: 0, mostMs: 10_000 },
-    { shape: 'log-normal', medianMs: 30_000, leastMs: 0, mostMs: 300_000 },
+    { shape: 'log-normal', medianMs: 2_500, minMs: 1_500, maxMs: 6_000 },
+    { shape: 'log-normal', medianMs: 7, minMs: 0, maxMs: 10_000 },
+    { shape: 'log-normal', medianMs: 30_000, minMs: 0, maxMs: 300_000 },
   ],
   tail: (['normal', 'exponential', 'log-normal', 'pareto'] as const).flatMap(of => [
     { shape: 'tail' as const, of, medianMs: 2_500, spreadMs: 1_000 },

@@ -77,7 +77,7 @@ async function gatherClass(): Promise<Classroom> {
   const classmates = new Map<string, TestPage>()
   for (const name of CLASSMATES) classmates.set(name, await joinAt(server.url, code, { role: 'student', name }))
   await expectOk(
-    instructorPage.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5, minutes: 3 }),
+    instructorPage.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 5, minutes: 3 }),
   )
   await expectOk(instructorPage.command({ kind: 'stand-in', afterS: 0 }))
   await instructor.getByText('15 students here').waitFor()
@@ -123,10 +123,10 @@ async function playRound({ instructorPage, classmates, instructor, projector, st
   await student.locator('.slip-hot').waitFor()
   await capture('student', student)
   await student.locator('.slip-hot .key').first().click()
-  await expectOk(rivalPage.act({ kind: 'stand' }))
+  await expectOk(rivalPage.act({ kind: 'start-election' }))
   await until('a leader on the majority side', () => leadersOf(instructorPage).some(node => node !== leader))
   await student.waitForTimeout(RIVAL_DELAY_MS)
-  await expectOk(rivalPage.act({ kind: 'lead' }))
+  await expectOk(rivalPage.act({ kind: 'become-leader' }))
   await instructor.getByText('Show the witness').first().waitFor()
   await capture('instructor', instructor)
   await capture('projector', projector)

@@ -46,7 +46,7 @@ async function recordStudent(browser: Browser, url: string, outputDir: string): 
   await page.locator('.button-primary').click()
   await page.getByText('meet your node').waitFor()
   await step('waits, and reads three things')
-  await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
+  await expectOk(instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 5 }))
   await expectOk(instructor.command({ kind: 'brief' }))
   await page.getByText('Your mission').waitFor()
   await step('the briefing')

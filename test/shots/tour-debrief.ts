@@ -73,7 +73,7 @@ async function tourClassDebrief({ url, visit, capture }: TourContext, { id }: Mi
   await student.getByRole('button', { name: 'Join the class' }).click()
   await student.getByText('You are A.').waitFor()
   for (let n = 1; n < 40; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })
-  await expectOk(instructor.command({ kind: 'set-up', scenario: id, level: 'L2', clusterSize: 5, minutes: 2 }))
+  await expectOk(instructor.command({ kind: 'set-up', missionId: id, level: 'L2', clusterSize: 5, minutes: 2 }))
   await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
   await expectOk(instructor.command({ kind: 'brief' }))
   await expectOk(instructor.command({ kind: 'start', chaos: true }))

@@ -7,7 +7,7 @@ import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
  * violation.
  */
 export async function tourStudentVotes({ student, others, instructor, capture }: ClassTourContext): Promise<void> {
-  for (const peer of others) await expectOk(peer.act({ kind: 'stand' }))
+  for (const peer of others) await expectOk(peer.act({ kind: 'start-election' }))
   await student.locator('.slip-hot').waitFor()
   await student.locator('.slip').nth(1).waitFor()
   await capture('round-hot-card', student, true)
@@ -33,7 +33,7 @@ export async function tourStudentVotes({ student, others, instructor, capture }:
   await capture('round-slip-warned', student, true)
   // The warning may have expired during the capture, so press until the violation occurs.
   const hasViolation = (): boolean =>
-    instructor.all('facts').some(({ facts }) => facts.some(({ kind }) => kind === 'breached'))
+    instructor.all('facts').some(({ facts }) => facts.some(({ kind }) => kind === 'violated'))
   for (let attempt = 0; attempt < 20 && !hasViolation(); attempt++) {
     await student.keyboard.press('1')
     await student.waitForTimeout(450)

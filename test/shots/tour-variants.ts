@@ -21,12 +21,12 @@ export async function tourVariants({ browser, url, capture, visit }: TourContext
     await capture('lobby-light', lightStudent)
     const third = await joinAt(url, code, { role: 'student', name: 'Tres' })
     await expectOk(
-      instructor.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }),
+      instructor.command({ kind: 'set-up', missionId: 'election', level: 'L1', clusterSize: 3, minutes: 10 }),
     )
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
-    await expectOk(third.act({ kind: 'stand' }))
+    await expectOk(third.act({ kind: 'start-election' }))
     await student.locator('.slip-hot').waitFor()
     await capture('play-spanish', student, true)
     await lightStudent.locator('.slip-hot').waitFor()

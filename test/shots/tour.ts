@@ -120,7 +120,9 @@ async function tourLesson(walk: TourContext): Promise<void> {
   await instructorView.keyboard.press('Escape')
   await projector.getByText('of 5 here').waitFor()
   await capture('projector-lobby', projector)
-  await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }))
+  await expectOk(
+    instructor.command({ kind: 'set-up', missionId: 'election', level: 'L1', clusterSize: 3, minutes: 10 }),
+  )
   // Disable stand-in bots: a capture can outlast their delay, and a bot would then answer what the next stop needs.
   await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
   await expectOk(instructor.command({ kind: 'brief' }))

@@ -110,7 +110,7 @@ export function SlideView({ slide, code, elapsedMs, submissionCount }: SlideView
         </div>
       )
     case 'demo':
-      return <Demo missionId={slide.scenario} elapsedMs={elapsedMs} />
+      return <Demo missionId={slide.missionId} elapsedMs={elapsedMs} />
   }
 }
 

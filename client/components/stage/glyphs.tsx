@@ -17,7 +17,7 @@ export interface PacketGlyphProps {
 
 /** Returns the CSS colour of the text on a packet. */
 export const packetTextColour = (family: PacketFamily, hollow: boolean): string =>
-  `var(--${hollow ? family : family === 'ask' ? 'on-ask' : family === 'customer' ? 'stage' : 'on-packet'})`
+  `var(--${hollow ? family : family === 'ask' ? 'on-ask' : family === 'client' ? 'stage' : 'on-packet'})`
 
 /** Draws a message. The shape shows its family, the character its type, and a hollow shape a rejection. */
 export function PacketGlyph({

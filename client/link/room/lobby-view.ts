@@ -4,6 +4,7 @@ import type { Lobby } from '#shared/wire/lobby.ts'
 import type { ActiveSlide } from '#shared/classroom/session/slides.ts'
 import { PHASES, ROUND_LOAD_STATES } from '#shared/classroom/phase.ts'
 import type { Phase, RoundLoadState } from '#shared/classroom/phase.ts'
+import type { SimVersions } from '#shared/recording/format.ts'
 
 export interface LobbyCluster {
   name: string
@@ -28,6 +29,8 @@ export interface LobbyView {
   paused: boolean
   pauseReason: string
   loadState: RoundLoadState
+  /** Present if the round is unreadable because another simulation version recorded it. */
+  simVersions?: SimVersions
   speed: number
   elapsedMs: number
   durationMs: number
@@ -57,10 +60,10 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     title: state.title,
     code: state.code,
     round: state.round,
-    missionId: state.scenario,
+    missionId: state.missionId,
     clusterSize: state.clusterSize,
     minutes: state.minutes,
-    sameSeed: state.sameLuck,
+    sameSeed: state.sameSeed,
     chosen: JSON.parse(state.chosen || '{}') as LobbyView['chosen'],
     position: state.position || undefined,
     phase: PHASES.find(each => each === state.phase) ?? 'lobby',
@@ -68,6 +71,9 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     paused: state.paused,
     pauseReason: state.pauseReason,
     loadState: ROUND_LOAD_STATES.find(each => each === state.loadState) ?? '',
+    ...(state.currentSimVersion > 0
+      ? { simVersions: { recorded: state.recordedSimVersion, current: state.currentSimVersion } }
+      : {}),
     speed: state.speed,
     elapsedMs: state.elapsedMs,
     durationMs: state.durationMs,

@@ -94,7 +94,7 @@ export function createLocalConnection(
   )
   const metrics = watchMetrics(mission, sim.world)
   let metricsSentAtMs = -Infinity
-  const view = new SeatView({ header: { round: 1, scenario: mission.id }, mission, sim }, seat)
+  const view = new SeatView({ header: { round: 1, missionId: mission.id }, mission, sim }, seat)
   const page = {
     send: <K extends keyof ToClient>(type: K, message: ToClient[K]): void => {
       on[type]?.(message)

@@ -44,7 +44,7 @@ function typicalLatencyMs(latency: LatencyDistribution): number {
     case 'constant':
       return latency.ms
     case 'uniform':
-      return Math.round((latency.leastMs + latency.mostMs) / 2)
+      return Math.round((latency.minMs + latency.maxMs) / 2)
     case 'log-normal':
     case 'tail':
       return latency.medianMs
@@ -111,7 +111,7 @@ export function createPacketTracker(mission: Mission): PacketTracker {
     fate: StagePacket['fate'],
   ): StagePacket => {
     const [name = '', leg = '0'] = key.split('/')
-    return { key: `${name}/${Number(leg) + 1}`, from, to, family, glyph: glyph, hollow, departMs, arriveMs, fate }
+    return { key: `${name}/${Number(leg) + 1}`, from, to, family, glyph, hollow, departMs, arriveMs, fate }
   }
 
   return {

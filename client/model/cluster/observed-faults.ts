@@ -87,7 +87,7 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
         statsTracker.started(fault)
         return true
       }
-      if (fact.kind === 'fault-turned') {
+      if (fact.kind === 'fault-toggled') {
         const fault = all.findLast(item => item.id === fact.fault && item.endedMs === null)
         if (fault === undefined) return true
         phaseChanges.get(fault)?.push({ atMs: fact.atMs, phase: fact.phase })

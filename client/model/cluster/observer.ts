@@ -132,7 +132,7 @@ export function createClusterObserver(
       case 'caught':
         inFlight.caught(fact)
         return
-      case 'clock-bent':
+      case 'clock-changed':
         clocks.add(fact)
         return
       case 'crashed':
@@ -145,7 +145,7 @@ export function createClusterObserver(
           lostWrite: fact.kind === 'crashed' && fact.lostWrite,
         })
         return
-      case 'breached':
+      case 'violated':
         if (violations.length < VIOLATIONS_MAX) violations.push(toObservedViolation(fact))
         return
       default:
@@ -267,11 +267,11 @@ function powerAt(changes: readonly PowerChange[], nowMs: SimMs): PowerChange {
   return changes[low - 1] ?? { atMs: 0, power: 'ok', lostWrite: false }
 }
 
-function toObservedViolation(fact: FactOf<'breached'>): ObservedViolation {
+function toObservedViolation(fact: FactOf<'violated'>): ObservedViolation {
   return {
     n: fact.n,
     atMs: fact.atMs,
-    invariant: fact.claim,
+    invariant: fact.invariant,
     key: fact.key,
     severity: fact.severity,
     values: fact.values,

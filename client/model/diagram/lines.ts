@@ -32,7 +32,7 @@ export function healthyLatencyMsMax(latency: LatencyDistribution): SimMs {
       return latency.ms
     case 'uniform':
     case 'log-normal':
-      return latency.mostMs
+      return latency.maxMs
     case 'tail':
       return latency.medianMs + 3 * latency.spreadMs
   }

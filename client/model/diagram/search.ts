@@ -38,12 +38,12 @@ function searchTermsOf(fact: Fact, mission: Mission): string[] {
       return [fact.request, mission.view.describeReply(fact.reply as never)]
     case 'acted':
       return [fact.action.kind, fact.message ?? '', fact.request ?? '']
-    case 'unreached':
+    case 'unreachable':
     case 'redirected':
     case 'expired':
       return [fact.request]
-    case 'breached':
-      return [fact.claim]
+    case 'violated':
+      return [fact.invariant]
     default:
       return []
   }

@@ -125,5 +125,5 @@ export function pendingStepsToPlan(
     const targetEndMs = startedTarget?.endedMs ?? startedTarget?.endsAtMs ?? null
     return { ...base, atMs: targetEndMs === null ? inMs : Math.max(inMs, Math.ceil(targetEndMs + when.ms - fromMs)) }
   })
-  return { format: PLAN_FORMAT, title, scenario: null, seed: null, steps }
+  return { format: PLAN_FORMAT, title, missionId: null, seed: null, steps }
 }

@@ -98,7 +98,7 @@ export function exportPlan(
   return {
     format: PLAN_FORMAT,
     title: title.slice(0, TITLE_LENGTH_MAX),
-    scenario: mission,
+    missionId: mission,
     seed,
     steps: [...pastSteps, ...planned],
   }

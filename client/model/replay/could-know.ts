@@ -24,7 +24,7 @@ export function traceAwareness(
   const fact = facts[about]
   if (fact === undefined) return null
   // A violation happens at no node. A node could know of it once it knows of the whole witness.
-  if (fact.kind === 'breached' && fact.because.length > 0) {
+  if (fact.kind === 'violated' && fact.because.length > 0) {
     const all = knowledge.firstAwareOfAll(node, fact.because)
     if (all !== null) return { kind: 'all', path: knowledge.causalPathTo(node, all.lastLearned) ?? [] }
     return {

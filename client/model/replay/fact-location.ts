@@ -14,10 +14,10 @@ export function locateFact(fact: Fact): FaultPreview {
     case 'caught':
       return { nodes: [], links: [[fact.from, fact.to]] }
     case 'asked':
-    case 'unreached':
+    case 'unreachable':
       return { nodes: [fact.to], links: [] }
     case 'fault-started':
-    case 'fault-turned':
+    case 'fault-toggled':
       return { nodes: fact.nodes, links: fact.links }
     default:
       return { nodes: fact.node === null ? [] : [fact.node], links: [] }

@@ -51,7 +51,7 @@ const FACTS_PER_SLICE = 2_000
 /** Builds a round from a replayed recording, yielding after every slice of facts. */
 export function* buildReplayRound(replayed: ReplayResult): Generator<void, ReplayRound, void> {
   const { header } = replayed.recording
-  const mission = missions[header.scenario] ?? missionOf(header)
+  const mission = missions[header.missionId] ?? missionOf(header)
   const coverage = watchCoverage(mission, header)
   const observer = createClusterObserver(header.nodes, mission, Infinity, header.settings.clockOffsetsMs)
   for (let offset = 0; offset < replayed.facts.length; offset += FACTS_PER_SLICE) {
@@ -63,7 +63,7 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
   return {
     replayed,
     mission,
-    observer: observer,
+    observer,
     isExercised: coverage.isSafetyExercised(),
     cursor: createCursor(replayed, mission),
     endMs: replayed.endMs,
@@ -84,17 +84,17 @@ export function leaderAt({ replayed, mission }: ReplayRound, atMs: SimMs): NodeI
 }
 
 function buildWalkthrough(
-  violation: FactOf<'breached'>,
+  violation: FactOf<'violated'>,
   facts: readonly Fact[],
   mission: Mission,
 ): ViolationWalkthrough {
   return {
     n: violation.n,
     atMs: violation.atMs,
-    invariant: violation.claim,
+    invariant: violation.invariant,
     severity: violation.severity,
     sentence: describeViolation(violation, mission),
-    prevention: mission.scoring.invariants[violation.claim]?.prevention ?? '',
+    prevention: mission.scoring.invariants[violation.invariant]?.prevention ?? '',
     steps: violation.because.flatMap(n => {
       const fact = facts[n]
       return fact === undefined ? [] : [{ fact, description: describeFact(fact, mission, violation) }]
@@ -232,7 +232,7 @@ export function factEndpoints(fact: Fact): { at: NodeId | null; from: NodeId | n
     case 'caught':
       return { at: null, from: fact.from, to: fact.to }
     case 'asked':
-    case 'unreached':
+    case 'unreachable':
       return { at: fact.to, from: null, to: null }
     default:
       return { at: fact.node, from: null, to: null }

@@ -35,7 +35,7 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
     code: '',
     phase: 'round',
     round: header.round,
-    missionId: header.scenario,
+    missionId: header.missionId,
     level: settings.level,
     clusterSize: nodes.length,
     minutes: durationMs / 60_000,

@@ -3,6 +3,7 @@ import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { checksumHex } from '#shared/sim/engine/hash.ts'
+import { upgradeSheetWork } from '#shared/sim/model/stored-names.ts'
 
 /** Most unacknowledged writes that a draft tracks. */
 export const UNACKNOWLEDGED_MAX = 32
@@ -37,6 +38,6 @@ export function parseDraft(value: unknown, sheet: SheetId): Draft | null {
       unacknowledged: z.array(z.string()).max(UNACKNOWLEDGED_MAX),
     })
     .safeParse(value)
-  const work = workIn(data?.work, sheet)
+  const work = workIn(upgradeSheetWork(data?.work), sheet)
   return data === undefined || work === null ? null : { ...data, work }
 }

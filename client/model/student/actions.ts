@@ -57,7 +57,7 @@ function buildButtons(
   let isTargeted = false
   for (const [name, field] of Object.entries(spec.fields)) {
     switch (field.type) {
-      case 'letter':
+      case 'message':
       case 'request':
         if (subject !== null) action[name] = subject.n
         break
@@ -154,19 +154,19 @@ export function buildActionPanel(
   const specs = Object.entries<Spec>(mission.protocol.actions)
   const isAutomated = (kind: string): boolean =>
     mission.protocol.levels[level].includes(kind) && mission.protocol.rules[kind]?.category === 'routine'
-  const offeredButtons = (type: 'letter' | 'request' | null, subject: ActionSubject): ActionButton[] =>
+  const offeredButtons = (type: 'message' | 'request' | null, subject: ActionSubject): ActionButton[] =>
     (isTuningOnly ? [] : specs)
       .filter(
         ([kind, { fields }]) =>
           (type === null
-            ? findFieldOfType(fields, 'letter') === null && findFieldOfType(fields, 'request') === null
+            ? findFieldOfType(fields, 'message') === null && findFieldOfType(fields, 'request') === null
             : findFieldOfType(fields, type) !== null) && !isAutomated(kind),
       )
       .filter(([, spec]) => spec.isOffered(self, subject))
       .flatMap(item => buildButtons(mission, item, self, level, subject, targetPeer))
 
   const messages = dedupeInbox(mission, self).map(({ message, repeatCount }) => {
-    const buttons = offeredButtons('letter', message)
+    const buttons = offeredButtons('message', message)
     const description = describeCard(mission, self, message, buttons)
     return {
       message: message,

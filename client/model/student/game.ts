@@ -10,7 +10,7 @@ import { seatUrl, deleteSeat, saveSeat, saveTheme, loadSeat, loadTheme } from '.
 import type { SavedSeat, Theme } from '../../link/storage/seats.ts'
 import { orderHandlers } from '../../link/room/ordered-handlers.ts'
 import { waitForMission } from '../../localized/missions.ts'
-import { describeRefusal } from '../../localized/refusals.ts'
+import { describeRequestFailure } from '../../localized/refusals.ts'
 import { createSliderController } from './sliders.ts'
 import type { SliderController } from './sliders.ts'
 import { createInputController } from './selection.ts'
@@ -130,7 +130,7 @@ export function createStudentSession({
   const answer = (question: number | null, option: number, confidence: number): Promise<string | null> =>
     link
       .request('answer', { question, option, confidence })
-      .then(result => (result.ok ? null : describeRefusal(result.reason, null)))
+      .then(result => (result.ok ? null : describeRequestFailure(result.reason)))
   return {
     code,
     link,

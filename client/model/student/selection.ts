@@ -5,7 +5,7 @@
 import { signal } from '@preact/signals'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { RequestResult } from '../../link/room/requests.ts'
-import { describeRefusal } from '../../localized/refusals.ts'
+import { describeRequestFailure } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { buttonForShortcut } from './actions.ts'
 import type { Action, ActionButton, PanelSelection, InputController } from './action-panel.ts'
@@ -72,7 +72,7 @@ export function createInputController({ now, isLive, isPaused, act, warn }: Inpu
       sending.value = new Set([...sending.value].filter(entry => entry !== id))
       if (answer.ok) return
       setQueue(queue.filter(other => other !== entry))
-      warn(describeRefusal(answer.reason, null))
+      warn(describeRequestFailure(answer.reason))
     })
   }
 
@@ -147,8 +147,8 @@ export function createInputController({ now, isLive, isPaused, act, warn }: Inpu
           entry => sending.value.has(entry.id) && !known.some(({ action }) => includesFields(action, entry.action)),
         )
         // After a reload, reselect the card and ticket whose buttons are held down.
-        for (const { letter: message = selection.value.message, request = selection.value.request } of outcome.waiting)
-          selection.value = { ...selection.value, message: message, request }
+        for (const { message: message = selection.value.message, request = selection.value.request } of outcome.waiting)
+          selection.value = { ...selection.value, message, request }
         return setQueue([...known, ...resent])
       }
       const index =
@@ -157,7 +157,7 @@ export function createInputController({ now, isLive, isPaused, act, warn }: Inpu
           : queue.findIndex(
               ({ action }) =>
                 action.kind === outcome.kind &&
-                action['letter'] === outcome.letter &&
+                action['message'] === outcome.message &&
                 action['request'] === outcome.request,
             )
       // An action that met a full queue is dropped silently, so also remove everything before the completed one.
@@ -169,7 +169,7 @@ export function createInputController({ now, isLive, isPaused, act, warn }: Inpu
       const message = panel.selection.message ?? previous.message
       const request = panel.selection.request ?? previous.request
       if (message !== previous.message || request !== previous.request)
-        selection.value = { ...previous, message: message, request }
+        selection.value = { ...previous, message, request }
       for (let number = 1; number <= SHORTCUT_MAX; number++) {
         const button = buttonForShortcut(panel, number)
         // A button released on resume counts as changed, or a student still pressing it would act twice.

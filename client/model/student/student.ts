@@ -107,8 +107,8 @@ export function createStudentModel(
       case 'acted': {
         if (isLive && item.rule === null) onActionOutcome(item.action)
         const label = current.mission.protocol.actions[item.action.kind]?.label(current.self)
-        return item.rule === null && item.action.letter !== undefined && label !== undefined
-          ? setBounded(answerLabels, item.action.letter, label, ANSWER_LABELS_MAX)
+        return item.rule === null && item.action.message !== undefined && label !== undefined
+          ? setBounded(answerLabels, item.action.message, label, ANSWER_LABELS_MAX)
           : undefined
       }
       case 'sent':

@@ -190,7 +190,7 @@ function withAutoFilledFields(round: ReplayRound, self: Self, action: RecordedAc
 
 /** Returns the other actions that were offered for the same message or request. */
 function otherActions(round: ReplayRound, self: Self, action: RecordedAction): OpenAction[] {
-  const subjectType = action.letter !== undefined ? 'letter' : action.request !== undefined ? 'request' : null
+  const subjectType = action.message !== undefined ? 'message' : action.request !== undefined ? 'request' : null
   const subject = subjectType === null ? null : findActionSubject(round, self, action)
   if (subjectType === null || subject === null) return []
   const specs: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> } =
@@ -213,10 +213,10 @@ function findActionSubject(
   const arrival = facts.find(
     fact =>
       fact.node === self.id &&
-      ((fact.kind === 'delivered' && inboxMessageId(fact) === action.letter) ||
+      ((fact.kind === 'delivered' && inboxMessageId(fact) === action.message) ||
         (fact.kind === 'requested' && fact.request === action.request)),
   )
-  if (arrival?.kind === 'delivered') return self.inbox.find(({ n }) => n === arrival.letter) ?? null
+  if (arrival?.kind === 'delivered') return self.inbox.find(({ n }) => n === arrival.inboxNumber) ?? null
   return arrival?.kind === 'requested' ? (self.requests.find(({ n }) => n === arrival.local) ?? null) : null
 }
 

@@ -59,7 +59,7 @@ const INTERVENTION_KINDS: ReadonlySet<FactKind> = new Set<FactKind>([
   'seat-changed',
   'level-changed',
   'fault-started',
-  'fault-turned',
+  'fault-toggled',
   'fault-ended',
   'fault-refused',
 ])
@@ -126,7 +126,7 @@ export function compareRounds(
 ): { ok: true; comparison: Comparison } | { ok: false; error: string } {
   const ownHeader = round.replayed.recording.header
   const otherHeader = other.replayed.recording.header
-  if (ownHeader.scenario !== otherHeader.scenario)
+  if (ownHeader.missionId !== otherHeader.missionId)
     return { ok: false, error: all.compare.otherMission(other.mission.title) }
   if (ownHeader.nodes.length !== otherHeader.nodes.length)
     return { ok: false, error: all.compare.otherSize(otherHeader.nodes.length) }

@@ -59,7 +59,7 @@ export function reopenAction(mission: Mission, self: Self, action: RecordedActio
 /** Returns the fields that a form can edit, which excludes the message or request being answered. */
 function editableFields({ fields }: Spec): OpenField[] {
   return Object.entries(fields).flatMap(([name, field]): OpenField[] =>
-    field.type === 'letter' || field.type === 'request' || field.type === 'durable' ? [] : [{ name, field }],
+    field.type === 'message' || field.type === 'request' || field.type === 'durable' ? [] : [{ name, field }],
   )
 }
 

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'preact/hooks'
 import { texts } from '../../texts/play.ts'
 import type { SeatState } from '../../model/student/student-types.ts'
-import { describeRefusal } from '../../localized/refusals.ts'
+import { describeRequestFailure } from '../../localized/refusals.ts'
 import { GUESS_SHORTCUTS } from './paused-overlay.tsx'
 import type { StudentSession } from '../../model/student/game.ts'
 import { Icon } from '../../components/icon.tsx'
@@ -50,7 +50,7 @@ export function BetCard({ game, lobby, seat }: { game: StudentSession; lobby: Lo
     const result = await game.link.request('bet', { bet: prompt.bet, values: prompt.values, answer, agoMs })
     if (result.ok) return
     setPlaced(null)
-    student.notify(describeRefusal(result.reason, null), 'warning')
+    student.notify(describeRequestFailure(result.reason), 'warning')
   }
   return (
     <section class="bet" aria-label={texts.bet.title}>

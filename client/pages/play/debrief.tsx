@@ -4,7 +4,7 @@ import { OWN_SEAT_HASH } from '../../link/api/recording-info.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
 import { NodeGlyph } from '../../components/stage/glyphs.tsx'
 import { Icon } from '../../components/icon.tsx'
-import { texts as common } from '../../texts/common.ts'
+import { describeLoadState } from '../../texts/common.ts'
 import { texts } from '../../texts/play.ts'
 import { Decisions } from './decisions.tsx'
 import type { StudentSession } from '../../model/student/game.ts'
@@ -83,7 +83,9 @@ export function Debrief({ game, lobby }: { game: StudentSession; lobby: LobbyVie
                 <b>{texts.youWere(place.node, place.cluster)}</b>
               </div>
             )}
-            {score === null && lobby.loadState !== '' && <p role="status">{common.loadState[lobby.loadState]}</p>}
+            {score === null && lobby.loadState !== '' && (
+              <p role="status">{describeLoadState(lobby.loadState, lobby.simVersions)}</p>
+            )}
             {score !== null && (
               <>
                 <p>

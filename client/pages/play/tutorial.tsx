@@ -30,11 +30,11 @@ function createTutorialGame(name: string): LocalGame {
     latency: mission.setup.latency,
     syncMs: 30,
     beliefs: {},
-    customers: false,
+    hasClients: false,
     durationMs: DURATION_MS,
     playedBy: nodeIds(NODES).map((_, seat) => (seat === 0 ? 'student' : 'bot')),
   }
-  return createLocalGame({ mission: mission, seed: SEED, settings, steps: [], seat: 0, name, cluster: texts.cluster })
+  return createLocalGame({ mission, seed: SEED, settings, steps: [], seat: 0, name, cluster: texts.cluster })
 }
 
 /** The 90-second tutorial, with three nodes played by hand. `onClose` receives whether the student completed it. */

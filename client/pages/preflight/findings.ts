@@ -37,7 +37,7 @@ export interface ClockMeasurement {
 }
 /** `unreached`: the seat reservation or the connection failed. `failed`: the page's own code threw. */
 export interface JoinMeasurement {
-  readonly state: 'joining' | 'joined' | 'proxy' | 'unreached' | 'failed'
+  readonly state: 'joining' | 'joined' | 'proxy' | 'unreachable' | 'failed'
   readonly errorText: string
   readonly missingFeatures: readonly string[]
   readonly isStorageBlocked: boolean
@@ -166,7 +166,7 @@ function assessJoin(
     return isStorageBlocked ? finding('fair', t.storageUnavailable, t.storageAdvice) : finding('good', t.good)
   if (!done) return finding('measuring', t.joining)
   if (connection.verdict === 'bad' || connection.verdict === 'untested') return finding('untested', t.noConnection)
-  return state === 'joining' ? finding('untested', t.late) : finding('bad', t.unreached, t.unreachedAdvice, errorText)
+  return state === 'joining' ? finding('untested', t.late) : finding('bad', t.unreachable, t.unreachedAdvice, errorText)
 }
 
 export function assessRendering({ renderer, framesPerSecond, failed }: RenderingMeasurement, done: boolean): Finding {

@@ -58,7 +58,7 @@ export function probeJoin(): { measurement(): JoinMeasurement; stop(): void } {
   join(controller.signal).then(
     () => (measurement = { ...measurement, state: 'joined' }),
     (error: Error) => {
-      const state = error instanceof ProxyError ? 'proxy' : error instanceof DialError ? 'unreached' : 'failed'
+      const state = error instanceof ProxyError ? 'proxy' : error instanceof DialError ? 'unreachable' : 'failed'
       measurement = { ...measurement, state, errorText: error.message }
     },
   )

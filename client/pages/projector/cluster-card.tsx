@@ -41,8 +41,8 @@ export function listProblems(
 ): Problem[] {
   const violations = violated.map((violation, index) => ({
     kind: 'is-violation' as const,
-    text: mission === undefined ? violation.claim : describeViolation(violation, mission),
-    again: violated.findIndex(({ claim: invariant }) => invariant === violation.claim) < index,
+    text: mission === undefined ? violation.invariant : describeViolation(violation, mission),
+    again: violated.findIndex(({ invariant }) => invariant === violation.invariant) < index,
   }))
   const missed = Object.entries(mission?.scoring.metrics ?? {}).flatMap(([id, metric]): Problem[] => {
     const value = metrics?.[id] ?? null

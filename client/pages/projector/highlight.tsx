@@ -25,7 +25,7 @@ export function describeHighlight(
       const { violation } = highlight
       return {
         title: t.broke,
-        invariantText: mission.scoring.invariants[violation.claim]?.statement ?? violation.claim,
+        invariantText: mission.scoring.invariants[violation.invariant]?.statement ?? violation.invariant,
         question: t.violationQuestion,
         answer: describeViolation(violation, mission),
       }

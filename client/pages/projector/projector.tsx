@@ -5,7 +5,7 @@ import { ConceptCard } from '../../components/cards/concept-card.tsx'
 import { PositionPicture } from '../../components/position/closing.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { allMissions } from '../../localized/all-missions.ts'
-import { texts as common } from '../../texts/common.ts'
+import { texts as common, describeLoadState } from '../../texts/common.ts'
 import { texts } from '../../texts/projector.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import type { ProjectorConnection } from '../../link/room/projector-connection.ts'
@@ -72,7 +72,7 @@ export function ProjectorPage({ link }: { link: ProjectorConnection }) {
       ) : slide !== null && slide.kind !== 'result' ? (
         <ProjectorSlide slide={slide} view={view} link={link} />
       ) : view.loadState !== '' ? (
-        <ProjectorNotice title={texts.round(view.round)} note={common.loadState[view.loadState]} />
+        <ProjectorNotice title={texts.round(view.round)} note={describeLoadState(view.loadState, view.simVersions)} />
       ) : view.phase === 'lobby' ? (
         <ProjectorLobby view={view} />
       ) : view.phase === 'briefing' ? (

@@ -11,6 +11,7 @@ import { buildReplayRound } from '../../model/replay/replay.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 import { texts } from '../../texts/replay.ts'
 import { pathTo } from '../../link/page/paths.ts'
+import { texts as common } from '../../texts/common.ts'
 
 // Our Content-Security-Policy forbids `eval`, and even zod's probe for it would be reported as a violation.
 config({ jitless: true })
@@ -168,15 +169,20 @@ async function openRecording(
   id: string | null = null,
 ): Promise<void> {
   const result = parseRecording(text)
-  if (!result.ok) throw new LoadError(`${texts.failed.broken} ${result.error}`)
+  if (!result.ok) {
+    const { simVersions, error } = result
+    throw new LoadError(
+      simVersions === undefined ? `${texts.failed.broken} ${error}` : common.otherSimVersion(simVersions),
+    )
+  }
   const replayed = await replayOrUseStoredFacts(result, id, onState, signal)
   const round = await runInSlices(buildReplayRound(replayed), signal, () => undefined)
   onState({ state: 'ready', round, id, text, name, loadCount: ++loadCount })
 }
 
 /**
- * Replays a recording. If another version made it and the replay cannot be verified, uses the server's stored facts
- * where they exist.
+ * Replays a recording. If its mission has changed since and the replay cannot be verified, uses the server's stored
+ * facts where they exist.
  */
 async function replayOrUseStoredFacts(
   { recording, damage }: { recording: Recording; damage: string | null },

@@ -11,7 +11,7 @@ const LATEST_ENTRIES_MAX = 3
 
 function BotLogList({ entries }: { entries: readonly BotLogEntry[] }) {
   return (
-    <ul class="diaries">
+    <ul class="bot-logs">
       {entries.map(({ atMs, node, text }, index) => (
         <li key={index}>
           <time class="mono">{formatClock(atMs, 'm:ss')}</time> <b>{node}:</b> {text}

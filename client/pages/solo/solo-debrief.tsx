@@ -57,7 +57,7 @@ export function SoloDebrief({ solo, onAgain, navButtons, offersSheets = true }: 
   const save = (): void =>
     saveFile(`netsplit-${mission.id}-${solo.choice.seed}.jsonl`, [recordingText()], 'application/jsonl')
   const violations = sortWorstFirst(solo.violations)
-  const violatedInvariants = [...new Set(violations.map(({ claim: invariant }) => invariant))]
+  const violatedInvariants = [...new Set(violations.map(({ invariant }) => invariant))]
   return (
     <div class="play solo-over">
       <header class="topbar">
@@ -99,7 +99,7 @@ export function SoloDebrief({ solo, onAgain, navButtons, offersSheets = true }: 
                 )}
                 <ul class="solo-broke">
                   {violatedInvariants.map(invariant => {
-                    const occurrences = violations.filter(violation => violation.claim === invariant)
+                    const occurrences = violations.filter(violation => violation.invariant === invariant)
                     const violation = occurrences[0]
                     return violation === undefined ? null : (
                       <li key={invariant}>

@@ -194,7 +194,7 @@ const PACKET_SAMPLES = [
   { name: 'answer, yes', family: 'answer', glyph: 'Y' },
   { name: 'answer, no', family: 'answer', glyph: 'N', hollow: true },
   { name: 'order', family: 'order', glyph: 'S' },
-  { name: 'customer', family: 'customer', glyph: 'P' },
+  { name: 'client', family: 'client', glyph: 'P' },
   { name: 'old', family: 'beat', glyph: 'H', dim: true },
 ] as const
 

@@ -17,6 +17,8 @@ export const texts: Translation<typeof english> = {
   leaving: cost => `Un cliente que se va sin respuesta cuesta ${cost}.`,
   degraded: cost => `Rechazar, marcar o no responder costó ${cost}.`,
   forfeited: count => `No se cuenta: ${count} que ganaron los bots por estudiantes inactivos o ausentes.`,
+  otherSimVersion: ({ recorded, current }) =>
+    `Esta ronda se grabó con la versión ${recorded} de la simulación. Este Netsplit tiene la versión ${current} y no puede repetirla.`,
   loadState: {
     reading: 'Se está leyendo la ronda de su grabación.',
     'no-room':

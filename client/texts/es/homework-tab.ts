@@ -97,7 +97,7 @@ export const texts: Translation<typeof english> = {
     why: {
       over: 'la ronda había terminado.',
       crashed: 'el nodo estaba caído.',
-      'letter-gone': 'el mensaje al que responde no estaba.',
+      'message-gone': 'el mensaje al que responde no estaba.',
       'request-gone': 'el cliente al que responde no estaba.',
       value: 'tiene un valor que nadie puede elegir.',
     },

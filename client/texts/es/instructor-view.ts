@@ -86,8 +86,8 @@ export const texts: Translation<typeof english> = {
     until: milestone => `Hasta llegar a ${milestone}.`,
     milestones: {
       'new-term-on-majority': 'Hasta que E gane y otros dos tomen su entrada.',
-      'own-term-on-majority': 'Hasta que otros dos tomen la entrada 3 de A.',
-      'logs-mended': 'Hasta que alguien gane y todos tomen su entrada.',
+      'current-term-on-majority': 'Hasta que otros dos tomen la entrada 3 de A.',
+      'logs-repaired': 'Hasta que alguien gane y todos tomen su entrada.',
       'a-has-promised': 'Hasta que A dé una promesa.',
       'e-has-proposed': 'Hasta que E tenga las promesas de A y B, y proponga.',
     },

@@ -34,7 +34,7 @@ export const texts: Translation<typeof english> = {
     proxy: 'Un proxy impide que este portátil entre.',
     noConnection: 'Para entrar hace falta la conexión.',
     late: 'La prueba acabó antes de que esta página entrara. Prueba otra vez.',
-    unreached: 'Se llega al servidor, pero la entrada falla.',
+    unreachable: 'Se llega al servidor, pero la entrada falla.',
     unreachedAdvice: 'Prueba otra vez. Si vuelve a fallar, envía este resultado a quien lleva el servidor.',
     storageUnavailable:
       'Este navegador puede entrar, pero no guarda nada: al cerrar la pestaña se pierde el puesto o la clase.',

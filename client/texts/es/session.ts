@@ -167,7 +167,7 @@ export const texts: Translation<typeof english> = {
     mission: 'Misión',
     level: 'Nivel de ayuda',
     faults: 'Fallos',
-    sameLuck: 'La misma semilla para todos',
+    sameSeed: 'La misma semilla para todos',
     step: n => `Paso ${n}`,
     kind: 'Nombre',
     minutes: 'Minutos',
@@ -212,12 +212,12 @@ export const texts: Translation<typeof english> = {
       array: 'debe ser una lista',
       object: 'debe ser un objeto',
     },
-    most: {
+    max: {
       text: bound => `puede tener ${bound} caracteres como mucho`,
       list: bound => `puede tener ${bound} elementos como mucho`,
       number: bound => `debe ser ${bound} o menos`,
     },
-    least: {
+    min: {
       text: () => 'no puede estar vacío',
       list: bound => `debe tener al menos ${bound} elemento`,
       number: bound => `debe ser ${bound} o más`,

@@ -33,6 +33,8 @@ export const texts: Translation<typeof english> = {
   },
   unreadable: count =>
     `${count === 1 ? 'No se pudo leer una grabación' : `No se pudieron leer ${count} grabaciones`}. Quien jugó allí no cuenta como ausente.`,
+  otherSimVersion: ({ recorded, current }) =>
+    `Algunas rondas se grabaron con la versión ${recorded} de la simulación. Este Netsplit tiene la versión ${current} y no puede repetirlas.`,
   print: 'Imprimir',
   csv: 'Tablas CSV',
   tables: {

@@ -47,7 +47,7 @@ export function findInstructorRank(
   key: string,
 ): 'primary' | 'co' | null {
   if (matchesHash(key, instructorSecretHash)) return 'primary'
-  return record?.keys !== undefined && matchesHash(key, record.keys.coHash) ? 'co' : null
+  return record?.keys !== undefined && matchesHash(key, record.keys.coInstructorHash) ? 'co' : null
 }
 
 /** Returns the student whom a seat token authenticates, or null if it matches no student on the roster. */

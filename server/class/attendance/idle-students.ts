@@ -39,7 +39,7 @@ interface IdleState {
   /** Whether a bot has taken over. */
   isStoodIn: boolean
 }
-const NOTHING_PENDING: Backlog = { letters: 0, requests: 0, rule: null }
+const NOTHING_PENDING: Backlog = { messages: 0, requests: 0, rule: null }
 
 type Dependencies = Pick<ClassContext, 'record' | 'round' | 'connections'> & { readonly seats: Seats }
 

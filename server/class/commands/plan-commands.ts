@@ -26,13 +26,13 @@ const PLANS_MAX = 16
  * Returns the fault plan that runs throughout a round: none, the class's custom plan or the mission's. It depends only
  * on the class record, so a restored round runs the same plan.
  */
-export function initialPlanOf({ chaos, plan, setUp, durationMs }: RoundRecord): InitialPlan {
-  const mission = missions[setUp.scenario]
+export function initialPlanOf({ chaos, plan, setup, durationMs }: RoundRecord): InitialPlan {
+  const mission = missions[setup.missionId]
   if (!chaos || mission === undefined) return NO_PLAN
   return plan === undefined
-    ? { steps: fitStepsToRound(mission, durationMs, setUp.position), name: '', seed: null }
+    ? { steps: fitStepsToRound(mission, durationMs, setup.position), name: '', seed: null }
     : {
-        steps: expandChosenPlan(plan, mission, setUp.clusterSize, durationMs),
+        steps: expandChosenPlan(plan, mission, setup.clusterSize, durationMs),
         name: CUSTOM_PLAN_PREFIX,
         seed: plan.seed,
       }
@@ -42,12 +42,12 @@ export function initialPlanOf({ chaos, plan, setUp, durationMs }: RoundRecord): 
  * Returns the reason why the class's custom plan does not fit the round's settings, or null if it fits or there is
  * none.
  */
-export function validateCustomPlan({ plan, setUp }: ClassRecord): Rejection | null {
-  const mission = missions[setUp.scenario]
+export function validateCustomPlan({ plan, setup }: ClassRecord): Rejection | null {
+  const mission = missions[setup.missionId]
   const problem =
     plan === undefined || mission === undefined
       ? null
-      : validatePlan(plan, { mission, nodes: setUp.clusterSize, position: setUp.position ?? null })
+      : validatePlan(plan, { mission, nodes: setup.clusterSize, position: setup.position ?? null })
   return problem === null ? null : { code: 'unfit-plan', error: problem }
 }
 

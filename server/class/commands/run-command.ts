@@ -192,7 +192,7 @@ async function runStartCommand(
         record,
         record.clusters.map(() => ({
           recordingId: newSecret(),
-          seed: record.setUp.sameLuck === true ? sameSeed : context.newSeed(),
+          seed: record.setup.sameSeed === true ? sameSeed : context.newSeed(),
         })),
         chaos,
         context.connectedIds,

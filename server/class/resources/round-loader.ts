@@ -1,7 +1,7 @@
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import type { RoundLoadState } from '#shared/classroom/phase.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import type { Entry } from '#shared/recording/format.ts'
+import type { Entry, SimVersions } from '#shared/recording/format.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { logger } from '../../infra/logger.ts'
 import { runInSlices } from '../../infra/time-slices.ts'
@@ -16,6 +16,7 @@ import type { Scores } from '../scores.ts'
 import { estimateRecordBytes } from './disk-quota.ts'
 import type { MemoryBudget, Tenant } from './memory-budget.ts'
 import { endStoredRound, entriesOf, isCurrentVersion, readStoredHeaders, readRoundBatches } from './stored-round.ts'
+import { simVersionMismatch } from '#shared/recording/header.ts'
 
 /** Time without viewers before a round is paused and unloaded, in wall-clock ms. Outlasts a one-minute Wi-Fi outage. */
 export const UNWATCHED_MS = 90_000
@@ -50,7 +51,7 @@ type LoadState =
   | { readonly is: 'no-room'; readonly neededBytes: number }
   /** The round did not fit in memory and is being ended directly in the store. */
   | { readonly is: 'ending' }
-  | { readonly is: 'unreadable' }
+  | { readonly is: 'unreadable'; readonly simVersions: SimVersions | null }
 
 const READBACK: { readonly [Is in LoadState['is']]: RoundLoadState } = {
   held: '',
@@ -95,6 +96,10 @@ export class RoundLoader implements Tenant {
 
   get loadState(): RoundLoadState {
     return this.#displayedRound === null ? '' : READBACK[this.#state.is]
+  }
+  /** Both versions if the displayed round is unreadable because another simulation version recorded it, or null. */
+  get simVersions(): SimVersions | null {
+    return this.#displayedRound !== null && this.#state.is === 'unreadable' ? this.#state.simVersions : null
   }
   /** A promise that resolves when the current load ends, successfully or not. Null if no load is in progress. */
   get loading(): Promise<void> | null {
@@ -232,7 +237,8 @@ export class RoundLoader implements Tenant {
     await context.log.settled()
     const headers = await readStoredHeaders(context, playing)
     signal.throwIfAborted()
-    if (!headers.every(isCurrentVersion)) return this.#markUnreadable(playing, loading, 'round-closed-by-update')
+    if (!headers.every(isCurrentVersion))
+      return this.#markUnreadable(playing, loading, 'round-closed-by-update', simVersionMismatch(headers[0]))
     const logged = headers.map(header => ({ header, entries: [] as Entry[] }))
     for await (const batch of readRoundBatches(context, playing)) {
       signal.throwIfAborted()
@@ -254,6 +260,7 @@ export class RoundLoader implements Tenant {
     playing: RoundRecord,
     loading: Loading,
     code: 'round-closed-by-bug' | 'round-closed-by-update',
+    simVersions: SimVersions | null = null,
   ): Promise<void> {
     if (this.#class.record.phase === 'round') {
       const endMs = await endStoredRound(this.#class, playing)
@@ -263,6 +270,6 @@ export class RoundLoader implements Tenant {
       })
       this.#rounds.notifyEnded()
     }
-    if (this.#state === loading) this.#setState({ is: 'unreadable' })
+    if (this.#state === loading) this.#setState({ is: 'unreadable', simVersions })
   }
 }

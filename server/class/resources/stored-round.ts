@@ -27,7 +27,7 @@ export async function readStoredHeaders(owned: OwnedClass, playing: RoundRecord)
   return headersOf(playing).map((header, cluster) => stored.get(playing.clusters[cluster]?.recordingId ?? '') ?? header)
 }
 
-export const isCurrentVersion = ({ simVersion, scenario: mission, scenarioVersion: missionVersion }: Header): boolean =>
+export const isCurrentVersion = ({ simVersion, missionId: mission, missionVersion }: Header): boolean =>
   simVersion === SIM_VERSION && missionVersion === missions[mission]?.version
 
 /** Reads the log records of a round in order, in batches. */

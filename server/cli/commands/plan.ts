@@ -73,8 +73,8 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
   const durationMs = parseInteger('minutes', values.minutes ?? '5', 1, MINUTES_MAX) * 60_000
   const plan: FaultPlan = {
     format: PLAN_FORMAT,
-    title: `Monkey ${seed}`,
-    scenario: mission.id,
+    title: `Random faults ${seed}`,
+    missionId: mission.id,
     seed,
     steps: randomStepsForRound(mission, seed, nodes, durationMs),
   }
@@ -86,7 +86,7 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
 }
 
 /** Formats a plan as a table with each step's start time, duration and effect. */
-function formatTimeline({ title, scenario: missionId, seed, steps }: FaultPlan): string[] {
+function formatTimeline({ title, missionId, seed, steps }: FaultPlan): string[] {
   const rows = steps
     .map((step, index) => ({ step, index }))
     .toSorted((a, b) => a.step.atMs - b.step.atMs)

@@ -90,7 +90,7 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
       ...(header.whatIf === undefined
         ? []
         : [
-            `Not a played round, but a what-if from ${formatClock(header.whatIf.fromMs)} on: ${toSingleLine(header.whatIf.words)}`,
+            `Not a played round, but a what-if from ${formatClock(header.whatIf.fromMs)} on: ${toSingleLine(header.whatIf.description)}`,
           ]),
       `${mission.title} (${mission.id}), cluster ${header.cluster}, round ${header.round}: ${header.settings.nodes} nodes, seed ${header.seed}, ${formatClock(replayed.endMs)}`,
       ...versionLines(replayed),

@@ -40,7 +40,7 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
     coverage.onFact(fact)
     foldMissionMetrics(folds, fact)
   })
-  const violationFacts = facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached')
+  const violationFacts = facts.filter((fact): fact is FactOf<'violated'> => fact.kind === 'violated')
   const violations = violationFacts.map(violation => describeReportedViolation(violation, facts, mission))
   const metrics = folds.map(({ id, metric, state }) => ({ id, metric, value: metric.value(state, plan.durationMs) }))
   const { safety, onTimePercent, p99Ms, served, missed, excused } = scoreOf(score, coverage.isSafetyExercised())

@@ -39,7 +39,7 @@ export async function shrinkAndSaveFirstFailure(
   const problems: string[] = []
   const shrunk = shouldShrink
     ? await pool
-        .run({ kind: 'shrink', scenario: mission.id, plan, failure: first.failure, runsMax })
+        .run({ kind: 'shrink', missionId: mission.id, plan, failure: first.failure, runsMax })
         .catch((error: unknown) => {
           if (!(error instanceof JobFailed)) throw error
           problems.push(`It could not be shrunk: ${error.message}.`)
@@ -72,7 +72,7 @@ export async function shrinkAndSaveFirstFailure(
 }
 
 function describeFailure({ mission, invariants }: Totals, { failure }: FirstFailure): string {
-  if (failure.kind === 'claim') {
+  if (failure.kind === 'invariant') {
     const violation = invariants.get(failure.id)?.first?.violation
     assert(violation !== undefined, `the violated invariant ${failure.id} has no first violation`)
     return describeViolation(violation, mission)

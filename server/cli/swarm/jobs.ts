@@ -5,8 +5,8 @@ import type { RunSummary } from './tally.ts'
 
 /** A job for a worker: run `seeds` consecutive seeds starting at the plan's, or shrink the plan's round. */
 export type Job =
-  | { kind: 'play'; scenario: string; plan: HeadlessOptions; seeds: number }
-  | { kind: 'shrink'; scenario: string; plan: HeadlessOptions; failure: Failure; runsMax: number }
+  | { kind: 'play'; missionId: string; plan: HeadlessOptions; seeds: number }
+  | { kind: 'shrink'; missionId: string; plan: HeadlessOptions; failure: Failure; runsMax: number }
 export interface JobResults {
   play: RunSummary[]
   shrink: ShrinkResult | null

@@ -106,7 +106,7 @@ async function playBatch(
   seeds: number,
 ): Promise<readonly RunSummary[]> {
   try {
-    return await pool.run({ kind: 'play', scenario: missionId, plan, seeds })
+    return await pool.run({ kind: 'play', missionId, plan, seeds })
   } catch (error) {
     if (!(error instanceof JobFailed)) throw error
     return Array.from({ length: seeds }, () => ({

@@ -12,7 +12,7 @@ import type { Metric } from '#shared/sim/model/metric.ts'
 export interface RunSummary {
   facts: number
   /** For each violated invariant, the first violation and the number of violations. */
-  violated: { first: FactOf<'breached'>; violations: number }[]
+  violated: { first: FactOf<'violated'>; violations: number }[]
   /** The final values of the mission's metrics, in the order of their declaration. */
   values: (number | null)[]
   /** Whether the misconception missed its objective although the correct rules meet it. */
@@ -41,8 +41,8 @@ function summarizeRun(mission: Mission, plan: HeadlessOptions): RunSummary {
   const violated: RunSummary['violated'] = []
   const { sim, settings, inputs } = playRound(mission, plan, fact => {
     foldMissionMetrics(folds, fact)
-    if (fact.kind !== 'breached') return
-    const known = violated.find(({ first }) => first.claim === fact.claim)
+    if (fact.kind !== 'violated') return
+    const known = violated.find(({ first }) => first.invariant === fact.invariant)
     if (known === undefined) violated.push({ first: fact, violations: 1 })
     else known.violations++
   })
@@ -83,7 +83,7 @@ export interface InvariantTotal {
   severity: Severity
   seeds: number
   violations: number
-  first: { seed: Seed; violation: FactOf<'breached'> } | null
+  first: { seed: Seed; violation: FactOf<'violated'> } | null
 }
 /**
  * A metric's values over all seeds that had one. `evaluated` counts those compared with an objective, and `met` those
@@ -143,7 +143,7 @@ export class Totals {
     if (violated.length > 0) this.failingSeeds++
     if (violated.length > 0 || exposed) this.flaggedSeeds++
     for (const { first, violations } of violated) {
-      const total = this.invariants.get(first.claim)
+      const total = this.invariants.get(first.invariant)
       if (total === undefined) continue
       total.seeds++
       total.violations += violations
@@ -185,7 +185,9 @@ export class Totals {
   #firstOf(invariants: readonly string[]): FirstFailure | null {
     const firsts = invariants.flatMap((id): FirstFailure[] => {
       const first = this.invariants.get(id)?.first ?? null
-      return first === null ? [] : [{ failure: { kind: 'claim', id }, seed: first.seed, atMs: first.violation.atMs }]
+      return first === null
+        ? []
+        : [{ failure: { kind: 'invariant', id }, seed: first.seed, atMs: first.violation.atMs }]
     })
     return firsts.toSorted((a, b) => a.seed - b.seed || (a.atMs ?? 0) - (b.atMs ?? 0))[0] ?? null
   }

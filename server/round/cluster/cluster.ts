@@ -105,8 +105,8 @@ export class Cluster {
     events: ClusterEvents,
     replayer: Replayer = runToCompletion,
   ) {
-    const mission = missions[header.scenario]
-    assert(mission !== undefined, `there is no mission ${header.scenario}`)
+    const mission = missions[header.missionId]
+    assert(mission !== undefined, `there is no mission ${header.missionId}`)
     this.index = index
     this.header = header
     this.mission = mission

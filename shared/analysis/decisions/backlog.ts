@@ -5,7 +5,7 @@ import { pendingRules } from './pending-rules.ts'
 /** The work that awaits the student at a node. */
 export interface Backlog {
   /** The numbers of messages and client requests on which a rule would act. */
-  letters: number
+  messages: number
   requests: number
   /** The first rule that would act, whose description serves as a hint. Null if nothing is pending. */
   rule: string | null
@@ -22,7 +22,7 @@ export const dueTimers = (mission: Mission, self: Self): NodeEvent[] =>
  * right to wait is not reported as idle.
  */
 export function backlogOf(mission: Mission, level: Level, self: Self): Backlog {
-  const backlog: Backlog = { letters: 0, requests: 0, rule: null }
+  const backlog: Backlog = { messages: 0, requests: 0, rule: null }
   const events: NodeEvent[] = [
     ...dueTimers(mission, self),
     ...self.inbox.flatMap((message): NodeEvent[] => (message.handled ? [] : [{ on: 'message', message: message }])),
@@ -34,7 +34,7 @@ export function backlogOf(mission: Mission, level: Level, self: Self): Backlog {
     )
     if (match === undefined) continue
     backlog.rule ??= match[0]
-    if (event.on === 'message') backlog.letters++
+    if (event.on === 'message') backlog.messages++
     if (event.on === 'request') backlog.requests++
   }
   return backlog

@@ -12,7 +12,7 @@ export interface Decision {
   /** When it was made, and the fact of the action or, for inaction, of the triggering event. */
   atMs: SimMs
   fact: FactNo
-  /** The trigger, e.g. `message ask-vote`, `request` or `timer stand`. */
+  /** The trigger, e.g. `message request-vote`, `request` or `timer election`. */
   about: Trigger
   /** The kind of the action, or `nothing`. */
   choice: string
@@ -56,7 +56,7 @@ export function evaluateAction(
 ): Decision | null {
   // The action has already marked the message as handled. Evaluate it against the state before that.
   const unanswered = (message: InboxMessage): InboxMessage =>
-    message.n === action.letter ? { ...message, handled: false } : message
+    message.n === action.message ? { ...message, handled: false } : message
   const self = { ...node.self, inbox: node.self.inbox.map(unanswered) }
   const isAllowed = (event: NodeEvent): boolean => mission.protocol.allows(self, event, action)
   const toDecision = (about: Trigger, isSound: boolean, applicableRules: readonly string[]): Decision => ({

@@ -45,8 +45,8 @@ export interface Offer extends ObservedEvent {
 export function nodeEventOf(self: Self, fact: Fact): NodeEvent | null {
   switch (fact.kind) {
     case 'delivered': {
-      const message = self.inbox.findLast(({ n }) => n === fact.letter)
-      return message === undefined ? null : { on: 'message', message: message }
+      const message = self.inbox.findLast(({ n }) => n === fact.inboxNumber)
+      return message === undefined ? null : { on: 'message', message }
     }
     case 'requested': {
       const request = self.requests.findLast(({ n }) => n === fact.local)
@@ -65,7 +65,7 @@ export const messageOfferKey = (mission: Mission, { from, body }: InboxMessage):
 
 /** Returns the offer key of an event. Events that lead to the same response to one request share a key. */
 function offerKeyOf(mission: Mission, event: NodeEvent, ruleActions: readonly Action[]): string {
-  const about = ruleActions.find(item => item.letter === undefined && item.request !== undefined)?.request
+  const about = ruleActions.find(item => item.message === undefined && item.request !== undefined)?.request
   if (about !== undefined) return `${ruleActions.map(({ kind }) => kind).join(' ')} ${about}`
   if (event.on === 'message') return messageOfferKey(mission, event.message)
   return event.on === 'request' ? `request ${event.request.n}` : triggerOf(event)
@@ -76,13 +76,13 @@ function availableActions(mission: Mission, self: Self, event: NodeEvent): Actio
   const target: InboxMessage | PendingRequest | null =
     event.on === 'message' ? event.message : event.on === 'request' ? event.request : null
   if (target === null) return []
-  const type = event.on === 'message' ? 'letter' : 'request'
+  const type = event.on === 'message' ? 'message' : 'request'
   const specs: { readonly [kind: string]: ActionSpec<MissionTypes, Action> } = mission.protocol.actions
   return Object.entries(specs).flatMap(([kind, spec]) => {
     const [name, field] = Object.entries(spec.fields).find(([, item]) => item.type === type) ?? []
     if (name === undefined || field === undefined) return []
     const isForOtherKinds =
-      field.type === 'letter' &&
+      field.type === 'message' &&
       event.on === 'message' &&
       field.kinds.length > 0 &&
       !field.kinds.includes(event.message.body.kind)
@@ -128,13 +128,13 @@ export function offerOf(
 
 /** Returns true if the action answers the offer, fully or in part. */
 export const answersOffer = (action: Action, { event, ruleActions }: Offer): boolean =>
-  (event.on === 'message' && action.letter === event.message.n) ||
+  (event.on === 'message' && action.message === event.message.n) ||
   (event.on === 'request' && action.request === event.request.n) ||
   ruleActions.some(
     item =>
       item.kind === action.kind &&
       item.request === action.request &&
-      (item.letter === undefined || item.letter === action.letter),
+      (item.message === undefined || item.message === action.message),
   )
 
 /**
@@ -149,11 +149,11 @@ export function findAnsweredOffer(
 ): Offer | undefined {
   const direct = open.find(item => answersOffer(action, item))
   if (direct !== undefined) return direct
-  const message = inbox.find(({ n }) => n === action.letter)
+  const message = inbox.find(({ n }) => n === action.message)
   if (message === undefined) return undefined
   const offerKey = messageOfferKey(mission, message)
   const duplicate = open.find(({ key }) => key === offerKey)
-  return duplicate === undefined ? undefined : { ...duplicate, event: { on: 'message', message: message } }
+  return duplicate === undefined ? undefined : { ...duplicate, event: { on: 'message', message } }
 }
 
 /**
@@ -161,9 +161,9 @@ export function findAnsweredOffer(
  * event for each trigger of its rule.
  */
 export function candidateEventsFor(mission: Mission, self: Self, action: Action): NodeEvent[] {
-  const message = self.inbox.find(({ n }) => n === action.letter)
+  const message = self.inbox.find(({ n }) => n === action.message)
   const request = self.requests.find(({ n }) => n === action.request)
-  if (message !== undefined) return [{ on: 'message', message: message }]
+  if (message !== undefined) return [{ on: 'message', message }]
   if (request !== undefined) return [{ on: 'request', request }]
   const timers = mission.protocol.timers(self)
   return (mission.protocol.rules[action.kind]?.on ?? []).flatMap((trigger): NodeEvent[] => {

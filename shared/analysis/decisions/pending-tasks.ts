@@ -34,7 +34,7 @@ export function pendingTasks(mission: Mission, level: Level, self: Self): Pendin
   const tasks = new Map<string, PendingTask>()
   const events = [
     ...dueTimers(mission, self),
-    ...self.inbox.map((message): NodeEvent => ({ on: 'message', message: message })),
+    ...self.inbox.map((message): NodeEvent => ({ on: 'message', message })),
     ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
   ]
   for (const { n } of self.requests.filter(request => hasManualActionFor(mission, level, self, request)))
@@ -42,7 +42,7 @@ export function pendingTasks(mission: Mission, level: Level, self: Self): Pendin
   for (const event of events)
     for (const [, rule] of pendingRules(mission, level, self, event))
       for (const action of rule.act(self, event, MIN_RNG)) {
-        const message = self.inbox.find(({ n }) => n === action.letter)
+        const message = self.inbox.find(({ n }) => n === action.message)
         const request = self.requests.find(({ n }) => n === action.request)
         if (mission.protocol.actions[action.kind]?.isOffered(self, message ?? request ?? null) !== true) continue
         const key =

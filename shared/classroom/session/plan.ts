@@ -23,9 +23,9 @@ export type SessionFaults = (typeof SESSION_FAULTS)[number]
 
 /** The mission settings for all rounds of a session. */
 export interface SessionMission {
-  scenario: string
+  missionId: string
   level: Level
-  sameLuck: boolean
+  sameSeed: boolean
   faults: SessionFaults
 }
 

@@ -20,7 +20,7 @@ export type Slide =
   /** The worksheets assigned as homework. */
   | { kind: 'home'; sheets: readonly string[] }
   /** A demonstration of the mission by a cluster of bots. */
-  | { kind: 'demo'; scenario: string }
+  | { kind: 'demo'; missionId: string }
   | { kind: 'result'; part: ResultPart }
 
 /**

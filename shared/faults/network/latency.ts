@@ -26,7 +26,7 @@ function distributionOf(params: FaultParams): LatencyDistribution {
   const shape = SHAPES.find(name => name === params['shape']) ?? ('constant' satisfies DistributionName)
   if (shape === 'constant') return { shape, ms: medianMs }
   if (shape === 'uniform')
-    return { shape, leastMs: Math.max(0, medianMs - spreadMs), mostMs: medianMs + Math.min(spreadMs, medianMs) }
+    return { shape, minMs: Math.max(0, medianMs - spreadMs), maxMs: medianMs + Math.min(spreadMs, medianMs) }
   return { shape: 'tail', of: shape, medianMs, spreadMs }
 }
 

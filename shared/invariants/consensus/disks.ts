@@ -1,12 +1,12 @@
 import type { NodeId } from '../../sim/model/types.ts'
 
 /**
- * An entry of a persisted sequence that is only truncated and appended to, such as a log. `written` numbers the node's
+ * An entry of a persisted sequence that is only truncated and appended to, such as a log. `writeNumber` numbers the node's
  * writes from 1. The counter is persisted too, so the numbers increase along the sequence and a retained entry keeps
  * its number. A checker can therefore find the new entries by scanning from the end.
  */
 export interface PersistedEntry {
-  written: number
+  writeNumber: number
 }
 
 /** The sequence that is currently on a node's disk. */
@@ -21,6 +21,6 @@ export interface Disk<E extends PersistedEntry> {
  */
 export function unchangedPrefixLength(entries: readonly PersistedEntry[], lastWriteNumber: number): number {
   let length = entries.length
-  while (length > 0 && (entries[length - 1] as PersistedEntry).written > lastWriteNumber) length--
+  while (length > 0 && (entries[length - 1] as PersistedEntry).writeNumber > lastWriteNumber) length--
   return length
 }

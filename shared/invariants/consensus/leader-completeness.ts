@@ -34,8 +34,8 @@ interface State {
 }
 
 function checkLeaderHasCommit(state: State, commit: Commit, led: LeaderRecord, checker: Checker): void {
-  const instead = termAt(state.disks.tree, led.log, commit.index)
-  if (instead === commit.term) return
+  const conflictingTerm = termAt(state.disks.tree, led.log, commit.index)
+  if (conflictingTerm === commit.term) return
   checker.reportViolation(
     `${led.node} term ${led.term} entry ${commit.index} term ${commit.term}`,
     sortWitness(commit.leadFact, commit.fact, led.logFact, led.fact),
@@ -43,10 +43,10 @@ function checkLeaderHasCommit(state: State, commit: Commit, led: LeaderRecord, c
       node: led.node,
       term: led.term,
       index: commit.index,
-      of: commit.term,
-      by: commit.node,
-      led: commit.leaderTerm,
-      instead,
+      entryTerm: commit.term,
+      committedBy: commit.node,
+      committedInTerm: commit.leaderTerm,
+      conflictingTerm,
     },
   )
 }
@@ -143,8 +143,8 @@ export const leaderCompleteness = (
   ),
   coverage: laterLeaderCoverage(leads, commits),
   sentence: v =>
-    `${v['node']} led term ${v['term']} without entry ${v['index']} of term ${v['of']}, which ${v['by']} committed as leader of term ${v['led']}: ` +
-    (v['instead'] === null
+    `${v['node']} led term ${v['term']} without entry ${v['index']} of term ${v['entryTerm']}, which ${v['committedBy']} committed as leader of term ${v['committedInTerm']}: ` +
+    (v['conflictingTerm'] === null
       ? `the log of ${v['node']} ended before it.`
-      : `${v['node']} had one of term ${v['instead']} in its place.`),
+      : `${v['node']} had one of term ${v['conflictingTerm']} in its place.`),
 })

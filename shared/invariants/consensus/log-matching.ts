@@ -16,7 +16,7 @@ interface FirstEntry {
   fact: FactNo
 }
 interface State {
-  written: { [node: NodeId]: number }
+  lastWriteNumbers: { [node: NodeId]: number }
   entries: { [indexAndTerm: string]: FirstEntry }
 }
 
@@ -33,9 +33,9 @@ export const logMatching = (disks: Extractor<DiskLog>, overrides: TextOverrides 
   prevention:
     'Accept entries only if your log has the preceding entry with the same term. A leader writes at most one entry per index.',
   ...overrides,
-  init: () => ({ written: {}, entries: {} }),
+  init: () => ({ lastWriteNumbers: {}, entries: {} }),
   folds: foldEvents<State, DiskLog>(disks, (state, { node, entries }, fact, checker) => {
-    const seen = state.written[node] ?? 0
+    const seen = state.lastWriteNumbers[node] ?? 0
     for (let position = unchangedPrefixLength(entries, seen); position < entries.length; position++) {
       const { term, command } = entries[position] as LogEntry
       const previousTerm = entries[position - 1]?.term ?? 0
@@ -47,20 +47,20 @@ export const logMatching = (disks: Extractor<DiskLog>, overrides: TextOverrides 
         term,
         first: first.node,
         second: node,
-        firstBefore: first.previousTerm,
-        secondBefore: previousTerm,
+        firstPrevTerm: first.previousTerm,
+        secondPrevTerm: previousTerm,
         firstCommand: first.command,
         secondCommand: command,
       })
     }
-    state.written[node] = entries.at(-1)?.written ?? 0
+    state.lastWriteNumbers[node] = entries.at(-1)?.writeNumber ?? 0
   }),
   // Exercised when a node persists an entry whose index and term have already appeared on some disk.
-  coverage: defineCoverage<Pick<State, 'written'> & { observed: { [indexAndTerm: string]: true } }>({
-    init: () => ({ written: {}, observed: {} }),
+  coverage: defineCoverage<Pick<State, 'lastWriteNumbers'> & { observed: { [indexAndTerm: string]: true } }>({
+    init: () => ({ lastWriteNumbers: {}, observed: {} }),
     folds: foldEvents(disks, (state, { node, entries }) => {
       for (
-        let position = unchangedPrefixLength(entries, state.written[node] ?? 0);
+        let position = unchangedPrefixLength(entries, state.lastWriteNumbers[node] ?? 0);
         position < entries.length;
         position++
       ) {
@@ -68,7 +68,7 @@ export const logMatching = (disks: Extractor<DiskLog>, overrides: TextOverrides 
         if (state.observed[name] === true) state.exercisedCount++
         state.observed[name] = true
       }
-      state.written[node] = entries.at(-1)?.written ?? 0
+      state.lastWriteNumbers[node] = entries.at(-1)?.writeNumber ?? 0
     }),
   }),
   sentence(v) {
@@ -76,8 +76,8 @@ export const logMatching = (disks: Extractor<DiskLog>, overrides: TextOverrides 
       v['first'] === v['second']
         ? `${v['first']} had entry ${v['index']} of term ${v['term']} twice`
         : `${v['first']} and ${v['second']} both had entry ${v['index']} of term ${v['term']}`
-    return v['firstBefore'] === v['secondBefore']
+    return v['firstPrevTerm'] === v['secondPrevTerm']
       ? `${both}, but in one it is ${formatWithNoun('command', v['firstCommand'])} and in the other ${formatWithNoun('command', v['secondCommand'])}.`
-      : `${both}, but the entry before it was of term ${v['firstBefore']} in one log and of term ${v['secondBefore']} in the other.`
+      : `${both}, but the entry before it was of term ${v['firstPrevTerm']} in one log and of term ${v['secondPrevTerm']} in the other.`
   },
 })

@@ -47,5 +47,5 @@ export function recordDisk(logs: DiskLogs, { node, entries }: DiskLog, fact: Fac
   const unchanged = unchangedPrefixLength(entries, lastWriteNumber)
   let log = truncateTo(logs.tree, previousLog, unchanged)
   for (const { term } of entries.slice(unchanged)) log = appendEntry(logs.tree, log, term)
-  logs.disks[node] = { log, lastWriteNumber: entries.at(-1)?.written ?? 0, fact }
+  logs.disks[node] = { log, lastWriteNumber: entries.at(-1)?.writeNumber ?? 0, fact }
 }

@@ -6,6 +6,7 @@ import { recordDisk, createDiskLogs } from './logs.ts'
 import type { CommitEvent, DiskLog, DiskLogs } from './logs.ts'
 import { foldEvents, combineFolds } from '../common/extractors.ts'
 import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { parseNames } from '../common/format.ts'
 import { exercisedByEach } from '../common/coverage.ts'
 import { sortWitness } from '../common/witness.ts'
 
@@ -40,12 +41,12 @@ function checkMajority(
     {
       index: commit.index,
       term: commit.term,
-      by: commit.node,
-      without: formatList(named),
-      most: majority - 1,
+      committedBy: commit.node,
+      missingAt: named,
+      replicasMax: majority - 1,
       nodes: nodes.length,
       majority,
-      instead: null,
+      conflictingTerm: null,
     },
   )
 }
@@ -84,9 +85,9 @@ export const noLostCommit = (
         checker.reportViolation(`entry ${index} term ${first.term} and ${term}`, [first.fact, fact.n], {
           index,
           term: first.term,
-          by: first.node,
-          instead: term,
-          also: node,
+          committedBy: first.node,
+          conflictingTerm: term,
+          otherCommitter: node,
         })
       }
       if (first.fact === fact.n) checkMajority(state, first, checker, cluster)
@@ -95,7 +96,7 @@ export const noLostCommit = (
   ),
   coverage: exercisedByEach(commits),
   sentence: v =>
-    v['instead'] === null
-      ? `${v['by']} committed entry ${v['index']} of term ${v['term']}, but the disks of ${v['without']} did not have it: at most ${v['most']} of ${v['nodes']} had. A majority is ${v['majority']}.`
-      : `${v['by']} committed entry ${v['index']} of term ${v['term']}, and ${v['also']} committed one of term ${v['instead']} in its place.`,
+    v['conflictingTerm'] === null
+      ? `${v['committedBy']} committed entry ${v['index']} of term ${v['term']}, but the disks of ${formatList(parseNames(v['missingAt']))} did not have it: at most ${v['replicasMax']} of ${v['nodes']} had. A majority is ${v['majority']}.`
+      : `${v['committedBy']} committed entry ${v['index']} of term ${v['term']}, and ${v['otherCommitter']} committed one of term ${v['conflictingTerm']} in its place.`,
 })

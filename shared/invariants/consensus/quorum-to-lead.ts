@@ -3,6 +3,7 @@ import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { foldEvents, combineFolds } from '../common/extractors.ts'
 import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { parseNames } from '../common/format.ts'
 import { candidateCoverage } from './candidates.ts'
 import type { LeaderEvent, VoteDelivered, VoteCast } from './terms.ts'
 import { sortWitness } from '../common/witness.ts'
@@ -52,11 +53,11 @@ export const quorumToLead = (
         count: voters.length,
         nodes: cluster.nodes.length,
         majority: cluster.majority,
-        voters: voters.length === 1 ? 'only its own' : formatList(voters),
+        voters,
       })
     }),
   ),
   coverage: candidateCoverage(votes, leads, 0),
   sentence: v =>
-    `${v['node']} led term ${v['term']} with ${v['count']} of ${v['nodes']} votes: ${v['voters']}. A majority is ${v['majority']}.`,
+    `${v['node']} led term ${v['term']} with ${v['count']} of ${v['nodes']} votes: ${v['count'] === 1 ? 'only its own' : formatList(parseNames(v['voters']))}. A majority is ${v['majority']}.`,
 })

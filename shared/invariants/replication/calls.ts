@@ -8,7 +8,7 @@ import type { Json, RequestId, MissionTypes } from '../../sim/model/types.ts'
  */
 export type InvocationFact = FactOf<'asked'> | FactOf<'requested'>
 /** A fact about a client's operation. */
-export type CallFact = InvocationFact | FactOf<'replied' | 'expired' | 'unreached'>
+export type CallFact = InvocationFact | FactOf<'replied' | 'expired' | 'unreachable'>
 
 /**
  * The invocation or completion of a client's operation.
@@ -21,7 +21,7 @@ export type CallFact = InvocationFact | FactOf<'replied' | 'expired' | 'unreache
 export type CallEvent = { kind: 'called'; invocation: InvocationFact } | CallEnd
 export type CallEnd =
   | { kind: 'answered'; invocation: InvocationFact; fact: FactOf<'replied'> }
-  | { kind: 'given-up'; invocation: InvocationFact; fact: FactOf<'expired' | 'unreached'>; accepted: boolean }
+  | { kind: 'given-up'; invocation: InvocationFact; fact: FactOf<'expired' | 'unreachable'>; accepted: boolean }
 
 /** Pending operations in invocation order, and whether any node has accepted each. Plain JSON. */
 export interface PendingCalls {
@@ -46,7 +46,7 @@ export function trackCall(pending: PendingCalls, fact: CallFact): CallEvent | nu
       return null
     case 'replied':
     case 'expired':
-    case 'unreached': {
+    case 'unreachable': {
       if (call === undefined) return null
       delete pending[fact.request]
       const { invocation, accepted } = call

@@ -8,7 +8,7 @@ import type { TextOverrides, Extractor } from '../common/extractors.ts'
 import { getOrCreate } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { defineCoverage } from '../common/coverage.ts'
-import { shortJson, formatNames, formatSeconds } from '../common/format.ts'
+import { shortJson, formatNames, formatSeconds, parseNames } from '../common/format.ts'
 
 /**
  * A replica's state and the names of all updates that it reflects, in any order. `state` must contain only the part on
@@ -98,7 +98,7 @@ export const strongConvergence = (replicas: Extractor<Replica>, overrides: TextO
       second: node,
       secondMs: fact.atMs,
       secondState: shortJson(replicaState),
-      updates: formatNames([...new Set(updates)].toSorted()),
+      updates: [...new Set(updates)].toSorted(),
     })
   }),
   // Exercised when a node has a set of updates that was seen before, at any node. Counts once per set and node.
@@ -122,6 +122,6 @@ export const strongConvergence = (replicas: Extractor<Replica>, overrides: TextO
       v['first'] === v['second']
         ? `${v['first']} at ${formatSeconds(v['firstMs'])} and again at ${formatSeconds(v['secondMs'])}`
         : `${v['first']} at ${formatSeconds(v['firstMs'])} and ${v['second']} at ${formatSeconds(v['secondMs'])}`
-    return `${who} had the same updates (${v['updates'] === '' ? 'none' : v['updates']}), ${states}.`
+    return `${who} had the same updates (${formatNames(parseNames(v['updates'])) || 'none'}), ${states}.`
   },
 })

@@ -31,7 +31,7 @@ export function readCoverage<S extends MissionTypes>(spec: HistorySpec<S>, model
     const end = event.kind === 'called' ? null : completionOf(spec, event)
     const operation = {
       id: invocation.n,
-      client: invocation.customer,
+      client: invocation.client,
       ...call,
       status: end?.status ?? 'info',
       call: invocation.n,
@@ -59,7 +59,7 @@ export function readCoverage<S extends MissionTypes>(spec: HistorySpec<S>, model
       requested: onCallFact,
       replied: onCallFact,
       expired: onCallFact,
-      unreached: onCallFact,
+      unreachable: onCallFact,
     },
   })
 }

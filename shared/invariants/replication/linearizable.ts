@@ -92,7 +92,7 @@ export function linearizable<S extends MissionTypes>(
   const onCallFact = (state: LinearizableState, fact: CallFact, checker: Checker): void => {
     const event = trackCall(state.pending, fact)
     if (event === null) return
-    const { n: id, customer: client, atMs, operation } = event.invocation
+    const { n: id, client, atMs, operation } = event.invocation
     if (event.kind === 'called') {
       recordCall(state.online, model, {
         id,
@@ -122,7 +122,7 @@ export function linearizable<S extends MissionTypes>(
       requested: onCallFact,
       replied: onCallFact,
       expired: onCallFact,
-      unreached: onCallFact,
+      unreachable: onCallFact,
     },
     coverage: readCoverage(spec, model),
     sentence(values) {

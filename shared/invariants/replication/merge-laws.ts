@@ -79,8 +79,8 @@ function checkAssociativity(merge: Merge, left: Json, right: Json, third: Json):
   return null
 }
 
-const formatState = (value: Json | undefined): string =>
-  value === undefined ? '' : (shortJson(value) ?? 'a long state')
+/** Returns a state as JSON, or null if the law does not involve it or it is too long for a sentence. */
+const quoteState = (value: Json | undefined): string | null => (value === undefined ? null : shortJson(value))
 
 /**
  * Checks that a merge function is commutative, idempotent, inflationary and associative. These laws make it the join of
@@ -112,11 +112,11 @@ export const mergeLaws = (
         by,
         law,
         node,
-        a: formatState(states[0]),
-        b: formatState(states[1]),
-        c: formatState(states[2]),
-        one: formatState(results[0]),
-        other: formatState(results[1]),
+        a: quoteState(states[0]),
+        b: quoteState(states[1]),
+        c: quoteState(states[2]),
+        one: quoteState(results[0]),
+        other: quoteState(results[1]),
       })
     for (const one of checkBinaryLaws(merge, left, right)) violation(one, [fact.n])
     const sample = getOrCreate(state.merges, by, () => ({ count: 0, states: [] }))
@@ -136,7 +136,8 @@ export const mergeLaws = (
   }),
   coverage: exercisedByEach(extractor),
   sentence(v) {
-    const { by, a, b, c, one, other } = v
+    const { by } = v
+    const [a, b, c, one, other] = ['a', 'b', 'c', 'one', 'other'].map(name => v[name] ?? 'a long state')
     switch (v['law'] as Law) {
       case 'commutative':
         return `With ${by}, merging ${a} with ${b} gives ${one}, and the other way round it gives ${other}.`

@@ -5,6 +5,7 @@ import { unchangedPrefixLength } from '../consensus/disks.ts'
 import type { Disk, PersistedEntry } from '../consensus/disks.ts'
 import { foldEvents, combineFolds } from '../common/extractors.ts'
 import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { parseNames } from '../common/format.ts'
 import { getOrCreate, getEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { defineCoverage } from '../common/coverage.ts'
@@ -26,7 +27,7 @@ export interface StorageSpec<E extends PersistedEntry> {
 }
 
 interface State {
-  written: { [node: NodeId]: number }
+  lastWriteNumbers: { [node: NodeId]: number }
   stored: Table<{ [node: NodeId]: FactNo }>
 }
 
@@ -46,14 +47,14 @@ export const quorumBeforeAck = <E extends PersistedEntry>(
   concept: 'quorum',
   prevention: 'Persist before you acknowledge, and wait for a majority of acknowledgements before you respond.',
   ...overrides,
-  init: () => ({ written: {}, stored: {} }),
+  init: () => ({ lastWriteNumbers: {}, stored: {} }),
   folds: combineFolds(
     foldEvents<State, Disk<E>>(disks, (state, { node, entries }, fact) => {
-      const lastWriteNumber = state.written[node] ?? 0
+      const lastWriteNumber = state.lastWriteNumbers[node] ?? 0
       for (let position = unchangedPrefixLength(entries, lastWriteNumber); position < entries.length; position++) {
         getOrCreate(state.stored, nameOf(entries[position] as E, position), () => ({}))[node] ??= fact.n
       }
-      state.written[node] = entries.at(-1)?.written ?? 0
+      state.lastWriteNumbers[node] = entries.at(-1)?.writeNumber ?? 0
     }),
     foldEvents<State, ReplyEvent>(replies, (state, { node, dependsOn }, fact, checker, cluster) => {
       if (dependsOn === null) return
@@ -62,11 +63,11 @@ export const quorumBeforeAck = <E extends PersistedEntry>(
       if (holders.length >= cluster.majority) return
       checker.reportViolation(`${node} ${dependsOn}`, sortWitness(...Object.values(stored), fact.n), {
         node,
-        rests: dependsOn,
+        dependsOn: dependsOn,
         count: holders.length,
         nodes: cluster.nodes.length,
         majority: cluster.majority,
-        holders: formatList(holders),
+        holders,
       })
     }),
   ),
@@ -77,5 +78,5 @@ export const quorumBeforeAck = <E extends PersistedEntry>(
     }),
   }),
   sentence: v =>
-    `${v['node']} answered a client when ${v['count']} of ${v['nodes']} disks had stored ${v['rests']}${v['count'] === 0 ? '' : `: ${v['holders']}`}. A majority is ${v['majority']}.`,
+    `${v['node']} answered a client when ${v['count']} of ${v['nodes']} disks had stored ${v['dependsOn']}${v['count'] === 0 ? '' : `: ${formatList(parseNames(v['holders']))}`}. A majority is ${v['majority']}.`,
 })

@@ -9,7 +9,7 @@ import type { TextOverrides, Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { defineCoverage } from '../common/coverage.ts'
-import { formatSeconds } from '../common/format.ts'
+import { clientName, formatSeconds } from '../common/format.ts'
 import { capitalize } from '../../i18n/format.ts'
 import { compareVersions } from './session-step.ts'
 import type { SessionStep, Version } from './session-step.ts'
@@ -122,9 +122,11 @@ const guarantee =
       const newest = formatVersion(v['newest'])
       if ('reader' in v)
         return (
-          capitalize(`${v['session']} ${first} version ${newest} of ${v['key']} and then wrote ${v['written']}. `) +
           capitalize(
-            `${v['reader']} read that write, and then the older version ${version} of ${v['key']} at ${formatSeconds(v['atMs'])}.`,
+            `${clientName(Number(v['session']))} ${first} version ${newest} of ${v['key']} and then wrote ${v['written']}. `,
+          ) +
+          capitalize(
+            `${clientName(Number(v['reader']))} read that write, and then the older version ${version} of ${v['key']} at ${formatSeconds(v['atMs'])}.`,
           )
         )
       const later =
@@ -134,7 +136,7 @@ const guarantee =
             ? 'then wrote that same version'
             : `then wrote the older version ${version}`
       return capitalize(
-        `${v['session']} ${first} version ${newest} of ${v['key']} at ${formatSeconds(v['newestMs'])} and ${later} at ${formatSeconds(v['atMs'])}.`,
+        `${clientName(Number(v['session']))} ${first} version ${newest} of ${v['key']} at ${formatSeconds(v['newestMs'])} and ${later} at ${formatSeconds(v['atMs'])}.`,
       )
     },
   })

@@ -14,7 +14,7 @@ export const CANVAS = { width: 960, height: 340 } as const
 export const LEFT = 34
 export const RIGHT = CANVAS.width - LEFT
 
-type MessageFamily = 'beat' | 'ask' | 'answer' | 'order' | 'customer'
+type MessageFamily = 'beat' | 'ask' | 'answer' | 'order' | 'client'
 
 export interface NodeStyle {
   /** Defaults to 28. */

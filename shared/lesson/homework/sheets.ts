@@ -5,6 +5,7 @@ import type { SheetWork } from '../sheets/sheet-work.ts'
 import type { HomeworkTask } from './code/solution.ts'
 import { studentSeatOf } from './play.ts'
 import type { AttemptOutcome } from './play.ts'
+import { upgradeSheetWork } from '../../sim/model/stored-names.ts'
 
 /**
  * The worksheets of an exercise. A code contains only the answers, because the prefilled data follows from the round.
@@ -30,7 +31,7 @@ export function withAnswers(blank: SheetWork, text: string): SheetWork | null {
   if (text === '') return blank
   try {
     const answers: unknown = JSON.parse(text)
-    const parsed = parseSheetWork({ ...blank, answers })
+    const parsed = parseSheetWork(upgradeSheetWork({ ...blank, answers }))
     return parsed.ok ? parsed.work : null
   } catch {
     return null

@@ -4,6 +4,7 @@ import type { SessionPlan } from '../../classroom/session/plan.ts'
 import { sessionPlanSchema } from '../../wire/session/schemas.ts'
 import { findUnknownIdInPlan } from './unknown-ids.ts'
 import type { UnknownId } from './unknown-ids.ts'
+import { upgradeSessionPlan } from '../../sim/model/stored-names.ts'
 
 /** Serialises and validates session plan files. */
 
@@ -16,7 +17,7 @@ export const SESSION_TEXT_MAX = 65_536
 /** The constraint that a field violates. Bounds apply to a string's length, a list's length or a number. */
 export type FieldConstraint =
   | { is: 'type'; type: string }
-  | { is: 'most' | 'least'; of: 'text' | 'list' | 'number'; bound: number }
+  | { is: 'max' | 'min'; of: 'text' | 'list' | 'number'; bound: number }
   | { is: 'one-of'; values: readonly string[] }
   | { is: 'absent'; name: string }
 
@@ -38,7 +39,7 @@ function constraintOf(issue: z.core.$ZodIssue): FieldConstraint {
     case 'too_big':
     case 'too_small':
       return {
-        is: issue.code === 'too_big' ? 'most' : 'least',
+        is: issue.code === 'too_big' ? 'max' : 'min',
         of: issue.origin === 'string' ? 'text' : issue.origin === 'array' ? 'list' : 'number',
         bound: Number(issue.code === 'too_big' ? issue.maximum : issue.minimum),
       }
@@ -76,7 +77,7 @@ export function parseSession(text: string): SessionParseResult {
   }
   if (typeof value !== 'object' || value === null || !('format' in value) || value.format !== SESSION_FORMAT)
     return { ok: false, error: { code: 'not-a-plan' } }
-  const parsed = sessionPlanSchema.safeParse(value)
+  const parsed = sessionPlanSchema.safeParse(upgradeSessionPlan(value))
   if (!parsed.success) return { ok: false, error: fieldError(parsed.error.issues[0] as z.core.$ZodIssue) }
   const plan = parsed.data
   const unknown = findUnknownIdInPlan(plan)

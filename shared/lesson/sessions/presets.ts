@@ -51,7 +51,7 @@ const home = (...sheets: SheetId[]): Cue => ({ kind: 'home', sheets })
 const lesson: SessionPlan = {
   format: SESSION_FORMAT,
   ready: 'lesson',
-  mission: { scenario: 'quorum-store', level: 'L2', sameLuck: false, faults: 'cut' },
+  mission: { missionId: 'quorum-store', level: 'L2', sameSeed: false, faults: 'cut' },
   steps: [
     step('orient', 5, 'join', { kind: 'code' }, optionalCard('definition')),
     step(
@@ -84,7 +84,7 @@ const lesson: SessionPlan = {
 
 /** A session that consists mostly of play. `cards` has one card after each round and optionally one at the end. */
 interface GameSessionSpec {
-  mission: Pick<SessionMission, 'scenario'> & Partial<SessionMission>
+  mission: Pick<SessionMission, 'missionId'> & Partial<SessionMission>
   cards: readonly [first: CardId, second: CardId, last?: CardId]
   sheet: SheetId
   /** The number of the worksheet question to use. */
@@ -99,12 +99,12 @@ function gameSession(
   presetId: string,
   { mission, cards: [first, second, last], sheet: id, question, hasLab, position }: GameSessionSpec,
 ): SessionPlan {
-  const isElection = mission.scenario === 'election'
+  const isElection = mission.missionId === 'election'
   const sheetCue: Cue = { kind: 'sheet', sheet: id, minutes: 7, ...(question === undefined ? {} : { question }) }
   return {
     format: SESSION_FORMAT,
     ready: presetId,
-    mission: { level: 'L2', sameLuck: true, faults: 'mission', ...mission },
+    mission: { level: 'L2', sameSeed: true, faults: 'mission', ...mission },
     steps: [
       step('brief', 5, isElection ? 'election-rules' : 'rules', whenLate('skip', { kind: 'code' }), { kind: 'rules' }),
       step('demo', 3, isElection ? 'election-demo' : 'demo', whenLate('skip', { kind: 'demo' })),
@@ -133,7 +133,7 @@ function gameSession(
 }
 
 const election: GameSessionSpec = {
-  mission: { scenario: 'election' },
+  mission: { missionId: 'election' },
   cards: ['silence', 'lease', 'loop'],
   sheet: 'leader-map',
 }
@@ -164,7 +164,7 @@ export const coursePlans: readonly SessionPlan[] = courseEntries.flatMap(stop =>
   const spec = CLASSES[stop.id]
   return spec === undefined
     ? []
-    : gameSession(presetIdOf(stop), { ...spec, mission: { ...spec.mission, scenario: stop.id } })
+    : gameSession(presetIdOf(stop), { ...spec, mission: { ...spec.mission, missionId: stop.id } })
 })
 
 /** Returns the number on the course map of the class that a plan is or derives from, or null. */

@@ -60,7 +60,7 @@ const FAULTS: { readonly [F in Exclude<SessionFaults, 'mission'>]: readonly Plan
 const faultPlanFor = (faults: SessionFaults): FaultPlan | null =>
   faults === 'mission'
     ? null
-    : { format: PLAN_FORMAT, title: faults, scenario: null, seed: null, steps: FAULTS[faults] }
+    : { format: PLAN_FORMAT, title: faults, missionId: null, seed: null, steps: FAULTS[faults] }
 
 /** Shows a slide between rounds. Null clears it. */
 export function showSlide(record: ClassRecord, slide: Slide | null, nowMs: number): ClassChange {
@@ -98,7 +98,7 @@ export function beginSession(record: ClassRecord, plan: SessionPlan | null, cont
 
 /** Returns the cluster size for a round: that of its start position, or else the class's current size. */
 const clusterSizeFor = (record: ClassRecord, missionId: string, position: string | undefined): number =>
-  findPosition(missions[missionId], position)?.nodes ?? record.setUp.clusterSize
+  findPosition(missions[missionId], position)?.nodes ?? record.setup.clusterSize
 
 /**
  * Returns why a round of the plan cannot be played, or null, so that the error appears before the lesson and not during
@@ -110,11 +110,11 @@ function validateRounds(
 ): ServerError | null {
   const rounds = steps.flatMap(({ cues }) => cues.filter(cue => cue.kind === 'round'))
   for (const { minutes, position } of [{ minutes: 1, position: undefined }, ...rounds]) {
-    const clusterSize = clusterSizeFor(record, mission.scenario, position)
+    const clusterSize = clusterSizeFor(record, mission.missionId, position)
     const configured = configureRound({ ...record, phase: 'lobby' }, { ...mission, clusterSize, minutes, position })
     if (!configured.ok) return configured.reason
   }
-  return faults === 'leader-paused' && missions[mission.scenario]?.faults.leaderTracker === undefined
+  return faults === 'leader-paused' && missions[mission.missionId]?.faults.leaderTracker === undefined
     ? { code: 'mission-has-no-leader' }
     : null
 }
@@ -156,7 +156,7 @@ function slideOf(running: RunningSession, cue: Cue): Slide | null {
     case 'card':
       return { kind: 'card', card: slide.card }
     case 'demo':
-      return { kind: 'demo', scenario: running.plan.mission.scenario }
+      return { kind: 'demo', missionId: running.plan.mission.missionId }
     case 'sentences':
       return { kind: 'sentences', count: isShort ? SENTENCE_COUNT_SHORT : SUMMARY_SENTENCE_COUNT }
     case 'sheet':
@@ -183,9 +183,9 @@ function briefRound(
   const isShort = cuePosition !== undefined && cue?.late === 'short' && running.shortened.includes(cuePosition.step)
   const minutes = cue?.kind !== 'round' ? ROUND_MINUTES_DEFAULT : isShort ? shortMinutes(cue) : cue.minutes
   const startPosition = cue?.kind === 'round' ? cue.position : undefined
-  const clusterSize = clusterSizeFor(record, mission.scenario, startPosition)
-  const { chosen, scenario: missionId } = record.setUp
-  const isSameSetup = missionId === mission.scenario && clusterSize === record.setUp.clusterSize
+  const clusterSize = clusterSizeFor(record, mission.missionId, startPosition)
+  const { chosen, missionId } = record.setup
+  const isSameSetup = missionId === mission.missionId && clusterSize === record.setup.clusterSize
   const configured = configureRound(record, {
     ...mission,
     clusterSize,
@@ -199,7 +199,7 @@ function briefRound(
   // A class that is already in a briefing retains its seating, which the instructor may have changed.
   return record.phase === 'briefing' &&
     planned.record.clusters[0]?.seats.length === clusterSize &&
-    startPosition === record.setUp.position
+    startPosition === record.setup.position
     ? showSlide({ ...planned.record, phase: 'briefing' }, null, 0)
     : startBriefing(planned.record, connected)
 }

@@ -27,11 +27,11 @@ export function findUnknownId(item: Slide | Cue): UnknownId | null {
   if (item.kind === 'card') return firstUnknown('card', [item.card])
   if (item.kind === 'sheet') return firstUnknown('sheet', [item.sheet])
   if (item.kind === 'home') return firstUnknown('sheet', item.sheets)
-  return 'scenario' in item ? firstUnknown('mission', [item.scenario]) : null
+  return 'missionId' in item ? firstUnknown('mission', [item.missionId]) : null
 }
 
 /** Returns the first unknown id in a plan, or null. */
 export const findUnknownIdInPlan = ({ mission, steps }: SessionPlan): UnknownId | null =>
-  firstUnknown('mission', [mission.scenario]) ??
+  firstUnknown('mission', [mission.missionId]) ??
   steps.flatMap(({ cues }) => cues.flatMap(cue => findUnknownId(cue) ?? []))[0] ??
   null

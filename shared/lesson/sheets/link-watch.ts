@@ -14,8 +14,8 @@ export function watchLinks(ids: readonly NodeId[]): {
   return {
     onFact(fact) {
       if (fact.kind === 'fault-ended') return activeFaults.delete(fact.fault)
-      if (fact.kind !== 'fault-started' && fact.kind !== 'fault-turned') return false
-      activeFaults.set(fact.fault, { fault: fact, phase: fact.kind === 'fault-turned' ? fact.phase : 0 })
+      if (fact.kind !== 'fault-started' && fact.kind !== 'fault-toggled') return false
+      activeFaults.set(fact.fault, { fault: fact, phase: fact.kind === 'fault-toggled' ? fact.phase : 0 })
       return true
     },
     effects: (from, to) =>

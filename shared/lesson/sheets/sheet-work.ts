@@ -45,7 +45,7 @@ export function createSheetWork(
   recording: string | null = null,
 ): SheetWork {
   const sheet = sheetOf(id)
-  const prefill = round !== null && canPrefillFrom(id, round.header.scenario) ? sheet.prefill(round) : null
+  const prefill = round !== null && canPrefillFrom(id, round.header.missionId) ? sheet.prefill(round) : null
   if (round === null || prefill === null) {
     const fallback = sheet.practicePrefill ?? sheet.examplePrefill
     return { sheet: id, from: null, given: fallback, answers: sheet.blank(fallback) }
@@ -54,7 +54,7 @@ export function createSheetWork(
   const cluster = header.cluster.slice(0, NAME_CHARS_MAX)
   return {
     sheet: id,
-    from: { mission: header.scenario, recording, cluster, round: header.round, node },
+    from: { mission: header.missionId, recording, cluster, round: header.round, node },
     given: prefill,
     answers: sheet.blank(prefill),
   }

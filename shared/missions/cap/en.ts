@@ -118,7 +118,7 @@ const invariants: { readonly [Id in InvariantId]: InvariantText } = {
     statement: 'A "sure" balance includes every payment and deposit that finished before the client asked for it.',
     prevention: 'Say "sure" only if every peer has sent its ledgers since the request arrived. Otherwise say "so far".',
     sentence: values =>
-      `${values['node']} was asked for the balance at ${formatSeconds(values['askedMs'])} and said "${values['amount']}, sure". That balance was stale: it missed a payment or deposit that ${values['maker']} had acknowledged at ${formatSeconds(values['madeMs'])}.`,
+      `${values['node']} was asked for the balance at ${formatSeconds(values['readAtMs'])} and said "${values['amount']}, sure". That balance was stale: it missed a payment or deposit that ${values['writer']} had acknowledged at ${formatSeconds(values['writtenAtMs'])}.`,
   },
   'reply-after-parent': {
     statement: 'The chat never shows a reply without the post that it answers.',
@@ -136,7 +136,7 @@ const invariants: { readonly [Id in InvariantId]: InvariantText } = {
     statement: `Within ${formatSeconds(CONVERGE_WITHIN_MS)} after all faults end, every replica has all earlier updates.`,
     prevention: 'Gossip your ledgers to all peers periodically, and keep the newer version of each ledger.',
     sentence: values =>
-      `${values['maker']} acknowledged an update at ${formatSeconds(values['madeMs'])}, and the last fault ended at ${formatSeconds(values['healedMs'])}. Some replica still lacked the update ${formatSeconds(CONVERGE_WITHIN_MS)} later.`,
+      `${values['writer']} acknowledged an update at ${formatSeconds(values['writtenAtMs'])}, and the last fault ended at ${formatSeconds(values['healedAtMs'])}. Some replica still lacked the update ${formatSeconds(CONVERGE_WITHIN_MS)} later.`,
   },
 }
 
@@ -177,8 +177,8 @@ const view = {
   lent: (peer: string, lent: number, asked: number): string =>
     lent === 0 ? `${peer} asked for ${asked}: none to spare` : `${peer} asked for ${asked}: you lent ${lent}`,
   sends: {
-    news: (peer: string): string => `${peer} sends its ledgers`,
-    lists: (peer: string): string => `${peer} answers with its ledgers`,
+    gossip: (peer: string): string => `${peer} sends its ledgers`,
+    ledgers: (peer: string): string => `${peer} answers with its ledgers`,
     loan: (peer: string): string => `${peer} lent what it could spare`,
   },
   reply(reply: Reply): string {
@@ -190,9 +190,9 @@ const view = {
       case 'posted':
         return 'accepted a post'
       case 'balance':
-        return `${reply.amount}, ${reply.isSure ? 'sure' : 'so far'}`
+        return `${reply.amount}, ${reply.isConsistent ? 'sure' : 'so far'}`
       case 'thread':
-        return reply.held === 0 ? 'showed the chat' : `showed the chat, ${reply.held} held back`
+        return reply.heldCount === 0 ? 'showed the chat' : `showed the chat, ${reply.heldCount} held back`
       case 'refused':
         return 'refused'
     }
@@ -218,7 +218,7 @@ const view = {
     justLent: (amount: number): string => `you just lent ${amount}`,
     withdrawal: (amount: number): string => `client wants ${amount}`,
     shortfall: (needed: number): string => `${needed} more`,
-    sureBalance: (balance: number): string => `total ${balance}, and all have answered`,
+    consistentBalance: (balance: number): string => `total ${balance}, and all have answered`,
     knownBalance: (balance: number): string => `total ${balance}, as far as you know`,
     summary: (share: number, balance: number, unknown: number): string =>
       `Your share is ${share}, of ${balance} in the account. Shares that may be stale: ${unknown}.`,
@@ -239,7 +239,7 @@ const buttons = {
   fromAPeer: 'from a peer',
   refuse: 'Refuse',
   deposit: 'Accept',
-  replySure: 'Say “sure”',
+  replyConsistent: 'Say “sure”',
   replyMarked: 'Say “so far”',
   warnUnanswered: (peers: readonly string[]): string =>
     `${formatList(peers)} may have newer updates. Press again to say “sure” anyway.`,
@@ -252,7 +252,7 @@ const buttons = {
   warnParentMissing: 'The reader would see a reply without its post. Press again to show it anyway.',
   lend: 'Lend',
   ofYourShare: (amount: number): string => `${amount} of your share`,
-  lendAndKeep: 'Lend and keep',
+  lendWithoutDebit: 'Lend and keep',
   warnDoubleSpend: 'Two nodes could then pay out the same money. Press again to do it anyway.',
   sendLedgers: 'Send your ledgers',
   merge: 'Reconcile',
@@ -265,37 +265,37 @@ const buttons = {
 }
 
 const refusals: MissionRefusalFormatters<Cap['refusal']> = {
-  'wants-another-thing': () => 'This client wants something else.',
-  'has-enough': () => 'You need no loan for this client.',
+  'wrong-operation': () => 'This client wants something else.',
+  'no-loan-needed': () => 'You need no loan for this client.',
 }
 
 const actionPhrases: { readonly [K in Exclude<Action['kind'], 'borrow' | 'set-policy'>]: string } = {
   pay: 'pays a withdrawal',
   refuse: 'refuses a request',
   deposit: 'accepts a deposit',
-  'ask-all': 'asks all peers for their ledgers',
-  'say-sure': 'reports the balance as "sure"',
-  'say-so-far': 'reports the balance, marked "so far"',
+  'query-peers': 'asks all peers for their ledgers',
+  'reply-consistent': 'reports the balance as "sure"',
+  'reply-marked': 'reports the balance, marked "so far"',
   post: 'accepts a post',
-  show: 'shows the chat',
+  'show-thread': 'shows the chat',
   'hold-back': 'shows the chat, and holds a reply back',
   'show-all': 'shows all the posts that it has in a thread',
   lend: 'lends what it can',
-  'lend-and-keep': 'lends, and still counts the money as its own',
-  tell: 'answers with its ledgers',
+  'lend-without-debit': 'lends, and still counts the money as its own',
+  'send-ledgers': 'answers with its ledgers',
   merge: 'reconciles the ledgers',
-  news: 'gossips its ledgers to all peers',
+  gossip: 'gossips its ledgers to all peers',
 }
 
 function messagePhrase(message: Message): string {
   switch (message.kind) {
-    case 'news':
+    case 'gossip':
       return 'gossip about the account and the chat'
-    case 'ask-lists':
+    case 'request-ledgers':
       return 'a request for ledgers'
-    case 'lists':
+    case 'ledgers':
       return 'the requested ledgers'
-    case 'ask-loan':
+    case 'request-loan':
       return `a request for a loan of ${message.amount}`
     case 'loan':
       return 'the response to a loan request'
@@ -304,15 +304,15 @@ function messagePhrase(message: Message): string {
 
 const facts: FactText<Cap> = {
   acted(node, action) {
-    if (action.kind === 'borrow') return `${node} asks ${action.from} for a loan.`
+    if (action.kind === 'borrow') return `${node} asks ${action.lender} for a loan.`
     return action.kind === 'set-policy'
-      ? `${node} now waits ${formatSecondsWithUnit(action.patienceMs, 'whole')} for a consistent balance, and pays up to ${action.credit} beyond its share.`
+      ? `${node} now waits ${formatSecondsWithUnit(action.balanceTimeoutMs, 'whole')} for a consistent balance, and pays up to ${action.credit} beyond its share.`
       : `${node} ${actionPhrases[action.kind]}.`
   },
   sent: (from, to, message) => `${from} sends ${messagePhrase(message)} to ${to}.`,
   delivered: (to, from, message) => `${to} receives ${messagePhrase(message)} from ${from}.`,
   timerFired: (node, timer) =>
-    timer === 'news' ? `${node} is due to gossip.` : `${node} times out waiting for its peers.`,
+    timer === 'gossip' ? `${node} is due to gossip.` : `${node} times out waiting for its peers.`,
 }
 
 const debrief = {
@@ -329,14 +329,14 @@ const debrief = {
     borrow: (amount: number, peer: string): string => `You asked ${peer} for a loan of ${amount}.`,
     refuseWithdrawal: (amount: number, share: number): string =>
       `You refused to pay ${amount}, with a share of ${share}.`,
-    replySure: (balance: number, missing: number): string =>
+    replyConsistent: (balance: number, missing: number): string =>
       `You said “${balance}, sure” with ${missing === 0 ? 'all answers' : `${missing} ${missing === 1 ? 'answer' : 'answers'} missing`}.`,
     replyMarked: (balance: number): string => `You said “${balance}, so far”.`,
     refuseBalance: 'You refused to report the balance.',
     refuseOther: 'You refused a request.',
     'hold-back': 'You held a reply back.',
     'show-all': 'You showed a reply without its post.',
-    lendAndKeep: 'You lent money, and kept it in your share.',
+    lendWithoutDebit: 'You lent money, and kept it in your share.',
     setCredit: (credit: number): string => `You let your node pay ${credit} beyond its share.`,
   },
   believed: {
@@ -366,12 +366,12 @@ const debrief = {
   },
   botLog: {
     pay: (share: number, amount: number): string => `My share is ${share}. I pay ${amount}.`,
-    replySure: (answered: number, peers: number): string =>
+    replyConsistent: (answered: number, peers: number): string =>
       `${answered} of ${peers} peers have answered. I say “sure”.`,
     replyMarked: (answered: number, peers: number): string =>
       `${answered} of ${peers} peers have answered. I say “so far”.`,
     lend: 'A peer asks for a loan. What I lend leaves my share.',
-    'lend-and-keep': 'A peer asks for a loan. I lend, and my share stays as it is.',
+    'lend-without-debit': 'A peer asks for a loan. I lend, and my share stays as it is.',
     'hold-back': 'A reply is here before its post. I show the rest.',
     'show-all': 'A reply is here before its post. I show what I have.',
     refusePost: 'A client sends a post. I refuse it.',
@@ -387,8 +387,8 @@ export const english = {
   refusals,
   progressUnit: 'entries',
   prices: {
-    refusedCosts: 'A refusal costs',
-    markedCosts: '“So far” takes off',
+    refusalPrice: 'A refusal costs',
+    markedBalancePrice: '“So far” takes off',
     wrongCosts: 'A severe mistake costs',
   },
   misconceptions: {
@@ -401,20 +401,20 @@ export const english = {
   },
   rules: {
     merge: 'Reconcile the ledgers that you receive with yours: keep the newer version of each.',
-    tell: 'When a peer asks for your ledgers, persist them and then send them.',
+    'send-ledgers': 'When a peer asks for your ledgers, persist them and then send them.',
     lend: 'Lend as much of the requested amount as you can spare. Subtract it from your share first.',
     deposit: 'Accept every deposit. It cannot cause an overdraft.',
     post: 'Accept every post, even during a partition.',
-    show: 'Show a thread if none of its posts is missing.',
+    'show-thread': 'Show a thread if none of its posts is missing.',
     'hold-back': 'Hold a reply back until the post that it answers has arrived.',
-    'ask-all': 'For a balance, ask every peer for its ledgers.',
+    'query-peers': 'For a balance, ask every peer for its ledgers.',
     pay: 'Pay when your own share is enough.',
     borrow: 'When your share is too small, borrow from the richest reachable peer.',
-    'say-sure': 'Say “sure” when every peer has answered since the request arrived.',
-    'say-so-far': (time: DurationFormatter) =>
+    'reply-consistent': 'Say “sure” when every peer has answered since the request arrived.',
+    'reply-marked': (time: DurationFormatter) =>
       `Say “so far” when a peer is silent, or after ${time('balanceTimeoutMs')}.`,
     refuse: 'Refuse when no loan can come in time, or when “so far” would cost more.',
-    news: (time: DurationFormatter) =>
+    gossip: (time: DurationFormatter) =>
       `Every ${time('gossipIntervalMs')}, gossip your ledgers to all peers, and repeat any unanswered balance query.`,
   },
   invariants,

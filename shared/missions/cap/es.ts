@@ -121,7 +121,7 @@ const invariants: CapText['invariants'] = {
     statement: 'Un saldo «seguro» incluye todo pago e ingreso que terminó antes de que el cliente lo pidiera.',
     prevention: 'Di «seguro» solo si todos enviaron sus libros después de llegar la petición. Si no, di «por ahora».',
     sentence: values =>
-      `${values['node']} recibió una consulta de saldo a los ${formatSeconds(values['askedMs'])} y dijo «${values['amount']}, seguro». Ese saldo estaba obsoleto: omitía un pago o ingreso que ${values['maker']} había confirmado a los ${formatSeconds(values['madeMs'])}.`,
+      `${values['node']} recibió una consulta de saldo a los ${formatSeconds(values['readAtMs'])} y dijo «${values['amount']}, seguro». Ese saldo estaba obsoleto: omitía un pago o ingreso que ${values['writer']} había confirmado a los ${formatSeconds(values['writtenAtMs'])}.`,
   },
   'reply-after-parent': {
     statement: 'El chat nunca muestra una respuesta sin la publicación a la que responde.',
@@ -139,7 +139,7 @@ const invariants: CapText['invariants'] = {
     statement: `A los ${formatSeconds(CONVERGE_WITHIN_MS)} de terminar todos los fallos, cada réplica tiene todas las actualizaciones anteriores.`,
     prevention: 'Envía tus libros a todos periódicamente, y conserva la versión más reciente de cada libro.',
     sentence: values =>
-      `${values['maker']} confirmó una actualización a los ${formatSeconds(values['madeMs'])}, y el último fallo terminó a los ${formatSeconds(values['healedMs'])}. Alguna réplica seguía sin tenerla ${formatSeconds(CONVERGE_WITHIN_MS)} después.`,
+      `${values['writer']} confirmó una actualización a los ${formatSeconds(values['writtenAtMs'])}, y el último fallo terminó a los ${formatSeconds(values['healedAtMs'])}. Alguna réplica seguía sin tenerla ${formatSeconds(CONVERGE_WITHIN_MS)} después.`,
   },
 }
 
@@ -178,8 +178,8 @@ const view: CapText['view'] = {
   requestedLoan: (peer, amount) => `${peer} pidió ${amount} prestados`,
   lent: (peer, lent, asked) => `${peer} pidió ${asked}: ${lent === 0 ? 'no te sobraba nada' : `le prestaste ${lent}`}`,
   sends: {
-    news: peer => `${peer} envía sus libros`,
-    lists: peer => `${peer} responde con sus libros`,
+    gossip: peer => `${peer} envía sus libros`,
+    ledgers: peer => `${peer} responde con sus libros`,
     loan: peer => `${peer} prestó lo que le sobraba`,
   },
   reply(reply) {
@@ -191,9 +191,9 @@ const view: CapText['view'] = {
       case 'posted':
         return 'publicación aceptada'
       case 'balance':
-        return `${reply.amount}, ${reply.isSure ? 'seguro' : 'por ahora'}`
+        return `${reply.amount}, ${reply.isConsistent ? 'seguro' : 'por ahora'}`
       case 'thread':
-        return reply.held === 0 ? 'chat mostrado' : `chat mostrado, ${reply.held} en espera`
+        return reply.heldCount === 0 ? 'chat mostrado' : `chat mostrado, ${reply.heldCount} en espera`
       case 'refused':
         return 'rechazado'
     }
@@ -218,7 +218,7 @@ const view: CapText['view'] = {
     justLent: amount => `acabas de prestar ${amount}`,
     withdrawal: amount => `el cliente pide ${amount}`,
     shortfall: needed => `${needed} más`,
-    sureBalance: balance => `en total ${balance}, y todos han respondido`,
+    consistentBalance: balance => `en total ${balance}, y todos han respondido`,
     knownBalance: balance => `en total ${balance}, que tú sepas`,
     summary: (share, balance, unknown) =>
       `Tu parte es ${share}, de ${balance} en la cuenta. Partes que pueden estar obsoletas: ${unknown}.`,
@@ -239,7 +239,7 @@ const buttons: CapText['buttons'] = {
   fromAPeer: 'a otro nodo',
   refuse: 'Rechazar',
   deposit: 'Aceptar',
-  replySure: '«Seguro»',
+  replyConsistent: '«Seguro»',
   replyMarked: '«Por ahora»',
   warnUnanswered: peers =>
     `En ${formatList(peers, 'y')} pudo entrar o salir dinero. Pulsa otra vez para decir «seguro» igualmente.`,
@@ -252,7 +252,7 @@ const buttons: CapText['buttons'] = {
   warnParentMissing: 'El lector vería una respuesta sin su publicación. Pulsa otra vez para mostrarla igualmente.',
   lend: 'Prestar',
   ofYourShare: amount => `${amount} de tu parte`,
-  lendAndKeep: 'Prestar sin restar',
+  lendWithoutDebit: 'Prestar sin restar',
   warnDoubleSpend: 'Dos nodos podrían pagar el mismo dinero. Pulsa otra vez para hacerlo igualmente.',
   sendLedgers: 'Enviar tus libros',
   merge: 'Reconciliar',
@@ -268,29 +268,29 @@ const actionPhrases: { readonly [K in Exclude<Action['kind'], 'borrow' | 'set-po
   pay: 'paga una retirada',
   refuse: 'rechaza una petición',
   deposit: 'acepta un ingreso',
-  'ask-all': 'pide a todos sus libros',
-  'say-sure': 'da el saldo por seguro',
-  'say-so-far': 'da el saldo, marcado «por ahora»',
+  'query-peers': 'pide a todos sus libros',
+  'reply-consistent': 'da el saldo por seguro',
+  'reply-marked': 'da el saldo, marcado «por ahora»',
   post: 'acepta una publicación',
-  show: 'muestra el chat',
+  'show-thread': 'muestra el chat',
   'hold-back': 'muestra el chat y retiene una respuesta',
   'show-all': 'muestra todo lo que tiene de un hilo',
   lend: 'presta lo que puede',
-  'lend-and-keep': 'presta, y sigue contando el dinero como suyo',
-  tell: 'responde con sus libros',
+  'lend-without-debit': 'presta, y sigue contando el dinero como suyo',
+  'send-ledgers': 'responde con sus libros',
   merge: 'reconcilia los libros',
-  news: 'envía sus libros a todos',
+  gossip: 'envía sus libros a todos',
 }
 
 function messagePhrase(message: Message): string {
   switch (message.kind) {
-    case 'news':
+    case 'gossip':
       return 'gossip sobre la cuenta y el chat'
-    case 'ask-lists':
+    case 'request-ledgers':
       return 'una petición de libros'
-    case 'lists':
+    case 'ledgers':
       return 'los libros solicitados'
-    case 'ask-loan':
+    case 'request-loan':
       return `una petición de préstamo de ${message.amount}`
     case 'loan':
       return 'la respuesta a una petición de préstamo'
@@ -299,15 +299,15 @@ function messagePhrase(message: Message): string {
 
 const facts: FactText<Cap> = {
   acted(node, action) {
-    if (action.kind === 'borrow') return `${node} pide un préstamo a ${action.from}.`
+    if (action.kind === 'borrow') return `${node} pide un préstamo a ${action.lender}.`
     return action.kind === 'set-policy'
-      ? `${node} espera ahora ${formatSecondsWithUnit(action.patienceMs, 'whole')} para dar un saldo consistente, y paga hasta ${action.credit} más que su parte.`
+      ? `${node} espera ahora ${formatSecondsWithUnit(action.balanceTimeoutMs, 'whole')} para dar un saldo consistente, y paga hasta ${action.credit} más que su parte.`
       : `${node} ${actionPhrases[action.kind]}.`
   },
   sent: (from, to, message) => `${from} envía a ${to} ${messagePhrase(message)}.`,
   delivered: (to, from, message) => `${to} recibe de ${from} ${messagePhrase(message)}.`,
   timerFired: (node, timer) =>
-    timer === 'news' ? `${node} debe enviar gossip.` : `Vence el tiempo de espera de ${node}.`,
+    timer === 'gossip' ? `${node} debe enviar gossip.` : `Vence el tiempo de espera de ${node}.`,
 }
 
 const debrief: CapText['debrief'] = {
@@ -323,14 +323,14 @@ const debrief: CapText['debrief'] = {
     pay: (amount, share) => `Pagaste ${amount}, con una parte de ${share}.`,
     borrow: (amount, peer) => `Pediste a ${peer} un préstamo de ${amount}.`,
     refuseWithdrawal: (amount, share) => `Te negaste a pagar ${amount}, con una parte de ${share}.`,
-    replySure: (balance, missing) =>
+    replyConsistent: (balance, missing) =>
       `Dijiste «${balance}, seguro» ${missing === 0 ? 'con todas las respuestas' : `a falta de ${missing} ${missing === 1 ? 'respuesta' : 'respuestas'}`}.`,
     replyMarked: balance => `Dijiste «${balance}, por ahora».`,
     refuseBalance: 'Te negaste a dar el saldo.',
     refuseOther: 'Rechazaste una petición.',
     'hold-back': 'Retuviste una respuesta.',
     'show-all': 'Mostraste una respuesta sin su publicación.',
-    lendAndKeep: 'Prestaste dinero sin restarlo de tu parte.',
+    lendWithoutDebit: 'Prestaste dinero sin restarlo de tu parte.',
     setCredit: credit => `Dejaste que tu nodo pagara ${credit} más que su parte.`,
   },
   believed: {
@@ -360,10 +360,10 @@ const debrief: CapText['debrief'] = {
   },
   botLog: {
     pay: (share, amount) => `Mi parte es ${share}. Pago ${amount}.`,
-    replySure: (answered, peers) => `Han respondido ${answered} de ${peers}. Digo «seguro».`,
+    replyConsistent: (answered, peers) => `Han respondido ${answered} de ${peers}. Digo «seguro».`,
     replyMarked: (answered, peers) => `Han respondido ${answered} de ${peers}. Digo «por ahora».`,
     lend: 'Me piden un préstamo. Lo que presto sale de mi parte.',
-    'lend-and-keep': 'Me piden un préstamo. Presto, y mi parte queda igual.',
+    'lend-without-debit': 'Me piden un préstamo. Presto, y mi parte queda igual.',
     'hold-back': 'Una respuesta llegó antes que su publicación. Muestro el resto.',
     'show-all': 'Una respuesta llegó antes que su publicación. Muestro lo que tengo.',
     refusePost: 'Un cliente envía una publicación. La rechazo.',
@@ -377,11 +377,15 @@ export const spanish: CapText = {
   view,
   buttons,
   refusals: {
-    'wants-another-thing': () => 'Este cliente quiere otra cosa.',
-    'has-enough': () => 'No necesitas un préstamo para este cliente.',
+    'wrong-operation': () => 'Este cliente quiere otra cosa.',
+    'no-loan-needed': () => 'No necesitas un préstamo para este cliente.',
   },
   progressUnit: 'entradas',
-  prices: { refusedCosts: 'Un rechazo cuesta', markedCosts: '«Por ahora» resta', wrongCosts: 'Un error grave cuesta' },
+  prices: {
+    refusalPrice: 'Un rechazo cuesta',
+    markedBalancePrice: '«Por ahora» resta',
+    wrongCosts: 'Un error grave cuesta',
+  },
   misconceptions: {
     'pays-everywhere': 'Seguro que hay dinero en la cuenta. Cualquier nodo puede pagar.',
     'lends-and-keeps': 'Lo que presto sigue siendo mío, así que aún puedo pagarlo.',
@@ -392,19 +396,19 @@ export const spanish: CapText = {
   },
   rules: {
     merge: 'Reconcilia los libros que recibas con los tuyos: conserva la versión más reciente de cada uno.',
-    tell: 'Si te piden tus libros, persístelos y luego envíalos.',
+    'send-ledgers': 'Si te piden tus libros, persístelos y luego envíalos.',
     lend: 'Presta lo que te pidan, si te sobra. Réstalo antes de tu parte.',
     deposit: 'Acepta todo ingreso. No puede causar un descubierto.',
     post: 'Acepta toda publicación, incluso durante una partición.',
-    show: 'Muestra un hilo si no le falta ninguna publicación.',
+    'show-thread': 'Muestra un hilo si no le falta ninguna publicación.',
     'hold-back': 'Retén una respuesta hasta que llegue la publicación a la que responde.',
-    'ask-all': 'Para un saldo, pide sus libros a todos los nodos.',
+    'query-peers': 'Para un saldo, pide sus libros a todos los nodos.',
     pay: 'Paga cuando tu parte baste.',
     borrow: 'Si tu parte no basta, pide prestado al nodo alcanzable que más tenga.',
-    'say-sure': 'Di «seguro» cuando todos hayan respondido después de llegar la petición.',
-    'say-so-far': time => `Di «por ahora» si un nodo calla, o pasados ${time('balanceTimeoutMs')}.`,
+    'reply-consistent': 'Di «seguro» cuando todos hayan respondido después de llegar la petición.',
+    'reply-marked': time => `Di «por ahora» si un nodo calla, o pasados ${time('balanceTimeoutMs')}.`,
     refuse: 'Rechaza si ningún préstamo puede llegar a tiempo, o si «por ahora» costaría más.',
-    news: time =>
+    gossip: time =>
       `Cada ${time('gossipIntervalMs')}, envía tus libros a todos y repite las consultas de saldo sin respuesta.`,
   },
   invariants,

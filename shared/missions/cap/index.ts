@@ -45,8 +45,8 @@ export const createMission = (t: CapText): Mission<Cap> =>
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
       parameters: {
-        refusedCosts: priceParameter(t, 'refusedCosts', PRICE_MAX),
-        markedCosts: priceParameter(t, 'markedCosts', PRICE_MAX),
+        refusalPrice: priceParameter(t, 'refusalPrice', PRICE_MAX),
+        markedBalancePrice: priceParameter(t, 'markedBalancePrice', PRICE_MAX),
         [WRONG_COSTS]: priceParameter(t, WRONG_COSTS, WRONG_COSTS_MAX),
       },
     },
@@ -64,7 +64,7 @@ export const createMission = (t: CapText): Mission<Cap> =>
       },
       replicationProgress: {
         unit: t.progressUnit,
-        of: ({ lists }) => Object.values(versionVectorOf(lists)).reduce((sum, entries) => sum + entries, 0),
+        of: ({ ledgers }) => Object.values(versionVectorOf(ledgers)).reduce((sum, version) => sum + version, 0),
       },
     },
     buttons: createButtons(t.buttons),

@@ -14,29 +14,29 @@ import type { Election } from './state.ts'
 const facts: FactText<Election> = {
   acted(node, action) {
     switch (action.kind) {
-      case 'stand':
+      case 'start-election':
         return `${node} starts an election.`
-      case 'ask-again':
+      case 'resend-request-vote':
         return `${node} resends RequestVote.`
-      case 'lead':
+      case 'become-leader':
         return `${node} becomes leader.`
-      case 'beat':
+      case 'heartbeat':
         return `${node} sends its heartbeat.`
       case 'step-down':
         return `${node} steps down.`
       case 'set-timeout':
         return `${node} sets its election timeout to ${formatSeconds(action.timeoutMs, 'whole')} s.`
-      case 'draw-timeout':
+      case 'set-random-timeout':
         return `${node} picks a random election timeout: ${formatSeconds(action.timeoutMs, 'whole')} s.`
-      case 'grant':
+      case 'grant-vote':
         return `${node} grants its vote.`
-      case 'deny':
+      case 'deny-vote':
         return `${node} denies its vote.`
       case 'count-vote':
         return `${node} counts the vote.`
-      case 'ack':
+      case 'ack-heartbeat':
         return `${node} acknowledges the heartbeat.`
-      case 'note-ack':
+      case 'record-ack':
         return `${node} records the acknowledgement.`
       case 'adopt-term':
         return `${node} adopts the higher term.`
@@ -48,30 +48,30 @@ const facts: FactText<Election> = {
   },
   sent(from, to, message) {
     switch (message.kind) {
-      case 'ask-vote':
+      case 'request-vote':
         return `${from} sends ${to} a RequestVote for term ${message.term}.`
       case 'vote':
         return message.granted
           ? `${from} votes for ${to} in term ${message.term}.`
           : `${from} denies ${to} its vote in term ${message.term}.`
-      case 'beat':
-        return `${from} sends ${to} heartbeat ${message.beat} as leader of term ${message.term}.`
-      case 'beat-ack':
-        return `${from}, in term ${message.term}, acknowledges ${to}'s heartbeat ${message.beat}.`
+      case 'heartbeat':
+        return `${from} sends ${to} heartbeat ${message.seq} as leader of term ${message.term}.`
+      case 'heartbeat-ack':
+        return `${from}, in term ${message.term}, acknowledges ${to}'s heartbeat ${message.seq}.`
     }
   },
   delivered(to, from, message) {
     switch (message.kind) {
-      case 'ask-vote':
+      case 'request-vote':
         return `${to} receives ${from}'s RequestVote for term ${message.term}.`
       case 'vote':
         return message.granted
           ? `${from}'s vote for term ${message.term} reaches ${to}.`
           : `${from}'s denial reaches ${to}. ${from} is in term ${message.term}.`
-      case 'beat':
-        return `${to} receives heartbeat ${message.beat} from ${from}, the leader of term ${message.term}.`
-      case 'beat-ack':
-        return `${to} receives ${from}'s acknowledgement of heartbeat ${message.beat}. ${from} is in term ${message.term}.`
+      case 'heartbeat':
+        return `${to} receives heartbeat ${message.seq} from ${from}, the leader of term ${message.term}.`
+      case 'heartbeat-ack':
+        return `${to} receives ${from}'s acknowledgement of heartbeat ${message.seq}. ${from} is in term ${message.term}.`
     }
   },
 }
@@ -321,7 +321,7 @@ const buttons = {
 }
 
 const refusals: MissionRefusalFormatters<Election['refusal']> = {
-  'not-standing': () => 'Only a candidate can request votes.',
+  'not-candidate': () => 'Only a candidate can request votes.',
 }
 
 const invariantText: Record<InvariantId, InvariantText> = {
@@ -333,14 +333,14 @@ const invariantText: Record<InvariantId, InvariantText> = {
     statement: 'The term in the messages of a node never decreases.',
     prevention: 'Persist a new term before you send it in a message.',
     sentence: values =>
-      `${values['node']} sent term ${values['highest']}, and later went back to term ${values['term']}.`,
+      `${values['node']} sent term ${values['highestTerm']}, and later went back to term ${values['term']}.`,
   },
   'no-stale-serve': {
     statement: 'No leader serves a request after the leader of a later term has served one.',
     prevention:
       'Serve requests only while you hold a lease: a majority has acknowledged a heartbeat that you sent in the last 14 s (28 s at L0).',
     sentence: values =>
-      `${values['node']} served a request as leader of term ${values['term']}, after ${values['leader']} had served one as leader of term ${values['later']}.`,
+      `${values['node']} served a request as leader of term ${values['term']}, after ${values['leader']} had served one as leader of term ${values['laterTerm']}.`,
   },
   'steps-down': {
     statement:
@@ -348,8 +348,8 @@ const invariantText: Record<InvariantId, InvariantText> = {
     prevention: 'When you see a higher term, adopt it and become a follower.',
     sentence: values =>
       values['served'] === true
-        ? `${values['node']} had received term ${values['heard']} from ${values['from']}, but still served a request as leader of term ${values['term']}.`
-        : `${values['node']} had received term ${values['heard']} from ${values['from']}, but still led term ${values['term']} 10 s later.`,
+        ? `${values['node']} had received term ${values['higherTerm']} from ${values['from']}, but still served a request as leader of term ${values['term']}.`
+        : `${values['node']} had received term ${values['higherTerm']} from ${values['from']}, but still led term ${values['term']} 10 s later.`,
   },
   'leader-returns': {
     statement: 'Within 240 s of the last heal, a leader holds a lease.',
@@ -365,7 +365,7 @@ export const english = {
   view,
   buttons,
   refusals,
-  timers: { beat: 'next heartbeat', ask: 'asks again' },
+  timers: { heartbeat: 'next heartbeat', 'vote-retry': 'asks again' },
   progressUnit: 'terms',
   /** Each is phrased as a student who holds it would state it. */
   misconceptions: {
@@ -380,17 +380,17 @@ export const english = {
     'adopt-term':
       'When you see a higher term, adopt it and become a follower. A follower adopts the term of a RequestVote only by granting its vote.',
     'step-down': 'If you are a candidate and your term already has a leader, become a follower.',
-    ack: 'Acknowledge every heartbeat, and include your current term.',
-    grant: (time: DurationFormatter) =>
+    'ack-heartbeat': 'Acknowledge every heartbeat, and include your current term.',
+    'grant-vote': (time: DurationFormatter) =>
       `Grant one vote per term, to the first candidate that asks, unless you received a heartbeat in the last ${time('voteDelayMs')}.`,
-    deny: 'Otherwise deny the vote, and include your current term.',
+    'deny-vote': 'Otherwise deny the vote, and include your current term.',
     'count-vote': 'While you are a candidate, count the votes for your current term.',
-    lead: 'Become leader when more than half of all nodes, including you, have voted for you.',
-    beat: (time: DurationFormatter) => `A leader sends a heartbeat every ${time('heartbeatIntervalMs')}.`,
-    'note-ack': 'A leader records which heartbeat each follower has acknowledged.',
-    'ask-again': (time: DurationFormatter) =>
+    'become-leader': 'Become leader when more than half of all nodes, including you, have voted for you.',
+    heartbeat: (time: DurationFormatter) => `A leader sends a heartbeat every ${time('heartbeatIntervalMs')}.`,
+    'record-ack': 'A leader records which heartbeat each follower has acknowledged.',
+    'resend-request-vote': (time: DurationFormatter) =>
       `While you are a candidate, resend RequestVote every ${time('voteRetryMs')}, because messages can be lost.`,
-    stand:
+    'start-election':
       'When your election timeout expires, start an election for the next term. To avoid repeated split votes, pick a new random timeout, unless it was set by hand.',
     serve: (time: DurationFormatter) =>
       `Serve a request only as a leader with a lease: a majority has acknowledged a heartbeat that you sent in the last ${time('leaseMs')}.`,

@@ -1,13 +1,9 @@
 // The mission's text in Spanish.
 
-import type { Json } from '../../sim/model/types.ts'
+import { parseNames } from '../../invariants/common/format.ts'
 import { votingInvariantsInSpanish } from '../kit/invariants-es.ts'
-import { formatProgress, formatSeconds } from '../../i18n/format.ts'
+import { formatList, formatProgress, formatSeconds } from '../../i18n/format.ts'
 import type { DebriefText, ElectionText } from './en.ts'
-
-/** Translates the list of voters, which a violation stores in English: `A and B`, or `only its own`. */
-const translateVoters = (voters: Json | undefined): string =>
-  voters === 'only its own' ? 'solo el suyo' : String(voters).replace(/ and (?=[^ ]+$)/, ' y ')
 
 const invariants: ElectionText['invariants'] = {
   ...votingInvariantsInSpanish,
@@ -15,28 +11,28 @@ const invariants: ElectionText['invariants'] = {
     statement: 'El mandato que un nodo envía en sus mensajes nunca disminuye.',
     prevention: 'Persiste un mandato nuevo antes de enviarlo en un mensaje.',
     sentence: values =>
-      `${values['node']} envió el mandato ${values['highest']} y después volvió al mandato ${values['term']}.`,
+      `${values['node']} envió el mandato ${values['highestTerm']} y después volvió al mandato ${values['term']}.`,
   },
   'quorum-to-lead': {
     statement: 'Para ser líder de un mandato hacen falta los votos de más de la mitad de todos los nodos.',
     prevention:
       'Cuenta los votos de este mandato, el tuyo incluido, y pasa a ser líder solo con más de la mitad de todos los nodos.',
     sentence: values =>
-      `${values['node']} fue líder del mandato ${values['term']} con ${values['count']} de ${values['nodes']} votos: ${translateVoters(values['voters'])}. Hacen falta ${values['majority']}.`,
+      `${values['node']} fue líder del mandato ${values['term']} con ${values['count']} de ${values['nodes']} votos: ${values['count'] === 1 ? 'solo el suyo' : formatList(parseNames(values['voters']), 'y')}. Hacen falta ${values['majority']}.`,
   },
   'steps-down': {
     statement:
       'Un líder que ve un mandato mayor, salvo en un RequestVote, deja de atender peticiones y renuncia en un plazo de 10 s.',
     prevention: 'Si ves un mandato mayor, adóptalo y pasa a ser seguidor.',
     sentence: values =>
-      `${values['node']} había recibido de ${values['from']} el mandato ${values['heard']}, pero ${values['served'] === true ? `atendió una petición como líder del mandato ${values['term']}` : `10 s después seguía siendo líder del mandato ${values['term']}`}.`,
+      `${values['node']} había recibido de ${values['from']} el mandato ${values['higherTerm']}, pero ${values['served'] === true ? `atendió una petición como líder del mandato ${values['term']}` : `10 s después seguía siendo líder del mandato ${values['term']}`}.`,
   },
   'no-stale-serve': {
     statement: 'Ningún líder atiende una petición después de que el líder de un mandato posterior haya atendido otra.',
     prevention:
       'Atiende peticiones solo mientras tengas una concesión: una mayoría ha confirmado un latido que enviaste en los últimos 14 s (28 s en L0).',
     sentence: values =>
-      `${values['node']} atendió una petición como líder del mandato ${values['term']}, después de que ${values['leader']} atendiera otra como líder del mandato ${values['later']}.`,
+      `${values['node']} atendió una petición como líder del mandato ${values['term']}, después de que ${values['leader']} atendiera otra como líder del mandato ${values['laterTerm']}.`,
   },
   'leader-returns': {
     statement: 'En los 240 s tras reparar el último fallo, algún líder tiene una concesión.',
@@ -49,29 +45,29 @@ const invariants: ElectionText['invariants'] = {
 const facts: ElectionText['facts'] = {
   acted(node, action) {
     switch (action.kind) {
-      case 'stand':
+      case 'start-election':
         return `${node} inicia una elección.`
-      case 'ask-again':
+      case 'resend-request-vote':
         return `${node} reenvía RequestVote.`
-      case 'lead':
+      case 'become-leader':
         return `${node} pasa a ser líder.`
-      case 'beat':
+      case 'heartbeat':
         return `${node} envía su latido.`
       case 'step-down':
         return `${node} renuncia y pasa a ser seguidor.`
       case 'set-timeout':
         return `${node} fija su tiempo de espera en ${formatSeconds(action.timeoutMs, 'whole')} s.`
-      case 'draw-timeout':
+      case 'set-random-timeout':
         return `${node} elige un tiempo de espera al azar: ${formatSeconds(action.timeoutMs, 'whole')} s.`
-      case 'grant':
+      case 'grant-vote':
         return `${node} concede su voto.`
-      case 'deny':
+      case 'deny-vote':
         return `${node} niega su voto.`
       case 'count-vote':
         return `${node} cuenta el voto.`
-      case 'ack':
+      case 'ack-heartbeat':
         return `${node} confirma el latido.`
-      case 'note-ack':
+      case 'record-ack':
         return `${node} registra la confirmación.`
       case 'adopt-term':
         return `${node} adopta el mandato mayor.`
@@ -83,39 +79,39 @@ const facts: ElectionText['facts'] = {
   },
   sent(from, to, message) {
     switch (message.kind) {
-      case 'ask-vote':
+      case 'request-vote':
         return `${from} envía a ${to} un RequestVote para el mandato ${message.term}.`
       case 'vote':
         return message.granted
           ? `${from} vota por ${to} en el mandato ${message.term}.`
           : `${from} niega su voto a ${to} en el mandato ${message.term}.`
-      case 'beat':
-        return `${from} envía a ${to} el latido ${message.beat} como líder del mandato ${message.term}.`
-      case 'beat-ack':
-        return `${from}, en el mandato ${message.term}, confirma el latido ${message.beat} de ${to}.`
+      case 'heartbeat':
+        return `${from} envía a ${to} el latido ${message.seq} como líder del mandato ${message.term}.`
+      case 'heartbeat-ack':
+        return `${from}, en el mandato ${message.term}, confirma el latido ${message.seq} de ${to}.`
     }
   },
   delivered(to, from, message) {
     switch (message.kind) {
-      case 'ask-vote':
+      case 'request-vote':
         return `${to} recibe el RequestVote de ${from} para el mandato ${message.term}.`
       case 'vote':
         return message.granted
           ? `El voto de ${from} para el mandato ${message.term} llega a ${to}.`
           : `La negativa de ${from} llega a ${to}. ${from} está en el mandato ${message.term}.`
-      case 'beat':
-        return `${to} recibe el latido ${message.beat} de ${from}, líder del mandato ${message.term}.`
-      case 'beat-ack':
-        return `${to} recibe de ${from} la confirmación del latido ${message.beat}. ${from} está en el mandato ${message.term}.`
+      case 'heartbeat':
+        return `${to} recibe el latido ${message.seq} de ${from}, líder del mandato ${message.term}.`
+      case 'heartbeat-ack':
+        return `${to} recibe de ${from} la confirmación del latido ${message.seq}. ${from} está en el mandato ${message.term}.`
     }
   },
   timerFired(node, timer) {
     switch (timer) {
-      case 'beat':
+      case 'heartbeat':
         return `A ${node} le toca enviar un latido.`
-      case 'ask':
+      case 'vote-retry':
         return `A ${node} le toca pedir votos otra vez.`
-      case 'stand':
+      case 'election':
         return `Vence el tiempo de espera de ${node}.`
       default:
         return null
@@ -365,8 +361,8 @@ export const spanish: ElectionText = {
     warnNotLeader: 'No eres el líder. Pulsa otra vez para atender igualmente.',
     redirect: 'Redirigir',
   },
-  refusals: { 'not-standing': () => 'Solo un candidato puede pedir votos.' },
-  timers: { beat: 'próximo latido', ask: 'pide otra vez' },
+  refusals: { 'not-candidate': () => 'Solo un candidato puede pedir votos.' },
+  timers: { heartbeat: 'próximo latido', 'vote-retry': 'pide otra vez' },
   progressUnit: 'mandatos',
   misconceptions: {
     eager: 'Pregunté primero y alguien dijo que sí. Eso basta para liderar.',
@@ -380,17 +376,17 @@ export const spanish: ElectionText = {
     'adopt-term':
       'Si ves un mandato mayor, adóptalo y pasa a ser seguidor. Un seguidor solo adopta el mandato de un RequestVote al conceder su voto.',
     'step-down': 'Si eres candidato y tu mandato ya tiene líder, pasa a ser seguidor.',
-    ack: 'Confirma cada latido e incluye tu mandato actual.',
-    grant: time =>
+    'ack-heartbeat': 'Confirma cada latido e incluye tu mandato actual.',
+    'grant-vote': time =>
       `Concede un voto por mandato, al primer candidato que lo pida, salvo si has recibido un latido en los últimos ${time('voteDelayMs')}.`,
-    deny: 'Si no, niega el voto e incluye tu mandato actual.',
+    'deny-vote': 'Si no, niega el voto e incluye tu mandato actual.',
     'count-vote': 'Mientras seas candidato, cuenta los votos de tu mandato actual.',
-    lead: 'Pasa a ser líder cuando más de la mitad de todos los nodos, tú incluido, haya votado por ti.',
-    beat: time => `Un líder envía un latido cada ${time('heartbeatIntervalMs')}.`,
-    'note-ack': 'Un líder registra qué latido ha confirmado cada seguidor.',
-    'ask-again': time =>
+    'become-leader': 'Pasa a ser líder cuando más de la mitad de todos los nodos, tú incluido, haya votado por ti.',
+    heartbeat: time => `Un líder envía un latido cada ${time('heartbeatIntervalMs')}.`,
+    'record-ack': 'Un líder registra qué latido ha confirmado cada seguidor.',
+    'resend-request-vote': time =>
       `Mientras seas candidato, reenvía RequestVote cada ${time('voteRetryMs')}, porque los mensajes pueden perderse.`,
-    stand:
+    'start-election':
       'Cuando venza tu tiempo de espera, inicia una elección para el mandato siguiente. Para no repetir un voto dividido, elige otro tiempo al azar, salvo si se fijó a mano.',
     serve: time =>
       `Atiende una petición solo como líder con concesión: una mayoría ha confirmado un latido que enviaste en los últimos ${time('leaseMs')}.`,

@@ -48,7 +48,7 @@ export const createMission = (t: ElectionText): Mission<Election> =>
       clientCount: nodes => Math.max(1, nodes - 2),
       thinkTimeMs: () => [8_000, 16_000],
       deadlineMs: 20_000,
-      operation: (client, n) => ({ kind: 'stamp', parcel: (client + 1) * 1_000 + n }),
+      operation: (client, n) => ({ kind: 'request', id: (client + 1) * 1_000 + n }),
     },
     faults: {
       plan,

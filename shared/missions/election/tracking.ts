@@ -53,13 +53,13 @@ export const leadershipFolds = {
     const terms = termsOf(leadership, node)
     advanceTerm(terms, body.term)
     // A heartbeat that waited for an fsync may be sent after its node has adopted a higher term.
-    if (body.kind !== 'beat' || body.term < terms.currentTerm) return null
+    if (body.kind !== 'heartbeat' || body.term < terms.currentTerm) return null
     if (terms.leaderTerm !== null && terms.leaderTerm >= body.term) return null
     terms.leaderTerm = body.term
     return { kind: 'became-leader', node, term: body.term }
   },
   /** A delivery alone changes no role: the node must act on the message first. */
-  delivered(leadership: Leadership, { node, letter: n, body: { term } }: FactOf<'delivered', Election>): null {
+  delivered(leadership: Leadership, { node, inboxNumber: n, body: { term } }: FactOf<'delivered', Election>): null {
     const { currentTerm, higherTermMessages } = termsOf(leadership, node)
     // A node can no longer act on a message that has been pushed out of its inbox.
     if (higherTermMessages.length > 0 && higherTermMessages[0]?.n === n - INBOX_MAX) higherTermMessages.shift()
@@ -69,10 +69,10 @@ export const leadershipFolds = {
   acted(leadership: Leadership, { node, action }: FactOf<'acted', Election>): LeaderChange | null {
     const terms = leadership[node]
     if (terms === undefined) return null
-    if (action.kind === 'step-down' || action.kind === 'stand') return endLeadership(terms, node)
-    if (action.kind !== 'adopt-term' && action.kind !== 'grant') return null
+    if (action.kind === 'step-down' || action.kind === 'start-election') return endLeadership(terms, node)
+    if (action.kind !== 'adopt-term' && action.kind !== 'grant-vote') return null
     // A student can also take these actions on an old message. Only a higher term ends the leadership.
-    const term = terms.higherTermMessages.find(({ n }) => n === action.letter)?.term
+    const term = terms.higherTermMessages.find(({ n }) => n === action.message)?.term
     if (term === undefined) return null
     advanceTerm(terms, term)
     return endLeadership(terms, node)
@@ -147,22 +147,22 @@ const leaseFolds = {
   sent(leases: Leases, fact: FactOf<'sent', Election>): boolean {
     applyLeaderChange(leases, leadershipFolds.sent(leases.leadership, fact), fact.atMs)
     const { body } = fact
-    if (body.kind !== 'beat') return false
+    if (body.kind !== 'heartbeat') return false
     const lease = leases.byLeader[fact.node] ?? null
     // A heartbeat goes to every peer, but is recorded once.
-    if (lease === null || lease.term !== body.term || lease.heartbeatSeq === body.beat) return false
-    lease.heartbeatSeq = body.beat
-    lease.recentHeartbeats.push({ seq: body.beat, atMs: fact.atMs })
+    if (lease === null || lease.term !== body.term || lease.heartbeatSeq === body.seq) return false
+    lease.heartbeatSeq = body.seq
+    lease.recentHeartbeats.push({ seq: body.seq, atMs: fact.atMs })
     if (lease.recentHeartbeats.length > RECENT_HEARTBEATS_MAX) lease.recentHeartbeats.shift()
     return false
   },
   delivered(leases: Leases, fact: FactOf<'delivered', Election>, cluster: ClusterInfo<Election>): boolean {
     leadershipFolds.delivered(leases.leadership, fact)
     const { body } = fact
-    if (body.kind !== 'beat-ack') return false
+    if (body.kind !== 'heartbeat-ack') return false
     const lease = leases.byLeader[fact.node] ?? null
-    if (lease === null || lease.term !== body.term || body.of !== undefined) return false
-    const sentAtMs = lease.recentHeartbeats.find(({ seq }) => seq === body.beat)?.atMs
+    if (lease === null || lease.term !== body.term || body.heartbeatTerm !== undefined) return false
+    const sentAtMs = lease.recentHeartbeats.find(({ seq }) => seq === body.seq)?.atMs
     if (sentAtMs === undefined) return false
     lease.acks[fact.from] = Math.max(lease.acks[fact.from] ?? sentAtMs, sentAtMs)
     const startsAtMs = highestAckedByMajority(lease.acks, cluster.majority)

@@ -158,8 +158,8 @@ const invariants: { readonly [Id in InvariantId]: InvariantText } = {
     prevention:
       'Use the purchase as the idempotency key on every attempt, and book a key only if it is not in the ledger on disk.',
     sentence: v =>
-      `${v['bank']} booked ${v['purchase']} at ${formatSeconds(v['firstMs'])} and again at ${formatSeconds(v['atMs'])}. ${
-        v['newKey'] === null ? 'The key was the same.' : `${v['payer']} had sent it with a new key, ${v['newKey']}.`
+      `${v['bank']} booked ${v['purchase']} at ${formatSeconds(v['firstBookedAtMs'])} and again at ${formatSeconds(v['atMs'])}. ${
+        v['newKey'] === null ? 'The key was the same.' : `${v['atFault']} had sent it with a new key, ${v['newKey']}.`
       }`,
   },
   'no-lost-payment': {
@@ -167,41 +167,41 @@ const invariants: { readonly [Id in InvariantId]: InvariantText } = {
     prevention: 'A till replies "paid" only after "booked". The bank responds "booked" only for a key in its ledger.',
     sentence: v =>
       `${v['till']} replied "paid" at ${formatSeconds(v['atMs'])}, but ${v['purchase']} was not booked.${
-        v['payer'] === v['till'] ? '' : ` ${v['payer']} had confirmed it.`
+        v['atFault'] === v['till'] ? '' : ` ${v['atFault']} had confirmed it.`
       }`,
   },
   'no-hidden-charge': {
     statement: 'If a client is told "not charged", no money moves for that purchase.',
     prevention: 'A timeout does not mean failure. Retry with the same key until the bank confirms the charge.',
     sentence: v =>
-      `${v['payer']} replied "not charged" at ${formatSeconds(v['deniedMs'])}. ${v['bank']} booked ${v['purchase']} at ${formatSeconds(v['bookedMs'])}.`,
+      `${v['atFault']} replied "not charged" at ${formatSeconds(v['repliedAtMs'])}. ${v['bank']} booked ${v['purchase']} at ${formatSeconds(v['bookedAtMs'])}.`,
   },
   'short-line': {
     statement: 'At most six charges wait in the bank’s queue.',
     prevention: 'When the queue is full, reject new charges as "busy".',
     sentence: v =>
-      `${v['payer']} accepted another charge at ${formatSeconds(v['atMs'])}, so ${v['waiting']} were waiting in its queue.`,
+      `${v['atFault']} accepted another charge at ${formatSeconds(v['atMs'])}, so ${v['waiting']} were waiting in its queue.`,
   },
 }
 
 const actionPhrases = {
   charge: 'sends a charge with the purchase as its idempotency key',
-  again: 'retries with the same key',
-  'new-key': 'sends a charge with a new key',
-  paid: 'replies “paid”',
-  unpaid: 'replies “not charged”',
-  take: 'adds a charge to its queue',
-  busy: 'rejects a charge as “busy”',
+  retry: 'retries with the same key',
+  'charge-with-new-key': 'sends a charge with a new key',
+  'reply-paid': 'replies “paid”',
+  'reply-not-charged': 'replies “not charged”',
+  enqueue: 'adds a charge to its queue',
+  reject: 'rejects a charge as “busy”',
   book: 'books the charge at the head of its queue',
-  repeat: 'treats the charge as a duplicate, and moves no money',
+  'ack-duplicate': 'treats the charge as a duplicate, and moves no money',
 }
 
 const facts: FactText<ExactlyOnce> = {
   acted: (node, action) =>
     action.kind === 'set-backoff'
-      ? `${node} sets its first timeout to ${formatSecondsWithUnit(action.firstWaitMs)}, and its backoff multiplier to ${action.growth}.`
-      : action.kind === 'set-places'
-        ? `${node} sets its queue capacity to ${action.places}.`
+      ? `${node} sets its first timeout to ${formatSecondsWithUnit(action.initialTimeoutMs)}, and its backoff multiplier to ${action.backoffMultiplier}.`
+      : action.kind === 'set-queue-capacity'
+        ? `${node} sets its queue capacity to ${action.queueCapacity}.`
         : `${node} ${actionPhrases[action.kind]}.`,
   sent: (from, to, message) =>
     message.kind === 'charge'
@@ -216,7 +216,7 @@ const facts: FactText<ExactlyOnce> = {
         ? `${to} learns that ${from} has booked ${message.key}.`
         : `${to} learns that ${from} is too busy for ${message.key}.`,
   timerFired: (node, timer) =>
-    timer === 'desk' ? `${node} is ready to decide on the next charge.` : `${node} times out waiting for the bank.`,
+    timer === 'service' ? `${node} is ready to decide on the next charge.` : `${node} times out waiting for the bank.`,
 }
 
 const describeHead = (key: string, similarKey: string | null): string =>
@@ -233,14 +233,16 @@ const debrief = {
     noYes: ['No', 'Yes'],
   },
   decision: {
-    again: (purchase: string, time: string): string => `After ${time} you sent ${purchase} again, with the same key.`,
-    'new-key': (purchase: string, time: string): string => `After ${time} you sent ${purchase} with a new key.`,
-    paid: (purchase: string, time: string): string => `After ${time} you said “paid” for ${purchase}.`,
-    unpaid: (purchase: string, time: string): string => `After ${time} you said “not charged” for ${purchase}.`,
-    take: 'You queued another charge.',
-    busy: 'You rejected a charge.',
+    retry: (purchase: string, time: string): string => `After ${time} you sent ${purchase} again, with the same key.`,
+    'charge-with-new-key': (purchase: string, time: string): string =>
+      `After ${time} you sent ${purchase} with a new key.`,
+    'reply-paid': (purchase: string, time: string): string => `After ${time} you said “paid” for ${purchase}.`,
+    'reply-not-charged': (purchase: string, time: string): string =>
+      `After ${time} you said “not charged” for ${purchase}.`,
+    enqueue: 'You queued another charge.',
+    reject: 'You rejected a charge.',
     book: (key: string): string => `You booked ${key}.`,
-    repeat: (key: string): string => `You said “booked” for ${key}, and moved no money.`,
+    'ack-duplicate': (key: string): string => `You said “booked” for ${key}, and moved no money.`,
     backoff: (time: string, multiplier: number): string =>
       `You set a first timeout of ${time}, and then ${multiplier}× each time.`,
     queueCapacity: (capacity: number): string => `You set your queue capacity to ${capacity}.`,
@@ -266,7 +268,7 @@ const debrief = {
     newKey: (purchase: string) => [`You gave ${purchase} a new key.`, 'The client paid twice.'],
     paid: (purchase: string) => [`You said “paid” for ${purchase}.`, 'The bank had not booked it.'],
     falseConfirmation: (purchase: string) => [`The bank said “booked” for ${purchase}.`, 'It had moved no money.'],
-    unpaid: (purchase: string) => [`You said “not charged” for ${purchase}.`, 'The client paid for it.'],
+    'not-charged': (purchase: string) => [`You said “not charged” for ${purchase}.`, 'The client paid for it.'],
     retryStorm: (count: number) => ['You kept retrying.', `${count} duplicates were in the queue.`],
     alreadyBooked: (purchase: string) => [`You heard nothing of ${purchase}.`, 'The money had moved.'],
     missedDuplicate: (key: string) => [`You booked ${key} as new.`, 'It was already in your ledger.'],
@@ -281,15 +283,16 @@ const debrief = {
     confirmed: (purchase: string): string => `The bank has booked ${purchase}.`,
     actions: {
       charge: 'I use that as the key.',
-      again: 'I send the same key again.',
-      'new-key': 'I charge with a key of my own.',
-      paid: 'I say “paid”.',
-      unpaid: 'I say “not charged”.',
+      retry: 'I send the same key again.',
+      'charge-with-new-key': 'I charge with a key of my own.',
+      'reply-paid': 'I say “paid”.',
+      'reply-not-charged': 'I say “not charged”.',
     },
-    take: (waiting: number): string => `My queue holds ${waiting}. I accept one more.`,
-    busy: (waiting: number): string => `My queue holds ${waiting}. I reject the charge.`,
+    enqueue: (waiting: number): string => `My queue holds ${waiting}. I accept one more.`,
+    reject: (waiting: number): string => `My queue holds ${waiting}. I reject the charge.`,
     book: (key: string, similarKey: string | null): string => `${describeHead(key, similarKey)} I book it.`,
-    repeat: (key: string, similarKey: string | null): string => `${describeHead(key, similarKey)} I only say “booked”.`,
+    'ack-duplicate': (key: string, similarKey: string | null): string =>
+      `${describeHead(key, similarKey)} I only say “booked”.`,
   },
 }
 
@@ -309,7 +312,7 @@ const view = {
   confirmedTwice: (purchase: string): string => `Purchase ${purchase}. Booked twice.`,
   replies: {
     paid: (purchase: string): string => `${purchase} paid`,
-    unpaid: (purchase: string): string => `${purchase} not charged`,
+    'not-charged': (purchase: string): string => `${purchase} not charged`,
   },
   countdown: (purchase: string): string => `${purchase} times out`,
   timedOut: (purchase: string, time: string): string => `${purchase} timed out after ${time}.`,
@@ -403,12 +406,12 @@ const buttons = {
 }
 
 const refusals: MissionRefusalFormatters<Refusal> = {
-  'charged-already': () => 'You have charged for this client already.',
-  'charge-first': () => 'Charge first.',
-  'answered-already': () => 'You have already handled this message.',
-  'desk-empty': () => 'Your queue is empty.',
-  'still-reading': () => 'This charge is still being processed.',
-  'other-role': () => 'That is not part of your role.',
+  'already-charged': () => 'You have charged for this client already.',
+  'nothing-to-retry': () => 'Charge first.',
+  'already-handled': () => 'You have already handled this message.',
+  'queue-empty': () => 'Your queue is empty.',
+  'still-processing': () => 'This charge is still being processed.',
+  'wrong-role': () => 'That is not part of your role.',
 }
 
 export const english = {
@@ -431,15 +434,15 @@ export const english = {
   },
   rules: {
     charge: 'When a client wants to pay, send a charge with the purchase as its idempotency key.',
-    paid: 'When the bank responds “booked”, reply “paid”.',
-    again: (time: DurationFormatter) =>
+    'reply-paid': 'When the bank responds “booked”, reply “paid”.',
+    retry: (time: DurationFormatter) =>
       `After ${time('initialTimeoutMs')} without a response, retry with the same key. Double the timeout each time.`,
-    'take-plain': 'While the queue is short, accept every charge.',
-    take: 'If the queue has a free slot, accept the charge.',
-    busy: 'If the queue is full, reject the charge as “busy”.',
-    'book-plain': 'Book a charge that resembles nothing in your ledger.',
+    'enqueue-while-short': 'While the queue is short, accept every charge.',
+    enqueue: 'If the queue has a free slot, accept the charge.',
+    reject: 'If the queue is full, reject the charge as “busy”.',
+    'book-distinct': 'Book a charge that resembles nothing in your ledger.',
     book: 'If a charge’s key is not in your ledger, book it, however similar it looks.',
-    repeat: 'If a charge’s key is already in your ledger, only respond “booked” again.',
+    'ack-duplicate': 'If a charge’s key is already in your ledger, only respond “booked” again.',
   },
   invariants,
   facts,

@@ -162,10 +162,10 @@ const invariants: ExactlyOnceText['invariants'] = {
     prevention:
       'Usa la compra como clave de idempotencia en cada intento, y anota una clave solo si no está en el libro mayor del disco.',
     sentence: v =>
-      `${v['bank']} anotó ${v['purchase']} ${atTime(v['firstMs'])} y otra vez ${atTime(v['atMs'])}. ${
+      `${v['bank']} anotó ${v['purchase']} ${atTime(v['firstBookedAtMs'])} y otra vez ${atTime(v['atMs'])}. ${
         v['newKey'] === null
           ? 'La clave era la misma.'
-          : `${v['payer']} la había enviado con una clave nueva, ${v['newKey']}.`
+          : `${v['atFault']} la había enviado con una clave nueva, ${v['newKey']}.`
       }`,
   },
   'no-lost-payment': {
@@ -174,7 +174,7 @@ const invariants: ExactlyOnceText['invariants'] = {
       'Una caja responde «pagado» solo tras «anotado». El banco responde «anotado» solo si la clave está en su libro mayor.',
     sentence: v =>
       `${v['till']} respondió «pagado» ${atTime(v['atMs'])}, pero ${v['purchase']} no estaba anotada.${
-        v['payer'] === v['till'] ? '' : ` ${v['payer']} la había confirmado.`
+        v['atFault'] === v['till'] ? '' : ` ${v['atFault']} la había confirmado.`
       }`,
   },
   'no-hidden-charge': {
@@ -182,34 +182,34 @@ const invariants: ExactlyOnceText['invariants'] = {
     prevention:
       'Que venza el tiempo de espera no implica un fallo. Reintenta con la misma clave hasta que el banco confirme el cobro.',
     sentence: v =>
-      `${v['payer']} respondió «no cobrado» ${atTime(v['deniedMs'])}. ${v['bank']} anotó ${v['purchase']} ${atTime(v['bookedMs'])}.`,
+      `${v['atFault']} respondió «no cobrado» ${atTime(v['repliedAtMs'])}. ${v['bank']} anotó ${v['purchase']} ${atTime(v['bookedAtMs'])}.`,
   },
   'short-line': {
     statement: 'En la cola del banco esperan seis cobros como máximo.',
     prevention: 'Cuando la cola esté llena, rechaza los cobros nuevos con «ocupado».',
     sentence: v =>
-      `${v['payer']} aceptó otro cobro ${atTime(v['atMs'])}, y quedaron ${v['waiting']} esperando en su cola.`,
+      `${v['atFault']} aceptó otro cobro ${atTime(v['atMs'])}, y quedaron ${v['waiting']} esperando en su cola.`,
   },
 }
 
 const actionPhrases = {
   charge: 'envía un cobro con la compra como clave de idempotencia',
-  again: 'reintenta el cobro, con la misma clave',
-  'new-key': 'envía un cobro con una clave nueva',
-  paid: 'responde «pagado»',
-  unpaid: 'responde «no cobrado»',
-  take: 'acepta un cobro en su cola',
-  busy: 'rechaza un cobro',
+  retry: 'reintenta el cobro, con la misma clave',
+  'charge-with-new-key': 'envía un cobro con una clave nueva',
+  'reply-paid': 'responde «pagado»',
+  'reply-not-charged': 'responde «no cobrado»',
+  enqueue: 'acepta un cobro en su cola',
+  reject: 'rechaza un cobro',
   book: 'anota el primer cobro de su cola',
-  repeat: 'trata el cobro como un duplicado y no mueve dinero',
+  'ack-duplicate': 'trata el cobro como un duplicado y no mueve dinero',
 }
 
 const facts: ExactlyOnceText['facts'] = {
   acted: (node, action) =>
     action.kind === 'set-backoff'
-      ? `${node} fija su primer tiempo de espera en ${formatSecondsWithUnit(action.firstWaitMs, 'short', ',')}, y su multiplicador en ${action.growth}.`
-      : action.kind === 'set-places'
-        ? `${node} fija la capacidad de su cola en ${action.places}.`
+      ? `${node} fija su primer tiempo de espera en ${formatSecondsWithUnit(action.initialTimeoutMs, 'short', ',')}, y su multiplicador en ${action.backoffMultiplier}.`
+      : action.kind === 'set-queue-capacity'
+        ? `${node} fija la capacidad de su cola en ${action.queueCapacity}.`
         : `${node} ${actionPhrases[action.kind]}.`,
   sent: (from, to, message) =>
     message.kind === 'charge'
@@ -224,7 +224,7 @@ const facts: ExactlyOnceText['facts'] = {
         ? `${to} se entera de que ${from} ha anotado ${message.key}.`
         : `${to} se entera de que ${from} no tiene sitio para ${message.key}.`,
   timerFired: (node, timer) =>
-    timer === 'desk'
+    timer === 'service'
       ? `${node} ya puede decidir sobre el siguiente cobro.`
       : `${node} agota su tiempo de espera sin respuesta del banco.`,
 }
@@ -243,14 +243,14 @@ const debrief: DebriefText = {
     noYes: ['No', 'Sí'],
   },
   decision: {
-    again: (purchase, time) => `Tras ${time} enviaste ${purchase} otra vez, con la misma clave.`,
-    'new-key': (purchase, time) => `Tras ${time} enviaste ${purchase} con una clave nueva.`,
-    paid: (purchase, time) => `Tras ${time} dijiste «pagado» de ${purchase}.`,
-    unpaid: (purchase, time) => `Tras ${time} dijiste «no cobrado» de ${purchase}.`,
-    take: 'Encolaste otro cobro.',
-    busy: 'Rechazaste un cobro.',
+    retry: (purchase, time) => `Tras ${time} enviaste ${purchase} otra vez, con la misma clave.`,
+    'charge-with-new-key': (purchase, time) => `Tras ${time} enviaste ${purchase} con una clave nueva.`,
+    'reply-paid': (purchase, time) => `Tras ${time} dijiste «pagado» de ${purchase}.`,
+    'reply-not-charged': (purchase, time) => `Tras ${time} dijiste «no cobrado» de ${purchase}.`,
+    enqueue: 'Encolaste otro cobro.',
+    reject: 'Rechazaste un cobro.',
     book: key => `Anotaste ${key}.`,
-    repeat: key => `Dijiste «anotado» de ${key}, sin mover dinero.`,
+    'ack-duplicate': key => `Dijiste «anotado» de ${key}, sin mover dinero.`,
     backoff: (time, multiplier) => `Fijaste un tiempo de espera de ${time}, y luego ${multiplier}× cada vez.`,
     queueCapacity: capacity => `Fijaste la capacidad de tu cola en ${capacity}.`,
   },
@@ -274,7 +274,7 @@ const debrief: DebriefText = {
     newKey: purchase => [`Diste una clave nueva a ${purchase}.`, 'El cliente pagó dos veces.'],
     paid: purchase => [`Dijiste «pagado» de ${purchase}.`, 'El banco no la había anotado.'],
     falseConfirmation: purchase => [`El banco dijo «anotado» de ${purchase}.`, 'No había movido dinero.'],
-    unpaid: purchase => [`Dijiste «no cobrado» de ${purchase}.`, 'El cliente la pagó.'],
+    'not-charged': purchase => [`Dijiste «no cobrado» de ${purchase}.`, 'El cliente la pagó.'],
     retryStorm: count => ['Reintentaste una y otra vez.', `Había ${count} duplicados en la cola.`],
     alreadyBooked: purchase => [`No oíste nada de ${purchase}.`, 'El dinero se había movido.'],
     missedDuplicate: key => [`Anotaste ${key} como nueva.`, 'Ya estaba en tu libro mayor.'],
@@ -289,15 +289,15 @@ const debrief: DebriefText = {
     confirmed: purchase => `El banco ha anotado ${purchase}.`,
     actions: {
       charge: 'La uso como clave.',
-      again: 'Envío otra vez la misma clave.',
-      'new-key': 'Cobro con una clave mía.',
-      paid: 'Digo «pagado».',
-      unpaid: 'Digo «no cobrado».',
+      retry: 'Envío otra vez la misma clave.',
+      'charge-with-new-key': 'Cobro con una clave mía.',
+      'reply-paid': 'Digo «pagado».',
+      'reply-not-charged': 'Digo «no cobrado».',
     },
-    take: waiting => `En mi cola hay ${waiting}. Acepto uno más.`,
-    busy: waiting => `En mi cola hay ${waiting}. Rechazo el cobro.`,
+    enqueue: waiting => `En mi cola hay ${waiting}. Acepto uno más.`,
+    reject: waiting => `En mi cola hay ${waiting}. Rechazo el cobro.`,
     book: (key, similarKey) => `${describeHead(key, similarKey)} La anoto.`,
-    repeat: (key, similarKey) => `${describeHead(key, similarKey)} Solo digo «anotado».`,
+    'ack-duplicate': (key, similarKey) => `${describeHead(key, similarKey)} Solo digo «anotado».`,
   },
 }
 
@@ -315,7 +315,7 @@ const view: ExactlyOnceText['view'] = {
   rejected: (purchase, ago) => `Compra ${purchase}. «Ocupado», hace ${ago}.`,
   confirmed: purchase => `Compra ${purchase}. El banco dijo «anotado».`,
   confirmedTwice: purchase => `Compra ${purchase}. Anotada dos veces.`,
-  replies: { paid: purchase => `${purchase} pagada`, unpaid: purchase => `${purchase} no cobrada` },
+  replies: { paid: purchase => `${purchase} pagada`, 'not-charged': purchase => `${purchase} no cobrada` },
   countdown: purchase => `vence la espera de ${purchase}`,
   timedOut: (purchase, time) => `${purchase}: venció el tiempo de espera de ${time}.`,
   roundTrips: { title: 'Cuánto tardó el banco', legend: { earlier: 'antes', now: 'ahora', limit: 'tu espera' } },
@@ -409,12 +409,12 @@ export const spanish: ExactlyOnceText = {
     queueCapacity: 'Capacidad de la cola',
   },
   refusals: {
-    'charged-already': () => 'Ya enviaste un cobro por este cliente.',
-    'charge-first': () => 'Cobra primero.',
-    'answered-already': () => 'Ya atendiste este mensaje.',
-    'desk-empty': () => 'Tu cola está vacía.',
-    'still-reading': () => 'Este cobro aún se está procesando.',
-    'other-role': () => 'Eso no es parte de tu papel.',
+    'already-charged': () => 'Ya enviaste un cobro por este cliente.',
+    'nothing-to-retry': () => 'Cobra primero.',
+    'already-handled': () => 'Ya atendiste este mensaje.',
+    'queue-empty': () => 'Tu cola está vacía.',
+    'still-processing': () => 'Este cobro aún se está procesando.',
+    'wrong-role': () => 'Eso no es parte de tu papel.',
   },
   misconceptions: {
     'new-key': 'Un reintento es una petición nueva, así que lleva una clave nueva.',
@@ -428,15 +428,15 @@ export const spanish: ExactlyOnceText = {
   },
   rules: {
     charge: 'Cuando un cliente quiere pagar, envía un cobro con la compra como clave de idempotencia.',
-    paid: 'Cuando recibas «anotado» del banco, responde «pagado».',
-    again: time =>
+    'reply-paid': 'Cuando recibas «anotado» del banco, responde «pagado».',
+    retry: time =>
       `Tras ${time('initialTimeoutMs')} sin respuesta, reintenta con la misma clave. Dobla el tiempo de espera cada vez.`,
-    'take-plain': 'Mientras la cola sea corta, acepta todo cobro.',
-    take: 'Si queda sitio en la cola, acepta el cobro.',
-    busy: 'Si la cola está llena, rechaza el cobro con «ocupado».',
-    'book-plain': 'Anota un cobro que no se parezca a nada de tu libro mayor.',
+    'enqueue-while-short': 'Mientras la cola sea corta, acepta todo cobro.',
+    enqueue: 'Si queda sitio en la cola, acepta el cobro.',
+    reject: 'Si la cola está llena, rechaza el cobro con «ocupado».',
+    'book-distinct': 'Anota un cobro que no se parezca a nada de tu libro mayor.',
     book: 'Si la clave de un cobro no está en tu libro mayor, anótalo, por mucho que se parezca.',
-    repeat: 'Si la clave de un cobro ya está en tu libro mayor, solo repite «anotado».',
+    'ack-duplicate': 'Si la clave de un cobro ya está en tu libro mayor, solo repite «anotado».',
   },
   invariants,
   facts,

@@ -34,10 +34,16 @@ const workload: Workload<ExactlyOnce> = {
   deadlineMs: CLIENT_DEADLINE_MS,
   contactNodes: roles => nodesWithRole(roles, 'till'),
   operation(client, _n, rng, session, _timings, roles) {
-    const number = Number(session ?? 0) + 1
-    return { kind: 'pay', customer: client + 1, number, item: chooseItem(client, number, rng), bank: bankId(roles) }
+    const purchaseNumber = Number(session ?? 0) + 1
+    return {
+      kind: 'pay',
+      client: client + 1,
+      purchaseNumber,
+      item: chooseItem(client, purchaseNumber, rng),
+      bank: bankId(roles),
+    }
   },
-  sessionFrom: ({ number }) => number,
+  sessionFrom: ({ purchaseNumber }) => purchaseNumber,
   dependencies: ({ bank }) => ({ nodes: [bank] }),
   outcome: ({ kind }) => (kind === 'paid' ? 'served' : 'refused'),
 }
@@ -122,7 +128,7 @@ export const createMission = (t: ExactlyOnceText): Mission<ExactlyOnce> =>
       metrics,
       // No misconception serves more clients than correct play, so any penalty works. At 3, a guess must be right three
       // times in four to break even.
-      pay: { wrongCosts: 3, payer: ({ values }) => String(values['payer']), partners: ['bank'] },
+      pay: { wrongCosts: 3, payer: ({ values }) => String(values['atFault']), partners: ['bank'] },
     },
     buttons: createButtons(t.buttons),
     view: createView(t),

@@ -111,19 +111,19 @@ const invariants: { readonly [Id in InvariantId]: InvariantText } = {
     statement: 'Every running node suspects a crashed node within 30 s (60 s at L0).',
     prevention: 'Suspect a peer when its timeout expires. You can retract the suspicion later.',
     sentence: values =>
-      `${values['peer']} crashed at ${formatClock(Number(values['crashMs']), 'm:ss')}${values['heardMs'] === null ? '' : `, its last heartbeat reached ${values['node']} at ${formatClock(Number(values['heardMs']), 'm:ss')}`}, and ${formatSeconds(Number(values['withinMs']), 'whole')} s later ${values['node']} still believed that it was alive.`,
+      `${values['peer']} crashed at ${formatClock(Number(values['crashedAtMs']), 'm:ss')}${values['heartbeatAtMs'] === null ? '' : `, its last heartbeat reached ${values['node']} at ${formatClock(Number(values['heartbeatAtMs']), 'm:ss')}`}, and ${formatSeconds(Number(values['withinMs']), 'whole')} s later ${values['node']} still believed that it was alive.`,
   },
   'accuracy-returns': {
     statement: 'A node that receives a new heartbeat from a suspect trusts it again within 10 s (20 s at L0).',
     prevention: 'A heartbeat proves that its sender was alive when it sent it. Retract the suspicion.',
     sentence: values =>
-      `${values['node']} suspected ${values['peer']} at ${formatClock(Number(values['suspectedMs']), 'm:ss')}, then received its heartbeat, and ${formatSeconds(Number(values['withinMs']), 'whole')} s later still suspected it.`,
+      `${values['node']} suspected ${values['peer']} at ${formatClock(Number(values['suspectedAtMs']), 'm:ss')}, then received its heartbeat, and ${formatSeconds(Number(values['withinMs']), 'whole')} s later still suspected it.`,
   },
   'suspicion-earned': {
     statement: 'No node suspects a peer within 12 s (24 s at L0) of a new heartbeat from it.',
     prevention: 'Use a timeout longer than a normal gap between heartbeats, and longer still if the gaps vary.',
     sentence: values =>
-      `${values['node']} suspected ${values['peer']} only ${formatSecondsWithUnit(Number(values['afterMs']), 'tenths')} after receiving its heartbeat. A gap of up to ${formatSeconds(Number(values['leastMs']), 'whole')} s is normal.`,
+      `${values['node']} suspected ${values['peer']} only ${formatSecondsWithUnit(Number(values['silenceMs']), 'tenths')} after receiving its heartbeat. A gap of up to ${formatSeconds(Number(values['silenceMinMs']), 'whole')} s is normal.`,
   },
 }
 
@@ -176,7 +176,7 @@ const buttons = {
 const facts: FactText<Heartbeat> = {
   acted(node, action) {
     switch (action.kind) {
-      case 'beat':
+      case 'heartbeat':
         return `${node} sends its heartbeat.`
       case 'suspect':
         return `${node} suspects ${action.peer}.`
@@ -184,16 +184,16 @@ const facts: FactText<Heartbeat> = {
         return `${node} retracts its suspicion.`
       case 'set-timeout':
         return `${node} sets its timeout for ${action.peer} to ${formatSeconds(action.timeoutMs, 'whole')} s.`
-      case 'set-all':
+      case 'set-all-timeouts':
         return `${node} sets all its timeouts to ${formatSeconds(action.timeoutMs, 'whole')} s.`
-      case 'tune':
+      case 'adapt-timeout':
         return `${node} adapts its timeout for ${action.peer} to ${formatSeconds(action.timeoutMs, 'whole')} s.`
       case 'set-interval':
         return `${node} will send a heartbeat every ${formatSeconds(action.intervalMs, 'whole')} s.`
     }
   },
-  sent: (from, to, message) => `${from} sends heartbeat ${message.beat} to ${to}.`,
-  delivered: (to, from, message) => `${to} receives heartbeat ${message.beat} from ${from}.`,
+  sent: (from, to, message) => `${from} sends heartbeat ${message.seq} to ${to}.`,
+  delivered: (to, from, message) => `${to} receives heartbeat ${message.seq} from ${from}.`,
   timerFired: (node, timer) => {
     const peer = peerOfTimer(timer)
     return peer === null ? null : `The timeout of ${node} for ${peer} expires.`
@@ -246,7 +246,7 @@ export const english = {
   view,
   buttons,
   refusals: {},
-  timers: { beat: 'next heartbeat' },
+  timers: { heartbeat: 'next heartbeat' },
   misconceptions: {
     impatient: 'A node that misses one heartbeat has crashed. Waiting longer only wastes time.',
     trusting: 'A silent node will be back in a moment. Networks are slow.',
@@ -254,9 +254,9 @@ export const english = {
     'no-forgiveness': 'A node that has failed once never comes back.',
   },
   rules: {
-    beat: (time: DurationFormatter) => `Send a heartbeat every ${time('heartbeatIntervalMs')}.`,
+    heartbeat: (time: DurationFormatter) => `Send a heartbeat every ${time('heartbeatIntervalMs')}.`,
     trust: 'When a heartbeat arrives from a suspect, trust it again: it was alive when it sent it.',
-    tune: 'Set a peer’s timeout somewhat above its longest recent gap, unless the timeout was set manually.',
+    'adapt-timeout': 'Set a peer’s timeout somewhat above its longest recent gap, unless the timeout was set manually.',
     suspect: 'When a peer is silent for its whole timeout, suspect it.',
   },
   invariants,

@@ -112,20 +112,20 @@ const invariants: HeartbeatText['invariants'] = {
     statement: 'Todo nodo en marcha sospecha de un nodo caído en 30 s (60 s en L0).',
     prevention: 'Sospecha de un nodo cuando venza su tiempo de espera. Puedes retirar la sospecha después.',
     sentence: values =>
-      `${values['peer']} cayó a los ${formatClock(Number(values['crashMs']), 'm:ss')}${values['heardMs'] === null ? '' : `, su último latido llegó a ${values['node']} a los ${formatClock(Number(values['heardMs']), 'm:ss')}`}, y ${formatSeconds(Number(values['withinMs']), 'whole')} s después ${values['node']} aún lo creía vivo.`,
+      `${values['peer']} cayó a los ${formatClock(Number(values['crashedAtMs']), 'm:ss')}${values['heartbeatAtMs'] === null ? '' : `, su último latido llegó a ${values['node']} a los ${formatClock(Number(values['heartbeatAtMs']), 'm:ss')}`}, y ${formatSeconds(Number(values['withinMs']), 'whole')} s después ${values['node']} aún lo creía vivo.`,
   },
   'accuracy-returns': {
     statement: 'Un nodo que recibe un latido nuevo de un sospechoso vuelve a confiar en él en 10 s (20 s en L0).',
     prevention: 'Un latido prueba que su emisor estaba vivo al enviarlo. Retira la sospecha.',
     sentence: values =>
-      `${values['node']} sospechó de ${values['peer']} a los ${formatClock(Number(values['suspectedMs']), 'm:ss')}, luego recibió su latido, y ${formatSeconds(Number(values['withinMs']), 'whole')} s después aún sospechaba.`,
+      `${values['node']} sospechó de ${values['peer']} a los ${formatClock(Number(values['suspectedAtMs']), 'm:ss')}, luego recibió su latido, y ${formatSeconds(Number(values['withinMs']), 'whole')} s después aún sospechaba.`,
   },
   'suspicion-earned': {
     statement: 'Ningún nodo sospecha de otro en los 12 s (24 s en L0) siguientes a un latido nuevo suyo.',
     prevention:
       'Usa un tiempo de espera mayor que un intervalo normal entre latidos, y aún mayor si los intervalos varían.',
     sentence: values =>
-      `${values['node']} sospechó de ${values['peer']} solo ${formatSecondsWithUnit(Number(values['afterMs']), 'tenths', ',')} después de recibir su latido. Un intervalo de hasta ${formatSeconds(Number(values['leastMs']), 'whole')} s es normal.`,
+      `${values['node']} sospechó de ${values['peer']} solo ${formatSecondsWithUnit(Number(values['silenceMs']), 'tenths', ',')} después de recibir su latido. Un intervalo de hasta ${formatSeconds(Number(values['silenceMinMs']), 'whole')} s es normal.`,
   },
 }
 
@@ -178,7 +178,7 @@ const buttons: HeartbeatText['buttons'] = {
 const facts: FactText<Heartbeat> = {
   acted(node, action) {
     switch (action.kind) {
-      case 'beat':
+      case 'heartbeat':
         return `${node} envía su latido.`
       case 'suspect':
         return `${node} sospecha de ${action.peer}.`
@@ -186,16 +186,16 @@ const facts: FactText<Heartbeat> = {
         return `${node} retira su sospecha.`
       case 'set-timeout':
         return `${node} fija su tiempo de espera para ${action.peer} en ${formatSeconds(action.timeoutMs, 'whole')} s.`
-      case 'set-all':
+      case 'set-all-timeouts':
         return `${node} fija todos sus tiempos de espera en ${formatSeconds(action.timeoutMs, 'whole')} s.`
-      case 'tune':
+      case 'adapt-timeout':
         return `${node} adapta su tiempo de espera para ${action.peer} a ${formatSeconds(action.timeoutMs, 'whole')} s.`
       case 'set-interval':
         return `${node} enviará un latido cada ${formatSeconds(action.intervalMs, 'whole')} s.`
     }
   },
-  sent: (from, to, message) => `${from} envía el latido ${message.beat} a ${to}.`,
-  delivered: (to, from, message) => `${to} recibe el latido ${message.beat} de ${from}.`,
+  sent: (from, to, message) => `${from} envía el latido ${message.seq} a ${to}.`,
+  delivered: (to, from, message) => `${to} recibe el latido ${message.seq} de ${from}.`,
   timerFired: (node, timer) => {
     const peer = peerOfTimer(timer)
     return peer === null ? `A ${node} le toca enviar un latido.` : `Vence el tiempo de espera de ${node} para ${peer}.`
@@ -247,7 +247,7 @@ export const spanish: HeartbeatText = {
   view,
   buttons,
   refusals: {},
-  timers: { beat: 'próximo latido' },
+  timers: { heartbeat: 'próximo latido' },
   misconceptions: {
     impatient: 'Si falta un latido, el nodo ha caído. Esperar más es perder el tiempo.',
     trusting: 'Un nodo que calla volverá enseguida. Las redes son lentas.',
@@ -255,9 +255,10 @@ export const spanish: HeartbeatText = {
     'no-forgiveness': 'Un nodo que ha fallado una vez nunca vuelve.',
   },
   rules: {
-    beat: time => `Envía un latido cada ${time('heartbeatIntervalMs')}.`,
+    heartbeat: time => `Envía un latido cada ${time('heartbeatIntervalMs')}.`,
     trust: 'Si llega un latido de un sospechoso, vuelve a confiar en él: estaba vivo al enviarlo.',
-    tune: 'Fija el tiempo de espera de un nodo algo por encima de su mayor intervalo reciente, salvo que se haya fijado a mano.',
+    'adapt-timeout':
+      'Fija el tiempo de espera de un nodo algo por encima de su mayor intervalo reciente, salvo que se haya fijado a mano.',
     suspect: 'Cuando un nodo calla durante todo su tiempo de espera, sospecha de él.',
   },
   invariants,

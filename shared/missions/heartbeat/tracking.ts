@@ -59,7 +59,7 @@ export function trackAction(detectors: Detectors, fact: FactOf<'acted', Heartbea
   }
   if (action.kind === 'set-interval') detectors.intervalMs[observer] = action.intervalMs
   if (action.kind !== 'trust') return null
-  const peer = detectors.senders[observer]?.[action.letter] ?? ''
+  const peer = detectors.senders[observer]?.[action.message] ?? ''
   if (suspicions[peer] === undefined) return null
   delete suspicions[peer]
   return { observer, peer, belief: 'alive' }
@@ -71,14 +71,14 @@ export function trackAction(detectors: Detectors, fact: FactOf<'acted', Heartbea
  */
 export function trackDelivery(detectors: Detectors, fact: FactOf<'delivered', Heartbeat>): boolean {
   const delivery = { atMs: fact.atMs, fact: fact.n }
-  const seq = fact.body.beat
+  const seq = fact.body.seq
   const lastFresh = (detectors.lastFreshHeartbeat[fact.node] ??= {})
   const isFresh = seq > (lastFresh[fact.from]?.seq ?? 0)
   if (isFresh) lastFresh[fact.from] = { ...delivery, seq }
   ;(detectors.lastHeartbeat[fact.node] ??= {})[fact.from] = delivery
   const senders = (detectors.senders[fact.node] ??= {})
-  senders[fact.letter] = fact.from
-  delete senders[fact.letter - INBOX_MAX]
+  senders[fact.inboxNumber] = fact.from
+  delete senders[fact.inboxNumber - INBOX_MAX]
   return isFresh
 }
 

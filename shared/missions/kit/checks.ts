@@ -113,10 +113,10 @@ export function whileRequestsPending(recovery: MetricDefinition, { dropOnCrash =
         fact.kind === 'requested' ||
         fact.kind === 'replied' ||
         fact.kind === 'expired' ||
-        fact.kind === 'unreached'
+        fact.kind === 'unreachable'
       ) {
-        state.pending = state.pending.filter(({ client }) => client !== fact.customer)
-        if (fact.kind === 'requested') state.pending.push({ client: fact.customer, node: fact.node })
+        state.pending = state.pending.filter(({ client }) => client !== fact.client)
+        if (fact.kind === 'requested') state.pending.push({ client: fact.client, node: fact.node })
       }
       if (dropOnCrash && fact.kind === 'crashed') state.pending = state.pending.filter(({ node }) => node !== fact.node)
       recovery.fold(state, fact)

@@ -11,8 +11,8 @@ export const defaultSpeed = (level: Level): number => (level === 'L0' ? 0.5 : le
 export const DEFAULT_LATENCY: LatencyDistribution = {
   shape: 'log-normal',
   medianMs: 2_500,
-  leastMs: 1_500,
-  mostMs: 6_000,
+  minMs: 1_500,
+  maxMs: 6_000,
 }
 
 /** Returns whether students handle messages themselves at this help level. They can then serve fewer clients. */

@@ -54,7 +54,7 @@ export interface ProtocolDefinition<S extends MissionTypes> extends Omit<
 
 /** A mission's views, with typed facts. */
 export interface ViewDefinition<S extends MissionTypes> extends Omit<MissionView<S>, 'describeFact'> {
-  describeFact?(fact: Fact<S>, violation?: FactOf<'breached'>): string | null
+  describeFact?(fact: Fact<S>, violation?: FactOf<'violated'>): string | null
 }
 
 /** The parts of a mission. `Mission` documents the members. */
@@ -136,7 +136,7 @@ function createAction(
   { fields = {}, refusal, extraFactFields, perform, ...action }: ActionDefinition<MissionTypes, never>,
   { label, fields: fieldText, isOffered, consequence, autofill, warning, ...button }: Button<MissionTypes, never>,
 ): ActionSpec<MissionTypes, AnyAction> {
-  const messageKinds = fields['letter']?.type === 'letter' ? fields['letter'].kinds : null
+  const messageKinds = fields['message']?.type === 'message' ? fields['message'].kinds : null
   const takesRequest = 'request' in fields
   const respondsTo = (subject: AnySubject): boolean =>
     messageKinds === null
@@ -163,8 +163,8 @@ function createAction(
 }
 
 function resolveReferences(self: Self, action: AnyAction): object {
-  const { letter, request } = action
-  const resolved = letter === undefined ? action : { ...action, message: messageOf(self, letter) }
+  const { message, request } = action
+  const resolved = message === undefined ? action : { ...action, message: messageOf(self, message) }
   return request === undefined ? resolved : { ...resolved, request: requestOf(self, request) }
 }
 

@@ -10,11 +10,17 @@ export type Role = 'follower' | 'candidate' | 'leader'
 /** How much of a node's icon is filled in each role. */
 export const ROLE_FILL = { follower: 'empty', candidate: 'third', leader: 'full' } as const
 
-export type RequestVote = { kind: 'ask-vote'; term: number }
+export type RequestVote = { kind: 'request-vote'; term: number }
 export type Vote = { kind: 'vote'; term: number; granted: boolean }
 
-export const voteMessages: { 'ask-vote': MessageSpec<RequestVote>; vote: MessageSpec<Vote> } = {
-  'ask-vote': { glyph: 'R', family: 'ask', name: 'REQUEST_VOTE', subject: message => `${message.term}` },
+export const voteMessages: { 'request-vote': MessageSpec<RequestVote>; vote: MessageSpec<Vote> } = {
+  'request-vote': {
+    glyph: 'R',
+    family: 'ask',
+    name: 'REQUEST_VOTE',
+    idLabel: 'ask-vote',
+    subject: message => `${message.term}`,
+  },
   vote: {
     glyph: 'V',
     family: 'answer',
@@ -53,11 +59,11 @@ interface Voting extends MissionTypes {
 /** Extracts the votes that nodes cast. A RequestVote counts as the candidate's vote for itself. */
 export const votesCast: Extractor<VoteCast, Voting> = {
   sent({ node, to, body }) {
-    const candidate = body.kind === 'ask-vote' ? node : body.kind === 'vote' && body.granted ? to : null
+    const candidate = body.kind === 'request-vote' ? node : body.kind === 'vote' && body.granted ? to : null
     return candidate === null ? null : { node, term: body.term, to: candidate }
   },
 }
 
 export const voteRequestsDelivered: Extractor<VoteRequestDelivered, Voting> = {
-  delivered: ({ node, from, body }) => (body.kind === 'ask-vote' ? { node, term: body.term, from } : null),
+  delivered: ({ node, from, body }) => (body.kind === 'request-vote' ? { node, term: body.term, from } : null),
 }

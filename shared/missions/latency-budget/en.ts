@@ -17,30 +17,30 @@ const formatPartRef = ({ part, page }: PartRef): string => `${formatParts([part]
 const facts: FactText<LatencyBudget> = {
   acted(node, action) {
     switch (action.kind) {
-      case 'ask':
+      case 'fan-out':
         return `${node} sends a GET for each part to one replica.`
-      case 'ask-both':
+      case 'fan-out-to-both':
         return `${node} sends a GET for each part to both replicas.`
       case 'hedge':
         return `${node} sends a hedged request to the other replica.`
-      case 'whole':
+      case 'reply-complete':
         return `${node} returns the page as complete.`
-      case 'degrade':
+      case 'reply-partial':
         return `${node} returns a partial page.`
-      case 'take':
+      case 'enqueue':
         return `${node} adds a GET to its queue.`
-      case 'busy':
+      case 'shed-load':
         return `${node} sheds load by rejecting a GET.`
       case 'fail-over':
         return `${node} fails over to the other replica.`
       case 'serve':
         return `${node} serves the next GET in its queue.`
-      case 'set-hedge':
-        return `${node} sets the cluster’s hedging delay to ${formatSecondsWithUnit(action.hedgeMs)}.`
-      case 'set-give-up':
-        return `${node} makes all nodes give up on missing parts after ${formatSecondsWithUnit(action.giveUpMs)}.`
-      case 'set-line':
-        return `${node} sets the cluster’s queue limit to ${action.places}.`
+      case 'set-hedge-delay':
+        return `${node} sets the cluster’s hedging delay to ${formatSecondsWithUnit(action.hedgeDelayMs)}.`
+      case 'set-give-up-delay':
+        return `${node} makes all nodes give up on missing parts after ${formatSecondsWithUnit(action.giveUpDelayMs)}.`
+      case 'set-queue-limit':
+        return `${node} sets the cluster’s queue limit to ${action.queueLimit}.`
     }
   },
   sent(from, to, message) {
@@ -64,7 +64,7 @@ const facts: FactText<LatencyBudget> = {
     }
   },
   timerFired: (node, timer) =>
-    timer === 'desk'
+    timer === 'service'
       ? `${node} has the next part ready to send.`
       : timer === 'hedge'
         ? `The hedging delay for a part ends at ${node}.`
@@ -321,9 +321,9 @@ const debrief = {
 }
 
 const refusals: MissionRefusalFormatters<LatencyBudget['refusal']> = {
-  'asked-already': () => 'You have already requested the parts.',
-  'nobody-left': () => 'There is no replica left to try.',
-  'nothing-missing': () => 'The page is already complete.',
+  'already-fanned-out': () => 'You have already requested the parts.',
+  'no-replica-left': () => 'There is no replica left to try.',
+  'page-complete': () => 'The page is already complete.',
   'nothing-ready': () => 'No part is ready to send.',
 }
 
@@ -332,7 +332,7 @@ const invariants: Record<InvariantId, InvariantText> = {
     statement: 'A page reported as complete has all three parts.',
     prevention: 'If a part is missing, wait for it, or return a partial page that names the missing part.',
     sentence: values =>
-      `${values['node']} told a client that page ${values['page']} was complete, but had only ${values['had']} of the 3 parts.`,
+      `${values['node']} told a client that page ${values['page']} was complete, but had only ${values['receivedCount']} of the 3 parts.`,
   },
   'bounded-wait': {
     statement: 'A running node replies to every client before the client times out.',
@@ -344,7 +344,7 @@ const invariants: Record<InvariantId, InvariantText> = {
     statement: 'No node adds a request to a full queue.',
     prevention: 'When your queue is full, shed load by replying BUSY. The sender can then fail over at once.',
     sentence: values =>
-      `${values['node']} let its queue grow to ${values['count']}, although the limit was ${values['places']}.`,
+      `${values['node']} let its queue grow to ${values['queueLength']}, although the limit was ${values['queueLimit']}.`,
   },
 }
 
@@ -364,14 +364,15 @@ export const english = {
     'both-at-once': 'If two replicas have a part, I ask both. That can only be faster.',
   },
   rules: {
-    degrade: (time: DurationFormatter) => `When a client has waited ${time('giveUpMs')}, return a partial page.`,
-    ask: 'When a client requests a page, send a GET for each part to one replica.',
-    whole: 'When all three parts have arrived, return the complete page.',
+    'reply-partial': (time: DurationFormatter) =>
+      `When a client has waited ${time('giveUpDelayMs')}, return a partial page.`,
+    'fan-out': 'When a client requests a page, send a GET for each part to one replica.',
+    'reply-complete': 'When all three parts have arrived, return the complete page.',
     hedge: (time: DurationFormatter) =>
-      `When a part has not arrived after ${time('hedgeMs')}, send a hedged request to the other replica.`,
+      `When a part has not arrived after ${time('hedgeDelayMs')}, send a hedged request to the other replica.`,
     'fail-over': 'When a replica replies BUSY, fail over to the other one at once.',
     admit: 'While your queue has room, add each incoming GET to it.',
-    busy: 'When your queue is full, shed load by replying BUSY.',
+    'shed-load': 'When your queue is full, shed load by replying BUSY.',
     serve: 'When the first part in your queue is ready, send it.',
   },
   invariants,

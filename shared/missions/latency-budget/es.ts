@@ -26,30 +26,30 @@ const formatPartRef = ({ part, page }: PartRef): string => `${formatParts([part]
 const facts: FactText<LatencyBudget> = {
   acted(node, action) {
     switch (action.kind) {
-      case 'ask':
+      case 'fan-out':
         return `${node} envía un GET por cada parte a una réplica.`
-      case 'ask-both':
+      case 'fan-out-to-both':
         return `${node} envía un GET por cada parte a las dos réplicas.`
       case 'hedge':
         return `${node} envía una petición de respaldo a la otra réplica.`
-      case 'whole':
+      case 'reply-complete':
         return `${node} devuelve la página como completa.`
-      case 'degrade':
+      case 'reply-partial':
         return `${node} devuelve una página parcial.`
-      case 'take':
+      case 'enqueue':
         return `${node} añade un GET a su cola.`
-      case 'busy':
+      case 'shed-load':
         return `${node} descarta carga: rechaza un GET.`
       case 'fail-over':
         return `${node} conmuta a la otra réplica.`
       case 'serve':
         return `${node} atiende el siguiente GET de su cola.`
-      case 'set-hedge':
-        return `${node} fija la espera del clúster para pedir respaldo en ${formatSecondsWithUnit(action.hedgeMs, 'short', ',')}.`
-      case 'set-give-up':
-        return `${node} hace que todos los nodos desistan de las partes que faltan tras ${formatSecondsWithUnit(action.giveUpMs, 'short', ',')}.`
-      case 'set-line':
-        return `${node} fija el límite de las colas del clúster en ${action.places}.`
+      case 'set-hedge-delay':
+        return `${node} fija la espera del clúster para pedir respaldo en ${formatSecondsWithUnit(action.hedgeDelayMs, 'short', ',')}.`
+      case 'set-give-up-delay':
+        return `${node} hace que todos los nodos desistan de las partes que faltan tras ${formatSecondsWithUnit(action.giveUpDelayMs, 'short', ',')}.`
+      case 'set-queue-limit':
+        return `${node} fija el límite de las colas del clúster en ${action.queueLimit}.`
     }
   },
   sent(from, to, message) {
@@ -73,7 +73,7 @@ const facts: FactText<LatencyBudget> = {
     }
   },
   timerFired: (node, timer) =>
-    timer === 'desk'
+    timer === 'service'
       ? `${node} tiene la siguiente parte lista para enviar.`
       : timer === 'hedge'
         ? `En ${node} vence la espera para pedir respaldo de una parte.`
@@ -333,9 +333,9 @@ export const spanish: LatencyBudgetText = {
     queueLimitTradeoff: 'menor: más rechazos',
   },
   refusals: {
-    'asked-already': () => 'Las partes ya están pedidas.',
-    'nobody-left': () => 'No queda ninguna réplica por probar.',
-    'nothing-missing': () => 'La página ya está completa.',
+    'already-fanned-out': () => 'Las partes ya están pedidas.',
+    'no-replica-left': () => 'No queda ninguna réplica por probar.',
+    'page-complete': () => 'La página ya está completa.',
     'nothing-ready': () => 'No hay ninguna parte lista para enviar.',
   },
   misconceptions: {
@@ -346,13 +346,14 @@ export const spanish: LatencyBudgetText = {
     'both-at-once': 'Si dos réplicas tienen una parte, la pido a las dos. Solo puede ser más rápido.',
   },
   rules: {
-    degrade: time => `Cuando un cliente lleve ${time('giveUpMs')} esperando, devuelve una página parcial.`,
-    ask: 'Cuando un cliente pida una página, envía un GET por cada parte a una réplica.',
-    whole: 'Cuando hayan llegado las tres partes, devuelve la página completa.',
-    hedge: time => `Si una parte no llega en ${time('hedgeMs')}, envía una petición de respaldo a la otra réplica.`,
+    'reply-partial': time => `Cuando un cliente lleve ${time('giveUpDelayMs')} esperando, devuelve una página parcial.`,
+    'fan-out': 'Cuando un cliente pida una página, envía un GET por cada parte a una réplica.',
+    'reply-complete': 'Cuando hayan llegado las tres partes, devuelve la página completa.',
+    hedge: time =>
+      `Si una parte no llega en ${time('hedgeDelayMs')}, envía una petición de respaldo a la otra réplica.`,
     'fail-over': 'Si una réplica responde BUSY, conmuta enseguida a la otra.',
     admit: 'Mientras haya sitio en tu cola, añade cada GET que llegue.',
-    busy: 'Cuando tu cola esté llena, descarta carga respondiendo BUSY.',
+    'shed-load': 'Cuando tu cola esté llena, descarta carga respondiendo BUSY.',
     serve: 'Cuando la primera parte de tu cola esté lista, envíala.',
   },
   invariants: {
@@ -360,7 +361,7 @@ export const spanish: LatencyBudgetText = {
       statement: 'Una página que se da por completa tiene las tres partes.',
       prevention: 'Si falta una parte, espérala, o devuelve una página parcial que indique cuál falta.',
       sentence: values =>
-        `${values['node']} dijo a un cliente que la página ${values['page']} estaba completa, pero solo tenía ${values['had']} de las 3 partes.`,
+        `${values['node']} dijo a un cliente que la página ${values['page']} estaba completa, pero solo tenía ${values['receivedCount']} de las 3 partes.`,
     },
     'bounded-wait': {
       statement: 'Un nodo en marcha responde a cada cliente antes de que venza su tiempo de espera.',
@@ -372,7 +373,7 @@ export const spanish: LatencyBudgetText = {
       statement: 'Ningún nodo añade una petición a una cola llena.',
       prevention: 'Si tu cola está llena, descarta carga respondiendo BUSY. Así el emisor puede conmutar enseguida.',
       sentence: values =>
-        `${values['node']} dejó crecer su cola hasta ${values['count']}, aunque el límite era ${values['places']}.`,
+        `${values['node']} dejó crecer su cola hasta ${values['queueLength']}, aunque el límite era ${values['queueLimit']}.`,
     },
   },
   facts,

@@ -65,13 +65,13 @@ export const createMission = (t: LatencyBudgetText): Mission<LatencyBudget> =>
       thinkTimeMs: level =>
         level === 'L3' ? [6_000, 12_000] : handlesMessagesManually(level) ? [12_000, 18_000] : [8_000, 14_000],
       deadlineMs: DEADLINE_MS,
-      operation: (client, n, rng, _session, { hedgeMs, giveUpMs }) => ({
+      operation: (client, n, rng, _session, { hedgeDelayMs, giveUpDelayMs }) => ({
         kind: 'page',
         page: rng.between('page', `${client} ${n}`, 10, 99),
-        hedgeMs,
-        giveUpMs,
+        hedgeDelayMs,
+        giveUpDelayMs,
       }),
-      outcome: ({ kind }) => (kind === 'whole' ? 'served' : 'refused'),
+      outcome: ({ kind }) => (kind === 'complete' ? 'served' : 'refused'),
     },
     faults: {
       plan,

@@ -90,7 +90,7 @@ export function trackLatency(tracker: LatencyTracker, fact: Fact<LatencyBudget>)
     case 'requested': {
       const { request: id, node, local, deadlineAtMs } = fact
       const budgetEndsAtMs = deadlineAtMs - DEADLINE_MS + BUDGET_MS
-      tracker.pending[fact.customer] = { id, node, local, budgetEndsAtMs, lateParts: [...PARTS] }
+      tracker.pending[fact.client] = { id, node, local, budgetEndsAtMs, lateParts: [...PARTS] }
       return
     }
     case 'delivered': {
@@ -105,9 +105,9 @@ export function trackLatency(tracker: LatencyTracker, fact: Fact<LatencyBudget>)
     }
     case 'replied':
     case 'expired': {
-      const request = tracker.pending[fact.customer]
+      const request = tracker.pending[fact.client]
       if (request?.id !== fact.request) return
-      delete tracker.pending[fact.customer]
+      delete tracker.pending[fact.client]
       // Timeouts count as samples. Omitting them would make the worst cluster look the best.
       const latencyMs = fact.kind === 'replied' ? fact.tookMs : DEADLINE_MS
       tracker.samples.push({ latencyMs, lateParts: request.lateParts })

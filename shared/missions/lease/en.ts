@@ -161,7 +161,7 @@ const invariants: { readonly [Id in InvariantId]: InvariantText } = {
     prevention:
       'Measure the lease from your request, and check it just before you write. A write sent in time can still arrive late: only the fencing token stops that.',
     sentence: values =>
-      `${values['node']} wrote with token ${values['token']} at ${formatSeconds(values['atMs'])}. That lease had expired at ${formatSeconds(values['endsMs'])}.`,
+      `${values['node']} wrote with token ${values['token']} at ${formatSeconds(values['atMs'])}. That lease had expired at ${formatSeconds(values['expiresAtMs'])}.`,
   },
   'writes-apart': {
     statement: 'Writes under different leases never interleave.',
@@ -172,50 +172,50 @@ const invariants: { readonly [Id in InvariantId]: InvariantText } = {
 }
 
 const actionPhrases = {
-  ask: 'requests a new lease',
-  begin: 'begins its work',
-  finish: 'has finished its work',
+  acquire: 'requests a new lease',
+  'begin-batch': 'begins its work',
+  'finish-batch': 'has finished its work',
   write: 'decides to write',
   release: 'releases the lock',
-  repeat: 'has no reply, and retries',
-  decline: 'declines a grant that it does not need',
-  note: 'notes the count that it has read',
-  answer: 'replies to its clients',
-  lose: 'gives up the lock, because the file server rejected its token',
+  retry: 'has no reply, and retries',
+  'decline-grant': 'declines a grant that it does not need',
+  'record-read': 'notes the count that it has read',
+  reply: 'replies to its clients',
+  'abandon-lease': 'gives up the lock, because the file server rejected its token',
   grant: 'grants the lock',
-  queue: 'queues a worker',
-  next: 'grants the lock to the first in the queue',
-  'grant-again': 'resends its grant',
-  'take-back': 'frees the released lock',
-  show: 'answers a read',
-  accept: 'accepts a write',
-  refuse: 'rejects a token',
-  'answer-again': 'answers a duplicate as it did before',
+  enqueue: 'queues a worker',
+  'grant-next': 'grants the lock to the first in the queue',
+  'resend-grant': 'resends its grant',
+  'free-lock': 'frees the released lock',
+  'serve-read': 'answers a read',
+  'accept-write': 'accepts a write',
+  reject: 'rejects a token',
+  'resend-reply': 'answers a duplicate as it did before',
 }
 const leaseStartPhrases = {
-  ask: 'from its request',
-  answer: 'from the arrival of the grant',
-  lock: 'from the lock service’s timestamp',
+  'acquire-sent': 'from its request',
+  'grant-received': 'from the arrival of the grant',
+  'grant-timestamp': 'from the lock service’s timestamp',
 }
 const timerPhrases: { readonly [name: string]: string } = {
-  free: 'sees that the lock is free',
+  'grant-ended': 'sees that the lock is free',
   idle: 'has a client request but no lock',
   ready: 'holds the lock and is ready to work',
-  done: 'reaches the end of its work',
-  over: 'sees that its lease has expired',
-  again: 'times out waiting for a reply',
+  'work-done': 'reaches the end of its work',
+  'lease-expired': 'sees that its lease has expired',
+  retry: 'times out waiting for a reply',
 }
 
 function describeAction(action: Action): string {
   switch (action.kind) {
-    case 'take':
+    case 'accept-grant':
       return `takes the lock, and measures its lease ${leaseStartPhrases[action.start]}`
     case 'set-margin':
       return `will begin work only with ${formatSecondsWithUnit(action.marginMs)} of its lease left`
     case 'set-lease':
       return `grants leases of ${formatSecondsWithUnit(action.leaseMs)} from now on`
-    case 'set-slack':
-      return `will accept tokens up to ${action.slack} below the highest`
+    case 'set-fence-tolerance':
+      return `will accept tokens up to ${action.fenceTolerance} below the highest`
     default:
       return actionPhrases[action.kind]
   }
@@ -223,23 +223,23 @@ function describeAction(action: Action): string {
 
 function describeMessage(message: Message): string {
   switch (message.kind) {
-    case 'ask':
+    case 'acquire':
       return 'a request for the lock'
-    case 'wait':
-      return `queue position ${message.place}`
+    case 'queued':
+      return `queue position ${message.position}`
     case 'granted':
       return `a grant with token ${message.token}`
-    case 'free':
+    case 'release':
       return `the release of token ${message.token}`
     case 'read':
       return `a read with token ${message.token}`
-    case 'copy':
+    case 'read-reply':
       return `the count ${message.count}`
     case 'write':
       return `a write of ${message.count} with token ${message.token}`
-    case 'stored':
+    case 'write-ack':
       return `an acknowledgement that ${message.count} is stored`
-    case 'too-old':
+    case 'stale-token':
       return `a rejection of token ${message.token}`
   }
 }
@@ -285,7 +285,7 @@ const view = {
     acquire: (from: string): string => `${from} asks for the lock`,
     lockStatus: (holder: string | null, waiting: number): string =>
       `${holder === null ? 'The lock is free' : `${holder} holds the lease`}. ${waiting} queued.`,
-    wait: (from: string, place: number): string => `${from} queues you at position ${place}`,
+    wait: (from: string, position: number): string => `${from} queues you at position ${position}`,
     granted: (from: string, token: number): string => `${from} grants you the lock, token ${token}`,
     leaseStartQuestion: 'When does your lease start?',
     release: (from: string, token: number): string => `${from} releases token ${token}`,
@@ -303,7 +303,7 @@ const view = {
     head: ['Token', 'To', 'The lock was'],
     empty: 'None yet. Each grant gets a higher fencing token.',
   },
-  lockFree: 'free',
+  lockFree: 'release',
   lockHeldBy: (node: string): string => `still with ${node}`,
   writes: {
     title: 'The last writes',
@@ -318,7 +318,7 @@ const drawing = {
   remaining: 'left',
   overdue: 'past expiry',
   noLease: 'no lease',
-  free: 'free',
+  free: 'release',
   sinceAcquire: 'elapsed since your last request',
   sinceGrant: 'elapsed since your grant',
   paused: 'you were paused',
@@ -338,7 +338,7 @@ const drawing = {
   noLock: 'You do not have the lock',
   acquiring: (lock: string): string => `You asked ${lock} for the lock`,
   noReply: 'No answer yet',
-  queuePosition: (place: number): string => `You are number ${place} in the queue`,
+  queuePosition: (position: number): string => `You are number ${position} in the queue`,
   retryInterval: (time: string): string => `You retry every ${time}`,
   youReleased: (token: number): string => `You released token ${token}`,
   tokenRejected: (token: number, fence: number): string => `Token ${token} rejected: the file saw ${fence}`,
@@ -365,9 +365,9 @@ const buttons = {
   take: 'Take the lease',
   readsFile: 'reads the file',
   leaseStarts: {
-    ask: { label: 'Your request', consequence: 'when it left' },
-    answer: { label: 'This grant', consequence: 'when it came' },
-    lock: { label: 'Its clock', consequence: 'as it says' },
+    'acquire-sent': { label: 'Your request', consequence: 'when it left' },
+    'grant-received': { label: 'This grant', consequence: 'when it came' },
+    'grant-timestamp': { label: 'Its clock', consequence: 'as it says' },
   },
   decline: 'Decline it',
   noteCount: 'Note it',
@@ -389,7 +389,7 @@ const buttons = {
   marginTradeoff: 'more: you release leases unused',
   grant: 'Grant',
   enqueue: 'Add to queue',
-  position: (place: number): string => `position ${place}`,
+  position: (position: number): string => `position ${position}`,
   grantTo: (node: string): string => `Grant to ${node}`,
   resend: 'Resend',
   acceptRelease: 'Free the lock',
@@ -400,8 +400,8 @@ const buttons = {
   accept: 'Accept',
   reject: 'Reject',
   staleToken: (node: string): string => `tell ${node}: stale`,
-  slack: 'Older tokens that still pass',
-  slackTradeoff: 'more: stale writes get in',
+  fenceTolerance: 'Older tokens that still pass',
+  fenceToleranceTradeoff: 'more: stale writes get in',
 }
 
 const debrief = {
@@ -420,18 +420,19 @@ const debrief = {
     discard: (when: string): string => `You dropped your work ${when}.`,
     begin: (time: string): string => `You began to work with ${time} left.`,
     leaseStart: {
-      ask: 'You counted your lease from your request.',
-      answer: 'You counted your lease from the arrival of the grant.',
-      lock: 'You read the lock service’s timestamp on your own clock.',
+      'acquire-sent': 'You counted your lease from your request.',
+      'grant-received': 'You counted your lease from the arrival of the grant.',
+      'grant-timestamp': 'You read the lock service’s timestamp on your own clock.',
     },
     grant: (holder: string | null): string =>
       holder === null ? 'The lock was free, and you granted it.' : `You granted the lock during ${holder}'s lease.`,
     enqueue: 'You queued a worker.',
-    accept: (token: number, fence: number): string => `You had seen token ${fence}, and accepted token ${token}.`,
-    refuse: (token: number, fence: number): string => `You had seen token ${fence}, and rejected token ${token}.`,
+    'accept-write': (token: number, fence: number): string =>
+      `You had seen token ${fence}, and accepted token ${token}.`,
+    reject: (token: number, fence: number): string => `You had seen token ${fence}, and rejected token ${token}.`,
     margin: (time: string): string => `You chose to begin only with ${time} left.`,
     lease: (time: string): string => `You set leases to ${time}.`,
-    slack: (tokens: number): string => `You let tokens pass that were up to ${tokens} too low.`,
+    fenceTolerance: (tokens: number): string => `You let tokens pass that were up to ${tokens} too low.`,
   },
   actual: {
     holder: (node: string | null): string => (node === null ? 'The lock was free.' : `${node} had the lock.`),
@@ -455,8 +456,8 @@ const debrief = {
   /** Two sentences each: what the node believed or did, and what was true. */
   headlines: {
     lateWrite: {
-      'too-old': (time: string) => [`You wrote ${time} too late.`, 'The fencing token stopped you.'],
-      stored: (time: string) => [`You wrote ${time} too late.`, 'Nothing stopped you.'],
+      'stale-token': (time: string) => [`You wrote ${time} too late.`, 'The fencing token stopped you.'],
+      'write-ack': (time: string) => [`You wrote ${time} too late.`, 'Nothing stopped you.'],
     },
     delayedWrite: ['You wrote in time, and it arrived late.', 'Only the token stopped it.'],
     delayedDuplicate: ['You wrote in time, and a duplicate arrived late.', 'Only the token stopped it.'],
@@ -490,9 +491,9 @@ const debrief = {
   botLog: {
     acquired: 'The lock is mine.',
     leaseStart: {
-      ask: 'I count from when I asked.',
-      answer: 'I count from when the grant came.',
-      lock: 'I count from the timestamp in the grant.',
+      'acquire-sent': 'I count from when I asked.',
+      'grant-received': 'I count from when the grant came.',
+      'grant-timestamp': 'I count from the timestamp in the grant.',
     },
     remaining: (time: string): string => `My lease has ${time} left.`,
     expired: (time: string): string => `My lease expired ${time} ago.`,
@@ -500,24 +501,24 @@ const debrief = {
     lockHeld: (node: string, time: string): string => `${node}'s lease has ${time} left.`,
     tokenArrives: (token: number, fence: number): string => `Token ${token} comes, and I have seen ${fence}.`,
     actions: {
-      ask: 'I ask for the lock.',
-      begin: 'I begin.',
+      acquire: 'I ask for the lock.',
+      'begin-batch': 'I begin.',
       write: 'I write.',
       release: 'I release the lock.',
       grant: 'I grant the lock.',
-      next: 'I grant the lock to the first in the queue.',
-      queue: 'I queue the worker.',
-      accept: 'I accept.',
-      refuse: 'I reject.',
+      'grant-next': 'I grant the lock to the first in the queue.',
+      enqueue: 'I queue the worker.',
+      'accept-write': 'I accept.',
+      reject: 'I reject.',
     },
   },
 }
 
 const refusals: MissionRefusalFormatters<Lease['refusal']> = {
-  'not-now': () => 'That is not your next step any more.',
-  'old-letter': () => 'This message no longer needs a response.',
-  'not-first': () => 'That worker is no longer the first in the queue.',
-  'other-role': () => 'That is not a part of your role.',
+  'wrong-phase': () => 'That is not your next step any more.',
+  'stale-message': () => 'This message no longer needs a response.',
+  'not-first-in-queue': () => 'That worker is no longer the first in the queue.',
+  'wrong-role': () => 'That is not a part of your role.',
 }
 
 export const english = {
@@ -536,30 +537,32 @@ export const english = {
     'early-regrant': 'The holder is silent, so it has crashed and the lock is free.',
   },
   rules: {
-    ask: 'When a client is waiting, request the lock.',
-    take: 'Measure your lease from your last request, and read the file.',
-    decline: 'Decline a grant that you do not need.',
-    note: 'Note the count. If your unacknowledged write was stored, reply to its clients.',
-    'begin-first': (time: DurationFormatter) => `After your read, begin if your lease has ${time('marginMs')} left.`,
-    begin: (time: DurationFormatter) => `If more clients are waiting and ${time('marginMs')} are left, begin again.`,
-    finish: (time: DurationFormatter) => `After ${time('workMs')} your work is done.`,
+    acquire: 'When a client is waiting, request the lock.',
+    'accept-grant': 'Measure your lease from your last request, and read the file.',
+    'decline-grant': 'Decline a grant that you do not need.',
+    'record-read': 'Note the count. If your unacknowledged write was stored, reply to its clients.',
+    'begin-first-batch': (time: DurationFormatter) =>
+      `After your read, begin if your lease has ${time('marginMs')} left.`,
+    'begin-batch': (time: DurationFormatter) =>
+      `If more clients are waiting and ${time('marginMs')} are left, begin again.`,
+    'finish-batch': (time: DurationFormatter) => `After ${time('workMs')} your work is done.`,
     write: 'Write only while your lease is valid.',
-    answer: 'When your write has been stored, reply to your clients.',
-    lose: 'If your token is rejected, release the lock and discard your work.',
-    renew: 'If the lease has expired or is too short, discard your work and request a new one.',
+    reply: 'When your write has been stored, reply to your clients.',
+    'abandon-lease': 'If your token is rejected, release the lock and discard your work.',
+    reacquire: 'If the lease has expired or is too short, discard your work and request a new one.',
     release: 'When no client is waiting, release the lock.',
-    repeat: (time: DurationFormatter) => `Retry after ${time('retryMs')} without a reply.`,
-    'grant-again': 'Answer a retried request with the same token.',
-    'take-back': 'When the holder releases the lock, mark it as free.',
-    'hand-on': 'When the lock is released, grant it to the first worker in the queue.',
+    retry: (time: DurationFormatter) => `Retry after ${time('retryMs')} without a reply.`,
+    'resend-grant': 'Answer a retried request with the same token.',
+    'free-lock': 'When the holder releases the lock, mark it as free.',
+    'grant-after-release': 'When the lock is released, grant it to the first worker in the queue.',
     grant: 'If the lock is free and the queue is empty, grant the lock.',
-    queue: 'If the lock is held or others are waiting, queue the worker.',
-    next: 'When the lease is released or expires, grant the lock to the first worker in the queue.',
-    show: 'Answer a read, and persist its token if it is the highest.',
-    'refuse-read': 'Reject a read whose token is below the highest.',
-    'answer-again': 'Give a duplicate message the same reply, and change nothing.',
-    accept: 'Accept a write if you have seen no higher token.',
-    refuse: 'Reject a write whose token is below the highest.',
+    enqueue: 'If the lock is held or others are waiting, queue the worker.',
+    'grant-next': 'When the lease is released or expires, grant the lock to the first worker in the queue.',
+    'serve-read': 'Answer a read, and persist its token if it is the highest.',
+    'reject-read': 'Reject a read whose token is below the highest.',
+    'resend-reply': 'Give a duplicate message the same reply, and change nothing.',
+    'accept-write': 'Accept a write if you have seen no higher token.',
+    reject: 'Reject a write whose token is below the highest.',
   },
   invariants,
   facts,

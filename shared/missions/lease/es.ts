@@ -176,7 +176,7 @@ const invariants: LeaseText['invariants'] = {
     prevention:
       'Mide la concesión desde tu petición y compruébala justo antes de escribir. Una escritura enviada a tiempo aún puede llegar tarde: solo la detiene el fencing token.',
     sentence: values =>
-      `${values['node']} escribió con el token ${values['token']} a ${formatTime(values['atMs'])}. Esa concesión había caducado a ${formatTime(values['endsMs'])}.`,
+      `${values['node']} escribió con el token ${values['token']} a ${formatTime(values['atMs'])}. Esa concesión había caducado a ${formatTime(values['expiresAtMs'])}.`,
   },
   'writes-apart': {
     statement: 'Las escrituras de concesiones distintas nunca se intercalan.',
@@ -187,50 +187,50 @@ const invariants: LeaseText['invariants'] = {
 }
 
 const actionPhrases = {
-  ask: 'pide una concesión nueva',
-  begin: 'empieza su trabajo',
-  finish: 'ha acabado su trabajo',
+  acquire: 'pide una concesión nueva',
+  'begin-batch': 'empieza su trabajo',
+  'finish-batch': 'ha acabado su trabajo',
   write: 'decide escribir',
   release: 'libera el cerrojo',
-  repeat: 'no tiene respuesta y reintenta',
-  decline: 'declina una concesión que no necesita',
-  note: 'anota el valor que ha leído',
-  answer: 'responde a sus clientes',
-  lose: 'suelta el cerrojo, porque el servidor de archivos rechazó su token',
+  retry: 'no tiene respuesta y reintenta',
+  'decline-grant': 'declina una concesión que no necesita',
+  'record-read': 'anota el valor que ha leído',
+  reply: 'responde a sus clientes',
+  'abandon-lease': 'suelta el cerrojo, porque el servidor de archivos rechazó su token',
   grant: 'concede el cerrojo',
-  queue: 'pone a un operario en la cola',
-  next: 'da el cerrojo al primero de la cola',
-  'grant-again': 'reenvía su concesión',
-  'take-back': 'marca el cerrojo como libre',
-  show: 'responde a una lectura',
-  accept: 'acepta una escritura',
-  refuse: 'rechaza un token',
-  'answer-again': 'responde a un duplicado igual que antes',
+  enqueue: 'pone a un operario en la cola',
+  'grant-next': 'da el cerrojo al primero de la cola',
+  'resend-grant': 'reenvía su concesión',
+  'free-lock': 'marca el cerrojo como libre',
+  'serve-read': 'responde a una lectura',
+  'accept-write': 'acepta una escritura',
+  reject: 'rechaza un token',
+  'resend-reply': 'responde a un duplicado igual que antes',
 }
 const leaseStartPhrases = {
-  ask: 'desde su petición',
-  answer: 'desde que le llegó',
-  lock: 'desde la marca de tiempo del servicio de cerrojos',
+  'acquire-sent': 'desde su petición',
+  'grant-received': 'desde que le llegó',
+  'grant-timestamp': 'desde la marca de tiempo del servicio de cerrojos',
 }
 const timerPhrases: { readonly [name: string]: string } = {
-  free: 've que el cerrojo está libre',
+  'grant-ended': 've que el cerrojo está libre',
   idle: 'tiene un cliente y no tiene el cerrojo',
   ready: 'tiene el cerrojo y puede empezar a trabajar',
-  done: 'llega al final de su trabajo',
-  over: 've que su concesión caducó',
-  again: 'agota el tiempo de espera de una respuesta',
+  'work-done': 'llega al final de su trabajo',
+  'lease-expired': 've que su concesión caducó',
+  retry: 'agota el tiempo de espera de una respuesta',
 }
 
 function describeAction(action: Action): string {
   switch (action.kind) {
-    case 'take':
+    case 'accept-grant':
       return `toma el cerrojo y mide su concesión ${leaseStartPhrases[action.start]}`
     case 'set-margin':
       return `desde ahora empieza solo si quedan ${formatSecondsWithUnit(action.marginMs)}`
     case 'set-lease':
       return `desde ahora da concesiones de ${formatSecondsWithUnit(action.leaseMs)}`
-    case 'set-slack':
-      return `deja pasar tokens hasta ${action.slack} por debajo del más alto`
+    case 'set-fence-tolerance':
+      return `deja pasar tokens hasta ${action.fenceTolerance} por debajo del más alto`
     default:
       return actionPhrases[action.kind]
   }
@@ -238,23 +238,23 @@ function describeAction(action: Action): string {
 
 function describeMessage(message: Message): string {
   switch (message.kind) {
-    case 'ask':
+    case 'acquire':
       return 'una petición del cerrojo'
-    case 'wait':
-      return `el puesto ${message.place} de la cola`
+    case 'queued':
+      return `el puesto ${message.position} de la cola`
     case 'granted':
       return `una concesión con el token ${message.token}`
-    case 'free':
+    case 'release':
       return `la liberación del token ${message.token}`
     case 'read':
       return `una lectura con el token ${message.token}`
-    case 'copy':
+    case 'read-reply':
       return `la cuenta ${message.count}`
     case 'write':
       return `una escritura de ${message.count} con el token ${message.token}`
-    case 'stored':
+    case 'write-ack':
       return `la confirmación de que ${message.count} está guardado`
-    case 'too-old':
+    case 'stale-token':
       return `el rechazo del token ${message.token}`
   }
 }
@@ -300,7 +300,7 @@ const view: LeaseText['view'] = {
     acquire: from => `${from} pide el cerrojo`,
     lockStatus: (holder, waiting) =>
       `${holder === null ? 'El cerrojo está libre' : `${holder} tiene la concesión`}. ${waiting} en cola.`,
-    wait: (from, place) => `${from} te pone en cola, puesto ${place}`,
+    wait: (from, position) => `${from} te pone en cola, puesto ${position}`,
     granted: (from, token) => `${from} te da el cerrojo, token ${token}`,
     leaseStartQuestion: '¿Cuándo empieza tu concesión?',
     release: (from, token) => `${from} libera el token ${token}`,
@@ -351,7 +351,7 @@ const drawing: LeaseText['drawing'] = {
   noLock: 'No tienes el cerrojo',
   acquiring: lock => `Pediste el cerrojo a ${lock}`,
   noReply: 'Aún sin respuesta',
-  queuePosition: place => `Te dio el puesto ${place} de la cola`,
+  queuePosition: position => `Te dio el puesto ${position} de la cola`,
   retryInterval: time => `Vuelves a pedirlo cada ${time}`,
   youReleased: token => `Liberaste el token ${token}`,
   tokenRejected: (token, fence) => `El archivo rechazó tu ${token}: vio el ${fence}`,
@@ -378,9 +378,9 @@ const buttons: LeaseText['buttons'] = {
   take: 'Tomar la concesión',
   readsFile: 'lee el archivo',
   leaseStarts: {
-    ask: { label: 'Tu petición', consequence: 'cuando salió' },
-    answer: { label: 'Este mensaje', consequence: 'cuando llegó' },
-    lock: { label: 'Su reloj', consequence: 'lo que dice' },
+    'acquire-sent': { label: 'Tu petición', consequence: 'cuando salió' },
+    'grant-received': { label: 'Este mensaje', consequence: 'cuando llegó' },
+    'grant-timestamp': { label: 'Su reloj', consequence: 'lo que dice' },
   },
   decline: 'No aceptarla',
   noteCount: 'Anotarlo',
@@ -401,7 +401,7 @@ const buttons: LeaseText['buttons'] = {
   marginTradeoff: 'más: liberas concesiones sin usar',
   grant: 'Concederlo',
   enqueue: 'A la cola',
-  position: place => `puesto ${place}`,
+  position: position => `puesto ${position}`,
   grantTo: node => `Dárselo a ${node}`,
   resend: 'Reenviar',
   acceptRelease: 'Dejarlo libre',
@@ -412,8 +412,8 @@ const buttons: LeaseText['buttons'] = {
   accept: 'Aceptar',
   reject: 'Rechazar',
   staleToken: node => `a ${node}: obsoleto`,
-  slack: 'Tokens obsoletos que aún pasan',
-  slackTradeoff: 'más: entran escrituras obsoletas',
+  fenceTolerance: 'Tokens obsoletos que aún pasan',
+  fenceToleranceTradeoff: 'más: entran escrituras obsoletas',
 }
 
 const debrief: LeaseText['debrief'] = {
@@ -432,20 +432,20 @@ const debrief: LeaseText['debrief'] = {
     discard: when => `Descartaste tu trabajo ${when}.`,
     begin: time => `Empezaste a trabajar cuando quedaban ${time}.`,
     leaseStart: {
-      ask: 'Contaste tu concesión desde tu petición.',
-      answer: 'Contaste tu concesión desde que te llegó.',
-      lock: 'Leíste la marca de tiempo del cerrojo en tu propio reloj.',
+      'acquire-sent': 'Contaste tu concesión desde tu petición.',
+      'grant-received': 'Contaste tu concesión desde que te llegó.',
+      'grant-timestamp': 'Leíste la marca de tiempo del cerrojo en tu propio reloj.',
     },
     grant: holder =>
       holder === null
         ? 'El cerrojo estaba libre y lo concediste.'
         : `Diste el cerrojo durante la concesión de ${holder}.`,
     enqueue: 'Pusiste a un operario en la cola.',
-    accept: (token, fence) => `Habías visto el token ${fence} y aceptaste el ${token}.`,
-    refuse: (token, fence) => `Habías visto el token ${fence} y rechazaste el ${token}.`,
+    'accept-write': (token, fence) => `Habías visto el token ${fence} y aceptaste el ${token}.`,
+    reject: (token, fence) => `Habías visto el token ${fence} y rechazaste el ${token}.`,
     margin: time => `Elegiste empezar solo si quedaban ${time}.`,
     lease: time => `Pusiste concesiones de ${time}.`,
-    slack: tokens => `Dejaste pasar tokens hasta ${tokens} por debajo.`,
+    fenceTolerance: tokens => `Dejaste pasar tokens hasta ${tokens} por debajo.`,
   },
   actual: {
     holder: node => (node === null ? 'El cerrojo estaba libre.' : `${node} tenía el cerrojo.`),
@@ -468,8 +468,8 @@ const debrief: LeaseText['debrief'] = {
   },
   headlines: {
     lateWrite: {
-      'too-old': time => [`Escribiste ${time} tarde.`, 'El fencing token te paró.'],
-      stored: time => [`Escribiste ${time} tarde.`, 'Nada te paró.'],
+      'stale-token': time => [`Escribiste ${time} tarde.`, 'El fencing token te paró.'],
+      'write-ack': time => [`Escribiste ${time} tarde.`, 'Nada te paró.'],
     },
     delayedWrite: ['Escribiste a tiempo, y llegó tarde.', 'Solo la paró el token.'],
     delayedDuplicate: ['Escribiste a tiempo, y un duplicado llegó tarde.', 'Solo la paró el token.'],
@@ -495,9 +495,9 @@ const debrief: LeaseText['debrief'] = {
   botLog: {
     acquired: 'El cerrojo es mío.',
     leaseStart: {
-      ask: 'Cuento desde que lo pedí.',
-      answer: 'Cuento desde que me llegó.',
-      lock: 'Cuento desde la marca de tiempo del mensaje.',
+      'acquire-sent': 'Cuento desde que lo pedí.',
+      'grant-received': 'Cuento desde que me llegó.',
+      'grant-timestamp': 'Cuento desde la marca de tiempo del mensaje.',
     },
     remaining: time => `A mi concesión le quedan ${time}.`,
     expired: time => `Mi concesión caducó hace ${time}.`,
@@ -505,15 +505,15 @@ const debrief: LeaseText['debrief'] = {
     lockHeld: (node, time) => `A la concesión de ${node} le quedan ${time}.`,
     tokenArrives: (token, fence) => `Llega el token ${token}, y he visto el ${fence}.`,
     actions: {
-      ask: 'Pido el cerrojo.',
-      begin: 'Empiezo.',
+      acquire: 'Pido el cerrojo.',
+      'begin-batch': 'Empiezo.',
       write: 'Escribo.',
       release: 'Libero el cerrojo.',
       grant: 'Concedo el cerrojo.',
-      next: 'Doy el cerrojo al primero de la cola.',
-      queue: 'Pongo al operario en la cola.',
-      accept: 'Acepto.',
-      refuse: 'Rechazo.',
+      'grant-next': 'Doy el cerrojo al primero de la cola.',
+      enqueue: 'Pongo al operario en la cola.',
+      'accept-write': 'Acepto.',
+      reject: 'Rechazo.',
     },
   },
 }
@@ -525,10 +525,10 @@ export const spanish: LeaseText = {
   drawing,
   buttons,
   refusals: {
-    'not-now': () => 'Ese ya no es tu siguiente paso.',
-    'old-letter': () => 'Este mensaje ya no necesita respuesta.',
-    'not-first': () => 'Ese nodo ya no es el primero de la cola.',
-    'other-role': () => 'Eso no es parte de tu papel.',
+    'wrong-phase': () => 'Ese ya no es tu siguiente paso.',
+    'stale-message': () => 'Este mensaje ya no necesita respuesta.',
+    'not-first-in-queue': () => 'Ese nodo ya no es el primero de la cola.',
+    'wrong-role': () => 'Eso no es parte de tu papel.',
   },
   misconceptions: {
     'no-fence': 'Quien escribe tiene el cerrojo, así que el servidor de archivos no tiene nada que comprobar.',
@@ -539,30 +539,30 @@ export const spanish: LeaseText = {
     'early-regrant': 'El titular calla, así que se ha caído y el cerrojo está libre.',
   },
   rules: {
-    ask: 'Cuando espere un cliente, pide el cerrojo.',
-    take: 'Mide tu concesión desde tu última petición, y lee el archivo.',
-    decline: 'Declina una concesión que no necesitas.',
-    note: 'Anota el valor. Si tu escritura sin confirmar se guardó, responde a sus clientes.',
-    'begin-first': time => `Tras leer, empieza si quedan ${time('marginMs')} de concesión.`,
-    begin: time => `Si esperan más clientes y quedan ${time('marginMs')}, empieza otra vez.`,
-    finish: time => `Tras ${time('workMs')} tu trabajo está listo.`,
+    acquire: 'Cuando espere un cliente, pide el cerrojo.',
+    'accept-grant': 'Mide tu concesión desde tu última petición, y lee el archivo.',
+    'decline-grant': 'Declina una concesión que no necesitas.',
+    'record-read': 'Anota el valor. Si tu escritura sin confirmar se guardó, responde a sus clientes.',
+    'begin-first-batch': time => `Tras leer, empieza si quedan ${time('marginMs')} de concesión.`,
+    'begin-batch': time => `Si esperan más clientes y quedan ${time('marginMs')}, empieza otra vez.`,
+    'finish-batch': time => `Tras ${time('workMs')} tu trabajo está listo.`,
     write: 'Escribe solo mientras tu concesión esté vigente.',
-    answer: 'Cuando tu escritura se haya guardado, responde a tus clientes.',
-    lose: 'Si rechazan tu token, libera el cerrojo y descarta tu trabajo.',
-    renew: 'Si la concesión caducó o queda poco, descarta tu trabajo y pide otra.',
+    reply: 'Cuando tu escritura se haya guardado, responde a tus clientes.',
+    'abandon-lease': 'Si rechazan tu token, libera el cerrojo y descarta tu trabajo.',
+    reacquire: 'Si la concesión caducó o queda poco, descarta tu trabajo y pide otra.',
     release: 'Cuando no espere ningún cliente, libera el cerrojo.',
-    repeat: time => `Reintenta tras ${time('retryMs')} sin respuesta.`,
-    'grant-again': 'Responde a una petición repetida con el mismo token.',
-    'take-back': 'Cuando el titular libere el cerrojo, márcalo como libre.',
-    'hand-on': 'Cuando liberen el cerrojo, concédelo al primero de la cola.',
+    retry: time => `Reintenta tras ${time('retryMs')} sin respuesta.`,
+    'resend-grant': 'Responde a una petición repetida con el mismo token.',
+    'free-lock': 'Cuando el titular libere el cerrojo, márcalo como libre.',
+    'grant-after-release': 'Cuando liberen el cerrojo, concédelo al primero de la cola.',
     grant: 'Si el cerrojo está libre y la cola vacía, concédelo.',
-    queue: 'Si el cerrojo está ocupado o hay otros esperando, pon al operario en la cola.',
-    next: 'Cuando la concesión se libere o caduque, concede el cerrojo al primero de la cola.',
-    show: 'Responde a una lectura, y persiste su token si es el más alto.',
-    'refuse-read': 'Rechaza una lectura con un token menor que el más alto.',
-    'answer-again': 'Da la misma respuesta a un mensaje duplicado, sin cambiar nada.',
-    accept: 'Acepta una escritura si no has visto un token más alto.',
-    refuse: 'Rechaza una escritura con un token menor que el más alto.',
+    enqueue: 'Si el cerrojo está ocupado o hay otros esperando, pon al operario en la cola.',
+    'grant-next': 'Cuando la concesión se libere o caduque, concede el cerrojo al primero de la cola.',
+    'serve-read': 'Responde a una lectura, y persiste su token si es el más alto.',
+    'reject-read': 'Rechaza una lectura con un token menor que el más alto.',
+    'resend-reply': 'Da la misma respuesta a un mensaje duplicado, sin cambiar nada.',
+    'accept-write': 'Acepta una escritura si no has visto un token más alto.',
+    reject: 'Rechaza una escritura con un token menor que el más alto.',
   },
   invariants,
   facts,

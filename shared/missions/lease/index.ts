@@ -28,10 +28,10 @@ const workload: Workload<Lease> = {
   deadlineMs: 180_000,
   contactNodes: roles => nodesWithRole('worker', roles),
   operation: (_client, _n, _rng, _session, _timings, roles) => ({
-    kind: 'add',
-    needs: [lockService(roles), fileServer(roles)],
+    kind: 'increment',
+    dependencies: [lockService(roles), fileServer(roles)],
   }),
-  dependencies: ({ needs }) => ({ nodes: needs }),
+  dependencies: ({ dependencies }) => ({ nodes: dependencies }),
 }
 
 const holderIsWorking = { kind: 'holder-at-work' } as const
@@ -99,9 +99,9 @@ const lockTracker: LockTracker = {
     if ((fact.kind === 'paused' || fact.kind === 'crashed') && fact.node === state.holder) state.isWorking = false
     if (fact.kind !== 'acted') return
     const { node, rule, action } = fact
-    if (action.kind === 'ask' && rule === null) state.students[node] = true
-    if (action.kind === 'take') state.holder = node
-    if (node === state.holder) state.isWorking = action.kind === 'begin'
+    if (action.kind === 'acquire' && rule === null) state.students[node] = true
+    if (action.kind === 'accept-grant') state.holder = node
+    if (node === state.holder) state.isWorking = action.kind === 'begin-batch'
   },
   holder: ({ holder }: LockTrackerState) => holder,
   isInCriticalSection({ holder, isWorking, students, everPaused }: LockTrackerState) {
@@ -120,7 +120,7 @@ export const createMission = (t: LeaseText): Mission<Lease> =>
       timings,
       assignRoles,
       // Faster than the default, because one turn with the lock takes six messages and all other workers wait for it.
-      latency: { shape: 'log-normal', medianMs: 1_000, leastMs: 700, mostMs: 2_000 },
+      latency: { shape: 'log-normal', medianMs: 1_000, minMs: 700, maxMs: 2_000 },
     },
     protocol,
     workload,

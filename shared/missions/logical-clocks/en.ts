@@ -180,27 +180,36 @@ const buttons = {
 }
 
 const refusals: MissionRefusalFormatters<Refusal> = {
-  'asks-which-first': () => 'This client asks which came first.',
-  'places-order': () => 'This client places an order.',
-  'not-in-book': ({ name }) => `It depends on ${name}, which is not in your log yet.`,
-  'in-book': () => 'It is in your log already.',
-  'too-few-operations': () => 'Two operations of two nodes are needed.',
+  'not-a-place-request': () => 'This client asks which came first.',
+  'not-a-compare-request': () => 'This client places an order.',
+  'missing-dependency': ({ id }) => `It depends on ${id}, which is not in your log yet.`,
+  'already-applied': () => 'It is in your log already.',
+  'no-pair': () => 'Two operations of two nodes are needed.',
 }
 
-const describeRelation = (v: { readonly [name: string]: Json }, key: 'said' | 'truth'): string =>
+const describeRelation = (v: { readonly [name: string]: Json }, key: 'answer' | 'truth'): string =>
   v[key] === 'concurrent'
     ? `${v['first']} and ${v['second']} were concurrent`
     : `${v['first']} happened ${v[key]} ${v['second']}`
+
+/** Formats the two events of a violation: `A3@B`, the application of A3 at B, becomes `A3 at B`. */
+const withEventNames = (v: { readonly [name: string]: Json }) => ({
+  ...v,
+  first: String(v['first']).replace('@', ' at '),
+  second: String(v['second']).replace('@', ' at '),
+})
 
 const invariantText: { readonly [Id in InvariantId]: InvariantText } = {
   ...invariants,
   'clock-condition': {
     ...invariants['clock-condition'],
+    sentence: v => invariants['clock-condition'].sentence(withEventNames(v)),
     statement: 'If one event happened before another, it has the lower Lamport clock.',
     prevention: 'Add 1 at every event. When you receive a timestamp, first take the maximum of both clocks.',
   },
   'vector-exactness': {
     ...invariants['vector-exactness'],
+    sentence: v => invariants['vector-exactness'].sentence(withEventNames(v)),
     prevention:
       'At every event, take the maximum of each entry of your vector and the received one, then add 1 to your entry.',
   },
@@ -213,41 +222,43 @@ const invariantText: { readonly [Id in InvariantId]: InvariantText } = {
       'A client that asks how two operations are ordered gets the correct answer: before, after or concurrent.',
     prevention: 'Compare the vector clocks. A lower Lamport clock does not mean that an event happened before another.',
     sentence: v =>
-      `${v['node']} answered that ${describeRelation(v, 'said')}. In fact ${v['truth'] === 'concurrent' ? 'neither happened before the other' : describeRelation(v, 'truth')}.`,
+      `${v['node']} answered that ${describeRelation(v, 'answer')}. In fact ${v['truth'] === 'concurrent' ? 'neither happened before the other' : describeRelation(v, 'truth')}.`,
   },
 }
 
 const facts: FactText<LogicalClocks> = {
   acted(node, action) {
     switch (action.kind) {
-      case 'stamp':
-        return `${node} timestamps an operation with clock ${action.stamp[0]} and broadcasts it.`
+      case 'create-operation':
+        return `${node} timestamps an operation with clock ${action.timestamp[0]} and broadcasts it.`
       case 'apply':
-        return `${node} applies an operation; its clock is now ${action.stamp[0]}.`
+        return `${node} applies an operation; its clock is now ${action.timestamp[0]}.`
       case 'ack':
         return `${node} acknowledges a duplicate operation.`
-      case 'note':
+      case 'record-ack':
         return `${node} records an acknowledgement.`
-      case 'repeat':
+      case 'retransmit':
         return `${node} retransmits its unacknowledged operations.`
-      case 'set-repeat':
-        return `${node} will retransmit every ${formatSeconds(action.repeatMs, 'whole')} s.`
+      case 'set-retransmit-interval':
+        return `${node} will retransmit every ${formatSeconds(action.retransmitIntervalMs, 'whole')} s.`
       case 'answer':
         return `${node} answers: ${action.relation}.`
-      case 'too-few':
+      case 'answer-no-pair':
         return `${node} answers that it knows too few operations.`
     }
   },
   sent: (from, to, message) =>
-    message.kind === 'op'
-      ? `${from} sends ${to} the operation ${message.entry.name}: ${message.entry.verb} order ${message.entry.order}.`
-      : `${from} sends ${to} an acknowledgement of ${message.name}.`,
+    message.kind === 'operation'
+      ? `${from} sends ${to} the operation ${message.entry.id}: ${message.entry.verb} order ${message.entry.order}.`
+      : `${from} sends ${to} an acknowledgement of ${message.id}.`,
   delivered: (to, from, message) =>
-    message.kind === 'op'
-      ? `${message.entry.name} reaches ${to} from ${from}: ${message.entry.verb} order ${message.entry.order}.`
-      : `${to} receives ${from}'s acknowledgement of ${message.name}.`,
+    message.kind === 'operation'
+      ? `${message.entry.id} reaches ${to} from ${from}: ${message.entry.verb} order ${message.entry.order}.`
+      : `${to} receives ${from}'s acknowledgement of ${message.id}.`,
   timerFired: (node, timer) =>
-    timer === 'repeat' ? `${node}'s retransmission timer fires.` : `${node} checks its waiting messages and requests.`,
+    timer === 'retransmit'
+      ? `${node}'s retransmission timer fires.`
+      : `${node} checks its waiting messages and requests.`,
 }
 
 const operations = (count: number): string => `${count} ${count === 1 ? 'operation' : 'operations'}`
@@ -315,10 +326,10 @@ export const english = {
     apply:
       'Apply an operation once you have applied its dependencies. Take the maximum of both timestamps, then add 1.',
     ack: 'When you receive a duplicate operation, acknowledge it again.',
-    note: 'Record which peers have acknowledged each of your operations.',
-    stamp: 'Give each new operation the next timestamp. Then send it to all peers.',
+    'record-ack': 'Record which peers have acknowledged each of your operations.',
+    'create-operation': 'Give each new operation the next timestamp. Then send it to all peers.',
     answer: 'When a client asks which operation came first, compare the vector clocks.',
-    repeat: (time: DurationFormatter) =>
+    retransmit: (time: DurationFormatter) =>
       `Retransmit unacknowledged operations every ${time('retransmitIntervalMs')}, or at the interval that you set.`,
   },
   invariants: invariantText,

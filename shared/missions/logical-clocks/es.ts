@@ -1,11 +1,12 @@
 import { formatSeconds, formatSecondsWithUnit } from '../../i18n/format.ts'
+import { formatNames, parseNames } from '../../invariants/common/format.ts'
 import type { Json } from '../../sim/model/types.ts'
 import type { DebriefText, LogicalClocksText } from './en.ts'
 import type { Verb } from './state.ts'
 
 const seconds = (ms: Json | undefined): string => formatSecondsWithUnit(Number(ms), 'exact', ',')
-/** Translates the name of an event. A violation holds it in English: `A3`, or `A3 at B` for its application at B. */
-const eventName = (name: Json | undefined): string => String(name).replace(' at ', ' en ')
+/** Formats the name of an event: `A3`, or `A3@B` for its application at B. */
+const eventName = (name: Json | undefined): string => String(name).replace('@', ' en ')
 const describeEvent = (v: { readonly [name: string]: Json }, which: 'first' | 'second'): string =>
   `«${eventName(v[which])}» en ${v[`${which}Node`]} (${seconds(v[`${which}Ms`])})`
 const comparisons: { readonly [relation: string]: string } = { before: 'antes que', after: 'después que' }
@@ -37,7 +38,7 @@ const invariants: LogicalClocksText['invariants'] = {
     statement: 'Los nodos que recibieron las mismas operaciones tienen el mismo estado.',
     prevention: 'Combina las operaciones de modo que no importe en qué orden llegan, ni cuántas veces.',
     sentence: v =>
-      `${v['first']} a los ${seconds(v['firstMs'])} y ${v['second']} a los ${seconds(v['secondMs'])} tenían las mismas operaciones (${v['updates'] === '' ? 'ninguna' : v['updates']}), pero no el mismo estado.`,
+      `${v['first']} a los ${seconds(v['firstMs'])} y ${v['second']} a los ${seconds(v['secondMs'])} tenían las mismas operaciones (${formatNames(parseNames(v['updates']), 'y', 'más') || 'ninguna'}), pero no el mismo estado.`,
   },
   'applied-everywhere': {
     statement: 'Todo nodo aplica cada operación en 60 s desde su creación o desde el final del último fallo.',
@@ -52,7 +53,7 @@ const invariants: LogicalClocksText['invariants'] = {
     prevention:
       'Compara los relojes vectoriales. Un reloj de Lamport menor no significa que un suceso ocurriera antes que otro.',
     sentence: v =>
-      `${v['node']} respondió que ${v['said'] === 'concurrent' ? `${v['first']} y ${v['second']} eran concurrentes` : `${v['first']} sucedió ${comparisons[String(v['said'])]} ${v['second']}`}. En realidad ${v['truth'] === 'concurrent' ? 'ninguna sucedió antes que la otra' : `${v['first']} sucedió ${comparisons[String(v['truth'])]} ${v['second']}`}.`,
+      `${v['node']} respondió que ${v['answer'] === 'concurrent' ? `${v['first']} y ${v['second']} eran concurrentes` : `${v['first']} sucedió ${comparisons[String(v['answer'])]} ${v['second']}`}. En realidad ${v['truth'] === 'concurrent' ? 'ninguna sucedió antes que la otra' : `${v['first']} sucedió ${comparisons[String(v['truth'])]} ${v['second']}`}.`,
   },
 }
 
@@ -67,34 +68,34 @@ const relations = { before: 'antes', after: 'después', concurrent: 'concurrente
 const facts: LogicalClocksText['facts'] = {
   acted(node, action) {
     switch (action.kind) {
-      case 'stamp':
-        return `${node} marca una operación con el reloj ${action.stamp[0]} y la envía a todos.`
+      case 'create-operation':
+        return `${node} marca una operación con el reloj ${action.timestamp[0]} y la envía a todos.`
       case 'apply':
-        return `${node} aplica una operación; su reloj es ahora ${action.stamp[0]}.`
+        return `${node} aplica una operación; su reloj es ahora ${action.timestamp[0]}.`
       case 'ack':
         return `${node} confirma una operación duplicada.`
-      case 'note':
+      case 'record-ack':
         return `${node} anota una confirmación.`
-      case 'repeat':
+      case 'retransmit':
         return `${node} retransmite sus operaciones sin confirmar.`
-      case 'set-repeat':
-        return `${node} retransmitirá cada ${formatSeconds(action.repeatMs, 'whole')} s.`
+      case 'set-retransmit-interval':
+        return `${node} retransmitirá cada ${formatSeconds(action.retransmitIntervalMs, 'whole')} s.`
       case 'answer':
         return `${node} responde: ${relations[action.relation]}.`
-      case 'too-few':
+      case 'answer-no-pair':
         return `${node} responde que conoce pocas operaciones.`
     }
   },
   sent: (from, to, message) =>
-    message.kind === 'op'
-      ? `${from} envía a ${to} la operación ${message.entry.name}: ${verbs[message.entry.verb]} el pedido ${message.entry.order}.`
-      : `${from} envía a ${to} la confirmación de ${message.name}.`,
+    message.kind === 'operation'
+      ? `${from} envía a ${to} la operación ${message.entry.id}: ${verbs[message.entry.verb]} el pedido ${message.entry.order}.`
+      : `${from} envía a ${to} la confirmación de ${message.id}.`,
   delivered: (to, from, message) =>
-    message.kind === 'op'
-      ? `${message.entry.name} llega a ${to} desde ${from}: ${verbs[message.entry.verb]} el pedido ${message.entry.order}.`
-      : `${to} recibe de ${from} la confirmación de ${message.name}.`,
+    message.kind === 'operation'
+      ? `${message.entry.id} llega a ${to} desde ${from}: ${verbs[message.entry.verb]} el pedido ${message.entry.order}.`
+      : `${to} recibe de ${from} la confirmación de ${message.id}.`,
   timerFired: (node, timer) =>
-    timer === 'repeat'
+    timer === 'retransmit'
       ? `Vence el temporizador de retransmisión de ${node}.`
       : `${node} revisa sus mensajes y peticiones en espera.`,
 }
@@ -310,11 +311,11 @@ export const spanish: LogicalClocksText = {
     needsTwoOrigins: 'hacen falta dos operaciones de dos nodos',
   },
   refusals: {
-    'asks-which-first': () => 'Este cliente pregunta cuál fue antes.',
-    'places-order': () => 'Este cliente hace un pedido.',
-    'not-in-book': ({ name }) => `Depende de ${name}, que aún no está en tu registro.`,
-    'in-book': () => 'Ya está en tu registro.',
-    'too-few-operations': () => 'Hacen falta dos operaciones de dos nodos.',
+    'not-a-place-request': () => 'Este cliente pregunta cuál fue antes.',
+    'not-a-compare-request': () => 'Este cliente hace un pedido.',
+    'missing-dependency': ({ id }) => `Depende de ${id}, que aún no está en tu registro.`,
+    'already-applied': () => 'Ya está en tu registro.',
+    'no-pair': () => 'Hacen falta dos operaciones de dos nodos.',
   },
   progressUnit: 'operaciones',
   misconceptions: {
@@ -328,10 +329,10 @@ export const spanish: LogicalClocksText = {
     apply:
       'Aplica una operación cuando hayas aplicado sus dependencias. Toma el máximo de las dos marcas de tiempo, y suma 1.',
     ack: 'Cuando recibas una operación duplicada, confírmala otra vez.',
-    note: 'Anota qué nodos han confirmado cada una de tus operaciones.',
-    stamp: 'Da a cada operación nueva la siguiente marca de tiempo, y envíala a todos.',
+    'record-ack': 'Anota qué nodos han confirmado cada una de tus operaciones.',
+    'create-operation': 'Da a cada operación nueva la siguiente marca de tiempo, y envíala a todos.',
     answer: 'Cuando un cliente pregunte qué operación fue antes, compara los relojes vectoriales.',
-    repeat: time =>
+    retransmit: time =>
       `Retransmite las operaciones sin confirmar cada ${time('retransmitIntervalMs')}, o con el intervalo que elijas.`,
   },
   invariants,

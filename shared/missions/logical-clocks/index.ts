@@ -18,9 +18,9 @@ import { createView } from './view.ts'
 
 /** Recovers the type of a value from `sessionFrom`, which the engine stores as plain JSON. */
 function parseSession(session: Json): ClientSession | null {
-  if (typeof session !== 'object' || session === null || !('name' in session)) return null
-  const { name, stamp } = session
-  return typeof name === 'string' && Array.isArray(stamp) ? { name, stamp: stamp.map(Number) } : null
+  if (typeof session !== 'object' || session === null || !('id' in session)) return null
+  const { id, timestamp } = session
+  return typeof id === 'string' && Array.isArray(timestamp) ? { id, timestamp: timestamp.map(Number) } : null
 }
 
 /** One request in four asks for a comparison. The others place a random operation on a random order. */
@@ -28,7 +28,8 @@ const workload: Workload<LogicalClocks> = {
   clientCount: (nodes, level) => (handlesMessagesManually(level) ? Math.max(2, nodes >> 1) : nodes),
   thinkTimeMs: level => (handlesMessagesManually(level) ? [14_000, 20_000] : [9_000, 15_000]),
   deadlineMs: 40_000,
-  sessionFrom: reply => (reply.kind === 'placed' ? { name: reply.entry.name, stamp: [...reply.entry.stamp] } : null),
+  sessionFrom: reply =>
+    reply.kind === 'placed' ? { id: reply.entry.id, timestamp: [...reply.entry.timestamp] } : null,
   operation(client, n, rng, session) {
     const key = `${client} ${n}`
     if (rng.between('compare', key, 0, 3) === 0) return { kind: 'compare' }
@@ -36,7 +37,7 @@ const workload: Workload<LogicalClocks> = {
       kind: 'place',
       verb: VERBS[rng.between('verb', key, 0, VERBS.length - 1)] ?? 'create',
       order: ORDERS[rng.between('order', key, 0, ORDERS.length - 1)] ?? 1,
-      after: parseSession(session),
+      session: parseSession(session),
     }
   },
   // A node replies to both kinds of request without waiting for a quorum.
@@ -68,8 +69,8 @@ const plan: readonly MissionStep[] = [
 // A power failure can lose a timestamp that was not yet persisted, and so set back the clock of a correct node.
 const { 'power-cut': _powerFailure, ...randomLimits } = FAULT_LIMITS_WITH_CLOCKS
 
-export const createMission = (t: LogicalClocksText): Mission<LogicalClocks> => {
-  const mission = defineMission<LogicalClocks>(t, {
+export const createMission = (t: LogicalClocksText): Mission<LogicalClocks> =>
+  defineMission<LogicalClocks>(t, {
     id: 'logical-clocks',
     version: 7,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
@@ -86,15 +87,6 @@ export const createMission = (t: LogicalClocksText): Mission<LogicalClocks> => {
     view: createView(t),
     debrief: createDebrief(t.debrief),
   })
-  // At L2 the routines run before `apply`, unlike in a bot. Recordings depend on this order.
-  return {
-    ...mission,
-    protocol: {
-      ...mission.protocol,
-      levels: { ...mission.protocol.levels, L2: [...mission.protocol.levels.L1, 'apply'] },
-    },
-  }
-}
 
 export const logicalClocks = createMission(english)
 export { logicalClocks as mission }

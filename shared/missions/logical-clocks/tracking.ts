@@ -14,19 +14,21 @@ import type { LogicalClocks, Timestamp } from './state.ts'
  * has applied the client's previous operation before it creates the next one.
  */
 interface ClockEvent {
+  /** `A3` for the creation of the operation A3, and `A3@B` for its application at B. */
   name: string
   node: NodeId
-  /** The name of the operation that the event applies, or null if it creates one. */
+  /** The id of the operation that the event applies, or null if it creates one. */
   applies: string | null
   timestamp: Timestamp
 }
 
 function eventOf({ node, action, message }: FactOf<'acted', LogicalClocks>): ClockEvent | null {
-  if (action.kind === 'stamp') return { name: `${node}${action.request}`, node, applies: null, timestamp: action.stamp }
+  if (action.kind === 'create-operation')
+    return { name: `${node}${action.request}`, node, applies: null, timestamp: action.timestamp }
   if (action.kind !== 'apply') return null
-  // The third word of a message id, as in `A>B op A3 #1`, is the name of the operation.
+  // The third word of a message id, as in `A>B op A3 #1`, is the id of the operation.
   const applies = message?.split(' ')[2]
-  return applies === undefined ? null : { name: `${applies} at ${node}`, node, applies, timestamp: action.stamp }
+  return applies === undefined ? null : { name: `${applies}@${node}`, node, applies, timestamp: action.timestamp }
 }
 
 const mapEvents = <E>(map: (event: ClockEvent) => E): Extractor<E, LogicalClocks> => ({

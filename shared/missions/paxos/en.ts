@@ -9,7 +9,7 @@ import type { InvariantId } from './invariants.ts'
 import { parseNodes } from './state.ts'
 import type { AcceptorState, Decision, Gate, Message, Paxos, Proposal, Report } from './state.ts'
 
-const formatProposal = (report: Report): string => (report === null ? 'nothing' : `${report.gate} #${report.number}`)
+const formatProposal = (report: Report): string => (report === null ? 'nothing' : `${report.value} #${report.ballot}`)
 
 const lesson: Lesson = {
   brief:
@@ -107,40 +107,40 @@ const invariants: { readonly [Id in InvariantId]: InvariantText } = {
     statement: 'At most one gate is chosen for a flight.',
     prevention: 'Keep your promises, and propose the reported gate with the highest ballot.',
     sentence: values =>
-      `Flight ${values['flight']} has two gates. ${formatList(parseNodes(values['firstNodes']))} accepted ${values['first']} #${values['firstNumber']}. Then ${formatList(parseNodes(values['secondNodes']))} accepted ${values['second']} #${values['secondNumber']}.`,
+      `Flight ${values['flight']} has two gates. ${formatList(parseNodes(values['firstNodes']))} accepted ${values['firstValue']} #${values['firstBallot']}. Then ${formatList(parseNodes(values['secondNodes']))} accepted ${values['secondValue']} #${values['secondBallot']}.`,
   },
   'chosen-before-said': {
     statement: 'A client receives a gate only after a majority has persisted it with the same ballot.',
     prevention: 'Reply to a client only after a majority has accepted. Persist a proposal before you send Accepted.',
     sentence: values =>
-      `${values['node']} told a client ${values['gate']} for flight ${values['flight']} at ${formatSecondsWithUnit(Number(values['atMs']), 'exact')}. No majority had persisted that gate with the same ballot.`,
+      `${values['node']} told a client ${values['value']} for flight ${values['flight']} at ${formatSecondsWithUnit(Number(values['atMs']), 'exact')}. No majority had persisted that gate with the same ballot.`,
   },
   'promise-kept': {
     statement: 'No acceptor accepts a ballot below its promise, even after a crash.',
     prevention: 'Persist each promise before you send it, and reject every lower ballot.',
     sentence: values =>
-      `${values['node']} promised ballot ${values['promised']} for flight ${values['flight']}, and then accepted ballot ${values['number']}.`,
+      `${values['node']} promised ballot ${values['promisedBallot']} for flight ${values['flight']}, and then accepted ballot ${values['ballot']}.`,
   },
   'adopt-highest': {
     statement: 'A proposer needs promises from a majority, and must adopt the reported gate with the highest ballot.',
     prevention: 'Wait for a majority of promises. If any reports a gate, propose the one with the highest ballot.',
     sentence: values =>
-      `${values['node']} proposed ${values['gate']} #${values['number']} for flight ${values['flight']}. ${
-        values['reported'] === null
-          ? `It had ${values['promises']} of the ${values['majority']} promises that it needed.`
-          : `No majority of its ${values['promises']} promises allowed that: the highest report was ${values['reported']} #${values['reportedNumber']}.`
+      `${values['node']} proposed ${values['value']} #${values['ballot']} for flight ${values['flight']}. ${
+        values['reportedValue'] === null
+          ? `It had ${values['promiseCount']} of the ${values['majority']} promises that it needed.`
+          : `No majority of its ${values['promiseCount']} promises allowed that: the highest report was ${values['reportedValue']} #${values['reportedBallot']}.`
       }`,
   },
   validity: {
     statement: 'A chosen gate was requested by a client for that flight.',
     prevention: 'If no promise reports a gate, propose the one that your client wants.',
     sentence: values =>
-      `${values['node']} proposed ${values['gate']} #${values['number']} for flight ${values['flight']}, and it was chosen. No client had requested that gate.`,
+      `${values['node']} proposed ${values['value']} #${values['ballot']} for flight ${values['flight']}, and it was chosen. No client had requested that gate.`,
   },
 }
 
 function messageCard(from: string, message: Message): string {
-  const { flight, number: ballot } = message
+  const { flight, ballot } = message
   switch (message.kind) {
     case 'prepare':
       return `${from} asks: promise ${ballot}, flight ${flight}`
@@ -150,10 +150,10 @@ function messageCard(from: string, message: Message): string {
       return `${from} promises ${ballot}, flight ${flight}`
     case 'accepted':
       return `${from} accepted ${formatProposal(message)}, flight ${flight}`
-    case 'no':
+    case 'nack':
       return `${from} rejects ${ballot}, flight ${flight}`
     case 'chosen':
-      return `${from} says: ${message.gate} is chosen for flight ${flight}`
+      return `${from} says: ${message.value} is chosen for flight ${flight}`
   }
 }
 
@@ -161,18 +161,18 @@ const view = {
   role: 'you propose and accept',
   flight: (flight: number): string => `flight ${flight}`,
   operation: (flight: number, requested: Gate): string => `gate of flight ${flight}, wants ${requested}`,
-  reply: (flight: number, gate: Gate): string => `flight ${flight}: ${gate}`,
+  reply: (flight: number, value: Gate): string => `flight ${flight}: ${value}`,
   message: messageCard,
-  acceptorState: ({ promised, accepted }: AcceptorState): string =>
-    promised === 0
+  acceptorState: ({ promisedBallot, accepted }: AcceptorState): string =>
+    promisedBallot === 0
       ? 'You have promised nothing.'
-      : `You promised ${promised}, and accepted ${formatProposal(accepted)}.`,
+      : `You promised ${promisedBallot}, and accepted ${formatProposal(accepted)}.`,
   reported: (report: Report): string => `It had accepted ${formatProposal(report)}.`,
   rejectorPromise: (ballot: number): string => `Its promise is ${ballot}.`,
   clientWants: (requested: Gate): string => `The client wants ${requested}.`,
   promiseCount: (count: number, total: number, ballot: number): string => `${count} of ${total} promised ${ballot}.`,
   waitFor: (majority: number): string => `Wait for ${majority}.`,
-  preempted: (promised: number, ballot: number): string => `${promised} preempted your ${ballot}.`,
+  preempted: (promisedBallot: number, ballot: number): string => `${promisedBallot} preempted your ${ballot}.`,
   backOff: 'Back off, so that the other proposer can finish.',
   backOffPastDeadline: 'Back off, even if this client times out: a retry would preempt the other proposer.',
   retryNow: 'Retry.',
@@ -189,13 +189,13 @@ const view = {
   badge: (acceptor: AcceptorState | null): string =>
     acceptor === null
       ? 'no promise yet'
-      : `flight ${acceptor.flight}: ${acceptor.accepted === null ? `promised ${acceptor.promised}` : formatProposal(acceptor.accepted)}`,
+      : `flight ${acceptor.flight}: ${acceptor.accepted === null ? `promised ${acceptor.promisedBallot}` : formatProposal(acceptor.accepted)}`,
   flights: {
     title: 'Your last flights',
     head: ['Flight', 'Promise', 'Accepted', 'Chosen'],
     empty: 'You have promised nothing yet.',
-    proposal: ({ gate, number: ballot }: Proposal): string => `${gate} #${ballot}`,
-    gate: (gate: Gate | null): string => gate ?? '?',
+    proposal: ({ value, ballot }: Proposal): string => `${value} #${ballot}`,
+    value: (value: Gate | null): string => value ?? '?',
   },
 }
 
@@ -203,16 +203,16 @@ const drawing = {
   notPrepared: (flight: number): string => `Flight ${flight}: you have not sent Prepare yet.`,
   promiseCount: (flight: number, count: number, total: number, ballot: number): string =>
     `Flight ${flight}: ${count} of ${total} promised you ${ballot}. They had accepted:`,
-  acceptCount: (flight: number, count: number, total: number, gate: string): string =>
-    `Flight ${flight}: ${count} of ${total} accepted ${gate}.`,
-  chosenByPeer: (flight: number, gate: string, ballot: number): string =>
-    `Flight ${flight}: ${gate} #${ballot} was chosen.`,
+  acceptCount: (flight: number, count: number, total: number, value: string): string =>
+    `Flight ${flight}: ${count} of ${total} accepted ${value}.`,
+  chosenByPeer: (flight: number, value: string, ballot: number): string =>
+    `Flight ${flight}: ${value} #${ballot} was chosen.`,
   nothing: 'nothing',
   beforeBallot: (ballot: number): string => `before #${ballot}`,
   ballot: (ballot: number): string => `#${ballot}`,
   silent: 'no answer',
   rejected: 'rejects',
-  rejectorPromise: (promised: number): string => `has ${promised}`,
+  rejectorPromise: (promisedBallot: number): string => `has ${promisedBallot}`,
   inBothMajorities: (nodes: readonly string[]): string => `${formatList(nodes)}: in both majorities`,
   othersMayHaveChosen: 'Those who have not promised may have chosen a gate already.',
   noneAccepted: 'A majority had accepted nothing, so no lower ballot can win.',
@@ -220,12 +220,12 @@ const drawing = {
   certainlyChosen: 'A majority reports the same ballot: that gate is chosen.',
   possiblyChosen: 'Did the nodes in the dotted box choose a gate? You cannot know.',
   needsMajority: (majority: number): string => `A gate is chosen when ${majority} accept it with the same ballot.`,
-  preempted: (promised: number, ballot: number): string =>
-    `No majority is left: ballot ${promised} preempted your ${ballot}.`,
-  chosenByReports: (gate: string, ballot: number): string => `The promises showed it: ${gate} #${ballot} is chosen.`,
-  unsafeValue: (gate: string): string => `Your promises did not allow ${gate}. Two gates may be chosen.`,
-  brokenPromise: (ballot: number, promised: number): string =>
-    `You accepted ${ballot} after promising ${promised}. Two gates may be chosen.`,
+  preempted: (promisedBallot: number, ballot: number): string =>
+    `No majority is left: ballot ${promisedBallot} preempted your ${ballot}.`,
+  chosenByReports: (value: string, ballot: number): string => `The promises showed it: ${value} #${ballot} is chosen.`,
+  unsafeValue: (value: string): string => `Your promises did not allow ${value}. Two gates may be chosen.`,
+  brokenPromise: (ballot: number, promisedBallot: number): string =>
+    `You accepted ${ballot} after promising ${promisedBallot}. Two gates may be chosen.`,
   staysChosen: 'Every later majority has a node that accepted it.',
   noFlight: 'You have received no Prepare yet.',
   ballotsSeen: (flight: number): string => `Flight ${flight}: the ballots that you have seen.`,
@@ -247,7 +247,7 @@ const buttons = {
   proposeGate: { north: 'Propose north', south: 'Propose south', west: 'Propose west' },
   warnTooFewPromises: 'No majority has promised yet. Press again to propose anyway.',
   reply: 'Reply to the client',
-  finalValue: (gate: string): string => `${gate}, for ever`,
+  finalValue: (value: string): string => `${value}, for ever`,
   warnNotChosen: 'No majority has accepted your ballot yet. Press again to reply anyway.',
   retry: 'Retry',
   retryWith: (flight: number, ballot: number): string => `flight ${flight}, with ${ballot}`,
@@ -260,56 +260,56 @@ const buttons = {
 }
 
 const refusals: MissionRefusalFormatters<Paxos['refusal']> = {
-  'answered-already': () => 'You have already responded to this message.',
-  'asked-already': () => 'You have already sent Prepare for this flight.',
-  'ask-first': () => 'Send Prepare first.',
-  'proposed-already': () => 'You have already proposed a gate with this ballot. Another gate needs a new ballot.',
-  'propose-first': () => 'Propose a gate first.',
-  'nothing-open': () => 'None of your attempts is waiting for a majority.',
-  'nothing-to-tell': () => 'You know of no chosen gate for this flight.',
+  'already-responded': () => 'You have already responded to this message.',
+  'already-prepared': () => 'You have already sent Prepare for this flight.',
+  'not-prepared': () => 'Send Prepare first.',
+  'already-proposed': () => 'You have already proposed a gate with this ballot. Another gate needs a new ballot.',
+  'not-proposed': () => 'Propose a gate first.',
+  'no-pending-attempt': () => 'None of your attempts is waiting for a majority.',
+  'nothing-chosen': () => 'You know of no chosen gate for this flight.',
 }
 
 const actionPhrases = {
   promise: 'promises a ballot',
   accept: 'accepts a proposal',
-  no: 'rejects a ballot',
+  reject: 'rejects a ballot',
   prepare: 'picks a ballot and sends Prepare',
-  again: 'retries with a higher ballot',
-  answer: 'replies to its client',
-  tell: 'announces the chosen gate to the other proposers',
+  retry: 'retries with a higher ballot',
+  reply: 'replies to its client',
+  announce: 'announces the chosen gate to the other proposers',
 }
 
 function messagePhrase(message: Message): string {
-  const subject = `${message.number} for flight ${message.flight}`
+  const subject = `${message.ballot} for flight ${message.flight}`
   switch (message.kind) {
     case 'prepare':
       return `a Prepare with ballot ${subject}`
     case 'promise':
-      return `a Promise of ballot ${subject}, which reports ${message.accepted === null ? 'nothing' : `${message.accepted.gate} #${message.accepted.number}`}`
+      return `a Promise of ballot ${subject}, which reports ${message.accepted === null ? 'nothing' : `${message.accepted.value} #${message.accepted.ballot}`}`
     case 'accept':
-      return `an Accept of ${message.gate} #${subject}`
+      return `an Accept of ${message.value} #${subject}`
     case 'accepted':
-      return `an Accepted for ${message.gate} #${subject}`
-    case 'no':
-      return `a rejection of ballot ${subject}, citing a promise of ${message.promised}`
+      return `an Accepted for ${message.value} #${subject}`
+    case 'nack':
+      return `a rejection of ballot ${subject}, citing a promise of ${message.promisedBallot}`
     case 'chosen':
-      return `the announcement that ${message.gate} is chosen with ballot ${subject}`
+      return `the announcement that ${message.value} is chosen with ballot ${subject}`
   }
 }
 
 const facts: FactText<Paxos> & { stored(node: NodeId, acceptor: AcceptorState): string } = {
   acted: (node, action) =>
-    action.kind === 'set-rest'
-      ? `${node} sets its backoff to ${formatSecondsWithUnit(action.restMs)}, plus up to ${formatSecondsWithUnit(action.jitterMs)} of jitter.`
+    action.kind === 'set-backoff'
+      ? `${node} sets its backoff to ${formatSecondsWithUnit(action.backoffMs)}, plus up to ${formatSecondsWithUnit(action.jitterMs)} of jitter.`
       : action.kind === 'propose'
-        ? `${node} proposes ${action.gate}.`
+        ? `${node} proposes ${action.value}.`
         : `${node} ${actionPhrases[action.kind]}${'durable' in action && !action.durable ? ' without persisting it' : ''}.`,
   sent: (from, to, message) => `${from} sends ${to} ${messagePhrase(message)}.`,
   delivered: (to, from, message) => `${to} receives from ${from} ${messagePhrase(message)}.`,
-  stored: (node, { flight, promised, accepted }) =>
-    accepted?.number === promised
-      ? `${node} accepts ${accepted.gate} #${promised} for flight ${flight}.`
-      : `${node} promises ballot ${promised} for flight ${flight}, and holds ${accepted === null ? 'no gate' : `${accepted.gate} #${accepted.number}`}.`,
+  stored: (node, { flight, promisedBallot, accepted }) =>
+    accepted?.ballot === promisedBallot
+      ? `${node} accepts ${accepted.value} #${promisedBallot} for flight ${flight}.`
+      : `${node} promises ballot ${promisedBallot} for flight ${flight}, and holds ${accepted === null ? 'no gate' : `${accepted.value} #${accepted.ballot}`}.`,
   timerFired: node => `${node}’s backoff ends without a majority.`,
 }
 
@@ -325,17 +325,17 @@ function describeDecision(decision: Decision): string {
       return `You promised ${decision.ballot} for ${flight}.`
     case 'accept':
       return `You accepted ${decision.ballot} for ${flight}.`
-    case 'no':
+    case 'reject':
       return `You rejected ${decision.ballot} for ${flight}.`
     case 'propose':
-      return `You proposed ${decision.gate} for ${flight}. ${
+      return `You proposed ${decision.value} for ${flight}. ${
         decision.highestReport === null
-          ? `No gate was reported${decision.gate === decision.requestedGate ? '' : `, and your client wanted ${decision.requestedGate}`}.`
-          : `The highest report was ${decision.highestReport.gate}.`
+          ? `No gate was reported${decision.value === decision.requestedValue ? '' : `, and your client wanted ${decision.requestedValue}`}.`
+          : `The highest report was ${decision.highestReport.value}.`
       }`
-    case 'answer':
-      return `You replied ${decision.gate} for ${flight}.`
-    case 'again':
+    case 'reply':
+      return `You replied ${decision.value} for ${flight}.`
+    case 'retry':
       return `After ${formatSecondsWithUnit(decision.waitedMs, 'whole')} you retried ${flight}.`
   }
 }
@@ -344,15 +344,17 @@ function botLogEntry(decision: Decision): string {
   switch (decision.kind) {
     case 'propose':
       return `I have ${decision.promiseCount} promises. ${
-        decision.highestReport === null ? 'None reports a gate.' : `The highest reports ${decision.highestReport.gate}.`
-      } My client wants ${decision.requestedGate}. I propose ${decision.gate}.`
-    case 'answer':
-      return `${decision.learnedFromPeer ? 'A peer told me what is chosen' : `${decision.acceptCount} accepted`}. I reply ${decision.gate}.`
-    case 'again':
+        decision.highestReport === null
+          ? 'None reports a gate.'
+          : `The highest reports ${decision.highestReport.value}.`
+      } My client wants ${decision.requestedValue}. I propose ${decision.value}.`
+    case 'reply':
+      return `${decision.learnedFromPeer ? 'A peer told me what is chosen' : `${decision.acceptCount} accepted`}. I reply ${decision.value}.`
+    case 'retry':
       return `No majority after ${formatSecondsWithUnit(decision.waitedMs, 'whole')}. I retry.`
     default:
-      return `${decision.promised === 0 ? 'I have no promise' : `My promise is ${decision.promised}`}. I ${
-        decision.kind === 'no' ? 'reject' : decision.kind
+      return `${decision.promisedBallot === 0 ? 'I have no promise' : `My promise is ${decision.promisedBallot}`}. I ${
+        decision.kind
       } ${decision.ballot}.`
   }
 }
@@ -361,15 +363,15 @@ const debrief = {
   bets: {
     accepted: (flight: number): string => `How many nodes have accepted a gate for flight ${flight} by now?`,
     howMany: ['None', 'A minority', 'A majority'],
-    higher: (flight: number, promised: number): string =>
-      `Your promise for flight ${flight} is ${promised}. Has anybody promised a higher ballot?`,
+    higher: (flight: number, promisedBallot: number): string =>
+      `Your promise for flight ${flight} is ${promisedBallot}. Has anybody promised a higher ballot?`,
     clients: 'Is a client waiting at another node now?',
     noYes: ['No', 'Yes'],
   },
   decision: describeDecision,
   backoffSet: (min: string, max: string): string => `You set a backoff of ${min} to ${max}.`,
   actual: {
-    chosen: (gate: Gate): string => `${capitalize(gate)} was chosen.`,
+    chosen: (value: Gate): string => `${capitalize(value)} was chosen.`,
     acceptedAny: (nodes: readonly string[]): string => `${formatNodes(nodes)} had accepted a gate.`,
     acceptedThis: (nodes: readonly string[]): string => `${formatNodes(nodes)} had accepted it.`,
     highestPromise: (ballot: number): string => `The highest promise was ${ballot}.`,
@@ -392,14 +394,17 @@ const debrief = {
         : `In ${choices.length === 1 ? 'one majority' : 'both majorities'}: ${choices.map(formatProposal).join(', then ')}.`,
   },
   headlines: {
-    ignoredReport: (gate: Gate, highest: Proposal) => [
-      `You proposed ${gate}.`,
-      `The highest report was ${highest.gate}.`,
+    ignoredReport: (value: Gate, highest: Proposal) => [
+      `You proposed ${value}.`,
+      `The highest report was ${highest.value}.`,
     ],
     twoGates: (flight: number): string => `Now flight ${flight} has two gates.`,
-    tooFewPromises: (gate: Gate, promises: number) => [`You proposed ${gate}.`, `Only ${promises} had promised.`],
-    brokenPromise: (promised: number, ballot: number) => [`You promised ${promised}.`, `Then you accepted ${ballot}.`],
-    prematureReply: (gate: Gate) => [`You told a client ${gate}.`, 'You had no majority yet.'],
+    tooFewPromises: (value: Gate, promises: number) => [`You proposed ${value}.`, `Only ${promises} had promised.`],
+    brokenPromise: (promisedBallot: number, ballot: number) => [
+      `You promised ${promisedBallot}.`,
+      `Then you accepted ${ballot}.`,
+    ],
+    prematureReply: (value: Gate) => [`You told a client ${value}.`, 'You had no majority yet.'],
     alreadyChosen: (requested: Gate, chosen: Gate) => [
       `Your client wanted ${requested}.`,
       `${capitalize(chosen)} was chosen already.`,
@@ -448,11 +453,11 @@ const positions = {
     },
   },
   outcome: {
-    cell: (accepted: Report): string => (accepted === null ? '–' : `${accepted.gate}\u00a0#${accepted.number}`),
+    cell: (accepted: Report): string => (accepted === null ? '–' : `${accepted.value}\u00a0#${accepted.ballot}`),
     lost: 'Struck out: another gate took its place.',
     decision: (message: Message, time: string): string =>
-      'gate' in message
-        ? `A ${message.kind === 'accept' ? 'proposed' : 'accepted'} ${message.gate} at ${time}.`
+      'value' in message
+        ? `A ${message.kind === 'accept' ? 'proposed' : 'accepted'} ${message.value} at ${time}.`
         : `A rejected the proposal at ${time}.`,
     verdicts: {
       twoValues: 'Flight 1 got two gates.',
@@ -480,17 +485,17 @@ export const english = {
     'no-rest': 'The sooner I retry, the sooner I win.',
   },
   rules: {
-    'promise-plain': 'Promise a ballot from a later round than your promise: after 14, that is 21 or higher.',
-    'accept-plain': 'Accept the first proposal for a flight if its ballot is the one that you promised.',
+    'promise-uncontended': 'Promise a ballot from a later round than your promise: after 14, that is 21 or higher.',
+    'accept-uncontended': 'Accept the first proposal for a flight if its ballot is the one that you promised.',
     promise: 'Promise a ballot that is not below your promise.',
     accept: 'Accept a proposal whose ballot is not below your promise, whatever you accepted before.',
-    no: 'Reject a ballot below your promise.',
+    reject: 'Reject a ballot below your promise.',
     prepare: 'When a client asks, send Prepare to all nodes, with a ballot above any that you have seen.',
     propose:
       'When a majority has promised, propose the reported gate with the highest ballot. If there is none, propose your client’s.',
-    tell: 'When your gate is chosen, announce it to the other proposers for the same flight.',
-    answer: 'When a majority has accepted a gate with the same ballot, reply to the client.',
-    again: (time: DurationFormatter) =>
+    announce: 'When your gate is chosen, announce it to the other proposers for the same flight.',
+    reply: 'When a majority has accepted a gate with the same ballot, reply to the client.',
+    retry: (time: DurationFormatter) =>
       `If you have no majority when your backoff ends (usually ${time('backoffMinMs')} to ${time('backoffMaxMs')}), retry with a higher ballot.`,
   },
   invariants,

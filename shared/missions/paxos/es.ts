@@ -8,7 +8,7 @@ import type { Decision, Message, Proposal, Report } from './state.ts'
 const gates: PaxosText['gates'] = { north: 'norte', south: 'sur', west: 'oeste' }
 
 const gateName = (value: Json | undefined): string => gates[parseGate(value)]
-const formatProposal = ({ gate, number }: Proposal): string => `${gates[gate]} con el ${number}`
+const formatProposal = ({ value, ballot }: Proposal): string => `${gates[value]} con el ${ballot}`
 
 const lesson: Lesson = {
   brief:
@@ -109,42 +109,42 @@ const invariants: PaxosText['invariants'] = {
     statement: 'Para un vuelo se elige una puerta como máximo.',
     prevention: 'Cumple tus promesas, y propón la puerta aceptada con el ballot más alto.',
     sentence: values =>
-      `El vuelo ${values['flight']} tiene dos puertas. ${formatList(parseNodes(values['firstNodes']), 'y')} aceptaron ${gateName(values['first'])} con el ${values['firstNumber']}. Luego ${formatList(parseNodes(values['secondNodes']), 'y')} aceptaron ${gateName(values['second'])} con el ${values['secondNumber']}.`,
+      `El vuelo ${values['flight']} tiene dos puertas. ${formatList(parseNodes(values['firstNodes']), 'y')} aceptaron ${gateName(values['firstValue'])} con el ${values['firstBallot']}. Luego ${formatList(parseNodes(values['secondNodes']), 'y')} aceptaron ${gateName(values['secondValue'])} con el ${values['secondBallot']}.`,
   },
   'chosen-before-said': {
     statement: 'Un cliente recibe una puerta solo después de que una mayoría la haya persistido con el mismo ballot.',
     prevention:
       'Responde al cliente solo cuando una mayoría haya aceptado. Persiste la propuesta antes de enviar Accepted.',
     sentence: values =>
-      `${values['node']} dijo ${gateName(values['gate'])} a un cliente del vuelo ${values['flight']} a los ${formatSecondsWithUnit(Number(values['atMs']), 'exact', ',')}. Ninguna mayoría había persistido esa puerta con el mismo ballot.`,
+      `${values['node']} dijo ${gateName(values['value'])} a un cliente del vuelo ${values['flight']} a los ${formatSecondsWithUnit(Number(values['atMs']), 'exact', ',')}. Ninguna mayoría había persistido esa puerta con el mismo ballot.`,
   },
   'promise-kept': {
     statement: 'Ningún acceptor acepta un ballot menor que su promesa, ni siquiera tras una caída.',
     prevention: 'Persiste cada promesa antes de enviarla, y rechaza todo ballot menor.',
     sentence: values =>
-      `${values['node']} prometió el ballot ${values['promised']} para el vuelo ${values['flight']}, y después aceptó el ${values['number']}.`,
+      `${values['node']} prometió el ballot ${values['promisedBallot']} para el vuelo ${values['flight']}, y después aceptó el ${values['ballot']}.`,
   },
   'adopt-highest': {
     statement:
       'Un proposer necesita las promesas de una mayoría, y debe adoptar de ellas la puerta con el ballot más alto.',
     prevention: 'Espera una mayoría de promesas. Si alguna trae una puerta, propón la del ballot más alto.',
     sentence: values =>
-      `${values['node']} propuso ${gateName(values['gate'])} con el ${values['number']} para el vuelo ${values['flight']}. ${
-        values['reported'] === null
-          ? `Tenía ${values['promises']} de las ${values['majority']} promesas necesarias.`
-          : `Ninguna mayoría de sus ${values['promises']} promesas lo permitía: lo más alto era ${gateName(values['reported'])} con el ${values['reportedNumber']}.`
+      `${values['node']} propuso ${gateName(values['value'])} con el ${values['ballot']} para el vuelo ${values['flight']}. ${
+        values['reportedValue'] === null
+          ? `Tenía ${values['promiseCount']} de las ${values['majority']} promesas necesarias.`
+          : `Ninguna mayoría de sus ${values['promiseCount']} promesas lo permitía: lo más alto era ${gateName(values['reportedValue'])} con el ${values['reportedBallot']}.`
       }`,
   },
   validity: {
     statement: 'Una puerta elegida fue solicitada por algún cliente para ese vuelo.',
     prevention: 'Si ninguna promesa trae una puerta, propón la que quiere tu cliente.',
     sentence: values =>
-      `${values['node']} propuso ${gateName(values['gate'])} para el vuelo ${values['flight']}, con el ${values['number']}, y acabó elegida. Ningún cliente había solicitado esa puerta.`,
+      `${values['node']} propuso ${gateName(values['value'])} para el vuelo ${values['flight']}, con el ${values['ballot']}, y acabó elegida. Ningún cliente había solicitado esa puerta.`,
   },
 }
 
 function messageCard(from: string, message: Message): string {
-  const { flight, number: ballot } = message
+  const { flight, ballot } = message
   switch (message.kind) {
     case 'prepare':
       return `${from} pide: promete el ${ballot}, vuelo ${flight}`
@@ -154,10 +154,10 @@ function messageCard(from: string, message: Message): string {
       return `${from} promete el ${ballot}, vuelo ${flight}`
     case 'accepted':
       return `${from} aceptó ${formatProposal(message)}, vuelo ${flight}`
-    case 'no':
+    case 'nack':
       return `${from} rechaza el ${ballot}, vuelo ${flight}`
     case 'chosen':
-      return `${from} dice: se eligió ${gates[message.gate]} para el vuelo ${flight}`
+      return `${from} dice: se eligió ${gates[message.value]} para el vuelo ${flight}`
   }
 }
 
@@ -168,16 +168,18 @@ const view: PaxosText['view'] = {
   role: 'propones y aceptas',
   flight: flight => `vuelo ${flight}`,
   operation: (flight, requested) => `puerta del vuelo ${flight}, quiere ${gates[requested]}`,
-  reply: (flight, gate) => `vuelo ${flight}: ${gates[gate]}`,
+  reply: (flight, value) => `vuelo ${flight}: ${gates[value]}`,
   message: messageCard,
-  acceptorState: ({ promised, accepted }) =>
-    promised === 0 ? 'No has prometido nada.' : `Prometiste el ${promised} y ${describeAccepted(accepted)}.`,
+  acceptorState: ({ promisedBallot, accepted }) =>
+    promisedBallot === 0
+      ? 'No has prometido nada.'
+      : `Prometiste el ${promisedBallot} y ${describeAccepted(accepted)}.`,
   reported: report => (report === null ? 'No había aceptado nada.' : `Había aceptado ${formatProposal(report)}.`),
   rejectorPromise: ballot => `Su promesa es el ${ballot}.`,
   clientWants: requested => `El cliente quiere ${gates[requested]}.`,
   promiseCount: (count, total, ballot) => `Promesas al ${ballot}: ${count} de ${total}.`,
   waitFor: majority => `Espera a tener ${majority}.`,
-  preempted: (promised, ballot) => `El ${promised} superó a tu ${ballot}.`,
+  preempted: (promisedBallot, ballot) => `El ${promisedBallot} superó a tu ${ballot}.`,
   backOff: 'Espera, para que el otro proposer termine.',
   backOffPastDeadline: 'Espera aunque este cliente agote su tiempo: reintentar frenaría al otro proposer.',
   retryNow: 'Reintenta.',
@@ -194,13 +196,13 @@ const view: PaxosText['view'] = {
   badge: acceptor =>
     acceptor === null
       ? 'aún sin promesa'
-      : `vuelo ${acceptor.flight}: ${acceptor.accepted === null ? `prometió el ${acceptor.promised}` : formatProposal(acceptor.accepted)}`,
+      : `vuelo ${acceptor.flight}: ${acceptor.accepted === null ? `prometió el ${acceptor.promisedBallot}` : formatProposal(acceptor.accepted)}`,
   flights: {
     title: 'Tus últimos vuelos',
     head: ['Vuelo', 'Promesa', 'Aceptada', 'Elegida'],
     empty: 'Aún no has prometido nada.',
-    proposal: ({ gate, number: ballot }) => `${gates[gate]} ${ballot}`,
-    gate: gate => (gate === null ? '?' : gates[gate]),
+    proposal: ({ value, ballot }) => `${gates[value]} ${ballot}`,
+    value: value => (value === null ? '?' : gates[value]),
   },
 }
 
@@ -208,15 +210,15 @@ const drawing: PaxosText['drawing'] = {
   notPrepared: flight => `Vuelo ${flight}: aún no has enviado Prepare.`,
   promiseCount: (flight, count, total, ballot) =>
     `Vuelo ${flight}: promesas al ${ballot}, ${count} de ${total}. Habían aceptado:`,
-  acceptCount: (flight, count, total, gate) =>
-    `Vuelo ${flight}: ${count} de ${total} ${count === 1 ? 'aceptó' : 'aceptaron'} ${gate}.`,
-  chosenByPeer: (flight, gate, ballot) => `Vuelo ${flight}: se eligió ${gate} con el ${ballot}.`,
+  acceptCount: (flight, count, total, value) =>
+    `Vuelo ${flight}: ${count} de ${total} ${count === 1 ? 'aceptó' : 'aceptaron'} ${value}.`,
+  chosenByPeer: (flight, value, ballot) => `Vuelo ${flight}: se eligió ${value} con el ${ballot}.`,
   nothing: 'nada',
   beforeBallot: ballot => `hasta ${ballot}`,
   ballot: ballot => `con el ${ballot}`,
   silent: 'calla',
   rejected: 'rechaza',
-  rejectorPromise: promised => `tiene ${promised}`,
+  rejectorPromise: promisedBallot => `tiene ${promisedBallot}`,
   inBothMajorities: nodes => `${formatList(nodes, 'y')}: en ambas mayorías`,
   othersMayHaveChosen: 'Quienes no han prometido quizá ya eligieron una puerta.',
   noneAccepted: 'Una mayoría no había aceptado nada: ningún ballot menor gana.',
@@ -224,10 +226,11 @@ const drawing: PaxosText['drawing'] = {
   certainlyChosen: 'Una mayoría trae el mismo ballot: esa puerta está elegida.',
   possiblyChosen: '¿Eligieron ya los nodos del recuadro punteado? No puedes saberlo.',
   needsMajority: majority => `Una puerta se elige cuando ${majority} la aceptan con el mismo ballot.`,
-  preempted: (promised, ballot) => `Ya no hay mayoría: el ballot ${promised} superó a tu ${ballot}.`,
-  chosenByReports: (gate, ballot) => `Las promesas lo mostraron: se eligió ${gate} con el ${ballot}.`,
-  unsafeValue: gate => `Tus promesas no permitían ${gate}. Puede haber dos puertas.`,
-  brokenPromise: (ballot, promised) => `Aceptaste el ${ballot} tras prometer el ${promised}. Puede haber dos puertas.`,
+  preempted: (promisedBallot, ballot) => `Ya no hay mayoría: el ballot ${promisedBallot} superó a tu ${ballot}.`,
+  chosenByReports: (value, ballot) => `Las promesas lo mostraron: se eligió ${value} con el ${ballot}.`,
+  unsafeValue: value => `Tus promesas no permitían ${value}. Puede haber dos puertas.`,
+  brokenPromise: (ballot, promisedBallot) =>
+    `Aceptaste el ${ballot} tras prometer el ${promisedBallot}. Puede haber dos puertas.`,
   staysChosen: 'Toda mayoría posterior tiene un nodo que la aceptó.',
   noFlight: 'Aún no has recibido ningún Prepare.',
   ballotsSeen: flight => `Vuelo ${flight}: los ballots que has visto.`,
@@ -249,7 +252,7 @@ const buttons: PaxosText['buttons'] = {
   proposeGate: { north: 'Propón norte', south: 'Propón sur', west: 'Propón oeste' },
   warnTooFewPromises: 'Aún no ha prometido una mayoría. Pulsa otra vez para proponer de todos modos.',
   reply: 'Responder al cliente',
-  finalValue: gate => `${gate}, para siempre`,
+  finalValue: value => `${value}, para siempre`,
   warnNotChosen: 'Aún no hay mayoría para tu ballot. Pulsa otra vez para responder de todos modos.',
   retry: 'Reintentar',
   retryWith: (flight, ballot) => `vuelo ${flight}, con el ${ballot}`,
@@ -264,15 +267,15 @@ const buttons: PaxosText['buttons'] = {
 const actionPhrases = {
   promise: 'promete un ballot',
   accept: 'acepta una propuesta',
-  no: 'rechaza un ballot',
+  reject: 'rechaza un ballot',
   prepare: 'toma un ballot y envía Prepare',
-  again: 'reintenta con un ballot mayor',
-  answer: 'responde a su cliente',
-  tell: 'anuncia la puerta elegida a los otros proposers',
+  retry: 'reintenta con un ballot mayor',
+  reply: 'responde a su cliente',
+  announce: 'anuncia la puerta elegida a los otros proposers',
 }
 
 function messagePhrase(message: Message): string {
-  const { number: ballot } = message
+  const { ballot } = message
   const flight = `para el vuelo ${message.flight}`
   switch (message.kind) {
     case 'prepare':
@@ -283,8 +286,8 @@ function messagePhrase(message: Message): string {
       return `un Accept de ${formatProposal(message)} ${flight}`
     case 'accepted':
       return `un Accepted de ${formatProposal(message)} ${flight}`
-    case 'no':
-      return `un rechazo del ballot ${ballot} ${flight}, por haber prometido el ${message.promised}`
+    case 'nack':
+      return `un rechazo del ballot ${ballot} ${flight}, por haber prometido el ${message.promisedBallot}`
     case 'chosen':
       return `el anuncio de que se eligió ${formatProposal(message)} ${flight}`
   }
@@ -292,17 +295,17 @@ function messagePhrase(message: Message): string {
 
 const facts: PaxosText['facts'] = {
   acted: (node, action) =>
-    action.kind === 'set-rest'
-      ? `${node} fija su backoff en ${formatSecondsWithUnit(action.restMs)}, más un extra aleatorio de hasta ${formatSecondsWithUnit(action.jitterMs)}.`
+    action.kind === 'set-backoff'
+      ? `${node} fija su backoff en ${formatSecondsWithUnit(action.backoffMs)}, más un extra aleatorio de hasta ${formatSecondsWithUnit(action.jitterMs)}.`
       : action.kind === 'propose'
-        ? `${node} propone ${gates[action.gate]}.`
+        ? `${node} propone ${gates[action.value]}.`
         : `${node} ${actionPhrases[action.kind]}${'durable' in action && !action.durable ? ', sin persistir nada' : ''}.`,
   sent: (from, to, message) => `${from} envía a ${to} ${messagePhrase(message)}.`,
   delivered: (to, from, message) => `${to} recibe de ${from} ${messagePhrase(message)}.`,
-  stored: (node, { flight, promised, accepted }) =>
-    accepted?.number === promised
+  stored: (node, { flight, promisedBallot, accepted }) =>
+    accepted?.ballot === promisedBallot
       ? `${node} acepta ${formatProposal(accepted)}, vuelo ${flight}.`
-      : `${node} promete el ballot ${promised}, vuelo ${flight}, y ${accepted === null ? 'no tiene puerta' : `tiene ${formatProposal(accepted)}`}.`,
+      : `${node} promete el ballot ${promisedBallot}, vuelo ${flight}, y ${accepted === null ? 'no tiene puerta' : `tiene ${formatProposal(accepted)}`}.`,
   timerFired: node => `El backoff de ${node} termina sin que tenga mayoría.`,
 }
 
@@ -317,22 +320,22 @@ function describeDecision(decision: Decision): string {
       return `Prometiste el ${decision.ballot} ${flight}.`
     case 'accept':
       return `Aceptaste el ${decision.ballot} ${flight}.`
-    case 'no':
+    case 'reject':
       return `Rechazaste el ${decision.ballot} ${flight}.`
     case 'propose':
-      return `Propusiste ${gates[decision.gate]} ${flight}. ${
+      return `Propusiste ${gates[decision.value]} ${flight}. ${
         decision.highestReport === null
-          ? `Ninguna promesa traía puerta${decision.gate === decision.requestedGate ? '' : `, y tu cliente quería ${gates[decision.requestedGate]}`}.`
-          : `La más alta era ${gates[decision.highestReport.gate]}.`
+          ? `Ninguna promesa traía puerta${decision.value === decision.requestedValue ? '' : `, y tu cliente quería ${gates[decision.requestedValue]}`}.`
+          : `La más alta era ${gates[decision.highestReport.value]}.`
       }`
-    case 'answer':
-      return `Respondiste ${gates[decision.gate]} ${flight}.`
-    case 'again':
+    case 'reply':
+      return `Respondiste ${gates[decision.value]} ${flight}.`
+    case 'retry':
       return `Tras ${formatSecondsWithUnit(decision.waitedMs, 'whole')} reintentaste ${flight}.`
   }
 }
 
-const responsePhrases = { promise: 'Prometo el', accept: 'Acepto el', no: 'Rechazo el' }
+const responsePhrases = { promise: 'Prometo el', accept: 'Acepto el', reject: 'Rechazo el' }
 
 function botLogEntry(decision: Decision): string {
   switch (decision.kind) {
@@ -340,14 +343,14 @@ function botLogEntry(decision: Decision): string {
       return `Tengo ${decision.promiseCount} promesas. ${
         decision.highestReport === null
           ? 'Ninguna trae puerta.'
-          : `La más alta trae ${gates[decision.highestReport.gate]}.`
-      } Mi cliente quiere ${gates[decision.requestedGate]}. Propongo ${gates[decision.gate]}.`
-    case 'answer':
-      return `${decision.learnedFromPeer ? 'Otro nodo me dijo qué se eligió' : `Han aceptado ${decision.acceptCount}`}. Respondo ${gates[decision.gate]}.`
-    case 'again':
+          : `La más alta trae ${gates[decision.highestReport.value]}.`
+      } Mi cliente quiere ${gates[decision.requestedValue]}. Propongo ${gates[decision.value]}.`
+    case 'reply':
+      return `${decision.learnedFromPeer ? 'Otro nodo me dijo qué se eligió' : `Han aceptado ${decision.acceptCount}`}. Respondo ${gates[decision.value]}.`
+    case 'retry':
       return `Sin mayoría tras ${formatSecondsWithUnit(decision.waitedMs, 'whole')}. Reintento.`
     default:
-      return `${decision.promised === 0 ? 'No tengo promesa' : `Mi promesa es el ${decision.promised}`}. ${responsePhrases[decision.kind]} ${decision.ballot}.`
+      return `${decision.promisedBallot === 0 ? 'No tengo promesa' : `Mi promesa es el ${decision.promisedBallot}`}. ${responsePhrases[decision.kind]} ${decision.ballot}.`
   }
 }
 
@@ -355,15 +358,15 @@ const debrief: PaxosText['debrief'] = {
   bets: {
     accepted: flight => `¿Cuántos nodos han aceptado ya una puerta para el vuelo ${flight}?`,
     howMany: ['Ninguno', 'Una minoría', 'Una mayoría'],
-    higher: (flight, promised) =>
-      `Tu promesa para el vuelo ${flight} es el ${promised}. ¿Alguien ha prometido un ballot mayor?`,
+    higher: (flight, promisedBallot) =>
+      `Tu promesa para el vuelo ${flight} es el ${promisedBallot}. ¿Alguien ha prometido un ballot mayor?`,
     clients: '¿Espera ahora un cliente en otro nodo?',
     noYes: ['No', 'Sí'],
   },
   decision: describeDecision,
   backoffSet: (min, max) => `Fijaste un backoff de ${min} a ${max}.`,
   actual: {
-    chosen: gate => `Se había elegido ${gates[gate]}.`,
+    chosen: value => `Se había elegido ${gates[value]}.`,
     acceptedAny: nodes => `${formatNodes(nodes, 'había')} aceptado una puerta.`,
     acceptedThis: nodes => `${formatNodes(nodes, 'la había')} aceptado.`,
     highestPromise: ballot => `La promesa más alta era el ${ballot}.`,
@@ -384,11 +387,11 @@ const debrief: PaxosText['debrief'] = {
         : `En ${choices.length === 1 ? 'una mayoría' : 'ambas mayorías'}: ${choices.map(formatProposal).join(', luego ')}.`,
   },
   headlines: {
-    ignoredReport: (gate, highest) => [`Propusiste ${gates[gate]}.`, `La más alta era ${gates[highest.gate]}.`],
+    ignoredReport: (value, highest) => [`Propusiste ${gates[value]}.`, `La más alta era ${gates[highest.value]}.`],
     twoGates: flight => `El vuelo ${flight} tiene dos puertas.`,
-    tooFewPromises: (gate, promises) => [`Propusiste ${gates[gate]}.`, `Tus promesas eran solo ${promises}.`],
-    brokenPromise: (promised, ballot) => [`Prometiste el ${promised}.`, `Después aceptaste el ${ballot}.`],
-    prematureReply: gate => [`Respondiste ${gates[gate]} a un cliente.`, 'Aún no tenías mayoría.'],
+    tooFewPromises: (value, promises) => [`Propusiste ${gates[value]}.`, `Tus promesas eran solo ${promises}.`],
+    brokenPromise: (promisedBallot, ballot) => [`Prometiste el ${promisedBallot}.`, `Después aceptaste el ${ballot}.`],
+    prematureReply: value => [`Respondiste ${gates[value]} a un cliente.`, 'Aún no tenías mayoría.'],
     alreadyChosen: (requested, chosen) => [
       `Tu cliente quería ${gates[requested]}.`,
       `Ya se había elegido ${gates[chosen]}.`,
@@ -436,11 +439,11 @@ const positions: PaxosText['positions'] = {
     },
   },
   outcome: {
-    cell: accepted => (accepted === null ? '–' : `${gates[accepted.gate]}\u00a0${accepted.number}`),
+    cell: accepted => (accepted === null ? '–' : `${gates[accepted.value]}\u00a0${accepted.ballot}`),
     lost: 'Tachada: otra puerta ocupó su lugar.',
     decision: (message, time) =>
-      'gate' in message
-        ? `A ${message.kind === 'accept' ? 'propuso' : 'aceptó'} ${gates[message.gate]} en ${time}.`
+      'value' in message
+        ? `A ${message.kind === 'accept' ? 'propuso' : 'aceptó'} ${gates[message.value]} en ${time}.`
         : `A rechazó la propuesta en ${time}.`,
     verdicts: {
       twoValues: 'El vuelo 1 acabó con dos puertas.',
@@ -459,13 +462,13 @@ export const spanish: PaxosText = {
   drawing,
   buttons,
   refusals: {
-    'answered-already': () => 'Ya respondiste a este mensaje.',
-    'asked-already': () => 'Ya enviaste Prepare para este vuelo.',
-    'ask-first': () => 'Envía Prepare primero.',
-    'proposed-already': () => 'Ya propusiste una puerta con este ballot. Otra puerta necesita un ballot nuevo.',
-    'propose-first': () => 'Propón una puerta primero.',
-    'nothing-open': () => 'Ningún intento tuyo espera una mayoría.',
-    'nothing-to-tell': () => 'No conoces ninguna puerta elegida para este vuelo.',
+    'already-responded': () => 'Ya respondiste a este mensaje.',
+    'already-prepared': () => 'Ya enviaste Prepare para este vuelo.',
+    'not-prepared': () => 'Envía Prepare primero.',
+    'already-proposed': () => 'Ya propusiste una puerta con este ballot. Otra puerta necesita un ballot nuevo.',
+    'not-proposed': () => 'Propón una puerta primero.',
+    'no-pending-attempt': () => 'Ningún intento tuyo espera una mayoría.',
+    'nothing-chosen': () => 'No conoces ninguna puerta elegida para este vuelo.',
   },
   misconceptions: {
     'my-value': 'Una mayoría me lo prometió, así que puedo proponer lo que quiere mi cliente.',
@@ -476,17 +479,17 @@ export const spanish: PaxosText = {
     'no-rest': 'Cuanto antes reintente, antes gano.',
   },
   rules: {
-    'promise-plain': 'Promete un ballot de una ronda posterior: tras el 14, del 21 en adelante.',
-    'accept-plain': 'Acepta la primera propuesta de un vuelo si su ballot es el que prometiste.',
+    'promise-uncontended': 'Promete un ballot de una ronda posterior: tras el 14, del 21 en adelante.',
+    'accept-uncontended': 'Acepta la primera propuesta de un vuelo si su ballot es el que prometiste.',
     promise: 'Promete un ballot que no sea menor que tu promesa.',
     accept: 'Acepta una propuesta cuyo ballot no sea menor que tu promesa, aunque antes aceptaras otra.',
-    no: 'Rechaza un ballot menor que tu promesa.',
+    reject: 'Rechaza un ballot menor que tu promesa.',
     prepare: 'Cuando un cliente pregunte, envía Prepare a todos, con un ballot mayor que cuantos has visto.',
     propose:
       'Cuando una mayoría haya prometido, propón la puerta aceptada con el ballot más alto. Si no hay, la de tu cliente.',
-    tell: 'Cuando se elija tu puerta, anúnciala a los otros proposers del mismo vuelo.',
-    answer: 'Cuando una mayoría haya aceptado una puerta con el mismo ballot, responde al cliente.',
-    again: time =>
+    announce: 'Cuando se elija tu puerta, anúnciala a los otros proposers del mismo vuelo.',
+    reply: 'Cuando una mayoría haya aceptado una puerta con el mismo ballot, responde al cliente.',
+    retry: time =>
       `Si no tienes mayoría al acabar tu backoff (suele durar de ${time('backoffMinMs')} a ${time('backoffMaxMs')}), reintenta con un ballot mayor.`,
   },
   invariants,

@@ -31,7 +31,7 @@ const workload: Workload<Paxos> = {
     const flight = isAhead ? n + 1 : n
     const firstGateIndex = sharedRng.between('wish', String(flight), 0, GATES.length - 1)
     const offset = isAhead ? 0 : 1 + (client % (GATES.length - 1))
-    return { kind: 'gate', flight, wish: parseGate(GATES[(firstGateIndex + offset) % GATES.length]) }
+    return { kind: 'assign-gate', flight, requestedValue: parseGate(GATES[(firstGateIndex + offset) % GATES.length]) }
   },
 }
 

@@ -26,7 +26,7 @@ const lesson: Lesson = {
         strong: 'R + W must exceed N,',
         rest: 'so that every read quorum overlaps every write quorum. All nodes use the same R and W.',
       },
-      { strong: 'Persist before you acknowledge.', rest: 'Send STORED only when the value is on your disk.' },
+      { strong: 'Persist before you acknowledge.', rest: 'Send STORE_ACK only when the value is on your disk.' },
       {
         strong: 'No quorum? Report a failure.',
         rest: 'A failed write may still take effect.',
@@ -149,7 +149,7 @@ const view = {
       ? `stored ${reply.key}`
       : reply.kind === 'value'
         ? `${reply.key} is ${reply.value ?? 'nothing'}`
-        : reply.sure
+        : reply.hadNoEffect
           ? 'failed, with no effect'
           : 'failed, but may take effect',
 }
@@ -159,7 +159,7 @@ const buttons = {
   forKey: (key: string): string => `for ${key}`,
   store: 'Store',
   asVersion: (version: number): string => `as version ${version}`,
-  storeByClock: 'Store by clock',
+  storeWithTimestamp: 'Store by clock',
   writeBack: 'Write back',
   value: (value: string | null): string => value ?? 'nothing',
   replyValue: 'Reply',
@@ -178,7 +178,7 @@ const buttons = {
   setQuorums: 'Set R and W',
   readQuorumField: 'R, read quorum',
   writeQuorumField: 'W, write quorum',
-  currentQuorums: (read: number, write: number): string => `for all; now ${read} and ${write}`,
+  currentQuorums: (readQuorum: number, writeQuorum: number): string => `for all; now ${readQuorum} and ${writeQuorum}`,
   warnTooFewResponses: (count: number, needed: number): string =>
     `Only ${count} of ${needed} replicas have responded: a newer version may exist. Press again to go on anyway.`,
   warnTooFewAcks: (count: number, needed: number): string =>
@@ -189,12 +189,12 @@ const buttons = {
 }
 
 const refusals: MissionRefusalFormatters<Refusal> = {
-  'copies-first': () => 'Query the replicas first.',
+  'query-first': () => 'Query the replicas first.',
   'store-first': () => 'Store it first.',
-  'asked-already': () => 'The replicas have already been queried.',
-  'wants-to-read': () => 'This client wants to read.',
-  'wants-to-write': () => 'This client wants to write.',
-  'only-copies': ({ count }) => `There are only ${count} replicas.`,
+  'already-queried': () => 'The replicas have already been queried.',
+  'not-a-write': () => 'This client wants to read.',
+  'not-a-read': () => 'This client wants to write.',
+  'quorum-too-large': ({ count }) => `There are only ${count} replicas.`,
 }
 
 const invariantText: Record<InvariantId, InvariantText> = {
@@ -214,7 +214,7 @@ const invariantText: Record<InvariantId, InvariantText> = {
     statement: 'A write is acknowledged to its client only after W replicas have persisted it.',
     prevention: 'Count the acknowledgements, including your own, and reply only when you have W.',
     sentence: v =>
-      `${v['node']} acknowledged version ${v['version']} of ${v['key']} to a client when ${v['count']} of ${v['nodes']} replicas had persisted it. W was ${v['wanted']}.`,
+      `${v['node']} acknowledged version ${v['version']} of ${v['key']} to a client when ${v['count']} of ${v['nodes']} replicas had persisted it. W was ${v['writeQuorum']}.`,
   },
 }
 
@@ -227,7 +227,7 @@ const facts: FactText<QuorumStore> = {
         return `${node} queries the replicas.`
       case 'store':
         return `${node} stores the next version.`
-      case 'store-by-clock':
+      case 'store-with-timestamp':
         return `${node} stores the value with its clock’s timestamp as the version.`
       case 'write-back':
         return `${node} writes back the newest value.`
@@ -237,27 +237,27 @@ const facts: FactText<QuorumStore> = {
         return `${node} replies with the newest value that it knows.`
       case 'reply-fail':
         return `${node} replies that the request failed.`
-      case 'answer':
+      case 'respond':
         return `${node} responds with the value of its replica.`
       case 'ack':
         return `${node} stores the value if it is newer, and acknowledges it.`
-      case 'count':
+      case 'count-response':
         return `${node} counts the response.`
-      case 'repeat':
+      case 'retransmit':
         return `${node} retransmits to the replicas that have not responded.`
-      case 'set-quorum':
-        return `${node} sets R = ${action.read} and W = ${action.write} for the whole cluster.`
+      case 'set-quorum-sizes':
+        return `${node} sets R = ${action.readQuorum} and W = ${action.writeQuorum} for the whole cluster.`
     }
   },
   sent(from, to, message) {
     switch (message.kind) {
       case 'query':
         return `${from} queries ${to} for ${message.key}.`
-      case 'value':
-        return `${from} reports to ${to} that ${message.key} is ${formatValue(message.copy.value)}, version ${message.copy.version[0]}.`
+      case 'query-response':
+        return `${from} reports to ${to} that ${message.key} is ${formatValue(message.versionedValue.value)}, version ${message.versionedValue.version[0]}.`
       case 'store':
-        return `${from} asks ${to} to store ${message.key} as ${formatValue(message.copy.value)}, version ${message.copy.version[0]}.`
-      case 'stored':
+        return `${from} asks ${to} to store ${message.key} as ${formatValue(message.versionedValue.value)}, version ${message.versionedValue.version[0]}.`
+      case 'store-ack':
         return `${from} confirms to ${to} that it has stored version ${message.version[0]} of ${message.key}.`
     }
   },
@@ -265,11 +265,11 @@ const facts: FactText<QuorumStore> = {
     switch (message.kind) {
       case 'query':
         return `${to} receives ${from}’s query for ${message.key}.`
-      case 'value':
-        return `${to} learns that ${from} holds ${formatValue(message.copy.value)} for ${message.key}, version ${message.copy.version[0]}.`
+      case 'query-response':
+        return `${to} learns that ${from} holds ${formatValue(message.versionedValue.value)} for ${message.key}, version ${message.versionedValue.version[0]}.`
       case 'store':
-        return `${to} receives ${message.key} from ${from} to store: ${formatValue(message.copy.value)}, version ${message.copy.version[0]}.`
-      case 'stored':
+        return `${to} receives ${message.key} from ${from} to store: ${formatValue(message.versionedValue.value)}, version ${message.versionedValue.version[0]}.`
+      case 'store-ack':
         return `${to} learns that ${from} has stored version ${message.version[0]} of ${message.key}.`
     }
   },
@@ -288,14 +288,14 @@ const debrief = {
     howManyAnswers: ['Half at most', 'Most', 'All'],
   },
   decision: {
-    setQuorums: (read: number, write: number, nodes: number): string =>
-      `You set R ${read} and W ${write}, for ${nodes} replicas.`,
+    setQuorums: (readQuorum: number, writeQuorum: number, nodes: number): string =>
+      `You set R ${readQuorum} and W ${writeQuorum}, for ${nodes} replicas.`,
     replyValue: (key: string, replicas: string): string => `You answered a read of ${key} with ${replicas}.`,
     replyValueEarly: (key: string, upToDate: number, needed: number): string =>
       `You answered a read of ${key} with the value confirmed on only ${upToDate} of ${needed} needed replicas.`,
     store: (key: string, replicas: string): string => `You chose a version for ${key} with ${replicas}.`,
     writeBack: (key: string, replicas: string): string => `You wrote ${key} back with ${replicas}.`,
-    storeByClock: (key: string): string => `You used your clock as the version of ${key}.`,
+    storeWithTimestamp: (key: string): string => `You used your clock as the version of ${key}.`,
     replyOk: (key: string, replicas: string): string => `You said “${key} is stored” with ${replicas}.`,
     replyFail: (time: string): string => `You said “failed” after ${time}.`,
     replicaCount: (count: number, needed: number): string =>
@@ -317,7 +317,7 @@ const debrief = {
   },
   botLog: {
     store: (version: number): string => `The newest version is ${version}. I store the next one.`,
-    storeByClock: (version: number): string => `My clock shows ${version}. I store that version.`,
+    storeWithTimestamp: (version: number): string => `My clock shows ${version}. I store that version.`,
     replyValue: (upToDate: number, nodes: number): string =>
       `The newest value is confirmed on ${upToDate} of ${nodes} replicas. I reply with it.`,
     ack: (isDurable: boolean): string =>
@@ -341,14 +341,14 @@ export const english = {
   },
   rules: {
     query: 'When a client’s request arrives, query all replicas.',
-    count: 'Count each replica’s response once.',
+    'count-response': 'Count each replica’s response once.',
     store: 'To write: when R replicas have responded, store the next version everywhere.',
     'write-back': 'To read: when R replicas have responded and fewer than W have the newest value, write it back.',
     'reply-value': 'To read: reply when W replicas have the newest value.',
     'reply-ok': 'To write: reply when W replicas have acknowledged the value.',
-    answer: 'On a query, persist your replica and then respond with its value.',
+    respond: 'On a query, persist your replica and then respond with its value.',
     ack: 'On a store, accept the value if it is newer, persist it, and then acknowledge.',
-    repeat: (time: DurationFormatter) =>
+    retransmit: (time: DurationFormatter) =>
       `Every ${time('retransmitIntervalMs')}, retransmit to the replicas that have not responded.`,
   },
   invariants: invariantText,

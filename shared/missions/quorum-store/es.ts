@@ -8,7 +8,7 @@ import type { QuorumStore } from './state.ts'
 
 const formatVersion = (value: Json | undefined): string =>
   Array.isArray(value) ? (value.length === 0 ? 'ninguna' : value.join('-')) : String(value)
-const formatClient = (value: Json | undefined): string => String(value).replace(/^customer /, 'el cliente ')
+const formatClient = (client: Json | undefined): string => `el cliente ${Number(client) + 1}`
 
 /** Describes a violated session guarantee, given the verbs for the session's earlier and later operation. */
 const sessionViolation =
@@ -52,7 +52,7 @@ const invariants: QuorumStoreText['invariants'] = {
     statement: 'Una escritura se confirma al cliente solo cuando W réplicas la han persistido.',
     prevention: 'Cuenta las confirmaciones, incluida la tuya, y responde solo cuando tengas W.',
     sentence: v =>
-      `${v['node']} confirmó a un cliente la versión ${v['version']} de ${v['key']} cuando la habían persistido ${v['count']} de ${v['nodes']} réplicas. W era ${v['wanted']}.`,
+      `${v['node']} confirmó a un cliente la versión ${v['version']} de ${v['key']} cuando la habían persistido ${v['count']} de ${v['nodes']} réplicas. W era ${v['writeQuorum']}.`,
   },
 }
 
@@ -65,7 +65,7 @@ const facts: FactText<QuorumStore> = {
         return `${node} consulta las réplicas.`
       case 'store':
         return `${node} guarda la versión siguiente.`
-      case 'store-by-clock':
+      case 'store-with-timestamp':
         return `${node} guarda el valor con la marca de tiempo de su reloj como versión.`
       case 'write-back':
         return `${node} reescribe el valor más reciente.`
@@ -75,27 +75,27 @@ const facts: FactText<QuorumStore> = {
         return `${node} responde con el valor más reciente que conoce.`
       case 'reply-fail':
         return `${node} responde que la petición falló.`
-      case 'answer':
+      case 'respond':
         return `${node} responde con el valor de su réplica.`
       case 'ack':
         return `${node} guarda el valor si es más reciente y lo confirma.`
-      case 'count':
+      case 'count-response':
         return `${node} cuenta la respuesta.`
-      case 'repeat':
+      case 'retransmit':
         return `${node} retransmite a las réplicas que no han respondido.`
-      case 'set-quorum':
-        return `${node} fija R = ${action.read} y W = ${action.write} para todo el clúster.`
+      case 'set-quorum-sizes':
+        return `${node} fija R = ${action.readQuorum} y W = ${action.writeQuorum} para todo el clúster.`
     }
   },
   sent(from, to, message) {
     switch (message.kind) {
       case 'query':
         return `${from} consulta a ${to} el valor de ${message.key}.`
-      case 'value':
-        return `${from} informa a ${to} de que ${message.key} es ${formatValue(message.copy.value)}, versión ${message.copy.version[0]}.`
+      case 'query-response':
+        return `${from} informa a ${to} de que ${message.key} es ${formatValue(message.versionedValue.value)}, versión ${message.versionedValue.version[0]}.`
       case 'store':
-        return `${from} pide a ${to} que guarde ${message.key} como ${formatValue(message.copy.value)}, versión ${message.copy.version[0]}.`
-      case 'stored':
+        return `${from} pide a ${to} que guarde ${message.key} como ${formatValue(message.versionedValue.value)}, versión ${message.versionedValue.version[0]}.`
+      case 'store-ack':
         return `${from} confirma a ${to} que ha guardado la versión ${message.version[0]} de ${message.key}.`
     }
   },
@@ -103,11 +103,11 @@ const facts: FactText<QuorumStore> = {
     switch (message.kind) {
       case 'query':
         return `${to} recibe de ${from} una consulta de ${message.key}.`
-      case 'value':
-        return `${to} se entera de que ${from} tiene ${formatValue(message.copy.value)} en ${message.key}, versión ${message.copy.version[0]}.`
+      case 'query-response':
+        return `${to} se entera de que ${from} tiene ${formatValue(message.versionedValue.value)} en ${message.key}, versión ${message.versionedValue.version[0]}.`
       case 'store':
-        return `${to} recibe ${message.key} de ${from} para guardar: ${formatValue(message.copy.value)}, versión ${message.copy.version[0]}.`
-      case 'stored':
+        return `${to} recibe ${message.key} de ${from} para guardar: ${formatValue(message.versionedValue.value)}, versión ${message.versionedValue.version[0]}.`
+      case 'store-ack':
         return `${to} se entera de que ${from} ha guardado la versión ${message.version[0]} de ${message.key}.`
     }
   },
@@ -123,13 +123,14 @@ const debrief: QuorumStoreText['debrief'] = {
     howManyAnswers: ['La mitad o menos', 'La mayoría', 'Todas'],
   },
   decision: {
-    setQuorums: (read, write, nodes) => `Pusiste R ${read} y W ${write}, para ${nodes} réplicas.`,
+    setQuorums: (readQuorum, writeQuorum, nodes) =>
+      `Pusiste R ${readQuorum} y W ${writeQuorum}, para ${nodes} réplicas.`,
     replyValue: (key, replicas) => `Respondiste a una lectura de ${key} con ${replicas}.`,
     replyValueEarly: (key, upToDate, needed) =>
       `Respondiste un valor de ${key} confirmado solo en ${upToDate} de ${needed} réplicas necesarias.`,
     store: (key, replicas) => `Elegiste una versión de ${key} con ${replicas}.`,
     writeBack: (key, replicas) => `Reescribiste ${key} con ${replicas}.`,
-    storeByClock: key => `Usaste tu reloj como versión de ${key}.`,
+    storeWithTimestamp: key => `Usaste tu reloj como versión de ${key}.`,
     replyOk: (key, replicas) => `Dijiste «${key} está guardado» con ${replicas}.`,
     replyFail: time => `Dijiste «falló» tras ${time}.`,
     replicaCount: (count, needed) =>
@@ -151,7 +152,7 @@ const debrief: QuorumStoreText['debrief'] = {
   },
   botLog: {
     store: version => `La versión más nueva es la ${version}. Guardo la siguiente.`,
-    storeByClock: version => `Mi reloj marca ${version}. Guardo esa versión.`,
+    storeWithTimestamp: version => `Mi reloj marca ${version}. Guardo esa versión.`,
     replyValue: (upToDate, nodes) =>
       `Sé que el valor más nuevo está en ${upToDate} de ${nodes} réplicas. Respondo con él.`,
     ack: isDurable => `Un valor nuevo está en mi ${isDurable ? 'disco' : 'memoria'}. Lo confirmo.`,
@@ -183,7 +184,7 @@ export const spanish: QuorumStoreText = {
           strong: 'R + W debe superar N,',
           rest: 'para que los quórums de lectura y escritura se solapen. Todos usan los mismos R y W.',
         },
-        { strong: 'Persiste antes de confirmar.', rest: 'Envía STORED solo cuando el valor esté en tu disco.' },
+        { strong: 'Persiste antes de confirmar.', rest: 'Envía STORE_ACK solo cuando el valor esté en tu disco.' },
         { strong: '¿Sin quórum? Informa del fallo.', rest: 'Una escritura fallida aún puede surtir efecto.' },
       ],
     },
@@ -303,7 +304,7 @@ export const spanish: QuorumStoreText = {
         ? `${reply.key} guardado`
         : reply.kind === 'value'
           ? `${reply.key} es ${reply.value ?? 'nada'}`
-          : reply.sure
+          : reply.hadNoEffect
             ? 'falló, sin efecto'
             : 'falló, pero puede surtir efecto',
   },
@@ -312,7 +313,7 @@ export const spanish: QuorumStoreText = {
     forKey: key => `de ${key}, a todos`,
     store: 'Guardar',
     asVersion: version => `como versión ${version}`,
-    storeByClock: 'Guardar por reloj',
+    storeWithTimestamp: 'Guardar por reloj',
     writeBack: 'Reescribir',
     value: value => value ?? 'nada',
     replyValue: 'Responder',
@@ -331,7 +332,7 @@ export const spanish: QuorumStoreText = {
     setQuorums: 'Fijar R y W',
     readQuorumField: 'R, quórum de lectura',
     writeQuorumField: 'W, quórum de escritura',
-    currentQuorums: (read, write) => `para todos; ahora ${read} y ${write}`,
+    currentQuorums: (readQuorum, writeQuorum) => `para todos; ahora ${readQuorum} y ${writeQuorum}`,
     warnTooFewResponses: (count, needed) =>
       `Solo respondieron ${count} de ${needed} réplicas: puede haber una versión más nueva. Pulsa otra vez para seguir igualmente.`,
     warnTooFewAcks: (count, needed) =>
@@ -342,12 +343,12 @@ export const spanish: QuorumStoreText = {
       'Los relojes difieren: una escritura posterior puede parecer más vieja. Pulsa otra vez para hacerlo igualmente.',
   },
   refusals: {
-    'copies-first': () => 'Consulta primero las réplicas.',
+    'query-first': () => 'Consulta primero las réplicas.',
     'store-first': () => 'Guárdalo primero.',
-    'asked-already': () => 'Las réplicas ya se consultaron.',
-    'wants-to-read': () => 'Este cliente quiere leer.',
-    'wants-to-write': () => 'Este cliente quiere escribir.',
-    'only-copies': ({ count }) => `Solo hay ${count} réplicas.`,
+    'already-queried': () => 'Las réplicas ya se consultaron.',
+    'not-a-write': () => 'Este cliente quiere leer.',
+    'not-a-read': () => 'Este cliente quiere escribir.',
+    'quorum-too-large': ({ count }) => `Solo hay ${count} réplicas.`,
   },
   progressUnit: 'versiones',
   misconceptions: {
@@ -359,14 +360,14 @@ export const spanish: QuorumStoreText = {
   },
   rules: {
     query: 'Cuando llegue la petición de un cliente, consulta todas las réplicas.',
-    count: 'Cuenta una sola vez la respuesta de cada réplica.',
+    'count-response': 'Cuenta una sola vez la respuesta de cada réplica.',
     store: 'Para escribir: cuando respondan R réplicas, guarda la versión siguiente en todas.',
     'write-back': 'Para leer: cuando respondan R réplicas y menos de W tengan el valor más reciente, reescríbelo.',
     'reply-value': 'Para leer: responde cuando W réplicas tengan el valor más reciente.',
     'reply-ok': 'Para escribir: responde cuando W réplicas hayan confirmado el valor.',
-    answer: 'Ante una consulta, persiste tu réplica y responde con su valor.',
+    respond: 'Ante una consulta, persiste tu réplica y responde con su valor.',
     ack: 'Si te envían un valor, acéptalo si es más reciente, persístelo y luego confírmalo.',
-    repeat: time => `Cada ${time('retransmitIntervalMs')}, retransmite a las réplicas que no han respondido.`,
+    retransmit: time => `Cada ${time('retransmitIntervalMs')}, retransmite a las réplicas que no han respondido.`,
   },
   invariants,
   facts,

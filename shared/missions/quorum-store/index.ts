@@ -30,7 +30,7 @@ const workload: Workload<QuorumStore> = {
       : { kind: 'write', key, value: `${client + 1}${String(n).padStart(2, '0')}`, ...sizes }
   },
   history,
-  outcome: reply => (reply.kind !== 'failed' ? 'served' : reply.sure ? 'refused' : 'unknown'),
+  outcome: reply => (reply.kind !== 'failed' ? 'served' : reply.hadNoEffect ? 'refused' : 'unknown'),
 }
 
 /**
@@ -78,12 +78,12 @@ export const createMission = (t: QuorumStoreText): Mission<QuorumStore> =>
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
       parameters: {
-        read: { label: t.buttons.readQuorumField, ...quorumSizeRange },
-        write: { label: t.buttons.writeQuorumField, ...quorumSizeRange },
+        readQuorum: { label: t.buttons.readQuorumField, ...quorumSizeRange },
+        writeQuorum: { label: t.buttons.writeQuorumField, ...quorumSizeRange },
       },
       isSafeWith(cluster) {
-        const { read, write } = quorumSizes(cluster.timings)
-        return read + write > cluster.nodes.length
+        const { readQuorum, writeQuorum } = quorumSizes(cluster.timings)
+        return readQuorum + writeQuorum > cluster.nodes.length
       },
     },
     protocol,
@@ -96,7 +96,7 @@ export const createMission = (t: QuorumStoreText): Mission<QuorumStore> =>
       pay: { wrongCosts: 100 },
       replicationProgress: {
         unit: t.progressUnit,
-        of: disk => Object.values(disk.copies).reduce((sum, { version: [counter] }) => sum + counter, 0),
+        of: disk => Object.values(disk.registers).reduce((sum, { version: [counter] }) => sum + counter, 0),
       },
     },
     buttons: createButtons(t.buttons),

@@ -205,7 +205,7 @@ const buttons = {
   setTiming: 'Set the timers',
   timeoutField: 'Minimum election timeout',
   heartbeatField: 'Heartbeat interval',
-  timingTradeoff: { timeoutMs: 'shorter: more elections', beatMs: 'shorter: more messages' },
+  timingTradeoff: { timeoutMinMs: 'shorter: more elections', heartbeatIntervalMs: 'shorter: more messages' },
   accept: 'Accept',
   reject: 'Reject',
   truncate: 'Truncate and accept',
@@ -239,50 +239,50 @@ const buttons = {
 
 function formatMessage(message: Message): string {
   switch (message.kind) {
-    case 'ask-vote':
-      return `a RequestVote for term ${message.term} (candidate’s log: ${formatLog(message.last)})`
+    case 'request-vote':
+      return `a RequestVote for term ${message.term} (candidate’s log: ${formatLog(message.lastLog)})`
     case 'vote':
       return `${message.granted ? 'a vote' : 'a vote denial'} in term ${message.term}`
-    case 'append':
+    case 'append-entries':
       return message.commands.length === 0
-        ? `a heartbeat for term ${message.term}, after index ${message.prev.index}`
-        : `an AppendEntries for term ${message.term}, with ${formatRange(message.prev.index + 1, lastNewIndex(message))} of term ${message.of}`
-    case 'ok':
-      return `an acknowledgement up to index ${message.match}`
-    case 'no':
-      return `a rejection of the AppendEntries after index ${message.prev}`
+        ? `a heartbeat for term ${message.term}, after index ${message.prevLog.index}`
+        : `an AppendEntries for term ${message.term}, with ${formatRange(message.prevLog.index + 1, lastNewIndex(message))} of term ${message.entriesTerm}`
+    case 'append-accepted':
+      return `an acknowledgement up to index ${message.matchIndex}`
+    case 'append-rejected':
+      return `a rejection of the AppendEntries after index ${message.prevLogIndex}`
   }
 }
 
 const actionPhrases = {
-  stand: 'starts an election',
-  'ask-again': 'resends RequestVote',
-  grant: 'grants its vote',
-  deny: 'denies its vote',
-  beat: 'sends AppendEntries to all peers',
-  take: 'accepts the AppendEntries without truncating its log',
-  cut: 'accepts the AppendEntries and truncates any other entries from there on',
-  refuse: 'rejects the AppendEntries',
+  'start-election': 'starts an election',
+  'resend-request-vote': 'resends RequestVote',
+  'grant-vote': 'grants its vote',
+  'deny-vote': 'denies its vote',
+  heartbeat: 'sends AppendEntries to all peers',
+  accept: 'accepts the AppendEntries without truncating its log',
+  'truncate-and-accept': 'accepts the AppendEntries and truncates any other entries from there on',
+  reject: 'rejects the AppendEntries',
   'catch-up': 'sends the follower its missing entries',
   append: 'appends the request to its log',
-  answer: 'answers the client',
+  reply: 'answers the client',
 }
 
 const facts: FactText<FactTypes> = {
   acted(node, action) {
     switch (action.kind) {
-      case 'lead':
+      case 'become-leader':
         return `${node} becomes the leader of term ${action.term} and appends a no-op.`
       case 'commit':
-        return `${node} commits its log up to entry ${action.index} of term ${action.term}.`
+        return `${node} commits its log up to entry ${action.index} of term ${action.entryTerm}.`
       case 'apply':
         return action.commands.length === 0
           ? `${node} has nothing to apply.`
-          : `${node} applies ${formatRange(action.after + 1, action.after + action.commands.length)}.`
+          : `${node} applies ${formatRange(action.lastApplied + 1, action.lastApplied + action.commands.length)}.`
       case 'redirect':
         return `${node} redirects the client to ${action.to}.`
       case 'set-timing':
-        return `${node} sets its minimum election timeout to ${formatSecondsWithUnit(action.timeoutMs)} and its heartbeat interval to ${formatSecondsWithUnit(action.beatMs)}.`
+        return `${node} sets its minimum election timeout to ${formatSecondsWithUnit(action.timeoutMinMs)} and its heartbeat interval to ${formatSecondsWithUnit(action.heartbeatIntervalMs)}.`
       default:
         return `${node} ${actionPhrases[action.kind]}.`
     }
@@ -371,8 +371,8 @@ const debrief = {
       `The log of ${node}: ${formatLog(last)}. Mine: ${formatLog(local)}.`,
     grant: 'I vote for it.',
     deny: 'I deny my vote.',
-    appendEntries: (prev: EntryId, last: number, local: EntryId): string =>
-      `An AppendEntries follows entry ${prev.index} of term ${prev.term} and ends at ${last}. My log: ${formatLog(local)}.`,
+    appendEntries: (prevLog: EntryId, last: number, local: EntryId): string =>
+      `An AppendEntries follows entry ${prevLog.index} of term ${prevLog.term} and ends at ${last}. My log: ${formatLog(local)}.`,
     accept: 'I accept it, persist it, and acknowledge.',
     acceptWithoutSync: 'I accept it and acknowledge at once.',
     truncate: (length: number): string => `I truncate ${formatEntryCount(length)} and acknowledge.`,
@@ -390,7 +390,7 @@ function quoteCommand(value: Json | undefined, other: Json | undefined): string 
   const text = formatCommand(command)
   if (command === null) return text
   const isAmbiguous = text === formatCommand(asCommand(other))
-  return isAmbiguous ? `“${text}” (request ${command.number} of client ${command.customer})` : `“${text}”`
+  return isAmbiguous ? `“${text}” (request ${command.seq} of client ${command.client})` : `“${text}”`
 }
 
 const invariantText: Record<InvariantId, InvariantText> = {
@@ -401,7 +401,7 @@ const invariantText: Record<InvariantId, InvariantText> = {
     prevention:
       'Accept entries only if you have the previous entry, with the same term. As leader, write each index only once.',
     sentence: values =>
-      values['firstBefore'] === values['secondBefore']
+      values['firstPrevTerm'] === values['secondPrevTerm']
         ? `Entry ${values['index']} of term ${values['term']} was ${quoteCommand(values['firstCommand'], values['secondCommand'])} at ${values['first']}, and ${quoteCommand(values['secondCommand'], values['firstCommand'])} at ${values['second']}.`
         : invariants['log-matching'].sentence(values),
   },
@@ -430,9 +430,9 @@ const invariantText: Record<InvariantId, InvariantText> = {
 }
 
 const refusals: MissionRefusalFormatters<ReplicatedLog['refusal']> = {
-  'not-standing': () => 'You are not a candidate.',
-  'not-leading': () => 'You are not the leader.',
-  'no-such-entry': ({ count: length }) => `Choose an entry that is not committed yet. Your log ends at ${length}.`,
+  'not-candidate': () => 'You are not a candidate.',
+  'not-leader': () => 'You are not the leader.',
+  'no-such-entry': ({ logLength }) => `Choose an entry that is not committed yet. Your log ends at ${logLength}.`,
 }
 
 export const english = {
@@ -442,7 +442,7 @@ export const english = {
   drawing,
   buttons,
   refusals,
-  timers: { beat: 'next heartbeat', ask: 'asks again' },
+  timers: { heartbeat: 'next heartbeat', 'vote-retry': 'asks again' },
   progressUnit: 'entries',
   misconceptions: {
     'any-log': 'The first candidate to ask gets my vote, whatever its log contains.',
@@ -454,30 +454,34 @@ export const english = {
     'reads-alone': 'A read changes nothing, so the leader can answer it from its own replica.',
   },
   rules: {
-    'grant-again': 'If the candidate that you voted for resends its RequestVote, grant it again.',
-    'deny-plain': 'Deny a RequestVote from an earlier term, or from a term in which you voted for yourself.',
-    grant: 'Vote once per term, for a log whose last term is higher than yours, or the same with no fewer entries.',
-    deny: 'Deny if you have voted, or if your log is more up to date: a higher last term, or the same and more entries.',
-    lead: 'Become the leader when a majority has voted for you, and append a no-op.',
-    'take-plain': 'Acknowledge a heartbeat that matches your log, and entries that you have just accepted.',
-    'refuse-plain': 'Reject an AppendEntries from an earlier term.',
-    'refuse-again': 'After a rejection, keep rejecting until an AppendEntries matches your log.',
-    take: 'If you have the previous entry, with the same term, accept. Do not truncate: the leader counts acknowledged entries.',
-    cut: 'If the previous entry matches but a later one has a different term, truncate your log there and accept.',
-    refuse:
+    'grant-vote-again': 'If the candidate that you voted for resends its RequestVote, grant it again.',
+    'deny-stale-or-rival': 'Deny a RequestVote from an earlier term, or from a term in which you voted for yourself.',
+    'grant-vote':
+      'Vote once per term, for a log whose last term is higher than yours, or the same with no fewer entries.',
+    'deny-vote':
+      'Deny if you have voted, or if your log is more up to date: a higher last term, or the same and more entries.',
+    'become-leader': 'Become the leader when a majority has voted for you, and append a no-op.',
+    'accept-unchanged': 'Acknowledge a heartbeat that matches your log, and entries that you have just accepted.',
+    'reject-stale-term': 'Reject an AppendEntries from an earlier term.',
+    'reject-again': 'After a rejection, keep rejecting until an AppendEntries matches your log.',
+    accept:
+      'If you have the previous entry, with the same term, accept. Do not truncate: the leader counts acknowledged entries.',
+    'truncate-and-accept':
+      'If the previous entry matches but a later one has a different term, truncate your log there and accept.',
+    reject:
       'If you lack the previous entry, or yours has a different term, reject. The leader retries from an earlier index.',
     'catch-up':
       'Send a follower its missing entries, one term at a time. After a rejection, start from an earlier index.',
     append: 'As leader, append each request to your log once, including reads.',
     commit: 'Commit an entry of your current term once a majority has it. That also commits all earlier entries.',
     apply: 'Apply committed entries in log order.',
-    answer: 'Answer a client once its entry is applied.',
+    reply: 'Answer a client once its entry is applied.',
     redirect: 'As a follower, redirect the client to the leader, unless its request is in your log.',
-    beat: (duration: DurationFormatter) =>
+    heartbeat: (duration: DurationFormatter) =>
       `A leader sends AppendEntries every ${duration('heartbeatIntervalMs')}, with any new entries or as a heartbeat.`,
-    'ask-again': (duration: DurationFormatter) =>
+    'resend-request-vote': (duration: DurationFormatter) =>
       `A candidate resends RequestVote every ${duration('heartbeatIntervalMs')}, because messages can be lost.`,
-    stand: (duration: DurationFormatter) =>
+    'start-election': (duration: DurationFormatter) =>
       `Start an election if you hear from no leader within your election timeout (at least ${duration('timeoutMinMs')}).`,
   },
   invariants: invariantText,

@@ -1,4 +1,5 @@
-import { formatProgress, formatSecondsWithUnit } from '../../i18n/format.ts'
+import { formatList, formatProgress, formatSecondsWithUnit } from '../../i18n/format.ts'
+import { parseNames } from '../../invariants/common/format.ts'
 import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { Json } from '../../sim/model/types.ts'
 import type { Lesson } from '../../sim/model/view/screen.ts'
@@ -213,7 +214,7 @@ const buttons: ReplicatedLogText['buttons'] = {
   setTiming: 'Ajustar temporizadores',
   timeoutField: 'Tiempo de espera mínimo',
   heartbeatField: 'Intervalo de latidos',
-  timingTradeoff: { timeoutMs: 'menos: más elecciones', beatMs: 'menos: más mensajes' },
+  timingTradeoff: { timeoutMinMs: 'menos: más elecciones', heartbeatIntervalMs: 'menos: más mensajes' },
   accept: 'Aceptar',
   reject: 'Rechazar',
   truncate: 'Truncar y aceptar',
@@ -245,50 +246,50 @@ const buttons: ReplicatedLogText['buttons'] = {
 
 function formatMessage(message: Message): string {
   switch (message.kind) {
-    case 'ask-vote':
-      return `un RequestVote del mandato ${message.term} (registro del candidato: ${formatLog(message.last)})`
+    case 'request-vote':
+      return `un RequestVote del mandato ${message.term} (registro del candidato: ${formatLog(message.lastLog)})`
     case 'vote':
       return `${message.granted ? 'un voto' : 'un voto denegado'} en el mandato ${message.term}`
-    case 'append':
+    case 'append-entries':
       return message.commands.length === 0
-        ? `un latido del mandato ${message.term}, tras el índice ${message.prev.index}`
-        : `un AppendEntries del mandato ${message.term}, con ${formatRange(message.prev.index + 1, lastNewIndex(message))} del mandato ${message.of}`
-    case 'ok':
-      return `un acuse de recibo hasta el índice ${message.match}`
-    case 'no':
-      return `un rechazo del AppendEntries posterior al índice ${message.prev}`
+        ? `un latido del mandato ${message.term}, tras el índice ${message.prevLog.index}`
+        : `un AppendEntries del mandato ${message.term}, con ${formatRange(message.prevLog.index + 1, lastNewIndex(message))} del mandato ${message.entriesTerm}`
+    case 'append-accepted':
+      return `un acuse de recibo hasta el índice ${message.matchIndex}`
+    case 'append-rejected':
+      return `un rechazo del AppendEntries posterior al índice ${message.prevLogIndex}`
   }
 }
 
 const actionPhrases = {
-  stand: 'inicia una elección',
-  'ask-again': 'reenvía RequestVote',
-  grant: 'concede su voto',
-  deny: 'niega su voto',
-  beat: 'envía AppendEntries a todos los demás',
-  take: 'acepta el AppendEntries sin truncar su registro',
-  cut: 'acepta el AppendEntries y trunca las demás entradas a partir de ahí',
-  refuse: 'rechaza el AppendEntries',
+  'start-election': 'inicia una elección',
+  'resend-request-vote': 'reenvía RequestVote',
+  'grant-vote': 'concede su voto',
+  'deny-vote': 'niega su voto',
+  heartbeat: 'envía AppendEntries a todos los demás',
+  accept: 'acepta el AppendEntries sin truncar su registro',
+  'truncate-and-accept': 'acepta el AppendEntries y trunca las demás entradas a partir de ahí',
+  reject: 'rechaza el AppendEntries',
   'catch-up': 'envía al seguidor las entradas que le faltan',
   append: 'añade la petición a su registro',
-  answer: 'responde al cliente',
+  reply: 'responde al cliente',
 }
 
 const facts: FactText<FactTypes> = {
   acted(node, action) {
     switch (action.kind) {
-      case 'lead':
+      case 'become-leader':
         return `${node} pasa a ser el líder del mandato ${action.term} y añade un no-op.`
       case 'commit':
-        return `${node} confirma su registro hasta la entrada ${action.index} del mandato ${action.term}.`
+        return `${node} confirma su registro hasta la entrada ${action.index} del mandato ${action.entryTerm}.`
       case 'apply':
         return action.commands.length === 0
           ? `${node} no tiene nada que aplicar.`
-          : `${node} aplica ${formatRange(action.after + 1, action.after + action.commands.length)}.`
+          : `${node} aplica ${formatRange(action.lastApplied + 1, action.lastApplied + action.commands.length)}.`
       case 'redirect':
         return `${node} redirige al cliente a ${action.to}.`
       case 'set-timing':
-        return `${node} fija su tiempo de espera mínimo en ${formatSecondsWithUnit(action.timeoutMs)} y su intervalo de latidos en ${formatSecondsWithUnit(action.beatMs)}.`
+        return `${node} fija su tiempo de espera mínimo en ${formatSecondsWithUnit(action.timeoutMinMs)} y su intervalo de latidos en ${formatSecondsWithUnit(action.heartbeatIntervalMs)}.`
       default:
         return `${node} ${actionPhrases[action.kind]}.`
     }
@@ -369,8 +370,8 @@ const debrief: ReplicatedLogText['debrief'] = {
     compareLogs: (node, last, local) => `El registro de ${node}: ${formatLog(last)}. El mío: ${formatLog(local)}.`,
     grant: 'Voto por él.',
     deny: 'Niego mi voto.',
-    appendEntries: (prev, last, local) =>
-      `Un AppendEntries va tras la entrada ${prev.index} del mandato ${prev.term}, hasta la ${last}. Mi registro: ${formatLog(local)}.`,
+    appendEntries: (prevLog, last, local) =>
+      `Un AppendEntries va tras la entrada ${prevLog.index} del mandato ${prevLog.term}, hasta la ${last}. Mi registro: ${formatLog(local)}.`,
     accept: 'Lo acepto, lo persisto y acuso recibo.',
     acceptWithoutSync: 'Lo acepto y acuso recibo en el acto.',
     truncate: length => `Trunco ${formatEntryCount(length)} y acuso recibo.`,
@@ -388,7 +389,7 @@ function quoteCommand(value: Json | undefined, other: Json | undefined): string 
   const text = formatCommand(command)
   if (command === null) return text
   const isAmbiguous = text === formatCommand(asCommand(other))
-  return isAmbiguous ? `«${text}» (petición ${command.number} del cliente ${command.customer})` : `«${text}»`
+  return isAmbiguous ? `«${text}» (petición ${command.seq} del cliente ${command.client})` : `«${text}»`
 }
 
 const invariantText: Record<InvariantId, InvariantText> = {
@@ -398,29 +399,29 @@ const invariantText: Record<InvariantId, InvariantText> = {
     prevention:
       'Acepta entradas solo si tu registro tiene la anterior, con el mismo mandato. Como líder, escribe cada índice una sola vez.',
     sentence: values =>
-      values['firstBefore'] === values['secondBefore']
+      values['firstPrevTerm'] === values['secondPrevTerm']
         ? `La entrada ${values['index']} del mandato ${values['term']} era ${quoteCommand(values['firstCommand'], values['secondCommand'])} en ${values['first']}, y ${quoteCommand(values['secondCommand'], values['firstCommand'])} en ${values['second']}.`
-        : `La entrada ${values['index']} del mandato ${values['term']} seguía a una del mandato ${values['firstBefore']} en ${values['first']}, y a una del mandato ${values['secondBefore']} en ${values['second']}.`,
+        : `La entrada ${values['index']} del mandato ${values['term']} seguía a una del mandato ${values['firstPrevTerm']} en ${values['first']}, y a una del mandato ${values['secondPrevTerm']} en ${values['second']}.`,
   },
   'leader-completeness': {
     statement: 'Una entrada confirmada en un mandato está en el registro de todo líder de un mandato posterior.',
     prevention:
       'Vota solo por un registro al menos tan actualizado como el tuyo, y cuenta réplicas solo de entradas de tu mandato actual.',
     sentence: values =>
-      `${values['node']} lideró el mandato ${values['term']} sin la entrada ${values['index']} del mandato ${values['of']}, que ${values['by']} confirmó como líder del mandato ${values['led']}: ` +
-      (values['instead'] === null
+      `${values['node']} lideró el mandato ${values['term']} sin la entrada ${values['index']} del mandato ${values['entryTerm']}, que ${values['committedBy']} confirmó como líder del mandato ${values['committedInTerm']}: ` +
+      (values['conflictingTerm'] === null
         ? `el registro de ${values['node']} acababa antes.`
-        : `${values['node']} tenía en su lugar una del mandato ${values['instead']}.`),
+        : `${values['node']} tenía en su lugar una del mandato ${values['conflictingTerm']}.`),
   },
   'no-lost-commit': {
     statement: 'Una entrada confirmada permanece en los discos de una mayoría y nunca se sustituye.',
     prevention:
       'Confirma una entrada de tu mandato actual solo cuando una mayoría la haya persistido. Persiste antes de acusar recibo.',
     sentence: values =>
-      `${values['by']} confirmó la entrada ${values['index']} del mandato ${values['term']}, ` +
-      (values['instead'] === null
-        ? `pero los discos de ${String(values['without']).replace(' and ', ' y ')} no la tenían: como mucho la tenían ${values['most']} de ${values['nodes']}. Hacen falta ${values['majority']}.`
-        : `y ${values['also']} confirmó en su lugar una del mandato ${values['instead']}.`),
+      `${values['committedBy']} confirmó la entrada ${values['index']} del mandato ${values['term']}, ` +
+      (values['conflictingTerm'] === null
+        ? `pero los discos de ${formatList(parseNames(values['missingAt']), 'y')} no la tenían: como mucho la tenían ${values['replicasMax']} de ${values['nodes']}. Hacen falta ${values['majority']}.`
+        : `y ${values['otherCommitter']} confirmó en su lugar una del mandato ${values['conflictingTerm']}.`),
   },
   'state-machine-safety': {
     statement: 'Todos los nodos aplican el mismo comando en el mismo índice.',
@@ -442,11 +443,11 @@ export const spanish: ReplicatedLogText = {
   drawing,
   buttons,
   refusals: {
-    'not-standing': () => 'No eres candidato.',
-    'not-leading': () => 'No eres el líder.',
-    'no-such-entry': ({ count: length }) => `Elige una entrada aún sin confirmar. Tu registro acaba en la ${length}.`,
+    'not-candidate': () => 'No eres candidato.',
+    'not-leader': () => 'No eres el líder.',
+    'no-such-entry': ({ logLength }) => `Elige una entrada aún sin confirmar. Tu registro acaba en la ${logLength}.`,
   },
-  timers: { beat: 'próximo latido', ask: 'pide otra vez' },
+  timers: { heartbeat: 'próximo latido', 'vote-retry': 'pide otra vez' },
   progressUnit: 'entradas',
   misconceptions: {
     'any-log': 'Voto por el primer candidato que lo pide, sea cual sea su registro.',
@@ -458,17 +459,22 @@ export const spanish: ReplicatedLogText = {
     'reads-alone': 'Una lectura no cambia nada, así que el líder puede responderla con su propia réplica.',
   },
   rules: {
-    'grant-again': 'Si el candidato al que votaste reenvía su RequestVote, concédele el voto otra vez.',
-    'deny-plain': 'Niega el voto a un RequestVote de un mandato anterior, o de uno en el que votaste por ti.',
-    grant: 'Vota una vez por mandato, por un registro con un último mandato mayor, o igual y sin menos entradas.',
-    deny: 'Niega si ya votaste, o si tu registro está más actualizado: un último mandato mayor, o igual y más entradas.',
-    lead: 'Pasa a ser el líder cuando una mayoría haya votado por ti, y añade un no-op.',
-    'take-plain': 'Acusa recibo de un latido que coincide con tu registro, y de las entradas que acabas de aceptar.',
-    'refuse-plain': 'Rechaza un AppendEntries de un mandato anterior.',
-    'refuse-again': 'Tras un rechazo, sigue rechazando hasta que un AppendEntries coincida con tu registro.',
-    take: 'Si tienes la entrada anterior, con el mismo mandato, acepta. No trunques: el líder cuenta con las entradas aceptadas.',
-    cut: 'Si la entrada anterior coincide pero una posterior tiene distinto mandato, trunca ahí tu registro y acepta.',
-    refuse:
+    'grant-vote-again': 'Si el candidato al que votaste reenvía su RequestVote, concédele el voto otra vez.',
+    'deny-stale-or-rival': 'Niega el voto a un RequestVote de un mandato anterior, o de uno en el que votaste por ti.',
+    'grant-vote':
+      'Vota una vez por mandato, por un registro con un último mandato mayor, o igual y sin menos entradas.',
+    'deny-vote':
+      'Niega si ya votaste, o si tu registro está más actualizado: un último mandato mayor, o igual y más entradas.',
+    'become-leader': 'Pasa a ser el líder cuando una mayoría haya votado por ti, y añade un no-op.',
+    'accept-unchanged':
+      'Acusa recibo de un latido que coincide con tu registro, y de las entradas que acabas de aceptar.',
+    'reject-stale-term': 'Rechaza un AppendEntries de un mandato anterior.',
+    'reject-again': 'Tras un rechazo, sigue rechazando hasta que un AppendEntries coincida con tu registro.',
+    accept:
+      'Si tienes la entrada anterior, con el mismo mandato, acepta. No trunques: el líder cuenta con las entradas aceptadas.',
+    'truncate-and-accept':
+      'Si la entrada anterior coincide pero una posterior tiene distinto mandato, trunca ahí tu registro y acepta.',
+    reject:
       'Si te falta la entrada anterior, o la tuya tiene otro mandato, rechaza. El líder reintentará desde un índice anterior.',
     'catch-up':
       'Envía a un seguidor las entradas que le faltan, mandato a mandato. Tras un rechazo, empieza en un índice anterior.',
@@ -476,13 +482,13 @@ export const spanish: ReplicatedLogText = {
     commit:
       'Confirma una entrada de tu propio mandato cuando la tenga una mayoría. Con ella se confirman las anteriores.',
     apply: 'Aplica lo confirmado, en el orden del registro.',
-    answer: 'Responde a un cliente cuando su entrada esté aplicada.',
+    reply: 'Responde a un cliente cuando su entrada esté aplicada.',
     redirect: 'Como seguidor, redirige al cliente al líder, salvo que su petición esté en tu registro.',
-    beat: duration =>
+    heartbeat: duration =>
       `Un líder envía AppendEntries cada ${duration('heartbeatIntervalMs')}, con las entradas nuevas o como latido.`,
-    'ask-again': duration =>
+    'resend-request-vote': duration =>
       `Un candidato reenvía RequestVote cada ${duration('heartbeatIntervalMs')}, porque los mensajes pueden perderse.`,
-    stand: duration =>
+    'start-election': duration =>
       `Inicia una elección si no sabes de ningún líder durante tu tiempo de espera (al menos ${duration('timeoutMinMs')}).`,
   },
   invariants: invariantText,

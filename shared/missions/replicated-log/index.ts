@@ -25,9 +25,9 @@ const workload: Workload<ReplicatedLog> = {
   clientCount: (_nodes, level) => (handlesMessagesManually(level) ? 2 : 3),
   thinkTimeMs: () => [22_000, 34_000],
   deadlineMs: 40_000,
-  operation(client, number, rng) {
-    const draw = (purpose: string, min: number, max: number): number => rng.between(purpose, String(number), min, max)
-    const common = { customer: client + 1, number, key: draw('key', 0, 2) === 0 ? 'y' : 'x' }
+  operation(client, seq, rng) {
+    const draw = (purpose: string, min: number, max: number): number => rng.between(purpose, String(seq), min, max)
+    const common = { client: client + 1, seq, key: draw('key', 0, 2) === 0 ? 'y' : 'x' }
     return draw('read', 1, 100) <= READ_PERCENT
       ? { kind: 'read', ...common }
       : { kind: 'write', ...common, value: draw('value', 1, 99) }

@@ -98,7 +98,7 @@ const lesson: Lesson = {
     map: 'A node’s record of the owner and epoch of each shard. It may be out of date.',
     queue: 'The requests that are waiting for a node to serve them, in order of arrival.',
     redirect: 'To send a client to the node that owns its shard, according to your map.',
-    acknowledge: 'To confirm with a HAVE message that a shard is on your disk. The sender then deletes its copy.',
+    acknowledge: 'To confirm with a MOVE_ACK message that a shard is on your disk. The sender then deletes its copy.',
     rebalancing: 'Moving shards so that all nodes have a similar load.',
     p95: 'The 95th percentile of latency: 95% of requests take at most this long.',
   },
@@ -204,12 +204,12 @@ const buttons = {
 }
 
 const refusals: MissionRefusalFormatters<Sharding['refusal']> = {
-  'desk-busy': () => 'You are still serving a request.',
-  'not-here': () => 'You do not have this shard.',
+  busy: () => 'You are still serving a request.',
+  'shard-not-owned': () => 'You do not have this shard.',
   'no-other-owner': () => 'No other node is known to serve this shard.',
-  'one-at-a-time': () => 'Another shard is still moving.',
-  'nothing-in-hand': () => 'First pick a shard, or choose to offer help.',
-  'nothing-leaves': () => 'No such move is in progress.',
+  'move-in-progress': () => 'Another shard is still moving.',
+  'no-draft': () => 'First pick a shard, or choose to offer help.',
+  'no-such-move': () => 'No such move is in progress.',
 }
 
 const invariantText: Record<InvariantId, InvariantText> = {
@@ -222,31 +222,31 @@ const invariantText: Record<InvariantId, InvariantText> = {
     statement: 'A shard has one owner in each epoch.',
     prevention: 'Move only a shard that you own, and take over only an epoch that is new to you.',
     sentence: values =>
-      `${values['first']} and ${values['second']} both owned shard ${values['range']} in epoch ${values['epoch']}.`,
+      `${values['first']} and ${values['second']} both owned shard ${values['shardId']} in epoch ${values['epoch']}.`,
   },
   'no-old-owner': {
     statement: 'Once the new owner of a shard has answered, no earlier owner does.',
     prevention: 'Stop serving a shard before you send it, and never take over an old copy.',
     sentence: values =>
-      `${values['node']} answered for shard ${values['range']} in epoch ${values['epoch']}, after ${values['newer']} had answered for it in epoch ${values['newerEpoch']}.`,
+      `${values['node']} answered for shard ${values['shardId']} in epoch ${values['epoch']}, after ${values['newerOwner']} had answered for it in epoch ${values['newerEpoch']}.`,
   },
   'no-lost-range': {
     statement: 'No shard is lost in a move: it is always on some disk.',
     prevention: 'Keep your copy until the new owner acknowledges it, and persist a shard before you acknowledge it.',
     sentence: values =>
-      `${values['node']} deleted its copy of shard ${values['range']}. ${formatSecondsWithUnit(GRACE_MS)} later no other node had taken it over.`,
+      `${values['node']} deleted its copy of shard ${values['shardId']}. ${formatSecondsWithUnit(GRACE_MS)} later no other node had taken it over.`,
   },
 }
 
 function describeMessage(message: Message): string {
   switch (message.kind) {
     case 'move':
-      return `shard ${message.shard.range} (epoch ${message.shard.epoch})`
-    case 'have':
-      return `an acknowledgement of shard ${message.range} (epoch ${message.epoch})`
-    case 'map':
+      return `shard ${message.shard.shardId} (epoch ${message.shard.epoch})`
+    case 'move-ack':
+      return `an acknowledgement of shard ${message.shardId} (epoch ${message.epoch})`
+    case 'shard-map':
       return 'a shard map'
-    case 'help':
+    case 'offer':
       return 'an offer of help'
   }
 }
@@ -258,47 +258,47 @@ const facts: FactText<Sharding> = {
         return `${node} serves a client.`
       case 'redirect':
         return `${node} redirects a client to the owner on its map.`
-      case 'pick':
-        return `${node} picks shard ${action.range} to move.`
-      case 'give':
+      case 'pick-shard':
+        return `${node} picks shard ${action.shardId} to move.`
+      case 'move-shard':
         return `${node} stops serving the shard and moves it to ${action.to}.`
-      case 'volunteer':
+      case 'start-offer':
         return `${node} decides to offer help.`
-      case 'offer':
+      case 'send-offer':
         return `${node} offers help to ${action.to}.`
-      case 'put-back':
+      case 'cancel-draft':
         return `${node} cancels its choice.`
-      case 'serve-on':
+      case 'keep-serving':
         return `${node} keeps serving the shard that it has sent.`
-      case 'take':
+      case 'install-shard':
         return `${node} takes over the shard.`
-      case 'confirm':
+      case 'ack-move':
         return `${node} acknowledges the shard without installing it.`
-      case 'forget':
+      case 'delete-copy':
         return `${node} deletes its old copy.`
-      case 'forget-early':
+      case 'delete-copy-early':
         return `${node} deletes its copy without waiting for an acknowledgement.`
-      case 'learn':
+      case 'merge-map':
         return `${node} updates its map.`
-      case 'repeat':
+      case 'resend-move':
         return `${node} retransmits the shard.`
-      case 'tell':
+      case 'gossip-map':
         return `${node} sends its map to all peers.`
-      case 'set-line':
-        return `${node} will now move a shard when its queue length reaches ${action.crowdedFrom}.`
+      case 'set-overload-threshold':
+        return `${node} will now move a shard when its queue length reaches ${action.overloadThreshold}.`
     }
   },
   sent: (from, to, message) => `${from} sends ${to} ${describeMessage(message)}.`,
   delivered: (to, from, message) => `${to} receives ${describeMessage(message)} from ${from}.`,
   timerFired: (node, timer) =>
     ({
-      desk: `${node} is ready for the next request.`,
-      picked: `${node} has to choose the shard’s new owner.`,
-      volunteered: `${node} has to choose which peer to help.`,
-      surplus: `${node} may have more than its share of the load.`,
-      calm: `${node} has spare capacity.`,
-      repeat: `${node} has no acknowledgement of the shard that it sent.`,
-      tell: `${node} is due to send its map.`,
+      service: `${node} is ready for the next request.`,
+      'move-draft': `${node} has to choose the shard’s new owner.`,
+      'offer-draft': `${node} has to choose which peer to help.`,
+      rebalance: `${node} may have more than its share of the load.`,
+      idle: `${node} has spare capacity.`,
+      'resend-move': `${node} has no acknowledgement of the shard that it sent.`,
+      gossip: `${node} is due to send its map.`,
     })[timer] ?? null,
 }
 
@@ -314,9 +314,9 @@ const debrief = {
     moved: (shard: number, to: string, queueLength: number): string =>
       `You moved shard ${shard} to ${to} while ${formatWaiting(queueLength)} in your queue.`,
     offered: (to: string): string => `You offered help to ${to}.`,
-    take: (shard: number, epoch: number, highestEpoch: number): string =>
+    'install-shard': (shard: number, epoch: number, highestEpoch: number): string =>
       `You took shard ${shard} over in epoch ${epoch}. You ${formatOwnership(highestEpoch)}.`,
-    confirm: (shard: number, epoch: number, highestEpoch: number): string =>
+    'ack-move': (shard: number, epoch: number, highestEpoch: number): string =>
       `You only acknowledged shard ${shard} in epoch ${epoch}. You ${formatOwnership(highestEpoch)}.`,
     keptServing: (shard: number): string => `You went on serving shard ${shard} after it had left.`,
   },
@@ -357,9 +357,9 @@ const debrief = {
     keepServing: (shard: number): string => `Shard ${shard} is on its way. I serve it meanwhile.`,
     deleteCopy: (shard: number, hasArrived: boolean): string =>
       `Shard ${shard} ${hasArrived ? 'has arrived' : 'is sent'}. I delete my copy.`,
-    take: (shard: number, epoch: number, highestEpoch: number): string =>
+    'install-shard': (shard: number, epoch: number, highestEpoch: number): string =>
       `Shard ${shard} comes in epoch ${epoch}. I ${formatOwnership(highestEpoch)}. I take it over.`,
-    confirm: (shard: number, epoch: number, highestEpoch: number): string =>
+    'ack-move': (shard: number, epoch: number, highestEpoch: number): string =>
       `Shard ${shard} comes in epoch ${epoch}. I ${formatOwnership(highestEpoch)}. I only acknowledge it.`,
     keepAll: (shards: number): string => `My queue is long. I keep my ${shards} shards.`,
   },
@@ -389,19 +389,21 @@ export const english = {
     'keeps-all': 'Moving costs time. I keep what I have.',
   },
   rules: {
-    learn: 'Merge each map that you receive: for every shard, the higher epoch wins.',
-    take: 'Take over a shard if its epoch is higher than any in which you have owned it.',
-    confirm: 'If the epoch is not new to you, acknowledge the shard without installing it.',
-    forget: 'Delete your copy when the new owner acknowledges the shard.',
+    'merge-map': 'Merge each map that you receive: for every shard, the higher epoch wins.',
+    'install-shard': 'Take over a shard if its epoch is higher than any in which you have owned it.',
+    'ack-move': 'If the epoch is not new to you, acknowledge the shard without installing it.',
+    'delete-copy': 'Delete your copy when the new owner acknowledges the shard.',
     serve: (time: DurationFormatter) => `Serve your queue in order, one request every ${time('serviceTimeMs')}.`,
     redirect: 'Redirect clients to the owner of their shard.',
-    pick: 'If your queue is long, or a peer with far fewer shards offers help, move a cold shard. If no client is waiting for that shard, the move helps only later.',
-    give: 'Move the shard to a peer that offered help, or else to the least busy peer.',
-    volunteer: (time: DurationFormatter) => `If no request has had to queue for ${time('idleAfterMs')}, offer help.`,
-    offer: 'Offer help to the peer that seems busiest, judging by its shards and your redirects to it.',
-    repeat: (time: DurationFormatter) =>
+    'pick-shard':
+      'If your queue is long, or a peer with far fewer shards offers help, move a cold shard. If no client is waiting for that shard, the move helps only later.',
+    'move-shard': 'Move the shard to a peer that offered help, or else to the least busy peer.',
+    'start-offer': (time: DurationFormatter) =>
+      `If no request has had to queue for ${time('idleAfterMs')}, offer help.`,
+    'send-offer': 'Offer help to the peer that seems busiest, judging by its shards and your redirects to it.',
+    'resend-move': (time: DurationFormatter) =>
       `Retransmit a shard every ${time('moveRetryMs')} until its new owner acknowledges it.`,
-    tell: (time: DurationFormatter) => `Send your map to all peers every ${time('gossipIntervalMs')}.`,
+    'gossip-map': (time: DurationFormatter) => `Send your map to all peers every ${time('gossipIntervalMs')}.`,
   },
   invariants: invariantText,
   facts,

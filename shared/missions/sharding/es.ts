@@ -110,7 +110,8 @@ const lesson: ShardingText['lesson'] = {
     mapa: 'El registro que lleva un nodo del dueño y la época de cada fragmento. Puede estar desactualizado.',
     cola: 'Las peticiones que esperan a que un nodo las atienda, por orden de llegada.',
     redirigir: 'Enviar a un cliente al nodo que, según tu mapa, es dueño de su fragmento.',
-    confirmar: 'Avisar con un mensaje HAVE de que un fragmento está en tu disco. El remitente borra entonces su copia.',
+    confirmar:
+      'Avisar con un mensaje MOVE_ACK de que un fragmento está en tu disco. El remitente borra entonces su copia.',
     reequilibrio: 'Mover fragmentos para que todos los nodos tengan una carga parecida.',
     p95: 'El percentil 95 de la latencia: el 95% de las peticiones tarda como mucho ese tiempo.',
   },
@@ -215,12 +216,12 @@ const buttons: ShardingText['buttons'] = {
 }
 
 const refusals: ShardingText['refusals'] = {
-  'desk-busy': () => 'Aún estás atendiendo una petición.',
-  'not-here': () => 'No tienes este fragmento.',
+  busy: () => 'Aún estás atendiendo una petición.',
+  'shard-not-owned': () => 'No tienes este fragmento.',
   'no-other-owner': () => 'No se sabe de otro nodo que atienda este fragmento.',
-  'one-at-a-time': () => 'Un fragmento sigue de camino.',
-  'nothing-in-hand': () => 'Primero elige un fragmento, o elige ofrecer ayuda.',
-  'nothing-leaves': () => 'Ese fragmento no va de camino.',
+  'move-in-progress': () => 'Un fragmento sigue de camino.',
+  'no-draft': () => 'Primero elige un fragmento, o elige ofrecer ayuda.',
+  'no-such-move': () => 'Ese fragmento no va de camino.',
 }
 
 const invariants: ShardingText['invariants'] = {
@@ -232,32 +233,32 @@ const invariants: ShardingText['invariants'] = {
     statement: 'Un fragmento tiene un solo dueño en cada época.',
     prevention: 'Mueve solo un fragmento que sea tuyo, y asume solo una época nueva para ti.',
     sentence: values =>
-      `${values['first']} y ${values['second']} fueron dueños del fragmento ${values['range']} en la misma época, la ${values['epoch']}.`,
+      `${values['first']} y ${values['second']} fueron dueños del fragmento ${values['shardId']} en la misma época, la ${values['epoch']}.`,
   },
   'no-old-owner': {
     statement: 'Cuando el nuevo dueño de un fragmento ha respondido, ya no responde ninguno anterior.',
     prevention: 'Deja de atender un fragmento antes de enviarlo, y no asumas nunca una copia vieja.',
     sentence: values =>
-      `${values['node']} respondió por el fragmento ${values['range']} en la época ${values['epoch']}, después de que ${values['newer']} respondiera por él en la época ${values['newerEpoch']}.`,
+      `${values['node']} respondió por el fragmento ${values['shardId']} en la época ${values['epoch']}, después de que ${values['newerOwner']} respondiera por él en la época ${values['newerEpoch']}.`,
   },
   'no-lost-range': {
     statement: 'Ningún fragmento se pierde en un traslado: siempre está en algún disco.',
     prevention:
       'Guarda tu copia hasta que el nuevo dueño confirme el fragmento, y persiste un fragmento antes de confirmarlo.',
     sentence: values =>
-      `${values['node']} borró su copia del fragmento ${values['range']}. ${formatSecondsWithUnit(GRACE_MS)} después ningún otro nodo lo había asumido.`,
+      `${values['node']} borró su copia del fragmento ${values['shardId']}. ${formatSecondsWithUnit(GRACE_MS)} después ningún otro nodo lo había asumido.`,
   },
 }
 
 function describeMessage(message: Message): string {
   switch (message.kind) {
     case 'move':
-      return `el fragmento ${message.shard.range} (época ${message.shard.epoch})`
-    case 'have':
-      return `la confirmación del fragmento ${message.range} (época ${message.epoch})`
-    case 'map':
+      return `el fragmento ${message.shard.shardId} (época ${message.shard.epoch})`
+    case 'move-ack':
+      return `la confirmación del fragmento ${message.shardId} (época ${message.epoch})`
+    case 'shard-map':
       return 'un mapa de fragmentos'
-    case 'help':
+    case 'offer':
       return 'una oferta de ayuda'
   }
 }
@@ -269,47 +270,47 @@ const facts: ShardingText['facts'] = {
         return `${node} atiende a un cliente.`
       case 'redirect':
         return `${node} redirige a un cliente al dueño que indica su mapa.`
-      case 'pick':
-        return `${node} elige el fragmento ${action.range} para moverlo.`
-      case 'give':
+      case 'pick-shard':
+        return `${node} elige el fragmento ${action.shardId} para moverlo.`
+      case 'move-shard':
         return `${node} deja de atender el fragmento y lo mueve a ${action.to}.`
-      case 'volunteer':
+      case 'start-offer':
         return `${node} decide ofrecer ayuda.`
-      case 'offer':
+      case 'send-offer':
         return `${node} ofrece ayuda a ${action.to}.`
-      case 'put-back':
+      case 'cancel-draft':
         return `${node} cancela su elección.`
-      case 'serve-on':
+      case 'keep-serving':
         return `${node} sigue atendiendo el fragmento que ya envió.`
-      case 'take':
+      case 'install-shard':
         return `${node} asume el fragmento.`
-      case 'confirm':
+      case 'ack-move':
         return `${node} confirma el fragmento sin instalarlo.`
-      case 'forget':
+      case 'delete-copy':
         return `${node} borra su copia vieja.`
-      case 'forget-early':
+      case 'delete-copy-early':
         return `${node} borra su copia sin esperar la confirmación.`
-      case 'learn':
+      case 'merge-map':
         return `${node} actualiza su mapa.`
-      case 'repeat':
+      case 'resend-move':
         return `${node} retransmite el fragmento.`
-      case 'tell':
+      case 'gossip-map':
         return `${node} envía su mapa a todos.`
-      case 'set-line':
-        return `${node} moverá desde ahora un fragmento cuando su cola llegue a ${action.crowdedFrom}.`
+      case 'set-overload-threshold':
+        return `${node} moverá desde ahora un fragmento cuando su cola llegue a ${action.overloadThreshold}.`
     }
   },
   sent: (from, to, message) => `${from} envía a ${to} ${describeMessage(message)}.`,
   delivered: (to, from, message) => `${to} recibe de ${from} ${describeMessage(message)}.`,
   timerFired: (node, timer) =>
     ({
-      desk: `${node} puede atender la siguiente petición.`,
-      picked: `${node} debe elegir al nuevo dueño del fragmento.`,
-      volunteered: `${node} debe elegir a qué nodo ayudar.`,
-      surplus: `${node} puede tener más carga de la que le corresponde.`,
-      calm: `${node} tiene capacidad libre.`,
-      repeat: `${node} no tiene confirmación del fragmento que envió.`,
-      tell: `A ${node} le toca enviar su mapa.`,
+      service: `${node} puede atender la siguiente petición.`,
+      'move-draft': `${node} debe elegir al nuevo dueño del fragmento.`,
+      'offer-draft': `${node} debe elegir a qué nodo ayudar.`,
+      rebalance: `${node} puede tener más carga de la que le corresponde.`,
+      idle: `${node} tiene capacidad libre.`,
+      'resend-move': `${node} no tiene confirmación del fragmento que envió.`,
+      gossip: `A ${node} le toca enviar su mapa.`,
     })[timer] ?? null,
 }
 
@@ -325,9 +326,9 @@ const debrief: ShardingText['debrief'] = {
     moved: (shard, to, queueLength) =>
       `Moviste el fragmento ${shard} a ${to} cuando en tu cola ${formatWaiting(queueLength)}.`,
     offered: to => `Ofreciste ayuda a ${to}.`,
-    take: (shard, epoch, highestEpoch) =>
+    'install-shard': (shard, epoch, highestEpoch) =>
       `Asumiste el fragmento ${shard} en la época ${epoch}. ${formatYourOwnership(highestEpoch)}.`,
-    confirm: (shard, epoch, highestEpoch) =>
+    'ack-move': (shard, epoch, highestEpoch) =>
       `Solo confirmaste el fragmento ${shard} en la época ${epoch}. ${formatYourOwnership(highestEpoch)}.`,
     keptServing: shard => `Seguiste atendiendo el fragmento ${shard} cuando ya había salido.`,
   },
@@ -365,9 +366,9 @@ const debrief: ShardingText['debrief'] = {
     keepServing: shard => `El fragmento ${shard} va de camino. Mientras tanto lo atiendo.`,
     deleteCopy: (shard, hasArrived) =>
       `El fragmento ${shard} ${hasArrived ? 'ha llegado' : 'está enviado'}. Borro mi copia.`,
-    take: (shard, epoch, highestEpoch) =>
+    'install-shard': (shard, epoch, highestEpoch) =>
       `Llega el fragmento ${shard} en la época ${epoch}. ${formatBotOwnership(highestEpoch)}. Lo asumo.`,
-    confirm: (shard, epoch, highestEpoch) =>
+    'ack-move': (shard, epoch, highestEpoch) =>
       `Llega el fragmento ${shard} en la época ${epoch}. ${formatBotOwnership(highestEpoch)}. Solo lo confirmo.`,
     keepAll: shards => `Mi cola es larga. Me quedo con mis ${shards} fragmentos.`,
   },
@@ -397,18 +398,19 @@ export const spanish: ShardingText = {
     'keeps-all': 'Mover cuesta tiempo. Me quedo con lo que tengo.',
   },
   rules: {
-    learn: 'Combina cada mapa que recibas con el tuyo: para cada fragmento gana la época más alta.',
-    take: 'Asume un fragmento si su época es más alta que todas las que tuviste.',
-    confirm: 'Si la época no es nueva para ti, confirma el fragmento sin instalarlo.',
-    forget: 'Borra tu copia cuando el nuevo dueño confirme el fragmento.',
+    'merge-map': 'Combina cada mapa que recibas con el tuyo: para cada fragmento gana la época más alta.',
+    'install-shard': 'Asume un fragmento si su época es más alta que todas las que tuviste.',
+    'ack-move': 'Si la época no es nueva para ti, confirma el fragmento sin instalarlo.',
+    'delete-copy': 'Borra tu copia cuando el nuevo dueño confirme el fragmento.',
     serve: time => `Atiende tu cola por orden, una petición cada ${time('serviceTimeMs')}.`,
     redirect: 'Redirige a los clientes al dueño de su fragmento.',
-    pick: 'Si tu cola es larga, o te ofrece ayuda un nodo con muchos menos fragmentos, mueve uno frío. Si ningún cliente lo espera, moverlo solo ayuda después.',
-    give: 'Mueve el fragmento a un nodo que haya ofrecido ayuda o, si no, al que tenga menos carga.',
-    volunteer: time => `Si ninguna petición ha tenido que hacer cola durante ${time('idleAfterMs')}, ofrece ayuda.`,
-    offer: 'Ofrece ayuda al nodo que parezca más ocupado, según sus fragmentos y los clientes que le rediriges.',
-    repeat: time => `Retransmite un fragmento cada ${time('moveRetryMs')} hasta que su nuevo dueño lo confirme.`,
-    tell: time => `Envía tu mapa a todos cada ${time('gossipIntervalMs')}.`,
+    'pick-shard':
+      'Si tu cola es larga, o te ofrece ayuda un nodo con muchos menos fragmentos, mueve uno frío. Si ningún cliente lo espera, moverlo solo ayuda después.',
+    'move-shard': 'Mueve el fragmento a un nodo que haya ofrecido ayuda o, si no, al que tenga menos carga.',
+    'start-offer': time => `Si ninguna petición ha tenido que hacer cola durante ${time('idleAfterMs')}, ofrece ayuda.`,
+    'send-offer': 'Ofrece ayuda al nodo que parezca más ocupado, según sus fragmentos y los clientes que le rediriges.',
+    'resend-move': time => `Retransmite un fragmento cada ${time('moveRetryMs')} hasta que su nuevo dueño lo confirme.`,
+    'gossip-map': time => `Envía tu mapa a todos cada ${time('gossipIntervalMs')}.`,
   },
   invariants,
   facts,

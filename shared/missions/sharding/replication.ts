@@ -36,20 +36,23 @@ interface Follower {
   /** The owner's current version. */
   version: number
   /** The highest version that the follower has acknowledged, or null if there is none yet. */
-  confirmed: number | null
+  ackedVersion: number | null
 }
 
 type Action =
-  | { kind: 'copy'; range: ShardId; to: NodeId }
-  | { kind: 'resend' }
-  | { kind: 'apply'; letter: MessageRef<'replica'> }
-  | { kind: 'note'; letter: MessageRef<'applied'> }
+  | { kind: 'replicate'; shardId: ShardId; to: NodeId }
+  | { kind: 'resend-replicas' }
+  | { kind: 'apply-replica'; message: MessageRef<'replica'> }
+  | { kind: 'record-replica-ack'; message: MessageRef<'applied'> }
   | { kind: 'serve'; request: number }
-  | { kind: 'divert'; request: number }
+  | { kind: 'redirect-to-follower'; request: number }
 
 interface Replication extends Omit<Sharding, 'disk' | 'message' | 'action'> {
   disk: Sharding['disk'] & { followers: { [shardId: ShardId]: Follower }; replicas: { [shardId: ShardId]: Replica } }
-  message: Sharding['message'] | ({ kind: 'replica' } & Replica) | { kind: 'applied'; range: ShardId; version: number }
+  message:
+    | Sharding['message']
+    | ({ kind: 'replica' } & Replica)
+    | { kind: 'applied'; shardId: ShardId; version: number }
   action: Action
 }
 
@@ -70,7 +73,7 @@ const servableRequests = (self: Self): PendingRequest<Operation>[] =>
 /** Returns the follower to which the owner can redirect a request: one that has acknowledged a version. */
 function followerFor({ disk }: Self, { operation }: PendingRequest<Operation>): NodeId | null {
   const follower = disk.followers[shardIdOf(operation)]
-  return operation.kind === 'read' && follower !== undefined && follower.confirmed !== null ? follower.peer : null
+  return operation.kind === 'read' && follower !== undefined && follower.ackedVersion !== null ? follower.peer : null
 }
 
 // Actions
@@ -94,43 +97,43 @@ const botAction = <A extends Action>(perform: ActionSpec<Replication, A>['perfor
 })
 
 const actions: Mission<Replication>['protocol']['actions'] = {
-  copy: botAction((self, { range, to }, out) => {
-    self.disk.followers[range] = { peer: to, version: 0, confirmed: null }
+  replicate: botAction((self, { shardId, to }, out) => {
+    self.disk.followers[shardId] = { peer: to, version: 0, ackedVersion: null }
     self.memory.overloadedAtMs = null
     delete self.memory.offersReceived[to]
     out.sync()
-    sendReplica(self, range, out)
+    sendReplica(self, shardId, out)
   }),
-  resend: botAction((self, _action, out) => {
-    for (const [shardId, { version, confirmed }] of Object.entries(self.disk.followers))
-      if (confirmed !== version) sendReplica(self, Number(shardId), out)
+  'resend-replicas': botAction((self, _action, out) => {
+    for (const [shardId, { version, ackedVersion }] of Object.entries(self.disk.followers))
+      if (ackedVersion !== version) sendReplica(self, Number(shardId), out)
   }),
-  apply: botAction((self, action, out) => {
-    const { from, body } = messageOf(self, action.letter)
+  'apply-replica': botAction((self, action, out) => {
+    const { from, body } = messageOf(self, action.message)
     const { shard, version } = body
     const { disk, memory, clockMs } = self
-    const newWrites = version - (disk.replicas[shard.range]?.version ?? version)
+    const newWrites = version - (disk.replicas[shard.shardId]?.version ?? version)
     if (newWrites < 0) return
-    disk.replicas[shard.range] = { shard, version }
+    disk.replicas[shard.shardId] = { shard, version }
     memory.nextServiceAtMs = Math.max(memory.nextServiceAtMs, clockMs) + newWrites * self.timings.serviceTimeMs
     memory.idleTimerStartedAtMs = clockMs
     out.sync()
-    out.send(from, { kind: 'applied', range: shard.range, version })
+    out.send(from, { kind: 'applied', shardId: shard.shardId, version })
   }),
-  note: botAction((self, action) => {
-    const { range, version } = messageOf(self, action.letter).body
-    const follower = self.disk.followers[range]
-    if (follower !== undefined) follower.confirmed = Math.max(follower.confirmed ?? 0, version)
+  'record-replica-ack': botAction((self, action) => {
+    const { shardId, version } = messageOf(self, action.message).body
+    const follower = self.disk.followers[shardId]
+    if (follower !== undefined) follower.ackedVersion = Math.max(follower.ackedVersion ?? 0, version)
   }),
   serve: botAction((self, action, out) => {
     const request = requestOf(self, action.request)
     const shard = shardFor(self, request) ?? fail('the node does not serve this shard')
-    const follower = request.operation.kind === 'write' ? self.disk.followers[shard.range] : undefined
+    const follower = request.operation.kind === 'write' ? self.disk.followers[shard.shardId] : undefined
     if (follower !== undefined) follower.version++
     serveRequest(self, request, shard, out)
-    if (follower !== undefined) sendReplica(self, shard.range, out)
+    if (follower !== undefined) sendReplica(self, shard.shardId, out)
   }),
-  divert: botAction((self, action, out) => {
+  'redirect-to-follower': botAction((self, action, out) => {
     const request = requestOf(self, action.request)
     const to = followerFor(self, request) ?? fail('no follower can serve this request')
     recordRequest(self, shardIdOf(request.operation), to)
@@ -143,24 +146,26 @@ const actions: Mission<Replication>['protocol']['actions'] = {
 const rule = ruleBuilder<Replication>()
 
 const rules = {
-  apply: rule({
+  'apply-replica': rule({
     on: ['message replica'],
     category: 'routine',
-    act: (_self, { message }) => [{ kind: 'apply', letter: message.n }],
+    act: (_self, { message }) => [{ kind: 'apply-replica', message: message.n }],
   }),
-  note: rule({
+  'record-replica-ack': rule({
     on: ['message applied'],
     category: 'routine',
-    act: (_self, { message }) => [{ kind: 'note', letter: message.n }],
+    act: (_self, { message }) => [{ kind: 'record-replica-ack', message: message.n }],
   }),
-  divert: rule({
+  'redirect-to-follower': rule({
     on: ['request'],
     category: 'routine',
     act: (self, { request }) =>
-      queueOf(self).length > 1 && followerFor(self, request) !== null ? [{ kind: 'divert', request: request.n }] : [],
+      queueOf(self).length > 1 && followerFor(self, request) !== null
+        ? [{ kind: 'redirect-to-follower', request: request.n }]
+        : [],
   }),
   serve: rule({
-    on: ['request', 'timer desk'],
+    on: ['request', 'timer service'],
     category: 'routine',
     act(self) {
       const [next] = servableRequests(self)
@@ -169,19 +174,21 @@ const rules = {
         : []
     },
   }),
-  copy: rule({
-    on: ['timer surplus'],
+  replicate: rule({
+    on: ['timer rebalance'],
     category: 'routine',
     act(self) {
-      const range = shardsHottestFirst(self).find(shardId => self.disk.followers[shardId] === undefined)
+      const shardId = shardsHottestFirst(self).find(id => self.disk.followers[id] === undefined)
       const [to] = rankMoveRecipients(self)
-      return range !== undefined && to !== undefined && shouldMoveShard(self) ? [{ kind: 'copy', range, to }] : []
+      return shardId !== undefined && to !== undefined && shouldMoveShard(self)
+        ? [{ kind: 'replicate', shardId, to }]
+        : []
     },
   }),
-  resend: rule({
-    on: ['timer tell'],
+  'resend-replicas': rule({
+    on: ['timer gossip'],
     category: 'routine',
-    act: ({ disk }) => (Object.keys(disk.followers).length > 0 ? [{ kind: 'resend' }] : []),
+    act: ({ disk }) => (Object.keys(disk.followers).length > 0 ? [{ kind: 'resend-replicas' }] : []),
   }),
 }
 
@@ -190,8 +197,8 @@ export function withReplication(sharding: Mission<Sharding>): Mission {
   // This design only adds disk keys and kinds of message, which the inherited functions ignore. The compiler cannot
   // check that, because `Mission` both reads and produces these types.
   const base = sharding as unknown as Mission<Replication>
-  const { redirect, volunteer, offer, tell: gossip } = base.protocol.rules
-  if (!redirect || !volunteer || !offer || !gossip) return fail('a rule that both designs share is missing')
+  const inherited = (id: string): Rule<Replication> => base.protocol.rules[id] ?? fail(`there is no rule ${id}`)
+  const redirect = inherited('redirect')
   const redirectUnlessReplicated: Rule<Replication> = {
     ...redirect,
     act: (self, event, rng) =>
@@ -213,26 +220,26 @@ export function withReplication(sharding: Mission<Sharding>): Mission {
           glyph: 'R',
           family: 'order',
           name: 'REPLICA',
-          subject: ({ shard, version }) => `${shard.range} ${version}`,
+          subject: ({ shard, version }) => `${shard.shardId} ${version}`,
         },
         applied: {
           glyph: 'P',
           family: 'answer',
           name: 'APPLIED',
-          subject: ({ range, version }) => `${range} ${version}`,
+          subject: ({ shardId, version }) => `${shardId} ${version}`,
         },
       },
       actions: { ...base.protocol.actions, ...actions },
       timers: self => ({
         ...base.protocol.timers(self),
-        desk: servableRequests(self).length === 0 ? null : self.memory.nextServiceAtMs,
+        service: servableRequests(self).length === 0 ? null : self.memory.nextServiceAtMs,
       }),
       rules: {
         ...Object.fromEntries(Object.entries(rules).map(([id, definition]) => [id, { ...definition, sentence: '' }])),
         redirect: redirectUnlessReplicated,
-        volunteer,
-        offer,
-        tell: gossip,
+        'start-offer': inherited('start-offer'),
+        'send-offer': inherited('send-offer'),
+        'gossip-map': inherited('gossip-map'),
       },
     },
   }

@@ -142,7 +142,7 @@ function mixFact(fact: Fact, previousDisk: Disk): number {
       const h = mix(
         mix(
           mix(mixCommonFields(DELIVERED, fact.n, fact.atMs, fact.node, fact.before, fact.because), hashText(fact.from)),
-          fact.letter,
+          fact.inboxNumber,
         ),
         fact.copy,
       )

@@ -11,7 +11,7 @@ export type Disk = { readonly [part: string]: Json | undefined }
  */
 export interface DiskChange {
   readonly set: { readonly [part: string]: Json }
-  readonly lists: { readonly [part: string]: { at: number; gone: number; now: readonly Json[] } }
+  readonly lists: { readonly [part: string]: { start: number; deleteCount: number; items: readonly Json[] } }
 }
 
 /** Returns whether two values are deeply equal as JSON. */
@@ -88,9 +88,9 @@ export function diffDisk(before: Disk, now: Disk): DiskChange {
     }
     const { head, tail } = commonEnds(oldValue, newValue)
     lists[part] = {
-      at: head,
-      gone: oldValue.length - tail - head,
-      now: newValue.slice(head, newValue.length - tail) as Json[],
+      start: head,
+      deleteCount: oldValue.length - tail - head,
+      items: newValue.slice(head, newValue.length - tail) as Json[],
     }
   }
   return { set, lists }
@@ -99,7 +99,7 @@ export function diffDisk(before: Disk, now: Disk): DiskChange {
 /** Returns the result of applying a change to `before`, sharing the unchanged values. */
 export function applyDiskChange(before: Disk, { set, lists }: DiskChange): Disk {
   const after: { [part: string]: Json | undefined } = { ...before, ...set }
-  for (const [part, { at: start, gone: deleteCount, now: items }] of Object.entries(lists))
+  for (const [part, { start, deleteCount, items }] of Object.entries(lists))
     after[part] = (before[part] as readonly Json[]).toSpliced(start, deleteCount, ...items)
   return after
 }

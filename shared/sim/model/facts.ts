@@ -35,8 +35,6 @@ interface FactBase {
  * node's backlog or a link's hold buffer was full. `caught`: it was dropped manually.
  */
 export type LossReason = 'loss' | 'cut' | 'crashed' | 'corrupted' | 'rate' | 'overflow' | 'caught'
-/** Plain text, which facts stored by simulation version 5 and earlier have in place of a refusal value. */
-export type LegacyRefusalText = string
 
 /** A fact. With a mission's types as `S`, its messages, actions, operations, replies and disk are typed. */
 export type Fact<S extends MissionTypes = MissionTypes> =
@@ -48,7 +46,7 @@ export type Fact<S extends MissionTypes = MissionTypes> =
       kind: 'asked'
       node: null
       request: RequestId
-      customer: number
+      client: number
       to: NodeId
       operation: S['operation']
       deadlineAtMs: SimMs
@@ -60,14 +58,14 @@ export type Fact<S extends MissionTypes = MissionTypes> =
       kind: 'requested'
       node: NodeId
       request: RequestId
-      customer: number
+      client: number
       local: number
       hop: number
       operation: S['operation']
       deadlineAtMs: SimMs
     })
   /** A request failed because the node was down or full, or because it was redirected too often. */
-  | (FactBase & { kind: 'unreached'; node: null; request: RequestId; customer: number; to: NodeId })
+  | (FactBase & { kind: 'unreachable'; node: null; request: RequestId; client: number; to: NodeId })
   /** `latenciesMs` is the planned latency of each copy, or empty if the message is lost at once. Hidden from nodes. */
   | (FactBase & {
       kind: 'sent'
@@ -84,7 +82,7 @@ export type Fact<S extends MissionTypes = MissionTypes> =
       message: MessageId
       from: NodeId
       body: S['message']
-      letter: number
+      inboxNumber: number
       copy: number
     })
   | (FactBase & {
@@ -138,7 +136,7 @@ export type Fact<S extends MissionTypes = MissionTypes> =
     })
   /** Node `by` set cluster-wide parameters, which this node uses from now on. */
   | (FactBase & { kind: 'chosen'; node: NodeId; by: NodeId; values: { readonly [name: string]: number } })
-  | (FactBase & { kind: 'refused'; node: NodeId; action: Json; reason: Refusal | LegacyRefusalText })
+  | (FactBase & { kind: 'refused'; node: NodeId; action: Json; reason: Refusal })
   /** An fsync completed, and `disk` is now durable. */
   | (FactBase & { kind: 'stored'; node: NodeId; disk: S['disk'] })
   | (FactBase & { kind: 'timer'; node: NodeId; name: string; dueMs: number })
@@ -146,21 +144,21 @@ export type Fact<S extends MissionTypes = MissionTypes> =
       kind: 'replied'
       node: NodeId
       request: RequestId
-      customer: number
+      client: number
       local: number
       reply: S['reply']
       tookMs: number
     })
-  | (FactBase & { kind: 'redirected'; node: NodeId; request: RequestId; customer: number; local: number; to: NodeId })
+  | (FactBase & { kind: 'redirected'; node: NodeId; request: RequestId; client: number; local: number; to: NodeId })
   /** A request timed out. `node` is the running node at which it was pending, or null. */
-  | (FactBase & { kind: 'expired'; request: RequestId; customer: number; local: number | null })
+  | (FactBase & { kind: 'expired'; request: RequestId; client: number; local: number | null })
   /** `lostWrite` marks a power failure, which also loses unsynced writes. */
   | (FactBase & { kind: 'crashed'; node: NodeId; lostWrite: boolean })
   | (FactBase & { kind: 'restarted'; node: NodeId })
   | (FactBase & { kind: 'paused'; node: NodeId })
   | (FactBase & { kind: 'resumed'; node: NodeId; heldCount: number; pausedMs: number })
   /** The node's clock jumped by `byMs` or changed its drift. `offsetMs` is its new offset from true time. */
-  | (FactBase & { kind: 'clock-bent'; node: NodeId; byMs: number; offsetMs: number; driftPpm: number })
+  | (FactBase & { kind: 'clock-changed'; node: NodeId; byMs: number; offsetMs: number; driftPpm: number })
   | (FactBase & {
       kind: 'fault-started'
       node: null
@@ -174,7 +172,7 @@ export type Fact<S extends MissionTypes = MissionTypes> =
   | (FactBase & { kind: 'fault-ended'; node: null; fault: string; type: string; healed: boolean })
   /** An intermittent fault toggled for the `phase`-th time. The fault is off in odd phases. */
   | (FactBase & {
-      kind: 'fault-turned'
+      kind: 'fault-toggled'
       node: null
       fault: string
       type: string
@@ -184,13 +182,13 @@ export type Fact<S extends MissionTypes = MissionTypes> =
       links: readonly (readonly [NodeId, NodeId])[]
     })
   /** A fault could not be started, e.g. because it is unknown, out of bounds or already active. */
-  | (FactBase & { kind: 'fault-refused'; node: null; fault: string; reason: FaultRefusal | LegacyRefusalText })
+  | (FactBase & { kind: 'fault-refused'; node: null; fault: string; reason: FaultRefusal })
   | (FactBase & { kind: 'seat-changed'; node: NodeId; playedBy: PlayedBy; reason?: SeatReason })
   | (FactBase & { kind: 'level-changed'; node: NodeId; level: Level })
   /** A violation. `because` is the witness in causal order; `values` are the arguments of the invariant's text. */
   | (FactBase & {
-      kind: 'breached'
-      claim: string
+      kind: 'violated'
+      invariant: string
       key: string
       severity: Severity
       values: { readonly [name: string]: Json }
@@ -203,15 +201,15 @@ export type FactKind = Fact['kind']
 export const FACT_KINDS: readonly FactKind[] = Object.keys({
   asked: 0,
   requested: 0,
-  unreached: 0,
+  unreachable: 0,
   sent: 0,
   delivered: 0,
   lost: 0,
   held: 0,
   released: 0,
   caught: 0,
-  'clock-bent': 0,
-  'fault-turned': 0,
+  'clock-changed': 0,
+  'fault-toggled': 0,
   acted: 0,
   chosen: 0,
   refused: 0,
@@ -229,7 +227,7 @@ export const FACT_KINDS: readonly FactKind[] = Object.keys({
   'fault-refused': 0,
   'seat-changed': 0,
   'level-changed': 0,
-  breached: 0,
+  violated: 0,
   ended: 0,
 } satisfies { [K in FactKind]: 0 }) as FactKind[]
 export type FactOf<K extends FactKind, S extends MissionTypes = MissionTypes> = Extract<Fact<S>, { kind: K }>

@@ -81,7 +81,7 @@ export interface FaultContext {
 
 type FaultFields = { readonly [name: string]: FaultField }
 export type FaultField =
-  | Exclude<Field, { type: 'letter' | 'request' | 'peer' | 'stamp' | 'durable' }>
+  | Exclude<Field, { type: 'message' | 'request' | 'peer' | 'stamp' | 'durable' }>
   /** A non-empty set of nodes, which must be a proper subset of the cluster if `proper` is set. */
   | { type: 'nodes'; label: string; proper: boolean }
   | { type: 'node'; label: string }

@@ -6,7 +6,7 @@ import type { Json, NodeId, Self } from './types.ts'
  * samples. A message or request field names what the action responds to, and puts the button on that card.
  */
 export type Field =
-  | { type: 'letter'; kinds: readonly string[] }
+  | { type: 'message'; kinds: readonly string[] }
   | { type: 'request' }
   | { type: 'peer' }
   | { type: 'integer'; min: number; max: number; step: number; unit: string; label: string; defaultValue: number }
@@ -19,7 +19,7 @@ export type Field =
 export type Fields = { readonly [name: string]: Field }
 
 /** Declares that the action responds to a message of one of these kinds, or of any kind if none is given. */
-export const messageField = (...kinds: string[]): Field => ({ type: 'letter', kinds })
+export const messageField = (...kinds: string[]): Field => ({ type: 'message', kinds })
 export const requestField = (): Field => ({ type: 'request' })
 export const peerField = (): Field => ({ type: 'peer' })
 /** Declares a Lamport clock and a vector clock that the student types in. */
@@ -56,11 +56,11 @@ function validateField(field: Field, name: string, value: Json | undefined, self
   const check = (isValid: boolean, expected: ExpectedValue): ActionRefusal | null =>
     isValid ? null : { code: 'must-be', name, expected }
   switch (field.type) {
-    case 'letter': {
+    case 'message': {
       const message = self.inbox.find(item => item.n === value)
-      if (message === undefined) return { code: 'letter-gone' }
+      if (message === undefined) return { code: 'message-gone' }
       return check(field.kinds.length === 0 || field.kinds.includes(message.body.kind), {
-        code: 'letter',
+        code: 'message',
         kinds: field.kinds,
       })
     }
@@ -71,8 +71,8 @@ function validateField(field: Field, name: string, value: Json | undefined, self
     case 'integer':
       return check(isIntegerInRange(value, field), {
         code: 'whole',
-        least: field.min,
-        most: field.max,
+        min: field.min,
+        max: field.max,
         unit: field.unit,
       })
     case 'choice':
@@ -82,7 +82,7 @@ function validateField(field: Field, name: string, value: Json | undefined, self
         Array.isArray(value) &&
           value.length === self.peers.length + 2 &&
           value.every(item => Number.isInteger(item) && Number(item) >= 0 && Number(item) <= TIMESTAMP_MAX),
-        { code: 'stamp', numbers: self.peers.length + 2, most: TIMESTAMP_MAX },
+        { code: 'stamp', numbers: self.peers.length + 2, max: TIMESTAMP_MAX },
       )
     case 'durable':
       return check(typeof value === 'boolean', { code: 'boolean' })

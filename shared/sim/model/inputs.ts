@@ -60,7 +60,7 @@ export type InterceptMode = (typeof INTERCEPT_MODES)[number]
 /** An action as recorded: it refers to its message and request by global id instead of the node's local numbers. */
 export type RecordedAction = {
   kind: string
-  letter?: MessageId
+  message?: MessageId
   request?: RequestId
   [field: string]: Json | undefined
 }

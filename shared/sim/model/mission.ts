@@ -175,6 +175,11 @@ export interface MessageSpec<M> {
   family: 'beat' | 'ask' | 'answer' | 'order'
   /** The name on the inbox card, in monospace, e.g. `REQUEST_VOTE`. */
   name: string
+  /**
+   * Stands for the kind in message ids. Default: the kind. Latencies and losses are drawn from the id, so set this to
+   * the former name when you rename a kind, and every seeded run stays the same.
+   */
+  idLabel?: string
   /** Returns the subject of the message, which is part of its id. Must be the same for a retransmission. */
   subject(message: M): string
   isHollow?(message: M): boolean
@@ -404,7 +409,7 @@ export interface Scoring<S extends MissionTypes = MissionTypes> {
     wrongCosts: number
     cascadeMs?: number
     metric?: string
-    payer?(violation: FactOf<'breached'>): NodeId | undefined
+    payer?(violation: FactOf<'violated'>): NodeId | undefined
     partners?: readonly string[]
     priceOf?(reply: S['reply'] | null, round: Timings): number
   }
@@ -440,7 +445,7 @@ export interface MissionView<S extends MissionTypes = MissionTypes> {
    * Describes a fact from the global view, or returns null to use `shared/describe/facts.ts`. If the fact is part of a
    * witness, `violation` is the violation that it belongs to.
    */
-  describeFact?(fact: Fact, violation?: FactOf<'breached'>): string | null
+  describeFact?(fact: Fact, violation?: FactOf<'violated'>): string | null
   badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): Badge
 }
 

@@ -34,7 +34,7 @@ export type PlanCondition =
   | { kind: 'holder-at-work' }
   /** `ms` have passed since the fault of another step ended. */
   | { kind: 'after'; fault: string; ms: number }
-  /** The given invariant was violated, or any invariant if `claim` is null. */
-  | { kind: 'violation'; claim: string | null }
+  /** The given invariant was violated, or any invariant if `invariant` is null. */
+  | { kind: 'violation'; invariant: string | null }
   /** The cluster is at a milestone of its start position. Never true in a round without that position. */
   | { kind: 'reached'; milestone: string }

@@ -6,13 +6,13 @@ import type { NodeId, MissionTypes } from './types.ts'
 
 /** The constraint that a supplied value failed to meet. */
 export type ExpectedValue =
-  | { code: 'whole'; least: number; most: number; unit: string }
+  | { code: 'whole'; min: number; max: number; unit: string }
   | { code: 'one-of'; options: readonly string[] }
   /** An inbox message of one of these kinds. */
-  | { code: 'letter'; kinds: readonly string[] }
+  | { code: 'message'; kinds: readonly string[] }
   | { code: 'boolean' }
   /** A Lamport clock and a vector clock: `numbers` integers, each at most `max`. */
-  | { code: 'stamp'; numbers: number; most: number }
+  | { code: 'stamp'; numbers: number; max: number }
   /** A non-empty subset of `nodes`, which must be a proper subset if `proper` is set. */
   | { code: 'nodes'; nodes: readonly NodeId[]; proper: boolean }
 
@@ -26,7 +26,7 @@ interface InvalidValue {
 /** The reasons for refusing an action that all missions share. */
 export type ActionRefusal =
   | { code: 'crashed' }
-  | { code: 'letter-gone' }
+  | { code: 'message-gone' }
   | { code: 'request-gone' }
   | { code: 'unknown-action' }
   | { code: 'unknown-field'; name: string }
@@ -42,14 +42,14 @@ export type ForbiddenCapability = { code: 'lies' } | { code: 'bent-clocks' } | {
 export type FaultRefusal =
   | { code: 'unknown-fault'; type: string }
   | { code: 'fault-active'; id: string }
-  | { code: 'too-many-faults'; most: number }
+  | { code: 'too-many-faults'; max: number }
   | { code: 'no-parameters' }
   | { code: 'unknown-parameter'; name: string }
   | InvalidValue
   /** The fault's own validation failed. `why` is a key of its `validator.sentences`. */
   | { code: 'invalid'; why: string }
-  | { code: 'endless'; mostMs: number }
-  | { code: 'lasts'; mostMs: number }
+  | { code: 'endless'; maxMs: number }
+  | { code: 'lasts'; maxMs: number }
   | ForbiddenCapability
 
 /** Declared as a method to make the parameter bivariant, so that any mission is assignable to the general type. */

@@ -30,7 +30,7 @@ export interface MissionTypes {
   disk: object
   memory: object
   message: { kind: string }
-  action: { kind: string; letter?: number; request?: number; durable?: boolean }
+  action: { kind: string; message?: number; request?: number; durable?: boolean }
   operation: { kind: string }
   reply: { kind: string }
   /** `never` for a mission without refusals of its own. */
@@ -95,7 +95,7 @@ export type NodeEvent<S extends MissionTypes = MissionTypes> =
   | { on: 'timer'; name: string; dueMs: ClockMs }
   | { on: 'start'; restarted: boolean }
 
-/** An event selector, e.g. `message ask-vote`, `timer beat`, `request` or `start`. */
+/** An event selector, e.g. `message request-vote`, `timer heartbeat`, `request` or `start`. */
 export type Trigger = `message ${string}` | `timer ${string}` | 'request' | 'start'
 
 /** Returns the trigger that matches an event. */
@@ -109,9 +109,9 @@ export const triggerOf = (event: NodeEvent): Trigger =>
 /** A distribution of one-way latency, in integer ms. */
 export type LatencyDistribution =
   | { shape: 'constant'; ms: number }
-  | { shape: 'uniform'; leastMs: number; mostMs: number }
+  | { shape: 'uniform'; minMs: number; maxMs: number }
   /** Log-normal with sigma 0.4, clamped at both ends: most messages are fast and a few are slow. */
-  | { shape: 'log-normal'; medianMs: number; leastMs: number; mostMs: number }
+  | { shape: 'log-normal'; medianMs: number; minMs: number; maxMs: number }
   /**
    * A distribution given by median and spread: 84% of samples are at most `medianMs + spreadMs`. Clamped to between 0
    * and two minutes.
@@ -135,7 +135,7 @@ export interface Settings {
   /** The initial player of each seat. */
   playedBy: readonly PlayedBy[]
   /** Whether simulated clients send requests. */
-  customers: boolean
+  hasClients: boolean
   durationMs: number
   /** The id of the start position. If absent, the round begins in the mission's initial state. */
   position?: string

@@ -45,10 +45,10 @@ export function sampleLatencyMs(shape: LatencyDistribution, bits: number): numbe
     case 'constant':
       return shape.ms
     case 'uniform':
-      return scaleToRange(bits, shape.leastMs, shape.mostMs)
+      return scaleToRange(bits, shape.minMs, shape.maxMs)
     case 'log-normal': {
       const ms = quantile(LOG_NORMAL_QUANTILES, bits, shape.medianMs)
-      return ms < shape.leastMs ? shape.leastMs : ms > shape.mostMs ? shape.mostMs : ms
+      return ms < shape.minMs ? shape.minMs : ms > shape.maxMs ? shape.maxMs : ms
     }
     case 'tail': {
       const ms = sampleTailMs(shape.of, shape.medianMs, shape.spreadMs, bits)

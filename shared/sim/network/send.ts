@@ -2,6 +2,7 @@ import { assert } from '../model/assert.ts'
 import { countAttempt } from './attempts.ts'
 import type { MessageIdPrefix, MessageIdPrefixCache, Run } from '../model/run.ts'
 import { hashOnce, hashParts, hashText, mix } from '../engine/hash.ts'
+import type { MessageSpec } from '../model/mission.ts'
 import type { FactNo, MessageId, MissionTypes, NodeId } from '../model/types.ts'
 import { cloneJson } from '../model/json.ts'
 import { drawSendOutcome, faultFreeLatencyMs, linkAt } from './links.ts'
@@ -58,12 +59,10 @@ interface SendContext {
 export function transmit(run: Run, seat: number, to: number, body: MissionTypes['message']): void {
   const node = nodeAt(run, seat)
   const target = run.ids[to] as NodeId
-  const spec = (
-    run.mission.protocol.messages as { [kind: string]: { subject(message: MissionTypes['message']): string } }
-  )[body.kind]
+  const spec = (run.mission.protocol.messages as { [kind: string]: MessageSpec<MissionTypes['message']> })[body.kind]
   if (spec === undefined) throw new Error(`mission ${run.mission.id} has no message ${body.kind}`)
   const subject = spec.subject(body)
-  const prefix = getIdPrefix(run.idPrefixes, run.ids, seat, to, body.kind)
+  const prefix = getIdPrefix(run.idPrefixes, run.ids, seat, to, spec.idLabel ?? body.kind)
   const message = buildMessageId(prefix, subject, countAttempt(node.attempts, attemptKey(prefix, subject)))
   const context: SendContext = { run, node, seat, to, target, message, body }
   const link = linkAt(run.links, run.ids.length, seat, to)

@@ -33,7 +33,7 @@ function adjustNodeClock(run: Run, seat: number, byMs: number, driftPpm: number,
   emitAt(run, node, {
     n: 0,
     atMs: 0,
-    kind: 'clock-bent',
+    kind: 'clock-changed',
     node: node.self.id,
     byMs: offsetMs - before,
     offsetMs,

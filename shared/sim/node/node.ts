@@ -98,7 +98,7 @@ export function checkAction(
   action: MissionTypes['action'],
   message: InboxMessage | undefined,
 ): Refusal | null {
-  if (action.letter !== undefined && message === undefined) return { code: 'letter-gone' }
+  if (action.message !== undefined && message === undefined) return { code: 'message-gone' }
   const isPending = action.request === undefined || self.requests.some(request => request.n === action.request)
   return isPending ? (spec.refusal?.(self, action) ?? null) : { code: 'request-gone' }
 }
@@ -109,7 +109,7 @@ export function perform(run: Run, seat: number, action: MissionTypes['action'], 
   const self = node.self
   const spec = (run.mission.protocol.actions as ActionSpecs)[action.kind]
   if (spec === undefined) fail(`mission ${run.mission.id} has no action ${action.kind}`)
-  const inboxIndex = action.letter === undefined ? -1 : findInboxIndex(self.inbox, action.letter)
+  const inboxIndex = action.message === undefined ? -1 : findInboxIndex(self.inbox, action.message)
   const message = inboxIndex < 0 ? undefined : self.inbox[inboxIndex]
   const refusal = checkAction(self, spec, action, message)
   if (refusal !== null) {
@@ -193,7 +193,7 @@ export function deliver(run: Run, packet: Packet): void {
     message: packet.message,
     from,
     body: packet.body,
-    letter: message.n,
+    inboxNumber: message.n,
     copy: packet.copy,
     before: predecessorsOf(node, packet.sentFact),
     because: packet.corrupted === undefined ? [] : [packet.corrupted.because],

@@ -22,9 +22,9 @@ export function toLocalAction(
   action: RecordedAction,
 ): { ok: true; local: LocalAction } | { ok: false; refusal: Refusal } {
   const local: LocalAction = { ...action }
-  if (action.letter !== undefined) {
-    local['letter'] = toInboxNumber(node, action.letter)
-    if (local['letter'] === undefined) return { ok: false, refusal: { code: 'letter-gone' } }
+  if (action.message !== undefined) {
+    local['message'] = toInboxNumber(node, action.message)
+    if (local['message'] === undefined) return { ok: false, refusal: { code: 'message-gone' } }
   }
   if (action.request !== undefined) {
     const n = Object.keys(node.requestIds).find(key => node.requestIds[key] === action.request)
@@ -42,7 +42,7 @@ export function toLocalAction(
 export function autofillFields(
   node: NodeWorld,
   spec: ActionSpecs[string],
-  { letter: message, request }: { readonly [name: string]: Json | undefined },
+  { message, request }: { readonly [name: string]: Json | undefined },
 ): { readonly [name: string]: Json } {
   if (spec.autofill === undefined || node.level === 'L0') return {}
   return spec.autofill(
@@ -71,7 +71,7 @@ export function checkStudentAction(run: Run, seat: number, action: RecordedActio
   const spec =
     (run.mission.protocol.actions as ActionSpecs)[parsed.action.kind] ??
     fail(`mission ${run.mission.id} has no action ${parsed.action.kind}`)
-  return checkAction(self, spec, parsed.action, self.inbox[findInboxIndex(self.inbox, parsed.action.letter ?? -1)])
+  return checkAction(self, spec, parsed.action, self.inbox[findInboxIndex(self.inbox, parsed.action.message ?? -1)])
 }
 
 /** Resolves, completes and validates a recorded action for this node. */

@@ -41,7 +41,7 @@ const slide = z.discriminatedUnion('kind', [
   home,
   result,
   variant('sentences').extend({ count: z.int().min(1).max(SUMMARY_SENTENCE_COUNT) }),
-  variant('demo').extend({ scenario: id }),
+  variant('demo').extend({ missionId: id }),
 ]) satisfies z.ZodType<Slide>
 
 const late = { late: z.enum(WHEN_LATE).exactOptional() }
@@ -68,9 +68,9 @@ export const sessionPlanSchema = z.strictObject({
   ready: id,
   title: singleLineText(TITLE_LENGTH_MAX).exactOptional(),
   mission: z.strictObject({
-    scenario: id,
+    missionId: id,
     level: z.enum(LEVELS),
-    sameLuck: z.boolean(),
+    sameSeed: z.boolean(),
     faults: z.enum(SESSION_FAULTS),
   }),
   steps: z.array(step).min(1).max(STEPS_MAX),

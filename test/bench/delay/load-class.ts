@@ -104,7 +104,7 @@ export class LoadClass {
     for (const student of this.#students) student.cluster = null
     await this.#commandWithRetry({
       kind: 'set-up',
-      scenario: 'election',
+      missionId: 'election',
       level: 'L2',
       clusterSize,
       ...(minutes === undefined ? {} : { minutes }),

@@ -81,10 +81,10 @@ export function matchDeliveries({ facts, clockOffsetsMs, pageEvents }: ClusterOb
 type Timestamp = Pick<PageEvent, 'atMs' | 'uncertaintyMs'>
 type KeyedEvent =
   | { kind: 'sent'; atMs: number; to: NodeId; body: object }
-  | { kind: 'delivered'; atMs: number; letter: number }
+  | { kind: 'delivered'; atMs: number; inboxNumber: number }
 
 function keyOf(node: NodeId, event: KeyedEvent): string {
   return event.kind === 'delivered'
-    ? `${node} got ${event.letter} ${event.atMs}`
+    ? `${node} got ${event.inboxNumber} ${event.atMs}`
     : `${node} sent ${event.to} ${event.atMs} ${JSON.stringify(event.body)}`
 }

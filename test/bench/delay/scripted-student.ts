@@ -35,7 +35,7 @@ export class ScriptedStudent {
       this.#nodes = self.peers.length + 1
       // The first node of each cluster starts an election at once. Otherwise there would be no traffic for half a
       // minute.
-      return isFirst && self.id === 'A' ? [this.#click({ kind: 'stand', durable: true })] : []
+      return isFirst && self.id === 'A' ? [this.#click({ kind: 'start-election', durable: true })] : []
     }
     return message.type === 'step' ? message.body.visibleFacts.flatMap(fact => this.#handleFact(fact)) : []
   }
@@ -43,14 +43,14 @@ export class ScriptedStudent {
   #handleFact(fact: VisibleFact): Click[] {
     switch (fact.kind) {
       case 'timer':
-        return fact.name === 'stand' ? [this.#click({ kind: 'stand', durable: true })] : []
+        return fact.name === 'election' ? [this.#click({ kind: 'start-election', durable: true })] : []
       case 'requested':
         return this.#isLeader ? [this.#click({ kind: 'serve', request: fact.request })] : []
       case 'delivered':
-        return this.#handleDelivery(fact.letter, fact.body)
+        return this.#handleDelivery(fact.inboxNumber, fact.body)
       case 'acted':
         this.#trackAction(fact.action)
-        return this.#isLeader || this.#votes * 2 <= this.#nodes ? [] : [this.#click({ kind: 'lead' })]
+        return this.#isLeader || this.#votes * 2 <= this.#nodes ? [] : [this.#click({ kind: 'become-leader' })]
       case 'restarted':
         this.#isLeader = false
         this.#votes = 0
@@ -66,22 +66,22 @@ export class ScriptedStudent {
       this.#isLeader = false
       this.#votes = 0
     }
-    if (body.kind !== 'ask-vote' || term <= this.#term) {
+    if (body.kind !== 'request-vote' || term <= this.#term) {
       this.#term = Math.max(this.#term, term)
       return []
     }
     this.#term = term
-    return [this.#click({ kind: 'grant', letter: messageId, durable: true })]
+    return [this.#click({ kind: 'grant-vote', message: messageId, durable: true })]
   }
 
   #trackAction(action: MissionTypes['action']): void {
-    if (action.kind === 'stand') {
+    if (action.kind === 'start-election') {
       this.#term++
       this.#votes = 1
       this.#isLeader = false
     }
     if (action.kind === 'count-vote') this.#votes++
-    if (action.kind === 'lead') this.#isLeader = true
+    if (action.kind === 'become-leader') this.#isLeader = true
     if (action.kind === 'step-down') {
       this.#isLeader = false
       this.#votes = 0

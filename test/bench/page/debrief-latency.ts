@@ -58,7 +58,7 @@ export async function measureDebriefLatency(missions: readonly Mission[]): Promi
         const instructor = await joinAt(server.url, code, { role: 'instructor', secret })
         const page = await visit(`/play?code=${code}#name=Ann`)
         await page.getByText('You are A.').waitFor()
-        await expectOk(instructor.command({ kind: 'set-up', scenario: id, level: 'L2', clusterSize: 5, minutes: 6 }))
+        await expectOk(instructor.command({ kind: 'set-up', missionId: id, level: 'L2', clusterSize: 5, minutes: 6 }))
         await expectOk(instructor.command({ kind: 'brief' }))
         await expectOk(instructor.command({ kind: 'start', chaos: true }))
         await expectOk(instructor.command({ kind: 'speed', speed: 4 }))

@@ -11,7 +11,7 @@ import type { JoinOptions, ToServer } from '#shared/wire/messages.ts'
 
 describe('request queue', () => {
   const act = (kind: string): Omit<ToServer['act'], 'seq'> => ({ action: { kind } })
-  function setUp() {
+  function setup() {
     const sent: unknown[] = []
     return {
       sent,
@@ -22,27 +22,27 @@ describe('request queue', () => {
   }
 
   test('holds requests until the server sends the next sequence number', () => {
-    const { sent, requests } = setUp()
-    void requests.add('act', act('stand'))
+    const { sent, requests } = setup()
+    void requests.add('act', act('start-election'))
     expect(sent).toEqual([])
     requests.onWelcome(7)
-    expect(sent).toEqual([{ action: { kind: 'stand' }, seq: 7 }])
+    expect(sent).toEqual([{ action: { kind: 'start-election' }, seq: 7 }])
   })
 
   test('resends unanswered requests in order with the same numbers after a reconnect', async () => {
-    const { sent, requests } = setUp()
+    const { sent, requests } = setup()
     requests.onWelcome(1)
-    const first = requests.add('act', act('stand'))
-    const second = requests.add('act', act('lead'))
+    const first = requests.add('act', act('start-election'))
+    const second = requests.add('act', act('become-leader'))
     requests.onResponse(1, { ok: true })
     requests.onDisconnect()
-    void requests.add('act', act('beat'))
+    void requests.add('act', act('heartbeat'))
     sent.length = 0
     // The server has already seen number 2, but it deduplicates, so resending is safe.
     requests.onWelcome(3)
     expect(sent).toEqual([
-      { action: { kind: 'lead' }, seq: 2 },
-      { action: { kind: 'beat' }, seq: 3 },
+      { action: { kind: 'become-leader' }, seq: 2 },
+      { action: { kind: 'heartbeat' }, seq: 3 },
     ])
     requests.onResponse(2, { ok: false, reason: 'Too late.' })
     requests.onResponse(2, { ok: true })
@@ -51,27 +51,27 @@ describe('request queue', () => {
   })
 
   test('never reuses a number that an earlier page of the same seat used', () => {
-    const { sent, requests } = setUp()
+    const { sent, requests } = setup()
     requests.onWelcome(1)
-    void requests.add('act', act('stand'))
+    void requests.add('act', act('start-election'))
     requests.onDisconnect()
     requests.onWelcome(40)
-    void requests.add('act', act('lead'))
-    expect(sent.at(-1)).toEqual({ action: { kind: 'lead' }, seq: 40 })
+    void requests.add('act', act('become-leader'))
+    expect(sent.at(-1)).toEqual({ action: { kind: 'become-leader' }, seq: 40 })
   })
 
   test('refuses requests beyond the limit while disconnected', async () => {
-    const { requests } = setUp()
-    for (let n = 0; n < PENDING_REQUESTS_MAX; n++) void requests.add('act', act('stand'))
-    expect(await requests.add('act', act('stand'))).toMatchObject({ ok: false })
+    const { requests } = setup()
+    for (let n = 0; n < PENDING_REQUESTS_MAX; n++) void requests.add('act', act('start-election'))
+    expect(await requests.add('act', act('start-election'))).toMatchObject({ ok: false })
   })
 
   test('fails all requests when the connection is closed for good', async () => {
-    const { requests } = setUp()
-    const waiting = requests.add('act', act('stand'))
+    const { requests } = setup()
+    const waiting = requests.add('act', act('start-election'))
     requests.failAll('The class is over.')
     expect(await waiting).toEqual({ ok: false, reason: 'The class is over.' })
-    expect(await requests.add('act', act('stand'))).toEqual({ ok: false, reason: 'The class is over.' })
+    expect(await requests.add('act', act('start-election'))).toEqual({ ok: false, reason: 'The class is over.' })
   })
 })
 
@@ -165,7 +165,7 @@ describe('room connection', () => {
     expect(link.state.value).toBe('live')
     room.events?.message('welcome', { token: 't1', student: 's', nextSeq: 1 })
     credentials.token = 't1'
-    const answer = link.request('act', { action: { kind: 'stand' } })
+    const answer = link.request('act', { action: { kind: 'start-election' } })
     room.events?.closed(1006, '')
     expect(link.state.value).toBe('lost')
     await advance(5_000)
@@ -184,8 +184,8 @@ describe('room connection', () => {
     })
     room.events?.message('welcome', { token: 't1', student: 's', nextSeq: 1 })
     expect(room.sentOfType('act')).toEqual([
-      { action: { kind: 'stand' }, seq: 1 },
-      { action: { kind: 'stand' }, seq: 1 },
+      { action: { kind: 'start-election' }, seq: 1 },
+      { action: { kind: 'start-election' }, seq: 1 },
     ])
     room.events?.message('ack', { seq: 1 })
     expect(await answer).toEqual({ ok: true })
@@ -212,7 +212,7 @@ describe('room connection', () => {
     room.events?.closed(CLOSE_CODES.replaced, 'Opened elsewhere.')
     await advance(60_000)
     expect([link.state.value, link.refusedBy.value, room.joins.length]).toEqual(['refused', 'replaced', 1])
-    expect(await link.request('act', { action: { kind: 'stand' } })).toMatchObject({ ok: false })
+    expect(await link.request('act', { action: { kind: 'start-election' } })).toMatchObject({ ok: false })
   })
 
   test('refuses an unknown code at once, but retries a known class during a restart', async () => {
@@ -449,7 +449,7 @@ describe('round timer', () => {
       code: 'c',
       phase: 'round',
       round: 1,
-      scenario: 'election',
+      missionId: 'election',
       level: 'L2',
       clusterSize: 5,
       paused: false,

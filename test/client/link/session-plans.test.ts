@@ -42,7 +42,7 @@ test.each([
   ],
   [
     'a mission to come',
-    JSON.stringify({ ...lesson, mission: { ...lesson.mission, scenario: 'warp' } }),
+    JSON.stringify({ ...lesson, mission: { ...lesson.mission, missionId: 'warp' } }),
     'no mission "warp"',
   ],
   [

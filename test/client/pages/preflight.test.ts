@@ -171,7 +171,7 @@ test.each([
   [{ missingFeatures: ['Worker'] }, 'bad', 'lacks what Netsplit needs: Worker'],
   [{ state: 'failed', errorText: 'Intl.Segmenter is not a constructor' }, 'bad', 'Intl.Segmenter'],
   [{ state: 'proxy', errorText: 'A proxy changes the address' }, 'bad', 'A proxy changes the address'],
-  [{ state: 'unreached' }, 'bad', 'joining fails'],
+  [{ state: 'unreachable' }, 'bad', 'joining fails'],
   [{ state: 'joining' }, 'untested', 'Test again'],
   [{ isStorageBlocked: true }, 'fair', 'cannot store data'],
 ] as const)('a good connection is not enough when the join is %j', (overrides, verdict, expectedText) => {

@@ -60,7 +60,7 @@ test('says that no client was answered when all requests timed out', () => {
 
 test('lists each violated invariant and missed objective before repeated violations', () => {
   const violation = (invariant: string, atMs: number) => ({
-    claim: invariant,
+    invariant,
     atMs,
     values: { node: 'B', term: 1, nodes: ['A', 'C'] },
   })

@@ -99,7 +99,7 @@ test('does not resume for another URL, another version or damaged data', () => {
   expect(resumeRound(formatSoloChoice(choice), missions)).toBeNull()
   saveRound({
     ...solo,
-    partialRecording: () => ({ entries: [], header: { ...solo.partialRecording().header, scenarioVersion: 1 } }),
+    partialRecording: () => ({ entries: [], header: { ...solo.partialRecording().header, missionVersion: 1 } }),
   })
   expect(resumeRound(formatSoloChoice(choice), missions)).toBeNull()
 })

@@ -46,7 +46,7 @@ const TEXT_PAIRS: readonly (readonly [string, readonly string[]])[] = [
   ['on-fault', ['fault']],
   ['on-packet', ['beat', 'answer', 'order']],
   ['on-ask', ['ask']],
-  ['stage', ['customer', 'ink']],
+  ['stage', ['client', 'ink']],
   ['ground', ['ink', 'ink-2']],
 ]
 /** Colours of control borders, lines and packets, which need 3:1. */
@@ -54,7 +54,7 @@ const GRAPHIC_PAIRS: readonly (readonly [string, readonly string[]])[] = [
   ['edge', SURFACES],
   ['ask-line', ['ground', 'stage', 'panel']],
   ['fault', SURFACES],
-  ['customer', ['ground', 'stage', 'panel']],
+  ['client', ['ground', 'stage', 'panel']],
   ['beat', ['ground', 'stage', 'panel']],
   ['answer', ['ground', 'stage', 'panel']],
   ['order', ['ground', 'stage', 'panel']],

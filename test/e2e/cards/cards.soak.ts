@@ -56,7 +56,7 @@ describe('the cards page', () => {
     const student = await app.visit(`/play?code=${code}#name=Ada`)
     await student.getByText('You are A.').waitFor()
     await expectOk(
-      instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3, minutes: 10 }),
+      instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 3, minutes: 10 }),
     )
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: false }))

@@ -28,7 +28,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's attention bar", ()
     const plan: FaultPlan = {
       format: PLAN_FORMAT,
       title: 'Cut the leader off',
-      scenario: null,
+      missionId: null,
       seed: null,
       steps: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['leader'] }, durationMs: null }],
     }

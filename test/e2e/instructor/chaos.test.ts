@@ -159,7 +159,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
       JSON.stringify({
         format: 'netsplit-plan/1',
         title: 'Ring',
-        scenario: null,
+        missionId: null,
         seed: null,
         steps: [{ do: 'fault', atMs: 0, type: 'ring', params: {}, durationMs: 60_000 }],
       }),
@@ -186,7 +186,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     const read = parsePlan(readFileSync(file, 'utf8'))
     expect(read).toMatchObject({
       ok: true,
-      plan: { scenario: 'election', steps: [{ type: 'crash', durationMs: 30_000 }] },
+      plan: { missionId: 'election', steps: [{ type: 'crash', durationMs: 30_000 }] },
     })
     await page.getByRole('button', { name: 'Halt chaos' }).click()
     await page.getByText('Baseline restored').waitFor()

@@ -18,7 +18,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
   const app = setUpApp('instructorView')
 
   async function startRoundInBrowser({
-    scenario: mission = 'election',
+    missionId: mission = 'election',
     chaos = false,
     students: count = 2,
   } = {}): Promise<{
@@ -33,7 +33,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
       count,
     ))
       students.push(await joinAt(app.served.url, code, { role: 'student', name }))
-    await expectOk(instructor.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5 }))
+    await expectOk(instructor.command({ kind: 'set-up', missionId: mission, level: 'L2', clusterSize: 5 }))
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos }))
     const page = await app.visit(`/instructor?renderer=canvas#${code}.${secret}`)
@@ -92,8 +92,8 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
   test("opens a violation's witness, steps through it with arrow keys and restores focus", async () => {
     const { page, students } = await startRoundInBrowser()
     // Both start an election before hearing from the other, so both lead the same term.
-    await Promise.all(students.map(student => expectOk(student.act({ kind: 'stand' }))))
-    await Promise.all(students.map(student => expectOk(student.act({ kind: 'lead' }))))
+    await Promise.all(students.map(student => expectOk(student.act({ kind: 'start-election' }))))
+    await Promise.all(students.map(student => expectOk(student.act({ kind: 'become-leader' }))))
     const open = page
       .locator('.violation', { hasText: 'election-safety' })
       .getByRole('button', { name: /^Show the witness/ })
@@ -138,7 +138,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
   })
 
   test('keeps every button visible with a 44 px hit area despite a long title, a plan and a session', async () => {
-    const { page } = await startRoundInBrowser({ scenario: 'quorum-store', chaos: true })
+    const { page } = await startRoundInBrowser({ missionId: 'quorum-store', chaos: true })
     await page.getByRole('button', { name: 'Session', exact: true }).click()
     await page.getByRole('button', { name: 'Start: The game, 50 minutes' }).click()
     await page.locator('.session-strip [aria-current="step"]').waitFor()
@@ -192,7 +192,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
     const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret, device: 'lesson' })
     const student = await app.visit(`/?code=${code}`)
     await student.getByRole('button', { name: 'Join the class' }).click()
-    await expectOk(instructor.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L3', clusterSize: 3 }))
+    await expectOk(instructor.command({ kind: 'set-up', missionId: 'heartbeat', level: 'L3', clusterSize: 3 }))
     const page = await app.visit(`/instructor?renderer=canvas#${code}.${secret}`)
     const [projector] = await Promise.all([
       page.context().waitForEvent('page'),

@@ -160,8 +160,8 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     if (first === undefined) throw new Error('nobody joined')
     await page.getByText('No invariant exercised yet.').waitFor()
     await expect.poll(async () => (await clock(page)) > '00:02', { timeout: WAIT_MS }).toBe(true)
-    await first.act({ kind: 'stand' })
-    await first.act({ kind: 'lead' })
+    await first.act({ kind: 'start-election' })
+    await first.act({ kind: 'become-leader' })
     await page.locator('.feed .violation', { hasText: 'quorum-to-lead' }).waitFor()
     expect(await page.locator('.feed .violation').first().textContent()).toMatch(
       /[A-E] led term 1 with 1 of 5 votes: only its own\. A majority is 3\./,

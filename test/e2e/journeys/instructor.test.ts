@@ -55,8 +55,8 @@ describe('an instructor', () => {
     const { page, students } = await startRound()
     const sentence = 'A led term 1 with 1 of 3 votes: only its own. A majority is 2.'
     await page.getByText('No invariant exercised yet.').waitFor()
-    await expectOk(students[0]!.act({ kind: 'stand' }))
-    await expectOk(students[0]!.act({ kind: 'lead' }))
+    await expectOk(students[0]!.act({ kind: 'start-election' }))
+    await expectOk(students[0]!.act({ kind: 'become-leader' }))
     await page.locator('.feed .violation', { hasText: sentence }).waitFor()
     await page.locator('.invariant-status-broken', { hasText: 'quorum-to-lead' }).waitFor()
     await page.getByRole('button', { name: 'End' }).click()

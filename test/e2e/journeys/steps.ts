@@ -52,7 +52,7 @@ export async function setUpIdleRound(
   for (let seat = browsers + 1; seat <= NODES; seat++)
     students.push(await joinAt(app.served.url, code, { role: 'student', name: `Student ${seat}` }))
   await expectOk(
-    instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: NODES, minutes: 30 }),
+    instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: NODES, minutes: 30 }),
   )
   await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
   return students

@@ -6,7 +6,7 @@ import { expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../..
 const plan: FaultPlan = {
   format: PLAN_FORMAT,
   title: 'An early cut',
-  scenario: null,
+  missionId: null,
   seed: 1,
   steps: [{ id: 'cut', do: 'fault', atMs: 5_000, type: 'partition', params: { side: ['D', 'E'] }, durationMs: 25_000 }],
 }

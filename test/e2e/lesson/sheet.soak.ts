@@ -39,7 +39,7 @@ describe.skipIf(isMissing('chromium'))('worksheets offline and without a class',
   })
 
   test('fills a sheet from a solo round and syncs typing to a second tab', async () => {
-    const mission = missionOf({ scenario: 'quorum-store' })
+    const mission = missionOf({ missionId: 'quorum-store' })
     const solo = await app.visit('/solo')
     await resumeSoloRound(
       solo,
@@ -67,7 +67,7 @@ describe.skipIf(isMissing('chromium'))('worksheets offline and without a class',
     const play = await app.visit('/sheet')
     const requestedUrls: string[] = []
     await expectOk(
-      instructor.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L2', clusterSize: 5, minutes: 5 }),
+      instructor.command({ kind: 'set-up', missionId: 'heartbeat', level: 'L2', clusterSize: 5, minutes: 5 }),
     )
     await storeSeat(play, played)
     play.on('request', request => requestedUrls.push(request.url()))

@@ -38,7 +38,7 @@ export async function tourSession({ url, capture, visit }: TourContext): Promise
   await instructorView.goto(`${url}/instructor?renderer=canvas&lang=es#${code}`)
   await instructorView.getByText('El peor momento').first().waitFor()
   await capture('session-debrief-es', instructorView)
-  await expectOk(instructor.command({ kind: 'show', slide: { kind: 'demo', scenario: 'election' } }))
+  await expectOk(instructor.command({ kind: 'show', slide: { kind: 'demo', missionId: 'election' } }))
   await instructorView.getByText('Ahora en el proyector').waitFor()
   await instructorView.keyboard.press('w')
   await instructorView.locator('.one-screen canvas').waitFor()

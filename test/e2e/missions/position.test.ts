@@ -10,7 +10,7 @@ describe.skipIf(isMissing('chromium'))('a start position in a class', () => {
   test('explains Figure 8 in both debriefs after A commits by counting replicas', async () => {
     const { code, secret } = await openClassAt(app.served.url)
     const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret })
-    await expectOk(instructor.command({ kind: 'set-up', scenario: 'replicated-log', level: 'L2', clusterSize: 3 }))
+    await expectOk(instructor.command({ kind: 'set-up', missionId: 'replicated-log', level: 'L2', clusterSize: 3 }))
     const [instructorView, ada] = await Promise.all([
       app.visit(`/instructor#${code}.${secret}`),
       app.visit(`/play?code=${code}#name=Ada`),

@@ -32,7 +32,7 @@ describe.skipIf(isMissing('chromium'))('comparing clusters', () => {
     await page.getByRole('button', { name: 'Compare', exact: true }).focus()
     await keyboard.press('Enter')
     const sheet = page.getByRole('dialog', { name: 'Compare with another cluster' })
-    await sheet.locator('input[type="file"]').setInputFiles(file('beat.jsonl', 'heartbeat', 'good'))
+    await sheet.locator('input[type="file"]').setInputFiles(file('heartbeat.jsonl', 'heartbeat', 'good'))
     await sheet.getByText(/^That is a round of another mission/).waitFor()
     expect(await findAxeViolations(page)).toEqual([])
     await sheet.locator('input[type="file"]').setInputFiles(file('two.jsonl', 'election', 'double-voter', 'Otter'))

@@ -128,10 +128,10 @@ describe.skipIf(isMissing('chromium'))('the space-time diagram', () => {
       .poll(async () => Number(await diagramAttribute(page, 'messages')))
       .toBe(chart.lines(view, { nodes: new Set(['A']), kinds: new Set(['query']) }, Infinity)?.length)
     await page.keyboard.press('/')
-    await page.keyboard.type('customer 1 write')
+    await page.keyboard.type('client 1 write')
     const matches = searchFacts(
       runToCompletion(buildSearchIndex(round.replayed.facts, round.mission)),
-      'customer 1 write',
+      'client 1 write',
     )
     expect(matches.length).toBeGreaterThan(2)
     await expect

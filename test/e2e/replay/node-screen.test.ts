@@ -51,7 +51,7 @@ describe.skipIf(isMissing('chromium'))("a node's screen", () => {
     const {
       instructor,
       pages: [ada],
-    } = await startRoundWithStudents(app, ['Ada'], { scenario: 'heartbeat', level: 'L2', clusterSize: 3 })
+    } = await startRoundWithStudents(app, ['Ada'], { missionId: 'heartbeat', level: 'L2', clusterSize: 3 })
     // Wait until some heartbeats have arrived.
     await ada.locator('.side-list .slip, .view-panel tbody tr').first().waitFor({ timeout: 60_000 })
     await ada.waitForTimeout(4_000)

@@ -69,8 +69,8 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
       )
       seq = lastSeq + 1
     }
-    // Recordings from another version: one that diverges here and has stored facts, one that diverges and has none, and
-    // one that replays identically.
+    // Recordings of another mission version: one that diverges here and has stored facts, one that diverges and has
+    // none, and one that replays identically.
     for (const [at, [id, seed]] of (
       [
         ['older', 99],
@@ -84,7 +84,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
           classId: 'ABC234',
           round: at + 2,
           cluster: 0,
-          header: { ...eager.header, simVersion: 0, seed },
+          header: { ...eager.header, missionVersion: 0, seed },
         },
         ownerEpoch,
       )
@@ -147,7 +147,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
   test("replays a live round with actions, a partition, a pause and a departure to the server's digest", async () => {
     const { instructor, students } = await createTestClass(app.served.url, 3)
     await startRound(instructor, 3)
-    await expectOk(students[0]?.act({ kind: 'stand' }) ?? Promise.reject(new Error('no student')))
+    await expectOk(students[0]?.act({ kind: 'start-election' }) ?? Promise.reject(new Error('no student')))
     await expectOk(
       instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: 8_000 }),
     )
@@ -342,7 +342,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
 
   test('shows an older recording with a matching digest normally, but disables what-if', async () => {
     const page = await app.visit('/replay/older-alike')
-    const { simVersion, scenarioVersion: missionVersion } = eager.header
+    const { simVersion, missionVersion } = eager.header
     await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()
     expect(await digestOf(page)).toBe(replay(eager).digest)
     expect(await page.locator('.replay-warnings').count()).toBe(0)
@@ -351,7 +351,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     await page.keyboard.press('w')
     await page
       .getByText(
-        `(simulation 0, mission ${missionVersion}; this page has simulation ${simVersion}, mission ${missionVersion}). It can be watched, but not forked.`,
+        `(simulation ${simVersion}, mission 0; this page has simulation ${simVersion}, mission ${missionVersion}). It can be watched, but not forked.`,
       )
       .waitFor()
     expect(await page.locator('.what-if').count()).toBe(0)

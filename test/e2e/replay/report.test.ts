@@ -212,7 +212,7 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
     const {
       opened: { code, secret },
       pages: [student],
-    } = await startRoundWithStudents(app, ['Ada'], { scenario: 'election', level: 'L2', clusterSize: 5, minutes: 5 })
+    } = await startRoundWithStudents(app, ['Ada'], { missionId: 'election', level: 'L2', clusterSize: 5, minutes: 5 })
     const instructor = await app.visit(`/instructor#${code}.${secret}`)
     const sizes = sampleCases([{ width: 1024, height: 600 }, LAPTOP_VIEWPORT, SHORT_VIEWPORT], 1)
     await instructor.locator('.stage canvas').waitFor()

@@ -180,7 +180,12 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
   })
 
   test("changes a student's quorum sizes, rejects invalid ones and links to the resulting violation", async () => {
-    const sets = { kind: 'act' as const, atMs: 20_000, seat: 0, action: { kind: 'set-quorum', read: 3, write: 3 } }
+    const sets = {
+      kind: 'act' as const,
+      atMs: 20_000,
+      seat: 0,
+      action: { kind: 'set-quorum-sizes', readQuorum: 3, writeQuorum: 3 },
+    }
     const page = await app.visit('/replay')
     const { keyboard } = page
     const path = join(app.folder, 'quorum.jsonl')

@@ -38,7 +38,7 @@ export async function playFullRound(
   await browser.click('[type="submit"]')
   await expectText('main', /meet your node/)
   await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
-  await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
+  await expectOk(instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 3 }))
   await expectOk(instructor.command({ kind: 'brief' }))
   await expectText('.briefing-text')
   await expectOk(instructor.command({ kind: 'start', chaos: false }))

@@ -34,7 +34,7 @@ export function setUpFlakyStudent(app: TestApp): (mission?: string, speed?: 0.25
     const page = await visit(app.browser, `${proxy.url}/play?code=${code}#name=Ann`)
     openPages.push(page)
     await until('Ann', () => instructor.lobby.here === 1)
-    await expectOk(instructor.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5, minutes: 20 }))
+    await expectOk(instructor.command({ kind: 'set-up', missionId: mission, level: 'L2', clusterSize: 5, minutes: 20 }))
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     if (speed !== undefined) await expectOk(instructor.command({ kind: 'speed', speed }))

@@ -47,7 +47,7 @@ describe.skipIf(isMissing('chromium'))('a paused node', () => {
     await instructor.first('facts', ({ facts }) => facts.some(({ kind }) => kind === 'resumed'))
     const facts = instructor.all('facts').flatMap(update => update.facts)
     expect(facts.filter(fact => fact.kind === 'acted' && fact.rule === null)).toMatchObject([
-      { action: { kind: 'stand' }, atMs: facts.find(({ kind }) => kind === 'resumed')?.atMs },
+      { action: { kind: 'start-election' }, atMs: facts.find(({ kind }) => kind === 'resumed')?.atMs },
     ])
   })
 
@@ -88,7 +88,7 @@ describe.skipIf(isMissing('chromium'))('a paused node', () => {
     const { atMs } = await until('the end of the pause', () => facts().find(({ kind }) => kind === 'resumed'))
     await page.locator('.asleep').waitFor({ state: 'detached' })
     expect(facts().filter(fact => fact.kind === 'acted' && fact.rule === null)).toMatchObject([
-      { action: { kind: 'stand' }, atMs },
+      { action: { kind: 'start-election' }, atMs },
     ])
   })
 

@@ -12,7 +12,7 @@ describe.skipIf(isMissing('chromium'))('tuning parameters at L3', () => {
     const {
       pages: [ada, bo],
     } = await startRoundWithStudents(app, ['Ada', 'Bo'], {
-      scenario: 'heartbeat',
+      missionId: 'heartbeat',
       level: 'L3',
       clusterSize: 5,
       minutes: 10,

@@ -10,7 +10,7 @@ import type { TestApp } from '../browser.ts'
 export async function startRoundWithStudents<const Names extends readonly string[]>(
   app: TestApp,
   names: Names,
-  setUp: { scenario: string; level: Level; clusterSize: number; minutes?: number },
+  setup: { missionId: string; level: Level; clusterSize: number; minutes?: number },
 ) {
   const { opened, instructor } = await createTestClass(app.served.url, 0)
   const pages: Page[] = []
@@ -18,7 +18,7 @@ export async function startRoundWithStudents<const Names extends readonly string
     pages.push(await app.visit(`/play?code=${opened.code}#name=${name}`))
     await until(name, () => instructor.lobby.here === pages.length)
   }
-  await expectOk(instructor.command({ kind: 'set-up', ...setUp }))
+  await expectOk(instructor.command({ kind: 'set-up', ...setup }))
   await expectOk(instructor.command({ kind: 'brief' }))
   await expectOk(instructor.command({ kind: 'start', chaos: false }))
   for (const page of pages) await page.locator('.dock').waitFor()

@@ -42,7 +42,7 @@ test('fault commands do not update the lobby, which would reveal them to student
     const plan: FaultPlan = {
       format: PLAN_FORMAT,
       title: 'Cut',
-      scenario: null,
+      missionId: null,
       seed: null,
       steps: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['leader'] }, durationMs: null }],
     }

@@ -24,7 +24,7 @@ describe('idle students', () => {
   async function play(names: readonly string[], clusterSize = 3): Promise<FakePage[]> {
     const students: FakePage[] = []
     for (const name of names) students.push(await FakePage.student(session, name))
-    await expectCommandOk({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize })
+    await expectCommandOk({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize })
     await expectCommandOk({ kind: 'brief' })
     await expectCommandOk({ kind: 'start', chaos: false })
     return students
@@ -73,7 +73,7 @@ describe('idle students', () => {
       await expectCommandOk({ kind: 'stand-in', afterS })
       await expectCommandOk({
         kind: 'set-up',
-        scenario: 'replicated-log',
+        missionId: 'replicated-log',
         level: 'L2',
         clusterSize: 5,
         position: 'figure-8',
@@ -161,7 +161,7 @@ describe('idle students', () => {
 
   test('seats a student who joins during the briefing, in a new cluster if necessary', async () => {
     for (const name of ['Ann', 'Ben', 'Cho']) await FakePage.student(session, name)
-    await expectCommandOk({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 })
+    await expectCommandOk({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 3 })
     await expectCommandOk({ kind: 'brief' })
     const dan = await FakePage.student(session, 'Dan')
     expect(session.record.clusters.map(({ seats }) => seats.includes(dan.id))).toEqual([false, true])

@@ -42,7 +42,7 @@ describe('the class lifecycle', () => {
     const ada = students[0]!
     const self = await ada.first('self')
     expect(self).toMatchObject({ round: 1, mission: 'election', level: 'L0', frozen: false, crashed: null })
-    expect(await ada.act({ kind: 'stand' })).toEqual({ ok: true })
+    expect(await ada.act({ kind: 'start-election' })).toEqual({ ok: true })
     const step = await ada.first('step', item => item.visibleFacts.some(fact => fact.kind === 'acted'))
     expect(step.patch).toContainEqual({ op: 'replace', path: '/memory/role', value: 'candidate' })
     await until('the instructor sees it', () =>
@@ -114,7 +114,7 @@ describe('the class lifecycle', () => {
       message: 'This class is full: every seat is taken. Try again after this round.',
     })
     // Once a bot plays for an absent student, the next latecomer takes that seat.
-    await expectOk(students[0]!.act({ kind: 'stand' }))
+    await expectOk(students[0]!.act({ kind: 'start-election' }))
     await students[0]!.leave()
     await until('the bot to take over', () => instructor.lobby.clusters[0]?.seats[0]?.playedBy === 'bot')
     const later = await joinAt(server.url, opened.code, { role: 'student', name: 'Later' })
@@ -185,10 +185,10 @@ describe('the class lifecycle', () => {
     const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
     const ada = students[0]!
-    ada.room.send('act', { seq: 1, action: { kind: 'stand' } })
-    ada.room.send('act', { seq: 1, action: { kind: 'stand' } })
+    ada.room.send('act', { seq: 1, action: { kind: 'start-election' } })
+    ada.room.send('act', { seq: 1, action: { kind: 'start-election' } })
     await until('two answers', () => ada.all('ack').filter(item => item.seq === 1).length === 2)
-    expect(await ada.act({ kind: 'stand' }, 1)).toEqual({ ok: true })
+    expect(await ada.act({ kind: 'start-election' }, 1)).toEqual({ ok: true })
     await expectOk(
       instructor.command(
         { kind: 'fault', cluster: null, type: 'loss', params: { from: ['A'], to: ['B'], share: 10 }, durationMs: null },
@@ -206,7 +206,7 @@ describe('the class lifecycle', () => {
     const kinds = factsOf(instructor).map(fact =>
       fact.kind === 'acted' && fact.node === 'A' ? fact.action.kind : fact.kind,
     )
-    expect(kinds.filter(kind => kind === 'stand')).toHaveLength(1)
+    expect(kinds.filter(kind => kind === 'start-election')).toHaveLength(1)
     expect(kinds.filter(kind => kind === 'fault-started')).toHaveLength(1)
   })
 
@@ -218,7 +218,7 @@ describe('the class lifecycle', () => {
       ok: false,
       reason: 'The round is already paused.',
     })
-    expect(await students[0]!.act({ kind: 'stand' })).toEqual({
+    expect(await students[0]!.act({ kind: 'start-election' })).toEqual({
       ok: false,
       reason: 'The instructor has paused the round.',
     })
@@ -282,13 +282,13 @@ describe('the class lifecycle', () => {
     await until('the briefing', () => instructor.lobby.phase === 'briefing')
     const seatsOf = () => [...instructor.lobby.clusters].flatMap(({ seats }) => [...seats].map(seat => seat.student))
     const seats = seatsOf()
-    await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 5 }))
+    await expectOk(instructor.command({ kind: 'set-up', missionId: 'election', level: 'L1', clusterSize: 5 }))
     await until('the lobby', () => instructor.lobby.phase === 'lobby' && instructor.lobby.level === 'L1')
     expect(seatsOf()).toEqual(seats)
     await expectOk(instructor.command({ kind: 'brief' }))
     await until('the briefing again', () => instructor.lobby.phase === 'briefing')
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
-    expect(await instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 5 })).toEqual({
+    expect(await instructor.command({ kind: 'set-up', missionId: 'election', level: 'L0', clusterSize: 5 })).toEqual({
       ok: false,
       reason: 'The mission can be chosen only between rounds.',
     })
@@ -301,7 +301,7 @@ describe('the class lifecycle', () => {
     // The faults must not end before the test has looked at them, even on a slow machine.
     await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
     const [ada, ben] = [students[0]!, students[1]!]
-    await expectOk(ada.act({ kind: 'stand' }))
+    await expectOk(ada.act({ kind: 'start-election' }))
     await expectOk(
       instructor.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 8_000 }),
     )
@@ -315,7 +315,7 @@ describe('the class lifecycle', () => {
     const { restartInMs } = await ben.first('crashed')
     expect(restartInMs).toBeGreaterThan(3_000)
     expect(restartInMs).toBeLessThanOrEqual(4_000)
-    expect(await ben.act({ kind: 'stand' })).toEqual({
+    expect(await ben.act({ kind: 'start-election' })).toEqual({
       ok: false,
       reason: 'Your node has crashed. It comes back by itself.',
     })

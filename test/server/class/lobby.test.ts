@@ -17,7 +17,7 @@ test('updates the elapsed time every 10 s, and immediately on any other change o
   const lobby = new Lobby()
   const round = { running: true, speed: 2, elapsedMs: 0, durationMs: 600_000, playedBy: () => 'bot' }
   const connectedIds = new Set<string>()
-  const record = { ...newClass('Title', { coHash: '', wallHash: '' }), phase: 'round' }
+  const record = { ...newClass('Title', { coInstructorHash: '', projectorHash: '' }), phase: 'round' }
   const elapsedAfter = (elapsedMs: number, isRead = false): number => {
     round.elapsedMs = elapsedMs
     writeLobby(

@@ -58,7 +58,7 @@ describe('a class with a full roster', () => {
   const play = async (): Promise<void> => {
     for (const [index, command] of (
       [
-        { kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 7 },
+        { kind: 'set-up', missionId: 'election', level: 'L0', clusterSize: 7 },
         { kind: 'brief' },
         { kind: 'start', chaos: false },
       ] as const
@@ -112,7 +112,7 @@ describe('a class with a full roster', () => {
   test('never evicts a student who has acted', async () => {
     await fill(SCHOOL)
     await play()
-    await act('Name 5', { kind: 'stand' })
+    await act('Name 5', { kind: 'start-election' })
     leave('Name 5')
     await expect(join('Late', SCHOOL)).rejects.toThrow('no-free-seat')
     leave('Name 6')
@@ -151,7 +151,7 @@ describe('a class with a full roster', () => {
     await fill(EVE, 7)
     await play()
     for (const name of ['Name 2', 'Name 3', 'Name 5'])
-      await act(name, { kind: name === 'Name 5' ? 'stand' : 'nonsense' })
+      await act(name, { kind: name === 'Name 5' ? 'start-election' : 'nonsense' })
     expect(await removeFromRoster(session, { author: 'host', seq: 9 }, session.record.students[2]!.id, true)).toBeNull()
     expect(names()).toEqual(['Name 0', 'Name 1', 'Name 5'])
   })

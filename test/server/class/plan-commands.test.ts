@@ -153,7 +153,7 @@ test("the mission's plan repeats in a twelve-minute round and continues after a 
   const durationMs = 720_000
   const initialPlan = initialPlanOf({
     round: 1,
-    setUp: { scenario: mission.id, level: 'L2', clusterSize: 5 },
+    setup: { missionId: mission.id, level: 'L2', clusterSize: 5 },
     durationMs,
     chaos: true,
     clusters: [],
@@ -221,7 +221,7 @@ const steps: readonly PlanStep[] = [
     type: 'pause',
     params: { nodes: ['all'] },
     durationMs: 5_000,
-    when: { kind: 'violation', claim: 'no-stale-serve' },
+    when: { kind: 'violation', invariant: 'no-stale-serve' },
   },
   { do: 'fault', id: 'last', atMs: 90_000, type: 'hold', params: { from: ['all'], to: ['leader'] }, durationMs: 9_000 },
 ]
@@ -305,7 +305,7 @@ test('a step advances to the next event or planned input, skipping condition che
           type: 'pause',
           params: { nodes: ['any'] },
           durationMs: 1_000,
-          when: { kind: 'violation', claim: null },
+          when: { kind: 'violation', invariant: null },
         },
         ...extraSteps,
       ],

@@ -32,7 +32,7 @@ test("a custom plan survives SIGKILL and replaces the mission's plan until it is
   // The plan arrives shortly after the join, so wait for it.
   expect((await instructor.first('plan')).plan).toBeNull()
   const own = makePlan([partitionStep(1_500, { id: 'early' }), { do: 'halt', atMs: 3_000 }, partitionStep(4_000)], {
-    scenario: 'election',
+    missionId: 'election',
     seed: 3,
   })
   await expectOk(instructor.command({ kind: 'plan', plan: own }))

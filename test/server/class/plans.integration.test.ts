@@ -42,7 +42,7 @@ describe('the custom plan for the next rounds', () => {
       ],
       [7, /The plan must be an object, not 7\.$/],
       [{}, /format is missing/],
-      [makePlan([], { scenario: 'chess' }), /scenario must be one of/],
+      [makePlan([], { missionId: 'chess' }), /missionId must be one of/],
       [makePlan(Array.from({ length: 41 }, (_, n) => partitionStep(n))), /at most 40 steps/],
     ]
     for (const [value, reason] of invalidPlans)
@@ -302,22 +302,23 @@ describe('clocks', () => {
       ok: false,
       reason: 'Only the instructor can do this.',
     })
-    expect(factsOf(instructor, 0).filter(item => item.kind === 'clock-bent' || item.kind.startsWith('fault'))).toEqual(
-      [],
-    )
+    expect(
+      factsOf(instructor, 0).filter(item => item.kind === 'clock-changed' || item.kind.startsWith('fault')),
+    ).toEqual([])
     await expectOk(instructor.command({ kind: 'end' }))
   })
 
   test('sends a clock jump only to its node, and keeps it after a halt until the clocks are set', async () => {
     const { instructor, students } = await createTestClass(server.url, 2)
-    await expectOk(instructor.command({ kind: 'set-up', scenario: 'bendable', level: 'L0', clusterSize: 5 }))
+    await expectOk(instructor.command({ kind: 'set-up', missionId: 'bendable', level: 'L0', clusterSize: 5 }))
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     await Promise.all(students.map(item => item.first('self')))
     await expectOk(instructor.command({ kind: 'pause' }))
     for (const item of students) item.clearReceived()
     const [ada] = students
-    const clockJumps = (): FactOf<'clock-bent'>[] => factsOf(instructor, 0).filter(item => item.kind === 'clock-bent')
+    const clockJumps = (): FactOf<'clock-changed'>[] =>
+      factsOf(instructor, 0).filter(item => item.kind === 'clock-changed')
     await expectOk(
       instructor.command({
         kind: 'fault',

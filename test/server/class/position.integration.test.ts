@@ -19,7 +19,7 @@ test('starts a round from a start position with students in its key seats, and r
   const { opened, instructor } = await createTestClass(first.url, 7)
   const setUpCommand = {
     kind: 'set-up',
-    scenario: 'replicated-log',
+    missionId: 'replicated-log',
     level: 'L3',
     clusterSize: 5,
     position: 'figure-8',

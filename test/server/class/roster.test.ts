@@ -120,8 +120,8 @@ describe('roster commands', () => {
     await expectOk(instructor.command({ kind: 'scores', live: true }))
     await ann.first('score')
     // Starting an election is correct here; leading without any votes is not.
-    await expectOk(ann.act({ kind: 'stand' }))
-    await expectOk(ann.act({ kind: 'lead' }))
+    await expectOk(ann.act({ kind: 'start-election' }))
+    await expectOk(ann.act({ kind: 'become-leader' }))
     await until(
       'the deed',
       () =>
@@ -135,7 +135,7 @@ describe('roster commands', () => {
     expect(await ann.first('quality')).toMatchObject({
       decisionCount: 2,
       soundCount: 1,
-      mistakes: [{ choice: 'lead', isSound: false }],
+      mistakes: [{ choice: 'become-leader', isSound: false }],
     })
     expect(await bob.first('quality')).toMatchObject({ decisionCount: 0, soundCount: 0, mistakes: [] })
     const { token } = await ann.first('welcome')

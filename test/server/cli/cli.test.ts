@@ -231,21 +231,21 @@ describe('netsplit replay', () => {
     expect((await netsplit(['replay', strange])).out).toContain('cluster A?[2J??, round 1')
   })
 
-  test('names both versions for a recording of another version, and warns if it has no digests', async () => {
+  test('names both versions for a recording of another mission version, and warns if it has no digests', async () => {
     const read = parseRecording(readFileSync(file, 'utf8'))
     if (!read.ok) throw new Error(read.error)
     const { header, entries } = read.recording
-    const older = { ...header, simVersion: 2 }
+    const older = { ...header, missionVersion: 0 }
     const path = join(folder, 'older.jsonl')
     const bare = join(folder, 'older-bare.jsonl')
     writeFileSync(path, encodeRecording({ header: older, entries }))
     writeFileSync(bare, encodeRecording({ header: older, entries: entries.filter(({ t }) => t === 'input') }))
-    const versions = `Recorded with simulation 2 and election ${header.scenarioVersion}; this program has simulation ${header.simVersion} and election ${header.scenarioVersion}.`
+    const versions = `Recorded with simulation ${header.simVersion} and election 0; this program has simulation ${header.simVersion} and election ${header.missionVersion}.`
     expect((await netsplit(['replay', path])).out).toContain(`\n${versions}\nReplayed to the same digest`)
     expect((await netsplit(['replay', bare])).out).toContain(`\n${versions} It may replay to different facts.\n`)
     expect(JSON.parse((await netsplit(['replay', path, '--json'])).out)).toMatchObject({
       version: 'other',
-      versions: { recorded: { simulation: 2 }, current: { simulation: header.simVersion } },
+      versions: { recorded: { mission: 0 }, current: { mission: header.missionVersion } },
     })
     expect([(await netsplit(['report', path])).err, (await netsplit(['report', bare])).err]).toEqual([
       '',

@@ -20,7 +20,7 @@ afterAll(() => {
 const plan: FaultPlan = {
   format: PLAN_FORMAT,
   title: 'Whoever leads',
-  scenario: 'election',
+  missionId: 'election',
   seed: null,
   steps: [
     { do: 'halt', atMs: 180_000 },
@@ -108,10 +108,10 @@ describe('netsplit plan', () => {
     expect(written.status).toBe(0)
     expect(parsePlan(written.out)).toMatchObject({
       ok: true,
-      plan: { title: 'Monkey 7', scenario: 'election', seed: 7 },
+      plan: { title: 'Random faults 7', missionId: 'election', seed: 7 },
     })
     expect((await netsplit(['plan', '--random', '7', '--nodes', '3', '--minutes', '2'])).out).not.toBe(written.out)
-    const file = writeTempFile('monkey.json', written.out)
+    const file = writeTempFile('random.json', written.out)
     const [byFile, byName] = await Promise.all([
       netsplit(['sim', '--chaos', file, '--seed', '7']),
       netsplit(['sim', '--chaos', 'random', '--seed', '7']),
@@ -137,13 +137,13 @@ describe('netsplit plan', () => {
     ],
     ['no JSON', () => ['plan', writeTempFile('none.json', 'steps:')], 'The plan is not valid JSON'],
     [
-      'a file and what a monkey needs',
+      'a file with options for a random plan',
       () => ['plan', writeTempFile('whole.json', encodePlan(plan)), '--minutes', '3'],
       '--minutes is only for a random plan: netsplit plan --random SEED --minutes 3',
     ],
-    ['a monkey and a file', () => ['plan', 'plan.json', '--random', '7'], 'no file is expected'],
+    ['--random with a file', () => ['plan', 'plan.json', '--random', '7'], 'no file is expected'],
     [
-      "a monkey's plan that no class could be sent",
+      'a random plan that is too long for a class',
       () => ['plan', '--random', '7', '--minutes', '60'],
       'Use fewer minutes.',
     ],

@@ -11,7 +11,7 @@ import type { Reply, TestPage } from './classroom.ts'
 export const makePlan = (steps: readonly PlanStep[], overrides: Partial<FaultPlan> = {}): FaultPlan => ({
   format: PLAN_FORMAT,
   title: 'A plan',
-  scenario: null,
+  missionId: null,
   seed: null,
   steps,
   ...overrides,

@@ -225,7 +225,7 @@ export async function startRound(
     sameSeed = false,
   }: { mission?: string; level?: Level; sameSeed?: boolean } = {},
 ): Promise<void> {
-  await expectOk(instructor.command({ kind: 'set-up', scenario: mission, level, clusterSize, sameLuck: sameSeed }))
+  await expectOk(instructor.command({ kind: 'set-up', missionId: mission, level, clusterSize, sameSeed }))
   await expectOk(instructor.command({ kind: 'brief' }))
   await expectOk(instructor.command({ kind: 'start', chaos }))
   await expectOk(instructor.command({ kind: 'speed', speed: 4 }))

@@ -21,7 +21,7 @@ const SIZE = 5
  */
 export async function startLargeClass(url: string, idle: readonly (readonly number[])[] = []): Promise<LargeClass> {
   const { opened, instructor, students: all } = await createTestClass(url, CLUSTERS * SIZE)
-  await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: SIZE }))
+  await expectOk(instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: SIZE }))
   await expectOk(instructor.command({ kind: 'brief' }))
   const seats = [...instructor.lobby.clusters].map(({ seats: own }) => [...own].map(({ student }) => student))
   const byId = new Map(await Promise.all(all.map(async page => [(await page.first('welcome')).student, page] as const)))

@@ -11,7 +11,7 @@ export const LONG_PLAN: InstructorCommand = {
   plan: {
     format: PLAN_FORMAT,
     title: 'Long',
-    scenario: null,
+    missionId: null,
     seed: 1,
     steps: Array.from({ length: 40 }, (_, n) => ({
       do: 'fault',

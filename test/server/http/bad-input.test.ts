@@ -157,17 +157,17 @@ describe('invalid WebSocket messages', () => {
     const bad: [type: string, body: unknown][] = [
       ['act', undefined],
       ['act', null],
-      ['act', 'stand'],
+      ['act', 'start-election'],
       ['act', []],
       ['act', { seq: 1 }],
-      ['act', { seq: 0, action: { kind: 'stand' } }],
-      ['act', { seq: 1.5, action: { kind: 'stand' } }],
-      ['act', { seq: '1', action: { kind: 'stand' } }],
-      ['act', { seq: Infinity, action: { kind: 'stand' } }],
+      ['act', { seq: 0, action: { kind: 'start-election' } }],
+      ['act', { seq: 1.5, action: { kind: 'start-election' } }],
+      ['act', { seq: '1', action: { kind: 'start-election' } }],
+      ['act', { seq: Infinity, action: { kind: 'start-election' } }],
       ['act', { seq: 900, action: { kind: 7 } }],
       ['act', { seq: 901, action: { kind: 'x'.repeat(5_000) } }],
       ['act', { seq: 902, action: cyclicDepth }],
-      ['act', { seq: 903, action: { kind: 'stand' }, seat: 1 }],
+      ['act', { seq: 903, action: { kind: 'start-election' }, seat: 1 }],
       ['command', { seq: 904, command: { kind: 'end', now: true } }],
       ['command', { seq: 905, command: { kind: 'drop-tables' } }],
       ['resync', { all: true }],
@@ -187,9 +187,9 @@ describe('invalid WebSocket messages', () => {
     const refused: [{ kind: string; [field: string]: unknown }, RegExp][] = [
       [{ kind: 'fly' }, /no such action/],
       [{ kind: 'constructor' }, /no such action/],
-      [{ kind: 'stand', term: 9 }, /no field "term"/],
-      [{ kind: 'grant', letter: 99 }, /gone/],
-      [{ kind: 'grant', letter: '1' }, /gone/],
+      [{ kind: 'start-election', term: 9 }, /no field "term"/],
+      [{ kind: 'grant-vote', message: 99 }, /gone/],
+      [{ kind: 'grant-vote', message: '1' }, /gone/],
       [{ kind: 'set-timeout', timeoutMs: 1e9 }, /whole number/],
       [{ kind: 'set-timeout' }, /whole number/],
       [{ kind: 'redirect', request: 1, to: 'Z' }, /gone|one of/],
@@ -205,7 +205,7 @@ describe('invalid WebSocket messages', () => {
     ] as const) {
       expect(await eve.command(command)).toEqual({ ok: false, reason: 'Only the instructor can do this.' })
     }
-    expect(await instructor.act({ kind: 'stand' })).toEqual({
+    expect(await instructor.act({ kind: 'start-election' })).toEqual({
       ok: false,
       reason: 'Only a student has a node to act on.',
     })
@@ -238,21 +238,21 @@ describe('invalid WebSocket messages', () => {
     ).toEqual([])
     expect(await instructor.command({ kind: 'brief' })).toMatchObject({ ok: false })
     expect(
-      await instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 4 }),
+      await instructor.command({ kind: 'set-up', missionId: 'election', level: 'L0', clusterSize: 4 }),
     ).toMatchObject({
       ok: false,
     })
     await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     expect(
-      await instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 5, minutes: 61 }),
+      await instructor.command({ kind: 'set-up', missionId: 'election', level: 'L0', clusterSize: 5, minutes: 61 }),
     ).toMatchObject({ ok: false })
-    expect(await instructor.command({ kind: 'set-up', scenario: 'nothing', level: 'L0', clusterSize: 5 })).toEqual({
+    expect(await instructor.command({ kind: 'set-up', missionId: 'nothing', level: 'L0', clusterSize: 5 })).toEqual({
       ok: false,
       reason: 'There is no such mission.',
     })
     expect(
-      await instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 9 }),
+      await instructor.command({ kind: 'set-up', missionId: 'election', level: 'L0', clusterSize: 9 }),
     ).toMatchObject({
       ok: false,
       reason: 'A cluster of this mission has 3 to 7 nodes.',

@@ -52,7 +52,7 @@ describe('/metrics', () => {
     const before = await scrapeMetrics()
     const { opened, instructor, students } = await createTestClass(server.url, 2)
     await startRound(instructor, 3)
-    await expectOk(students[0]!.act({ kind: 'stand' }))
+    await expectOk(students[0]!.act({ kind: 'start-election' }))
     expect((await students[0]!.act({ kind: 'nonsense' })).ok).toBe(false)
     const now = await scrapeMetrics()
     const increase = (name: string): number => now.of(name) - before.of(name)

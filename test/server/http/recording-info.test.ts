@@ -230,7 +230,7 @@ describe('recording metadata', () => {
 
   test('omits a student whose seat a bot played for the whole round', async () => {
     const { opened, instructor, students } = await createTestClass(server.url, 2)
-    await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 3 }))
+    await expectOk(instructor.command({ kind: 'set-up', missionId: 'election', level: 'L0', clusterSize: 3 }))
     await expectOk(instructor.command({ kind: 'brief' }))
     await students[1]!.leave()
     await until('them to be gone', () => instructor.lobby.here === 1)

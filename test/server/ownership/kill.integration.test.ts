@@ -200,7 +200,7 @@ describe('starting and stopping', () => {
     const instructor = await joinAt(first.url, opened.code, { role: 'instructor', secret: opened.secret })
     const student = await joinAt(first.url, opened.code, { role: 'student', name: 'Ada' })
     await startRound(instructor, 3)
-    await expectOk(student.act({ kind: 'stand' }))
+    await expectOk(student.act({ kind: 'start-election' }))
     const factsBefore = await until('the act', () =>
       factsOf(instructor, 0).some(fact => fact.kind === 'acted') ? factsOf(instructor, 0) : undefined,
     )

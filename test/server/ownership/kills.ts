@@ -152,7 +152,7 @@ export async function runKillTest(
         await expectOk(
           instructor.command({
             kind: 'set-up',
-            scenario: 'election',
+            missionId: 'election',
             level: 'L0',
             clusterSize: CLUSTER_SIZE,
             minutes: 60,

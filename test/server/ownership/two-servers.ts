@@ -50,7 +50,7 @@ async function play(instructor: TestPage): Promise<void> {
     return
   }
   await expectOk(
-    instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: CLUSTER_SIZE, minutes: 60 }),
+    instructor.command({ kind: 'set-up', missionId: 'election', level: 'L0', clusterSize: CLUSTER_SIZE, minutes: 60 }),
   )
   await expectOk(instructor.command({ kind: 'brief' }))
   await expectOk(instructor.command({ kind: 'start', chaos: true }))

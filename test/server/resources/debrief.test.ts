@@ -14,13 +14,13 @@ test("restores a debrief's results after a restart, even if the next mission is 
   } = await createTestClass(server.url, 1)
   const ana = students[0]!
   await startRound(instructor, 5, false, { level: 'L2' })
-  await expectOk(ana.act({ kind: 'stand' }))
-  await expectOk(ana.act({ kind: 'lead' }))
-  await until('the violation', () => factsOf(instructor, 0).some(({ kind }) => kind === 'breached'))
+  await expectOk(ana.act({ kind: 'start-election' }))
+  await expectOk(ana.act({ kind: 'become-leader' }))
+  await until('the violation', () => factsOf(instructor, 0).some(({ kind }) => kind === 'violated'))
   await expectOk(instructor.command({ kind: 'end' }))
   const score = await ana.first('score')
   const { token } = await ana.first('welcome')
-  await expectOk(instructor.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L2', clusterSize: 5 }))
+  await expectOk(instructor.command({ kind: 'set-up', missionId: 'heartbeat', level: 'L2', clusterSize: 5 }))
   const fetchRecording = async (encoding: string): Promise<string> => {
     const { recordings } = await instructor.first('recordings')
     return (
@@ -41,7 +41,7 @@ test("restores a debrief's results after a restart, even if the next mission is 
     headers: { authorization: `Bearer ${secret}` },
   })
   const projector = (await response.json()) as ProjectorView
-  expect(projector.clusters[0]?.violations.map(({ claim: invariant }) => invariant)).toContain('quorum-to-lead')
+  expect(projector.clusters[0]?.violations.map(({ invariant }) => invariant)).toContain('quorum-to-lead')
   expect([projector.mission, (await instructorView.first('instructorView')).mission]).toEqual(['election', 'election'])
   expect(factsOf(instructorView, 0)).toEqual(factsOf(instructor, 0))
   expect(await rejoined.first('score')).toEqual(score)

@@ -11,7 +11,7 @@ test('an unfinished round can be replayed once its class is closed for its age',
   onTestFinished(() => server.stop())
   const { opened, instructor, students } = await createTestClass(server.url, 1)
   await startRound(instructor, 5, false, { level: 'L2' })
-  await expectOk(students[0]!.act({ kind: 'stand' }))
+  await expectOk(students[0]!.act({ kind: 'start-election' }))
   await server.stop()
   // Close the class as the sweep does, whether it is in memory or dormant.
   await store.closeClass(opened.code, (await store.acquire(opened.code)).ownerEpoch, Date.now())

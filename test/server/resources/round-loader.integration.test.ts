@@ -25,7 +25,7 @@ async function startRunningClass(disk = createDiskLimits()) {
   const instructor = await FakePage.instructor(session)
   const ana = await FakePage.student(session, 'Ana')
   onTestFinished(() => session.dispose())
-  await instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 })
+  await instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 5 })
   await instructor.command({ kind: 'brief' })
   await instructor.command({ kind: 'start', chaos: true })
   await instructor.command({ kind: 'pause' })

@@ -30,7 +30,7 @@ function createQuietCluster(): { submit(input: Input): SentMessage[]; sent: Sent
   registry['bendable'] = bendable
   const settings = {
     ...createSettings(bendable, 3, 3, 300_000, 'L0', ['student', 'student', 'student']),
-    customers: false,
+    hasClients: false,
   }
   const views: SeatView[] = []
   const cluster = new Cluster(0, createHeader(bendable, 3, settings, 'Heron', 1), [], 1, NO_PLAN, {

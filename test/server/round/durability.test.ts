@@ -184,10 +184,10 @@ async function playUntilKilled(
   for (let n = 0; n < until; n++) {
     const seat = draw(2)
     const moves: (() => void)[] = [
-      () => submit(requestId => round.act(0, seat, { kind: 'stand' }, requestId)),
+      () => submit(requestId => round.act(0, seat, { kind: 'start-election' }, requestId)),
       () =>
         submit(requestId => round.act(0, seat, { kind: 'set-timeout', timeoutMs: 10_000 + draw(9_000) }, requestId)),
-      () => submit(requestId => round.act(0, seat, { kind: 'grant', letter: 1 + draw(12) }, requestId)),
+      () => submit(requestId => round.act(0, seat, { kind: 'grant-vote', message: 1 + draw(12) }, requestId)),
       () =>
         submit(requestId =>
           round.submit(
@@ -292,7 +292,7 @@ describe('durability of a round', () => {
     })
     await vi.advanceTimersByTimeAsync(5_000)
     // An action must not advance the simulation past the durable log.
-    round.act(0, 0, { kind: 'stand' }, { author: 'somebody', seq: 1 }).catch(() => {})
+    round.act(0, 0, { kind: 'start-election' }, { author: 'somebody', seq: 1 }).catch(() => {})
     await vi.advanceTimersByTimeAsync(5_000)
     round.pause(null).catch(() => {})
     const { durableMs, nowMs } = round.clusters[0]!
@@ -320,7 +320,7 @@ describe('durability of a round', () => {
     await vi.advanceTimersByTimeAsync(500)
     requestId.push(round.changeSpeed(4, null))
     await vi.advanceTimersByTimeAsync(500)
-    requestId.push(round.act(0, 0, { kind: 'stand' }, null), round.pause(null))
+    requestId.push(round.act(0, 0, { kind: 'start-election' }, null), round.pause(null))
     requestId.push(
       round.submit(
         round.clusters,

@@ -28,7 +28,7 @@ async function pausedRound(minutes: number): Promise<{ session: ClassSession; in
   const session = await createTestSession({ newSeed: () => 1, now: () => 0 })
   const instructor = await FakePage.instructor(session)
   for (const name of ['Ada', 'Ben', 'Cy', 'Di']) await FakePage.student(session, name)
-  await instructor.command({ kind: 'set-up', scenario: mission.id, level: 'L2', clusterSize: 3, minutes })
+  await instructor.command({ kind: 'set-up', missionId: mission.id, level: 'L2', clusterSize: 3, minutes })
   for (const kind of ['brief', 'start', 'pause'] as const)
     expect(await instructor.command(kind === 'start' ? { kind, chaos: false } : { kind })).toBeNull()
   return { session, instructor, round: session.round as Round }

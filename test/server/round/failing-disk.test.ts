@@ -113,7 +113,7 @@ describe('when the disk fails', () => {
     const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
     failures = { append: 'storage-full' }
-    expect(await students[0]!.act({ kind: 'stand' })).toMatchObject({ ok: false })
+    expect(await students[0]!.act({ kind: 'start-election' })).toMatchObject({ ok: false })
     expect(textOf(await instructor.first('notice', item => item.kind === 'info'))).toBe(
       "The server's disk is full. Free some space, then resume the round.",
     )
@@ -126,12 +126,12 @@ describe('when the disk fails', () => {
     const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
     failures = { append: 'overloaded' }
-    expect(await students[0]!.act({ kind: 'stand' })).toEqual({
+    expect(await students[0]!.act({ kind: 'start-election' })).toEqual({
       ok: false,
       reason: 'The server has too many pending writes. Try again in a moment.',
     })
     failures = {}
-    expect(await students[0]!.act({ kind: 'stand' })).toEqual({ ok: true })
+    expect(await students[0]!.act({ kind: 'start-election' })).toEqual({ ok: true })
     expect(instructor.lobby.paused).toBe(false)
     await expectOk(instructor.command({ kind: 'end' }))
   })
@@ -166,7 +166,7 @@ describe('when the disk fails', () => {
     )
     expect((await fetch(`${server.url}/api/classes/${item.opened.code}`)).status).toBe(404)
     await startRound(other.instructor, 3)
-    await expectOk(other.students[0]!.act({ kind: 'stand' }))
+    await expectOk(other.students[0]!.act({ kind: 'start-election' }))
     await expectOk(other.instructor.command({ kind: 'end' }))
   })
 })
@@ -176,10 +176,10 @@ describe('on an internal error', () => {
     const item = await createTestClass(server.url, 1)
     const other = await createTestClass(server.url, 1)
     await startRound(other.instructor, 3)
-    await expectOk(item.instructor.command({ kind: 'set-up', scenario: 'faulty', level: 'L0', clusterSize: 3 }))
+    await expectOk(item.instructor.command({ kind: 'set-up', missionId: 'faulty', level: 'L0', clusterSize: 3 }))
     await expectOk(item.instructor.command({ kind: 'brief' }))
     await expectOk(item.instructor.command({ kind: 'start', chaos: false }))
-    item.students[0]!.room.send('act', { seq: 1, action: { kind: 'stand' } })
+    item.students[0]!.room.send('act', { seq: 1, action: { kind: 'start-election' } })
     expect(textOf(await item.instructor.first('notice'))).toBe(
       'An internal error in cluster Heron stopped the round. End it to continue.',
     )
@@ -188,9 +188,9 @@ describe('on an internal error', () => {
     await expectOk(item.instructor.command({ kind: 'end' }))
     await until('the debrief', () => item.instructor.lobby.phase === 'debrief')
     await startRound(item.instructor, 3)
-    await expectOk(item.students[0]!.act({ kind: 'stand' }, 2))
+    await expectOk(item.students[0]!.act({ kind: 'start-election' }, 2))
     await expectOk(item.instructor.command({ kind: 'end' }))
-    await expectOk(other.students[0]!.act({ kind: 'stand' }))
+    await expectOk(other.students[0]!.act({ kind: 'start-election' }))
     await expectOk(other.instructor.command({ kind: 'end' }))
     await openClassAt(server.url)
   })

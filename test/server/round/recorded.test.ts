@@ -29,7 +29,7 @@ test('recordings replay to the displayed facts after any mix of instructor comma
     await until(`${ms} ms to pass`, () => (instructor.all('times').at(-1)?.nowMs[0] ?? 0) >= from + ms)
   }
   await waitForSimMs(2_000)
-  for (const page of students) await expectOk(page.act({ kind: 'stand' }))
+  for (const page of students) await expectOk(page.act({ kind: 'start-election' }))
   await expectOk(
     instructor.command({
       kind: 'fault',

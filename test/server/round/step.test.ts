@@ -38,7 +38,7 @@ test("a step reaches its target and updates the student's clock even if a plan's
   const log = new ClassLog(store, ID, ownerEpoch, { failed() {}, recovered() {}, lost() {} })
   const settings = {
     ...createSettings(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student']),
-    customers: false,
+    hasClients: false,
   }
   const clocks: number[] = []
   const page: Page = {
@@ -75,7 +75,7 @@ test('healing a hold while paused delivers its messages at once, and the next st
   const facts: Fact[] = []
   const settings = {
     ...createSettings(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student']),
-    customers: false,
+    hasClients: false,
     latency: { shape: 'constant', ms: 40 },
   } as const
   const entries: Entry[] = [
@@ -90,7 +90,7 @@ test('healing a hold while paused delivers its messages at once, and the next st
         durationMs: null,
       },
     },
-    { t: 'input', input: { kind: 'act', atMs: 1_000, seat: 0, action: { kind: 'stand' } } },
+    { t: 'input', input: { kind: 'act', atMs: 1_000, seat: 0, action: { kind: 'start-election' } } },
     { t: 'watermark', toMs: 3_000 },
   ]
   const header = createHeader(mission, 1, settings, 'Heron', 1)

@@ -93,7 +93,7 @@ test('arrivals appear early if markDisplayed is never called', () => {
 function createQuietCluster(latencyMs: number): { cluster: Cluster; timesOf(kind: Fact['kind']): number[] } {
   const settings = {
     ...createSettings(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student']),
-    customers: false,
+    hasClients: false,
     latency: { shape: 'constant', ms: latencyMs },
   } as const
   const facts: Fact[] = []
@@ -107,7 +107,7 @@ function createQuietCluster(latencyMs: number): { cluster: Cluster; timesOf(kind
   cluster.durableMs = 60_000
   cluster.pace.run(0)
   cluster.advance(900)
-  cluster.enqueue({ kind: 'act', atMs: 1_000, seat: 0, action: { kind: 'stand' } }).settle(true)
+  cluster.enqueue({ kind: 'act', atMs: 1_000, seat: 0, action: { kind: 'start-election' } }).settle(true)
   return { cluster, timesOf: kind => facts.flatMap(fact => (fact.kind === kind ? [fact.atMs] : [])) }
 }
 

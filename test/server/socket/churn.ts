@@ -65,7 +65,7 @@ export async function runChurnTest(
     await expectOk(
       instructor.command({
         kind: 'set-up',
-        scenario: 'election',
+        missionId: 'election',
         level: 'L2',
         clusterSize: CLUSTER_SIZE,
         minutes: MINUTES,

@@ -83,15 +83,15 @@ const FORBIDDEN = [
   'settings',
   'beliefs',
   'witness',
-  'breached',
-  'claim',
+  'violated',
+  'invariant',
   'severity',
   'fault',
   'partition',
   'lost',
-  'unreached',
+  'unreachable',
   'tookMs',
-  'customer',
+  'client',
   'syncedDisk',
   'origins',
   'attempts',
@@ -151,7 +151,7 @@ describe('what a student receives over the wire', () => {
         durationMs: 12_000,
       }),
     )
-    for (const page of students) expect(await page.act({ kind: 'stand' })).toEqual({ ok: true })
+    for (const page of students) expect(await page.act({ kind: 'start-election' })).toEqual({ ok: true })
     await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 66_613 }))
     await until('messages to arrive', () => factsOf(instructor).filter(fact => fact.kind === 'delivered').length > 15)
     await expectOk(
@@ -235,7 +235,7 @@ describe('what a student receives over the wire', () => {
         plan: {
           format: 'netsplit-plan/1',
           title: 'zq-plan',
-          scenario: null,
+          missionId: null,
           seed: null,
           steps: [
             {
@@ -251,11 +251,12 @@ describe('what a student receives over the wire', () => {
         },
       }),
     )
-    for (const page of [students[0]!, students[1]!]) expect(await page.act({ kind: 'stand' })).toEqual({ ok: true })
+    for (const page of [students[0]!, students[1]!])
+      expect(await page.act({ kind: 'start-election' })).toEqual({ ok: true })
     await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
     await until('C to wake up', () => factsOf(instructor).some(fact => fact.kind === 'resumed'))
     await expectOk(instructor.command({ kind: 'set-clocks', cluster: null }))
-    for (const kind of ['held', 'released', 'fault-turned', 'clock-bent'] as const)
+    for (const kind of ['held', 'released', 'fault-toggled', 'clock-changed'] as const)
       await until(kind, () => factsOf(instructor).some(fact => fact.kind === kind))
     await until('some more', () => factsOf(instructor).filter(fact => fact.kind === 'delivered').length > 10)
     await expectOk(instructor.command({ kind: 'halt', cluster: null }))
@@ -270,7 +271,7 @@ describe('what a student receives over the wire', () => {
       expect(leaksIn(frames, node, lost)).toEqual([])
       expect(framesToText(frames)).not.toMatch(/zq-(plan|step)/)
       // An update without facts is sent at most once per change of the node's clock.
-      const clockChanges = facts.filter(fact => fact.kind === 'clock-bent' && fact.node === node).length
+      const clockChanges = facts.filter(fact => fact.kind === 'clock-changed' && fact.node === node).length
       expect(page.all('step').filter(step => step.visibleFacts.length === 0).length).toBeLessThanOrEqual(clockChanges)
     }
     expect(students[0]!.all('step').some(step => step.visibleFacts.length === 0)).toBe(true)

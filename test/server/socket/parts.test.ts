@@ -61,8 +61,8 @@ const self = (inbox: readonly number[], requests: readonly number[], clockMs: nu
   timings: {},
   disk: { term: clockMs % 7 },
   memory: { heard: inbox.length },
-  inbox: inbox.map(n => ({ n, from: 'B', body: { kind: 'beat' }, atMs: n, handled: n % 3 === 0 })),
-  requests: requests.map(n => ({ n, operation: { kind: 'stamp' }, atMs: n, deadlineAtMs: n + 10 })),
+  inbox: inbox.map(n => ({ n, from: 'B', body: { kind: 'heartbeat' }, atMs: n, handled: n % 3 === 0 })),
+  requests: requests.map(n => ({ n, operation: { kind: 'request' }, atMs: n, deadlineAtMs: n + 10 })),
 })
 
 const patchOf = (before: Self, after: Self): Operation[] =>

@@ -172,7 +172,7 @@ describe('reconnecting after the server was killed', () => {
     }
     const forty = (laptops = await Laptops.join(url, code, STUDENTS))
     await command(
-      { kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: CLUSTER_SIZE },
+      { kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: CLUSTER_SIZE },
       { kind: 'brief' },
       { kind: 'start', chaos: false },
     )

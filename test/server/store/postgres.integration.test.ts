@@ -1,11 +1,13 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { deleteExpiredClasses } from '#server/ownership/retention.ts'
 import { DAY_MS, WallClock } from '#server/ownership/wall-clock.ts'
+import { forPostgres } from '#server/store/migrations.ts'
 import { openPostgresStore } from '#server/store/postgres.ts'
 import { isMissing } from '../../needs.ts'
 import { storeContract } from './contract.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
 import { DatabaseServer, PASSWORD } from './database.ts'
+import { expectMigrated, ROWS, TABLES } from './schema-6.ts'
 
 describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
   let server: DatabaseServer
@@ -82,6 +84,17 @@ describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
     await again.close()
     await server.query('UPDATE netsplit_schema SET version = 99', url)
     await expect(openPostgresStore({ url })).rejects.toThrow(/newer version of Netsplit/)
+  })
+
+  test('migrates class records and worksheets of schema version 6 to the current names', async () => {
+    await server.query(
+      `${forPostgres(TABLES)}; ${ROWS};
+      CREATE TABLE netsplit_schema (version BIGINT NOT NULL); INSERT INTO netsplit_schema VALUES (6)`,
+      url,
+    )
+    const store = await openPostgresStore({ url })
+    await expectMigrated(store)
+    await store.close()
   })
 
   test('lets two servers delete expired classes concurrently, leaving the others', async () => {

@@ -48,18 +48,18 @@ describe.each(testedMissions)('decision quality in %s', (_id, mission) => {
 })
 
 test.each<[string, string, Level, string]>([
-  ['election', 'double-voter', 'L2', 'grant'],
+  ['election', 'double-voter', 'L2', 'grant-vote'],
   ['election', 'overconfident', 'L2', 'serve'],
-  ['election', 'eager', 'L1', 'lead'],
+  ['election', 'eager', 'L1', 'become-leader'],
   ['heartbeat', 'impatient', 'L2', 'suspect'],
   ['heartbeat', 'trusting', 'L2', 'nothing'],
   ['heartbeat', 'no-forgiveness', 'L1', 'nothing'],
   ['logical-clocks', 'no-tick', 'L1', 'apply'],
   ['logical-clocks', 'arrival-order', 'L1', 'apply'],
   ['logical-clocks', 'total-means-causal', 'L2', 'answer'],
-  ['quorum-store', 'write-one', 'L2', 'set-quorum'],
-  ['quorum-store', 'no-overlap', 'L2', 'set-quorum'],
-  ['quorum-store', 'last-clock-wins', 'L2', 'store-by-clock'],
+  ['quorum-store', 'write-one', 'L2', 'set-quorum-sizes'],
+  ['quorum-store', 'no-overlap', 'L2', 'set-quorum-sizes'],
+  ['quorum-store', 'last-clock-wins', 'L2', 'store-with-timestamp'],
   ['quorum-store', 'no-write-back', 'L2', 'reply-value'],
 ])('%s: misconception %s at %s makes only its %s decisions unsound', (id, strategy, level, choice) => {
   const { decisions } = collectDecisions(missions[id] as Mission, { level, strategy })
@@ -117,7 +117,7 @@ describe('decision quality edge cases', () => {
         { extraInputs: [{ kind: 'act', atMs, seat: 0, action: { kind: 'suspect', peer: 'B' } }] },
         heartbeat,
       ).decisions.find(({ choice }) => choice === 'suspect')
-    expect(suspect(8_000)).toMatchObject({ isSound: false, about: 'timer doubt-B' })
+    expect(suspect(8_000)).toMatchObject({ isSound: false, about: 'timer timeout-B' })
     const silent = playFirstSeat(
       {
         extraInputs: [
@@ -150,15 +150,15 @@ describe('decision quality edge cases', () => {
       kind: 'act' as const,
       atMs,
       seat: 0,
-      action: { kind: 'set-quorum', read: 3, write },
+      action: { kind: 'set-quorum-sizes', readQuorum: 3, writeQuorum: write },
     })
     const numbers = (...times: readonly (readonly [number, number])[]) =>
       playFirstSeat(
         { extraInputs: times.map(([atMs, write]) => set(atMs, write)), level: 'L3' },
         missions['quorum-store'],
       ).decisions.map(({ choice, isSound }) => `${choice} ${isSound}`)
-    expect(numbers([1_000, 1], [2_000, 2], [3_000, 3])).toEqual(['set-quorum true'])
-    expect(numbers([1_000, 3], [12_000, 1])).toEqual(['set-quorum true', 'set-quorum false'])
+    expect(numbers([1_000, 1], [2_000, 2], [3_000, 3])).toEqual(['set-quorum-sizes true'])
+    expect(numbers([1_000, 3], [12_000, 1])).toEqual(['set-quorum-sizes true', 'set-quorum-sizes false'])
   })
 
   test('summarises the total counts and the first twelve mistakes', () => {

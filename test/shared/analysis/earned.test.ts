@@ -39,9 +39,9 @@ test('rewards a served client and penalises a wrong answer', () => {
   const facts = [
     { kind: 'replied', node: 'A', reply: { kind: 'value' } },
     { kind: 'replied', node: 'A', reply: { kind: 'stored' } },
-    { kind: 'replied', reply: { kind: 'failed', sure: true } },
-    { kind: 'breached', severity: 'severe', before: [1], because: [] },
-    { kind: 'breached', severity: 'minor', before: [0], because: [] },
+    { kind: 'replied', reply: { kind: 'failed', hadNoEffect: true } },
+    { kind: 'violated', severity: 'severe', before: [1], because: [] },
+    { kind: 'violated', severity: 'minor', before: [0], because: [] },
   ]
   facts.forEach((fact, n) => watch.onFact({ before: [], because: [], ...fact, n } as unknown as Fact))
   expect(watch.result(1_000)).toEqual({ right: 1, wrong: 1, wrongCosts: 7, forfeited: 0, total: -6, seats: [-6, 0, 0] })
@@ -51,10 +51,10 @@ test('penalises a cascade of violations once, and never rewards a wrong answer',
   const log = missions['replicated-log'] as Mission
   const watch = watchEarned(log, { seed: 1, settings: { nodes: 3, level: 'L2' } })
   const { cascadeMs = 0 } = log.scoring.pay
-  const violation = { kind: 'breached', severity: 'severe' }
+  const violation = { kind: 'violated', severity: 'severe' }
   const facts = [
     { ...violation, atMs: 0 },
-    { kind: 'replied', node: 'A', reply: { kind: 'done' }, atMs: 1 },
+    { kind: 'replied', node: 'A', reply: { kind: 'result' }, atMs: 1 },
     { ...violation, atMs: cascadeMs - 1, before: [1] },
     { ...violation, atMs: cascadeMs },
   ]
@@ -107,8 +107,8 @@ test('penalises a stale read once even if it violates two invariants', () => {
   const facts = [
     { kind: 'replied', node: 'A', reply: { kind: 'stored' } },
     { kind: 'replied', node: 'B', reply: { kind: 'value' } },
-    { kind: 'breached', claim: 'linearizable', severity: 'severe', because: [0, 1] },
-    { kind: 'breached', claim: 'read-your-writes', severity: 'severe', because: [0, 1] },
+    { kind: 'violated', invariant: 'linearizable', severity: 'severe', because: [0, 1] },
+    { kind: 'violated', invariant: 'read-your-writes', severity: 'severe', because: [0, 1] },
   ]
   facts.forEach((fact, n) => watch.onFact({ before: [], because: [], ...fact, n } as unknown as Fact))
   const earned = watch.result(1_000)
@@ -121,7 +121,7 @@ test('without clients, scores a seat by its share of correct beliefs minus its v
   const facts = [
     { kind: 'crashed', node: 'C' },
     { kind: 'acted', node: 'A', action: { kind: 'suspect', peer: 'C' } },
-    { kind: 'breached', severity: 'severe', values: { node: 'B' } },
+    { kind: 'violated', severity: 'severe', values: { node: 'B' } },
   ]
   facts.forEach((fact, n) => watch.onFact({ before: [], because: [], atMs: 50_000, ...fact, n } as unknown as Fact))
   const { seats, wrongCosts } = watch.result(100_000)
@@ -171,7 +171,16 @@ test('reference bots fix non-overlapping quorums, so doing nothing cannot beat t
   const store = missions['quorum-store'] as Mission
   const replayed = seedsUpTo(12)
     .map(seed => {
-      const settings = createSettings(store, seed, 3, 300_000, 'L2', ['bot', 'bot', 'bot'], {}, { read: 1, write: 1 })
+      const settings = createSettings(
+        store,
+        seed,
+        3,
+        300_000,
+        'L2',
+        ['bot', 'bot', 'bot'],
+        {},
+        { readQuorum: 1, writeQuorum: 1 },
+      )
       return replay(recordInputs(store, seed, settings, [{ kind: 'end', atMs: 300_000 }]))
     })
     .find(({ violations }) => violations.length > 0)

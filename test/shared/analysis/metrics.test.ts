@@ -68,12 +68,12 @@ describe('time series metrics', () => {
         facts.filter(fact => fact.kind === 'expired' && within(fact, 1)).length,
       )
       expect(metrics.errors.unreachable[index]).toBe(
-        facts.filter(fact => fact.kind === 'unreached' && within(fact, 1)).length,
+        facts.filter(fact => fact.kind === 'unreachable' && within(fact, 1)).length,
       )
     }
     for (const node of nodes) {
       const heartbeats = facts.flatMap(fact =>
-        fact.kind === 'delivered' && fact.node === node && fact.body.kind === 'beat'
+        fact.kind === 'delivered' && fact.node === node && fact.body.kind === 'heartbeat'
           ? ['came']
           : fact.kind === 'lost' && fact.to === node && / beat /.test(fact.message)
             ? ['lost']
@@ -195,7 +195,7 @@ describe('time series metrics', () => {
       kind: 'replied',
       node: 'A',
       request: 'r',
-      customer: 0,
+      client: 0,
       local: 1,
       reply: {},
       tookMs: 60,
@@ -204,8 +204,8 @@ describe('time series metrics', () => {
       ({
         ...base,
         n: 6,
-        kind: 'breached',
-        claim: 'x',
+        kind: 'violated',
+        invariant: 'x',
         key: 'k',
         severity: 'severe',
         values: {},

@@ -26,11 +26,11 @@ test.each([
     'mistakes',
     [
       { kind: 'set-interval', intervalMs: 12_000 },
-      { kind: 'set-all', timeoutMs: 10_000 },
+      { kind: 'set-all-timeouts', timeoutMs: 10_000 },
     ],
   ],
-  ['logical-clocks', 'messages', [{ kind: 'set-repeat', repeatMs: 2_000 }]],
-  ['quorum-store', 'write-time', [{ kind: 'set-quorum', read: 1, write: 1 }]],
+  ['logical-clocks', 'messages', [{ kind: 'set-retransmit-interval', retransmitIntervalMs: 2_000 }]],
+  ['quorum-store', 'write-time', [{ kind: 'set-quorum-sizes', readQuorum: 1, writeQuorum: 1 }]],
 ])('%s: a late parameter change shows in the recent %s, but barely in the overall value', (id, metricId, actions) => {
   const { sim, after } = startLongRound(id)
   const before = after(0)

@@ -46,7 +46,7 @@ const partition = (atMs: number, side: string[], fault = 'f') =>
     links: ids.flatMap(from => ids.filter(to => side.includes(from) !== side.includes(to)).map(to => [from, to])),
   })
 const healed = (atMs: number, fault = 'f') => factAt(atMs, 'fault-ended', { fault, type: 'partition', healed: true })
-const violation = (severity: Severity) => factAt(1, 'breached', { invariant: 'c', key: 'k', severity, values: {} })
+const violation = (severity: Severity) => factAt(1, 'violated', { invariant: 'c', key: 'k', severity, values: {} })
 
 /** A mission in which some replies are failures. */
 const mission = withOverrides(probe as unknown as Mission, {
@@ -187,9 +187,9 @@ describe('availability', () => {
   })
   test('excuses a rejection by a crashed node, but not by a full one', () => {
     expect(
-      score(factAt(500, 'crashed', { node: 'A' }), factAt(600, 'unreached', { request: 'c0/1', client: 0, to: 'A' })),
+      score(factAt(500, 'crashed', { node: 'A' }), factAt(600, 'unreachable', { request: 'c0/1', client: 0, to: 'A' })),
     ).toMatchObject({ excused: 1 })
-    expect(score(factAt(600, 'unreached', { request: 'c0/1', client: 0, to: 'A' }))).toMatchObject({ missed: 1 })
+    expect(score(factAt(600, 'unreachable', { request: 'c0/1', client: 0, to: 'A' }))).toMatchObject({ missed: 1 })
   })
 })
 
@@ -222,7 +222,7 @@ test('over whole rounds, counts each request once and gives correct bots full sa
       { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'random' },
       fact => {
         foldScore(state, fact, mission)
-        if (fact.kind === 'replied' || fact.kind === 'unreached' || fact.kind === 'expired') {
+        if (fact.kind === 'replied' || fact.kind === 'unreachable' || fact.kind === 'expired') {
           ended.add(fact.request)
           ends++
         }

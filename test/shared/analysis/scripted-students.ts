@@ -104,9 +104,9 @@ export function play(
     const self = sim.world.nodes[seat]?.self
     if (self === undefined || seat >= seats) return
     const pushEvent = (event: NodeEvent): unknown => events.push({ seat, event })
-    const message = fact.kind === 'delivered' ? self.inbox.findLast(({ n }) => n === fact.letter) : undefined
+    const message = fact.kind === 'delivered' ? self.inbox.findLast(({ n }) => n === fact.inboxNumber) : undefined
     const request = fact.kind === 'requested' ? self.requests.findLast(({ n }) => n === fact.local) : undefined
-    if (message !== undefined) pushEvent({ on: 'message', message: message })
+    if (message !== undefined) pushEvent({ on: 'message', message })
     if (request !== undefined) pushEvent({ on: 'request', request })
     if (fact.kind === 'timer') pushEvent({ on: 'timer', name: fact.name, dueMs: fact.dueMs })
     if (fact.kind === 'restarted') pushEvent({ on: 'start', restarted: true })

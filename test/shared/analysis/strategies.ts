@@ -29,7 +29,9 @@ const isUnhandledMessage: Rule<MissionTypes>['when'] = (_self, event) =>
   event.on === 'message' && !event.message.handled
 /** Rules for `cap` that answer every withdrawal and every balance query at once with a fixed action. */
 const bankRules = (withdraw: string, balance: string): { readonly [rule: string]: RuleOverride } => ({
-  ...Object.fromEntries(['borrow', 'say-sure', 'say-so-far', 'refuse'].map(id => [id, { when: () => false }])),
+  ...Object.fromEntries(
+    ['borrow', 'reply-consistent', 'reply-marked', 'refuse'].map(id => [id, { when: () => false }]),
+  ),
   pay: {
     when: (_self, event) => event.on === 'request' && ['withdraw', 'balance'].includes(event.request.operation.kind),
     act: (_self, event) =>
@@ -42,38 +44,38 @@ const bankRules = (withdraw: string, balance: string): { readonly [rule: string]
 const refusing: { readonly [mission: string]: { readonly [rule: string]: RuleOverride } } = {
   heartbeat: {
     suspect: {
-      on: ['message beat'],
+      on: ['message heartbeat'],
       when: () => true,
       act: (_self, event) => (event.on === 'message' ? [{ kind: 'suspect', peer: event.message.from }] : []),
     },
     trust: { when: () => false },
   },
-  'logical-clocks': { stamp: { when: () => false }, answer: replyAtOnce('too-few') },
+  'logical-clocks': { 'create-operation': { when: () => false }, answer: replyAtOnce('answer-no-pair') },
   'quorum-store': { query: replyAtOnce('reply-fail') },
-  election: { grant: { when: () => false }, deny: { when: () => true }, serve: { when: () => false } },
+  election: { 'grant-vote': { when: () => false }, 'deny-vote': { when: () => true }, serve: { when: () => false } },
   cap: bankRules('refuse', 'refuse'),
-  paxos: { promise: { when: () => false }, accept: { when: () => false }, no: { when: isUnhandledMessage } },
-  sharding: { take: { when: () => false }, volunteer: { when: () => false } },
+  paxos: { promise: { when: () => false }, accept: { when: () => false }, reject: { when: isUnhandledMessage } },
+  sharding: { 'install-shard': { when: () => false }, 'start-offer': { when: () => false } },
   lease: {
     write: { act: () => [{ kind: 'release' }] },
     grant: never,
-    queue: wheneverOffered('lease', 'queue'),
-    next: never,
-    accept: never,
-    refuse: wheneverOffered('lease', 'refuse'),
+    enqueue: wheneverOffered('lease', 'enqueue'),
+    'grant-next': never,
+    'accept-write': never,
+    reject: wheneverOffered('lease', 'reject'),
   },
   'exactly-once': {
-    paid: { on: ['request'], when: () => true, ...replyAtOnce('unpaid') },
-    take: never,
-    book: { act: () => [{ kind: 'repeat' }] },
-    busy: wheneverOffered('exactly-once', 'busy'),
+    'reply-paid': { on: ['request'], when: () => true, ...replyAtOnce('reply-not-charged') },
+    enqueue: never,
+    book: { act: () => [{ kind: 'ack-duplicate' }] },
+    reject: wheneverOffered('exactly-once', 'reject'),
   },
   'replicated-log': {
-    take: { when: () => false },
-    cut: { when: () => false },
-    refuse: { when: (_self, event) => event.on === 'message' && !event.message.handled },
+    accept: { when: () => false },
+    'truncate-and-accept': { when: () => false },
+    reject: { when: (_self, event) => event.on === 'message' && !event.message.handled },
   },
-  'latency-budget': { degrade: { on: ['request'], when: () => true, ...replyAtOnce('degrade') } },
+  'latency-budget': { 'reply-partial': { on: ['request'], when: () => true, ...replyAtOnce('reply-partial') } },
 }
 
 /** Rule overrides with which a cluster accepts everything at once, without checks. */
@@ -83,7 +85,7 @@ const agreeing: typeof refusing = {
     apply: {
       act: (self, event) =>
         event.on === 'message'
-          ? [{ kind: 'apply', letter: event.message.n, stamp: [0, ...self.peers.map(() => 0), 0] }]
+          ? [{ kind: 'apply', message: event.message.n, timestamp: [0, ...self.peers.map(() => 0), 0] }]
           : [],
       when: (_self, event) => event.on === 'message',
     },
@@ -118,38 +120,38 @@ const agreeing: typeof refusing = {
       act: self => self.requests.map(({ n }) => ({ kind: 'serve', request: n })),
     },
   },
-  cap: bankRules('pay', 'say-sure'),
+  cap: bankRules('pay', 'reply-consistent'),
   paxos: {
     promise: { when: isUnhandledMessage },
     accept: { when: isUnhandledMessage },
-    no: { when: () => false },
+    reject: { when: () => false },
     propose: { act: proposeRule((_highest, requested) => requested).act as Rule<MissionTypes>['act'] },
   },
   sharding: {
-    take: { when: (_self, event) => event.on === 'message' },
-    confirm: { when: () => false },
-    give: { act: ({ peers }) => [{ kind: 'give', to: peers[0] }, { kind: 'serve-on' }] },
+    'install-shard': { when: (_self, event) => event.on === 'message' },
+    'ack-move': { when: () => false },
+    'move-shard': { act: ({ peers }) => [{ kind: 'move-shard', to: peers[0] }, { kind: 'keep-serving' }] },
   },
   lease: {
     // A worker that writes whenever it can, and holds the lock until it expires.
     write: { when: self => missions['lease']!.protocol.actions['write']!.isOffered(self, null) },
-    release: { on: ['timer over'] },
+    release: { on: ['timer lease-expired'] },
     grant: wheneverOffered('lease', 'grant'),
-    queue: never,
-    accept: wheneverOffered('lease', 'accept'),
-    refuse: never,
+    enqueue: never,
+    'accept-write': wheneverOffered('lease', 'accept-write'),
+    reject: never,
   },
   'exactly-once': {
-    paid: { on: ['request'], when: () => true, ...replyAtOnce('paid') },
-    take: wheneverOffered('exactly-once', 'take'),
-    busy: never,
-    repeat: { act: () => [{ kind: 'book' }] },
+    'reply-paid': { on: ['request'], when: () => true, ...replyAtOnce('reply-paid') },
+    enqueue: wheneverOffered('exactly-once', 'enqueue'),
+    reject: never,
+    'ack-duplicate': { act: () => [{ kind: 'book' }] },
   },
   'replicated-log': {
-    grant: { when: (_self, event) => event.on === 'message' && !event.message.handled },
-    take: { when: (_self, event) => event.on === 'message' && !event.message.handled },
+    'grant-vote': { when: (_self, event) => event.on === 'message' && !event.message.handled },
+    accept: { when: (_self, event) => event.on === 'message' && !event.message.handled },
   },
-  'latency-budget': { whole: { on: ['request'], when: () => true, ...replyAtOnce('whole') } },
+  'latency-budget': { 'reply-complete': { on: ['request'], when: () => true, ...replyAtOnce('reply-complete') } },
 }
 
 /** Returns true if a rule belongs to `role`, or if no role is given. */

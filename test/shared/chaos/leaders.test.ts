@@ -35,7 +35,7 @@ const play = (mission: Mission, seed: number): { inputs: Input[]; digest: string
       nodes: 5,
       durationMs: 120_000,
       rules: 'good',
-      chaos: { format: PLAN_FORMAT, title: 'Coup', scenario: null, seed, steps: LEADER_CHANGE },
+      chaos: { format: PLAN_FORMAT, title: 'Coup', missionId: null, seed, steps: LEADER_CHANGE },
     },
     () => {},
   )

@@ -130,7 +130,7 @@ describe('a conditional step', () => {
       safe: [],
     })
     const invariants = [null, 'one-vote', 'one-leader', 'safe'].map((invariant, n) =>
-      conditionalStep(1_000, { kind: 'violation', claim: invariant }, `w${n}`),
+      conditionalStep(1_000, { kind: 'violation', invariant }, `w${n}`),
     )
     expect(startTimes(play(new RunningPlan(invariants), 60_000, { violations }))).toEqual([
       ['w0', 4_000],

@@ -39,7 +39,6 @@ test('resolves a role selector to its nodes, and accepts it only in a mission wi
   })
   const steps = [{ do: 'fault', atMs: 0, type: 'crash', params: { nodes: ['bank'] }, durationMs: 5_000 }]
   const fits = (missionId: string): boolean =>
-    parsePlan(JSON.stringify({ format: 'netsplit-plan/1', title: 'The bank', scenario: missionId, seed: null, steps }))
-      .ok
+    parsePlan(JSON.stringify({ format: 'netsplit-plan/1', title: 'The bank', missionId, seed: null, steps })).ok
   expect(['exactly-once', 'election'].map(fits)).toEqual([true, false])
 })

@@ -10,11 +10,11 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 test('rejects a plan with a condition that can never hold in its round', () => {
   const errorFor = (when: PlanCondition, id: string, position: string | null = null): string | null => {
     const steps: PlanStep[] = [{ do: 'halt', atMs: 0, when }]
-    const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Waits', scenario: null, seed: 1, steps }
+    const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Waits', missionId: null, seed: 1, steps }
     const error = validatePlan(plan, { mission: missions[id] as Mission, position })
     return error && formatPlanError(error)
   }
-  const repaired = { kind: 'reached', milestone: 'logs-mended' } as const
+  const repaired = { kind: 'reached', milestone: 'logs-repaired' } as const
   expect(errorFor({ kind: 'holder-at-work' }, 'lease')).toBeNull()
   expect(errorFor({ kind: 'holder-at-work' }, 'paxos')).toContain('it has no lock')
   expect(errorFor(repaired, 'replicated-log', 'figure-7')).toBeNull()

@@ -45,7 +45,7 @@ const lossy: PlannedFault = {
 const plan: FaultPlan = {
   format: PLAN_FORMAT,
   title: 'Isolate whoever leads',
-  scenario: 'election',
+  missionId: 'election',
   seed: 7,
   steps: [partitionStep, { do: 'halt', atMs: 180_000 }, lossy],
 }
@@ -81,7 +81,7 @@ const arbitraryFaultStep = (index: number): fc.Arbitrary<PlannedFault> =>
       fc.record({ kind: fc.constant('no-leader' as const), forMs: fc.nat(60_000) }),
       fc.record({
         kind: fc.constant('violation' as const),
-        claim: fc.constantFrom(null, ...Object.keys(election.scoring.invariants)),
+        invariant: fc.constantFrom(null, ...Object.keys(election.scoring.invariants)),
       }),
       ...(index === 0
         ? []
@@ -107,7 +107,7 @@ const plans: fc.Arbitrary<FaultPlan> = fc.nat(8).chain(count =>
   fc.record({
     format: fc.constant(PLAN_FORMAT),
     title: fc.constantFrom('A', 'Über „Chaos“ 🐒', 'x'.repeat(80)),
-    scenario: fc.constantFrom(null, 'election'),
+    missionId: fc.constantFrom(null, 'election'),
     seed: fc.option(fc.maxSafeNat()),
     steps: fc.tuple(
       ...Array.from({ length: count }, (_, index): fc.Arbitrary<PlanStep> =>
@@ -160,11 +160,11 @@ describe('plan files', () => {
   test('accept the default and random plans of every mission', () => {
     for (const [id, mission] of Object.entries(missions)) {
       for (let nodes = mission.setup.nodes.min; nodes <= mission.setup.nodes.max; nodes++) {
-        expect(validatePlan({ ...plan, scenario: id, steps: mission.faults.plan }, { mission, nodes })).toBeNull()
+        expect(validatePlan({ ...plan, missionId: id, steps: mission.faults.plan }, { mission, nodes })).toBeNull()
         for (let seed = 1; seed <= 40; seed++)
           expect(
             errorTextOf(
-              encodePlan({ ...plan, scenario: id, steps: randomStepsForRound(mission, seed, nodes, 300_000) }),
+              encodePlan({ ...plan, missionId: id, steps: randomStepsForRound(mission, seed, nodes, 300_000) }),
               {
                 mission,
                 nodes,
@@ -195,8 +195,8 @@ describe('plan errors name the offending path', () => {
     ['a title of two lines', { ...plan, title: 'a\nb' }, 'title must be a line of 1 to 80 characters, not "a\\nb".'],
     [
       'an unknown mission',
-      { ...plan, scenario: 'chess' },
-      `scenario must be one of ${Object.keys(missions).join(', ')}, or null, not "chess".`,
+      { ...plan, missionId: 'chess' },
+      `missionId must be one of ${Object.keys(missions).join(', ')}, or null, not "chess".`,
     ],
     ['a seed that is none', { ...plan, seed: 1.5 }, /^seed must be a whole number from 0 to \d+, or null, not 1.5\.$/],
     ['an unknown field', { ...plan, author: 'me' }, 'author: there is no such field.'],
@@ -406,7 +406,7 @@ describe('plan errors name the offending path', () => {
     ],
     [
       'an unknown invariant',
-      condition({ kind: 'violation', claim: 'honesty' }),
+      condition({ kind: 'violation', invariant: 'honesty' }),
       /^steps\[1\]\.when\.claim must be one of .+, or null, not "honesty"\.$/,
     ],
     [
@@ -431,8 +431,8 @@ describe('plan errors name the offending path', () => {
 
   const more: typeof cases = [
     ['a type that is no name', step({ type: 7 }), ''],
-    ['an invariant that is no name', condition({ kind: 'violation', claim: 7 }), ''],
-    ['a mission that is no name', { ...plan, scenario: 7 }, ''],
+    ['an invariant that is no name', condition({ kind: 'violation', invariant: 7 }), ''],
+    ['a mission that is no name', { ...plan, missionId: 7 }, ''],
     [
       'a condition on nothing',
       { ...plan, steps: [{ ...partitionStep, when: { kind: 'after', fault: 'x', ms: 5 } }] },
@@ -472,7 +472,7 @@ describe('plan errors name the offending path', () => {
 
   test('rejects a plan that does not fit the mission or the cluster size', () => {
     expect(errorTextOf(plan, { mission: { ...election, id: 'other' } })).toBe(
-      'scenario: this plan was made for election, not for other.',
+      'missionId: this plan was made for election, not for other.',
     )
     const large = { ...plan, steps: [{ ...partitionStep, params: { side: ['G'] } }] }
     expect([errorTextOf(large), errorTextOf(large, { nodes: 7 })]).toEqual(['it was taken', 'it was taken'])
@@ -489,7 +489,7 @@ describe('plan errors name the offending path', () => {
     )
     const withClockFault = {
       ...plan,
-      scenario: null,
+      missionId: null,
       steps: [{ ...partitionStep, type: 'clock-bump', params: { nodes: ['any'], byMs: 500 } }],
     }
     expect([errorTextOf(withClockFault), errorTextOf(withClockFault, { mission: lenient })]).toEqual([
@@ -573,7 +573,7 @@ describe('parsing corrupted plans', () => {
           if (result.ok) return
           refused++
           const errorText = formatPlanError(result.error)
-          expect(errorText).toMatch(/^(format|title|scenario|seed|steps|[a-z]+x)\b.*\.$/s)
+          expect(errorText).toMatch(/^(format|title|missionId|seed|steps|[a-z]+x)\b.*\.$/s)
           // The error names the mutated field, or a step that no longer fits it.
           const top = String(path[0])
           expect(errorText.startsWith(top) || errorText.startsWith('steps'), `${path.join('.')}: ${errorText}`).toBe(
@@ -614,7 +614,7 @@ test.each([
     for (let n = 0; n < fieldCount; n++)
       Object.defineProperty(params, `field${n}`, { enumerable: true, get: () => ({ result: ++reads }) })
     const wrong = Array.from({ length: stepCount }, () => ({ ...partitionStep, params }))
-    expect(parsePlan({ format: PLAN_FORMAT, title: 'Wrong', scenario: null, seed: null, steps: wrong }).ok).toBe(false)
+    expect(parsePlan({ format: PLAN_FORMAT, title: 'Wrong', missionId: null, seed: null, steps: wrong }).ok).toBe(false)
     return reads
   }
   expect(readsOf(steps, fields)).toBeLessThanOrEqual(readsOf(1, 1))

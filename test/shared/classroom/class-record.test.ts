@@ -28,7 +28,7 @@ const unwrap = (change: ClassChange): ClassRecord => {
 }
 const rejectionOf = (change: ClassChange): string => (change.ok ? '' : formatServerReason(change.reason))
 const createClass = (students: number, size = 5): ClassRecord => {
-  let record = unwrap(configureRound(newClass('A class'), { scenario: 'election', level: 'L1', clusterSize: size }))
+  let record = unwrap(configureRound(newClass('A class'), { missionId: 'election', level: 'L1', clusterSize: size }))
   for (let n = 0; n < students; n++) record = unwrap(joinClass(record, `s${n}`, `Student ${n}`, 'hash'))
   return record
 }
@@ -121,9 +121,9 @@ describe('ClassRecord', () => {
     expect(rejectionOf(startDebrief(lobby))).toBe('No round is being played.')
     const briefing = unwrap(startBriefing(lobby, ids(lobby)))
     expect(rejectionOf(startBriefing(briefing, []))).toMatch(/after the lobby or a debrief/)
-    expect(unwrap(configureRound(briefing, lobby.setUp))).toMatchObject({ phase: 'lobby', clusters: briefing.clusters })
+    expect(unwrap(configureRound(briefing, lobby.setup))).toMatchObject({ phase: 'lobby', clusters: briefing.clusters })
     const round = unwrap(startRound(briefing, recordingsFor(briefing), true, new Set(['s0'])))
-    expect(rejectionOf(configureRound(round, lobby.setUp))).toMatch(/between rounds/)
+    expect(rejectionOf(configureRound(round, lobby.setup))).toMatch(/between rounds/)
     expect(round).toMatchObject({
       phase: 'round',
       round: 1,
@@ -136,7 +136,7 @@ describe('ClassRecord', () => {
     expect(
       unwrap(
         startRound(
-          { ...briefing, setUp: { ...briefing.setUp, minutes: 60 } },
+          { ...briefing, setup: { ...briefing.setup, minutes: 60 } },
           recordingsFor(briefing),
           true,
           new Set(),
@@ -155,7 +155,7 @@ describe('ClassRecord', () => {
         for (const minutes of [undefined, 3, 10]) {
           const record = unwrap(
             startBriefing(
-              unwrap(configureRound(newClass('A class'), { scenario: missionId, level, clusterSize: 5, minutes })),
+              unwrap(configureRound(newClass('A class'), { missionId, level, clusterSize: 5, minutes })),
               [],
             ),
           )
@@ -168,7 +168,7 @@ describe('ClassRecord', () => {
 
   test('rejects a round that is too long for its speed, and caps one in an older record', () => {
     const configure = (level: Level, minutes: number) =>
-      configureRound(newClass('A class'), { scenario: 'heartbeat', level, clusterSize: 5, minutes })
+      configureRound(newClass('A class'), { missionId: 'heartbeat', level, clusterSize: 5, minutes })
     expect(rejectionOf(configure('L3', 60))).toBe('At L3 a round of this mission lasts at most 10 minutes.')
     expect([
       rejectionOf(configure('L3', 10)),
@@ -177,7 +177,7 @@ describe('ClassRecord', () => {
     ]).toEqual(['', '', ''])
     const old = unwrap(
       startBriefing(
-        { ...newClass('A class'), setUp: { scenario: 'heartbeat', level: 'L3', clusterSize: 5, minutes: 60 } },
+        { ...newClass('A class'), setup: { missionId: 'heartbeat', level: 'L3', clusterSize: 5, minutes: 60 } },
         [],
       ),
     )
@@ -227,11 +227,11 @@ describe('ClassRecord', () => {
 
   test('rejects invalid settings, names and students with a reason', () => {
     const record = createClass(2)
-    expect(rejectionOf(configureRound(record, { scenario: '__proto__', level: 'L1', clusterSize: 5 }))).toBe(
+    expect(rejectionOf(configureRound(record, { missionId: '__proto__', level: 'L1', clusterSize: 5 }))).toBe(
       'There is no such mission.',
     )
     for (const clusterSize of [2, 8])
-      expect(rejectionOf(configureRound(record, { scenario: 'election', level: 'L1', clusterSize }))).toBe(
+      expect(rejectionOf(configureRound(record, { missionId: 'election', level: 'L1', clusterSize }))).toBe(
         'A cluster of this mission has 3 to 7 nodes.',
       )
     expect(rejectionOf(renameStudent(record, 's9', 'Ada'))).toBe('That student is not in this class.')
@@ -255,9 +255,9 @@ describe('ClassRecord', () => {
 
   test('validates cluster parameters and passes them to the round', () => {
     const lobby = createClass(3)
-    const store = { ...lobby.setUp, scenario: 'quorum-store', clusterSize: 5 }
-    expect(rejectionOf(configureRound(lobby, { ...store, chosen: { read: 6 } }))).toBe(
-      'read must be a whole number from 1 to 5.',
+    const store = { ...lobby.setup, missionId: 'quorum-store', clusterSize: 5 }
+    expect(rejectionOf(configureRound(lobby, { ...store, chosen: { readQuorum: 6 } }))).toBe(
+      'readQuorum must be a whole number from 1 to 5.',
     )
     expect(rejectionOf(configureRound(lobby, { ...store, chosen: { lease: 6 } }))).toBe(
       'quorum-store has no lease to choose.',
@@ -265,13 +265,13 @@ describe('ClassRecord', () => {
     expect(rejectionOf(configureRound(lobby, { ...store, chosen: { wrongCosts: -1 } }))).toMatch(/^wrongCosts must be/)
     const briefing = unwrap(
       startBriefing(
-        unwrap(configureRound(lobby, { ...store, chosen: { read: 1, write: 5, wrongCosts: 9 } })),
+        unwrap(configureRound(lobby, { ...store, chosen: { readQuorum: 1, writeQuorum: 5, wrongCosts: 9 } })),
         ids(lobby),
       ),
     )
     const { playing } = unwrap(startRound(briefing, recordingsFor(briefing), true, new Set()))
     expect(playing === null ? [] : headersOf(playing).map(({ settings }) => settings.chosen)).toEqual([
-      { read: 1, write: 5, wrongCosts: 9 },
+      { readQuorum: 1, writeQuorum: 5, wrongCosts: 9 },
     ])
   })
 
@@ -279,7 +279,7 @@ describe('ClassRecord', () => {
     const plan: FaultPlan = {
       format: PLAN_FORMAT,
       title: 'Halt',
-      scenario: null,
+      missionId: null,
       seed: null,
       steps: [{ do: 'halt', atMs: 1 }],
     }

@@ -33,7 +33,7 @@ const playing = (): ClassRecord =>
   started(
     ['ann', 'bob'].reduce(
       join,
-      unwrap(configureRound(newClass('A class'), { scenario: 'election', level: 'L1', clusterSize: 3 })),
+      unwrap(configureRound(newClass('A class'), { missionId: 'election', level: 'L1', clusterSize: 3 })),
     ),
   )
 const seats = (record: ClassRecord, round = 1) => seatingOf(record, round)?.clusters
@@ -103,7 +103,7 @@ describe('the single-node role', () => {
   const createClass = (students: string[], clusterSize: number): ClassRecord =>
     students.reduce(
       join,
-      unwrap(configureRound(newClass('A class'), { scenario: 'exactly-once', level: 'L2', clusterSize })),
+      unwrap(configureRound(newClass('A class'), { missionId: 'exactly-once', level: 'L2', clusterSize })),
     )
 
   /** Returns who plays the bank in each cluster over several rounds. `between` runs after each round. */
@@ -133,8 +133,8 @@ describe('the single-node role', () => {
     const other = (record: ClassRecord): ClassRecord =>
       unwrap(
         configureRound(
-          unwrap(startDebrief(started(unwrap(configureRound(record, { ...record.setUp, scenario: 'election' }))))),
-          record.setUp,
+          unwrap(startDebrief(started(unwrap(configureRound(record, { ...record.setup, missionId: 'election' }))))),
+          record.setup,
         ),
       )
     for (const between of [swapped, other])

@@ -110,8 +110,15 @@ describe('debrief', () => {
       cost: heartbeat.scoring.pay.wrongCosts,
       violatedInvariant: 'suspicion-earned',
     })
-    const stand: Input = { kind: 'act', atMs: 61_000, seat: 0, action: { kind: 'stand', durable: true } }
-    expect(decided(election, 62_000, fault(60_000, 'crash', { nodes: ['B', 'C', 'D', 'E'] }), stand)).toMatchObject({
+    const startElection: Input = {
+      kind: 'act',
+      atMs: 61_000,
+      seat: 0,
+      action: { kind: 'start-election', durable: true },
+    }
+    expect(
+      decided(election, 62_000, fault(60_000, 'crash', { nodes: ['B', 'C', 'D', 'E'] }), startElection),
+    ).toMatchObject({
       verdict: 'luck',
     })
   })

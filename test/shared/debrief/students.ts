@@ -49,7 +49,13 @@ function availableActions(mission: Mission, self: Self, pick: (count: number) =>
   return Object.entries(mission.protocol.actions).flatMap(([kind, spec]) => {
     const fields = Object.entries(spec.fields)
     const has = (type: string): boolean => fields.some(([, field]) => field.type === type)
-    const targets = has('integer') ? [] : has('letter') ? self.inbox.slice(-3) : has('request') ? self.requests : [null]
+    const targets = has('integer')
+      ? []
+      : has('message')
+        ? self.inbox.slice(-3)
+        : has('request')
+          ? self.requests
+          : [null]
     return targets
       .filter(target => spec.isOffered(self, target))
       .map(target => ({

@@ -27,7 +27,7 @@ type OwnFields<K extends FactKind> = K extends FactKind
       because?: number[]
     }
   : never
-const request = { request: 'r', customer: 2, operation: { kind: 'x', parcel: 1004 }, deadlineAtMs: 9 }
+const request = { request: 'r', client: 2, operation: { kind: 'x', id: 1004 }, deadlineAtMs: 9 }
 const packet = { message: 'm', from: 'C', to: 'D', copy: 0 }
 const act = { action: { kind: 'x' }, message: null, request: null, rule: null }
 const lossy = { fault: 'f', type: 'loss', nodes: [], links: [], params: { from: ['B'], to: ['C', 'D'], share: 35 } }
@@ -40,11 +40,11 @@ const samples = {
     { ...request, local: 1, hop: 1 },
     { ...request, local: 1, hop: 0, because: [3] },
   ],
-  unreached: [{ request: 'r', customer: 2, to: 'B' }],
+  unreachable: [{ request: 'r', client: 2, to: 'B' }],
   sent: [{ message: 'm', to: 'C', body: { kind: 'BEAT' }, arrivals: [] }],
   delivered: [
-    { message: 'm', from: 'C', body: { kind: 'BEAT' }, letter: 1, copy: 0 },
-    { message: 'm', from: 'C', body: { kind: 'BEAT' }, letter: 1, copy: 1 },
+    { message: 'm', from: 'C', body: { kind: 'BEAT' }, inboxNumber: 1, copy: 0 },
+    { message: 'm', from: 'C', body: { kind: 'BEAT' }, inboxNumber: 1, copy: 1 },
   ],
   lost: (['loss', 'cut', 'crashed', 'corrupted', 'rate', 'overflow'] as const).map(reason => ({ ...packet, reason })),
   held: (['hold', 'rate', 'overtaken'] as const).map(why => ({ ...packet, why })),
@@ -55,13 +55,13 @@ const samples = {
   refused: actionRefusalSamples.map(reason => ({ action: { kind: 'x' }, reason })),
   stored: [{ disk: {} }],
   timer: [{ name: 'x', dueMs: 1 }],
-  replied: [{ request: 'r', customer: 2, local: 1, reply: { kind: 'x' }, tookMs: 3_200 }],
-  redirected: [{ request: 'r', customer: 2, local: 1, to: 'C' }],
+  replied: [{ request: 'r', client: 2, local: 1, reply: { kind: 'x' }, tookMs: 3_200 }],
+  redirected: [{ request: 'r', client: 2, local: 1, to: 'C' }],
   expired: [
-    { request: 'r', customer: 2, local: 1 },
-    { request: 'r', customer: 2, local: null, node: null },
+    { request: 'r', client: 2, local: 1 },
+    { request: 'r', client: 2, local: null, node: null },
   ],
-  'clock-bent': [
+  'clock-changed': [
     [4_500, 0],
     [-4_500, 0],
     [0, 50_000],
@@ -83,21 +83,21 @@ const samples = {
     { fault: 'f', type: 'loss', healed: true },
     { fault: 'f', type: 'loss', healed: false },
   ],
-  'fault-turned': [
+  'fault-toggled': [
     { ...lossy, phase: 1 },
     { ...lossy, phase: 2 },
   ],
   'fault-refused': faultRefusalSamples.map(reason => ({ fault: 'f', reason })),
   'seat-changed': [{ playedBy: 'bot' }, { playedBy: 'student' }],
   'level-changed': [{ level: 'L2' }],
-  breached: [
-    { claim: 'one-vote', key: 'k', severity: 'severe', values: { node: 'B', first: 'C', second: 'D', term: 4 } },
-    { claim: 'x', key: 'k', severity: 'severe', values: {} },
-    ...['only its own', 'B and C', 'B, C and D'].map(voters => ({
-      claim: 'quorum-to-lead',
+  violated: [
+    { invariant: 'one-vote', key: 'k', severity: 'severe', values: { node: 'B', first: 'C', second: 'D', term: 4 } },
+    { invariant: 'x', key: 'k', severity: 'severe', values: {} },
+    ...[['B'], ['B', 'C'], ['B', 'C', 'D']].map(voters => ({
+      invariant: 'quorum-to-lead',
       key: 'k',
       severity: 'severe' as const,
-      values: { node: 'B', term: 4, count: 1, nodes: 9, majority: 5, voters },
+      values: { node: 'B', term: 4, count: voters.length, nodes: 9, majority: 5, voters },
     })),
   ],
   ended: [{ node: null }],
@@ -127,7 +127,7 @@ test('describing a recording in Spanish changes neither the recording nor its fa
   const settings = botSettings(mission, { seed: 3, nodes: 5, durationMs: 60_000, rules: 'good', chaos: 'none' })
   const recording = recordInputs(mission, 3, settings, [
     { kind: 'seat', atMs: 0, seat: 1, playedBy: 'student' },
-    { kind: 'act', atMs: 500, seat: 1, action: { kind: 'ask-again' } },
+    { kind: 'act', atMs: 500, seat: 1, action: { kind: 'resend-request-vote' } },
     { kind: 'fault', atMs: 900, id: 'f', type: 'bridge', params: { bridge: 'B', side: ['B'] }, durationMs: 1_000 },
     { kind: 'end', atMs: 60_000 },
   ])
@@ -143,6 +143,6 @@ test('describing a recording in Spanish changes neither the recording nor its fa
   ).toHaveLength(2)
   expect(JSON.stringify(badges)).not.toBe(JSON.stringify(createCursor(replayed).at(30_000).badges))
   expect([JSON.stringify(recording), JSON.stringify(replayed.facts)]).toEqual([text, factsJson])
-  expect(factsJson).toContain('{"code":"not-standing"}')
+  expect(factsJson).toContain('{"code":"not-candidate"}')
   expect(replay(recording)).toMatchObject({ digestOk: true, digest: replayed.digest })
 })

@@ -51,7 +51,7 @@ describe.each(Object.keys(missions))('mission %s', id => {
           'resumed',
           'fault-started',
           'fault-ended',
-          'breached',
+          'violated',
           'ended',
         ]),
       ),
@@ -69,7 +69,7 @@ describe.each(Object.keys(missions))('mission %s', id => {
   })
 
   test('names the node at which the fact happened', () => {
-    const ofNodes = described.filter(({ fact }) => fact.node !== null && fact.kind !== 'breached')
+    const ofNodes = described.filter(({ fact }) => fact.node !== null && fact.kind !== 'violated')
     expect(ofNodes.length).toBeGreaterThan(100)
     expect(ofNodes.filter(({ fact, sentence }) => !new RegExp(`\\b${fact.node}\\b`).test(sentence))).toEqual([])
   })
@@ -85,10 +85,10 @@ test('describes direct, redirected, queued and dequeued requests with their node
       node: kind === 'asked' ? null : 'C',
       to: 'C',
       request: 'c0/1',
-      customer: 0,
+      client: 0,
       local: 1,
       hop,
-      operation: { kind: 'stamp', parcel: 1_004 },
+      operation: { kind: 'request', id: 1_004 },
       deadlineAtMs: 9,
       before: [],
       because,
@@ -98,13 +98,13 @@ test('describes direct, redirected, queued and dequeued requests with their node
       describeFact(item, election),
     ),
   ).toEqual([
-    'Customer 1 asks C: request 1004.',
-    'Customer 1, redirected, asks C: request 1004.',
-    'Customer 1 asks C: request 1004. It has to wait.',
-    'C handles the request of customer 1: request 1004.',
+    'Client 1 asks C: request 1004.',
+    'Client 1, redirected, asks C: request 1004.',
+    'Client 1 asks C: request 1004. It has to wait.',
+    'C handles the request of client 1: request 1004.',
   ])
 })
 
 test('formats a body as its kind followed by its fields', () => {
-  expect(formatBody({ kind: 'stamp', parcel: 1_004 } as { kind: string })).toBe('stamp parcel 1004')
+  expect(formatBody({ kind: 'request', id: 1_004 } as { kind: string })).toBe('request id 1004')
 })

@@ -10,15 +10,15 @@ const toList = <R extends { code: string }>(samples: SamplePerCode<R>): R[] =>
 
 const expected = [
   ...toList<ExpectedValue>({
-    whole: { least: 5, most: 40, unit: 'ms' },
+    whole: { min: 5, max: 40, unit: 'ms' },
     'one-of': { options: ['C', 'D'] },
-    letter: { kinds: ['vote', 'beat'] },
+    message: { kinds: ['vote', 'heartbeat'] },
     boolean: {},
-    stamp: { numbers: 5, most: 900 },
+    stamp: { numbers: 5, max: 900 },
     nodes: { nodes: ['B', 'C'], proper: false },
   }),
-  { code: 'whole', least: 0, most: 100, unit: 'messages' },
-  { code: 'whole', least: 0, most: 100, unit: '' },
+  { code: 'whole', min: 0, max: 100, unit: 'messages' },
+  { code: 'whole', min: 0, max: 100, unit: '' },
   { code: 'nodes', nodes: ['B', 'C'], proper: true },
 ] satisfies ExpectedValue[]
 const invalidValues = expected.map(item => ({ code: 'must-be' as const, name: 'x', expected: item }))
@@ -27,7 +27,7 @@ const first = { name: 'x', expected: expected[0]! }
 export const actionRefusalSamples: readonly ActionRefusal[] = [
   ...toList<ActionRefusal>({
     crashed: {},
-    'letter-gone': {},
+    'message-gone': {},
     'request-gone': {},
     'unknown-action': {},
     'unknown-field': { name: 'y' },
@@ -40,13 +40,13 @@ export const faultRefusalSamples: readonly FaultRefusal[] = [
   ...toList<FaultRefusal>({
     'unknown-fault': { type: 'y' },
     'fault-active': { id: 'f7' },
-    'too-many-faults': { most: 16 },
+    'too-many-faults': { max: 16 },
     'no-parameters': {},
     'unknown-parameter': { name: 'y' },
     'must-be': first,
     invalid: { why: 'ring-too-small' },
-    endless: { mostMs: 9 },
-    lasts: { mostMs: 600_000 },
+    endless: { maxMs: 9 },
+    lasts: { maxMs: 600_000 },
     lies: {},
     'bent-clocks': {},
     'lost-writes': {},

@@ -63,12 +63,8 @@ test('validation error keys are unique across faults', () => {
 })
 
 test.each([english, spanish] as readonly RefusalDescriber[])(
-  'returns legacy refusal text unchanged, and names an unknown code',
+  'names an unknown code',
   ({ describeRefusal, describeFaultRefusal }) => {
-    expect(describeRefusal('No te presentas.', missions['election']!)).toBe('No te presentas.')
-    expect(describeFaultRefusal('The bridge cannot be on either side.', faultRegistry)).toBe(
-      'The bridge cannot be on either side.',
-    )
     for (const code of ['gone-with-version-7', 'constructor', '__proto__'])
       expect(describeRefusal({ code }, missions['election']!)).toContain(`(${code})`)
     expect(describeFaultRefusal({ code: 'invalid', why: 'toString' }, faultRegistry)).toContain('(toString)')

@@ -27,12 +27,12 @@ const add = (kind: string, more: object): void => {
   } as unknown as Fact)
 }
 const addRequest = (request: string, operation: object, hop = 0): void =>
-  add('requested', { request, customer: Number(request[1]), local: 1, hop, operation, deadlineAtMs: 9_999 })
+  add('requested', { request, client: Number(request[1]), local: 1, hop, operation, deadlineAtMs: 9_999 })
 /** Adds a request that the node only processes later. */
 const addQueuedRequest = (request: string, operation: object): void =>
-  add('asked', { request, customer: Number(request[1]), to: 'A', node: null, operation, deadlineAtMs: 9_999 })
+  add('asked', { request, client: Number(request[1]), to: 'A', node: null, operation, deadlineAtMs: 9_999 })
 const addReply = (request: string, reply: object): void =>
-  add('replied', { request, customer: Number(request[1]), local: 1, reply, tookMs: 1 })
+  add('replied', { request, client: Number(request[1]), local: 1, reply, tookMs: 1 })
 /** Returns the operations of the facts that `make` adds. */
 function operationsOf(make: () => void): readonly Operation[] {
   facts = []
@@ -99,7 +99,7 @@ describe('historyOf', () => {
       () => {
         addRequest('c0/1', readOperation)
         add('redirected', { request: 'c0/1', client: 0, to: 'B' })
-        add('unreached', { request: 'c0/1', client: 0, to: 'B', node: null })
+        add('unreachable', { request: 'c0/1', client: 0, to: 'B', node: null })
       },
       { status: 'info', ret: null },
     ],
@@ -116,7 +116,7 @@ describe('historyOf', () => {
       'asked while the node stood still, and found no room there',
       () => {
         addQueuedRequest('c0/1', readOperation)
-        add('unreached', { request: 'c0/1', client: 0, to: 'A', node: null })
+        add('unreachable', { request: 'c0/1', client: 0, to: 'A', node: null })
       },
       { status: 'fail', ret: 1 },
     ],
@@ -159,7 +159,7 @@ describe('historyOf', () => {
   test('omits a request that reached no node', () => {
     expect(
       operationsOf(() => {
-        add('unreached', { request: 'c0/1', client: 0, to: 'B', node: null })
+        add('unreachable', { request: 'c0/1', client: 0, to: 'B', node: null })
         add('expired', { request: 'c1/1', client: 1, local: null, node: null })
       }),
     ).toEqual([])
@@ -193,7 +193,7 @@ test('histories of 30 random rounds fit their model, with unique positions and s
     const taken = new Set(round.facts.flatMap(fact => (fact.kind === 'requested' ? [fact.request] : [])))
     const neverProcessed = round.facts.filter(
       fact =>
-        (fact.kind === 'expired' || fact.kind === 'unreached') &&
+        (fact.kind === 'expired' || fact.kind === 'unreachable') &&
         !taken.has(fact.request) &&
         round.facts.some(item => item.kind === 'asked' && item.request === fact.request),
     )

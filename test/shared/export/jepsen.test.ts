@@ -90,7 +90,7 @@ describe('Jepsen export satisfies jepsen.history and Knossos', () => {
       const round = randomRound(election, seed, 60_000, 5)
       const exported = exportText(jepsen.write(round, all))
       expect(historyErrors(exported, election.workload.clientCount(5, 'L2')), `seed ${seed}`).toEqual([])
-      expect(exported).toContain(':f :stamp, :value {:parcel ')
+      expect(exported).toContain(':f :request, :value {:id ')
     }
   })
 
@@ -237,7 +237,7 @@ describe('Jepsen export contents', () => {
         kind: 'requested',
         node: 'A',
         request: `c0/${at}`,
-        customer: 0,
+        client: 0,
         local: at,
         hop: 0,
         operation: { f, arg },
@@ -250,7 +250,7 @@ describe('Jepsen export contents', () => {
         kind: 'replied',
         node: 'A',
         request: `c0/${at}`,
-        customer: 0,
+        client: 0,
         local: at,
         reply: { status, result },
         tookMs: 0,

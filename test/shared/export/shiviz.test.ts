@@ -83,7 +83,7 @@ describe('ShiViz export', () => {
     "of a recording, %s, parses with ShiViz's default expression and obeys its rules for clocks",
     (_name, recorded) => {
       const { facts, recording, endMs, damage } = replay(recorded())
-      const mission = missions[recording.header.scenario] as Mission
+      const mission = missions[recording.header.missionId] as Mission
       const events = readPasted(
         textFor({ facts, mission, header: recording.header, endMs, damage }),
         String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`,

@@ -133,7 +133,7 @@ const playRun = (mode: ServingMode, values: number | null, seed: number): TestRu
     name: `${mode}-${values ?? 'own'}-${seed}`,
     round: roundOf(mission, seed, settings, facts),
     facts,
-    violatedOnline: facts.some(({ kind }) => kind === 'breached'),
+    violatedOnline: facts.some(({ kind }) => kind === 'violated'),
   }
 }
 const rounds = (['careful', 'careless', 'alone'] as const).flatMap(mode =>
@@ -205,7 +205,7 @@ describe('verdicts on a round agree', () => {
         before: [],
         because: [],
         request,
-        customer: Number(request[1]),
+        client: Number(request[1]),
         ...more,
       } as unknown as Fact)
     }

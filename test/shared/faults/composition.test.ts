@@ -61,7 +61,7 @@ function outcomesOf(
     registry: testRegistry,
     nodes: NODES,
     seed,
-    latency: { shape: 'uniform', leastMs: 50, mostMs: 400 },
+    latency: { shape: 'uniform', minMs: 50, maxMs: 400 },
   })
   const sendTraffic = (fromMs: number, untilMs: number): void => {
     for (let n = 0, atMs = fromMs; atMs < untilMs; n++, atMs += 37)
@@ -196,7 +196,7 @@ describe('order of effects', () => {
   })
 
   test('latencies add up, each drawn independently', () => {
-    const latency = { shape: 'uniform', leastMs: 100, mostMs: 400 } as const
+    const latency = { shape: 'uniform', minMs: 100, maxMs: 400 } as const
     const [both, first, second] = [['one', 'two'], ['one'], ['two']].map(ids =>
       createTestNetwork(
         faults,

@@ -40,7 +40,7 @@ export interface HaltSetup {
 
 const FAULT_FACT_KINDS: ReadonlySet<FactKind> = new Set<FactKind>([
   'fault-started',
-  'fault-turned',
+  'fault-toggled',
   'fault-ended',
   'crashed',
   'restarted',
@@ -48,7 +48,7 @@ const FAULT_FACT_KINDS: ReadonlySet<FactKind> = new Set<FactKind>([
   'resumed',
   'held',
   'released',
-  'clock-bent',
+  'clock-changed',
 ])
 
 /**
@@ -97,7 +97,7 @@ export function ensureRecovered(
   { mission, submitActions, observeMs }: HaltSetup,
 ): void {
   const refused = facts.find(fact => fact.kind === 'fault-refused')
-  ensure(refused === undefined, `the monkey asks for nothing that is refused: ${JSON.stringify(refused)}`)
+  ensure(refused === undefined, `a random plan has no fault that is refused: ${JSON.stringify(refused)}`)
   sim.runUntil(haltedMs + AFTER_MS)
   ensureNothingLeft(sim)
   const clone = resumeSimulation({ mission, faults }, cloneJson(sim.world))
@@ -145,7 +145,7 @@ function ensureBaseDelays(sim: Simulation, facts: readonly Fact[], haltedMs: num
 function ensureClocks(sim: Simulation, facts: readonly Fact[]): void {
   const { settings, nowMs } = sim.world
   const expectedMs = (seat: number): number => nowMs + CLOCK_START_MS + (settings.clockOffsetsMs[seat] ?? 0)
-  const shifted = new Set(facts.flatMap(fact => (fact.kind === 'clock-bent' ? [fact.node] : [])))
+  const shifted = new Set(facts.flatMap(fact => (fact.kind === 'clock-changed' ? [fact.node] : [])))
   sim.ids.forEach((id, seat) => {
     if (!shifted.has(id)) ensureEqual(sim.self(seat).clockMs, expectedMs(seat), `the clock of ${id}, which nobody bent`)
   })

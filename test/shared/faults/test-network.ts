@@ -45,7 +45,7 @@ export function createTestNetwork(
     syncMs: 30,
     beliefs: {},
     playedBy: Array.from({ length: nodes }, () => 'student' as const),
-    customers: false,
+    hasClients: false,
     durationMs: 600_000,
   })
   const ids = world.nodes.map(node => node.self.id)

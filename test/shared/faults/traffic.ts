@@ -39,7 +39,7 @@ export function runTraffic(
     registry,
     nodes: NODES,
     seed: 9,
-    latency: { shape: 'uniform', leastMs: 50, mostMs: 400 },
+    latency: { shape: 'uniform', minMs: 50, maxMs: 400 },
     clockOffsetsMs: [-900, 0, 10, 800, -30],
   })
   const faultSteps: ScheduledCallback[] =

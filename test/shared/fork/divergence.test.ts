@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { DivergenceDetector } from '#shared/fork/divergence.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 
-const timer = (n: number, atMs: number, name = 'beat'): Fact => ({
+const timer = (n: number, atMs: number, name = 'heartbeat'): Fact => ({
   kind: 'timer',
   n,
   atMs,
@@ -27,7 +27,7 @@ test('diverges on a different fact, an extra fact or an overdue fact', () => {
   const differentFact = new DivergenceDetector(original, 'A', 1)
   const extraFact = new DivergenceDetector(original, 'A', 9)
   const missingFact = new DivergenceDetector(original, 'A', 1)
-  differentFact.observe(timer(4, 200, 'stand'))
+  differentFact.observe(timer(4, 200, 'election'))
   expect(differentFact.hasDiverged(200)).toBe(true)
   extraFact.observe(timer(9, 300))
   expect(extraFact.hasDiverged(300)).toBe(false)

@@ -146,7 +146,7 @@ describe.each(ids)('a fork of %s', id => {
     const round = replayedRound(id, 'good', 6)
     const inputs = inputsOf(round.recording)
     const acts = inputs.flatMap((input, inputIndex) => (input.kind === 'act' ? [{ input, inputIndex }] : []))
-    const answers = acts.filter(({ input }) => input.action.letter !== undefined || input.action.request !== undefined)
+    const answers = acts.filter(({ input }) => input.action.message !== undefined || input.action.request !== undefined)
     const chosen = answers.length > 0 ? answers[Math.floor(answers.length / 3)] : acts[Math.floor(acts.length / 3)]
     assert(chosen !== undefined, 'the student did something')
     const { input, inputIndex } = chosen
@@ -154,14 +154,14 @@ describe.each(ids)('a fork of %s', id => {
     expect(result.dropped[0]).toEqual({ input: inputIndex, cause: 'withdrawn', why: null })
     expect(result.takenOver.map(({ seat }) => seat)).toEqual([0])
     const about = ({ message, request }: { message: string | null; request: string | null }): boolean =>
-      message === (input.action.letter ?? '') || request === (input.action.request ?? '')
+      message === (input.action.message ?? '') || request === (input.action.request ?? '')
     const touched = replayed.facts.filter(
       fact => fact.kind === 'acted' && fact.node === 'A' && about(fact) && fact.atMs >= input.atMs,
     )
     const others = acts.filter(
       item =>
         item.inputIndex > inputIndex &&
-        about({ message: item.input.action.letter ?? null, request: item.input.action.request ?? null }),
+        about({ message: item.input.action.message ?? null, request: item.input.action.request ?? null }),
     )
     expect(touched.length).toBeLessThanOrEqual(others.length)
     const later = acts.filter(item => item.input.atMs >= input.atMs)
@@ -226,7 +226,7 @@ describe.each(ids)('a fork of %s', id => {
       const { facts } = fork(mission, round, atMs, changes, forkSeed)
       expect(
         facts.flatMap(fact =>
-          fact.kind === 'breached' && fact.severity === 'severe' ? [`${forkSeed}: ${fact.claim} ${fact.key}`] : [],
+          fact.kind === 'violated' && fact.severity === 'severe' ? [`${forkSeed}: ${fact.invariant} ${fact.key}`] : [],
         ),
       ).toEqual([])
     }
@@ -244,16 +244,16 @@ test('a bot leaves reserved messages alone, even with rules that scan the whole 
     const first = inputs[inputIndex]!
     const { again: replayed } = fork(mission, round, first.atMs, [{ kind: 'withdraw', input: inputIndex }])
     for (const input of inputs.slice(inputIndex + 1)) {
-      if (input.kind !== 'act' || input.action.letter === undefined) continue
+      if (input.kind !== 'act' || input.action.message === undefined) continue
       const early = replayed.facts.filter(
         fact =>
           fact.kind === 'acted' &&
           fact.node === 'A' &&
           fact.rule !== null &&
-          fact.message === input.action.letter &&
+          fact.message === input.action.message &&
           !mission.protocol.levels.L1.includes(fact.rule),
       )
-      expect(early.map(fact => `${seed}: ${fact.n} ${input.action.letter}`)).toEqual([])
+      expect(early.map(fact => `${seed}: ${fact.n} ${input.action.message}`)).toEqual([])
       checked++
     }
   }
@@ -269,7 +269,7 @@ test('a misconception introduced at the fork violates the invariant that it name
       { kind: 'play', seat: 1, misconception: 'double-voter' },
       { kind: 'play', seat: 2, misconception: 'double-voter' },
     ]).facts)
-      if (fact.kind === 'breached') violated.add(fact.claim)
+      if (fact.kind === 'violated') violated.add(fact.invariant)
   }
   expect(violated).toContain('one-vote')
 })
@@ -278,20 +278,20 @@ test('a replaced decision is performed by the student at the original time', () 
   const mission = missions['election']!
   const round = replayedRound('election', 'good', 3)
   const inputs = inputsOf(round.recording)
-  const inputIndex = inputs.findIndex(input => input.kind === 'act' && input.action.kind === 'grant')
+  const inputIndex = inputs.findIndex(input => input.kind === 'act' && input.action.kind === 'grant-vote')
   const grant = inputs[inputIndex]
   assert(grant?.kind === 'act', 'the student granted a vote')
   const { again: replayed, result } = fork(mission, round, grant.atMs, [
-    { kind: 'decide', input: inputIndex, action: { kind: 'deny', letter: grant.action.letter! } },
+    { kind: 'decide', input: inputIndex, action: { kind: 'deny-vote', message: grant.action.message! } },
   ])
   const acted = replayed.facts.find(
-    fact => fact.kind === 'acted' && fact.node === 'A' && fact.message === grant.action.letter && fact.rule === null,
+    fact => fact.kind === 'acted' && fact.node === 'A' && fact.message === grant.action.message && fact.rule === null,
   )
-  expect(acted).toMatchObject({ atMs: grant.atMs, action: { kind: 'deny' } })
+  expect(acted).toMatchObject({ atMs: grant.atMs, action: { kind: 'deny-vote' } })
   expect(result.takenOver).toMatchObject([{ seat: 0, atMs: expect.any(Number) }])
   expect(result.takenOver[0]!.atMs).toBeGreaterThanOrEqual(grant.atMs)
   const refusedFork = fork(mission, round, grant.atMs, [
-    { kind: 'decide', input: inputIndex, action: { ...grant.action, kind: 'deny' } },
+    { kind: 'decide', input: inputIndex, action: { ...grant.action, kind: 'deny-vote' } },
   ])
   expect(refusedFork.result.dropped[0]).toEqual({
     input: inputIndex,

@@ -63,7 +63,7 @@ function search<E>(
     const events = spec.events(createRandomInt(seed, id))
     const run = syntheticRun(id, invariant, events, 4)
     const reported = run.facts.flatMap(fact =>
-      fact.kind === 'breached' ? [fact.because[fact.because.length - 1] ?? -1] : [],
+      fact.kind === 'violated' ? [fact.because[fact.because.length - 1] ?? -1] : [],
     )
     const first = reported.length === 0 ? null : Math.min(...reported)
     const expected = firstViolation(spec, events)

@@ -13,7 +13,7 @@ import { examples } from './examples/index.ts'
 import { runScript } from './scripted-run.ts'
 
 const countViolations = (id: string, { facts }: RunFacts): number =>
-  facts.filter(fact => fact.kind === 'breached' && fact.claim === id).length
+  facts.filter(fact => fact.kind === 'violated' && fact.invariant === id).length
 
 describe.each(examples)('$name', ({ id, invariant, violating, nearMiss }) => {
   test('is violated by its violating run but not by the near miss, one step apart', () => {

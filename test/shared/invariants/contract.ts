@@ -77,7 +77,7 @@ const same = (
 ): boolean => a.key === b.key && a.sentence === b.sentence && sameJson(a.values, b.values)
 
 /** Lists the errors in a violation's sentence. */
-function sentenceErrors(invariant: Invariant, violation: FactOf<'breached'>): string[] {
+function sentenceErrors(invariant: Invariant, violation: FactOf<'violated'>): string[] {
   const missing: string[] = []
   const watched = new Proxy(violation.values, {
     get: (values, name) => {
@@ -98,7 +98,7 @@ function sentenceErrors(invariant: Invariant, violation: FactOf<'breached'>): st
  * Lists the errors in a violation's witness. On its own it must reproduce the same violation, and it must not do so
  * without any one of its facts.
  */
-function witnessErrors(invariant: Invariant, { cluster, facts }: RunFacts, violation: FactOf<'breached'>): string[] {
+function witnessErrors(invariant: Invariant, { cluster, facts }: RunFacts, violation: FactOf<'violated'>): string[] {
   const numbers = violation.because
   const witness = numbers.flatMap(n => facts[n] ?? [])
   const sentence = invariant.sentence(violation.values)
@@ -117,7 +117,7 @@ function witnessErrors(invariant: Invariant, { cluster, facts }: RunFacts, viola
 }
 
 /** Lists the errors in a violation's sentence and witness. */
-export const violationErrors = (invariant: Invariant, run: RunFacts, violation: FactOf<'breached'>): string[] =>
+export const violationErrors = (invariant: Invariant, run: RunFacts, violation: FactOf<'violated'>): string[] =>
   [...sentenceErrors(invariant, violation), ...witnessErrors(invariant, run, violation)].map(
     text => `violation ${violation.key}: ${text}`,
   )
@@ -149,7 +149,9 @@ function wasExercised(
  */
 export function contractErrors(id: string, invariant: Invariant, run: RunFacts): string[] {
   const { cluster, facts } = run
-  const violations = facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached' && fact.claim === id)
+  const violations = facts.filter(
+    (fact): fact is FactOf<'violated'> => fact.kind === 'violated' && fact.invariant === id,
+  )
   const endMs = facts[facts.length - 1]?.atMs ?? 0
   // Compare without regard to key order, which a store may change.
   const matchesRun = (transformState?: (state: unknown) => unknown): boolean =>

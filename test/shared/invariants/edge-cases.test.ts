@@ -45,7 +45,7 @@ function violationSentences<E>(
     nodes,
   )
   expect(contractErrors('invariant', typedInvariant, run)).toEqual([])
-  return run.facts.flatMap(fact => (fact.kind === 'breached' ? [typedInvariant.sentence(fact.values)] : []))
+  return run.facts.flatMap(fact => (fact.kind === 'violated' ? [typedInvariant.sentence(fact.values)] : []))
 }
 
 describe('one-holder', () => {

@@ -71,7 +71,7 @@ export interface ScriptOptions {
 
 /** The result of running a script. */
 export interface ScriptedRun extends RecordedRun {
-  violations: readonly FactOf<'breached'>[]
+  violations: readonly FactOf<'violated'>[]
 }
 
 const textsOf = (steps: readonly Step[]): string[] => [
@@ -213,7 +213,7 @@ export function runScript(
     syncMs: 30,
     beliefs: {},
     playedBy: ids.map(() => 'student'),
-    customers: options.requests !== undefined,
+    hasClients: options.requests !== undefined,
     durationMs: endMs,
   }
   const facts: Fact[] = []
@@ -256,7 +256,7 @@ export function runScript(
   return {
     cluster: { nodes: ids, timings: mission.setup.timings('L0'), majority: (nodes >> 1) + 1 },
     facts,
-    violations: facts.filter(fact => fact.kind === 'breached'),
+    violations: facts.filter(fact => fact.kind === 'violated'),
     recording: recordInputs(mission, 1, settings, inputs),
     mission,
     steps,

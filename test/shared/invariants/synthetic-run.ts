@@ -54,11 +54,11 @@ export function syntheticRun<E>(
   })
   const violations = runInvariant(invariant, cluster, facts, untilMs).map(
     ({ key, atMs, witness, values }, index): Fact => ({
-      kind: 'breached',
+      kind: 'violated',
       n: facts.length + index,
       atMs,
       node: null,
-      claim: id,
+      invariant: id,
       key,
       severity: invariant.severity,
       values,

@@ -20,7 +20,7 @@ const ROUNDS = sampleSize({ test: 3, soak: 300 })
 const planOf = (steps: readonly PlanStep[]): FaultPlan => ({
   format: PLAN_FORMAT,
   title: 'Trial',
-  scenario: null,
+  missionId: null,
   seed: 1,
   steps,
 })
@@ -30,7 +30,7 @@ function violatedInvariants(mission: Mission, rounds: number, chaos: FaultPlan |
   const invariants = new Set<string>()
   for (const seed of seedsUpTo(rounds))
     playRound(mission, { ...correctRulesPlan(mission, seed), chaos }, fact => {
-      if (fact.kind === 'breached') invariants.add(fact.claim)
+      if (fact.kind === 'violated') invariants.add(fact.invariant)
     })
   return [...invariants].toSorted()
 }

@@ -4,7 +4,7 @@ import { missionRegistry, courseEntries } from '#shared/missions/registry.ts'
 
 test("the course starts with the lesson's missions, and a new class with the first of them", () => {
   expect(courseEntries.slice(0, 3).map(({ id }) => id)).toEqual(['quorum-store', 'heartbeat', 'logical-clocks'])
-  expect(newClass('A class').setUp.scenario).toBe('quorum-store')
+  expect(newClass('A class').setup.missionId).toBe('quorum-store')
 })
 
 describe.each(courseEntries)('course entry $id', entry => {

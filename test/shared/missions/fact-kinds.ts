@@ -4,7 +4,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
 type Kind = Fact['kind']
-const CLIENT_FACT_KINDS: readonly Kind[] = ['asked', 'requested', 'unreached', 'replied', 'redirected', 'expired']
+const CLIENT_FACT_KINDS: readonly Kind[] = ['asked', 'requested', 'unreachable', 'replied', 'redirected', 'expired']
 
 /**
  * Returns those of `kinds` that can occur in a mission. Client facts need clients, and `stored` needs state on disk.

@@ -9,7 +9,7 @@ import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
  * heartbeats with their messages, unless they are part of a witness.
  */
 export function formatTranscript(mission: Mission, facts: readonly Fact[]): string[] {
-  const witness = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [...fact.because] : [])))
+  const witness = new Set(facts.flatMap(fact => (fact.kind === 'violated' ? [...fact.because] : [])))
   const included: Fact[] = []
   const isInRoutine = new Map<NodeId, boolean>()
   const routineMessageIds = new Set<string>()
@@ -49,11 +49,11 @@ const formatFactNumbers = (numbers: readonly FactNo[]): string => numbers.join('
 function formatFact(mission: Mission, fact: Fact): string {
   switch (fact.kind) {
     case 'requested':
-      return `client ${fact.customer} asks: ${formatTagged(fact.operation)} (${fact.request})`
+      return `client ${fact.client} asks: ${formatTagged(fact.operation)} (${fact.request})`
     case 'asked':
-      return `client ${fact.customer} asks ${fact.to}, which takes nothing up yet (${fact.request})`
-    case 'unreached':
-      return `client ${fact.customer} cannot reach ${fact.to} (${fact.request})`
+      return `client ${fact.client} asks ${fact.to}, which takes nothing up yet (${fact.request})`
+    case 'unreachable':
+      return `client ${fact.client} cannot reach ${fact.to} (${fact.request})`
     case 'sent':
       return `says to ${fact.to}: ${formatTagged(fact.body)}`
     case 'delivered':
@@ -64,9 +64,9 @@ function formatFact(mission: Mission, fact: Fact): string {
       return `caught on its way from ${fact.from} to ${fact.to} (${fact.how}): ${fact.message}`
     case 'released':
       return `goes on from ${fact.from} to ${fact.to}: ${fact.message}`
-    case 'clock-bent':
+    case 'clock-changed':
       return `its clock is bent by ${fact.byMs} ms, drift ${fact.driftPpm}`
-    case 'fault-turned':
+    case 'fault-toggled':
       return `FAULT ${fact.fault} turns: ${fact.type}, phase ${fact.phase}`
     case 'lost':
       return `lost on its way from ${fact.from} to ${fact.to} (${fact.reason}): ${fact.message}`
@@ -81,11 +81,11 @@ function formatFact(mission: Mission, fact: Fact): string {
     case 'timer':
       return `timer: ${fact.name}`
     case 'replied':
-      return `answers client ${fact.customer}: ${formatTagged(fact.reply)} (${fact.request})`
+      return `answers client ${fact.client}: ${formatTagged(fact.reply)} (${fact.request})`
     case 'redirected':
-      return `sends client ${fact.customer} on to ${fact.to} (${fact.request})`
+      return `sends client ${fact.client} on to ${fact.to} (${fact.request})`
     case 'expired':
-      return `client ${fact.customer} waited too long (${fact.request})`
+      return `client ${fact.client} waited too long (${fact.request})`
     case 'crashed':
       return fact.lostWrite ? 'crashes, and loses what it had not synced' : 'crashes'
     case 'restarted':
@@ -104,15 +104,15 @@ function formatFact(mission: Mission, fact: Fact): string {
       return `is played by a ${fact.playedBy}`
     case 'level-changed':
       return `plays at ${fact.level}`
-    case 'breached':
-      return `VIOLATION of ${fact.claim}: ${mission.scoring.invariants[fact.claim]?.sentence(fact.values) ?? fact.key} (facts ${formatFactNumbers(fact.because)} and ${fact.n})`
+    case 'violated':
+      return `VIOLATION of ${fact.invariant}: ${mission.scoring.invariants[fact.invariant]?.sentence(fact.values) ?? fact.key} (facts ${formatFactNumbers(fact.because)} and ${fact.n})`
     case 'ended':
       return 'The round is over.'
   }
 }
 
 /** Removes a node's local message and request numbers, which mean nothing to a reader. */
-function withoutLocalIds(action: { kind: string; letter?: number; request?: number }): { kind: string } {
-  const { letter: _message, request: _request, ...rest } = action
+function withoutLocalIds(action: { kind: string; message?: number; request?: number }): { kind: string } {
+  const { message: _message, request: _request, ...rest } = action
   return rest
 }

@@ -28,12 +28,14 @@ function screenTexts(mission: Mission, self: Self, { describeRefusal }: RefusalD
     refusal === null ? null : describeRefusal(refusal, mission)
   const buttonTexts = Object.entries(mission.protocol.actions).flatMap(([kind, spec]) =>
     targets.flatMap(target => {
-      const action = { kind, ...(target !== null && { ['body' in target ? 'letter' : 'request']: target.n }) } as never
+      const action = { kind, ...(target !== null && { ['body' in target ? 'message' : 'request']: target.n }) } as never
       return spec.isOffered(self, target)
         ? [
             spec.label(self),
             spec.consequence?.(self, target),
-            target === null && kind !== 'stand' && kind !== 'lead' ? null : spec.warning?.(self, action),
+            target === null && kind !== 'start-election' && kind !== 'become-leader'
+              ? null
+              : spec.warning?.(self, action),
             refusalOf(spec.refusal?.(self, action) ?? null),
           ]
         : []

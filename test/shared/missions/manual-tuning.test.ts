@@ -84,7 +84,7 @@ describe('a parameter that a rule also sets', () => {
   /** In `heartbeat` the adaptive timeout changes over time. In `election` it is redrawn for each candidacy. */
   const cases = [
     ['heartbeat', 'set-timeout B timeoutMs', 40_000],
-    ['heartbeat', 'set-all timeoutMs', 40_000],
+    ['heartbeat', 'set-all-timeouts timeoutMs', 40_000],
     ['election', 'set-timeout timeoutMs', 66_000],
   ] as const
 
@@ -124,7 +124,7 @@ describe('a parameter that a rule also sets', () => {
 
 test('logical-clocks: a shorter resend interval propagates faster but sends more messages', () => {
   const mission = missionOf('logical-clocks')
-  const metricsWith = (repeatMs: number): { [metric: string]: number | null } => {
+  const metricsWith = (retransmitIntervalMs: number): { [metric: string]: number | null } => {
     const folds = createMetricFolds(mission, roundStartOf({ seed: 1, nodes: 3, level: 'L3' }))
     const sim = startAtL3(mission, 7, fact => foldMissionMetrics(folds, fact))
     sim.submit({
@@ -136,7 +136,12 @@ test('logical-clocks: a shorter resend interval propagates faster but sends more
       durationMs: null,
     })
     for (const seat of [0, 1, 2])
-      sim.submit({ kind: 'act', atMs: MINUTE_MS, seat, action: { kind: 'set-repeat', repeatMs } })
+      sim.submit({
+        kind: 'act',
+        atMs: MINUTE_MS,
+        seat,
+        action: { kind: 'set-retransmit-interval', retransmitIntervalMs },
+      })
     sim.runUntil(15 * MINUTE_MS)
     return metricValues(folds, sim.world.nowMs)
   }

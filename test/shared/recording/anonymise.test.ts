@@ -35,7 +35,7 @@ describe('anonymising a recording', () => {
     const entries = [
       answer(CRASH_QUESTIONS_FROM + 1, 'A has crashed. Which of these will be kept?', 'term'),
       entry({ kind: 'bookmark', atMs: 1, text: '' }),
-      entry({ kind: 'act', atMs: 5, seat: 0, action: { kind: 'stand' } }),
+      entry({ kind: 'act', atMs: 5, seat: 0, action: { kind: 'start-election' } }),
       { t: 'watermark', toMs: 9 },
       { t: 'digest', fact: 999, digest: 'a' },
     ] as const

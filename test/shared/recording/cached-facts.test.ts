@@ -10,11 +10,11 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 
 const facts: Fact[] = []
 const recording = recordRound(
-  missionOf({ scenario: 'election' } as Recording['header']),
+  missionOf({ missionId: 'election' } as Recording['header']),
   { seed: 7, nodes: 5, durationMs: 240_000, rules: 'eager', chaos: 'default' },
   fact => facts.push(fact),
 )
-const older: Recording = { ...recording, header: { ...recording.header, simVersion: 0 } }
+const older: Recording = { ...recording, header: { ...recording.header, missionVersion: 0 } }
 const cachedJson = JSON.stringify(facts)
 const changed = (change: (fact: Fact) => object, index = 500): string =>
   JSON.stringify(facts.map((fact, n) => (n === index ? { ...fact, ...change(fact) } : fact)))

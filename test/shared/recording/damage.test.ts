@@ -163,8 +163,8 @@ describe('an invalid recording is rejected with a one-line error', () => {
     ['another file', 'PK\u0003\u0004 not a recording', 'this is not a recording'],
     ['a header without its checksum', `${JSON.stringify(recording.header)}\n`, 'this is not a recording'],
     ['another format', withHeader({ format: 'netsplit-recording/9' }), 'netsplit-recording/9'],
-    ['an unknown mission', withHeader({ scenario: 'chess' }), 'no mission "chess"'],
-    ['a mission named like a part of every object', withHeader({ scenario: '__proto__' }), 'no mission'],
+    ['an unknown mission', withHeader({ missionId: 'chess' }), 'no mission "chess"'],
+    ['a mission named like a part of every object', withHeader({ missionId: '__proto__' }), 'no mission'],
     ['too many nodes', withHeader({ settings: { ...recording.header.settings, nodes: 9 } }), 'played by 3 to 7 nodes'],
     ['names of other nodes', withHeader({ nodes: ['V', 'W', 'X', 'Y', 'Z'] }), 'the nodes are V'],
     [
@@ -174,7 +174,7 @@ describe('an invalid recording is rejected with a one-line error', () => {
     ],
     [
       'an upside-down latency',
-      withHeader({ settings: { ...recording.header.settings, latency: { shape: 'uniform', leastMs: 9, mostMs: 1 } } }),
+      withHeader({ settings: { ...recording.header.settings, latency: { shape: 'uniform', minMs: 9, maxMs: 1 } } }),
       'latency',
     ],
     [
@@ -214,8 +214,8 @@ describe('an invalid recording is rejected with a one-line error', () => {
 
   test.each<LatencyDistribution>([
     { shape: 'constant', ms: 300 },
-    { shape: 'uniform', leastMs: 100, mostMs: 900 },
-    { shape: 'log-normal', medianMs: 300, leastMs: 50, mostMs: 2_000 },
+    { shape: 'uniform', minMs: 100, maxMs: 900 },
+    { shape: 'log-normal', medianMs: 300, minMs: 50, maxMs: 2_000 },
     ...(['normal', 'exponential', 'log-normal', 'pareto'] as const).map(of => ({
       shape: 'tail' as const,
       of,

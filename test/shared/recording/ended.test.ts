@@ -16,7 +16,7 @@ test('accepts an action persisted after the `end` input, but not a `closed` entr
     const check = createEntryValidator(header)
     return [
       { t: 'input', input: { kind: 'end', atMs: 5_000 } },
-      { t: 'input', input: { kind: 'act', atMs: 5_008, seat: 0, action: { kind: 'stand' } } },
+      { t: 'input', input: { kind: 'act', atMs: 5_008, seat: 0, action: { kind: 'start-election' } } },
       { t: 'closed', atMs: closedMs, facts: 3, digest: '0123456789abcdef' },
     ].map(entry => check(entry))
   }

@@ -76,7 +76,9 @@ describe('a headless round', () => {
     expect(facts.at(-1)).toMatchObject({ kind: 'ended', atMs: 240_000 })
     expect(inputs.map(input => input.kind)).toEqual([...election.faults.plan.map(() => 'fault'), 'end'])
     const partition = facts.find(fact => fact.kind === 'fault-started')
-    const heartbeats = facts.filter(fact => fact.kind === 'sent' && fact.body.kind === 'beat' && fact.n < partition!.n)
+    const heartbeats = facts.filter(
+      fact => fact.kind === 'sent' && fact.body.kind === 'heartbeat' && fact.n < partition!.n,
+    )
     expect(partition).toHaveProperty('params.side.length', 2)
     expect(partition).toMatchObject({
       type: 'partition',

@@ -46,7 +46,7 @@ function playRecklessly(mission: Mission): { inputs: Input[]; refused: FactOf<'r
     const last = node.self.inbox.at(-1)
     const valueOf = (field: Field): Json | undefined => {
       switch (field.type) {
-        case 'letter':
+        case 'message':
           return last === undefined ? undefined : toGlobalMessageId(node, last.n)
         case 'request':
           return Object.values(node.requestIds).at(-1)
@@ -98,17 +98,17 @@ test('rewording a refusal changes no digest, unless the refusal value contains t
   const before = recorded(mission, inputs)
   const withRefusalText = (text: string): Mission => ({
     ...mission,
-    protocol: { ...mission.protocol, refusals: { 'not-standing': () => text } },
+    protocol: { ...mission.protocol, refusals: { 'not-candidate': () => text } },
   })
-  expect(recorded(withRefusalText('Stand first.'), inputs)).toEqual(before)
+  expect(recorded(withRefusalText('Start an election first.'), inputs)).toEqual(before)
   const withTextInRefusal = (text: string): Mission => {
     const { actions } = mission.protocol as {
       actions: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> }
     }
-    const again = { ...actions['ask-again']!, refusal: () => ({ code: 'not-standing', text }) }
-    return { ...mission, protocol: { ...mission.protocol, actions: { ...actions, 'ask-again': again } } }
+    const again = { ...actions['resend-request-vote']!, refusal: () => ({ code: 'not-candidate', text }) }
+    return { ...mission, protocol: { ...mission.protocol, actions: { ...actions, 'resend-request-vote': again } } }
   }
-  expect(recorded(withTextInRefusal('Stand first.'), inputs)).not.toEqual(
-    recorded(withTextInRefusal('You do not stand.'), inputs),
+  expect(recorded(withTextInRefusal('Start an election first.'), inputs)).not.toEqual(
+    recorded(withTextInRefusal('You are not a candidate.'), inputs),
   )
 })

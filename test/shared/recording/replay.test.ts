@@ -24,7 +24,7 @@ const plan = (overrides: Partial<HeadlessOptions> = {}): HeadlessOptions => ({
 
 function record(overrides: Partial<HeadlessOptions> = {}): { recording: Recording; facts: Fact[] } {
   const facts: Fact[] = []
-  const recording = recordRound(missionOf({ scenario: 'election' } as Recording['header']), plan(overrides), fact =>
+  const recording = recordRound(missionOf({ missionId: 'election' } as Recording['header']), plan(overrides), fact =>
     facts.push(fact),
   )
   return { recording, facts }
@@ -54,7 +54,7 @@ describe('a recording replays to the same facts', () => {
       endMs: 300_000,
     })
     expect(replayed.digestsCompared).toBe(1 + Math.floor(facts.length / 1_000))
-    expect(replayed.violations).toEqual(facts.filter(fact => fact.kind === 'breached'))
+    expect(replayed.violations).toEqual(facts.filter(fact => fact.kind === 'violated'))
   })
 
   test('after encoding and parsing', () => {
@@ -142,7 +142,7 @@ describe('a replay reports divergence', () => {
     expect(replay({ header: { ...recording.header, simVersion: 99 }, entries: recording.entries }).version).toBe(
       'other',
     )
-    expect(replay({ header: { ...recording.header, scenarioVersion: 99 }, entries: recording.entries }).version).toBe(
+    expect(replay({ header: { ...recording.header, missionVersion: 99 }, entries: recording.entries }).version).toBe(
       'other',
     )
   })

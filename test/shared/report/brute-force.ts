@@ -24,7 +24,7 @@ export function percentile(values: readonly number[], percent: number): number |
 
 /** Returns true if a reply is a refusal in any mission. */
 export const isRefusal = ({ kind }: { kind: string }): boolean =>
-  ['failed', 'refused', 'degraded', 'unpaid'].includes(kind)
+  ['failed', 'refused', 'partial', 'not-charged'].includes(kind)
 
 /** Counts requests by their final outcome. */
 export function countOutcomes(facts: readonly Fact[]): {
@@ -45,7 +45,7 @@ export function countOutcomes(facts: readonly Fact[]): {
           : 'answered'
         : fact.kind === 'expired'
           ? 'timeout'
-          : fact.kind === 'unreached'
+          : fact.kind === 'unreachable'
             ? 'unreachable'
             : (outcomes.get(fact.request) ?? 'open'),
     )
@@ -85,12 +85,12 @@ export function queueDepthAt(node: string, factsSoFar: readonly Fact[]): number 
   const since = factsSoFar.slice(down + 1)
   const delivered = factsOfKind(since, 'delivered')
     .filter(fact => fact.node === node)
-    .map(({ letter: message }) => message)
+    .map(({ inboxNumber }) => inboxNumber)
   const newest = Math.max(0, ...delivered)
   const handled = new Set(
     factsOfKind(since, 'acted')
       .filter(fact => fact.node === node)
-      .map(({ action }) => action.letter),
+      .map(({ action }) => action.message),
   )
   const requests = new Set(
     factsOfKind(since, 'requested')
@@ -153,7 +153,7 @@ export function sampleWorld(
   const mission = missionOf(header)
   const inputs = inputsOf(recording)
   const sim = startSimulation({ mission, faults, sink: () => {} }, header.seed, header.settings)
-  const clockChangeTimes = factsOfKind(facts, 'clock-bent').flatMap(({ atMs }) => [atMs - 1, atMs])
+  const clockChangeTimes = factsOfKind(facts, 'clock-changed').flatMap(({ atMs }) => [atMs - 1, atMs])
   const times = [
     ...new Set([
       0,

@@ -77,12 +77,12 @@ describe('seat reports', () => {
       for (const fact of replayed.facts.filter(({ node }) => node === seat.node)) {
         if (fact.kind === 'delivered') {
           received++
-          inbox.push(fact.letter)
+          inbox.push(fact.inboxNumber)
         }
         if (fact.kind === 'crashed') inbox = []
-        if (fact.kind === 'acted' && inbox.includes(fact.action.letter ?? -1)) {
+        if (fact.kind === 'acted' && inbox.includes(fact.action.message ?? -1)) {
           handled++
-          inbox = inbox.filter(item => item !== fact.action.letter)
+          inbox = inbox.filter(item => item !== fact.action.message)
         }
       }
       expect(seat.messages).toEqual({ received, handled })

@@ -30,7 +30,7 @@ class FakePage implements SeatPage {
 
   constructor(sim: Simulation, seat: number) {
     this.view = new SeatView(
-      { header: { round: 1, scenario: sim.world.missionId }, mission: missions[sim.world.missionId]!, sim },
+      { header: { round: 1, missionId: sim.world.missionId }, mission: missions[sim.world.missionId]!, sim },
       seat,
     )
   }

@@ -21,7 +21,7 @@ import { sampleSize } from '../../sample-sizes.ts'
 const allowed: { readonly [K in FactKind]: readonly string[] | null } = {
   requested: ['request', 'operation'],
   sent: ['to', 'body'],
-  delivered: ['letter', 'from', 'body'],
+  delivered: ['inboxNumber', 'from', 'body'],
   acted: ['action', 'rule'],
   chosen: ['by', 'values'],
   refused: ['reason'],
@@ -34,20 +34,20 @@ const allowed: { readonly [K in FactKind]: readonly string[] | null } = {
   restarted: [],
   resumed: ['pausedMs', 'heldCount'],
   asked: null,
-  unreached: null,
+  unreachable: null,
   lost: null,
   held: null,
   released: null,
   caught: null,
-  'fault-turned': null,
-  'clock-bent': null,
+  'fault-toggled': null,
+  'clock-changed': null,
   paused: null,
   'fault-started': null,
   'fault-ended': null,
   'fault-refused': null,
   'seat-changed': null,
   'level-changed': null,
-  breached: null,
+  violated: null,
   ended: null,
 }
 
@@ -90,7 +90,7 @@ describe.each(Object.entries(missions))('%s', (_id, mission) => {
       }
     }
     expect(errors.slice(0, 5)).toEqual([])
-    const rare = possibleFactKinds(mission, ['unreached', 'expired', 'refused', 'resumed', 'lost', 'breached'])
+    const rare = possibleFactKinds(mission, ['unreachable', 'expired', 'refused', 'resumed', 'lost', 'violated'])
     for (const kind of rare) expect(kindsCovered, `no round had a fact of kind ${kind}`).toContain(kind)
   })
 
@@ -223,7 +223,7 @@ function traceNode(
 test('events elsewhere change nothing for a student until their effects reach the node', () => {
   const mission = missions['election'] as Mission
   const elsewhere: ((atMs: number) => Input)[] = [
-    atMs => ({ kind: 'act', atMs, seat: 1, action: { kind: 'stand' } }),
+    atMs => ({ kind: 'act', atMs, seat: 1, action: { kind: 'start-election' } }),
     atMs => ({ kind: 'fault', atMs, id: 'e', type: 'one-way', params: { from: ['B'], to: ['C'] }, durationMs: null }),
     atMs => ({ kind: 'fault', atMs, id: 'e', type: 'crash', params: { nodes: ['B', 'C'] }, durationMs: 20_000 }),
     atMs => ({ kind: 'fault', atMs, id: 'e', type: 'partition', params: { side: ['A'] }, durationMs: null }),
@@ -279,7 +279,7 @@ test('a clock offset shifts all times that a student sees, so true time stays hi
   const mission = missions['election'] as Mission
   const inputs: Input[] = [
     { kind: 'act', atMs: 5_000, seat: 0, action: { kind: 'set-timeout', timeoutMs: 30_000 } },
-    { kind: 'act', atMs: 9_000, seat: 0, action: { kind: 'stand' } },
+    { kind: 'act', atMs: 9_000, seat: 0, action: { kind: 'start-election' } },
     { kind: 'fault', atMs: 20_000, id: 'p', type: 'pause', params: { nodes: ['A'] }, durationMs: 10_000 },
     { kind: 'end', atMs: 60_000 },
   ]

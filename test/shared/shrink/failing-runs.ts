@@ -13,7 +13,7 @@ import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 export function failuresOf(mission: Mission, rules: string): Failure[] {
   const { violates = [], missesObjective } = mission.protocol.misconceptions[rules] ?? {}
   return [
-    ...violates.map((id): Failure => ({ kind: 'claim', id })),
+    ...violates.map((id): Failure => ({ kind: 'invariant', id })),
     ...(missesObjective === undefined ? [] : [{ kind: 'metric' as const, id: missesObjective }]),
   ]
 }

@@ -19,7 +19,7 @@ const act = (seat: number, messageId: string): Input => ({
   kind: 'act',
   atMs: 1,
   seat,
-  action: { kind: 'grant', letter: messageId, durable: true },
+  action: { kind: 'grant-vote', message: messageId, durable: true },
 })
 
 const settings = {

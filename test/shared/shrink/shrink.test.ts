@@ -57,7 +57,7 @@ describe.each(cases)('a run with random faults that exposes %s', (rules, failure
   test('respects any budget and still returns a valid result', () => {
     for (const runsMax of sampleCases([1, 12, 3, 2, 7, 20], 3)) {
       const partial = shrunkOf(round, failure, { runsMax })
-      expect(partial.runs).toBeLessThanOrEqual(Math.max(runsMax, failure.kind === 'claim' ? 1 : 2))
+      expect(partial.runs).toBeLessThanOrEqual(Math.max(runsMax, failure.kind === 'invariant' ? 1 : 2))
       expect(partial.isMinimal || partial.runs > runsMax - 2).toBe(true)
       expect(shrinkErrors(election, round, failure, partial)).toEqual([])
     }
@@ -143,19 +143,19 @@ test('shrinks runs with random student actions, seat changes and level changes',
       faults: true,
       level: 'L0',
     })
-    const violated = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
+    const violated = new Set(facts.flatMap(fact => (fact.kind === 'violated' ? [fact.invariant] : [])))
     for (const id of violated) {
       const round: RunSpec = { seed, settings, inputs }
       // Skip rounds with fuzzed inputs that recording validation would reject.
       if (
         verifyReproduction(election, encodeRecording(recordInputs(election, seed, settings, inputs)), {
-          kind: 'claim',
+          kind: 'invariant',
           id,
         }) !== null
       )
         continue
-      const shrunk = shrunkOf(round, { kind: 'claim', id }, { runsMax: 150 })
-      expect(shrinkErrors(election, round, { kind: 'claim', id }, shrunk), `seed ${seed}, ${id}`).toEqual([])
+      const shrunk = shrunkOf(round, { kind: 'invariant', id }, { runsMax: 150 })
+      expect(shrinkErrors(election, round, { kind: 'invariant', id }, shrunk), `seed ${seed}, ${id}`).toEqual([])
       expect(shrunk.after.inputs).toBeLessThan(shrunk.before.inputs)
       shrunkCount++
     }
@@ -165,12 +165,12 @@ test('shrinks runs with random student actions, seat changes and level changes',
 
 test('returns null if the run does not show the failure', () => {
   const round = randomFaultRun(election, 'good', 1)
-  expect(shrink(election, round, { kind: 'claim', id: 'one-vote' }, fullBudget)).toBeNull()
+  expect(shrink(election, round, { kind: 'invariant', id: 'one-vote' }, fullBudget)).toBeNull()
   expect(shrink(election, round, { kind: 'metric', id: 'leaderless' }, fullBudget)).toBeNull()
 })
 
 test('truncates a run exactly at its failure: one millisecond earlier, it does not fail', () => {
-  const failure: Failure = { kind: 'claim', id: 'quorum-to-lead' }
+  const failure: Failure = { kind: 'invariant', id: 'quorum-to-lead' }
   const round = firstFailing(election, 'eager', failure)
   const point = findFailure(election, round, failure)
   if (point === null) throw new Error('it fails')

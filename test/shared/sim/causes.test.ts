@@ -59,7 +59,7 @@ describe('happened-before', () => {
         })
         const nodelessFacts = new Set(
           facts
-            .filter(fact => fact.kind.startsWith('fault-') || fact.kind === 'breached' || fact.kind === 'lost')
+            .filter(fact => fact.kind.startsWith('fault-') || fact.kind === 'violated' || fact.kind === 'lost')
             .map(fact => fact.n),
         )
         const after = facts.filter(fact => fact.before.some(before => nodelessFacts.has(before)))
@@ -91,7 +91,7 @@ describe('happened-before', () => {
   })
 
   test("links a reply to the same client's next request", () => {
-    const harness = createHarness({ customers: true, player: 'bot' })
+    const harness = createHarness({ hasClients: true, player: 'bot' })
     harness.sim.runUntil(30_000)
     const [first, second] = [harness.factsOfKind('replied')[0], harness.factsOfKind('requested')[1]]
     expect(causalPast(harness.facts, ...second!.before).has(first!.n)).toBe(true)

@@ -42,14 +42,14 @@ const JUNK: readonly Json[] = [
   [],
   ['A'],
   {},
-  { kind: 'beat' },
+  { kind: 'heartbeat' },
   '\u0000',
   'x'.repeat(200),
 ]
 
 function sampleField(field: Field, node: NodeWorld, randomInt: RandomInt): Json | undefined {
   switch (field.type) {
-    case 'letter': {
+    case 'message': {
       const matching = node.self.inbox.filter(
         message => field.kinds.length === 0 || field.kinds.includes(message.body.kind),
       )
@@ -81,13 +81,13 @@ function offeredAction(mission: Mission, node: NodeWorld, randomInt: RandomInt):
   if (!node.isUp) return null
   const offers: RecordedAction[] = []
   for (const [kind, spec] of specsOf(mission)) {
-    const subjects = 'letter' in spec.fields ? self.inbox : 'request' in spec.fields ? self.requests : [null]
+    const subjects = 'message' in spec.fields ? self.inbox : 'request' in spec.fields ? self.requests : [null]
     for (const target of subjects) {
       if (!spec.isOffered(self, target)) continue
       const action: RecordedAction = { kind }
       for (const [name, field] of Object.entries(spec.fields)) {
         action[name] =
-          target !== null && field.type === 'letter'
+          target !== null && field.type === 'message'
             ? toGlobalMessageId(node, target.n)
             : target !== null && field.type === 'request'
               ? node.requestIds[target.n]

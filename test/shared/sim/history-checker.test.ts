@@ -113,7 +113,7 @@ test.each<[string, () => readonly Fact[], RegExp]>([
         {
           ...factAt(n),
           before: [n, factAt(n).before.at(-1) ?? 0],
-          letter: (factAt(n) as FactOf<'delivered'>).letter + 1,
+          inboxNumber: (factAt(n) as FactOf<'delivered'>).inboxNumber + 1,
         } as Fact,
       ]
     },
@@ -154,7 +154,7 @@ test.each<[string, () => readonly Fact[], RegExp]>([
           n: 0,
           atMs: factAt(n).atMs,
           node: factAt(n).node,
-          action: { kind: 'beat' },
+          action: { kind: 'heartbeat' },
           rule: null,
           message: null,
           request: null,
@@ -176,7 +176,7 @@ test.each<[string, () => readonly Fact[], RegExp]>([
           n: 0,
           atMs: factAt(n).atMs,
           node: factAt(n).node,
-          name: 'beat',
+          name: 'heartbeat',
           dueMs: 0,
           before: [n],
           because: [],

@@ -51,8 +51,8 @@ interface TrackedFault {
 }
 
 /** The kinds of facts that a crashed node, and a paused one, may have. */
-const WHILE_DOWN = new Set(['restarted', 'refused', 'seat-changed', 'level-changed', 'clock-bent'])
-const WHILE_PAUSED = new Set(['crashed', 'resumed', 'seat-changed', 'level-changed', 'clock-bent'])
+const WHILE_DOWN = new Set(['restarted', 'refused', 'seat-changed', 'level-changed', 'clock-changed'])
+const WHILE_PAUSED = new Set(['crashed', 'resumed', 'seat-changed', 'level-changed', 'clock-changed'])
 
 /** Creates a checker for the facts of one run, from its start. */
 export function createHistoryChecker(initialWorld: World, settings: Settings, registry: FaultRegistry): HistoryChecker {
@@ -147,7 +147,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
       fact,
       'its content changed on the way',
     )
-    ensure(fact.letter === ++atNode.messageCount, fact, `the node had counted ${atNode.messageCount - 1} letters`)
+    ensure(fact.inboxNumber === ++atNode.messageCount, fact, `the node had counted ${atNode.messageCount - 1} letters`)
     const rescheduled = sent.get(fact.message)?.dueMs[fact.copy]
     ensure(rescheduled !== null, fact, 'it is kept back')
     const dueMs = rescheduled ?? from.atMs + (from.arrivals[fact.copy] ?? Infinity)
@@ -238,7 +238,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
       `${fact.to} is neither paused nor slow`,
     )
     deadlines.set(fact.request, fact.deadlineAtMs)
-    session.set(fact.customer, fact.n)
+    session.set(fact.client, fact.n)
     queuedRequests.set(fact.request, fact)
   }
 
@@ -259,8 +259,8 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
       fact.kind === 'caught'
     )
       allowed.add(sent.get(fact.message)?.fact.n)
-    if (fact.kind === 'asked' || fact.kind === 'requested' || fact.kind === 'unreached') {
-      const last = session.get(fact.customer)
+    if (fact.kind === 'asked' || fact.kind === 'requested' || fact.kind === 'unreachable') {
+      const last = session.get(fact.client)
       if (last !== undefined)
         ensure(fact.before.includes(last), fact, `the client's last fact, ${last}, is not among its causes`)
       allowed.add(last)
@@ -330,7 +330,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
         item.timerFiredSinceResume = true
         break
       }
-      case 'clock-bent': {
+      case 'clock-changed': {
         const before = offsetAt(item.clock, fact.atMs)
         adjustClock(item.clock, fact.atMs, fact.byMs, fact.driftPpm)
         ensure(
@@ -393,7 +393,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
       case 'redirected': {
         ensure(item.pendingRequests.delete(fact.request), fact, 'it does not wait here')
         ensure(fact.atMs <= (deadlines.get(fact.request) ?? -1), fact, 'its deadline is past')
-        session.set(fact.customer, fact.n)
+        session.set(fact.client, fact.n)
         break
       }
       case 'expired': {
@@ -456,7 +456,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
         )
           corrupting.add(fact.n)
         updatePartitions()
-      } else if (fact.kind === 'fault-turned') {
+      } else if (fact.kind === 'fault-toggled') {
         const item = active.get(fact.fault)
         ensure(item !== undefined && fact.phase === item.phase + 1, fact, 'it does not act, or turned otherwise')
         item.phase = fact.phase

@@ -27,7 +27,7 @@ interface Probe {
     | { kind: 'write'; value: number; to: string; durable: boolean }
     | { kind: 'wind'; inMs: number }
     | { kind: 'aim'; atMs: number }
-    | { kind: 'answer'; letter: number }
+    | { kind: 'answer'; message: number }
     | { kind: 'serve'; request: number }
     | { kind: 'pass'; request: number; to: string }
     | { kind: 'mark' }
@@ -43,7 +43,7 @@ const rules: { [id: string]: Rule<Probe> } = {
     sentence: '',
     when: (_self, event) =>
       event.on === 'message' && !event.message.handled && !event.message.body.text.startsWith('re'),
-    act: (_self, event) => (event.on === 'message' ? [{ kind: 'answer', letter: event.message.n }] : []),
+    act: (_self, event) => (event.on === 'message' ? [{ kind: 'answer', message: event.message.n }] : []),
   },
   serve: {
     on: ['request'],
@@ -122,11 +122,11 @@ export const probe: Mission<Probe> = {
         },
       },
       answer: {
-        fields: { letter: messageField('note') },
+        fields: { message: messageField('note') },
         label: () => 'Answer',
         isOffered: () => true,
         perform(self, action, out) {
-          const target = self.inbox.find(item => item.n === action.letter)
+          const target = self.inbox.find(item => item.n === action.message)
           if (target !== undefined) out.send(target.from, { kind: 'note', text: `re ${target.body.text}` })
         },
       },
@@ -252,7 +252,7 @@ export function createHarness(
     syncMs: 30,
     beliefs: {},
     playedBy: Array.from({ length: nodes }, () => player),
-    customers: false,
+    hasClients: false,
     durationMs: 600_000,
     ...rest,
   }

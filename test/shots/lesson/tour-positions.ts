@@ -52,7 +52,7 @@ async function tourFigure7InClass({ url, visit, capture }: TourContext): Promise
   const student = await visit(`/play?code=${code}#name=Ada`)
   for (let n = 1; n < 16; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })
   await expectOk(
-    instructor.command({ kind: 'set-up', scenario: mission.id, level: 'L3', clusterSize: 7, position: 'figure-7' }),
+    instructor.command({ kind: 'set-up', missionId: mission.id, level: 'L3', clusterSize: 7, position: 'figure-7' }),
   )
   await instructorView.getByLabel('Start from').waitFor()
   await capture('position-class-set-up', instructorView, true)
@@ -90,7 +90,7 @@ async function tourFigure8InClass({ url, visit, capture }: TourContext, lang: st
   await until('the position', () => instructor.lobby.position === 'figure-8')
   await capture(`${name}-set-up`, instructorView, true)
   await expectOk(
-    instructor.command({ kind: 'set-up', scenario: mission.id, level: 'L3', clusterSize: 5, position: 'figure-8' }),
+    instructor.command({ kind: 'set-up', missionId: mission.id, level: 'L3', clusterSize: 5, position: 'figure-8' }),
   )
   await expectOk(instructor.command({ kind: 'brief' }))
   await projector.locator('.position-picture').waitFor()

@@ -9,7 +9,7 @@ export async function tourQuestions({ url, capture, visit }: TourContext): Promi
   const instructor = await joinAt(url, code, { role: 'instructor', secret, device: 'tour' })
   const others: TestPage[] = []
   for (let n = 0; n < 9; n++) others.push(await joinAt(url, code, { role: 'student', name: `Student ${n}` }))
-  await expectOk(instructor.command({ kind: 'set-up', scenario: 'exactly-once', level: 'L2', clusterSize: 5 }))
+  await expectOk(instructor.command({ kind: 'set-up', missionId: 'exactly-once', level: 'L2', clusterSize: 5 }))
   const instructorView = await visit(`/instructor#${code}.${secret}`)
   const projector = await visit(`/projector#${code}.${secret}`)
   const student = await visit(`/play?code=${code}#name=Ann`)

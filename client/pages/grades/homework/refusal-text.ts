@@ -13,7 +13,7 @@ export function formatCodeRefusal(refusal: CodeRejection): string {
     case 'impossible': {
       const why = refusal.reason?.code ?? 'over'
       const reason =
-        why === 'over' || why === 'crashed' || why === 'letter-gone' || why === 'request-gone' ? why : 'value'
+        why === 'over' || why === 'crashed' || why === 'message-gone' || why === 'request-gone' ? why : 'value'
       return `${t.impossible(refusal.move, formatClock(refusal.atMs, 'm:ss'))} ${t.why[reason]}`
     }
     case 'does-not-follow':

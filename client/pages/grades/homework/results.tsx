@@ -21,6 +21,7 @@ import { checkCodeSteps } from '#shared/lesson/homework/check.ts'
 import { fetchSubmission } from '../../../link/api/work.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
+import { texts as common } from '../../../texts/common.ts'
 
 const RETRY_DELAY_MS = 3_000
 
@@ -209,6 +210,9 @@ function ReplayCell({ name, checked, onWatch }: ReplayCellProps) {
       <td>
         <small>
           {checked.refusal.code === 'other-version' ? texts.olderVersion : formatCodeRefusal(checked.refusal)}
+          {checked.refusal.code === 'other-version' &&
+            checked.refusal.simVersions !== undefined &&
+            ` ${common.otherSimVersion(checked.refusal.simVersions)}`}
         </small>
       </td>
     )

@@ -105,6 +105,7 @@ function TermTable({ code, work, rounds }: Pick<TabProps, 'work'> & { code: stri
   const progressText = progress === null ? null : texts.progress[progress.stage](progress.done, ids.length)
   const roundsPendingText = progress?.stage === 'metrics' ? progressText : null
   const unreadableCount = ids.filter(id => results.metrics.get(id) === null).length
+  const simVersions = rounds.findLast(round => round.simVersions !== undefined)?.simVersions
   return (
     <>
       <div class="term">
@@ -136,6 +137,7 @@ function TermTable({ code, work, rounds }: Pick<TabProps, 'work'> & { code: stri
             </Button>
           </div>
         </div>
+        {simVersions !== undefined && <Notice kind="info">{texts.otherSimVersion(simVersions)}</Notice>}
         {unreadableCount > 0 && <Notice kind="info">{texts.unreadable(unreadableCount)}</Notice>}
         <div class="term-scroll">
           <TermGrid columns={columns} rows={rows} sorting={{ order, onOrder: setOrder }} />

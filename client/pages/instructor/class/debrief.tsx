@@ -7,7 +7,7 @@ import { describeEvidence } from '../../../model/replay/evidence.ts'
 import { formatMetric, formatObjective, sumText } from '../../../model/cluster/format-metric.ts'
 import { isAnyExercised, formatSafety } from '../../../model/cluster/format-status.ts'
 import { texts } from '../../../texts/instructor-view.ts'
-import { texts as common } from '../../../texts/common.ts'
+import { describeLoadState } from '../../../texts/common.ts'
 import { texts as directTexts } from '../../../texts/lesson-controls.ts'
 import { initialQuestion } from '../lesson/poll/initial-question.ts'
 import { ProjectorCards } from '../lesson/projector-cards.tsx'
@@ -58,7 +58,7 @@ export function Debrief({ session, lobby }: { session: InstructorSession; lobby:
             ? ids.length > 0 && <LazyPositionSummary mission={playedMission} position={position} ids={ids} />
             : mission !== null && ids.length > 0 && <LazyProjectorCaption lobby={lobby} mission={mission} ids={ids} />}
           {classView === null ? (
-            <p role="status">{common.loadState[lobby.loadState || 'reading']}</p>
+            <p role="status">{describeLoadState(lobby.loadState || 'reading', lobby.simVersions)}</p>
           ) : (
             <>
               <SuggestedReplay session={session} recordingIdOf={recordingIdOf} pars={pars} />

@@ -144,11 +144,11 @@ function Briefing({ session, lobby }: { session: InstructorSession; lobby: Lobby
   const backToSetup = (): void => {
     void session.command({
       kind: 'set-up',
-      scenario: lobby.missionId,
+      missionId: lobby.missionId,
       level: lobby.level,
       clusterSize: lobby.clusterSize,
       minutes: lobby.minutes,
-      sameLuck: lobby.sameSeed,
+      sameSeed: lobby.sameSeed,
       chosen: lobby.chosen,
       position: lobby.position,
     })

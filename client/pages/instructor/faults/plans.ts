@@ -60,7 +60,7 @@ export function createRandomPlan(mission: Mission, clusterSize: number): FaultPl
   return {
     format: PLAN_FORMAT,
     title: randomPlanTitle(seed),
-    scenario: mission.id,
+    missionId: mission.id,
     seed,
     steps: randomStepsForLap(mission, seed, clusterSize),
   }

@@ -274,7 +274,7 @@ export function describeCondition(when: PlanCondition): string {
     case 'reached':
       return waits.reached(when.milestone)
     case 'violation':
-      return waits.violation(when.claim)
+      return waits.violation(when.invariant)
   }
 }
 

@@ -84,7 +84,7 @@ export function WitnessPanel({
                   ) : (
                     <>
                       <time class="mono">{formatClock(fact.atMs)}</time>
-                      <span>{describeFact(fact, mission, violation?.kind === 'breached' ? violation : undefined)}</span>
+                      <span>{describeFact(fact, mission, violation?.kind === 'violated' ? violation : undefined)}</span>
                     </>
                   )}
                 </button>

@@ -31,7 +31,7 @@ const roundName = (missionId: string, position: string | undefined): string =>
 export function planName(plan: SessionPlan): string {
   if (plan.title !== undefined) return plan.title
   const classNumber = classNumberOf(plan)
-  if (classNumber !== null) return texts.titles.ofClass(classNumber, missionName(plan.mission.scenario))
+  if (classNumber !== null) return texts.titles.ofClass(classNumber, missionName(plan.mission.missionId))
   return plan.ready === 'lesson' ? texts.titles.lesson : texts.titles.game
 }
 
@@ -51,7 +51,7 @@ export function cueName(plan: SessionPlan, cue: Cue): string {
     case 'sheet':
       return texts.sheet(sheetName(cue.sheet))
     case 'round':
-      return texts.round(roundName(plan.mission.scenario, cue.position), cue.minutes)
+      return texts.round(roundName(plan.mission.missionId, cue.position), cue.minutes)
     case 'result':
       return texts.results[cue.part]
     default:

@@ -37,7 +37,7 @@ export function CourseSheet({ session, currentMissionId, onConfirm, onClose }: C
   const progress = { course: selectedCourse.value, played: new Set(played === 'unknown' ? [] : played) }
   const selectedStop = findCourseEntry(pickedId ?? nextMission(courseEntries, progress)?.id ?? currentMissionId)
   if (selectedStop === undefined) return null
-  const plan = coursePlans.find(({ mission }) => mission.scenario === selectedStop.id)
+  const plan = coursePlans.find(({ mission }) => mission.missionId === selectedStop.id)
   const run = (sessionPlan: SessionPlan): void => {
     onClose()
     void session.command({ kind: 'session', plan: sessionPlan })

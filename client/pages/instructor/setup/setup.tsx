@@ -33,11 +33,11 @@ const levels: readonly Level[] = LEVELS
 /** Longest expected delay between the server accepting a setup and the lobby state showing it. */
 const LOBBY_SYNC_MS = 300
 interface RoundSetup {
-  scenario: string
+  missionId: string
   level: Level
   clusterSize: number
   minutes: number
-  sameLuck: boolean
+  sameSeed: boolean
   chosen: LobbyView['chosen']
   position: LobbyView['position']
 }
@@ -52,17 +52,17 @@ export function SetupForm({ session, lobby }: { session: InstructorSession; lobb
   const pendingSetup = useRef<RoundSetup | null>(null)
   const updateSetup = (change: Partial<RoundSetup>): void => {
     const setup: RoundSetup = {
-      scenario: lobby.missionId,
+      missionId: lobby.missionId,
       level: lobby.level,
       clusterSize: lobby.clusterSize,
       minutes: lobby.minutes,
-      sameLuck: lobby.sameSeed,
+      sameSeed: lobby.sameSeed,
       chosen: lobby.chosen,
       position: lobby.position,
       ...pendingSetup.current,
       ...change,
     }
-    const { scenario: missionId } = setup
+    const { missionId } = setup
     const nextMission = getMissionIfLoaded(missionId)
     const { min = 3, max = 7 } = nextMission?.setup.nodes ?? {}
     const size = (setup.clusterSize =
@@ -102,7 +102,7 @@ export function SetupForm({ session, lobby }: { session: InstructorSession; lobb
           const defaultLevel = nextMission?.setup.defaultLevel
           const { minutes } = findPosition(nextMission, position) ?? {}
           updateSetup({
-            scenario: missionId,
+            missionId,
             position,
             ...(minutes === undefined ? {} : { minutes }),
             ...(defaultLevel === undefined ? {} : { level: defaultLevel }),
@@ -141,7 +141,7 @@ export function SetupForm({ session, lobby }: { session: InstructorSession; lobb
               <input
                 type="checkbox"
                 checked={lobby.sameSeed}
-                onChange={event => updateSetup({ sameLuck: event.currentTarget.checked })}
+                onChange={event => updateSetup({ sameSeed: event.currentTarget.checked })}
               />
               <span>{t.sameSeed}</span>
             </label>

@@ -48,7 +48,7 @@ export function ClassDebrief({
   const recordings = useRecordings(id === null ? [] : [id])
   const recording = recordings?.[0] ?? null
   const seat = NODE_IDS.indexOf(node)
-  const mission = recording === null ? null : getMissionIfLoaded(recording.header.scenario)
+  const mission = recording === null ? null : getMissionIfLoaded(recording.header.missionId)
   const debrief = useDebrief(mission, recording, seat, () => onDone('failed'))
   useEffect(() => {
     if (debrief !== null) onDone('shown')
@@ -60,7 +60,7 @@ export function ClassDebrief({
   const steps = findPosition(mission, settings.position)?.faultPlan ?? debrief.faults
   const retry = (): void =>
     onAgain({
-      mission: mission,
+      mission,
       seed,
       level: settings.level,
       nodes: settings.nodes,

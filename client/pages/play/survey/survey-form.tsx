@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import type { SurveyTime } from '#shared/classroom/questions/surveys.ts'
 import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
 import { Button } from '../../../components/controls.tsx'
-import { describeRefusal } from '../../../localized/refusals.ts'
+import { describeRequestFailure } from '../../../localized/refusals.ts'
 import { surveyText } from '../../../localized/survey.ts'
 import { digitOf } from '../../../model/student/digit-key.ts'
 import type { StudentSession } from '../../../model/student/game.ts'
@@ -71,7 +71,7 @@ export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
     setIsSending(true)
     const response = await game.link.request('survey', { time, choices })
     if (response.ok) return saveDraft(occasion, [])
-    setErrorText(describeRefusal(response.reason, null))
+    setErrorText(describeRequestFailure(response.reason))
     setIsSending(false)
   }
   const handleKeyDown = (event: KeyboardEvent): void => {

@@ -55,7 +55,7 @@ export function FactList({
           return (
             <li
               key={n}
-              class={`${n === index ? 'is-current' : n > index ? 'is-ahead' : ''} ${fact.kind === 'breached' ? 'is-broken' : ''} ${n === divergingFact ? 'is-parting' : ''}`}
+              class={`${n === index ? 'is-current' : n > index ? 'is-ahead' : ''} ${fact.kind === 'violated' ? 'is-broken' : ''} ${n === divergingFact ? 'is-parting' : ''}`}
               aria-current={n === index ? 'true' : undefined}
             >
               <button
@@ -64,7 +64,7 @@ export function FactList({
                 title={n === divergingFact ? `${texts.fork.here}: ${description}` : description}
               >
                 <time class="mono">{formatClock(fact.atMs)}</time>
-                {fact.kind === 'breached' ? (
+                {fact.kind === 'violated' ? (
                   <InvariantStatusIcon state="broken" sizePx={16} />
                 ) : (
                   <i>{fact.node ?? ''}</i>

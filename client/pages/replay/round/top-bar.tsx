@@ -29,7 +29,7 @@ export function RoundTopBar({ page, id, onSheet, onFile }: RoundTopBarProps) {
           <span class="replay-name" title={texts.seed(header.seed)}>
             {texts.which(header.cluster, header.round, mission.title)}
             {header.whatIf !== undefined && (
-              <b> {texts.whatIfOf(formatClock(header.whatIf.fromMs), header.whatIf.words)}</b>
+              <b> {texts.whatIfOf(formatClock(header.whatIf.fromMs), header.whatIf.description)}</b>
             )}
           </span>
           <span

@@ -21,7 +21,7 @@ const STEPS_ORDER = 2
 const TIMESTAMP_ORDER = 3
 
 /** The message and request that were answered last. The next ones are encoded as deltas from these. */
-type LastAnswered = { letter: number; request: number }
+type LastAnswered = { message: number; request: number }
 
 function asNumber(value: Json): number {
   assert(typeof value === 'number', 'a move that was played has a number here')
@@ -36,7 +36,7 @@ function writeField(
   latest: LastAnswered,
 ): void {
   switch (field.type) {
-    case 'letter':
+    case 'message':
     case 'request':
       writer.signed(asNumber(value) - latest[field.type], 1)
       latest[field.type] = asNumber(value)
@@ -65,7 +65,7 @@ function writeField(
 
 function readField(reader: BitReader, field: Field, nodes: readonly NodeId[], latest: LastAnswered): Json {
   switch (field.type) {
-    case 'letter':
+    case 'message':
     case 'request':
       latest[field.type] += reader.signed(1)
       return latest[field.type]
@@ -92,7 +92,7 @@ export function writeMoves(
   nodes: readonly NodeId[],
 ): void {
   const kinds = Object.keys(mission.protocol.actions)
-  const latest = { letter: 0, request: 0 }
+  const latest = { message: 0, request: 0 }
   writer.natural(moves.length, COUNT_ORDER)
   for (const [index, { atMs, action }] of moves.entries()) {
     const spec = mission.protocol.actions[action.kind]
@@ -112,7 +112,7 @@ export function writeMoves(
 /** Reads moves in chronological order, without checking that they are playable. Throws `DecodeError`. */
 export function readMoves(reader: BitReader, mission: Mission, nodes: readonly NodeId[]): HomeworkMove[] {
   const specs = Object.entries(mission.protocol.actions)
-  const latest = { letter: 0, request: 0 }
+  const latest = { message: 0, request: 0 }
   let atMs = 0
   return Array.from({ length: reader.count(MOVES_MAX, COUNT_ORDER) }, () => {
     atMs += reader.natural(GAP_ORDER)

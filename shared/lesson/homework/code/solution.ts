@@ -10,6 +10,7 @@ import { BitReader, BitWriter, DecodeError } from './bits.ts'
 import { CODE_CHARS_MAX, unwrapCode, wrapCode } from './base32.ts'
 import type { CodeDamage } from './base32.ts'
 import { readMoves, writeMoves } from './moves.ts'
+import type { SimVersions } from '../../../recording/format.ts'
 
 /**
  * Converts between a solved exercise and its homework code. Decoding does not verify the solution; `check.ts` does that
@@ -47,7 +48,7 @@ export interface Solution {
 export type SolutionDecodeFailure =
   | CodeDamage
   | { code: 'other-exercise' }
-  | { code: 'other-version' }
+  | { code: 'other-version'; simVersions?: SimVersions }
   | { code: 'unreadable' }
 export type DecodedSolution =
   | { ok: true; task: HomeworkTask; solution: Solution }
@@ -101,8 +102,10 @@ function readSolutionBits(reader: BitReader, tasks: readonly HomeworkTask[]): De
   const task = tasks.find(({ exercise }) => exerciseFingerprint(exercise) === fingerprint)
   if (task === undefined) return { ok: false, refusal: { code: 'other-exercise' } }
   const { exercise, mission } = task
-  if (reader.natural() !== SIM_VERSION || reader.natural() !== mission.version)
-    return { ok: false, refusal: { code: 'other-version' } }
+  const recorded = reader.natural()
+  if (recorded !== SIM_VERSION)
+    return { ok: false, refusal: { code: 'other-version', simVersions: { recorded, current: SIM_VERSION } } }
+  if (reader.natural() !== mission.version) return { ok: false, refusal: { code: 'other-version' } }
   const solution: Solution = {
     name: reader.text(NAME_UNITS_MAX),
     pass: reader.flag() ? reader.fixed(PASS_BITS) : null,

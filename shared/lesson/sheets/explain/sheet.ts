@@ -31,7 +31,7 @@ function shardingPrefill({ header, facts }: OwnRound): Prefill | null {
   for (const fact of facts) {
     if (fact.kind === 'asked' || fact.kind === 'requested')
       shardByRequest.set(fact.request, Number((fact.operation as Operation).key[0]))
-    const range = fact.kind === 'expired' || fact.kind === 'unreached' ? shardByRequest.get(fact.request) : undefined
+    const range = fact.kind === 'expired' || fact.kind === 'unreachable' ? shardByRequest.get(fact.request) : undefined
     if (range !== undefined && !firstFailureMs.has(range)) firstFailureMs.set(range, fact.atMs)
   }
   if (shardByRequest.size === 0) return null
@@ -41,7 +41,7 @@ function shardingPrefill({ header, facts }: OwnRound): Prefill | null {
 
 /** Summarises the benefits and costs of replication or sharding in a round. Returns null if there were no clients. */
 export const prefillFromRound = (round: OwnRound): Prefill | null =>
-  round.header.scenario === 'sharding' ? shardingPrefill(round) : replicationPrefill(round)
+  round.header.missionId === 'sharding' ? shardingPrefill(round) : replicationPrefill(round)
 
 /** Stems of the two terms in both languages, because a student may not write in the page's language. */
 const TERMS = [/r[eé]plic/i, /shard|partition|partici[oó]n|fragment/i]

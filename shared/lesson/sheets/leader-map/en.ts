@@ -33,7 +33,7 @@ const common: SheetText<Answers, CriterionCode> = {
         failureMode: 'lost-write',
         other: '',
         symptom: 'After a change of leader, each read shows a lower version than the one that was confirmed to me.',
-        observer: 'customer',
+        observer: 'client',
       },
       {
         failureMode: 'other',
@@ -86,7 +86,7 @@ export const text = {
   sign: 'Symptom',
   signHint: 'What could a machine measure? One sentence.',
   seenBy: 'Seen by',
-  watchers: { peer: 'a peer', leader: 'the leader', customer: 'a client', operator: 'an operator' },
+  watchers: { peer: 'a peer', leader: 'the leader', client: 'a client', operator: 'an operator' },
   ofRow: (field: string, row: number) => `${field}, row ${row}`,
 }
 export type LeaderMapText = typeof text

@@ -42,7 +42,7 @@ export const text: LeaderMapText = {
         failureMode: 'lost-write',
         other: '',
         symptom: 'Tras un cambio de líder, cada lectura da una versión más baja que la que me confirmaron.',
-        observer: 'customer',
+        observer: 'client',
       },
       {
         failureMode: 'other',
@@ -82,6 +82,6 @@ export const text: LeaderMapText = {
   sign: 'Síntoma',
   signHint: '¿Qué podría medir una máquina? Una frase.',
   seenBy: 'Lo ve',
-  watchers: { peer: 'un compañero', leader: 'el líder', customer: 'un cliente', operator: 'un operador' },
+  watchers: { peer: 'un compañero', leader: 'el líder', client: 'un cliente', operator: 'un operador' },
   ofRow: (field, row) => `${field}, fila ${row}`,
 }

@@ -5,7 +5,7 @@ export const ROWS = 5
 export const OTHER_CHARS_MAX = 40
 export const SYMPTOM_CHARS_MAX = 120
 export const FAILURE_MODES = ['two-leaders', 'slow-leader', 'lost-write', 'old-copies', 'wrong-clock', 'other'] as const
-export const OBSERVERS = ['peer', 'leader', 'customer', 'operator'] as const
+export const OBSERVERS = ['peer', 'leader', 'client', 'operator'] as const
 const COUNT_MAX = 1_000_000
 
 /** A node and the term that it leads. */
@@ -27,7 +27,7 @@ const momentSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['paused', 'crashed']), atMs: timeMs, leader: leadershipSchema }),
   /** The first client timeout after a leader was elected. `times` counts all timeouts from then on. */
   z.strictObject({ kind: z.literal('expired'), atMs: timeMs, times: boundedInt(COUNT_MAX) }),
-  z.strictObject({ kind: z.literal('breached'), atMs: timeMs, invariant: boundedText(64) }),
+  z.strictObject({ kind: z.literal('violated'), atMs: timeMs, invariant: boundedText(64) }),
 ])
 /** A moment at which leadership failed in some way. */
 export type LeaderMoment = z.infer<typeof momentSchema>

@@ -24,7 +24,7 @@ export function findLeaderMoments({ facts, header }: OwnRound): LeaderMoment[] {
   const paused = new Set<NodeId>()
   const first = new Map<string, LeaderMoment>()
   const recordFirst = (moment: LeaderMoment): void => {
-    const category = moment.kind === 'breached' ? moment.invariant : moment.kind
+    const category = moment.kind === 'violated' ? moment.invariant : moment.kind
     if (!first.has(category)) first.set(category, moment)
   }
   const leadershipOf = (node: NodeId): Leadership[] => {
@@ -39,7 +39,7 @@ export function findLeaderMoments({ facts, header }: OwnRound): LeaderMoment[] {
     if (fact.kind === 'resumed' || fact.kind === 'crashed') paused.delete(fact.node)
     if (fact.kind === 'paused' || fact.kind === 'crashed')
       for (const leader of leadershipOf(fact.node)) recordFirst({ kind: fact.kind, atMs, leader })
-    if (fact.kind === 'breached') recordFirst({ kind: 'breached', atMs, invariant: fact.claim })
+    if (fact.kind === 'violated') recordFirst({ kind: 'violated', atMs, invariant: fact.invariant })
     if (fact.kind === 'expired' && hasLed) {
       const earlier = first.get('expired')
       if (earlier?.kind === 'expired') earlier.times++
@@ -61,7 +61,7 @@ export function findLeaderMoments({ facts, header }: OwnRound): LeaderMoment[] {
     }
   }
   const moments = [...first.values()]
-  const extraViolations = moments.filter(({ kind }) => kind === 'breached').slice(1)
+  const extraViolations = moments.filter(({ kind }) => kind === 'violated').slice(1)
   return [...moments.filter(moment => !extraViolations.includes(moment)), ...extraViolations]
     .slice(0, ROWS)
     .toSorted((a, b) => a.atMs - b.atMs)

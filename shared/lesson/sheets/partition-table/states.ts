@@ -55,7 +55,7 @@ class StateCollector {
   }
 
   private replicaAt(node: NodeId, key: string): VersionedValue {
-    return this.disks.get(node)?.copies[key] ?? UNWRITTEN
+    return this.disks.get(node)?.registers[key] ?? UNWRITTEN
   }
 
   private replicas(key: string): VersionedValue[] {
@@ -73,7 +73,7 @@ class StateCollector {
     partition = this.activePartition(),
   ): void {
     if (partition === undefined) return
-    const { key, read, write, coordinator, value } = subject
+    const { key, readQuorum, writeQuorum, coordinator, value } = subject
     const side = (isFar: boolean): ReplicaState['far'] =>
       this.nodes
         .filter(node => partition.unreachable.includes(node) === isFar)
@@ -82,8 +82,8 @@ class StateCollector {
       kind,
       atMs: this.nowMs,
       key,
-      readQuorum: read,
-      writeQuorum: write,
+      readQuorum,
+      writeQuorum,
       far: side(true),
       near: side(false),
       subject: { coordinator, value },
@@ -109,7 +109,7 @@ class StateCollector {
   private onStored({ node, disk: written }: FactOf<'stored'>): void {
     const disk = written as QuorumStore['disk']
     this.disks.set(node, disk)
-    for (const { value, version } of Object.values(disk.copies)) {
+    for (const { value, version } of Object.values(disk.registers)) {
       const write = this.byValue.get(value)
       if (write === undefined || write.storedOn.has(node)) continue
       write.storedOn.add(node)
@@ -151,7 +151,7 @@ class StateCollector {
     const older = this.replicas(write.key).filter(replica => isNewer(version, replica.version)).length
     const upToDate = this.nodes.length - older
     if (holderCount === 0 || older === 0) return
-    if (upToDate < write.write || older >= write.read) this.recordState('too-few', write)
+    if (upToDate < write.writeQuorum || older >= write.readQuorum) this.recordState('too-few', write)
     else if (holderCount === upToDate) this.recordState('behind', write)
   }
 
@@ -162,8 +162,9 @@ class StateCollector {
     write.isWaiting = false
     const holderCount = this.holderCount(write)
     if (write.storedOn.size === 0) this.recordState('nowhere', write, { isRefused })
-    else if (holderCount >= write.write) this.recordState('done-untold', write, { isRefused })
-    else if (holderCount > 0 && write.storedOn.size < write.write) this.recordState('half-done', write, { isRefused })
+    else if (holderCount >= write.writeQuorum) this.recordState('done-untold', write, { isRefused })
+    else if (holderCount > 0 && write.storedOn.size < write.writeQuorum)
+      this.recordState('half-done', write, { isRefused })
   }
 
   private onHealed(): void {

@@ -14,7 +14,7 @@ import { answersSchema, prefillSchema, REFLECTION_QUESTIONS, WORD_COUNT_MAX, WOR
 function severityRank(fact: Fact, { facts, node }: OwnRound): number {
   const ownBonus = 10
   if (fact.kind === 'expired') return fact.node === null ? 0 : 2 + (fact.node === node ? ownBonus : 0)
-  if (fact.kind !== 'breached') return 0
+  if (fact.kind !== 'violated') return 0
   const involvesOwnNode = fact.node === node || fact.because.some(n => facts[n]?.node === node)
   return (fact.severity === 'severe' ? 3 : 1) + (involvesOwnNode ? ownBonus : 0)
 }
@@ -51,8 +51,8 @@ export function prefillFromRound(round: OwnRound): Prefill | null {
   const { fact } = worst
   const { header, node } = round
   const incident: Prefill['incident'] =
-    fact.kind === 'breached'
-      ? { kind: 'violation', mission: header.scenario, invariant: fact.claim }
+    fact.kind === 'violated'
+      ? { kind: 'violation', mission: header.missionId, invariant: fact.invariant }
       : { kind: 'left', at: fact.node ?? node }
   return { atMs: fact.atMs, incident, node, ...nodeKnowledgeAt(round, fact) }
 }

@@ -25,19 +25,19 @@ interface TimestampedOperation {
  */
 function collectOperations(facts: readonly Fact[]): TimestampedOperation[] {
   const operationByRequest = new Map<string | null, Operation>()
-  const nameByMessage = new Map<string | null, string>()
+  const idByMessage = new Map<string | null, string>()
   const operations = new Map<string | undefined, TimestampedOperation>()
   for (const fact of facts) {
     if (fact.kind === 'requested') operationByRequest.set(fact.request, fact.operation as Operation)
     if (fact.kind === 'delivered') {
       const message = fact.body as Message
-      if (message.kind === 'op') nameByMessage.set(fact.message, message.entry.name)
+      if (message.kind === 'operation') idByMessage.set(fact.message, message.entry.id)
     }
     if (fact.kind !== 'acted') continue
     const action = fact.action as Action
     const operation = operationByRequest.get(fact.request)
-    if (action.kind === 'apply') operations.get(nameByMessage.get(fact.message))?.applied.push(fact)
-    if (action.kind === 'stamp' && operation?.kind === 'place')
+    if (action.kind === 'apply') operations.get(idByMessage.get(fact.message))?.applied.push(fact)
+    if (action.kind === 'create-operation' && operation?.kind === 'place')
       operations.set(`${fact.node}${action.request}`, {
         verb: operation.verb,
         order: operation.order,

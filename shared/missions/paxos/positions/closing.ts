@@ -35,20 +35,23 @@ export function createClosing(
     }
     return {
       onFact(fact: Fact<Paxos>) {
-        if (fact.kind === 'breached' && fact.values['flight'] === FLIGHT) violated.add(fact.claim)
-        if (fact.kind === 'stored') latestValues.set(fact.node, acceptorState(fact.disk, FLIGHT).accepted?.gate)
+        if (fact.kind === 'violated' && fact.values['flight'] === FLIGHT) violated.add(fact.invariant)
+        if (fact.kind === 'stored') latestValues.set(fact.node, acceptorState(fact.disk, FLIGHT).accepted?.value)
         if (fact.kind === 'sent' && fact.node === 'A' && fact.body.flight === FLIGHT && isDecision(fact.body))
           decision ??= t.decision(fact.body, formatClock(fact.atMs, 'm:ss'))
       },
       outcome() {
         const overwritten = Object.entries(acceptors).filter(
-          ([node, { accepted }]) => accepted !== null && (latestValues.get(node) ?? accepted.gate) !== accepted.gate,
+          ([node, { accepted }]) => accepted !== null && (latestValues.get(node) ?? accepted.value) !== accepted.value,
         )
         const lostFrom = Object.fromEntries(overwritten.map(([node]) => [node, ACCEPTED_COLUMN]))
         return { verdict: verdict(), story: decision ?? '', lostFrom }
       },
     }
   }
-  const rows = Object.entries(acceptors).map(([node, { promised, accepted }]) => [node, [promised, t.cell(accepted)]])
+  const rows = Object.entries(acceptors).map(([node, { promisedBallot, accepted }]) => [
+    node,
+    [promisedBallot, t.cell(accepted)],
+  ])
   return { question, answer, picture: { legend, lost: t.lost, rows: Object.fromEntries(rows) }, watch }
 }

@@ -11,10 +11,10 @@ import type { Disk, Paxos } from '../state.ts'
 import { createClosing, FLIGHT } from './closing.ts'
 import type { AcceptorStates, PositionText } from './closing.ts'
 
-const NORTH = { promised: 14, accepted: { number: 14, gate: 'north' } } as const
-const WEST = { promised: 15, accepted: { number: 15, gate: 'west' } } as const
+const NORTH = { promisedBallot: 14, accepted: { ballot: 14, value: 'north' } } as const
+const WEST = { promisedBallot: 15, accepted: { ballot: 15, value: 'west' } } as const
 const ACCEPTORS_AT_RESTART: AcceptorStates = {
-  A: { promised: 15, accepted: null },
+  A: { promisedBallot: 15, accepted: null },
   B: WEST,
   C: NORTH,
   D: NORTH,
@@ -64,23 +64,27 @@ export const createLateMessage = ({ lateMessage: t, outcome }: PositionText): St
   nodes: 5,
   minutes: 2,
   seats: ['A'],
-  initialState: (id, { disk, memory }) => ({ disk: id === 'D' ? { ...disk, restMs: D_BACKOFF_MS } : disk, memory }),
+  initialState: (id, { disk, memory }) => ({ disk: id === 'D' ? { ...disk, backoffMs: D_BACKOFF_MS } : disk, memory }),
   firstRequests: [
-    { atMs: 1_000, node: 'D', operation: { kind: 'gate', flight: FLIGHT, wish: 'north' } },
-    { atMs: 10_000, node: 'E', operation: { kind: 'gate', flight: FLIGHT, wish: 'west' } },
-    { atMs: SCRIPT_END_MS, node: 'A', operation: { kind: 'gate', flight: FLIGHT, wish: 'south' } },
-    { atMs: SCRIPT_END_MS + 15_000, node: 'B', operation: { kind: 'gate', flight: FLIGHT, wish: 'north' } },
+    { atMs: 1_000, node: 'D', operation: { kind: 'assign-gate', flight: FLIGHT, requestedValue: 'north' } },
+    { atMs: 10_000, node: 'E', operation: { kind: 'assign-gate', flight: FLIGHT, requestedValue: 'west' } },
+    { atMs: SCRIPT_END_MS, node: 'A', operation: { kind: 'assign-gate', flight: FLIGHT, requestedValue: 'south' } },
+    {
+      atMs: SCRIPT_END_MS + 15_000,
+      node: 'B',
+      operation: { kind: 'assign-gate', flight: FLIGHT, requestedValue: 'north' },
+    },
   ],
   faultPlan,
   milestones: {
-    'a-has-promised': { isReached: disks => (acceptorAtSeat(disks, 0)?.promised ?? 0) > 0 },
+    'a-has-promised': { isReached: disks => (acceptorAtSeat(disks, 0)?.promisedBallot ?? 0) > 0 },
     'e-has-proposed': { isReached: disks => (acceptorAtSeat(disks, 4)?.accepted ?? null) !== null },
   },
   closing: createClosing(
     ACCEPTORS_AT_RESTART,
     message =>
-      message.number === NORTH.promised &&
-      (message.kind === 'accepted' || (message.kind === 'no' && message.to === 'accept')),
+      message.ballot === NORTH.promisedBallot &&
+      (message.kind === 'accepted' || (message.kind === 'nack' && message.rejectedKind === 'accept')),
     outcome,
     t.closing,
   ),

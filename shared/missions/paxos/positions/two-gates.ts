@@ -8,8 +8,8 @@ import type { Paxos } from '../state.ts'
 import { createClosing, FLIGHT } from './closing.ts'
 import type { AcceptorStates, PositionText } from './closing.ts'
 
-const SOUTH = { promised: 12, accepted: { number: 12, gate: 'south' } } as const
-const WEST = { promised: 15, accepted: { number: 15, gate: 'west' } } as const
+const SOUTH = { promisedBallot: 12, accepted: { ballot: 12, value: 'south' } } as const
+const WEST = { promisedBallot: 15, accepted: { ballot: 15, value: 'west' } } as const
 const ACCEPTORS: AcceptorStates = { A: SOUTH, B: SOUTH, C: WEST, D: WEST, E: WEST }
 /** How long D and E are partitioned from the rest. Only A's client sends requests during that time. */
 const PARTITION_MS = 45_000
@@ -21,14 +21,17 @@ export const createTwoGates = ({ twoGates: t, outcome }: PositionText): StartPos
   seats: ['A'],
   initialState(id, { disk, memory }) {
     const acceptor = ACCEPTORS[id]
-    return { disk: { ...disk, slots: acceptor === undefined ? [] : [{ flight: FLIGHT, ...acceptor }] }, memory }
+    return {
+      disk: { ...disk, acceptorStates: acceptor === undefined ? [] : [{ flight: FLIGHT, ...acceptor }] },
+      memory,
+    }
   },
   firstRequests: [
-    { atMs: 2_000, node: 'A', operation: { kind: 'gate', flight: FLIGHT, wish: 'north' } },
+    { atMs: 2_000, node: 'A', operation: { kind: 'assign-gate', flight: FLIGHT, requestedValue: 'north' } },
     ...['D', 'B', 'E'].map((node, index) => ({
       atMs: PARTITION_MS + 12_000 * (index + 1),
       node,
-      operation: { kind: 'gate', flight: FLIGHT, wish: 'south' } as const,
+      operation: { kind: 'assign-gate', flight: FLIGHT, requestedValue: 'south' } as const,
     })),
   ],
   faultPlan: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['D', 'E'] }, durationMs: PARTITION_MS }],

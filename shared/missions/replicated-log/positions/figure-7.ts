@@ -46,7 +46,7 @@ function watchOutcome(t: PositionText['figure7']): ReturnType<ClosingQuestion['w
   return {
     onFact(fact: Fact<FactTypes>) {
       tracker.onFact(fact)
-      if (fact.kind === 'acted' && fact.action.kind === 'stand' && tracker.leaders.length === 0)
+      if (fact.kind === 'acted' && fact.action.kind === 'start-election' && tracker.leaders.length === 0)
         candidates.add(fact.node)
     },
     outcome() {
@@ -86,9 +86,11 @@ export const createFigure7 = ({ figure7: t, picture }: PositionText): StartPosit
       type: 'crash',
       params: { nodes: ['leader'] },
       durationMs: 20_000,
-      when: { kind: 'reached', milestone: 'logs-mended' },
+      when: { kind: 'reached', milestone: 'logs-repaired' },
     },
   ],
-  milestones: { 'logs-mended': { isReached: disks => disks.every(({ log }) => lastEntryId(log).term > INITIAL_TERM) } },
+  milestones: {
+    'logs-repaired': { isReached: disks => disks.every(({ log }) => lastEntryId(log).term > INITIAL_TERM) },
+  },
   closing: { ...t.closing, picture: { ...picture, rows: LOGS }, watch: () => watchOutcome(t) },
 })

@@ -49,7 +49,7 @@ const planD: readonly PlanStep[] = [
 const planE: readonly PlanStep[] = [
   { do: 'fault', id: 'a-is-away', atMs: 0, type: 'partition', params: { side: ['A'] }, durationMs: SHORT_PARTITION_MS },
   { do: 'fault', id: 'e-is-gone', atMs: 0, type: 'partition', params: { side: ['E'] }, durationMs: null },
-  { do: 'halt', atMs: 5 * SHORT_PARTITION_MS, when: { kind: 'reached', milestone: 'own-term-on-majority' } },
+  { do: 'halt', atMs: 5 * SHORT_PARTITION_MS, when: { kind: 'reached', milestone: 'current-term-on-majority' } },
 ]
 
 /** Delays the first requests until `node` can serve them, so that A loses no client by waiting to commit. */
@@ -57,7 +57,7 @@ const firstRequestsTo = (node: NodeId): NonNullable<Position['firstRequests']> =
   [1, 2, 3].map(client => ({
     atMs: SHORT_PARTITION_MS + client * 5_000,
     node,
-    operation: { kind: 'write', customer: client, number: 1, key: 'x', value: 10 * client },
+    operation: { kind: 'write', client, seq: 1, key: 'x', value: 10 * client },
   }))
 
 /**
@@ -67,11 +67,11 @@ const firstRequestsTo = (node: NodeId): NonNullable<Position['firstRequests']> =
 const initialState: Position['initialState'] = (id, { memory: defaults, clockMs, timings }) => {
   const disk = createDisk(LOGS[id] ?? [], INITIAL_TERM, id === 'E' ? null : 'A')
   const memory = { ...defaults, commitIndex: 1, lastApplied: 1 }
-  const diskWithTimeout = (timeoutMs: number): Disk => ({
+  const diskWithTimeout = (timeoutMinMs: number): Disk => ({
     ...disk,
-    timing: { timeoutMs, beatMs: timings.heartbeatIntervalMs },
+    timingOverride: { timeoutMinMs, heartbeatIntervalMs: timings.heartbeatIntervalMs },
   })
-  const ack = { atMs: clockMs, term: INITIAL_TERM, kind: 'ok' } as const
+  const ack = { atMs: clockMs, term: INITIAL_TERM, kind: 'append-accepted' } as const
   if (id === 'A')
     return {
       disk,
@@ -93,7 +93,7 @@ const initialState: Position['initialState'] = (id, { memory: defaults, clockMs,
       memory: withJitter({ ...memory, electionTimerStartedAtMs }, INITIAL_TERM, [0, 100]),
     }
   }
-  const heartbeat = { ...ack, kind: 'append' } as const
+  const heartbeat = { ...ack, kind: 'append-entries' } as const
   return {
     disk: diskWithTimeout(2 * E_TIMEOUT_MS),
     memory: withJitter({ ...memory, leader: 'A', lastMessage: { A: heartbeat } }, INITIAL_TERM, [100, 100]),
@@ -136,7 +136,8 @@ function watchOutcome(t: PositionText['figure8']): ReturnType<ClosingQuestion['w
       const { node, action, atMs } = fact
       if (action.kind !== 'commit' || action.index < OLD_ENTRY.index || !replicas().includes(node)) return
       const isSafe =
-        tracker.lastReplicatedTerm(node, MAJORITY) >= INITIAL_TERM && tracker.nodesWith(action).length >= MAJORITY
+        tracker.lastReplicatedTerm(node, MAJORITY) >= INITIAL_TERM &&
+        tracker.nodesWith({ index: action.index, term: action.entryTerm }).length >= MAJORITY
       commit ??= { node, atMs, isSafe }
     },
     outcome: () => ({ verdict: verdict(), story: story(), lostFrom: tracker.lostFrom }),
@@ -170,7 +171,7 @@ export function createFigure8e(t: PositionText): Position {
     firstRequests: firstRequestsTo('A'),
     faultPlan: planE,
     milestones: {
-      'own-term-on-majority': {
+      'current-term-on-majority': {
         isReached: disks => disks.filter(({ log }) => lastEntryId(log).term >= INITIAL_TERM).length >= MAJORITY,
       },
     },

@@ -16,11 +16,11 @@ export type LogTerms = { readonly [node: NodeId]: readonly number[] }
  */
 export function createDisk(entryTerms: readonly number[], currentTerm: number, votedFor: NodeId | null): Disk {
   const log = entryTerms.map((term, offset): Entry => ({
-    written: offset + 1,
+    writeNumber: offset + 1,
     term,
-    command: offset === 0 ? null : { kind: 'write', customer: 0, number: offset + 1, key: 'z', value: term },
+    command: offset === 0 ? null : { kind: 'write', client: 0, seq: offset + 1, key: 'z', value: term },
   }))
-  return { term: currentTerm, votedFor, log, written: log.length }
+  return { term: currentTerm, votedFor, log, writeCount: log.length }
 }
 
 /** Returns a copy of `memory` with a fixed election timeout jitter for `firstTerm` and the terms that follow it. */
@@ -43,7 +43,7 @@ export class LogTracker {
   }
 
   onFact(fact: Fact<FactTypes>): void {
-    if (fact.kind === 'acted' && fact.action.kind === 'lead')
+    if (fact.kind === 'acted' && fact.action.kind === 'become-leader')
       this.leaders.push({ node: fact.node, term: fact.action.term, atMs: fact.atMs })
     if (fact.kind !== 'stored') return
     const { node, disk } = fact

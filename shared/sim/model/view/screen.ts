@@ -241,7 +241,7 @@ export interface DebriefSpec<S extends MissionTypes = MissionTypes> {
    * Returns a mission-specific wrong belief, or null if the node was right. Partitions and crashes are covered for all
    * missions. `violations` lists the violations so far.
    */
-  surprise(self: Self<S>, truth: GlobalState<S>, violations?: readonly FactOf<'breached'>[]): Surprise | null
+  surprise(self: Self<S>, truth: GlobalState<S>, violations?: readonly FactOf<'violated'>[]): Surprise | null
   /** Describes the true state of a peer that had not crashed, and whether `self` believed otherwise. */
   peer(self: Self<S>, peer: Self<S>): { actual: string; differs: boolean }
 }

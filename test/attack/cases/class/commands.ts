@@ -7,7 +7,7 @@ import type { Attack } from '../../attack.ts'
 const plan: FaultPlan = {
   format: 'netsplit-plan/1',
   title: 'Mine',
-  scenario: null,
+  missionId: null,
   seed: null,
   steps: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['leader'] }, durationMs: null }],
 }
@@ -42,7 +42,7 @@ const commandBuilders: {
   'stand-in': () => ({ kind: 'stand-in', afterS: 0 }),
   'shared-laptops': () => ({ kind: 'shared-laptops', allowed: true }),
   scores: () => ({ kind: 'scores', live: true }),
-  'set-up': () => ({ kind: 'set-up', scenario: 'election', level: 'L3', clusterSize: 5 }),
+  'set-up': () => ({ kind: 'set-up', missionId: 'election', level: 'L3', clusterSize: 5 }),
   brief: () => ({ kind: 'brief' }),
   start: () => ({ kind: 'start', chaos: true }),
   extend: () => ({ kind: 'extend' }),

@@ -22,7 +22,7 @@ export const otherRoom: Attack = {
       )
     eve.send('look', { cluster: 0, seat: 0 })
     eve.send('resync', {})
-    await expectOk(students[0]!.act({ kind: 'stand' }))
+    await expectOk(students[0]!.act({ kind: 'start-election' }))
     await expectOk(instructor.command({ kind: 'end' }))
     const { recordings } = await instructor.first('recordings')
     const id = recordings[0]?.id ?? ''

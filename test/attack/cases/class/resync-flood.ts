@@ -28,7 +28,7 @@ export const resyncFlood: Attack = {
     }
     for (let n = 0; n < STUDENTS; n++) await join({ role: 'student', name: `Seat ${n}` })
     await expectOk(
-      instructor.command({ kind: 'set-up', scenario: 'election', level: 'L3', clusterSize: 7, minutes: 5 }),
+      instructor.command({ kind: 'set-up', missionId: 'election', level: 'L3', clusterSize: 7, minutes: 5 }),
     )
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: true }))

@@ -34,7 +34,7 @@ export const controlCharacters: Attack = {
     const plan = await instructor.command({
       kind: 'run-plan',
       cluster: null,
-      plan: { format: 'netsplit-plan/1', title: INVISIBLE, scenario: null, seed: null, steps: [] },
+      plan: { format: 'netsplit-plan/1', title: INVISIBLE, missionId: null, seed: null, steps: [] },
     })
     assertBlocked(!plan.ok, 'a plan may be called so')
     const displayedTexts = [...names, renamed, text, question?.text ?? '', ...(question?.options ?? [])].filter(

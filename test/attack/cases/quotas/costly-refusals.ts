@@ -12,7 +12,7 @@ const RECORD_TYPES = 250
 
 const params = Object.fromEntries(Array.from({ length: 900 }, (_, n) => [`f${n.toString(36)}`, [[]]]))
 const steps = [{ do: 'fault', atMs: 0, type: 'crash', params, durationMs: null }]
-const command = { kind: 'plan', plan: { format: PLAN_FORMAT, title: 'Wide', scenario: null, seed: null, steps } }
+const command = { kind: 'plan', plan: { format: PLAN_FORMAT, title: 'Wide', missionId: null, seed: null, steps } }
 
 /** Another record of the most recently defined type. */
 const REPEAT_RECORD = Buffer.from([0x40, 1])

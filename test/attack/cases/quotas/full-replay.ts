@@ -28,12 +28,14 @@ export const fullReplay: Attack = {
     let isThrottled = false
     for (; moves < MOVES_MAX && !isThrottled; moves += BATCH_SIZE) {
       eve!.clearReceived()
-      const responses = await Promise.all(Array.from({ length: BATCH_SIZE }, () => eve!.act({ kind: 'stand' })))
+      const responses = await Promise.all(
+        Array.from({ length: BATCH_SIZE }, () => eve!.act({ kind: 'start-election' })),
+      )
       isThrottled = responses.some(
         response => !response.ok && response.reason.startsWith('The recording is nearly full'),
       )
     }
-    await expectOk(ada!.act({ kind: 'stand' }))
+    await expectOk(ada!.act({ kind: 'start-election' }))
     const rejoined = await joinAt(url, code, { role: 'instructor', secret })
     await expectOk(rejoined.command({ kind: 'end' }))
     const { recordings } = await ada!.first('recordings')

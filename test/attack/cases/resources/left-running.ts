@@ -21,13 +21,13 @@ export const leftRunning: Attack = {
     const before = await first.health()
     const abandoned: CreatedClass[] = []
     const lesson = await createTestClass(first.url, 40)
-    await expectOk(lesson.instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
+    await expectOk(lesson.instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 5 }))
     await expectOk(lesson.instructor.command({ kind: 'brief' }))
     await expectOk(lesson.instructor.command({ kind: 'start', chaos: true }))
     for (let n = 0; n < CLASSES; n++) {
       const { opened, instructor, students } = await createTestClass(first.url, STUDENTS)
       await expectOk(
-        instructor.command({ kind: 'set-up', scenario: 'quorum-store', level: 'L3', clusterSize: 7, minutes: 10 }),
+        instructor.command({ kind: 'set-up', missionId: 'quorum-store', level: 'L3', clusterSize: 7, minutes: 10 }),
       )
       await expectOk(instructor.command({ kind: 'brief' }))
       await Promise.all(students.map(page => page.leave()))

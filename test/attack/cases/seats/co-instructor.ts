@@ -7,7 +7,7 @@ import type { Attack } from '../../attack.ts'
 const runPlan: InstructorCommand = {
   kind: 'run-plan',
   cluster: 0,
-  plan: { format: PLAN_FORMAT, title: 'Later', scenario: null, seed: null, steps: [{ do: 'halt', atMs: 200_000 }] },
+  plan: { format: PLAN_FORMAT, title: 'Later', missionId: null, seed: null, steps: [{ do: 'halt', atMs: 200_000 }] },
 }
 
 export const coInstructor: Attack = {

@@ -36,7 +36,7 @@ export const expansionBomb: Attack = {
     const eve = await RawSocket.join(victim.url, code, { role: 'student', name: 'Eve' })
     const list = new RawBytes(buildNestedLists(DEPTH))
     for (const body of [
-      { seq: 1, action: { kind: 'stand', list } },
+      { seq: 1, action: { kind: 'start-election', list } },
       { seq: 2, command: { kind: 'fault', cluster: null, type: 'loss', params: { list }, durationMs: 1 } },
       { seq: 3, list },
     ]) {

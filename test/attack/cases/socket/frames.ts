@@ -35,7 +35,7 @@ export const frames: Attack = {
       await expectOk(
         instructor.command({
           kind: 'set-up',
-          scenario: 'election',
+          missionId: 'election',
           level: 'L2',
           clusterSize: CONCURRENT_CONNECTIONS - 1,
         }),

@@ -41,7 +41,7 @@ export const pollution: Attack = {
     const commands = [
       { kind: 'fault', cluster: null, type: 'loss', params: evil(''), durationMs: 1_000 },
       { kind: 'fault', cluster: null, type: '__proto__', params: {}, durationMs: 1_000 },
-      { kind: 'set-up', scenario: '__proto__', level: 'L0', clusterSize: 3 },
+      { kind: 'set-up', missionId: '__proto__', level: 'L0', clusterSize: 3 },
       { kind: 'remove', student: '__proto__' },
       { kind: 'rename', student: 'constructor', name: 'x' },
       {
@@ -50,7 +50,7 @@ export const pollution: Attack = {
         plan: {
           format: 'netsplit-plan/1',
           title: 'x',
-          scenario: 'constructor',
+          missionId: 'constructor',
           seed: null,
           steps: [{ do: 'fault', atMs: 0, type: 'loss', params: evil(''), durationMs: 1 }],
         },

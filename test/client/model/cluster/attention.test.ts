@@ -30,9 +30,9 @@ const idleAt = (cluster: number, seat: number, idleMs: number): IdleSeat => ({
   cluster,
   seat,
   idleMs,
-  letters: 1,
+  messages: 1,
   requests: 0,
-  rule: 'grant',
+  rule: 'grant-vote',
   hasStandIn: false,
 })
 const kinds = (clusters: readonly ObservedCluster[], idle: readonly IdleSeat[], atMs: number): string[] =>

@@ -17,7 +17,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 const election = missions['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
 const base = { before: [], because: [] }
-const body = { kind: 'beat', term: 1, beat: 1 }
+const body = { kind: 'heartbeat', term: 1, seq: 1 }
 const sent = (n: number, atMs: number, arrivals: number[]): Fact => ({
   ...base,
   n,
@@ -295,7 +295,7 @@ describe('fault statistics on a chip', () => {
       message: `m${sentFact}`,
       from: 'A',
       body,
-      letter: 0,
+      inboxNumber: 0,
       copy: 0,
     })
     expect(
@@ -313,7 +313,7 @@ describe('fault statistics on a chip', () => {
       ...base,
       n: 1,
       atMs: 5_000,
-      kind: 'fault-turned',
+      kind: 'fault-toggled',
       node: null,
       fault: 'f0',
       type: 'flapping',

@@ -69,7 +69,7 @@ afterEach(() => {
 function roundWithViolation(): Fact[] {
   for (let seed = 1; seed < 60; seed++) {
     const facts = simulate(seed, 'eager')
-    if (facts.some(fact => fact.kind === 'breached')) return facts
+    if (facts.some(fact => fact.kind === 'violated')) return facts
   }
   throw new Error('no seed below 60 breaks an invariant')
 }
@@ -114,19 +114,19 @@ describe('InstructorModel', () => {
   test('updates the invariant status and the feed on a violation', () => {
     const facts = roundWithViolation()
     const model = openModel(facts)
-    const violation = facts.find(fact => fact.kind === 'breached')
-    if (violation?.kind !== 'breached') throw new Error('no violation')
+    const violation = facts.find(fact => fact.kind === 'violated')
+    if (violation?.kind !== 'violated') throw new Error('no violation')
     const invariantStatus = model.clusters[0]
       ?.invariantStatuses(300_000)
-      .find(item => item.invariant === violation.claim)
+      .find(item => item.invariant === violation.invariant)
     expect(invariantStatus?.status).toEqual({
       state: 'broken',
-      times: facts.filter(item => item.kind === 'breached' && item.claim === violation.claim).length,
+      times: facts.filter(item => item.kind === 'violated' && item.invariant === violation.invariant).length,
     })
     expect(model.feed(50).at(-1)).toMatchObject({
-      invariant: violation.claim,
+      invariant: violation.invariant,
       clusterName: 'Cluster 0',
-      sentence: election.scoring.invariants[violation.claim]?.sentence(violation.values),
+      sentence: election.scoring.invariants[violation.invariant]?.sentence(violation.values),
     })
   })
 
@@ -178,7 +178,7 @@ describe('InstructorModel', () => {
     const expected: (string | null)[][] = []
     for (const fact of simulate(3)) {
       model.applyFacts({ cluster: 0, nowMs: fact.atMs, facts: [fact], badges: { B: leaderBadge } }, 0)
-      if (fact.kind === 'sent' && fact.body.kind === 'beat') heartbeats.push(fact)
+      if (fact.kind === 'sent' && fact.body.kind === 'heartbeat') heartbeats.push(fact)
       // There is a single leader until the mission's plan partitions it at 60 s.
       if (fact.atMs >= 60_000) continue
       actual.push(model.clusters[0]?.leaders())

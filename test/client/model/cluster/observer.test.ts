@@ -200,7 +200,7 @@ describe('ClusterObserver', () => {
 })
 
 describe('link fault statistics', () => {
-  const body = { kind: 'beat', term: 1, beat: 1 }
+  const body = { kind: 'heartbeat', term: 1, seq: 1 }
   const start = (n: number, type: string, params: object, links: [string, string][]): Fact => ({
     n,
     atMs: n,

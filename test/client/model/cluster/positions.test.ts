@@ -28,7 +28,9 @@ test('reports a plan that waits for a milestone, ranking clusters with idle stud
         awaitedMilestone([{ fromMs: 0, steps: faultPlan }], nowMs, () => isReached),
     }) as unknown as ObservedCluster
   const clusters = [fakeCluster(0, false), fakeCluster(1, true), fakeCluster(2, false)]
-  const idle = [{ cluster: 2, seat: 4, idleMs: 10_000, letters: 0, requests: 0, rule: 'stand', hasStandIn: false }]
+  const idle = [
+    { cluster: 2, seat: 4, idleMs: 10_000, messages: 0, requests: 0, rule: 'start-election', hasStandIn: false },
+  ]
   const attentionAt = (atMs: number) =>
     findAttentionItems(mission, 'L2', clusters, idle, () => atMs, [], figure8).map(
       ({ cluster, kind }) => `${cluster} ${kind}`,
@@ -52,7 +54,7 @@ test('aligns logs at the end of the longest, so that no entry appears to be miss
 
 test('the debrief of Figure 8 points at the early commit, not at its symptoms', () => {
   const { facts } = replay(countedInFigure8().recording)
-  const violations = facts.flatMap(fact => (fact.kind === 'breached' ? { atMs: fact.atMs, witness: fact.because } : []))
+  const violations = facts.flatMap(fact => (fact.kind === 'violated' ? { atMs: fact.atMs, witness: fact.because } : []))
   const commit = facts.find(fact => fact.kind === 'acted' && fact.action.kind === 'commit')
   expect(commit?.atMs).toBeLessThan(violations[0]?.atMs ?? 0)
   expect(findFirstCause(violations, n => facts[n] ?? null)?.atMs).toBe(commit?.atMs)

@@ -42,7 +42,7 @@ function createSkewedCluster(): InstructorModel['clusters'][number] {
       nodes: 5,
       durationMs: 60_000,
       rules: 'good',
-      chaos: { format: PLAN_FORMAT, title: 'Bump', scenario: null, seed: null, steps: [bump] },
+      chaos: { format: PLAN_FORMAT, title: 'Bump', missionId: null, seed: null, steps: [bump] },
     },
     fact => facts.push(fact),
   )

@@ -378,7 +378,7 @@ describe('search', () => {
     expect(results).toEqual(
       facts.flatMap(fact => {
         const searchText = texts[fact.n] ?? ''
-        return searchText.includes('customer') && searchText.includes('write') ? [fact.n] : []
+        return searchText.includes('client') && searchText.includes('write') ? [fact.n] : []
       }),
     )
   })

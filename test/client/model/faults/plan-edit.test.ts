@@ -41,7 +41,7 @@ const activePlan = (steps: readonly PlanStep[], name = '', fromMs = 0): ActivePl
 const plan = (steps: readonly PlanStep[], title = 'Thursday'): FaultPlan => ({
   format: PLAN_FORMAT,
   title,
-  scenario: 'election',
+  missionId: 'election',
   seed: 7,
   steps,
 })

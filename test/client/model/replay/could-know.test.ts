@@ -58,7 +58,7 @@ describe.each([
 
   test("classifies other facts as the node's own, reaching it, not reaching it, or reaching no node", () => {
     const kindCounts = new Map<string, number>()
-    for (const fact of facts.filter(({ n, kind }) => n % 7 === 0 && kind !== 'breached'))
+    for (const fact of facts.filter(({ n, kind }) => n % 7 === 0 && kind !== 'violated'))
       for (const node of nodes) {
         const { kind, path } = awarenessOf(node, fact.n)
         const awareNodes = nodes.filter(item => knowledge.firstAwareAt(item, fact.n) !== null)

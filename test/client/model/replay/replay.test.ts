@@ -216,9 +216,9 @@ describe('replay warnings', () => {
     const older = {
       ...intact,
       version: 'other',
-      recording: { ...intact.recording, header: { ...header, simVersion: 2, scenarioVersion: 1 } },
+      recording: { ...intact.recording, header: { ...header, simVersion: 2, missionVersion: 1 } },
     } as const
-    const versions = `(simulation 2, mission 1; this page has simulation ${header.simVersion}, mission ${header.scenarioVersion})`
+    const versions = `(simulation 2, mission 1; this page has simulation ${header.simVersion}, mission ${header.missionVersion})`
     expect(replayWarnings({ ...older, digestsCompared: 0 })).toEqual([
       `This round was recorded by another version of Netsplit ${versions}. Its replay may produce different facts.`,
     ])

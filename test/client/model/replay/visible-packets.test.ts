@@ -135,7 +135,7 @@ describe('stage locations', () => {
       const { nodes, links } = locateFact(fact)
       for (const id of [...nodes, ...links.flat()]) expect(ids).toContain(id)
       const goesTo =
-        'to' in fact && fact.kind !== 'redirected' && fact.kind !== 'asked' && fact.kind !== 'unreached'
+        'to' in fact && fact.kind !== 'redirected' && fact.kind !== 'asked' && fact.kind !== 'unreachable'
           ? [fact.to]
           : []
       expect(links.flat()).toEqual(expect.arrayContaining(goesTo))

@@ -38,7 +38,13 @@ function startRound(n: number, level: Level, sink: (fact: Fact) => void = () => 
 
 /** Builds node A's state with the given inbox. */
 function selfWith(
-  messages: { from: string; kind: 'ask-vote' | 'beat' | 'vote'; term: number; atMs: number; handled?: boolean }[],
+  messages: {
+    from: string
+    kind: 'request-vote' | 'heartbeat' | 'vote'
+    term: number
+    atMs: number
+    handled?: boolean
+  }[],
   clockMs = 60_000,
   term = 1,
 ): Self {
@@ -65,8 +71,8 @@ function selfWith(
       atMs,
       handled,
       body:
-        kind === 'beat'
-          ? { kind, term: about, beat: index }
+        kind === 'heartbeat'
+          ? { kind, term: about, seq: index }
           : kind === 'vote'
             ? { kind, term: about, granted: true }
             : { kind, term: about },
@@ -77,7 +83,7 @@ const withRequests = (self: Self, count: number): Self => ({
   ...self,
   requests: Array.from({ length: count }, (_, n) => ({
     n: n + 1,
-    operation: { kind: 'stamp', parcel: 1_000 + n },
+    operation: { kind: 'request', id: 1_000 + n },
     atMs: self.clockMs - 2_000,
     deadlineAtMs: self.clockMs + 9_000 - n * 1_000,
   })),
@@ -119,13 +125,13 @@ describe('buildActionPanel', () => {
           expect(panel.tickets.filter(ticket => ticket.isActive).length).toBeLessThanOrEqual(1)
           const button = buttonForShortcut(panel, numbered[(n * 31 + atMs / 500) % BUTTONS_MAX]?.shortcut ?? 0)
           if (button === null || button.openFields.length > 0 || button.refusal !== null) continue
-          const { kind, letter: message, request, ...fields } = button.action
+          const { kind, message, request, ...fields } = button.action
           expect(
             parseFields(
               mission.protocol.actions[kind]?.fields ?? {},
               {
                 ...fields,
-                ...(message === undefined ? {} : { letter: message }),
+                ...(message === undefined ? {} : { message }),
                 ...(request === undefined ? {} : { request }),
               },
               self,
@@ -142,7 +148,7 @@ describe('buildActionPanel', () => {
             action: {
               ...fields,
               kind,
-              ...(messageId === undefined ? {} : { letter: messageId }),
+              ...(messageId === undefined ? {} : { message: messageId }),
               ...(requestId === undefined ? {} : { request: requestId }),
             },
           })
@@ -157,7 +163,7 @@ describe('buildActionPanel', () => {
   test('does not change the active card when a newer message arrives', () => {
     const before = buildActionPanel(
       mission,
-      selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 58_000 }]),
+      selfWith([{ from: 'B', kind: 'request-vote', term: 2, atMs: 58_000 }]),
       'L2',
       NO_SELECTION,
       null,
@@ -166,8 +172,8 @@ describe('buildActionPanel', () => {
     const after = buildActionPanel(
       mission,
       selfWith([
-        { from: 'B', kind: 'ask-vote', term: 2, atMs: 58_000 },
-        { from: 'C', kind: 'ask-vote', term: 3, atMs: 59_500 },
+        { from: 'B', kind: 'request-vote', term: 2, atMs: 58_000 },
+        { from: 'C', kind: 'request-vote', term: 3, atMs: 59_500 },
       ]),
       'L2',
       before.selection,
@@ -180,7 +186,7 @@ describe('buildActionPanel', () => {
   test('collapses a repeated message into one card with a count', () => {
     const panel = buildActionPanel(
       mission,
-      selfWith([1, 2, 3].map(n => ({ from: 'B', kind: 'ask-vote' as const, term: 2, atMs: 50_000 + n * 1_000 }))),
+      selfWith([1, 2, 3].map(n => ({ from: 'B', kind: 'request-vote' as const, term: 2, atMs: 50_000 + n * 1_000 }))),
       'L2',
       NO_SELECTION,
       null,
@@ -192,8 +198,8 @@ describe('buildActionPanel', () => {
     const panel = buildActionPanel(
       mission,
       selfWith([
-        { from: 'B', kind: 'ask-vote', term: 2, atMs: 51_000, handled: true },
-        { from: 'B', kind: 'ask-vote', term: 2, atMs: 57_000 },
+        { from: 'B', kind: 'request-vote', term: 2, atMs: 51_000, handled: true },
+        { from: 'B', kind: 'request-vote', term: 2, atMs: 57_000 },
       ]),
       'L2',
       NO_SELECTION,
@@ -203,7 +209,7 @@ describe('buildActionPanel', () => {
   })
 
   test('deactivates a long-ignored message but lets it be selected', () => {
-    const self = selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 30_000 }])
+    const self = selfWith([{ from: 'B', kind: 'request-vote', term: 2, atMs: 30_000 }])
     const panel = buildActionPanel(mission, self, 'L2', NO_SELECTION, null)
     expect([activeMessageId(panel), panel.cards[0]?.buttons.length]).toEqual([null, 2])
     expect(
@@ -220,7 +226,7 @@ describe('buildActionPanel', () => {
   })
 
   test('does not activate a stale message, and warns about its old term except at L0', () => {
-    const self = selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 59_000 }], 60_000, 5)
+    const self = selfWith([{ from: 'B', kind: 'request-vote', term: 2, atMs: 59_000 }], 60_000, 5)
     expect(buildActionPanel(mission, self, 'L2', NO_SELECTION, null).cards[0]?.state).toBe('old')
     const pinnedSelection: PanelSelection = { message: 1, request: null, pinnedMessage: 1, lastColumn: 'message' }
     expect(buildActionPanel(mission, self, 'L2', pinnedSelection, null).cards[0]?.buttons[0]?.warning).toContain(
@@ -230,7 +236,7 @@ describe('buildActionPanel', () => {
   })
 
   test('offers routines only where they are not automated', () => {
-    const self = selfWith([{ from: 'B', kind: 'beat', term: 1, atMs: 59_000 }])
+    const self = selfWith([{ from: 'B', kind: 'heartbeat', term: 1, atMs: 59_000 }])
     const labels = (level: Level): string[] =>
       buildActionPanel(mission, self, level, NO_SELECTION, null).cards.flatMap(card =>
         card.buttons.map(button => button.label),
@@ -243,7 +249,7 @@ describe('buildActionPanel', () => {
     const labels = (term: number): string[] =>
       buildActionPanel(
         mission,
-        selfWith([{ from: 'B', kind: 'beat', term: 3, atMs: 59_000, handled: true }], 60_000, term),
+        selfWith([{ from: 'B', kind: 'heartbeat', term: 3, atMs: 59_000, handled: true }], 60_000, term),
         'L1',
         NO_SELECTION,
         null,
@@ -252,7 +258,7 @@ describe('buildActionPanel', () => {
   })
 
   test('activates only the last touched column when not all buttons fit', () => {
-    const candidate = withRequests(selfWith([{ from: 'B', kind: 'ask-vote', term: 3, atMs: 59_000 }]), 2)
+    const candidate = withRequests(selfWith([{ from: 'B', kind: 'request-vote', term: 3, atMs: 59_000 }]), 2)
     Object.assign(candidate.memory, { role: 'candidate', votes: ['A'] })
     const left = buildActionPanel(mission, candidate, 'L0', NO_SELECTION, null)
     expect([activeMessageId(left), left.tickets.some(ticket => ticket.isActive)]).toEqual([1, false])
@@ -273,8 +279,8 @@ describe('buildActionPanel', () => {
     const counted = buildActionPanel(mission, { ...self, inbox: [] }, 'L1', counting.selection, null)
     expect([buttonForShortcut(counting, 1)?.action.kind, buttonForShortcut(counted, 1)]).toEqual(['count-vote', null])
     expect(counted.dock).toEqual(counting.dock)
-    expect(buildStatusLine(counted, 60_000).buttonIds).toEqual(['lead'])
-    expect(counted.dock.find(({ id }) => id === 'stand')?.warning).toContain('enough votes')
+    expect(buildStatusLine(counted, 60_000).buttonIds).toEqual(['become-leader'])
+    expect(counted.dock.find(({ id }) => id === 'start-election')?.warning).toContain('enough votes')
   })
 
   test('warns a leader without a lease before it serves, and hints at the lease', () => {
@@ -301,7 +307,7 @@ describe('buildActionPanel', () => {
       )
     expect(redirect(null)?.openFields.map(openField => openField.name)).toEqual(['to'])
     Object.assign(self.memory, {
-      lastMessage: { C: { atMs: 58_000, term: 1, kind: 'beat' }, D: { atMs: 59_000, term: 1, kind: 'vote' } },
+      lastMessage: { C: { atMs: 58_000, term: 1, kind: 'heartbeat' }, D: { atMs: 59_000, term: 1, kind: 'vote' } },
     })
     expect(redirect(null)?.action).toMatchObject({ to: 'C' })
     expect(redirect('D')?.action).toMatchObject({ to: 'D' })
@@ -311,7 +317,7 @@ describe('buildActionPanel', () => {
   test('shows a countdown in the status line but omits it from the spoken text', () => {
     const panel = buildActionPanel(
       mission,
-      withRequests(selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 59_000 }]), 1),
+      withRequests(selfWith([{ from: 'B', kind: 'request-vote', term: 2, atMs: 59_000 }]), 1),
       'L2',
       NO_SELECTION,
       null,
@@ -328,7 +334,7 @@ describe('buildActionPanel', () => {
 })
 
 describe('InputController', () => {
-  function setUp(live = true) {
+  function setup(live = true) {
     const state = { nowMs: 1_000, live }
     const acts: unknown[] = []
     const warnings: string[] = []
@@ -350,10 +356,10 @@ describe('InputController', () => {
     return { controller, state, acts, warnings, resolvers }
   }
   const button = (rest: Partial<ActionButton> = {}): ActionButton => ({
-    id: 'stand',
+    id: 'start-election',
     label: 'Stand',
     consequence: null,
-    action: { kind: 'stand' },
+    action: { kind: 'start-election' },
     autoFilled: [],
     openFields: [],
     currentValues: {},
@@ -369,10 +375,10 @@ describe('InputController', () => {
   })
 
   test('sends one action for repeated presses until the server responds', async () => {
-    const { controller, acts, resolvers } = setUp()
+    const { controller, acts, resolvers } = setup()
     controller.press(button())
     controller.press(button())
-    expect(acts).toEqual([{ kind: 'stand' }])
+    expect(acts).toEqual([{ kind: 'start-election' }])
     resolvers[0]?.({ ok: true })
     await Promise.resolve()
     await Promise.resolve()
@@ -381,7 +387,7 @@ describe('InputController', () => {
   })
 
   test('requires a second press within the confirmation window for a warned button', () => {
-    const { controller, state, acts } = setUp()
+    const { controller, state, acts } = setup()
     const warned = button({ warning: 'You voted already. Press again to vote twice.' })
     controller.press(warned)
     state.nowMs += CONFIRM_MS_MIN - 1
@@ -396,10 +402,10 @@ describe('InputController', () => {
   })
 
   test('ignores a number key whose meaning has just changed', () => {
-    const { controller, state, acts, warnings } = setUp()
+    const { controller, state, acts, warnings } = setup()
     controller.observe(panelWith(button()))
     state.nowMs += 5_000
-    const changed = panelWith(button({ id: 'grant 4', action: { kind: 'grant', letter: 4 } }))
+    const changed = panelWith(button({ id: 'grant-vote 4', action: { kind: 'grant-vote', message: 4 } }))
     controller.observe(changed)
     state.nowMs += SHORTCUT_GUARD_MS - 1
     controller.pressNumber(changed, 1)
@@ -407,11 +413,11 @@ describe('InputController', () => {
     expect(warnings.length).toBe(1)
     state.nowMs += 1
     controller.pressNumber(changed, 1)
-    expect(acts).toEqual([{ kind: 'grant', letter: 4 }])
+    expect(acts).toEqual([{ kind: 'grant-vote', message: 4 }])
   })
 
   test('shows a warning and sends nothing when offline or when the action is refused', () => {
-    const { controller, state, acts, warnings } = setUp(false)
+    const { controller, state, acts, warnings } = setup(false)
     controller.press(button())
     state.live = true
     controller.press(button({ refusal: 'You are not standing.' }))
@@ -421,7 +427,7 @@ describe('InputController', () => {
   })
 
   test("shows the server's refusal", async () => {
-    const { controller, resolvers, warnings } = setUp()
+    const { controller, resolvers, warnings } = setup()
     controller.press(button())
     resolvers[0]?.({ ok: false, reason: 'That message is gone.' })
     await Promise.resolve()
@@ -430,21 +436,21 @@ describe('InputController', () => {
   })
 
   test('tracks actions until the node performs them, refuses them or has none left', async () => {
-    const { controller, resolvers } = setUp()
-    const grant = button({ id: 'grant 4', action: { kind: 'grant', letter: 4 } })
-    const deny = button({ id: 'deny 5', action: { kind: 'deny', letter: 5 } })
+    const { controller, resolvers } = setup()
+    const grant = button({ id: 'grant-vote 4', action: { kind: 'grant-vote', message: 4 } })
+    const deny = button({ id: 'deny-vote 5', action: { kind: 'deny-vote', message: 5 } })
     const pending = (): string[] => [...controller.queued.value]
     const press = (...some: ActionButton[]): void => some.forEach(item => controller.press(item))
     press(button(), grant, deny)
     for (const answer of resolvers.splice(0)) answer({ ok: true })
     await Promise.resolve()
     await Promise.resolve()
-    expect([pending(), controller.sending.value.size]).toEqual([['stand', 'grant 4', 'deny 5'], 0])
-    controller.handleOutcome({ kind: 'grant', letter: 3 })
-    expect(pending()).toEqual(['stand', 'grant 4', 'deny 5'])
+    expect([pending(), controller.sending.value.size]).toEqual([['start-election', 'grant-vote 4', 'deny-vote 5'], 0])
+    controller.handleOutcome({ kind: 'grant-vote', message: 3 })
+    expect(pending()).toEqual(['start-election', 'grant-vote 4', 'deny-vote 5'])
     // The node works in order, so earlier actions without an outcome were dropped.
-    controller.handleOutcome({ kind: 'grant', letter: 4 })
-    expect(pending()).toEqual(['deny 5'])
+    controller.handleOutcome({ kind: 'grant-vote', message: 4 })
+    expect(pending()).toEqual(['deny-vote 5'])
     controller.handleOutcome('refused')
     press(button(), grant)
     controller.handleOutcome('nothing left')
@@ -457,7 +463,7 @@ describe('InputController', () => {
   })
 
   test('opens a form for missing fields and acts only when it is submitted', () => {
-    const { controller, acts } = setUp()
+    const { controller, acts } = setup()
     const formButton = button({
       id: 'set-timeout',
       action: { kind: 'set-timeout' },
@@ -509,8 +515,8 @@ describe('buildStudentScene', () => {
   const self = selfWith([])
   Object.assign(self.memory, {
     lastMessage: {
-      B: { atMs: 59_000, term: 1, kind: 'beat' },
-      C: { atMs: 20_000, term: 1, kind: 'beat' },
+      B: { atMs: 59_000, term: 1, kind: 'heartbeat' },
+      C: { atMs: 20_000, term: 1, kind: 'heartbeat' },
       E: { atMs: 20_000, term: 1, kind: 'vote' },
     },
   })

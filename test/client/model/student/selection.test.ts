@@ -107,7 +107,7 @@ test('confirming a warning about B does not apply to C', () => {
 
 test("a number key does not carry over between an action and the instructor's question", () => {
   const { controller, sent, render } = startStudent(heartbeat, 'L0', 1)
-  const heartbeatShortcut = dockButton(render(1_000), 'beat').shortcut!
+  const heartbeatShortcut = dockButton(render(1_000), 'heartbeat').shortcut!
   render(2_000, 'question')
   expect(controller.isShortcutStable(heartbeatShortcut)).toBe(false)
   render(2_000 + SHORTCUT_GUARD_MS, 'question')
@@ -120,11 +120,11 @@ test('at L0 the status line names a due heartbeat until it is sent', () => {
   const { controller, render } = startStudent(heartbeat, 'L0', 1)
   const due = render(1_000)
   expect(buildStatusLine(due, 0)).toMatchObject({
-    visible: [`It is time: ${dockButton(due, 'beat').label}.`],
-    buttonIds: ['beat'],
+    visible: [`It is time: ${dockButton(due, 'heartbeat').label}.`],
+    buttonIds: ['heartbeat'],
   })
-  controller.press(dockButton(due, 'beat'))
-  expect([2_000, 13_000].map(atMs => buildStatusLine(render(atMs), 0).buttonIds)).toEqual([[], ['beat']])
+  controller.press(dockButton(due, 'heartbeat'))
+  expect([2_000, 13_000].map(atMs => buildStatusLine(render(atMs), 0).buttonIds)).toEqual([[], ['heartbeat']])
 })
 
 test('highlights Suspect only for the named peer, and a double click suspects one peer', async () => {
@@ -146,7 +146,7 @@ test('pressing a key repeatedly during and just after a pause acts once', async 
     controller.pressNumber(render(atMs), 5)
     await Promise.resolve()
   }
-  expect(sent).toEqual([{ kind: 'stand' }])
+  expect(sent).toEqual([{ kind: 'start-election' }])
 })
 
 test.each([

@@ -60,14 +60,14 @@ describe('sliders at L3', () => {
     expect(
       panelAt('quorum-store', 5_000).sliders.map(({ id, label, min, max, value }) => [id, label, min, max, value]),
     ).toEqual([
-      ['set-quorum read', 'R, read quorum', 1, 5, 3],
-      ['set-quorum write', 'W, write quorum', 1, 5, 3],
+      ['set-quorum-sizes readQuorum', 'R, read quorum', 1, 5, 3],
+      ['set-quorum-sizes writeQuorum', 'W, write quorum', 1, 5, 3],
     ])
     const item = panelAt('quorum-store', 5_000, 'L3', null, self => {
-      self.timings = { ...self.timings, read: 2 }
+      self.timings = { ...self.timings, readQuorum: 2 }
     })
     expect(item.sliders.map(({ value }) => value)).toEqual([2, 3])
-    expect(item.sliders[1]?.action).toEqual({ kind: 'set-quorum', read: 2, write: 3 })
+    expect(item.sliders[1]?.action).toEqual({ kind: 'set-quorum-sizes', readQuorum: 2, writeQuorum: 3 })
     expect(panelAt('election', 1_000).sliders.map(({ label, min, max }) => [label, min, max])).toEqual([
       ['Change timeout', 10_000, 80_000],
     ])
@@ -82,13 +82,13 @@ describe('sliders at L3', () => {
 
   test('include a per-peer slider once the peer is selected', () => {
     expect(panelAt('heartbeat', 5_000).sliders.map(({ id }) => id)).toEqual([
-      'set-all timeoutMs',
+      'set-all-timeouts timeoutMs',
       'set-interval intervalMs',
     ])
     const peerSliders = panelAt('heartbeat', 5_000, 'L3', 'C').sliders
     expect(peerSliders.map(({ id, note }) => [id, note])).toEqual([
       ['set-timeout C timeoutMs', 'set it for C'],
-      ['set-all timeoutMs', null],
+      ['set-all-timeouts timeoutMs', null],
       ['set-interval intervalMs', null],
     ])
     expect(peerSliders[0]?.action).toMatchObject({ kind: 'set-timeout', peer: 'C' })
@@ -124,7 +124,7 @@ describe('SliderController', () => {
     vi.useRealTimers()
   })
 
-  function setUp(state = { live: true }) {
+  function setup(state = { live: true }) {
     const acts: unknown[] = []
     const warnings: string[] = []
     const resolvers: ((answer: RequestResult) => void)[] = []
@@ -156,7 +156,7 @@ describe('SliderController', () => {
   }
 
   test('restores a value queued during a pause after a reload, and includes it in the next send', () => {
-    const { acts, controller, sliders, read, write } = setUp()
+    const { acts, controller, sliders, read, write } = setup()
     controller.handleOutcome({ waiting: [{ ...read.action, [read.name]: 5 }] })
     expect(sliders.valueOf(read)).toBe(5)
     sliders.move(write, 1)
@@ -165,7 +165,7 @@ describe('SliderController', () => {
   })
 
   test('debounces a value, tracks it until the node applies it, then follows the node', async () => {
-    const { acts, resolvers, controller, sliders, read } = setUp()
+    const { acts, resolvers, controller, sliders, read } = setup()
     sliders.move(read, 4)
     vi.advanceTimersByTime(DEBOUNCE_MS - 1)
     sliders.move(read, 5)
@@ -173,7 +173,7 @@ describe('SliderController', () => {
     expect([acts, sliders.valueOf(read), sliders.state(read)]).toEqual([[], 5, 'moving'])
     expect(sliders.metricsBeforeChange.value).toBeNull()
     vi.advanceTimersByTime(1)
-    expect(acts).toEqual([{ kind: 'set-quorum', read: 5, write: 3 }])
+    expect(acts).toEqual([{ kind: 'set-quorum-sizes', readQuorum: 5, writeQuorum: 3 }])
     expect([sliders.valueOf(read), sliders.state(read), sliders.metricsBeforeChange.value]).toEqual([
       5,
       'sending',
@@ -187,21 +187,21 @@ describe('SliderController', () => {
   })
 
   test("sends one action's values together and does not resend applied ones", async () => {
-    const { acts, resolvers, controller, sliders, read, write } = setUp()
+    const { acts, resolvers, controller, sliders, read, write } = setup()
     sliders.move(read, 1)
     sliders.move(write, 5)
     vi.advanceTimersByTime(DEBOUNCE_MS)
-    expect(acts).toEqual([{ kind: 'set-quorum', read: 1, write: 5 }])
+    expect(acts).toEqual([{ kind: 'set-quorum-sizes', readQuorum: 1, writeQuorum: 5 }])
     resolvers[0]?.({ ok: true })
     await settle()
     controller.handleOutcome(acts[0] as ActionOutcome)
-    sliders.move({ ...write, action: { ...write.action, read: 2, write: 5 } }, 4)
+    sliders.move({ ...write, action: { ...write.action, readQuorum: 2, writeQuorum: 5 } }, 4)
     vi.advanceTimersByTime(DEBOUNCE_MS)
-    expect(acts[1]).toEqual({ kind: 'set-quorum', read: 2, write: 4 })
+    expect(acts[1]).toEqual({ kind: 'set-quorum-sizes', readQuorum: 2, writeQuorum: 4 })
   })
 
   test('holds a newer position while an earlier value is in progress', async () => {
-    const { acts, resolvers, controller, sliders, read } = setUp()
+    const { acts, resolvers, controller, sliders, read } = setup()
     sliders.move(read, 4)
     vi.advanceTimersByTime(DEBOUNCE_MS)
     sliders.move(read, 5)
@@ -214,7 +214,7 @@ describe('SliderController', () => {
   })
 
   test("shows the server's refusal and resets the slider", async () => {
-    const { warnings, resolvers, sliders, read } = setUp()
+    const { warnings, resolvers, sliders, read } = setup()
     sliders.move(read, 1)
     vi.advanceTimersByTime(DEBOUNCE_MS)
     resolvers[0]?.({ ok: false, reason: 'The round is over.' })
@@ -223,16 +223,16 @@ describe('SliderController', () => {
   })
 
   test('returns control to the rule with one action per overridden value', () => {
-    const { acts, sliders } = setUp()
+    const { acts, sliders } = setup()
     const item = panelAt('heartbeat', 60_000, 'L3', null, self => {
-      Object.assign(self.disk, { waitsMs: { C: 30_000, E: 20_000 } })
+      Object.assign(self.disk, { manualTimeoutsMs: { C: 30_000, E: 20_000 } })
     }).sliders[0]
     if (item === undefined) throw new Error('a number')
-    expect([item.id, item.value]).toEqual(['set-all timeoutMs', 30_000])
+    expect([item.id, item.value]).toEqual(['set-all-timeouts timeoutMs', 30_000])
     sliders.restoreRule(item)
     expect(acts).toMatchObject([
-      { kind: 'tune', peer: 'C' },
-      { kind: 'tune', peer: 'E' },
+      { kind: 'adapt-timeout', peer: 'C' },
+      { kind: 'adapt-timeout', peer: 'E' },
     ])
     expect([sliders.valueOf(item), sliders.state(item), sliders.metricsBeforeChange.value]).toEqual([
       30_000,
@@ -242,7 +242,7 @@ describe('SliderController', () => {
   })
 
   test('warns and sends nothing when offline, also if the connection drops during the debounce', () => {
-    const { acts, warnings, sliders, read, state } = setUp()
+    const { acts, warnings, sliders, read, state } = setup()
     sliders.move(read, 1)
     state.live = false
     vi.advanceTimersByTime(DEBOUNCE_MS)
@@ -310,13 +310,13 @@ describe('choice field with few options', () => {
   test('gets new button ids when the question is about other events', () => {
     const self = stateWithOrderingRequest()
     const later = structuredClone(self)
-    const { log } = later.disk as { log: { name: string; node: string; stamp: number[] }[] }
+    const { log } = later.disk as { log: { id: string; origin: string; timestamp: number[] }[] }
     const last = log.at(-1)
     if (last === undefined) throw new Error('an empty book')
     log.push({
       ...last,
-      name: `${last.node}99`,
-      stamp: last.stamp.map((item, index) => (index === 0 ? item + 9 : item)),
+      id: `${last.origin}99`,
+      timestamp: last.timestamp.map((item, index) => (index === 0 ? item + 9 : item)),
     })
     const ids = (ticketOf(self)?.buttons ?? []).map(({ id }) => id)
     const others = (ticketOf(later)?.buttons ?? []).map(({ id }) => id)

@@ -116,13 +116,15 @@ describe('StudentModel', () => {
     const act = (rule: string | null): VisibleFact => ({
       kind: 'acted',
       atMs: 20_000,
-      action: { kind: 'grant-vote', letter: 1 },
+      action: { kind: 'grant-vote', message: 1 },
       rule,
     })
-    student.handlers.self(snapshot({ visibleFacts: [act(null), { kind: 'refused', atMs: 20_000, reason: 'Gone.' }] }))
+    student.handlers.self(
+      snapshot({ visibleFacts: [act(null), { kind: 'refused', atMs: 20_000, reason: { code: 'message-gone' } }] }),
+    )
     expect(outcomes).toEqual(['nothing left'])
-    step(21_000, [act('vote'), act(null), { kind: 'refused', atMs: 21_000, reason: 'Gone.' }])
-    expect(outcomes.slice(1)).toEqual([{ kind: 'grant-vote', letter: 1 }, 'refused'])
+    step(21_000, [act('vote'), act(null), { kind: 'refused', atMs: 21_000, reason: { code: 'message-gone' } }])
+    expect(outcomes.slice(1)).toEqual([{ kind: 'grant-vote', message: 1 }, 'refused'])
     student.handlers.crashed({ restartInMs: 5_000 })
     expect(outcomes.at(-1)).toBe('nothing left')
   })
@@ -175,8 +177,8 @@ describe('StudentModel', () => {
   test('animates only the departure of sent messages and the arrival of delivered ones', () => {
     student.handlers.self(snapshot())
     step(20_100, [
-      { kind: 'sent', atMs: 20_100, to: 'B', body: { kind: 'beat' } },
-      { kind: 'delivered', atMs: 20_100, letter: 1, from: 'C', body: { kind: 'ask-vote' } },
+      { kind: 'sent', atMs: 20_100, to: 'B', body: { kind: 'heartbeat' } },
+      { kind: 'delivered', atMs: 20_100, inboxNumber: 1, from: 'C', body: { kind: 'request-vote' } },
     ])
     expect(student.packets().map(item => [item.from, item.to, item.glyph, item.fate])).toEqual([
       ['A', 'B', 'H', 'fades'],
@@ -190,10 +192,10 @@ describe('StudentModel', () => {
     student.handlers.self(snapshot())
     for (let n = 1; n <= 200; n++) {
       step(20_000 + n, [
-        { kind: 'requested', atMs: 20_000 + n, request: n, operation: { kind: 'stamp' } },
-        { kind: 'sent', atMs: 20_000 + n, to: 'B', body: { kind: 'beat' } },
+        { kind: 'requested', atMs: 20_000 + n, request: n, operation: { kind: 'request' } },
+        { kind: 'sent', atMs: 20_000 + n, to: 'B', body: { kind: 'heartbeat' } },
         { kind: 'expired', atMs: 20_000 + n, request: n },
-        { kind: 'acted', atMs: 20_000 + n, action: { kind: 'deny', letter: n }, rule: null },
+        { kind: 'acted', atMs: 20_000 + n, action: { kind: 'deny-vote', message: n }, rule: null },
       ])
     }
     expect(student.outcomes.value.length).toBe(OUTCOMES_MAX)
@@ -204,9 +206,9 @@ describe('StudentModel', () => {
 
   test('restores request outcomes from a snapshot', () => {
     const facts: VisibleFact[] = [
-      { kind: 'requested', atMs: 11_000, request: 1, operation: { kind: 'stamp', parcel: 1_001 } as { kind: string } },
+      { kind: 'requested', atMs: 11_000, request: 1, operation: { kind: 'request', id: 1_001 } as { kind: string } },
       { kind: 'redirected', atMs: 12_000, request: 1, to: 'C' },
-      { kind: 'refused', atMs: 12_500, reason: 'That message is gone.' },
+      { kind: 'refused', atMs: 12_500, reason: { code: 'message-gone' } },
     ]
     student.handlers.self(snapshot({ visibleFacts: facts }))
     expect(student.outcomes.value.map(item => [item.kind, item.command, item.text])).toEqual([

@@ -96,7 +96,7 @@ describe('composed what-if', () => {
     const text = encodeRecording(toSavedFork(branch.round.replayed, FROM_MS, branch.fork?.label ?? ''))
     const parsed = parseRecording(text)
     if (!parsed.ok) throw new Error(parsed.error)
-    expect(parsed.recording.header.whatIf).toEqual({ fromMs: FROM_MS, words: branch.fork?.label ?? '' })
+    expect(parsed.recording.header.whatIf).toEqual({ fromMs: FROM_MS, description: branch.fork?.label ?? '' })
     const reloaded = replay(parsed.recording)
     expect([reloaded.digest, reloaded.digestOk, reloaded.digestsCompared]).toEqual([
       branch.round.replayed.digest,
@@ -121,7 +121,7 @@ describe('composed what-if', () => {
       parseRecording(
         encodeRecording({
           ...parsed.recording,
-          header: { ...parsed.recording.header, whatIf: { fromMs: -1, words: '' } },
+          header: { ...parsed.recording.header, whatIf: { fromMs: -1, description: '' } },
         }),
       ).ok,
     ).toBe(false)
@@ -163,10 +163,10 @@ describe('composed what-if', () => {
 
 /** Plays a round in which the student at A performs only this action. */
 function roundWithDecision(mission: string, action: RecordedAction, level: Level = 'L3') {
-  const scenario = missions[mission]!
+  const missionId = missions[mission]!
   const atMs = 90_000
   const played = replay(
-    play(scenario, {
+    play(missionId, {
       seed: 5,
       level,
       strategy: 'idle',
@@ -184,15 +184,15 @@ describe("changing a decision's values", () => {
   test.each([
     [
       'heartbeat',
-      { kind: 'set-all', timeoutMs: 30_000 },
+      { kind: 'set-all-timeouts', timeoutMs: 30_000 },
       { timeoutMs: 12_000 },
       'A: All timeouts (12 s), not All timeouts (30 s)',
     ],
     ['heartbeat', { kind: 'suspect', peer: 'B' }, { peer: 'D' }, 'A: Suspect (D), not Suspect (B)'],
     [
       'quorum-store',
-      { kind: 'set-quorum', read: 3, write: 3 },
-      { read: 1, write: 2 },
+      { kind: 'set-quorum-sizes', readQuorum: 3, writeQuorum: 3 },
+      { readQuorum: 1, writeQuorum: 2 },
       'A: Set R and W (1, 2), not Set R and W (3, 3)',
     ],
     [
@@ -220,11 +220,17 @@ describe("changing a decision's values", () => {
   })
 
   test("refuses invalid values with the student's error text, and refuses the recorded values", () => {
-    const { ownRound, decision } = roundWithDecision('quorum-store', { kind: 'set-quorum', read: 3, write: 3 })
+    const { ownRound, decision } = roundWithDecision('quorum-store', {
+      kind: 'set-quorum-sizes',
+      readQuorum: 3,
+      writeQuorum: 3,
+    })
     const validate = createActionValidator(ownRound, decision.input)
-    expect(validate({ kind: 'set-quorum', read: 3, write: 3 })).toBe('That is what was done.')
-    expect(validate({ kind: 'set-quorum', read: 6, write: 3 })).toBe('There are only 5 replicas.')
-    expect(validate({ kind: 'set-quorum', read: 0, write: 3 })).toMatch(/^read must be a whole number from 1 to \d/)
+    expect(validate({ kind: 'set-quorum-sizes', readQuorum: 3, writeQuorum: 3 })).toBe('That is what was done.')
+    expect(validate({ kind: 'set-quorum-sizes', readQuorum: 6, writeQuorum: 3 })).toBe('There are only 5 replicas.')
+    expect(validate({ kind: 'set-quorum-sizes', readQuorum: 0, writeQuorum: 3 })).toMatch(
+      /^readQuorum must be a whole number from 1 to \d/,
+    )
     expect(validate({ kind: 'no-such' })).toBe('There is no such action.')
   })
 

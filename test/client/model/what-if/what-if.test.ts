@@ -35,7 +35,7 @@ const round: ReplayRound = runToCompletion(buildReplayRound(replayed))
 function roundWithOneGrant(): { round: ReplayRound; inputNo: number; atMs: number } {
   const idle = { seed: 5, level: 'L1', strategy: 'idle' } as const
   const voteRequest = replay(play(election, idle).recording).facts.find(
-    fact => fact.kind === 'delivered' && fact.node === 'A' && fact.body.kind === 'ask-vote',
+    fact => fact.kind === 'delivered' && fact.node === 'A' && fact.body.kind === 'request-vote',
   )!
   const atMs = voteRequest.atMs + 500
   const played = replay(
@@ -46,7 +46,11 @@ function roundWithOneGrant(): { round: ReplayRound; inputNo: number; atMs: numbe
           kind: 'act',
           atMs,
           seat: 0,
-          action: { kind: 'grant', letter: voteRequest.kind === 'delivered' ? voteRequest.message : '', durable: true },
+          action: {
+            kind: 'grant-vote',
+            message: voteRequest.kind === 'delivered' ? voteRequest.message : '',
+            durable: true,
+          },
         },
       ],
     }).recording,
@@ -206,7 +210,7 @@ test('suggests valid alternatives for faults, the next decision and correct play
     expect.arrayContaining(['A does not: Grant', 'A: Deny, not Grant', 'A plays by the rules']),
   )
   expect(deciding.find(({ label }) => label === 'A: Deny, not Grant')!.changes).toEqual([
-    { kind: 'decide', input: item.inputNo, action: { kind: 'deny', letter: expect.any(String) } },
+    { kind: 'decide', input: item.inputNo, action: { kind: 'deny-vote', message: expect.any(String) } },
   ])
   for (const [sourceRound, ms, list] of [
     [round, fault.atMs + 5_000, inFault],
@@ -231,7 +235,7 @@ test('a fork without the second vote has no violation and reports the dropped de
   const violation = round.violations.find(({ invariant }) => invariant === 'one-vote')!
   const second = violation.steps.at(-1)!.fact
   const inputNo = inputsOf(replayed.recording).findLastIndex(
-    input => input.kind === 'act' && input.action.kind === 'grant' && input.atMs <= second.atMs,
+    input => input.kind === 'act' && input.action.kind === 'grant-vote' && input.atMs <= second.atMs,
   )
   const atMs = inputsOf(replayed.recording)[inputNo]!.atMs
   const branch = runToCompletion(
@@ -245,7 +249,7 @@ test('a fork without the second vote has no violation and reports the dropped de
     kind: 'acted',
     node: 'A',
     atMs,
-    action: { kind: 'grant' },
+    action: { kind: 'grant-vote' },
   })
   expect(branch.firstDifference!.atMs).toBe(atMs)
   const same = runToCompletion(buildForkComparison(round, alternativesFor(0)[0]!, 0))!
@@ -268,7 +272,7 @@ test('the first difference is the first differing effect, never the change itsel
     'seat-changed',
     'level-changed',
     'fault-started',
-    'fault-turned',
+    'fault-toggled',
     'fault-ended',
     'fault-refused',
   ])

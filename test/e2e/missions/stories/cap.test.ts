@@ -38,8 +38,8 @@ describe.skipIf(isMissing('chromium'))('cap', () => {
     await until('Ann', () => instructor.lobby.here === 1)
     const bo = await app.visit(`/play?code=${code}#name=Bo`)
     await until('Bo', () => instructor.lobby.here === 2)
-    const chosen = { refusedCosts: 7, markedCosts: 3, wrongCosts: 9 }
-    await expectOk(instructor.command({ kind: 'set-up', scenario: 'cap', level: 'L2', clusterSize: 3, chosen }))
+    const chosen = { refusalPrice: 7, markedBalancePrice: 3, wrongCosts: 9 }
+    await expectOk(instructor.command({ kind: 'set-up', missionId: 'cap', level: 'L2', clusterSize: 3, chosen }))
     await expectOk(instructor.command({ kind: 'brief' }))
     await ann.getByText('A refusal costs 7. “So far” takes off 3.').waitFor()
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
@@ -67,11 +67,11 @@ describe.skipIf(isMissing('chromium'))('cap', () => {
       )
     const replies = (await Promise.all(['A', 'B'].map(replyOf))).map(({ reply }) => reply as Reply)
     await expectOk(instructor.command({ kind: 'end' }))
-    expect(replies).toMatchObject([{ kind: 'refused' }, { kind: 'balance', isSure: false }])
+    expect(replies).toMatchObject([{ kind: 'refused' }, { kind: 'balance', isConsistent: false }])
     for (const page of [ann, bo]) await page.getByText('Refused, marked or missing answers cost 10.').waitFor()
     await ann.getByText('You refused to pay 35, with a share of 20.').first().waitFor()
     // The debrief survives a reload, even after the next mission has been selected.
-    await expectOk(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
+    await expectOk(instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 3 }))
     await ann.reload()
     await ann.getByText('You refused to pay 35, with a share of 20.').first().waitFor()
   })

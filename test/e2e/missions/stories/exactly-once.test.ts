@@ -16,7 +16,7 @@ describe.skipIf(isMissing('chromium'))('exactly-once in a class', () => {
     await until('Ada', () => instructor.lobby.here === 1)
     const till = await app.visit(`/play?code=${code}#name=Bo`)
     await until('Bo', () => instructor.lobby.here === 2)
-    await command({ kind: 'set-up', scenario: 'exactly-once', level: 'L2', clusterSize: 3, minutes: 20 })
+    await command({ kind: 'set-up', missionId: 'exactly-once', level: 'L2', clusterSize: 3, minutes: 20 })
     await command({ kind: 'stand-in', afterS: 0 })
     await command({ kind: 'brief' })
     await bank.getByText('You are the bank: book each key once').waitFor()

@@ -22,7 +22,7 @@ describe.skipIf(isMissing('chromium'))('latency-budget in a class', () => {
       return page
     }
     const [ada, bo] = [await join('Ada'), await join('Bo')]
-    await expectOk(instructor.command({ kind: 'set-up', scenario: 'latency-budget', level, clusterSize: 5 }))
+    await expectOk(instructor.command({ kind: 'set-up', missionId: 'latency-budget', level, clusterSize: 5 }))
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     await expectOk(instructor.command({ kind: 'pause' }))
@@ -66,7 +66,7 @@ describe.skipIf(isMissing('chromium'))('latency-budget in a class', () => {
     await expectOk(instructor.command({ kind: 'resume' }))
     for (const page of [ada, bo]) await ticket(page, 'All three parts are here').waitFor()
     await expectOk(instructor.command({ kind: 'pause' }))
-    await bothPress('1', 'whole')
+    await bothPress('1', 'reply-complete')
     // A bet may be hiding the latest outcomes.
     for (const page of [ada, bo])
       await page.locator('.answers li', { hasText: /page \d+, complete/ }).waitFor({ state: 'attached' })

@@ -22,7 +22,7 @@ export async function playUntilLeaseGranted(app: ReturnType<typeof setUpApp>) {
     app.visit(`/play?code=${code}#name=Bo`),
   ])
   await until('both', () => instructor.lobby.here === 2)
-  await command({ kind: 'set-up', scenario: 'lease', level: 'L2', clusterSize: 4, minutes: 20 })
+  await command({ kind: 'set-up', missionId: 'lease', level: 'L2', clusterSize: 4, minutes: 20 })
   await command({ kind: 'stand-in', afterS: 0 })
   await command({ kind: 'brief' })
   await first.getByRole('heading', { name: /Rules of the (lock|worker)/ }).waitFor()

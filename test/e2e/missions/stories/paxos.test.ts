@@ -16,7 +16,7 @@ describe.skipIf(isMissing('chromium'))('paxos in a class', () => {
     await until('Ada', () => instructor.lobby.here === 1)
     const acceptor = await app.visit(`/play?code=${code}#name=Bo`)
     await until('Bo', () => instructor.lobby.here === 2)
-    await command({ kind: 'set-up', scenario: 'paxos', level: 'L2', clusterSize: 3, minutes: 20 })
+    await command({ kind: 'set-up', missionId: 'paxos', level: 'L2', clusterSize: 3, minutes: 20 })
     await command({ kind: 'stand-in', afterS: 0 })
     await command({ kind: 'brief' })
     await proposer.getByText('Two majorities always share a node').waitFor()

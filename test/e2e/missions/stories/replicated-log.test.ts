@@ -16,7 +16,7 @@ describe.skipIf(isMissing('chromium'))('replicated-log in a class', () => {
     await until('Ada', () => instructor.lobby.here === 1)
     const follower = await app.visit(`/play?code=${code}#name=Bo`)
     await until('Bo', () => instructor.lobby.here === 2)
-    await command({ kind: 'set-up', scenario: 'replicated-log', level: 'L2', clusterSize: 3, minutes: 20 })
+    await command({ kind: 'set-up', missionId: 'replicated-log', level: 'L2', clusterSize: 3, minutes: 20 })
     await command({ kind: 'stand-in', afterS: 0 })
     await command({ kind: 'brief' })
     await command({ kind: 'start', chaos: false })

@@ -23,7 +23,7 @@ describe.skipIf(isMissing('chromium'))('sharding in a class', () => {
     const pages = [await app.visit(`/play?code=${code}#name=Ada`), await app.visit(`/play?code=${code}#name=Bo`)]
     await until('both students', () => instructor.lobby.here === 2)
     await expectOk(
-      instructor.command({ kind: 'set-up', scenario: 'sharding', level: 'L2', clusterSize: 5, minutes: 20 }),
+      instructor.command({ kind: 'set-up', missionId: 'sharding', level: 'L2', clusterSize: 5, minutes: 20 }),
     )
     await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
     await expectOk(instructor.command({ kind: 'brief' }))

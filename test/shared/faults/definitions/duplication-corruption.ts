@@ -12,7 +12,7 @@ const link = { from: ['A'], to: ['B'] }
 /** Checks that the two copies of a message have independent latencies. */
 function checkIndependentCopies(registry: FaultRegistry): void {
   const wire = createTestNetwork(registry, [{ type: 'duplicate', params: { ...link, share: 100 } }], {
-    latency: { shape: 'uniform', leastMs: 100, mostMs: 899 },
+    latency: { shape: 'uniform', minMs: 100, maxMs: 899 },
   })
   const pairs = Array.from({ length: DRAWS }, (_, n) => wire.copies(`A>B note x #${n}`, 0).map(copy => copy.ms))
   ensure(

@@ -163,8 +163,8 @@ const uniformBy = (minMs: number, maxMs: number) =>
       ? {
           latency: {
             ...effect.latency,
-            leastMs: effect.latency.leastMs + minMs,
-            mostMs: effect.latency.mostMs + maxMs,
+            minMs: effect.latency.minMs + minMs,
+            maxMs: effect.latency.maxMs + maxMs,
           },
         }
       : {}),

@@ -145,7 +145,7 @@ function checkReordering(registry: FaultRegistry): void {
     const harness = createHarness({
       registry,
       seed: round,
-      latency: steady ? { shape: 'constant', ms: LATENCY_MS } : { shape: 'uniform', leastMs: 20, mostMs: 120 },
+      latency: steady ? { shape: 'constant', ms: LATENCY_MS } : { shape: 'uniform', minMs: 20, maxMs: 120 },
     })
     harness.fault(500, 'f', 'reorder', reordering(share, gap), null)
     const messages = DRAWS / ROUNDS
@@ -201,7 +201,7 @@ export const reorder: FaultDefinition = {
 function checkHold(registry: FaultRegistry): void {
   const messages = 200
   for (let round = 0; round < ROUNDS; round++) {
-    const harness = createHarness({ registry, seed: round, latency: { shape: 'uniform', leastMs: 20, mostMs: 400 } })
+    const harness = createHarness({ registry, seed: round, latency: { shape: 'uniform', minMs: 20, maxMs: 400 } })
     let fromMs = 1_000
     const expected: [number, number][] = []
     for (let hold = 0; hold < DRAWS / messages / ROUNDS; hold++) {

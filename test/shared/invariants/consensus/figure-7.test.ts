@@ -38,7 +38,7 @@ describe('Figure 7 of the Raft paper', () => {
     const script = figure7AfterCommit()
     script.elect('A', OTHERS_THAN_A)
     expect(violations(script)).toEqual([])
-    script.act('G', { kind: 'cut', letter: script.messageId('G', 'A', 'append') })
+    script.act('G', { kind: 'truncate-and-accept', message: script.messageId('G', 'A', 'append-entries') })
     expect(sentences(script)).toEqual([
       'log-matching: A and G both had entry 11 of term 8, but the entry before it was of term 6 in one log and of term 3 in the other.',
     ])
@@ -48,7 +48,8 @@ describe('Figure 7 of the Raft paper', () => {
   test('log-matching holds when D and E, which have the previous entry, truncate their logs and accept it', () => {
     const script = figure7AfterCommit()
     script.elect('A', OTHERS_THAN_A)
-    for (const node of ['D', 'E']) script.act(node, { kind: 'cut', letter: script.messageId(node, 'A', 'append') })
+    for (const node of ['D', 'E'])
+      script.act(node, { kind: 'truncate-and-accept', message: script.messageId(node, 'A', 'append-entries') })
     expect(script.logs().slice(3, 5)).toEqual(['1 1 1 4 4 5 5 6 6 6 8', '1 1 1 4 4 5 5 6 6 6 8'])
     expect(violations(script)).toEqual([])
   })

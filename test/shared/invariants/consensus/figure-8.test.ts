@@ -51,7 +51,7 @@ describe('Figure 8 of the Raft paper', () => {
       script.commit('A')
       figure8d(script)
       expect(new Set(script.logs())).toEqual(new Set(['1 3 5']))
-      expect(commitsOf(script)).toMatchObject([{ node: 'E', action: { index: 3, term: 5 } }])
+      expect(commitsOf(script)).toMatchObject([{ node: 'E', action: { index: 3, entryTerm: 5 } }])
       expect(violations(script)).toEqual([])
     })
 
@@ -60,8 +60,8 @@ describe('Figure 8 of the Raft paper', () => {
       script.commit('A')
       figure8e(script)
       expect(commitsOf(script)).toMatchObject([
-        { node: 'A', action: { index: 3, term: 4 } },
-        { node: 'B', action: { index: 4, term: 6 } },
+        { node: 'A', action: { index: 3, entryTerm: 4 } },
+        { node: 'B', action: { index: 4, entryTerm: 6 } },
       ])
       expect(script.logs()).toEqual(['1 2 4', '1 2 4 6', '1 2 4 6', '1 2 4 6', '1 2 4 6'])
       expect(violations(script)).toEqual([])
@@ -81,10 +81,10 @@ describe('Figure 8 of the Raft paper', () => {
       ])
       const [incompleteLeader, , differentCommands] = violations(script)
       expect(incompleteLeader?.because.map(n => script.facts[n])).toMatchObject([
-        { kind: 'sent', node: 'A', body: { kind: 'append', term: 4 } },
-        { kind: 'acted', node: 'A', action: { kind: 'commit', index: 2, term: 2 } },
+        { kind: 'sent', node: 'A', body: { kind: 'append-entries', term: 4 } },
+        { kind: 'acted', node: 'A', action: { kind: 'commit', index: 2, entryTerm: 2 } },
         { kind: 'stored', node: 'E', disk: { log: [{ term: 1 }, { term: 3 }, { term: 5 }] } },
-        { kind: 'sent', node: 'E', body: { kind: 'append', term: 5 } },
+        { kind: 'sent', node: 'E', body: { kind: 'append-entries', term: 5 } },
       ])
       expect(differentCommands?.values).toMatchObject({ firstCommand: { value: 2 }, secondCommand: { value: 3 } })
       expect(witnessErrors(script)).toEqual([])
@@ -94,7 +94,7 @@ describe('Figure 8 of the Raft paper', () => {
       const script = figure8c('counts-old-terms')
       script.commit('A')
       figure8e(script)
-      expect(commitsOf(script)[0]).toMatchObject({ node: 'A', action: { index: 2, term: 2 } })
+      expect(commitsOf(script)[0]).toMatchObject({ node: 'A', action: { index: 2, entryTerm: 2 } })
       expect(violations(script)).toEqual([])
     })
   })

@@ -38,13 +38,13 @@ describe('no-lost-commit', () => {
 
   test('keeps an entry committed when its leader later commits a lower index', () => {
     const harness = createInvariantHarness(mission, 'no-lost-commit', 3)
-    harness.act(0, 'A', { kind: 'commit', index: 2, term: 1 } as { kind: string })
-    harness.act(0, 'A', { kind: 'commit', index: 1, term: 1 } as { kind: string })
+    harness.act(0, 'A', { kind: 'commit', index: 2, entryTerm: 1 } as { kind: string })
+    harness.act(0, 'A', { kind: 'commit', index: 1, entryTerm: 1 } as { kind: string })
     for (const node of ['B', 'C'])
       harness.emit(0, {
         kind: 'stored',
         node,
-        disk: { log: [{ term: 1, command: 1, written: 1 }] },
+        disk: { log: [{ term: 1, command: 1, writeNumber: 1 }] },
         before: [],
         because: [],
       })
@@ -63,7 +63,7 @@ describe('no-lost-commit', () => {
     const script = new RaftScript(3)
     script.elect('A', ['B', 'C'])
     for (const node of ['B', 'C']) {
-      script.act(node, { kind: 'take', letter: script.messageId(node, 'A', 'append'), durable }, 0)
+      script.act(node, { kind: 'accept', message: script.messageId(node, 'A', 'append-entries'), durable }, 0)
       script.powerFailure(node)
     }
     script.wait()
@@ -108,9 +108,9 @@ describe('no-lost-commit', () => {
 
   test('is violated when another entry is committed at the same index, and names both leaders', () => {
     const harness = createInvariantHarness(mission, 'no-lost-commit')
-    const first = harness.act(1_000, 'A', { kind: 'commit', index: 2, term: 2 } as { kind: string })
-    harness.act(1_500, 'B', { kind: 'commit', index: 2, term: 2 } as { kind: string })
-    const second = harness.act(2_000, 'E', { kind: 'commit', index: 2, term: 3 } as { kind: string })
+    const first = harness.act(1_000, 'A', { kind: 'commit', index: 2, entryTerm: 2 } as { kind: string })
+    harness.act(1_500, 'B', { kind: 'commit', index: 2, entryTerm: 2 } as { kind: string })
+    const second = harness.act(2_000, 'E', { kind: 'commit', index: 2, entryTerm: 3 } as { kind: string })
     expect(harness.verdicts).toMatchObject([
       {
         witness: [first, second],
@@ -125,14 +125,14 @@ describe('no-lost-commit', () => {
       harness.emit(0, {
         kind: 'stored',
         node,
-        disk: { log: terms.map((term, index) => ({ term, command: index, written: index + 1 })) } as never,
+        disk: { log: terms.map((term, index) => ({ term, command: index, writeNumber: index + 1 })) } as never,
         before: [],
         because: [],
       })
     const [a, b] = [stores('A', 1, 1), stores('B', 1, 1)]
     stores('C', 2)
-    harness.act(1_000, 'A', { kind: 'commit', index: 2, term: 1 } as { kind: string })
-    const commit = harness.act(2_000, 'C', { kind: 'commit', index: 1, term: 2 } as { kind: string })
+    harness.act(1_000, 'A', { kind: 'commit', index: 2, entryTerm: 1 } as { kind: string })
+    const commit = harness.act(2_000, 'C', { kind: 'commit', index: 1, entryTerm: 2 } as { kind: string })
     expect(harness.verdicts).toMatchObject([
       {
         witness: [a, b, commit],
@@ -144,7 +144,7 @@ describe('no-lost-commit', () => {
 
   test('ignores disks that no fact has reported', () => {
     const harness = createInvariantHarness(mission, 'no-lost-commit')
-    harness.act(1_000, 'A', { kind: 'commit', index: 2, term: 2 } as { kind: string })
+    harness.act(1_000, 'A', { kind: 'commit', index: 2, entryTerm: 2 } as { kind: string })
     expect(harness.verdicts).toEqual([])
   })
 })

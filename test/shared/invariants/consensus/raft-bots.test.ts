@@ -17,10 +17,10 @@ const RANDOM_ACTION_SEEDS = seedsUpTo(sampleSize({ test: 40, soak: 5_000 }))
 const nodesFor = (seed: number): number => 3 + (seed % 5)
 
 /** Plays five minutes with bots under random faults. `rules` is `good` or a misconception. */
-const botRun = (rules: string, seed: number, scenario = mission): RunFacts =>
+const botRun = (rules: string, seed: number, missionId = mission): RunFacts =>
   runMission(
-    scenario,
-    withStartPosition(scenario, { seed, nodes: nodesFor(seed), rules, chaos: 'random', durationMs: 300_000 }),
+    missionId,
+    withStartPosition(missionId, { seed, nodes: nodesFor(seed), rules, chaos: 'random', durationMs: 300_000 }),
   )
 
 /** The mission accepts a commit index up to a million, so a random one would never name an entry. */
@@ -48,7 +48,7 @@ function randomActionRun(seed: number): RunFacts {
   return { facts, cluster: clusterInfoOf(mission, { seed, settings }) }
 }
 
-const violatedIn = (run: RunFacts): Set<string> => new Set(violations(run).map(({ claim: invariant }) => invariant))
+const violatedIn = (run: RunFacts): Set<string> => new Set(violations(run).map(({ invariant }) => invariant))
 
 /**
  * Lists the invariants on which the checkers and the oracle disagree. Two checkers rely on Log Matching, so they may
@@ -76,10 +76,11 @@ describe('the Raft invariants in random runs', () => {
       const run = botRun('good', seed)
       expect([...violatedIn(run)], `seed ${seed}`).toEqual([])
       for (const fact of run.facts)
-        if (fact.kind === 'acted' && ['commit', 'lead'].includes(fact.action.kind)) actions.push(fact.action.kind)
+        if (fact.kind === 'acted' && ['commit', 'become-leader'].includes(fact.action.kind))
+          actions.push(fact.action.kind)
     }
     expect(actions.filter(kind => kind === 'commit').length).toBeGreaterThan(3 * CORRECT_SEEDS.length)
-    expect(actions.filter(kind => kind === 'lead').length).toBeGreaterThan(2 * CORRECT_SEEDS.length)
+    expect(actions.filter(kind => kind === 'become-leader').length).toBeGreaterThan(2 * CORRECT_SEEDS.length)
   })
 
   test.each(Object.keys(mission.protocol.misconceptions))(
@@ -121,12 +122,12 @@ describe('the Raft invariants in random runs', () => {
   ])('the oracle exposes a checker of %s that ignores %s facts', (id, kind, rules) => {
     const checker = mission.scoring.invariants[id]!
     const faulty = { ...checker, folds: { ...checker.folds, [kind]: () => {} } }
-    const scenario = {
+    const missionId = {
       ...mission,
       scoring: { ...mission.scoring, invariants: { ...mission.scoring.invariants, [id]: faulty } },
     }
     const isExposed = (seed: number): boolean =>
-      disagreements(botRun(rules, seed, scenario)).some(text => text.startsWith(id))
+      disagreements(botRun(rules, seed, missionId)).some(text => text.startsWith(id))
     expect(MISCONCEPTION_SEEDS.some(isExposed)).toBe(true)
   })
 })

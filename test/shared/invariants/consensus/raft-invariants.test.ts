@@ -8,27 +8,27 @@ import { mission } from './raft-mission.ts'
 
 /** Creates a harness for cases that are hard to script in the mission: unusual event orders and hand-built logs. */
 const createHarness = (id: string): InvariantHarness => courtOf(mission, id)
-type Entry = Pick<LogEntry, 'term' | 'command' | 'written'>
+type Entry = Pick<LogEntry, 'term' | 'command' | 'writeNumber'>
 
 /**
  * Builds entries of these terms, with write numbers starting at `from`. Each command is 10 times its term plus its
  * index.
  */
 const entries = (terms: readonly number[], from = 1): Entry[] =>
-  terms.map((term, index) => ({ term, command: term * 10 + index + 1, written: from + index }))
+  terms.map((term, index) => ({ term, command: term * 10 + index + 1, writeNumber: from + index }))
 const stores = (harness: InvariantHarness, node: string, log: readonly Entry[]): FactNo =>
   harness.emit(0, { kind: 'stored', node, disk: { log }, before: [], because: [] })
 const leads = (harness: InvariantHarness, node: string, term: number): FactNo =>
-  harness.send(0, node, 'Z', { kind: 'append', term } as { kind: string })
+  harness.send(0, node, 'Z', { kind: 'append-entries', term } as { kind: string })
 const does = (harness: InvariantHarness, node: string, action: ActionInFact): FactNo => harness.act(0, node, action)
 const applies = (harness: InvariantHarness, node: string, index: number, command: Json): FactNo =>
-  does(harness, node, { kind: 'apply', after: index - 1, commands: [command as Command] })
+  does(harness, node, { kind: 'apply', lastApplied: index - 1, commands: [command as Command] })
 
 describe('log-matching', () => {
   test('is violated by different commands at the same index and term, and names both nodes', () => {
     const harness = createHarness('log-matching')
     const first = stores(harness, 'A', entries([1, 2]))
-    const second = stores(harness, 'B', [...entries([1]), { term: 2, command: 7, written: 2 }])
+    const second = stores(harness, 'B', [...entries([1]), { term: 2, command: 7, writeNumber: 2 }])
     expect(harness.verdicts).toMatchObject([
       {
         witness: [first, second],
@@ -40,7 +40,7 @@ describe('log-matching', () => {
   test('is violated when a node changes an entry but keeps its term', () => {
     const harness = createHarness('log-matching')
     const first = stores(harness, 'A', entries([1, 2]))
-    const second = stores(harness, 'A', [...entries([1]), { term: 2, command: 7, written: 3 }])
+    const second = stores(harness, 'A', [...entries([1]), { term: 2, command: 7, writeNumber: 3 }])
     expect(harness.verdicts).toMatchObject([
       {
         witness: [first, second],
@@ -84,9 +84,9 @@ test.each(['log-matching', 'leader-completeness', 'no-lost-commit', 'quorum-befo
       })
     stores(harness, 'A', counted(log))
     expect(accesses).toBeGreaterThanOrEqual(20_000)
-    does(harness, 'A', { kind: 'commit', index: 20_000, term: 1 })
+    does(harness, 'A', { kind: 'commit', index: 20_000, entryTerm: 1 })
     accesses = 0
-    stores(harness, 'A', counted([...log, { term: 1, command: 0, written: 20_001 }]))
+    stores(harness, 'A', counted([...log, { term: 1, command: 0, writeNumber: 20_001 }]))
     stores(harness, 'A', counted(log.slice(0, 10_000)))
     expect(accesses).toBeLessThanOrEqual(12)
   },
@@ -103,7 +103,7 @@ describe('leader-completeness', () => {
 
   test('is violated when a later leader has a shorter log', () => {
     const { harness, lead, logFact } = setup()
-    const commit = does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    const commit = does(harness, 'A', { kind: 'commit', index: 2, entryTerm: 2 })
     const led = leads(harness, 'B', 3)
     expect(harness.verdicts).toMatchObject([
       {
@@ -117,7 +117,7 @@ describe('leader-completeness', () => {
   test('is violated when a stale leader commits after the later leader was elected', () => {
     const { harness, lead, logFact } = setup()
     const led = leads(harness, 'B', 3)
-    const commit = does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    const commit = does(harness, 'A', { kind: 'commit', index: 2, entryTerm: 2 })
     expect(harness.verdicts).toMatchObject([{ witness: [lead, logFact, led, commit] }])
   })
 
@@ -127,7 +127,7 @@ describe('leader-completeness', () => {
     leads(harness, 'C', 5)
     leads(harness, 'B', 3)
     leads(harness, 'B', 1)
-    does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    does(harness, 'A', { kind: 'commit', index: 2, entryTerm: 2 })
     expect(harness.verdicts.map(verdict => verdict.key)).toEqual(['C term 5 entry 2 term 2', 'B term 3 entry 2 term 2'])
   })
 
@@ -136,7 +136,7 @@ describe('leader-completeness', () => {
     stores(harness, 'B', entries([1, 2]))
     leads(harness, 'B', 3)
     stores(harness, 'B', entries([1]))
-    does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    does(harness, 'A', { kind: 'commit', index: 2, entryTerm: 2 })
     expect(harness.verdicts).toEqual([])
   })
 
@@ -144,15 +144,15 @@ describe('leader-completeness', () => {
     const { harness } = setup()
     leads(harness, 'B', 1)
     leads(harness, 'E', 4)
-    does(harness, 'D', { kind: 'commit', index: 2, term: 3 })
-    does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    does(harness, 'D', { kind: 'commit', index: 2, entryTerm: 3 })
+    does(harness, 'A', { kind: 'commit', index: 2, entryTerm: 2 })
     leads(harness, 'A', 5)
     expect(harness.verdicts).toEqual([])
   })
 
   test('ignores another leader of the same term', () => {
     const { harness } = setup()
-    does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    does(harness, 'A', { kind: 'commit', index: 2, entryTerm: 2 })
     leads(harness, 'B', 2)
     expect(harness.verdicts).toEqual([])
   })
@@ -161,7 +161,7 @@ describe('leader-completeness', () => {
     const { harness } = setup()
     leads(harness, 'A', 4)
     leads(harness, 'A', 2)
-    does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    does(harness, 'A', { kind: 'commit', index: 2, entryTerm: 2 })
     leads(harness, 'B', 3)
     expect(harness.verdicts).toEqual([])
   })
@@ -171,8 +171,8 @@ describe('leader-completeness', () => {
     stores(harness, 'A', entries([1, 2, 2]))
     stores(harness, 'B', entries([1, 2]))
     leads(harness, 'A', 2)
-    does(harness, 'A', { kind: 'commit', index: 3, term: 2 })
-    does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    does(harness, 'A', { kind: 'commit', index: 3, entryTerm: 2 })
+    does(harness, 'A', { kind: 'commit', index: 2, entryTerm: 2 })
     leads(harness, 'B', 3)
     expect(harness.verdicts.map(verdict => verdict.key)).toEqual(['B term 3 entry 3 term 2'])
   })
@@ -184,8 +184,8 @@ describe('leader-completeness', () => {
     stores(harness, 'C', entries([1, 2]))
     leads(harness, 'A', 2)
     leads(harness, 'B', 4)
-    does(harness, 'B', { kind: 'commit', index: 2, term: 2 })
-    does(harness, 'A', { kind: 'commit', index: 3, term: 2 })
+    does(harness, 'B', { kind: 'commit', index: 2, entryTerm: 2 })
+    does(harness, 'A', { kind: 'commit', index: 3, entryTerm: 2 })
     leads(harness, 'C', 5)
     expect(harness.verdicts.map(verdict => verdict.key)).toEqual(['B term 4 entry 3 term 2', 'C term 5 entry 3 term 2'])
   })
@@ -195,9 +195,9 @@ describe('leader-completeness', () => {
     stores(harness, 'A', entries([1, 2, 4]))
     stores(harness, 'B', entries([1, 2]))
     leads(harness, 'A', 2)
-    does(harness, 'A', { kind: 'commit', index: 2, term: 2 })
+    does(harness, 'A', { kind: 'commit', index: 2, entryTerm: 2 })
     leads(harness, 'A', 4)
-    does(harness, 'A', { kind: 'commit', index: 3, term: 4 })
+    does(harness, 'A', { kind: 'commit', index: 3, entryTerm: 4 })
     leads(harness, 'B', 3)
     expect(harness.verdicts).toEqual([])
     leads(harness, 'B', 5)

@@ -12,7 +12,7 @@ import type { RunFacts } from '../scripted-run.ts'
 
 const { linearizable: _linearizable, ...raftInvariants } = invariants
 
-const requestName = ({ customer: client, number }: Operation): string => `request ${number} of client ${client}`
+const requestName = ({ client, seq }: Operation): string => `request ${seq} of client ${client}`
 
 /**
  * The mission `replicated-log`, set up to test the shared Raft invariants. It reports violations in the invariants' own
@@ -36,19 +36,19 @@ export const mission: Mission = {
   },
 }
 
-export const violations = ({ facts }: { facts: readonly Fact[] }): FactOf<'breached'>[] =>
-  facts.filter(fact => fact.kind === 'breached')
+export const violations = ({ facts }: { facts: readonly Fact[] }): FactOf<'violated'>[] =>
+  facts.filter(fact => fact.kind === 'violated')
 
 /** Describes each violation of a run as `INVARIANT: SENTENCE`. */
 export const sentences = (run: RunFacts): string[] =>
   violations(run).map(
-    ({ claim: invariant, values }) => `${invariant}: ${mission.scoring.invariants[invariant]!.sentence(values)}`,
+    ({ invariant, values }) => `${invariant}: ${mission.scoring.invariants[invariant]!.sentence(values)}`,
   )
 
 /** Lists what is wrong with the sentences and witnesses of a run's violations. */
 export const witnessErrors = (run: RunFacts): string[] =>
   violations(run).flatMap(violation =>
-    violationErrors(mission.scoring.invariants[violation.claim]!, run, violation).map(
-      error => `${violation.claim}: ${error}`,
+    violationErrors(mission.scoring.invariants[violation.invariant]!, run, violation).map(
+      error => `${violation.invariant}: ${error}`,
     ),
   )

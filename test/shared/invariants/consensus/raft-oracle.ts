@@ -78,16 +78,16 @@ export function checkRaftInvariants(facts: readonly Fact[], nodes: readonly Node
     } else if (fact.kind === 'sent') {
       const message = fact.body as Message
       const { kind, term } = message
-      if (kind === 'ask-vote') votes.push({ node: fact.node, term, to: fact.node })
+      if (kind === 'request-vote') votes.push({ node: fact.node, term, to: fact.node })
       if (kind === 'vote' && message.granted) votes.push({ node: fact.node, term, to: fact.to })
-      if (kind === 'append' && led.every(item => item.node !== fact.node || item.term !== term)) {
+      if (kind === 'append-entries' && led.every(item => item.node !== fact.node || item.term !== term)) {
         const voters = new Set([
           fact.node,
           ...deliveredVotes.filter(item => item.node === fact.node && item.term === term).map(item => item.from),
         ])
         led.push({ node: fact.node, term, voters: voters.size })
       }
-      if (kind === 'append' && leaders.every(item => item.node !== fact.node || item.term < term))
+      if (kind === 'append-entries' && leaders.every(item => item.node !== fact.node || item.term < term))
         leaders.push({ node: fact.node, term, log: disks.get(fact.node) })
     } else if (fact.kind === 'delivered') {
       const message = fact.body as Message
@@ -96,18 +96,20 @@ export function checkRaftInvariants(facts: readonly Fact[], nodes: readonly Node
     } else if (fact.kind === 'acted') {
       const action = fact.action as ActionInFact
       if (action.kind === 'apply')
-        applied.push(...action.commands.map((command, position) => ({ index: action.after + position + 1, command })))
+        applied.push(
+          ...action.commands.map((command, position) => ({ index: action.lastApplied + position + 1, command })),
+        )
       if (action.kind !== 'commit') continue
       commits.push({
         node: fact.node,
         led: leaders.findLast(item => item.node === fact.node)?.term ?? null,
         index: action.index,
-        term: action.term,
+        term: action.entryTerm,
       })
       checkCommits()
     } else if (fact.kind === 'replied') {
-      const { customer: client, number } = (fact.reply as Reply).operation
-      const replicas = stored.filter(({ operation }) => operation.customer === client && operation.number === number)
+      const { client, seq } = (fact.reply as Reply).operation
+      const replicas = stored.filter(({ operation }) => operation.client === client && operation.seq === seq)
       quorum &&= isMajority(new Set(replicas.map(item => item.node)).size)
     }
   }

@@ -25,7 +25,7 @@ const cluster = { nodes: ids, timings: {}, majority: 2 }
 function arbitraryFacts(seed: number): Fact[] {
   const rng = createRandomInt(seed, 'anything')
   const tree: TreeEntry[] = [{ index: 0, term: 0, before: -1 }]
-  const logs = new Map(ids.map(id => [id, { entries: [] as { entryId: number; written: number }[], writes: 0 }]))
+  const logs = new Map(ids.map(id => [id, { entries: [] as { entryId: number; writeNumber: number }[], writes: 0 }]))
   const facts: Fact[] = []
   const led = new Set<string>()
   const emit = (fact: object): void => {
@@ -41,7 +41,7 @@ function arbitraryFacts(seed: number): Fact[] {
     const unchanged = differs < 0 ? path.length : differs
     log.entries = [
       ...log.entries.slice(0, unchanged),
-      ...path.slice(unchanged).map(item => ({ entryId: item, written: ++log.writes })),
+      ...path.slice(unchanged).map(item => ({ entryId: item, writeNumber: ++log.writes })),
     ]
     emit({
       kind: 'stored',
@@ -50,7 +50,7 @@ function arbitraryFacts(seed: number): Fact[] {
         log: log.entries.map(item => ({
           term: entryAt(item.entryId).term,
           command: item.entryId,
-          written: item.written,
+          writeNumber: item.writeNumber,
         })),
       },
     })
@@ -77,12 +77,19 @@ function arbitraryFacts(seed: number): Fact[] {
         to: 'Z',
         message: `m${left}`,
         arrivals: [],
-        body: { kind: 'append', term: rng(1, 6) },
+        body: { kind: 'append-entries', term: rng(1, 6) },
       })
     } else if (tree.length > 1) {
       const path = pathTo(rng(0, 3) === 0 ? rng(1, tree.length - 1) : last)
       const { index, term } = entryAt(path[rng(0, Math.max(0, path.length - 1))] ?? rng(1, tree.length - 1))
-      emit({ kind: 'acted', node, action: { kind: 'commit', index, term }, rule: null, message: null, request: null })
+      emit({
+        kind: 'acted',
+        node,
+        action: { kind: 'commit', index, entryTerm: term },
+        rule: null,
+        message: null,
+        request: null,
+      })
     }
   }
   return facts

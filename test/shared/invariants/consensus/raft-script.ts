@@ -26,7 +26,7 @@ const LATENCY_MS = 500
 const ACTION_MS = 100
 const DURATION_MS = 600_000
 
-const { grant } = replicatedLog.protocol.actions
+const grant = replicatedLog.protocol.actions['grant-vote']
 
 /** The mission always persists a vote before it sends it. With `durable: false` this action skips the write. */
 const grantWithOptionalSync: typeof grant = {
@@ -80,7 +80,7 @@ export class RaftScript {
       },
       protocol: {
         ...replicatedLog.protocol,
-        actions: { ...replicatedLog.protocol.actions, grant: grantWithOptionalSync },
+        actions: { ...replicatedLog.protocol.actions, 'grant-vote': grantWithOptionalSync },
       },
       setup: { ...replicatedLog.setup, positions: { ...replicatedLog.setup.positions, 'figure-7': figure7WithLeader } },
     } as unknown as Mission
@@ -96,7 +96,7 @@ export class RaftScript {
       syncMs: 30,
       beliefs: {},
       playedBy: Array.from({ length: nodes }, () => 'student'),
-      customers: clients,
+      hasClients: clients,
       durationMs: DURATION_MS,
       ...(position === undefined ? {} : { position }),
     }
@@ -162,21 +162,21 @@ export class RaftScript {
 
   /** Starts an election, and lets each of the voters grant or deny its vote. */
   requestVotes(candidate: NodeId, voters: readonly NodeId[]): void {
-    this.act(candidate, { kind: 'stand' })
+    this.act(candidate, { kind: 'start-election' })
     this.wait()
     for (const voter of voters) {
-      const request = this.#received(voter, candidate, 'ask-vote')
+      const request = this.#received(voter, candidate, 'request-vote')
       const self = this.self(voter)
-      const event = { on: 'message', message: self.inbox.find(({ n }) => n === request.letter) }
-      const grants = this.#rules['grant']!.when(self, event as NodeEvent<ReplicatedLog>)
-      this.act(voter, { kind: grants ? 'grant' : 'deny', letter: request.message })
+      const event = { on: 'message', message: self.inbox.find(({ n }) => n === request.inboxNumber) }
+      const grants = this.#rules['grant-vote']!.when(self, event as NodeEvent<ReplicatedLog>)
+      this.act(voter, { kind: grants ? 'grant-vote' : 'deny-vote', message: request.message })
     }
     this.wait()
   }
 
   /** Makes a candidate the leader, whatever votes it has. It appends an empty entry and sends a heartbeat. */
   lead(candidate: NodeId): void {
-    this.act(candidate, { kind: 'lead' })
+    this.act(candidate, { kind: 'become-leader' })
     this.heartbeat(candidate)
   }
 
@@ -190,14 +190,14 @@ export class RaftScript {
 
   /** Sends AppendEntries to all peers, and waits until it has arrived. */
   heartbeat(leader: NodeId): void {
-    this.act(leader, { kind: 'beat' })
+    this.act(leader, { kind: 'heartbeat' })
     this.wait()
   }
 
   /** Lets a follower answer the leader's latest AppendEntries correctly, and waits until the answer has arrived. */
   answerAppend(follower: NodeId, leader: NodeId): void {
-    const { message, body } = this.#received(follower, leader, 'append')
-    this.act(follower, { kind: correctResponse(this.self(follower), body as AppendEntries), letter: message })
+    const { message, body } = this.#received(follower, leader, 'append-entries')
+    this.act(follower, { kind: correctResponse(this.self(follower), body as AppendEntries), message })
     this.wait()
   }
 
@@ -250,15 +250,15 @@ export class RaftScript {
 /** A and B are candidates in term 1. C votes for A, loses power in the same millisecond, restarts, and votes for B. */
 export function voteAcrossPowerFailure({ persisted }: { persisted: boolean }): RaftScript {
   const script = new RaftScript(3)
-  script.act('A', { kind: 'stand' })
-  script.act('B', { kind: 'stand' })
+  script.act('A', { kind: 'start-election' })
+  script.act('B', { kind: 'start-election' })
   script.wait()
-  script.act('C', { kind: 'grant', letter: script.messageId('C', 'A', 'ask-vote'), durable: persisted }, 0)
+  script.act('C', { kind: 'grant-vote', message: script.messageId('C', 'A', 'request-vote'), durable: persisted }, 0)
   script.powerFailure('C')
   script.restart('C')
-  script.act('B', { kind: 'ask-again' })
+  script.act('B', { kind: 'resend-request-vote' })
   script.wait()
-  script.act('C', { kind: 'grant', letter: script.messageId('C', 'B', 'ask-vote') })
+  script.act('C', { kind: 'grant-vote', message: script.messageId('C', 'B', 'request-vote') })
   script.wait()
   return script
 }
@@ -266,8 +266,8 @@ export function voteAcrossPowerFailure({ persisted }: { persisted: boolean }): R
 /** A and B both win term 1 with the vote of C. Those in `senders` send a heartbeat before they hear of each other. */
 export function twoWinners(senders: readonly NodeId[]): RaftScript {
   const script = voteAcrossPowerFailure({ persisted: false })
-  for (const node of ['A', 'B']) script.act(node, { kind: 'lead' })
-  for (const node of senders) script.act(node, { kind: 'beat' })
+  for (const node of ['A', 'B']) script.act(node, { kind: 'become-leader' })
+  for (const node of senders) script.act(node, { kind: 'heartbeat' })
   return script
 }
 

@@ -11,7 +11,7 @@ describe('one-vote', () => {
 
   test('holds when the vote waits for the disk, because the first vote is never sent', () => {
     const script = voteAcrossPowerFailure({ persisted: true })
-    expect(script.facts.filter(fact => fact.kind === 'acted' && fact.action.kind === 'grant')).toHaveLength(2)
+    expect(script.facts.filter(fact => fact.kind === 'acted' && fact.action.kind === 'grant-vote')).toHaveLength(2)
     expect(violations(script)).toEqual([])
   })
 })

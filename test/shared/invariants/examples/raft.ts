@@ -17,16 +17,16 @@ import type { RecordedRun } from '../scripted-run.ts'
 function answerClient({ replicated }: { replicated: boolean }): RaftScript {
   const { script, request } = pendingRequest()
   if (replicated) script.answerAppend('B', 'A')
-  script.act('A', { kind: 'answer', request })
+  script.act('A', { kind: 'reply', request })
   return script
 }
 
 /** Figure 7: the leader of term 8 sends entry 11. E has the previous entry and accepts it; G does not have it. */
-function appendWithoutPrevious(answerOfG: 'cut' | 'refuse'): RaftScript {
+function appendWithoutPrevious(responseOfG: 'truncate-and-accept' | 'reject'): RaftScript {
   const script = figure7AfterCommit()
   script.elect('A', ['B', 'C', 'D', 'E', 'F', 'G'])
   script.answerAppend('E', 'A')
-  script.act('G', { kind: answerOfG, letter: script.messageId('G', 'A', 'append') })
+  script.act('G', { kind: responseOfG, message: script.messageId('G', 'A', 'append-entries') })
   return script
 }
 
@@ -79,8 +79,8 @@ export const raft: readonly Example[] = [
   raftExample(
     'log-matching',
     'Figure 7: G accepts an entry without having the previous one',
-    appendWithoutPrevious('cut'),
-    appendWithoutPrevious('refuse'),
+    appendWithoutPrevious('truncate-and-accept'),
+    appendWithoutPrevious('reject'),
   ),
   ...['leader-completeness', 'no-lost-commit'].map(id =>
     raftExample(

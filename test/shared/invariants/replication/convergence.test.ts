@@ -14,7 +14,7 @@ import { syntheticRun, syntheticExtractor } from '../synthetic-run.ts'
 import type { SyntheticEvent } from '../synthetic-run.ts'
 
 const WITHIN_MS = 4_000
-const violationsOf = ({ facts }: RunFacts): FactOf<'breached'>[] => facts.filter(fact => fact.kind === 'breached')
+const violationsOf = ({ facts }: RunFacts): FactOf<'violated'>[] => facts.filter(fact => fact.kind === 'violated')
 const ids = nodeIds(3)
 
 /** Generates random creations and applications of updates, one per second, while a fault starts and ends. */

@@ -36,7 +36,7 @@ function factsOf(events: readonly HistoryEvent[]): Fact[] {
       atMs: 1_000 * n,
       node: 'A',
       request: `c${client}/${id}`,
-      customer: client,
+      client,
       local: id,
       before: [],
       because: [],
@@ -65,13 +65,13 @@ export function checkWitnesses(
   const reported = runInvariant(invariant, run.cluster, run.facts, 0)
   const errors = reported.flatMap(({ key, atMs, witness, values }) =>
     violationErrors(invariant, run, {
-      kind: 'breached',
+      kind: 'violated',
       n: run.facts.length,
       atMs,
       key,
       because: witness,
       values,
-    } as unknown as FactOf<'breached'>),
+    } as unknown as FactOf<'violated'>),
   )
   return {
     sizes: reported.map(({ values }) => (values['operations'] as Json[]).length),

@@ -45,13 +45,13 @@ const mission = {
 /** Returns helpers that feed requests and their outcomes to the invariant. */
 function requests(harness: InvariantHarness) {
   const empty = { before: [], because: [] }
-  const of = (client: number, n: number) => ({ request: `c${client}/${n}`, customer: client, local: n, ...empty })
+  const of = (client: number, n: number) => ({ request: `c${client}/${n}`, client, local: n, ...empty })
   const requested = (atMs: number, client: number, n: number, operation: Store['operation'], hop = 0): number =>
     harness.emit(atMs, { ...of(client, n), kind: 'requested', node: 'A', hop, operation, deadlineAtMs: atMs + 5_000 })
   const queued = (atMs: number, client: number, n: number, operation: Store['operation']): number =>
     harness.emit(atMs, {
       request: `c${client}/${n}`,
-      customer: client,
+      client,
       ...empty,
       kind: 'asked',
       node: null,
@@ -69,8 +69,8 @@ function requests(harness: InvariantHarness) {
       harness.emit(atMs, { ...of(client, n), kind: 'replied', node: 'A', reply, tookMs: 0 }),
     expires: (atMs: number, client: number, n: number) =>
       harness.emit(atMs, { ...of(client, n), kind: 'expired', node: null }),
-    unreached: (atMs: number, client: number, n: number) =>
-      harness.emit(atMs, { ...of(client, n), kind: 'unreached', node: null, to: 'B' }),
+    unreachable: (atMs: number, client: number, n: number) =>
+      harness.emit(atMs, { ...of(client, n), kind: 'unreachable', node: null, to: 'B' }),
   }
 }
 const linearizableHarness = (): InvariantHarness => courtOf(mission, 'linearizable', 3)
@@ -88,7 +88,7 @@ describe('linearizable', () => {
     ]
     expect(subject.verdicts).toMatchObject([{ witness: facts, atMs: 4_000 }])
     // Clients are numbered from 1, as in the descriptions of facts.
-    expect(subject.verdicts[0]?.sentence).toMatch(/customer 2 .*customer 1/i)
+    expect(subject.verdicts[0]?.sentence).toMatch(/client 2 .*client 1/i)
   })
 
   test('holds when the read is concurrent with the write', () => {
@@ -158,12 +158,12 @@ describe('linearizable', () => {
 
   test('treats a redirected request as one operation, indeterminate if the target is unreachable', () => {
     const subject = linearizableHarness()
-    const { puts, gets, replied, unreached } = requests(subject)
+    const { puts, gets, replied, unreachable } = requests(subject)
     puts(1_000, 0, 1, 3)
     gets(1_100, 1, 1)
     puts(1_200, 0, 1, 3, 1)
     replied(1_500, 1, 1, value(3))
-    unreached(1_800, 0, 1)
+    unreachable(1_800, 0, 1)
     gets(2_000, 1, 2)
     replied(3_000, 1, 2, value(3))
     expect(subject.verdicts).toEqual([])
@@ -171,8 +171,8 @@ describe('linearizable', () => {
 
   test('ignores a request that never arrived', () => {
     const subject = linearizableHarness()
-    const { gets, replied, unreached, expires } = requests(subject)
-    unreached(1_000, 0, 1)
+    const { gets, replied, unreachable, expires } = requests(subject)
+    unreachable(1_000, 0, 1)
     expires(1_500, 0, 2)
     gets(2_000, 1, 1)
     replied(3_000, 1, 1, value(0))
@@ -194,7 +194,7 @@ describe('linearizable', () => {
     expect(subject.verdicts[0]?.witness).toEqual(expect.arrayContaining([late, answer]))
   })
 
-  test.each(['expires', 'unreached'] as const)('a request that no node accepted has no effect: %s', end => {
+  test.each(['expires', 'unreachable'] as const)('a request that no node accepted has no effect: %s', end => {
     const subject = linearizableHarness()
     const { queued, gets, replied, [end]: ends } = requests(subject)
     queued(1_000, 0, 1, { kind: 'put', key: 'x', value: 3 })
@@ -284,7 +284,7 @@ describe('random client histories with minimal retention', () => {
           atMs: 1_000 * n,
           node: 'A',
           request: `c${client}/${id}`,
-          customer: client,
+          client,
           local: id,
           before: [],
           because: [],
@@ -315,7 +315,7 @@ describe('random client histories with minimal retention', () => {
           from,
           shape,
         } = values as unknown as { operations: Operation[]; from: Json[]; shape: string }
-        if (!/customer [1-9]/i.test(subject.sentence(values))) wrong.push(`seed ${seed}: nobody is named`)
+        if (!/client [1-9]/i.test(subject.sentence(values))) wrong.push(`seed ${seed}: nobody is named`)
         if (shape === 'too-far') tooFar++
         else explained++
         if (
@@ -396,12 +396,12 @@ function replicatedRegister(primary: boolean): Mission {
 describe('a round of a register with three replicas', () => {
   const play = (
     primary: boolean,
-  ): { facts: Fact[]; violations: FactOf<'breached'>[]; invariant: Invariant<LinearizableState> } => {
+  ): { facts: Fact[]; violations: FactOf<'violated'>[]; invariant: Invariant<LinearizableState> } => {
     const mission = replicatedRegister(primary)
     const subject = createHarness({
       player: 'bot',
       level: 'L3',
-      customers: true,
+      hasClients: true,
       mission,
       latency: { shape: 'constant', ms: 2_000 },
       durationMs: 120_000,
@@ -409,7 +409,7 @@ describe('a round of a register with three replicas', () => {
     subject.sim.runUntil(120_000)
     return {
       facts: subject.facts,
-      violations: subject.factsOfKind('breached'),
+      violations: subject.factsOfKind('violated'),
       invariant: mission.scoring.invariants['linearizable'] as unknown as Invariant<LinearizableState>,
     }
   }

@@ -11,7 +11,7 @@ const ONLY_ON_LEADER =
 describe('quorum-before-ack', () => {
   test('is violated when a leader answers while only its own disk has the command', () => {
     const { script, request } = pendingRequest()
-    script.act('A', { kind: 'answer', request })
+    script.act('A', { kind: 'reply', request })
     expect(sentences(script)).toEqual([ONLY_ON_LEADER])
     expect(witnessErrors(script)).toEqual([])
   })
@@ -20,7 +20,7 @@ describe('quorum-before-ack', () => {
     const { script, request } = pendingRequest()
     script.answerAppend('B', 'A')
     script.commit('A')
-    script.act('A', { kind: 'answer', request })
+    script.act('A', { kind: 'reply', request })
     expect(script.facts.filter(fact => fact.kind === 'replied')).toHaveLength(1)
     expect(violations(script)).toEqual([])
   })
@@ -30,24 +30,24 @@ describe('quorum-before-ack', () => {
     script.answerAppend('B', 'A')
     script.commit('A')
     script.powerFailure('B')
-    script.act('A', { kind: 'answer', request })
+    script.act('A', { kind: 'reply', request })
     expect(violations(script)).toEqual([])
   })
 
   test('is violated when the follower acknowledged the command but lost power before persisting it', () => {
     const { script, request } = pendingRequest()
-    script.act('B', { kind: 'take', letter: script.messageId('B', 'A', 'append'), durable: false }, 0)
+    script.act('B', { kind: 'accept', message: script.messageId('B', 'A', 'append-entries'), durable: false }, 0)
     script.powerFailure('B')
     script.wait()
     script.commit('A')
     expect(script.self('A').memory.commitIndex).toBe(2)
-    script.act('A', { kind: 'answer', request })
+    script.act('A', { kind: 'reply', request })
     expect(sentences(script)).toContain(ONLY_ON_LEADER)
     expect(witnessErrors(script)).toEqual([])
   })
 
   test('accepts an entry named constructor, and counts a disk that later lost the entry', () => {
-    type Entry = { name: string; written: number }
+    type Entry = { name: string; writeNumber: number }
     const invariant = quorumBeforeAck<Entry>(
       {
         disks: { stored: fact => fact.disk as unknown as { node: string; entries: Entry[] } },
@@ -64,7 +64,7 @@ describe('quorum-before-ack', () => {
       harness.emit(0, {
         kind: 'stored',
         node,
-        disk: { node, entries: names.map((name, index) => ({ name, written: index + 1 })) },
+        disk: { node, entries: names.map((name, index) => ({ name, writeNumber: index + 1 })) },
         before: [],
         because: [],
       })

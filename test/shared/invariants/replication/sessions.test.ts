@@ -21,7 +21,7 @@ const kinds: { readonly [I in Id]: readonly [first: SessionStep['kind'], then: S
   'writes-follow-reads': ['read', 'wrote'],
 }
 const invariantOf = (id: Id): Invariant => invariants[id](syntheticExtractor()) as unknown as Invariant
-const step = (session: string, kind: SessionStep['kind'], version: Version, key = 'x'): SessionStep => ({
+const step = (session: number, kind: SessionStep['kind'], version: Version, key = 'x'): SessionStep => ({
   session,
   kind,
   version,
@@ -34,7 +34,7 @@ const runSteps = (id: Id, steps: readonly SessionStep[]) =>
     steps.map((event, index) => ({ atMs: 1_000 * (index + 1), node: 'A', event })),
   )
 const violations = (id: Id, steps: readonly SessionStep[]): string[] =>
-  runSteps(id, steps).facts.flatMap(fact => (fact.kind === 'breached' ? [fact.key] : []))
+  runSteps(id, steps).facts.flatMap(fact => (fact.kind === 'violated' ? [fact.key] : []))
 
 /** The cross-object definition, checked naively over every four steps. */
 const violatesAcrossObjects = (round: readonly SessionStep[], first: SessionStep['kind']): boolean =>
@@ -69,12 +69,7 @@ const violatesAcrossObjects = (round: readonly SessionStep[], first: SessionStep
 
 describe.each(['monotonic-writes', 'writes-follow-reads'] as const)('%s, across objects', id => {
   const [first] = kinds[id]
-  const chain = [
-    step('ana', first, 2),
-    step('ana', 'wrote', 1, 'y'),
-    step('ben', 'read', 1, 'y'),
-    step('ben', 'read', 1),
-  ]
+  const chain = [step(0, first, 2), step(0, 'wrote', 1, 'y'), step(1, 'read', 1, 'y'), step(1, 'read', 1)]
 
   test('is violated when a reader sees a write without its cause, however late the write completes', () => {
     for (const order of [
@@ -83,53 +78,53 @@ describe.each(['monotonic-writes', 'writes-follow-reads'] as const)('%s, across 
       [0, 2, 3, 1],
     ]) {
       const steps = order.map(index => chain[index]!)
-      expect(violations(id, steps)).toEqual(['ben x 1 after y 1'])
+      expect(violations(id, steps)).toEqual(['1 x 1 after y 1'])
       expect(contractErrors(id, invariantOf(id), runSteps(id, steps))).toEqual([])
     }
   })
 
   test('holds if the reader sees both, misses the write, reads in the other order, or is another session', () => {
-    expect(violations(id, chain.with(3, step('ben', 'read', 2)))).toEqual([])
-    expect(violations(id, chain.with(2, step('ben', 'read', 0, 'y')))).toEqual([])
+    expect(violations(id, chain.with(3, step(1, 'read', 2)))).toEqual([])
+    expect(violations(id, chain.with(2, step(1, 'read', 0, 'y')))).toEqual([])
     expect(violations(id, chain.with(2, chain[3]!).with(3, chain[2]!))).toEqual([])
-    expect(violations(id, chain.with(3, step('cy', 'read', 1)))).toEqual([])
+    expect(violations(id, chain.with(3, step(2, 'read', 1)))).toEqual([])
   })
 })
 
 describe.each(Object.keys(invariants) as Id[])('%s', id => {
   const [first, then] = kinds[id]
   const steps = [
-    step('client c1', first, [3, 'c1/1']),
-    step('client c2', first, [9, 'c2/1']),
-    step('client c1', first, [8, 'c1/2'], 'y'),
-    step('client c1', then, [2, 'c9/1']),
+    step(0, first, [3, 'c1/1']),
+    step(1, first, [9, 'c2/1']),
+    step(0, first, [8, 'c1/2'], 'y'),
+    step(0, then, [2, 'c9/1']),
   ]
 
   test('is violated when a session goes back, with a minimal witness of two facts', () => {
     const round = runSteps(id, steps)
-    const violated = round.facts.filter(fact => fact.kind === 'breached')
-    expect(violated.map(({ key, because }) => [key, because])).toEqual([['client c1 x 2-c9/1 after 3-c1/1', [0, 3]]])
+    const violated = round.facts.filter(fact => fact.kind === 'violated')
+    expect(violated.map(({ key, because }) => [key, because])).toEqual([['0 x 2-c9/1 after 3-c1/1', [0, 3]]])
     expect(contractErrors(id, invariantOf(id), round)).toEqual([])
     expect(
       runInvariant(invariantOf(id), round.cluster, [round.facts[0]!, round.facts[3]!], 9_000)[0]?.sentence,
     ).toMatch(
-      /^Client c1 (wrote|read) version 3-c1\/1 of x at 1 s and then (wrote|read) the older version 2-c9\/1 at 4 s\.$/,
+      /^Client 1 (wrote|read) version 3-c1\/1 of x at 1 s and then (wrote|read) the older version 2-c9\/1 at 4 s\.$/,
     )
   })
 
   test('holds when another session, or another object of the same session, is ahead', () => {
-    expect(violations(id, [...steps.slice(1, 3), step('client c1', then, [2, 'c9/1'])])).toEqual([])
-    expect(violations(id, steps.with(3, step('client c1', then, [3, 'c1/2'])))).toEqual([])
-    expect(violations(id, steps.with(3, step('client c1', then, [10, 'a'])))).toEqual([])
+    expect(violations(id, [...steps.slice(1, 3), step(0, then, [2, 'c9/1'])])).toEqual([])
+    expect(violations(id, steps.with(3, step(0, then, [3, 'c1/2'])))).toEqual([])
+    expect(violations(id, steps.with(3, step(0, then, [10, 'a'])))).toEqual([])
   })
 
   test('allows a version to be read again, but not written again', () => {
-    expect(violations(id, steps.with(3, step('client c1', then, [3, 'c1/1'])))).toHaveLength(then === 'wrote' ? 1 : 0)
+    expect(violations(id, steps.with(3, step(0, then, [3, 'c1/1'])))).toHaveLength(then === 'wrote' ? 1 : 0)
   })
 
   test('uses the first of equal versions as the witness, despite an older one in between', () => {
-    const round = runSteps(id, [step('s', first, 5), step('s', first, 5), step('s', first, 4), step('s', then, 3)])
-    expect(round.facts.findLast(fact => fact.kind === 'breached')?.because).toEqual([0, 3])
+    const round = runSteps(id, [step(0, first, 5), step(0, first, 5), step(0, first, 4), step(0, then, 3)])
+    expect(round.facts.findLast(fact => fact.kind === 'violated')?.because).toEqual([0, 3])
     expect(contractErrors(id, invariantOf(id), round)).toEqual([])
   })
 
@@ -139,7 +134,7 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
       const random = createRng(seed)
       const round = Array.from({ length: 2 + random(9) }, () =>
         step(
-          `s${random(2)}`,
+          random(2),
           random(2) === 0 ? 'read' : 'wrote',
           random(2) === 0 ? random(4) : [random(4), ...(random(2) === 0 ? [] : ['ab'[random(2)]!])],
           `k${random(2)}`,
@@ -160,7 +155,7 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
             ),
       )
       const facts = runSteps(id, round)
-      const violated = facts.facts.filter(fact => fact.kind === 'breached')
+      const violated = facts.facts.filter(fact => fact.kind === 'violated')
       expect(violated.length > 0, `seed ${seed}`).toBe(
         wrong.length > 0 || (then === 'wrote' && violatesAcrossObjects(round, first)),
       )

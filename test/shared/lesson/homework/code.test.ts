@@ -93,9 +93,9 @@ describe('homework code verification', () => {
 
   test('reports a distinct reason for each kind of failure', () => {
     const { moves, reported } = solution
-    const messageMoveIndex = moves.findIndex(({ action }) => 'letter' in action)
+    const messageMoveIndex = moves.findIndex(({ action }) => 'message' in action)
     const withUnknownMessage = moves.map((move, index) =>
-      index === messageMoveIndex ? { ...move, action: { ...move.action, letter: 900 } } : move,
+      index === messageMoveIndex ? { ...move, action: { ...move.action, message: 900 } } : move,
     )
     expect(rejectionOf(code.slice(0, 18) + code.slice(29))).toEqual({ code: 'changed' })
     expect(rejectionOf(code, taskOf('election', { ...task.exercise, seed: 4712 }))).toEqual({ code: 'other-exercise' })
@@ -106,7 +106,7 @@ describe('homework code verification', () => {
     expect(rejectionOf(forged({ moves: withUnknownMessage }))).toMatchObject({
       code: 'impossible',
       move: messageMoveIndex + 1,
-      reason: { code: 'letter-gone' },
+      reason: { code: 'message-gone' },
     })
     expect(rejectionOf(forged({ moves: [...moves, { ...moves[0]!, atMs: 2 ** 37 }] }))).toMatchObject({
       code: 'impossible',

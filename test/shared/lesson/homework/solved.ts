@@ -17,7 +17,7 @@ import type { StudentSetup } from '../../debrief/students.ts'
 export const DUE_AT_MS = Date.UTC(2030, 0, 10)
 
 export function taskOf(id: string, overrides: Partial<Exercise> = {}): HomeworkTask {
-  const mission = missionOf({ scenario: id })
+  const mission = missionOf({ missionId: id })
   return {
     mission,
     exercise: {

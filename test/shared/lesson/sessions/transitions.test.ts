@@ -71,13 +71,13 @@ test('a round cue sets up and briefs the round, and paging back retains its resu
   const briefed = go(begun(lesson), 2)
   expect(briefed).toMatchObject({
     phase: 'briefing',
-    setUp: { scenario: 'quorum-store', level: 'L2', minutes: 4 },
+    setup: { missionId: 'quorum-store', level: 'L2', minutes: 4 },
     plan: { steps: [{ type: 'partition', atMs: 60_000 }] },
   })
   expect(briefed.shown).toBeUndefined()
   expect(go(commit(startDebrief(started(briefed))), 2).phase).toBe('debrief')
   const rules = go({ ...begun(game), plan: briefed.plan as never }, 0, 1)
-  expect(rules).toMatchObject({ phase: 'briefing', setUp: { scenario: 'election', sameLuck: true } })
+  expect(rules).toMatchObject({ phase: 'briefing', setup: { missionId: 'election', sameSeed: true } })
   expect(rules.plan).toBeUndefined()
   expect(go(commit(startDebrief(started(rules))), 0, 1).phase).toBe('debrief')
 })
@@ -119,7 +119,7 @@ test('shortening updates the slide at once, and assigns a shortened worksheet as
     sheets: ['time-budget', 'explain', 'reflection', 'partition-table'],
   })
   expect(commit(shortenStep(short, 4, false, atMinute(21))).shown?.slide).toMatchObject({ minutes: 5 })
-  expect(commit(shortenStep(go(begun(game), 4), 4, true, atMinute(0))).setUp.minutes).toBe(4)
+  expect(commit(shortenStep(go(begun(game), 4), 4, true, atMinute(0))).setup.minutes).toBe(4)
 })
 
 test('unblanking restores the slide, and unknown slides and cues are rejected', () => {
@@ -127,13 +127,13 @@ test('unblanking restores the slide, and unknown slides and cues are rejected', 
   expect(commit(blankProjector(commit(blankProjector(writing, true, 5)), false, 9))).toEqual(writing)
   expect(commit(blankProjector(commit(blankProjector(newClass(''), true, 5)), false, 9)).shown).toBeUndefined()
   expect(showSlide(writing, { kind: 'card', card: 'constructor' }, 0).ok).toBe(false)
-  expect(showSlide(writing, { kind: 'demo', scenario: 'chess' }, 0).ok).toBe(false)
+  expect(showSlide(writing, { kind: 'demo', missionId: 'chess' }, 0).ok).toBe(false)
   expect(goToCue(writing, { step: 2, cue: 9 }, atMinute(0)).ok).toBe(false)
 })
 
 test('every preset runs to its end, has the right length, and can prefill its worksheets', () => {
   for (const plan of [lesson, game, ...coursePlans]) {
-    const mission = missions[plan.mission.scenario] as Mission
+    const mission = missions[plan.mission.missionId] as Mission
     let record = begun(plan)
     for (const position of cuePositionsOf(plan)) {
       const cue = cueAt(plan, position)
@@ -149,7 +149,7 @@ test('every preset runs to its end, has the right length, and can prefill its wo
 })
 
 test('each mission is played in the class with its number on the course map', () => {
-  const classes = coursePlans.map(plan => [classNumberOf(plan), plan.mission.scenario])
+  const classes = coursePlans.map(plan => [classNumberOf(plan), plan.mission.missionId])
   expect(classes).toEqual(courseEntries.map(({ id }, index) => [index + 1, id]))
 })
 
@@ -189,12 +189,12 @@ test("built-in text appears at its target cue, and custom notes at the step's fi
 })
 
 test('the replicated log class plays Figure 8 second with five nodes; unknown positions are rejected', () => {
-  const plan = coursePlans.find(({ mission }) => mission.scenario === 'replicated-log') as SessionPlan
+  const plan = coursePlans.find(({ mission }) => mission.missionId === 'replicated-log') as SessionPlan
   const fresh = newClass('Tuesday')
-  const first = go(commit(beginSession({ ...fresh, setUp: { ...fresh.setUp, clusterSize: 3 } }, plan, atMinute(0))), 2)
-  expect([first.setUp.position, first.setUp.clusterSize]).toEqual([undefined, 3])
-  expect(go(first, 4)).toMatchObject({ phase: 'briefing', setUp: { position: 'figure-8', clusterSize: 5 } })
-  expect(go(go(first, 4), 2).setUp.position).toBeUndefined()
+  const first = go(commit(beginSession({ ...fresh, setup: { ...fresh.setup, clusterSize: 3 } }, plan, atMinute(0))), 2)
+  expect([first.setup.position, first.setup.clusterSize]).toEqual([undefined, 3])
+  expect(go(first, 4)).toMatchObject({ phase: 'briefing', setup: { position: 'figure-8', clusterSize: 5 } })
+  expect(go(go(first, 4), 2).setup.position).toBeUndefined()
   expect(beginSession(fresh, { ...plan, mission: game.mission }, atMinute(0))).toMatchObject({
     reason: { code: 'position-not-found', mission: 'election', position: 'figure-8' },
   })

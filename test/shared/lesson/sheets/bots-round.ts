@@ -7,7 +7,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 
 /** Returns a round played by bots, from the perspective of node B. */
 export function botsRound(missionId: string, plan: Partial<HeadlessOptions> = {}): OwnRound {
-  const mission = missionOf({ scenario: missionId })
+  const mission = missionOf({ missionId })
   const facts: Fact[] = []
   const options: HeadlessOptions = {
     seed: 1,

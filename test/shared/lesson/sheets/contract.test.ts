@@ -146,7 +146,7 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('worksheet %s', (
       [round, { ...round, facts: [] }, ...round.header.nodes.slice(-2).map(node => ({ ...round, node }))].flatMap(
         variant => {
           const work = createSheetWork(id, variant, 'abc')
-          expect(parseSheetWork(jsonRoundTrip(work)), `${round.header.scenario}, seed ${round.header.seed}`).toEqual({
+          expect(parseSheetWork(jsonRoundTrip(work)), `${round.header.missionId}, seed ${round.header.seed}`).toEqual({
             ok: true,
             work,
           })

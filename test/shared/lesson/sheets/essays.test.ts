@@ -43,7 +43,7 @@ describe('essay worksheets', () => {
 
   test("the worst moment is a violation involving the student's node, with what it had last heard", () => {
     const played = botsRound('quorum-store', { rules: 'no-overlap' })
-    const violation = played.facts.find(fact => fact.kind === 'breached' && fact.severity === 'severe')
+    const violation = played.facts.find(fact => fact.kind === 'violated' && fact.severity === 'severe')
     const node = violation?.because.flatMap(n => played.facts[n]?.node ?? [])[0] ?? ''
     const prefill = reflection.prefill({ ...played, node })
     expect(prefill).toMatchObject({ atMs: violation?.atMs, incident: { kind: 'violation' }, node })

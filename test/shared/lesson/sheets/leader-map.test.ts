@@ -53,7 +53,7 @@ describe('leader moments', () => {
       mistakePercent: 60,
       durationMs: 200_000,
     })
-    const violated = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
+    const violated = new Set(facts.flatMap(fact => (fact.kind === 'violated' ? [fact.invariant] : [])))
     const { moments } = leaderMap.prefillSchema.parse(leaderMap.prefill(rounds[0]!))
     const invariants = moments.flatMap(moment => ('invariant' in moment ? [moment.invariant] : []))
     expect(invariants).toEqual([...violated].slice(0, invariants.length))

@@ -38,7 +38,7 @@ rounds.push(botsRound('quorum-store', { seed: 12, nodes: 3, durationMs: 110_000 
 
 /** Checks a row's diagram and each of its English sentences against the facts, by parsing the text. */
 function isRowAccurate(state: ReplicaState, facts: readonly Fact[], nodes: readonly string[]): boolean {
-  const valueIn = ({ disk }: FactOf<'stored'>) => (disk as QuorumStore['disk']).copies[state.key]?.value ?? null
+  const valueIn = ({ disk }: FactOf<'stored'>) => (disk as QuorumStore['disk']).registers[state.key]?.value ?? null
   const stored = factsOfKind(facts, 'stored')
   const valueOn = (node: string) =>
     stored
@@ -62,7 +62,7 @@ function isRowAccurate(state: ReplicaState, facts: readonly Fact[], nodes: reado
     const sent = factsOfKind(facts, 'sent').filter(({ body }) => body.kind === 'store')
     const version = (writtenValue: string) =>
       sent.flatMap(({ body }) =>
-        (body as Extract<Message, { kind: 'store' }>).copy.value === writtenValue
+        (body as Extract<Message, { kind: 'store' }>).versionedValue.value === writtenValue
           ? [body as Extract<Message, { kind: 'store' }>]
           : [],
       )[0]
@@ -70,10 +70,12 @@ function isRowAccurate(state: ReplicaState, facts: readonly Fact[], nodes: reado
     return (
       own !== undefined &&
       theirs !== undefined &&
-      own.copy.version[0] > theirs.copy.version[0] &&
+      own.versionedValue.version[0] > theirs.versionedValue.version[0] &&
       factsOfKind(facts, 'delivered').some(
         ({ body }) =>
-          body.kind === 'value' && (body as Message).op === own.op && JSON.stringify(body).includes(`"${other}"`),
+          body.kind === 'query-response' &&
+          (body as Message).operationId === own.operationId &&
+          JSON.stringify(body).includes(`"${other}"`),
       )
     )
   }
@@ -81,7 +83,8 @@ function isRowAccurate(state: ReplicaState, facts: readonly Fact[], nodes: reado
   const [newest] = nodes
     .flatMap(
       node =>
-        (stored.findLast(fact => fact.node === node)?.disk as QuorumStore['disk'] | undefined)?.copies[state.key] ?? [],
+        (stored.findLast(fact => fact.node === node)?.disk as QuorumStore['disk'] | undefined)?.registers[state.key] ??
+        [],
     )
     .toSorted(({ version: a }, { version: b }) => b[0] - a[0] || b[1].localeCompare(a[1]))
   const assertions: [RegExp, (...groups: string[]) => boolean][] = [

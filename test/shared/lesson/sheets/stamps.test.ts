@@ -106,19 +106,21 @@ describe('selectFourRequests', () => {
       const creations = prefill.createdAtMs.map((atMs, request) => {
         const creator = prefill.nodes[prefill.events[creationIndexOf(prefill, request)]!.lane]
         const isMatch = (entry: Entry, fact: FactOf<'acted'>) =>
-          entry.name === `${creator}${fact.action.request}` &&
+          entry.id === `${creator}${fact.action.request}` &&
           entry.order === prefill.order &&
           entry.verb === prefill.verbs[request]
         const acts = facts.filter(
           (fact): fact is FactOf<'acted'> => fact.kind === 'acted' && fact.atMs === atMs && fact.node === creator,
         )
-        const act = acts.find(fact => fact.action.kind === 'stamp' && entries.some(entry => isMatch(entry, fact)))!
-        return { n: act.n, stamp: entries.find(entry => isMatch(entry, act))!.stamp }
+        const act = acts.find(
+          fact => fact.action.kind === 'create-operation' && entries.some(entry => isMatch(entry, fact)),
+        )!
+        return { n: act.n, timestamp: entries.find(entry => isMatch(entry, act))!.timestamp }
       })
       const drawn = concurrentPairs(computeTimestamps(prefill))
       expect(drawn).toContain(true)
       expect(drawn).toEqual(
-        PAIRS.map(([a, b]) => compareVectors(creations[a]!.stamp, creations[b]!.stamp) === 'concurrent'),
+        PAIRS.map(([a, b]) => compareVectors(creations[a]!.timestamp, creations[b]!.timestamp) === 'concurrent'),
       )
       expect(drawn).toEqual(PAIRS.map(([a, b]) => !knowledge.isInPast(creations[a]!.n, creations[b]!.n)))
     }

@@ -49,7 +49,7 @@ describe('computeRoundMetrics', () => {
     const { header } = recording
     const other = encodeRecording({
       ...recording,
-      header: { ...header, scenarioVersion: header.scenarioVersion + 1, seed: 5 },
+      header: { ...header, missionVersion: header.missionVersion + 1, seed: 5 },
     })
     const facts = JSON.stringify(packFacts(replayed.facts))
     expect([computeRoundMetrics(other), computeRoundMetrics('nonsense'), computeRoundMetrics(other, '[]')]).toEqual([

@@ -9,7 +9,7 @@ import type { InvariantHarness } from '../invariant-harness.ts'
 
 const causes = { before: [], because: [] }
 /** The request to which all replies in these histories belong. */
-const requestFields = { ...causes, request: 'c0/1', customer: 0, deadlineAtMs: 90_000 }
+const requestFields = { ...causes, request: 'c0/1', client: 0, deadlineAtMs: 90_000 }
 const post: Post = { id: '1-1', author: 0, parent: null, thread: '1-1', topic: 0, depth: 0 }
 
 const historyFor = (invariant: string): InvariantHarness =>
@@ -24,10 +24,10 @@ function persists(
   history: InvariantHarness,
   atMs: number,
   node: NodeId,
-  lists: { [node: NodeId]: Partial<Ledger> },
+  ledgers: { [node: NodeId]: Partial<Ledger> },
 ): void {
-  const ledgers = Object.entries(lists).map(([owner, ledger]) => [owner, { ...emptyLedger(), ...ledger }])
-  history.emit(atMs, { ...causes, kind: 'stored', node, disk: { lists: Object.fromEntries(ledgers) } })
+  const entries = Object.entries(ledgers).map(([owner, ledger]) => [owner, { ...emptyLedger(), ...ledger }])
+  history.emit(atMs, { ...causes, kind: 'stored', node, disk: { ledgers: Object.fromEntries(entries) } })
 }
 
 describe('no-overdraft', () => {
@@ -54,11 +54,11 @@ describe('no-overdraft', () => {
 
 describe('fresh-or-marked', () => {
   const paid: Reply = { kind: 'paid', amount: 10, entry: 2 }
-  const balance = (isSure: boolean, versionOfB: number): Reply => ({
+  const balance = (isConsistent: boolean, versionOfB: number): Reply => ({
     kind: 'balance',
     amount: 60,
-    isSure,
-    counts: { B: versionOfB },
+    isConsistent,
+    versions: { B: versionOfB },
   })
 
   test.each([
@@ -88,9 +88,9 @@ test('reply-after-parent: allows a truncated thread, but not one with a gap', ()
   const history = historyFor('reply-after-parent')
   const second = { ...post, id: '2-2', parent: '1-1', depth: 1 }
   const third = { ...post, id: '1-3', parent: '2-2', depth: 2 }
-  answers(history, 1_000, 'A', { kind: 'thread', posts: [post, second], held: 1 })
+  answers(history, 1_000, 'A', { kind: 'thread', posts: [post, second], heldCount: 1 })
   expect(sentences(history)).toEqual([])
-  answers(history, 2_000, 'A', { kind: 'thread', posts: [post, third], held: 0 })
+  answers(history, 2_000, 'A', { kind: 'thread', posts: [post, third], heldCount: 0 })
   expect(sentences(history)).toEqual(['A showed a reply at 2 s, without the post that it answers.'])
 })
 
@@ -122,15 +122,15 @@ test.each<[string, (history: InvariantHarness) => unknown, number]>([
 })
 
 test.each<[string, (history: InvariantHarness) => unknown, number]>([
-  ['reaches the last disk in time', history => persists(history, 69_000, 'C', { A: { entries: 2 } }), 0],
-  ['misses one disk', history => persists(history, 69_000, 'C', { A: { entries: 1 } }), 1],
+  ['reaches the last disk in time', history => persists(history, 69_000, 'C', { A: { version: 2 } }), 0],
+  ['misses one disk', history => persists(history, 69_000, 'C', { A: { version: 1 } }), 1],
   ['is interrupted by the next fault', history => history.startFault(69_000, 'next'), 0],
 ])('same-lists: an update acknowledged during a partition %s', (_what, then, violations) => {
   const history = historyFor('same-lists')
   history.startFault(0, 'partition')
   answers(history, 1_000, 'A', { kind: 'posted', entry: 2 })
   history.endFault(10_000, 'partition')
-  persists(history, 20_000, 'B', { A: { entries: 2 } })
+  persists(history, 20_000, 'B', { A: { version: 2 } })
   // Updates acknowledged after the heal need not have been replicated.
   answers(history, 30_000, 'A', { kind: 'posted', entry: 3 })
   then(history)

@@ -14,8 +14,8 @@ const mission = cap as unknown as Mission
 /** Prices that a class may choose. The runbook suggests the second set. */
 const PRICES = {
   default: {},
-  'refusing is expensive': { refusedCosts: 5, wrongCosts: 2 },
-  'a marked balance is expensive': { refusedCosts: 1, markedCosts: 6 },
+  'refusing is expensive': { refusalPrice: 5, wrongCosts: 2 },
+  'a marked balance is expensive': { refusalPrice: 1, markedBalancePrice: 6 },
 } as const
 
 /** Correct rules refuse a balance only if marking it costs more, so that strategy is played at such prices. */
@@ -48,14 +48,14 @@ test('has a different best strategy for each set of prices, under the same parti
 })
 
 test('charges each reply its chosen price, and a timeout more than a refusal', () => {
-  const parameters = { refusedCosts: 4, markedCosts: 3, wrongCosts: 7 }
+  const parameters = { refusalPrice: 4, markedBalancePrice: 3, wrongCosts: 7 }
   const watch = watchEarned(mission, roundStartOf({ seed: 1, nodes: 5, parameters }))
   const facts = [
-    { kind: 'replied', node: 'A', reply: { kind: 'balance', isSure: true } },
-    { kind: 'replied', node: 'B', reply: { kind: 'balance', isSure: false } },
+    { kind: 'replied', node: 'A', reply: { kind: 'balance', isConsistent: true } },
+    { kind: 'replied', node: 'B', reply: { kind: 'balance', isConsistent: false } },
     { kind: 'replied', node: 'C', reply: { kind: 'refused' } },
     { kind: 'expired', node: 'D' },
-    { kind: 'breached', severity: 'severe', values: { node: 'A', debtor: 'E' } },
+    { kind: 'violated', severity: 'severe', values: { node: 'A', debtor: 'E' } },
   ]
   facts.forEach((fact, n) => watch.onFact({ before: [], because: [], ...fact, n } as unknown as Fact))
   expect(watch.result(1_000)).toMatchObject({ right: 2, degraded: 12, total: -17, seats: [1, -2, -4, -5, -7] })
@@ -64,7 +64,7 @@ test('charges each reply its chosen price, and a timeout more than a refusal', (
 test('marks no balance when there is no partition', () => {
   const marks: boolean[] = []
   playRound(mission, { seed: 1, nodes: 5, durationMs: RUN_MS, rules: 'good', chaos: 'none' }, fact => {
-    if (fact.kind === 'replied' && 'isSure' in fact.reply) marks.push(fact.reply.isSure !== true)
+    if (fact.kind === 'replied' && 'isConsistent' in fact.reply) marks.push(fact.reply.isConsistent !== true)
   })
   expect(marks.length).toBeGreaterThan(20)
   expect(marks).not.toContain(true)

@@ -9,20 +9,20 @@ describe('the bank', () => {
   test('persists a loan before it replies, and lends nothing more on a duplicate request', () => {
     const [a, b] = [createNode('A'), createNode('B')]
     const request = a.addRequest({ kind: 'withdraw', amount: 25 })
-    a.perform({ kind: 'borrow', request: request.n, from: 'B' })
-    b.perform({ kind: 'lend', letter: b.receiveFrom(a) })
-    b.perform({ kind: 'lend', letter: b.receiveFrom(a) })
+    a.perform({ kind: 'borrow', request: request.n, lender: 'B' })
+    b.perform({ kind: 'lend', message: b.receiveFrom(a) })
+    b.perform({ kind: 'lend', message: b.receiveFrom(a) })
     expect([localShare(a.self), localShare(b.self), nextStep(a.self, request)]).toEqual([20, 15, null])
     expect(b.sent.map(({ isAfterSync }) => isAfterSync)).toEqual([true, true])
-    a.perform({ kind: 'merge', letter: a.receiveFrom(b) })
-    expect([localShare(a.self), balanceOf(a.self.disk.lists), nextStep(a.self, request)]).toEqual([25, 60, 'pay'])
+    a.perform({ kind: 'merge', message: a.receiveFrom(b) })
+    expect([localShare(a.self), balanceOf(a.self.disk.ledgers), nextStep(a.self, request)]).toEqual([25, 60, 'pay'])
   })
 
   test('reserves money for its own pending withdrawal before it lends', () => {
     const [a, b] = [createNode('A'), createNode('B')]
     b.addRequest({ kind: 'withdraw', amount: 15 })
-    a.perform({ kind: 'borrow', request: a.addRequest({ kind: 'withdraw', amount: 35 }).n, from: 'B' })
-    b.perform({ kind: 'lend', letter: b.receiveFrom(a) })
+    a.perform({ kind: 'borrow', request: a.addRequest({ kind: 'withdraw', amount: 35 }).n, lender: 'B' })
+    b.perform({ kind: 'lend', message: b.receiveFrom(a) })
     expect(localShare(b.self)).toBe(15)
   })
 
@@ -31,7 +31,7 @@ describe('the bank', () => {
     self.clockMs = 60_000
     const steps = () => [20, 30, 35].map(amount => nextStep(self, addRequest({ kind: 'withdraw', amount })))
     expect(steps()).toEqual(['pay', 'refuse', 'refuse'])
-    perform({ kind: 'set-policy', patienceMs: 15_000, credit: 10 })
+    perform({ kind: 'set-policy', balanceTimeoutMs: 15_000, credit: 10 })
     expect(steps()).toEqual(['pay', 'pay', 'refuse'])
   })
 
@@ -39,27 +39,27 @@ describe('the bank', () => {
     const [a, b, c] = [createNode('A'), createNode('B'), createNode('C')]
     const request = a.addRequest({ kind: 'balance' })
     const answerQuery = (peer: TestNode): void => {
-      peer.perform({ kind: 'tell', letter: peer.receiveFrom(a) })
-      a.perform({ kind: 'merge', letter: a.receiveFrom(peer) })
+      peer.perform({ kind: 'send-ledgers', message: peer.receiveFrom(a) })
+      a.perform({ kind: 'merge', message: a.receiveFrom(peer) })
     }
-    a.perform({ kind: 'ask-all', request: request.n })
+    a.perform({ kind: 'query-peers', request: request.n })
     answerQuery(b)
     gossip(c, a)
     expect(nextStep(a.self, request)).toBeNull()
     answerQuery(c)
-    expect(nextStep(a.self, request)).toBe('say-sure')
+    expect(nextStep(a.self, request)).toBe('reply-consistent')
   })
 
   test.each([
-    [{}, 'say-so-far', ['−60 if wrong', 'earns 0', 'costs 2']],
-    [{ markedCosts: 6, refusedCosts: 1, wrongCosts: 3 }, 'refuse', ['−3 if wrong', 'costs 5', 'costs 1']],
+    [{}, 'reply-marked', ['−60 if wrong', 'earns 0', 'costs 2']],
+    [{ markedBalancePrice: 6, refusalPrice: 1, wrongCosts: 3 }, 'refuse', ['−3 if wrong', 'costs 5', 'costs 1']],
   ] as const)(
     'at the prices %o, allows only %s during a partition, and shows each price on its button',
     (chosen, best, consequences) => {
       const { self, addRequest, perform } = createNode('A', chosen)
       const request = addRequest({ kind: 'balance' })
-      const buttons = ['say-sure', 'say-so-far', 'refuse'] as const
-      perform({ kind: 'ask-all', request: request.n })
+      const buttons = ['reply-consistent', 'reply-marked', 'refuse'] as const
+      perform({ kind: 'query-peers', request: request.n })
       self.clockMs = 15_000
       expect(
         buttons.filter(kind => cap.protocol.allows(self, { on: 'request', request }, { kind, request: request.n })),
@@ -70,12 +70,12 @@ describe('the bank', () => {
 
   test('ignores an older ledger that arrives late', () => {
     const [a, b] = [createNode('A'), createNode('B')]
-    b.perform({ kind: 'news' })
+    b.perform({ kind: 'gossip' })
     const late = a.receiveFrom(b)
     b.perform({ kind: 'pay', request: b.addRequest({ kind: 'withdraw', amount: 15 }).n })
     gossip(b, a)
-    a.perform({ kind: 'merge', letter: late })
-    expect(balanceOf(a.self.disk.lists)).toBe(45)
+    a.perform({ kind: 'merge', message: late })
+    expect(balanceOf(a.self.disk.ledgers)).toBe(45)
   })
 })
 
@@ -97,11 +97,11 @@ describe('the chat', () => {
       ],
     })
     b.perform({ kind: 'hold-back', request: b.addRequest({ kind: 'read' }).n })
-    expect(b.replies.at(-1)).toEqual({ kind: 'thread', posts: [], held: 1 })
+    expect(b.replies.at(-1)).toEqual({ kind: 'thread', posts: [], heldCount: 1 })
     gossip(a, b)
     expect(panelOf(b)).toMatchObject({ note: null, posts: [{ author: 'Mia' }, { author: 'Leo', isHeld: false }] })
-    b.perform({ kind: 'show', request: b.addRequest({ kind: 'read' }).n })
-    expect(b.replies.at(-1)).toEqual({ kind: 'thread', posts: [question, reply], held: 0 })
+    b.perform({ kind: 'show-thread', request: b.addRequest({ kind: 'read' }).n })
+    expect(b.replies.at(-1)).toEqual({ kind: 'thread', posts: [question, reply], heldCount: 0 })
   })
 
   test('resends a post until the peer is known to have it, and stores it only once', () => {
@@ -111,7 +111,7 @@ describe('the chat', () => {
     gossip(a, b)
     expect(b.self.disk.posts).toHaveLength(1)
     gossip(b, a)
-    a.perform({ kind: 'news' })
+    a.perform({ kind: 'gossip' })
     expect(a.sent.slice(-2)).toMatchObject([
       { to: 'B', message: { posts: [] } },
       { to: 'C', message: { posts: [question] } },

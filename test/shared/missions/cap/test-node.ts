@@ -63,6 +63,6 @@ export function createNode(id: NodeId, parameters: Settings['chosen'] = {}): Tes
 
 /** Delivers the gossip of `from` to `to`, which merges it. */
 export function gossip(from: TestNode, to: TestNode): void {
-  from.perform({ kind: 'news' })
-  to.perform({ kind: 'merge', letter: to.receiveFrom(from) })
+  from.perform({ kind: 'gossip' })
+  to.perform({ kind: 'merge', message: to.receiveFrom(from) })
 }

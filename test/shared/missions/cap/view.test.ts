@@ -20,11 +20,11 @@ function borrow(requester: TestNode, lender: TestNode, amount: number): void {
   requester.perform({
     kind: 'borrow',
     request: requester.addRequest({ kind: 'withdraw', amount }).n,
-    from: lender.self.id,
+    lender: lender.self.id,
   })
-  lender.perform({ kind: 'lend', letter: lender.receiveFrom(requester) })
+  lender.perform({ kind: 'lend', message: lender.receiveFrom(requester) })
   lender.self.inbox.at(-1)!.handled = true
-  requester.perform({ kind: 'merge', letter: requester.receiveFrom(lender) })
+  requester.perform({ kind: 'merge', message: requester.receiveFrom(lender) })
 }
 
 test('shows a lender what it lent, and quotes no share of a peer on a card', () => {
@@ -55,10 +55,10 @@ test('advises waiting for a balance while all peers can answer, but not during a
     return [
       cap.view.describeRequest(a.self, request).waitReason,
       cap.view.student(a.self).prompt,
-      cap.debrief.reviewer?.review(a.self, { kind: 'say-so-far', request: request.n }, global)?.actual,
+      cap.debrief.reviewer?.review(a.self, { kind: 'reply-marked', request: request.n }, global)?.actual,
     ]
   }
-  a.perform({ kind: 'ask-all', request: request.n })
+  a.perform({ kind: 'query-peers', request: request.n })
   expect(screenTexts('open')).toEqual([
     'You count 60. Wait: B and C may still answer.',
     'No partition: CAP makes you give up nothing',
@@ -139,5 +139,5 @@ test('fits the label of a withdrawal inside the drawing, whatever the share of t
     }
     borrow(a, lenders[loans % 2]!, localShare(a.self) + 5)
   }
-  expect(localShare(a.self)).toBe(balanceOf(a.self.disk.lists))
+  expect(localShare(a.self)).toBe(balanceOf(a.self.disk.ledgers))
 })

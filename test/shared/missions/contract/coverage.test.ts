@@ -31,7 +31,7 @@ function playWithCoverage(
 ): CoverageWatcher {
   const coverage = watchCoverage(mission, roundStartOf(plan))
   playRound(mission, plan, fact => {
-    if (fact.kind === 'breached') onViolation(fact.claim, coverage)
+    if (fact.kind === 'violated') onViolation(fact.invariant, coverage)
     coverage.onFact(fact)
   })
   return coverage

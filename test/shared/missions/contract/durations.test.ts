@@ -63,9 +63,9 @@ test('rule texts show doubled durations at L0', () => {
           .match(DURATION_PATTERN)
           ?.join() ?? '',
     )
-  expect(read('election', 'grant')).toEqual(['36 s', '18 s'])
+  expect(read('election', 'grant-vote')).toEqual(['36 s', '18 s'])
   expect(read('election', 'serve')).toEqual(['28 s', '14 s'])
-  expect(read('election', 'beat')).toEqual(['12 s', '6 s'])
-  expect(read('quorum-store', 'repeat')).toEqual(['16 s', '8 s'])
+  expect(read('election', 'heartbeat')).toEqual(['12 s', '6 s'])
+  expect(read('quorum-store', 'retransmit')).toEqual(['16 s', '8 s'])
   expect(ruleCardAtLevel(missions['heartbeat']!, 'L0')[0]!.strong).toBe('A heartbeat every 12 s')
 })

@@ -40,7 +40,7 @@ const plansOf = (mission: Mission): HeadlessOptions[] =>
  * wrong.
  */
 const findContractErrors = ({ scoring: { invariants } }: Mission, run: RunFacts, checkAll: boolean): string[] => {
-  const violated = new Set(run.facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
+  const violated = new Set(run.facts.flatMap(fact => (fact.kind === 'violated' ? [fact.invariant] : [])))
   return Object.entries(invariants).flatMap(([id, invariant]) =>
     violated.has(id) || checkAll ? contractErrors(id, invariant, run).map(error => `${id}: ${error}`) : [],
   )
@@ -61,7 +61,7 @@ function findTranslationError(fact: Fact, english: Mission, spanish: Mission): s
   if (!isSpanish) return `${fact.kind}: ${spanishText}`
   // The Spanish text of a linearizability violation gives the operations and times but omits the reason, which has a
   // dozen forms.
-  if (fact.kind === 'breached' && fact.claim === 'linearizable') return null
+  if (fact.kind === 'violated' && fact.invariant === 'linearizable') return null
   const parts = extractInterpolatedValues(spanishText)
   return extractInterpolatedValues(englishText).every(part => parts.includes(part))
     ? null
@@ -72,6 +72,8 @@ interface Findings {
   contractErrors: string[]
   translationErrors: Set<string>
   violated: Set<string>
+  /** Violations with a value that holds a list joined in English. */
+  joinedLists: Set<string>
   kinds: Set<string>
   /** Invariants that were violated although nothing had exercised them. */
   unexercised: string[]
@@ -82,6 +84,7 @@ function collectFindings(mission: Mission, spanish: Mission): Findings {
     contractErrors: [],
     translationErrors: new Set(),
     violated: new Set(),
+    joinedLists: new Set(),
     kinds: new Set(),
     unexercised: [],
   }
@@ -91,11 +94,13 @@ function collectFindings(mission: Mission, spanish: Mission): Findings {
       findings.contractErrors.push(`${error}\n${reproCommand(mission.id, plan)}`)
     const coverage = watchCoverage(mission, roundStartOf(plan))
     for (const fact of run.facts) {
-      if (fact.kind === 'breached' && coverage.outcomeOf(fact.claim, 0).state === 'untried')
-        findings.unexercised.push(`${fact.claim}: ${reproCommand(mission.id, plan)}`)
+      if (fact.kind === 'violated' && coverage.outcomeOf(fact.invariant, 0).state === 'untried')
+        findings.unexercised.push(`${fact.invariant}: ${reproCommand(mission.id, plan)}`)
       coverage.onFact(fact)
       findings.kinds.add(fact.kind)
-      if (fact.kind === 'breached') findings.violated.add(fact.claim)
+      if (fact.kind === 'violated') findings.violated.add(fact.invariant)
+      if (fact.kind === 'violated' && JSON.stringify(fact.values).includes(' and '))
+        findings.joinedLists.add(`${fact.invariant}: ${JSON.stringify(fact.values)}`)
       const translationError = findTranslationError(fact, mission, spanish)
       if (translationError !== null) findings.translationErrors.add(translationError)
     }
@@ -115,6 +120,8 @@ describe.each(Object.values(missions))('rounds of the misconceptions of $id', mi
   })
 
   test('an invariant is exercised before it is violated', () => expect(findings().unexercised).toEqual([]))
+
+  test('no violation value contains " and "', () => expect([...findings().joinedLists]).toEqual([]))
 
   test('every fact and violation is described in Spanish with the same names and numbers', () => {
     expect([...findings().translationErrors]).toEqual([])

@@ -36,7 +36,7 @@ export function playUntilViolation(
   playRound(mission, plan, fact => {
     if (isViolated || facts.length >= factsMax) return
     facts.push(fact)
-    if (fact.kind === 'breached' && fact.claim === invariant) isViolated = true
+    if (fact.kind === 'violated' && fact.invariant === invariant) isViolated = true
   })
   return isViolated ? facts : null
 }

@@ -42,12 +42,12 @@ export function fuzzLegalActions(mission: Mission, firstSeed: Seed, lastSeed: Se
           const historyChecker = createHistoryChecker(cloneJson(sim.world), sim.world.settings, faults)
           return fact => {
             historyChecker.check(fact, sim.world)
-            if (fact.kind === 'breached' && coverage.outcomeOf(fact.claim, fact.atMs).state === 'untried')
-              throw new Error(`${fact.claim} broke, and nothing had tried it`)
+            if (fact.kind === 'violated' && coverage.outcomeOf(fact.invariant, fact.atMs).state === 'untried')
+              throw new Error(`${fact.invariant} broke, and nothing had tried it`)
             coverage.onFact(fact)
             if (
-              fact.kind === 'breached' &&
-              !(mission.scoring.invariants[fact.claim]?.sentence(fact.values) ?? '').endsWith('.')
+              fact.kind === 'violated' &&
+              !(mission.scoring.invariants[fact.invariant]?.sentence(fact.values) ?? '').endsWith('.')
             )
               throw new Error(`no sentence for ${JSON.stringify(fact)}`)
             if (fact.kind === 'stored')

@@ -44,7 +44,7 @@ export function correctRulesPlan(mission: Mission, seed: Seed): HeadlessOptions 
 }
 
 export interface RoundOutcome {
-  violations: FactOf<'breached'>[]
+  violations: FactOf<'violated'>[]
   metrics: { readonly [id: string]: number | null }
 }
 
@@ -59,7 +59,7 @@ export function metricsWithBounds(mission: Mission): [id: string, Metric][] {
  */
 export function playChecked(id: string, plan: HeadlessOptions): RoundOutcome {
   const mission = missionOf(id)
-  const violations: FactOf<'breached'>[] = []
+  const violations: FactOf<'violated'>[] = []
   const ids = nodeIds(plan.nodes)
   const settings = botSettings(mission, plan)
   const historyChecker = createHistoryChecker(createWorld(mission, plan.seed, settings), settings, faults)
@@ -68,7 +68,7 @@ export function playChecked(id: string, plan: HeadlessOptions): RoundOutcome {
   try {
     const { sim } = playRound(mission, plan, (fact: Fact) => {
       for (const { metric, state } of metrics) metric.fold(state, fact)
-      if (fact.kind === 'breached') violations.push(fact)
+      if (fact.kind === 'violated') violations.push(fact)
       historyChecker.check(fact)
     })
     historyChecker.finish(sim.world)
@@ -86,6 +86,6 @@ export function playChecked(id: string, plan: HeadlessOptions): RoundOutcome {
 }
 
 /** Formats a violation for a test failure message. */
-export function formatViolation(id: string, violation: FactOf<'breached'>): string {
-  return `${violation.claim}: ${missionOf(id).scoring.invariants[violation.claim]?.sentence(violation.values) ?? violation.key}`
+export function formatViolation(id: string, violation: FactOf<'violated'>): string {
+  return `${violation.invariant}: ${missionOf(id).scoring.invariants[violation.invariant]?.sentence(violation.values) ?? violation.key}`
 }

@@ -90,7 +90,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     }
     for (const [, spec] of actions) {
       for (const field of Object.values(spec.fields))
-        for (const kind of field.type === 'letter' ? field.kinds : []) expect(kinds).toContain(kind)
+        for (const kind of field.type === 'message' ? field.kinds : []) expect(kinds).toContain(kind)
     }
   })
 
@@ -148,7 +148,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
   test('shows at most six buttons at once, each with a distinct label', () => {
     const buttons = (self: Self): string[] =>
       actions
-        .filter(([, spec]) => !('letter' in spec.fields) && !('request' in spec.fields) && spec.isOffered(self, null))
+        .filter(([, spec]) => !('message' in spec.fields) && !('request' in spec.fields) && spec.isOffered(self, null))
         .map(([, spec]) => spec.label(self))
     let max = 0
     for (let seed = 1; seed <= sampleSize({ test: 6, soak: 20 }); seed++) {
@@ -171,7 +171,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
           if (new Set(labels).size !== labels.length || labels.includes(''))
             throw new Error(`buttons of ${node.self.id}: ${labels.join(', ')}`)
           for (const message of node.self.inbox) {
-            const cards = actions.filter(([, spec]) => 'letter' in spec.fields && spec.isOffered(node.self, message))
+            const cards = actions.filter(([, spec]) => 'message' in spec.fields && spec.isOffered(node.self, message))
             if (cards.length > 3)
               throw new Error(`too many choices on a card: ${cards.map(([kind]) => kind).join(', ')}`)
           }

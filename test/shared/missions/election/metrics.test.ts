@@ -34,7 +34,7 @@ const heartbeat = (node: string, term: number, n = 1): object => ({
   to: 'B',
   message: `${node}${term}${n}`,
   arrivals: [2_500],
-  body: { kind: 'beat', term, beat: n },
+  body: { kind: 'heartbeat', term, seq: n },
 })
 const requestVote = (node: string, term: number): object => ({
   kind: 'sent',
@@ -42,16 +42,16 @@ const requestVote = (node: string, term: number): object => ({
   to: 'B',
   message: `${node}?${term}`,
   arrivals: [2_500],
-  body: { kind: 'ask-vote', term },
+  body: { kind: 'request-vote', term },
 })
 const acked = (node: string, from: string, term: number, n = 1): object => ({
   kind: 'delivered',
   node,
   from,
   message: `${from}!${term}${n}`,
-  letter: n,
+  inboxNumber: n,
   copy: 0,
-  body: { kind: 'beat-ack', term, beat: n },
+  body: { kind: 'heartbeat-ack', term, seq: n },
 })
 
 describe('leaderless', () => {
@@ -159,14 +159,14 @@ test("two-believe counts from the second leader's first heartbeat until either l
     node: 'A',
     from: 'B',
     message: 'x',
-    letter: 4,
+    inboxNumber: 4,
     copy: 0,
-    body: { kind: 'beat', term: 2, beat: 1 },
+    body: { kind: 'heartbeat', term: 2, seq: 1 },
   }
   const adopts: object = {
     kind: 'acted',
     node: 'A',
-    action: { kind: 'adopt-term', letter: 4, durable: true },
+    action: { kind: 'adopt-term', message: 4, durable: true },
     rule: null,
     message: 'x',
     request: null,

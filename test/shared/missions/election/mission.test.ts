@@ -96,26 +96,26 @@ describe('a voter', () => {
   })
 
   test.each<[string, Parameters<typeof nodeA>[1], Message, boolean]>([
-    ['a higher term', { disk: { term: 2, votedFor: 'C' } }, { kind: 'ask-vote', term: 3 }, true],
-    ['its own term, not voted yet', { disk: { term: 3 } }, { kind: 'ask-vote', term: 3 }, true],
-    ['its own term, voted for the same', { disk: { term: 3, votedFor: 'B' } }, { kind: 'ask-vote', term: 3 }, true],
-    ['its own term, voted for another', { disk: { term: 3, votedFor: 'C' } }, { kind: 'ask-vote', term: 3 }, false],
-    ['an earlier term', { disk: { term: 3 } }, { kind: 'ask-vote', term: 2 }, false],
+    ['a higher term', { disk: { term: 2, votedFor: 'C' } }, { kind: 'request-vote', term: 3 }, true],
+    ['its own term, not voted yet', { disk: { term: 3 } }, { kind: 'request-vote', term: 3 }, true],
+    ['its own term, voted for the same', { disk: { term: 3, votedFor: 'B' } }, { kind: 'request-vote', term: 3 }, true],
+    ['its own term, voted for another', { disk: { term: 3, votedFor: 'C' } }, { kind: 'request-vote', term: 3 }, false],
+    ['an earlier term', { disk: { term: 3 } }, { kind: 'request-vote', term: 2 }, false],
     [
       'a higher term during the vote delay',
       { memory: { leader: { id: 'C', term: 0, atMs: 99_000 } } },
-      { kind: 'ask-vote', term: 3 },
+      { kind: 'request-vote', term: 3 },
       false,
     ],
-    ['a higher term while it leads', { memory: { role: 'leader' } }, { kind: 'ask-vote', term: 3 }, false],
+    ['a higher term while it leads', { memory: { role: 'leader' } }, { kind: 'request-vote', term: 3 }, false],
   ])(
-    'gets the same decision from the grant rule and from `allows` on a RequestVote for %s',
+    'gets the same decision from the grant-vote rule and from `allows` on a RequestVote for %s',
     (_case, overrides, message, mayGrant) => {
       const self = nodeA(5, overrides)
       const event = messageEvent('B', message)
-      expect(election.protocol.rules['grant']?.when(self, event)).toBe(mayGrant)
-      expect(election.protocol.allows(self, event, { kind: 'grant', letter: 1, durable: true })).toBe(mayGrant)
-      expect(election.protocol.allows(self, event, { kind: 'deny', letter: 1 })).toBe(!mayGrant)
+      expect(election.protocol.rules['grant-vote']?.when(self, event)).toBe(mayGrant)
+      expect(election.protocol.allows(self, event, { kind: 'grant-vote', message: 1, durable: true })).toBe(mayGrant)
+      expect(election.protocol.allows(self, event, { kind: 'deny-vote', message: 1 })).toBe(!mayGrant)
       expect(election.protocol.allows(self, event, 'nothing')).toBe(!mayGrant)
     },
   )
@@ -129,7 +129,7 @@ describe('a button', () => {
     ) ?? null
   const withRequest = (self: Self): Self => ({
     ...self,
-    requests: [{ n: 1, operation: { kind: 'stamp', parcel: 1 }, atMs: 100_000, deadlineAtMs: 120_000 }],
+    requests: [{ n: 1, operation: { kind: 'request', id: 1 }, atMs: 100_000, deadlineAtMs: 120_000 }],
   })
   const withMessage = (self: Self, from: string, body: Message): Self => ({
     ...self,
@@ -137,34 +137,43 @@ describe('a button', () => {
   })
 
   test('warns before an action that violates the protocol', () => {
-    const voted = withMessage(nodeA(5, { disk: { term: 3, votedFor: 'C' } }), 'B', { kind: 'ask-vote', term: 3 })
-    expect(warn(voted, { kind: 'grant', letter: 1, durable: true })).toBe(
+    const voted = withMessage(nodeA(5, { disk: { term: 3, votedFor: 'C' } }), 'B', { kind: 'request-vote', term: 3 })
+    expect(warn(voted, { kind: 'grant-vote', message: 1, durable: true })).toBe(
       'You voted for C in term 3. Press again to vote twice.',
     )
     expect(
-      warn(withMessage(nodeA(5, { disk: { term: 3 } }), 'B', { kind: 'ask-vote', term: 2 }), {
-        kind: 'grant',
-        letter: 1,
+      warn(withMessage(nodeA(5, { disk: { term: 3 } }), 'B', { kind: 'request-vote', term: 2 }), {
+        kind: 'grant-vote',
+        message: 1,
         durable: true,
       }),
     ).toMatch(/^Term 2 is over/)
-    expect(warn(nodeA(5, { memory: { role: 'candidate', votes: ['A', 'B'] } }), { kind: 'lead' })).toMatch(
+    expect(warn(nodeA(5, { memory: { role: 'candidate', votes: ['A', 'B'] } }), { kind: 'become-leader' })).toMatch(
       /^You have 2 of 3 votes/,
     )
     expect(warn(withRequest(nodeA(5)), { kind: 'serve', request: 1 })).toMatch(/^You do not lead/)
     expect(
-      warn(nodeA(5, { memory: { leader: { id: 'B', term: 0, atMs: 99_000 } } }), { kind: 'stand', durable: true }),
+      warn(nodeA(5, { memory: { leader: { id: 'B', term: 0, atMs: 99_000 } } }), {
+        kind: 'start-election',
+        durable: true,
+      }),
     ).toMatch(/^You heard a leader/)
-    expect(warn(nodeA(5, { memory: { restartedAtMs: 99_000 } }), { kind: 'stand', durable: true })).toMatch(
+    expect(warn(nodeA(5, { memory: { restartedAtMs: 99_000 } }), { kind: 'start-election', durable: true })).toMatch(
       /^You just restarted/,
     )
   })
 
   test('does not warn before a correct action', () => {
     expect(
-      warn(withMessage(nodeA(5), 'B', { kind: 'ask-vote', term: 1 }), { kind: 'grant', letter: 1, durable: true }),
+      warn(withMessage(nodeA(5), 'B', { kind: 'request-vote', term: 1 }), {
+        kind: 'grant-vote',
+        message: 1,
+        durable: true,
+      }),
     ).toBeNull()
-    expect(warn(nodeA(5, { memory: { role: 'candidate', votes: ['A', 'B', 'C'] } }), { kind: 'lead' })).toBeNull()
+    expect(
+      warn(nodeA(5, { memory: { role: 'candidate', votes: ['A', 'B', 'C'] } }), { kind: 'become-leader' }),
+    ).toBeNull()
     const { clockMs } = nodeA(5)
     expect(
       warn(withRequest(nodeA(5, { memory: { role: 'leader', acks: { B: clockMs, C: clockMs } } })), {
@@ -172,7 +181,7 @@ describe('a button', () => {
         request: 1,
       }),
     ).toBeNull()
-    expect(warn(nodeA(5), { kind: 'stand', durable: true })).toBeNull()
+    expect(warn(nodeA(5), { kind: 'start-election', durable: true })).toBeNull()
   })
 })
 
@@ -183,7 +192,7 @@ describe('manual play', () => {
     click(
       atMs: number,
       seat: number,
-      action: { kind: string; letter?: string; [field: string]: string | number | boolean | undefined },
+      action: { kind: string; message?: string; [field: string]: string | number | boolean | undefined },
     ): void
     violations(): string[]
   }
@@ -192,7 +201,7 @@ describe('manual play', () => {
     const facts: Fact[] = []
     const settings = {
       ...createSettings(mission, 1, 3, 300_000, 'L0', ['student', 'student', 'student']),
-      customers: false,
+      hasClients: false,
       latency: { shape: 'constant' as const, ms: 2_000 },
     }
     const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, 1, settings)
@@ -202,20 +211,20 @@ describe('manual play', () => {
       click: (atMs, seat, action) => sim.submit({ kind: 'act', atMs, seat, action }),
       violations: () =>
         facts.flatMap(fact =>
-          fact.kind === 'breached' ? [mission.scoring.invariants[fact.claim]?.sentence(fact.values) ?? ''] : [],
+          fact.kind === 'violated' ? [mission.scoring.invariants[fact.invariant]?.sentence(fact.values) ?? ''] : [],
         ),
     }
   }
 
   test('elects a leader without violations when three students follow the protocol', () => {
     const { sim, click, violations } = startManualRound()
-    click(20_000, 0, { kind: 'stand' })
-    click(24_000, 1, { kind: 'grant', letter: 'A>B ask-vote 1 #1' })
-    click(28_000, 0, { kind: 'count-vote', letter: 'B>A vote 1 #1' })
-    click(29_000, 0, { kind: 'lead' })
-    click(30_000, 0, { kind: 'beat' })
-    click(34_000, 1, { kind: 'ack', letter: 'A>B beat 1.1 #1' })
-    click(38_000, 0, { kind: 'note-ack', letter: 'B>A beat-ack 1.1 #1' })
+    click(20_000, 0, { kind: 'start-election' })
+    click(24_000, 1, { kind: 'grant-vote', message: 'A>B ask-vote 1 #1' })
+    click(28_000, 0, { kind: 'count-vote', message: 'B>A vote 1 #1' })
+    click(29_000, 0, { kind: 'become-leader' })
+    click(30_000, 0, { kind: 'heartbeat' })
+    click(34_000, 1, { kind: 'ack-heartbeat', message: 'A>B beat 1.1 #1' })
+    click(38_000, 0, { kind: 'record-ack', message: 'B>A beat-ack 1.1 #1' })
     expect(sim.self(0)).toMatchObject({
       disk: { term: 1, votedFor: 'A' },
       memory: { role: 'leader', votes: ['A', 'B'] },
@@ -230,7 +239,7 @@ describe('manual play', () => {
     const self = nodeA(3, { memory: { votes: ['A'] } })
     self.inbox = [1, 2].map(n => ({ n, from: 'B', body: vote, atMs: 100_000, handled: false }))
     for (const message of [1, 2]) {
-      const action: Action = { kind: 'count-vote', letter: message }
+      const action: Action = { kind: 'count-vote', message }
       election.protocol.actions['count-vote'].perform(self, action, {} as never)
     }
     expect(self.memory.votes).toEqual(['A', 'B'])
@@ -248,11 +257,11 @@ describe('manual play', () => {
         durationMs,
       })
     const elect = (atMs: number, term: number): void => {
-      click(atMs, 0, { kind: 'stand' })
-      click(atMs + 3_000, 1, { kind: 'grant', letter: `A>B ask-vote ${term} #1` })
-      click(atMs + 3_000, 2, { kind: 'grant', letter: `A>C ask-vote ${term} #1` })
-      click(atMs + 6_000, 0, { kind: 'count-vote', letter: `B>A vote ${term} #1` })
-      click(atMs + 7_000, 0, { kind: 'lead' })
+      click(atMs, 0, { kind: 'start-election' })
+      click(atMs + 3_000, 1, { kind: 'grant-vote', message: `A>B ask-vote ${term} #1` })
+      click(atMs + 3_000, 2, { kind: 'grant-vote', message: `A>C ask-vote ${term} #1` })
+      click(atMs + 6_000, 0, { kind: 'count-vote', message: `B>A vote ${term} #1` })
+      click(atMs + 7_000, 0, { kind: 'become-leader' })
     }
     elect(20_000, 1)
     fault(
@@ -261,14 +270,14 @@ describe('manual play', () => {
       { from: ['A'], to: ['C'], extraMs: 40_000, spreadMs: 0, share: 100, shape: 'constant', correlation: 0 },
       2_000,
     )
-    click(30_000, 0, { kind: 'beat' })
+    click(30_000, 0, { kind: 'heartbeat' })
     fault(32_000, 'crash', { nodes: ['A'] }, 1_000)
     elect(60_000, 2)
-    click(73_000, 2, { kind: 'ack', letter: 'A>C beat 1.1 #1' })
+    click(73_000, 2, { kind: 'ack-heartbeat', message: 'A>C beat 1.1 #1' })
     // No heartbeat of term 2 reaches a peer.
     fault(73_500, 'one-way', { from: ['A'], to: ['B', 'C'] }, 20_000)
-    click(74_000, 0, { kind: 'beat' })
-    click(76_000, 0, { kind: 'note-ack', letter: 'C>A beat-ack 2.1 #1' })
+    click(74_000, 0, { kind: 'heartbeat' })
+    click(76_000, 0, { kind: 'record-ack', message: 'C>A beat-ack 2.1 #1' })
     expect(sim.self(0)).toMatchObject({ disk: { term: 2 }, memory: { role: 'leader', heartbeatSeq: 1, acks: {} } })
     expect(holdsLease(sim.self(0) as Self)).toBe(false)
   })
@@ -282,21 +291,21 @@ describe('manual play', () => {
 
   test('reports a leader that counted a denial as a vote, at its first heartbeat', () => {
     const { click, violations } = startManualRound()
-    click(20_000, 0, { kind: 'stand' })
-    click(24_000, 1, { kind: 'deny', letter: 'A>B ask-vote 1 #1' })
-    click(28_000, 0, { kind: 'count-vote', letter: 'B>A vote 1 #1' })
-    click(29_000, 0, { kind: 'lead' })
+    click(20_000, 0, { kind: 'start-election' })
+    click(24_000, 1, { kind: 'deny-vote', message: 'A>B ask-vote 1 #1' })
+    click(28_000, 0, { kind: 'count-vote', message: 'B>A vote 1 #1' })
+    click(29_000, 0, { kind: 'become-leader' })
     expect(violations()).toEqual([])
-    click(30_000, 0, { kind: 'beat' })
+    click(30_000, 0, { kind: 'heartbeat' })
     expect(violations()).toEqual(['A led term 1 with 1 of 3 votes: only its own. A majority is 2.'])
   })
 
   test('lets a student vote twice, and reports the violation', () => {
     const { click, violations } = startManualRound()
-    click(20_000, 0, { kind: 'stand' })
-    click(20_000, 2, { kind: 'stand' })
-    click(24_000, 1, { kind: 'grant', letter: 'A>B ask-vote 1 #1' })
-    click(25_000, 1, { kind: 'grant', letter: 'C>B ask-vote 1 #1' })
+    click(20_000, 0, { kind: 'start-election' })
+    click(20_000, 2, { kind: 'start-election' })
+    click(24_000, 1, { kind: 'grant-vote', message: 'A>B ask-vote 1 #1' })
+    click(25_000, 1, { kind: 'grant-vote', message: 'C>B ask-vote 1 #1' })
     click(30_000, 1, { kind: 'set-timeout', timeoutMs: 20_000 })
     expect(violations()).toEqual(['B voted for A in term 1, and then for C in the same term.'])
   })
@@ -308,14 +317,14 @@ describe('rules after manual actions', () => {
     const facts: Fact[] = []
     const settings = {
       ...createSettings(mission, 1, 3, 300_000, level, ['student', 'student', 'student']),
-      customers: false,
+      hasClients: false,
       latency: { shape: 'constant' as const, ms: 2_000 },
     }
     const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, 1, settings)
     const leadersSince = (fromMs: number): string[] => [
       ...new Set(
         facts.flatMap(fact =>
-          fact.kind === 'sent' && fact.body.kind === 'beat' && fact.atMs >= fromMs ? [fact.node] : [],
+          fact.kind === 'sent' && fact.body.kind === 'heartbeat' && fact.atMs >= fromMs ? [fact.node] : [],
         ),
       ),
     ]
@@ -344,13 +353,13 @@ describe('rules after manual actions', () => {
 
   test('make a bot lead when it replaces a candidate that already has a majority', () => {
     const { sim, leadersSince } = cluster('L2')
-    sim.submit({ kind: 'act', atMs: 20_000, seat: 0, action: { kind: 'stand' } })
+    sim.submit({ kind: 'act', atMs: 20_000, seat: 0, action: { kind: 'start-election' } })
     for (const seat of [1, 2])
       sim.submit({
         kind: 'act',
         atMs: 24_000,
         seat,
-        action: { kind: 'grant', letter: `A>${'ABC'.charAt(seat)} ask-vote 1 #1` },
+        action: { kind: 'grant-vote', message: `A>${'ABC'.charAt(seat)} ask-vote 1 #1` },
       })
     sim.runUntil(30_000)
     expect(sim.self(0)).toMatchObject({ memory: { role: 'candidate', votes: ['A', 'B', 'C'] } })

@@ -97,14 +97,14 @@ describe('steps-down', () => {
     const history = historyFor('steps-down')
     history.send(1_000, 'A', 'C', heartbeat(3))
     history.deliver(2_000, 'A', 'B', heartbeat(4))
-    history.act(2_500, 'A', { kind: 'adopt-term', letter: 1, durable: true } as never)
+    history.act(2_500, 'A', { kind: 'adopt-term', message: 1, durable: true } as never)
     history.send(2_600, 'A', 'C', heartbeat(3, 2))
     history.deliver(9_000, 'A', 'B', heartbeat(5))
     history.advanceTo(60_000)
     expect(history.verdicts).toEqual([])
   })
 
-  test.each(['step-down', 'stand'])('holds if the leader takes the action %s in time', kind => {
+  test.each(['step-down', 'start-election'])('holds if the leader takes the action %s in time', kind => {
     const history = historyFor('steps-down')
     history.send(1_000, 'A', 'C', heartbeat(3))
     history.deliver(2_000, 'A', 'B', heartbeat(4))
@@ -125,23 +125,23 @@ describe('steps-down', () => {
     expect(history.verdicts).toHaveLength(1)
   })
 
-  test.each(['grant', 'adopt-term'])('does not count %s on a message of an old term as stepping down', kind => {
+  test.each(['grant-vote', 'adopt-term'])('does not count %s on a message of an old term as stepping down', kind => {
     const history = historyFor('steps-down')
     history.deliver(500, 'A', 'C', requestVote(2))
     history.send(1_000, 'A', 'C', heartbeat(3))
     history.deliver(2_000, 'A', 'B', heartbeat(4))
-    history.act(3_000, 'A', { kind, letter: 1 })
+    history.act(3_000, 'A', { kind, message: 1 })
     history.send(4_000, 'A', 'C', heartbeat(3, 2))
     history.reply(5_000, 'A', reply(3))
     history.advanceTo(60_000)
     expect(history.verdicts.map(violation => violation.atMs)).toEqual([5_000, 12_000])
   })
 
-  test.each(['grant', 'adopt-term'])('counts %s on a message of a higher term as stepping down', kind => {
+  test.each(['grant-vote', 'adopt-term'])('counts %s on a message of a higher term as stepping down', kind => {
     const history = historyFor('steps-down')
     history.send(1_000, 'A', 'C', heartbeat(3))
     history.deliver(2_000, 'A', 'B', requestVote(4))
-    history.act(3_000, 'A', { kind, letter: 1 })
+    history.act(3_000, 'A', { kind, message: 1 })
     history.advanceTo(60_000)
     expect(history.verdicts).toEqual([])
   })

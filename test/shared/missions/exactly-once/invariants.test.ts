@@ -9,15 +9,20 @@ const checkerFor = (invariant: string): InvariantHarness => createInvariantHarne
 const charge = (purchase: string, key = purchase, till = 'B'): Charge => ({
   key,
   till,
-  customer: 1,
+  client: 1,
   amount: 4,
   purchase,
 })
 const sendCharge = (check: InvariantHarness, atMs: number, sent: Charge): number =>
   check.send(atMs, sent.till, 'A', { kind: 'charge', ...sent })
-const persist = (check: InvariantHarness, atMs: number, book: Charge[], node = 'A'): number =>
-  check.emit(atMs, { kind: 'stored', node, disk: { book }, before: [], because: [] })
-const reply = (kind: Reply['kind'], booked: string | null = null): Reply => ({ kind, customer: 1, number: 1, booked })
+const persist = (check: InvariantHarness, atMs: number, ledger: Charge[], node = 'A'): number =>
+  check.emit(atMs, { kind: 'stored', node, disk: { ledger }, before: [], because: [] })
+const reply = (kind: Reply['kind'], confirmedKey: string | null = null): Reply => ({
+  kind,
+  client: 1,
+  purchaseNumber: 1,
+  confirmedKey,
+})
 const violations = ({ verdicts: violations }: InvariantHarness) =>
   violations.map(({ witness, sentence }) => ({ witness, sentence }))
 
@@ -49,11 +54,11 @@ describe('no-double-charge', () => {
   ])('blames the till that used a fresh key, if that key is booked %s', (_, index) => {
     const check = checkerFor('no-double-charge')
     const freshKeyCharge = charge('c1-1', 'k1C2', 'C')
-    const book = [charge('c1-1')].toSpliced(index, 0, freshKeyCharge)
+    const ledger = [charge('c1-1')].toSpliced(index, 0, freshKeyCharge)
     const witness = [
       sendCharge(check, 500, freshKeyCharge),
-      persist(check, 1_000, book.slice(0, 1)),
-      persist(check, 2_000, book),
+      persist(check, 1_000, ledger.slice(0, 1)),
+      persist(check, 2_000, ledger),
     ]
     expect(violations(check)).toEqual([
       { witness, sentence: 'A booked c1-1 at 1 s and again at 2 s. C had sent it with a new key, k1C2.' },
@@ -99,7 +104,7 @@ describe('no-hidden-charge', () => {
   test('holds if the charge was really lost', () => {
     const check = checkerFor('no-hidden-charge')
     sendCharge(check, 0, charge('c1-1'))
-    check.reply(12_000, 'B', reply('unpaid'))
+    check.reply(12_000, 'B', reply('not-charged'))
     persist(check, 40_000, [charge('c1-2')])
     expect(violations(check)).toEqual([])
   })
@@ -107,7 +112,7 @@ describe('no-hidden-charge', () => {
   test('is violated whether the booking comes before the reply or long after it', () => {
     const [early, late] = [checkerFor('no-hidden-charge'), checkerFor('no-hidden-charge')]
     persist(early, 5_000, [charge('c1-1')])
-    for (const check of [early, late]) check.reply(12_000, 'B', reply('unpaid'))
+    for (const check of [early, late]) check.reply(12_000, 'B', reply('not-charged'))
     persist(late, 90_000, [charge('c1-1')])
     expect([...violations(early), ...violations(late)].map(({ sentence }) => sentence)).toEqual([
       'B replied "not charged" at 12 s. A booked c1-1 at 5 s.',
@@ -118,7 +123,7 @@ describe('no-hidden-charge', () => {
 
 describe('short-line', () => {
   const enqueue = (check: InvariantHarness, count: number): number[] =>
-    Array.from({ length: count }, () => check.act(0, 'A', { kind: 'take' }))
+    Array.from({ length: count }, () => check.act(0, 'A', { kind: 'enqueue' }))
 
   test('allows six waiting charges, and reports the seventh and eighth as a single violation', () => {
     const check = checkerFor('short-line')
@@ -136,11 +141,9 @@ describe('short-line', () => {
       enqueue(check, 1)
       return check.verdicts.length > 0
     }
-    expect(['book', 'repeat', 'busy'].map(kind => isViolatedAfter(check => check.act(0, 'A', { kind })))).toEqual([
-      false,
-      false,
-      true,
-    ])
+    expect(
+      ['book', 'ack-duplicate', 'reject'].map(kind => isViolatedAfter(check => check.act(0, 'A', { kind }))),
+    ).toEqual([false, false, true])
     expect(['A', 'B'].map(node => isViolatedAfter(check => check.crash(0, node)))).toEqual([false, true])
   })
 })

@@ -62,7 +62,7 @@ function shop({ isBankStudent = false, variant = mission, misconceptions = {}, c
       const parsed = parseAction({ mission: fewClients, sim }, 0, { kind })
       if (parsed.ok) sim.submit({ kind: 'act', atMs, seat: 0, action: parsed.action })
     },
-    violations: () => facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : [])),
+    violations: () => facts.flatMap(fact => (fact.kind === 'violated' ? fact.invariant : [])),
   }
 }
 const bankToTills = { from: ['A'], to: ['B', 'C'] }
@@ -74,13 +74,13 @@ describe('a till', () => {
     sim.runUntil(69_000)
     expect(sent('charge')).toEqual(['1 c1-1', '13 c1-1', '37 c1-1', '62 c1-1'])
     expect(new Set(facts.flatMap(fact => (fact.kind === 'requested' ? fact.node : [])))).toEqual(new Set(['B', 'C']))
-    expect(bank().disk.book).toHaveLength(1)
+    expect(bank().disk.ledger).toHaveLength(1)
   })
 
   test('restarts its timeout on BUSY', () => {
     const full = { ...mission, protocol: { ...mission.protocol, rules: { ...mission.protocol.rules } } }
-    for (const id of ['take-plain', 'take', 'busy'])
-      full.protocol.rules[id] = { ...mission.protocol.rules[id]!, when: () => id === 'busy' }
+    for (const id of ['enqueue-while-short', 'enqueue', 'reject'])
+      full.protocol.rules[id] = { ...mission.protocol.rules[id]!, when: () => id === 'reject' }
     const { sim, sent } = shop({ variant: full })
     sim.runUntil(20_000)
     expect(sent('charge')).toEqual(['1 c1-1', '17 c1-1'])
@@ -93,7 +93,7 @@ describe('the bank', () => {
     fault(0, 'duplicate', { from: ['B', 'C'], to: ['A'], share: 100 }, 2_000)
     sim.runUntil(10_000)
     expect(sent('booked')).toEqual(['6 c1-1', '9 c1-1'])
-    expect(bank().disk.book).toHaveLength(1)
+    expect(bank().disk.ledger).toHaveLength(1)
   })
 
   test('refuses to book before a charge is ready, so a double press does not book the next charge', () => {
@@ -101,9 +101,9 @@ describe('the bank', () => {
     fault(0, 'duplicate', { from: ['B', 'C'], to: ['A'], share: 100 }, 2_000)
     for (const atMs of [2_000, 5_999, 12_000, 12_300]) press(atMs, 'book')
     expect(facts.flatMap(fact => (fact.kind === 'refused' ? fact.reason : []))).toEqual(
-      ['desk-empty', 'still-reading', 'still-reading'].map(code => ({ code })),
+      ['queue-empty', 'still-processing', 'still-processing'].map(code => ({ code })),
     )
-    expect([bank().disk.book.length, bank().memory.queue.length]).toEqual([1, 1])
+    expect([bank().disk.ledger.length, bank().memory.queue.length]).toEqual([1, 1])
   })
 
   test('syncs before it acknowledges a duplicate, in case a crash interrupted the original fsync', () => {
@@ -113,16 +113,19 @@ describe('the bank', () => {
       sim.runUntil(21_000)
       return violations()
     }
-    const { repeat } = exactlyOnce.protocol.actions
-    const withoutSync: typeof repeat = {
-      ...repeat,
-      perform: (self, action, out) => repeat.perform(self, action, { ...out, sync() {} }),
+    const ackDuplicate = exactlyOnce.protocol.actions['ack-duplicate']
+    const withoutSync: typeof ackDuplicate = {
+      ...ackDuplicate,
+      perform: (self, action, out) => ackDuplicate.perform(self, action, { ...out, sync() {} }),
     }
     expect(violationsWith(mission)).toEqual([])
     expect(
       violationsWith({
         ...mission,
-        protocol: { ...mission.protocol, actions: { ...mission.protocol.actions, repeat: withoutSync as never } },
+        protocol: {
+          ...mission.protocol,
+          actions: { ...mission.protocol.actions, 'ack-duplicate': withoutSync as never },
+        },
       }),
     ).toEqual(['no-lost-payment'])
   })
@@ -189,14 +192,14 @@ describe('each role', () => {
       } = missionForRole(mission, self.role)
       return [
         lesson.ruleCard.title,
-        'again' in rules,
-        'busy' in rules,
+        'retry' in rules,
+        'reject' in rules,
         buildSliders(mission, self, null).map(({ name }) => name),
       ]
     })
     expect(screens).toEqual([
-      ['Rules of the bank', false, true, ['places']],
-      ['Rules of the till', true, false, ['firstWaitMs', 'growth']],
+      ['Rules of the bank', false, true, ['queueCapacity']],
+      ['Rules of the till', true, false, ['initialTimeoutMs', 'backoffMultiplier']],
     ])
   })
 

@@ -52,15 +52,15 @@ function till() {
 
 test('shows a till that has sent two keys both scenarios, and then the double charge', () => {
   const { press, at } = till()
-  press(2_000, 'new-key')
+  press(2_000, 'charge-with-new-key')
   expect(at(9_000).summary).toMatch(/you sent another key too.*moved once.*moves twice/)
   expect(at(12_000).summary).toContain('c1-1 is booked twice: as c1-1 and as k1B2.')
 })
 
 test('shows a double charge even after the client has left', () => {
   const { press, at } = till()
-  press(2_000, 'new-key')
-  press(10_500, 'paid')
+  press(2_000, 'charge-with-new-key')
+  press(10_500, 'reply-paid')
   const { summary, cards } = at(11_200)
   expect(summary).toContain('c1-1 is booked twice')
   expect(cards).toEqual(['A booked c1-1', 'Paid twice: A booked k1B2 too'])
@@ -68,7 +68,7 @@ test('shows a double charge even after the client has left', () => {
 
 test('does not show two confirmations of the same key as a double charge', () => {
   const { press, at } = till()
-  press(2_000, 'again')
+  press(2_000, 'retry')
   const { summary, cards } = at(12_000)
   expect(summary).toContain('One scenario fits.')
   expect(cards).toEqual(['A booked c1-1', 'A booked c1-1'])
@@ -82,26 +82,26 @@ test('labels the countdown with its purchase, and replaces it with a prompt at t
 })
 
 test.each([
-  [5, 'new', 'One slot is free, so you may queue it.', ['take', 'busy']],
-  [5, 'old', 'One slot is free, but this key is already queued. Either choice is right.', ['take', 'busy']],
-  [2, 'new', '4 slots are free, so you may queue it.', ['take']],
-  [2, 'old', '4 slots are free, but this key is already queued. Either choice is right.', ['take', 'busy']],
-  [6, 'old', 'The queue is full.', ['busy']],
+  [5, 'new', 'One slot is free, so you may queue it.', ['enqueue', 'reject']],
+  [5, 'old', 'One slot is free, but this key is already queued. Either choice is right.', ['enqueue', 'reject']],
+  [2, 'new', '4 slots are free, so you may queue it.', ['enqueue']],
+  [2, 'old', '4 slots are free, but this key is already queued. Either choice is right.', ['enqueue', 'reject']],
+  [6, 'old', 'The queue is full.', ['reject']],
 ])('advises the bank of its allowed actions when %i charges wait and the key is %s', (count, key, why, allowed) => {
   const self = structuredClone(till().sim.self(0)) as Self
-  const charge = { key: 'old', till: 'B', customer: 1, amount: 4, purchase: 'c1-1' }
+  const charge = { key: 'old', till: 'B', client: 1, amount: 4, purchase: 'c1-1' }
   const message = { n: 1, from: 'B', atMs: 0, handled: false, body: { kind: 'charge', ...charge, key } } as const
   self.memory.queue = Array.from({ length: count + 1 }, () => charge)
   self.inbox = [message]
   expect(exactlyOnce.view.describeMessage(self, message).why).toBe(why)
-  expect((['take', 'busy'] as const).filter(kind => isAllowed(self, { kind, letter: 1 }))).toEqual(allowed)
+  expect((['enqueue', 'reject'] as const).filter(kind => isAllowed(self, { kind, message: 1 }))).toEqual(allowed)
 })
 
 test('the default fault plan makes three tills in four time out within 40 s', () => {
   const tills = new Set<string>()
   for (const seed of seedsUpTo(10))
     playRound(mission, { seed, nodes: 5, durationMs: 40_000, rules: 'good', chaos: 'default', level: 'L2' }, fact => {
-      if (fact.kind === 'acted' && fact.action.kind === 'again') tills.add(`${seed} ${fact.node}`)
+      if (fact.kind === 'acted' && fact.action.kind === 'retry') tills.add(`${seed} ${fact.node}`)
     })
   expect(tills.size).toBeGreaterThanOrEqual(30)
 })

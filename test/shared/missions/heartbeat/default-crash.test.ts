@@ -18,13 +18,13 @@ function violatingRuns(durationMs: number): number {
         chaos: {
           format: PLAN_FORMAT,
           title: 'One crash',
-          scenario: null,
+          missionId: null,
           seed: null,
           steps: [{ do: 'fault', atMs: 60_000, type: 'crash', params: { nodes: ['any'] }, durationMs }],
         },
       },
       fact => {
-        if (fact.kind === 'breached' && fact.claim === 'strong-completeness') seeds.add(seed)
+        if (fact.kind === 'violated' && fact.invariant === 'strong-completeness') seeds.add(seed)
       },
     )
   return seeds.size

@@ -5,9 +5,9 @@ import { createInvariantHarness as courtOf } from '../invariant-harness.ts'
 import type { InvariantHarness } from '../invariant-harness.ts'
 
 /** For each invariant: the smallest history that violates it, and similar histories that do not. */
-const heartbeat = missions['heartbeat'] as Mission
-const court = (id: string, nodes = 2): InvariantHarness => courtOf(heartbeat, id, nodes)
-const beat = (n = 1): { kind: 'beat'; beat: number } => ({ kind: 'beat', beat: n })
+const mission = missions['heartbeat'] as Mission
+const court = (id: string, nodes = 2): InvariantHarness => courtOf(mission, id, nodes)
+const heartbeat = (n = 1): { kind: 'heartbeat'; seq: number } => ({ kind: 'heartbeat', seq: n })
 const suspect = (peer: string): { kind: 'suspect'; peer: string } => ({ kind: 'suspect', peer })
 
 describe('strong-completeness', () => {
@@ -29,7 +29,7 @@ describe('strong-completeness', () => {
   test('counts from a heartbeat that arrives after the crash, and includes it in the witness', () => {
     const history = court('strong-completeness')
     const crash = history.crash(10_000, 'B')
-    const heard = history.deliver(14_000, 'A', 'B', beat())
+    const heard = history.deliver(14_000, 'A', 'B', heartbeat())
     history.advanceTo(43_999)
     expect(history.verdicts).toEqual([])
     history.advanceTo(44_000)
@@ -57,7 +57,7 @@ describe('strong-completeness', () => {
     const heard = court('strong-completeness')
     heard.crash(10_000, 'B')
     heard.restart(15_000, 'B')
-    heard.deliver(20_000, 'A', 'B', beat())
+    heard.deliver(20_000, 'A', 'B', heartbeat())
     const crashed = court('strong-completeness')
     crashed.crash(10_000, 'B')
     crashed.crash(20_000, 'A')
@@ -90,7 +90,7 @@ describe('accuracy-returns', () => {
   test('is violated when a suspicion outlasts a heartbeat by 10 s, with both as witness', () => {
     const history = court('accuracy-returns')
     const suspicion = history.act(20_000, 'A', suspect('B'))
-    const heard = history.deliver(25_000, 'A', 'B', beat())
+    const heard = history.deliver(25_000, 'A', 'B', heartbeat())
     history.advanceTo(34_999)
     expect(history.verdicts).toEqual([])
     history.advanceTo(35_000)
@@ -105,7 +105,7 @@ describe('accuracy-returns', () => {
   test('does not count time during which the observer is paused', () => {
     const history = court('accuracy-returns')
     history.act(20_000, 'A', suspect('B'))
-    history.deliver(25_000, 'A', 'B', beat())
+    history.deliver(25_000, 'A', 'B', heartbeat())
     history.pause(30_000, 'A')
     history.resume(60_000, 'A', 30_000)
     history.advanceTo(64_999)
@@ -116,28 +116,28 @@ describe('accuracy-returns', () => {
 
   test('ignores overtaken and duplicate heartbeats', () => {
     const history = court('accuracy-returns')
-    history.deliver(5_000, 'A', 'B', beat(2))
+    history.deliver(5_000, 'A', 'B', heartbeat(2))
     history.act(20_000, 'A', suspect('B'))
-    history.deliver(25_000, 'A', 'B', beat(1))
-    history.deliver(26_000, 'A', 'B', beat(2))
+    history.deliver(25_000, 'A', 'B', heartbeat(1))
+    history.deliver(26_000, 'A', 'B', heartbeat(2))
     history.advanceTo(60_000)
     expect(history.verdicts).toEqual([])
-    history.deliver(61_000, 'A', 'B', beat(3))
+    history.deliver(61_000, 'A', 'B', heartbeat(3))
     history.advanceTo(71_000)
     expect(history.verdicts).toHaveLength(1)
   })
 
   test('holds for a suspicion without a heartbeat, one retracted in time, and one erased by a crash', () => {
     const silent = court('accuracy-returns')
-    silent.deliver(5_000, 'A', 'B', beat())
+    silent.deliver(5_000, 'A', 'B', heartbeat())
     silent.act(20_000, 'A', suspect('B'))
     const retracted = court('accuracy-returns')
     retracted.act(20_000, 'A', suspect('B'))
-    retracted.deliver(25_000, 'A', 'B', beat())
-    retracted.act(34_000, 'A', { kind: 'trust', letter: 1 } as { kind: 'trust' })
+    retracted.deliver(25_000, 'A', 'B', heartbeat())
+    retracted.act(34_000, 'A', { kind: 'trust', message: 1 } as { kind: 'trust' })
     const crashed = court('accuracy-returns')
     crashed.act(20_000, 'A', suspect('B'))
-    crashed.deliver(25_000, 'A', 'B', beat())
+    crashed.deliver(25_000, 'A', 'B', heartbeat())
     crashed.crash(30_000, 'A')
     for (const history of [silent, retracted, crashed]) {
       history.advanceTo(100_000)
@@ -150,13 +150,13 @@ describe('accuracy-returns for a crashed peer', () => {
   test('ignores late heartbeats of a crashed peer, and applies again once the restarted peer is heard', () => {
     const history = court('accuracy-returns')
     history.act(20_000, 'A', suspect('B'))
-    history.deliver(25_000, 'A', 'B', beat(1))
+    history.deliver(25_000, 'A', 'B', heartbeat(1))
     history.crash(30_000, 'B')
-    history.deliver(31_000, 'A', 'B', beat(2))
+    history.deliver(31_000, 'A', 'B', heartbeat(2))
     history.restart(60_000, 'B')
     history.advanceTo(64_000)
     expect(history.verdicts).toEqual([])
-    history.deliver(64_000, 'A', 'B', beat(1))
+    history.deliver(64_000, 'A', 'B', heartbeat(1))
     history.advanceTo(73_999)
     expect(history.verdicts).toEqual([])
     history.advanceTo(74_000)
@@ -167,8 +167,8 @@ describe('accuracy-returns for a crashed peer', () => {
 describe('suspicion-earned', () => {
   test('is violated by a suspicion within 12 s of a heartbeat, with both as witness', () => {
     const history = court('suspicion-earned')
-    history.deliver(3_000, 'A', 'B', beat(1))
-    const heard = history.deliver(9_000, 'A', 'B', beat(2))
+    history.deliver(3_000, 'A', 'B', heartbeat(1))
+    const heard = history.deliver(9_000, 'A', 'B', heartbeat(2))
     const suspicion = history.act(20_900, 'A', suspect('B'))
     expect(history.verdicts).toMatchObject([
       {
@@ -180,8 +180,8 @@ describe('suspicion-earned', () => {
 
   test('counts from the last fresh heartbeat, not from an overtaken one', () => {
     const history = court('suspicion-earned')
-    history.deliver(9_000, 'A', 'B', beat(2))
-    history.deliver(20_000, 'A', 'B', beat(1))
+    history.deliver(9_000, 'A', 'B', heartbeat(2))
+    history.deliver(20_000, 'A', 'B', heartbeat(1))
     history.act(21_000, 'A', suspect('B'))
     expect(history.verdicts).toEqual([])
   })
@@ -190,26 +190,26 @@ describe('suspicion-earned', () => {
     const intervalOf = (intervalMs: number) => ({ kind: 'set-interval', intervalMs }) as { kind: 'set-interval' }
     const often = court('suspicion-earned')
     often.act(1_000, 'B', intervalOf(2_000))
-    often.deliver(9_000, 'A', 'B', beat())
+    often.deliver(9_000, 'A', 'B', heartbeat())
     often.act(17_000, 'A', suspect('B'))
     expect(often.verdicts).toEqual([])
     const seldom = court('suspicion-earned')
     seldom.act(1_000, 'B', intervalOf(12_000))
-    seldom.deliver(9_000, 'A', 'B', beat())
+    seldom.deliver(9_000, 'A', 'B', heartbeat())
     seldom.act(21_000, 'A', suspect('B'))
     expect(seldom.verdicts).toEqual([])
   })
 
   test('holds at 12 s, for a peer never heard or already suspected, and after the observer has crashed', () => {
     const late = court('suspicion-earned')
-    late.deliver(9_000, 'A', 'B', beat())
+    late.deliver(9_000, 'A', 'B', heartbeat())
     late.act(21_000, 'A', suspect('B'))
-    late.deliver(22_000, 'A', 'B', beat(2))
+    late.deliver(22_000, 'A', 'B', heartbeat(2))
     late.act(23_000, 'A', suspect('B'))
     const never = court('suspicion-earned')
     never.act(1_000, 'A', suspect('B'))
     const forgot = court('suspicion-earned')
-    forgot.deliver(9_000, 'A', 'B', beat())
+    forgot.deliver(9_000, 'A', 'B', heartbeat())
     forgot.crash(10_000, 'A')
     forgot.restart(11_000, 'A')
     forgot.act(12_000, 'A', suspect('B'))

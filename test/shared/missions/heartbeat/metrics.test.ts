@@ -38,11 +38,11 @@ const hears = (node: string, from: string, message: number): object => ({
   node,
   from,
   message: `${from}${message}`,
-  letter: message,
+  inboxNumber: message,
   copy: 0,
-  body: { kind: 'beat', beat: message },
+  body: { kind: 'heartbeat', seq: message },
 })
-const trusts = (node: string, message: number): object => acted(node, { kind: 'trust', letter: message })
+const trusts = (node: string, message: number): object => acted(node, { kind: 'trust', message })
 const crashes = (node: string): object => ({ kind: 'crashed', node, lostWrite: false })
 const restarts = (node: string): object => ({ kind: 'restarted', node })
 const starts = (fault: string): object => ({
@@ -111,12 +111,12 @@ test('detection: counts only the final suspicion, if a late heartbeat restores t
 
 test('detection: becomes the longest undetected time once completeness is violated', () => {
   const late = {
-    kind: 'breached',
+    kind: 'violated',
     node: null,
-    claim: 'strong-completeness',
+    invariant: 'strong-completeness',
     key: 'B C 0',
     severity: 'severe',
-    values: { node: 'B', peer: 'C', crashMs: 10_000, heardMs: null, withinMs: 30_000 },
+    values: { node: 'B', peer: 'C', crashedAtMs: 10_000, heartbeatAtMs: null, withinMs: 30_000 },
   }
   const facts: [number, object][] = [
     [10_000, crashes('C')],

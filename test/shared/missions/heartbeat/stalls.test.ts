@@ -12,9 +12,9 @@ import { createInvariantHarness } from '../invariant-harness.ts'
 import type { InvariantHarness } from '../invariant-harness.ts'
 
 /** A paused or slow node is late because of the fault, so the invariants do not blame it. */
-const heartbeat = missions['heartbeat'] as Mission
+const mission = missions['heartbeat'] as Mission
 const suspect = (peer: string): { kind: 'suspect'; peer: string } => ({ kind: 'suspect', peer })
-const beat: { kind: 'beat'; beat: number } = { kind: 'beat', beat: 1 }
+const heartbeat: { kind: 'heartbeat'; seq: number } = { kind: 'heartbeat', seq: 1 }
 const empty = { before: [], because: [], node: null } as const
 const startSlowFault = (history: InvariantHarness, atMs: number, node: string): unknown =>
   history.emit(atMs, {
@@ -42,12 +42,12 @@ describe('strong-completeness', () => {
       durationMs: 30_000,
     })),
   ]
-  const chaos: FaultPlan = { format: PLAN_FORMAT, title: 'Slow', scenario: null, seed: null, steps }
+  const chaos: FaultPlan = { format: PLAN_FORMAT, title: 'Slow', missionId: null, seed: null, steps }
   const blamed = (rules: string): Set<string> => {
     const found = new Set<string>()
     for (let seed = 1; seed <= 20; seed++)
-      playRound(heartbeat, { seed, nodes: 5, durationMs: 240_000, rules, chaos }, fact => {
-        if (fact.kind === 'breached' && fact.claim === 'strong-completeness') found.add(String(fact.values['node']))
+      playRound(mission, { seed, nodes: 5, durationMs: 240_000, rules, chaos }, fact => {
+        if (fact.kind === 'violated' && fact.invariant === 'strong-completeness') found.add(String(fact.values['node']))
       })
     return found
   }
@@ -58,12 +58,12 @@ describe('strong-completeness', () => {
   })
 
   test('applies again to the next crash once the observer is no longer slow', () => {
-    const history = createInvariantHarness(heartbeat, 'strong-completeness', 2)
+    const history = createInvariantHarness(mission, 'strong-completeness', 2)
     startSlowFault(history, 5_000, 'A')
     history.crash(10_000, 'B')
     history.restart(30_000, 'B')
     endSlowFault(history, 50_000)
-    history.deliver(51_000, 'A', 'B', beat)
+    history.deliver(51_000, 'A', 'B', heartbeat)
     history.crash(60_000, 'B')
     history.advanceTo(89_999)
     expect(history.verdicts).toEqual([])
@@ -73,9 +73,9 @@ describe('strong-completeness', () => {
 })
 
 test('accuracy-returns does not count time during which the observer is slow, paused or both', () => {
-  const history = createInvariantHarness(heartbeat, 'accuracy-returns', 2)
+  const history = createInvariantHarness(mission, 'accuracy-returns', 2)
   history.act(20_000, 'A', suspect('B'))
-  history.deliver(25_000, 'A', 'B', beat)
+  history.deliver(25_000, 'A', 'B', heartbeat)
   startSlowFault(history, 30_000, 'A')
   history.pause(40_000, 'A')
   endSlowFault(history, 50_000)
@@ -91,32 +91,32 @@ describe('suspicion-earned', () => {
     const kinds: string[] = []
     const sim = startSimulation(
       {
-        mission: heartbeat,
+        mission,
         faults,
         sink: fact => {
           kinds.push(fact.kind === 'acted' && fact.rule === null ? fact.action.kind : fact.kind)
         },
       },
       1,
-      createSettings(heartbeat, 1, 4, 120_000, 'L1', ['student', 'bot', 'bot', 'bot']),
+      createSettings(mission, 1, 4, 120_000, 'L1', ['student', 'bot', 'bot', 'bot']),
     )
     sim.submit({ kind: 'fault', atMs: 30_000, id: 'p', type: 'pause', params: { nodes: ['A'] }, durationMs: 45_000 })
     sim.submit({ kind: 'act', atMs: 60_000, seat: 0, action: suspect('B') })
     sim.runUntil(80_000)
     expect(kinds).toContain('suspect')
-    expect(kinds).not.toContain('breached')
+    expect(kinds).not.toContain('violated')
   })
 
   test('blames a student after the pause has ended, and a rule at any time', () => {
-    const byStudent = createInvariantHarness(heartbeat, 'suspicion-earned', 2)
+    const byStudent = createInvariantHarness(mission, 'suspicion-earned', 2)
     byStudent.pause(10_000, 'A')
     byStudent.resume(20_000, 'A', 10_000)
-    byStudent.deliver(20_000, 'A', 'B', beat)
+    byStudent.deliver(20_000, 'A', 'B', heartbeat)
     byStudent.act(20_500, 'A', suspect('B'))
     expect(byStudent.verdicts).toHaveLength(1)
-    const byRule = createInvariantHarness(heartbeat, 'suspicion-earned', 2)
+    const byRule = createInvariantHarness(mission, 'suspicion-earned', 2)
     startSlowFault(byRule, 5_000, 'A')
-    byRule.deliver(20_000, 'A', 'B', beat)
+    byRule.deliver(20_000, 'A', 'B', heartbeat)
     byRule.emit(21_000, {
       before: [],
       because: [],

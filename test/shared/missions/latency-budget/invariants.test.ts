@@ -7,7 +7,7 @@ import type { InvariantHarness } from '../invariant-harness.ts'
 
 const mission = missions['latency-budget']!
 const noCauses = { before: [], because: [] }
-const request = { request: 'c0/1', customer: 0, local: 1 }
+const request = { request: 'c0/1', client: 0, local: 1 }
 const sentences = ({ verdicts: violations }: InvariantHarness): string[] => violations.map(({ sentence }) => sentence)
 
 /** Records a client request to A for page 41. */
@@ -44,8 +44,8 @@ describe('whole-means-whole', () => {
   }
 
   test('holds for a complete page with all three parts, and for a partial page', () => {
-    expect(sentences(after('whole', ['A', message('prices')]))).toEqual([])
-    expect(sentences(after('degraded'))).toEqual([])
+    expect(sentences(after('complete', ['A', message('prices')]))).toEqual([])
+    expect(sentences(after('partial'))).toEqual([])
   })
 
   test.each<[string, NodeId, Message]>([
@@ -54,7 +54,7 @@ describe('whole-means-whole', () => {
     ['the part of another request for the same page', 'A', message('prices', { request: 2 })],
     ['a part that reached another node', 'D', message('prices')],
   ])('does not count %s as the missing part', (_what, node, body) => {
-    expect(after('whole', [node, body]).verdicts).toMatchObject([
+    expect(after('complete', [node, body]).verdicts).toMatchObject([
       { witness: [0, 1, 2, 4], sentence: 'A told a client that page 41 was complete, but had only 2 of the 3 parts.' },
     ])
   })
@@ -111,17 +111,17 @@ describe('short-line', () => {
   function after(...steps: (string | number)[]): InvariantHarness {
     const run = createInvariantHarness(mission, 'short-line')
     for (const [index, step] of steps.entries()) {
-      const setting = { kind: 'set-line', places: step }
+      const setting = { kind: 'set-queue-limit', queueLimit: step }
       if (typeof step === 'number') run.act(index * 1_000, 'B', setting)
       else if (step === 'crash') run.crash(index * 1_000, 'A')
       else run.act(index * 1_000, 'A', { kind: step })
     }
     return run
   }
-  const full = ['take', 'take', 'take']
+  const full = ['enqueue', 'enqueue', 'enqueue']
 
   test('gives the GETs that are still queued as the witness', () => {
-    expect(after(...full, 'busy', 'serve', 'take', 'take').verdicts).toMatchObject([
+    expect(after(...full, 'shed-load', 'serve', 'enqueue', 'enqueue').verdicts).toMatchObject([
       { witness: [1, 2, 5, 6], sentence: 'A let its queue grow to 4, although the limit was 3.' },
     ])
   })
@@ -129,8 +129,8 @@ describe('short-line', () => {
   test('treats the queue as empty after a crash', () => expect(sentences(after(...full, 'crash', ...full))).toEqual([]))
 
   test('applies the current limit, and only when a GET is enqueued', () => {
-    expect(sentences(after(4, ...full, 'take', 1))).toEqual([])
-    expect(after(...full, 2, 'take').verdicts).toMatchObject([{ witness: [0, 1, 2, 3, 4] }])
-    expect(after(5, 3, ...full, 'take').verdicts).toMatchObject([{ witness: [2, 3, 4, 5] }])
+    expect(sentences(after(4, ...full, 'enqueue', 1))).toEqual([])
+    expect(after(...full, 2, 'enqueue').verdicts).toMatchObject([{ witness: [0, 1, 2, 3, 4] }])
+    expect(after(5, 3, ...full, 'enqueue').verdicts).toMatchObject([{ witness: [2, 3, 4, 5] }])
   })
 })

@@ -32,7 +32,7 @@ function nodeAt(clockMs: number) {
   const self = selfOf('A', clockMs)
   const sent: string[] = []
   const replies: Reply[] = []
-  const operation = { kind: 'page', page: 40, hedgeMs: 12_000, giveUpMs: 45_000 } as const
+  const operation = { kind: 'page', page: 40, hedgeDelayMs: 12_000, giveUpDelayMs: 45_000 } as const
   const request = { n: 1, operation, atMs: clockMs, deadlineAtMs: clockMs + 60_000 }
   self.requests.push(request)
   const out = {
@@ -72,7 +72,7 @@ describe('a queue', () => {
 
   test('serves one GET at a time, and starts none during a stall', () => {
     const { self, act, deliver } = nodeAt(STALL_PERIOD_MS - 1_000)
-    for (const from of ['B', 'C']) act({ kind: 'take', letter: deliver(from, 'get', 'text') })
+    for (const from of ['B', 'C']) act({ kind: 'enqueue', message: deliver(from, 'get', 'text') })
     const servedAfter = (ms: number) => {
       self.clockMs = STALL_PERIOD_MS + ms
       return act({ kind: 'serve' })
@@ -88,7 +88,7 @@ describe('a queue', () => {
 
   test.each(['L1', 'L2'] as const)('at %s offers a decision when full, and warns only against enqueuing', level => {
     const { self, act, deliver } = nodeAt(50_000)
-    for (const from of ['B', 'C', 'D']) act({ kind: 'take', letter: deliver(from, 'get', 'text') })
+    for (const from of ['B', 'C', 'D']) act({ kind: 'enqueue', message: deliver(from, 'get', 'text') })
     deliver('E', 'get', 'text')
     const [card] = buildActionPanel(
       mission,
@@ -99,8 +99,8 @@ describe('a queue', () => {
     ).cards
     expect([card?.state, card?.message.from]).toEqual(['hot', 'E'])
     expect(card?.buttons.map(({ action, warning }) => [action.kind, warning !== null])).toEqual([
-      ['take', true],
-      ['busy', false],
+      ['enqueue', true],
+      ['shed-load', false],
     ])
   })
 })
@@ -114,11 +114,11 @@ describe('a fan-out', () => {
 
   test('fails over once after BUSY, and hedges only the late parts', () => {
     const { self, act, deliver } = nodeAt(0)
-    expect(act({ kind: 'ask', request: 1 })).toEqual(['get picture B', 'get text C', 'get prices D'])
+    expect(act({ kind: 'fan-out', request: 1 })).toEqual(['get picture B', 'get text C', 'get prices D'])
     self.clockMs = 5_000
     deliver('B', 'part', 'picture')
-    expect(act({ kind: 'fail-over', letter: deliver('C', 'busy', 'text') })).toEqual(['get text D'])
-    expect(act({ kind: 'fail-over', letter: deliver('D', 'busy', 'text') })).toBe('nobody-left')
+    expect(act({ kind: 'fail-over', message: deliver('C', 'busy', 'text') })).toEqual(['get text D'])
+    expect(act({ kind: 'fail-over', message: deliver('D', 'busy', 'text') })).toBe('no-replica-left')
     self.clockMs = 12_000
     expect(act({ kind: 'hedge', request: 1 })).toEqual(['get prices E'])
   })
@@ -127,38 +127,43 @@ describe('a fan-out', () => {
     const { self, act } = nodeAt(0)
     const isEarlyAt = (clockMs: number) => mission.view.describeRequest({ ...self, clockMs }, self.requests[0]!).isEarly
     expect(isEarlyAt(0)).toBe(false)
-    act({ kind: 'ask', request: 1 })
+    act({ kind: 'fan-out', request: 1 })
     expect([11_999, 12_000].map(isEarlyAt)).toEqual([true, false])
   })
 
   test('limits the attempts for each part', () => {
     const { act } = nodeAt(0)
-    act({ kind: 'ask', request: 1 })
+    act({ kind: 'fan-out', request: 1 })
     expect(seedsUpTo(ATTEMPTS_MAX).map(() => act({ kind: 'hedge', request: 1 }))).toEqual([
       ['get picture C', 'get text D', 'get prices E'],
       ['get picture B', 'get text C', 'get prices D'],
       ['get picture C', 'get text D', 'get prices E'],
-      'nobody-left',
+      'no-replica-left',
     ])
   })
 
   test('names the missing parts in a partial page', () => {
     const { act, deliver, replies } = nodeAt(0)
-    act({ kind: 'ask', request: 1 })
+    act({ kind: 'fan-out', request: 1 })
     deliver('C', 'part', 'text')
     deliver('B', 'busy', 'picture')
-    act({ kind: 'degrade', request: 1 })
-    expect(replies).toEqual([{ kind: 'degraded', page: 40, missing: ['picture', 'prices'] }])
+    act({ kind: 'reply-partial', request: 1 })
+    expect(replies).toEqual([{ kind: 'partial', page: 40, missing: ['picture', 'prices'] }])
   })
 
   test('may hedge shortly before the hedging delay ends, and degrade once the budget is spent', () => {
     const { self, act, allows } = nodeAt(0)
-    act({ kind: 'ask', request: 1 })
+    act({ kind: 'fan-out', request: 1 })
     const allowedAt = (clockMs: number): string[] => {
       self.clockMs = clockMs
-      return (['hedge', 'degrade', 'whole'] as const).filter(kind => allows({ kind, request: 1 }))
+      return (['hedge', 'reply-partial', 'reply-complete'] as const).filter(kind => allows({ kind, request: 1 }))
     }
-    expect([7_999, 8_000, 29_999, 30_000].map(allowedAt)).toEqual([[], ['hedge'], ['hedge'], ['hedge', 'degrade']])
+    expect([7_999, 8_000, 29_999, 30_000].map(allowedAt)).toEqual([
+      [],
+      ['hedge'],
+      ['hedge'],
+      ['hedge', 'reply-partial'],
+    ])
   })
 })
 
@@ -177,7 +182,7 @@ describe('the screen', () => {
 
   test('counts down the budget, and then the deadline', () => {
     const { self, act } = nodeAt(0)
-    act({ kind: 'ask', request: 1 })
+    act({ kind: 'fan-out', request: 1 })
     expect([15_000, 30_000].map(clockMs => statusLineOf({ ...self, clockMs })[0])).toEqual([
       'Page 40 has 15 s of its budget left.',
       'Page 40 times out in 30 s.',
@@ -186,7 +191,7 @@ describe('the screen', () => {
 
   test('describes the queue when no client request is pending', () => {
     const { self, act, deliver } = nodeAt(1_000)
-    act({ kind: 'take', letter: deliver('B', 'get', 'text') })
+    act({ kind: 'enqueue', message: deliver('B', 'get', 'text') })
     expect(statusLineOf({ ...self, requests: [], inbox: [] })).toEqual([
       'Your queue is stalled, so its GETs have to wait.',
     ])
@@ -196,7 +201,7 @@ describe('the screen', () => {
     const { self, act } = nodeAt(0)
     const waitReason = (): string => mission.view.describeRequest(self, self.requests[0]!).waitReason
     expect(waitReason()).toBe('No GETs sent yet.')
-    act({ kind: 'degrade', request: 1 })
+    act({ kind: 'reply-partial', request: 1 })
     self.requests[0] = { ...self.requests[0]!, n: 2 }
     expect(waitReason()).toBe('A new client. No GETs sent yet.')
   })
@@ -205,8 +210,8 @@ describe('the screen', () => {
     const { self, act, deliver } = nodeAt(0)
     const global = { nodes: [], link: () => 'open' as const }
     const reviewAt = (clockMs: number) =>
-      mission.debrief.reviewer?.review({ ...self, clockMs }, { kind: 'whole', request: 1 }, global)?.actual
-    act({ kind: 'ask', request: 1 })
+      mission.debrief.reviewer?.review({ ...self, clockMs }, { kind: 'reply-complete', request: 1 }, global)?.actual
+    act({ kind: 'fan-out', request: 1 })
     self.clockMs = 9_000
     for (const part of PARTS) deliver(replicasOf(self, 40, part)[0], 'part', part)
     expect([10_000, 15_000].map(reviewAt)).toEqual([
@@ -223,7 +228,7 @@ describe('misconceptions', () => {
       const violated = new Set<string>()
       for (const seed of seedsUpTo(6))
         playRound(mission, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'random' }, fact => {
-          if (fact.kind === 'breached') violated.add(fact.claim)
+          if (fact.kind === 'violated') violated.add(fact.invariant)
         })
       expect([...violated]).toEqual(violates)
     },

@@ -57,8 +57,8 @@ function cluster() {
 describe('the policy', () => {
   test('has the results that the runbook lists, and meets the budget only when tuned', () => {
     const plan = planOf(30)
-    const measured = POLICY_RESULTS.map(([hedge, places]) => {
-      const policy = { ...tunedPolicy('L3'), hedgeMs: Number(hedge) * 1_000, places: Number(places) }
+    const measured = POLICY_RESULTS.map(([hedge, queueLimit]) => {
+      const policy = { ...tunedPolicy('L3'), hedgeDelayMs: Number(hedge) * 1_000, queueLimit: Number(queueLimit) }
       const tuned: Mission = {
         ...mission,
         setup: { ...mission.setup, timings: level => ({ ...mission.setup.timings(level), ...policy }) },
@@ -71,9 +71,9 @@ describe('the policy', () => {
       const { p99, asks } = metrics.valuesAt(plan.durationMs).values
       const { total } = earned.result(plan.durationMs)
       expect(Number(p99) <= BUDGET_MS).toBe(
-        policy.hedgeMs === tunedPolicy('L3').hedgeMs && policy.places === tunedPolicy('L3').places,
+        policy.hedgeDelayMs === tunedPolicy('L3').hedgeDelayMs && policy.queueLimit === tunedPolicy('L3').queueLimit,
       )
-      return [hedge, places, String(Math.round(Number(p99) / 1_000)), String(asks), String(Math.round(total / 30))]
+      return [hedge, queueLimit, String(Math.round(Number(p99) / 1_000)), String(asks), String(Math.round(total / 30))]
     })
     expect(measured).toEqual(POLICY_RESULTS)
   })
@@ -89,7 +89,7 @@ describe('the policy', () => {
 
   test('has sliders that show their trade-offs and apply to the whole cluster', () => {
     const { sim, act } = cluster()
-    act(3, { kind: 'set-line', places: 2 })
+    act(3, { kind: 'set-queue-limit', queueLimit: 2 })
     expect(buildSliders(mission, sim.self(0), null).map(({ value, note }) => [value, note])).toEqual([
       [40_000, 'sooner: more GETs'],
       [50_000, 'sooner: more partial pages'],
@@ -103,7 +103,7 @@ describe('the evaluation', () => {
     const { after, act, p99Ms } = cluster()
     after(6 * MINUTE_MS)
     expect(p99Ms()).toBeGreaterThan(BUDGET_MS)
-    act(0, { kind: 'set-hedge', hedgeMs: 8_000 })
+    act(0, { kind: 'set-hedge-delay', hedgeDelayMs: 8_000 })
     after(3 * MINUTE_MS)
     expect(p99Ms()).toBeNull()
     expect(after(5 * MINUTE_MS).current?.p99Ms).toBe(p99Ms())
@@ -131,7 +131,9 @@ describe('the evaluation', () => {
     }
     expect(headlineAfter([])).toMatch(/^You waited \d+ s for /)
     expect(
-      headlineAfter([{ kind: 'act', atMs: MINUTE_MS, seat: 0, action: { kind: 'set-hedge', hedgeMs: 8_000 } }]),
+      headlineAfter([
+        { kind: 'act', atMs: MINUTE_MS, seat: 0, action: { kind: 'set-hedge-delay', hedgeDelayMs: 8_000 } },
+      ]),
     ).toMatch(/^You hedged after 8 s, not 40 s\. So you got past [B-E]’s stall sooner\.$/)
   })
 })
@@ -154,9 +156,9 @@ describe('the histogram', () => {
   test('restarts when the policy changes, and retains the last policy with enough pages for comparison', () => {
     const { after, act } = cluster()
     const untuned = after(10 * MINUTE_MS).current
-    act(0, { kind: 'set-hedge', hedgeMs: 20_000 })
+    act(0, { kind: 'set-hedge-delay', hedgeDelayMs: 20_000 })
     after(20_000)
-    act(1, { kind: 'set-hedge', hedgeMs: 9_000 })
+    act(1, { kind: 'set-hedge-delay', hedgeDelayMs: 9_000 })
     expect(after(1_000)).toMatchObject({ current: null, previous: untuned })
     const { current, previous } = after(10 * MINUTE_MS)
     expect(previous).toEqual(untuned)
@@ -171,17 +173,17 @@ describe('the histogram', () => {
     }
     const first = after(8 * MINUTE_MS)
     expect(rowsOf(first)).toEqual([])
-    act(0, { kind: 'set-give-up', giveUpMs: 30_000 })
+    act(0, { kind: 'set-give-up-delay', giveUpDelayMs: 30_000 })
     after(5_000)
-    act(1, { kind: 'set-give-up', giveUpMs: 15_000 })
+    act(1, { kind: 'set-give-up-delay', giveUpDelayMs: 15_000 })
     after(3 * MINUTE_MS)
-    act(2, { kind: 'set-line', places: 3 })
+    act(2, { kind: 'set-queue-limit', queueLimit: 3 })
     expect(rowsOf(after(1_000))).toEqual(['15? 40 15 12', `${Math.round(first.current!.p99Ms / 1_000)} 40 50 12`])
   })
 
   test('shows a low p99 but many misses when nodes give up early', () => {
     const { after, act } = cluster()
-    act(0, { kind: 'set-give-up', giveUpMs: 15_000 })
+    act(0, { kind: 'set-give-up-delay', giveUpDelayMs: 15_000 })
     const { p99Ms, missCount, pageCount } = after(10 * MINUTE_MS).current!
     expect(p99Ms).toBe(15_000)
     expect(missCount).toBeGreaterThan(pageCount / 4)
@@ -189,9 +191,9 @@ describe('the histogram', () => {
 
   test('fits both canvases in both languages under any policy', () => {
     const { after, act } = cluster()
-    const summaries = [50_000, 10_000, 28_000, 55_000].flatMap(giveUpMs => {
-      act(0, { kind: 'set-give-up', giveUpMs })
-      return [0, 20_000, MINUTE_MS, (giveUpMs === 10_000 ? 18 : 4) * MINUTE_MS].map(after)
+    const summaries = [50_000, 10_000, 28_000, 55_000].flatMap(giveUpDelayMs => {
+      act(0, { kind: 'set-give-up-delay', giveUpDelayMs })
+      return [0, 20_000, MINUTE_MS, (giveUpDelayMs === 10_000 ? 18 : 4) * MINUTE_MS].map(after)
     })
     for (const {
       view: { chart },

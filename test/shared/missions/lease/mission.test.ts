@@ -76,7 +76,7 @@ function startCluster(students: readonly string[]) {
       sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: `${type} ${sim.world.nowMs}`, type, params, durationMs }),
     hasReceived: (id: string, kind: Message['kind']) => self(id).inbox.some(({ body }) => body.kind === kind),
     replyCount: () => facts.filter(({ kind }) => kind === 'replied').length,
-    violated: () => [...new Set(facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : [])))],
+    violated: () => [...new Set(facts.flatMap(fact => (fact.kind === 'violated' ? fact.invariant : [])))],
     headline: (id: string) => mission.debrief.reviewer!.surprise(self(id), groundTruthOf(sim))?.headline.join(' '),
     isPenalised: (id: string) => earned.result(sim.world.nowMs).seats[IDS.indexOf(id)]! < 0,
   }
@@ -86,14 +86,14 @@ type Cluster = ReturnType<typeof startCluster>
 /** B acquires the lock, reads, and is paused for 45 s during its work. */
 function startWithPausedHolder(...otherStudents: string[]): Cluster {
   const cluster = startCluster(['B', 'D', ...otherStudents])
-  cluster.press('B', 'ask')
+  cluster.press('B', 'acquire')
   cluster.until(() => (cluster.self('B').memory.lease?.batch ?? null) !== null)
   cluster.fault('pause', { nodes: ['B'] }, 45_000)
   return cluster
 }
 /** D acquires the lock after B's lease has expired, and its read raises the fence to 2. */
 function raiseFence(cluster: Cluster): void {
-  cluster.press('D', 'ask')
+  cluster.press('D', 'acquire')
   cluster.until(() => cluster.self('C').disk.fence === 2)
 }
 
@@ -114,7 +114,7 @@ describe('a paused holder', () => {
     const cluster = startWithPausedHolder()
     raiseFence(cluster)
     cluster.press('B', 'write')
-    cluster.until(() => cluster.hasReceived('B', 'too-old'))
+    cluster.until(() => cluster.hasReceived('B', 'stale-token'))
     expect([
       cluster.self('C').disk.count,
       cluster.violated(),
@@ -127,7 +127,7 @@ describe('a paused holder', () => {
   test('writes without losing an update if the file server has seen no higher token', () => {
     const cluster = startWithPausedHolder()
     cluster.press('B', 'write')
-    cluster.until(() => cluster.hasReceived('B', 'stored'))
+    cluster.until(() => cluster.hasReceived('B', 'write-ack'))
     expect([cluster.violated(), cluster.headline('B')]).toEqual([
       ['lease-kept'],
       expect.stringContaining('Nothing stopped you.'),
@@ -138,10 +138,10 @@ describe('a paused holder', () => {
     const cluster = startWithPausedHolder('C')
     raiseFence(cluster)
     cluster.press('B', 'write')
-    cluster.press('C', 'accept')
+    cluster.press('C', 'accept-write')
     cluster.press('D', 'write')
-    cluster.press('C', 'accept')
-    cluster.until(() => cluster.hasReceived('D', 'stored'))
+    cluster.press('C', 'accept-write')
+    cluster.until(() => cluster.hasReceived('D', 'write-ack'))
     expect([cluster.violated(), cluster.isPenalised('C')]).toEqual([
       ['lease-kept', 'fencing-monotonic', 'no-lost-update'],
       true,
@@ -156,7 +156,7 @@ describe('a paused holder', () => {
     cluster.fault('power-cut', { nodes: ['C'] }, 1_000)
     cluster.wait(1_500)
     cluster.press('B', 'write')
-    cluster.until(() => cluster.hasReceived('B', 'too-old'))
+    cluster.until(() => cluster.hasReceived('B', 'stale-token'))
     expect(cluster.self('C').disk.count).toBe(INITIAL_COUNT)
   })
 })
@@ -167,11 +167,11 @@ describe('an unacknowledged write', () => {
     ['the write', { from: ['B'], to: ['C'] }],
   ])('increments once per request if %s is lost', (_lost, link) => {
     const cluster = startCluster(['B', 'D'])
-    cluster.press('B', 'ask')
+    cluster.press('B', 'acquire')
     cluster.until(() => (cluster.self('B').memory.lease?.batch ?? null) !== null)
     cluster.fault('one-way', link, 38_000)
     cluster.press('B', 'write')
-    cluster.press('B', 'ask')
+    cluster.press('B', 'acquire')
     cluster.until(() => cluster.replyCount() > 0 || cluster.labels('B').some(label => label.startsWith('Write')))
     if (cluster.replyCount() === 0) cluster.press('B', 'write')
     cluster.until(() => cluster.replyCount() > 0)
@@ -180,13 +180,13 @@ describe('an unacknowledged write', () => {
 
   test('is fenced off if it was sent in time but delayed, and the debrief says so', () => {
     const cluster = startCluster(['B', 'D'])
-    cluster.press('B', 'ask')
+    cluster.press('B', 'acquire')
     cluster.until(() => (cluster.self('B').memory.lease?.batch ?? null) !== null)
     const slow = { shape: 'constant', extraMs: 40_000, spreadMs: 0, share: 100, correlation: 0 }
     cluster.fault('latency', { from: ['B'], to: ['C'], ...slow }, 40_000)
     cluster.press('B', 'write')
     raiseFence(cluster)
-    cluster.until(() => cluster.hasReceived('B', 'too-old'))
+    cluster.until(() => cluster.hasReceived('B', 'stale-token'))
     expect([cluster.headline('B'), cluster.violated()]).toEqual([
       expect.stringContaining('in time, and it arrived late'),
       [],
@@ -199,15 +199,15 @@ describe('the lock service', () => {
     const cluster = startCluster(['A', 'B', 'D'])
     const slow = { shape: 'constant', extraMs: 30_000, spreadMs: 0, share: 100, correlation: 0 }
     cluster.fault('latency', { from: ['B'], to: ['A'], ...slow }, 3_000)
-    cluster.press('B', 'ask')
+    cluster.press('B', 'acquire')
     cluster.press('A', 'grant')
     cluster.until(() => cluster.labels('B').includes('Ask A again'))
-    cluster.press('B', 'ask')
+    cluster.press('B', 'acquire')
     cluster.press('A', 'grant')
     cluster.press('A', 'grant')
-    cluster.until(() => cluster.self('A').disk.grant?.backMs !== null)
+    cluster.until(() => cluster.self('A').disk.grant?.releasedAtMs !== null)
     expect([cluster.self('A').disk.grant?.token, cluster.self('B').memory.lease?.token]).toEqual([3, 2])
-    cluster.press('D', 'ask')
+    cluster.press('D', 'acquire')
     cluster.press('A', 'grant')
     cluster.wait(500)
     expect([cluster.violated(), cluster.isPenalised('A')]).toEqual([['one-holder'], true])
@@ -215,19 +215,19 @@ describe('the lock service', () => {
 
   test('expires a lease later than its holder does, although its clock is 10 s ahead', () => {
     const cluster = startWithPausedHolder()
-    const { fromMs, leaseMs } = cluster.self('A').disk.grant!
+    const { grantedAtMs, leaseMs } = cluster.self('A').disk.grant!
     const [lock, worker] = [cluster.self('A'), cluster.self('B')]
-    expect(fromMs + leaseMs - lock.clockMs - (worker.memory.lease!.expiresAtMs - worker.clockMs)).toBe(1_000)
+    expect(grantedAtMs + leaseMs - lock.clockMs - (worker.memory.lease!.expiresAtMs - worker.clockMs)).toBe(1_000)
   })
 
   test('resends a lost grant with the same token, and keeps the lease across a power failure', () => {
     const cluster = startCluster(['B', 'D'])
-    cluster.press('B', 'ask')
+    cluster.press('B', 'acquire')
     cluster.fault('one-way', { from: ['A'], to: ['B'] }, 3_000)
     cluster.wait(2_000)
     cluster.fault('power-cut', { nodes: ['A'] }, 1_000)
     cluster.wait(1_500)
-    cluster.press('D', 'ask')
+    cluster.press('D', 'acquire')
     cluster.wait(8_000)
     expect([cluster.self('B').memory.lease?.token, cluster.self('D').memory.queuePosition, cluster.violated()]).toEqual(
       [1, 1, []],
@@ -236,26 +236,26 @@ describe('the lock service', () => {
 
   test('violates one-holder by granting during a lease, and ignores the late release of that lease', () => {
     const cluster = startCluster(['A', 'B', 'D'])
-    cluster.press('B', 'ask')
+    cluster.press('B', 'acquire')
     cluster.press('A', 'grant')
-    cluster.press('D', 'ask')
-    cluster.press('A', 'queue')
-    cluster.press('A', 'next')
+    cluster.press('D', 'acquire')
+    cluster.press('A', 'enqueue')
+    cluster.press('A', 'grant-next')
     cluster.press('B', 'release')
     cluster.wait(2_000)
     expect([cluster.violated(), cluster.isPenalised('A')]).toEqual([['one-holder'], true])
-    expect(cluster.self('A').disk.grant).toMatchObject({ node: 'D', token: 2, backMs: null })
+    expect(cluster.self('A').disk.grant).toMatchObject({ node: 'D', token: 2, releasedAtMs: null })
   })
 
   test('grants once if it is slow and the button for the first waiter is pressed twice', () => {
     const cluster = startCluster(['A', 'B', 'D'])
     for (const id of ['B', 'D']) {
-      cluster.press(id, 'ask')
-      cluster.press('A', 'queue')
+      cluster.press(id, 'acquire')
+      cluster.press('A', 'enqueue')
     }
     cluster.fault('slow-node', { nodes: ['A'], workMs: 2_000 }, 10_000)
-    cluster.press('A', 'next')
-    cluster.press('A', 'next')
+    cluster.press('A', 'grant-next')
+    cluster.press('A', 'grant-next')
     cluster.wait(12_000)
     expect([cluster.self('A').disk.grant?.token, cluster.violated()]).toEqual([1, []])
   })
@@ -265,16 +265,22 @@ describe('the lock service', () => {
     [-1, false],
   ])('may grant a new lease to the holder for an ACQUIRE that is %i ms newer: %s', (newerByMs, expected) => {
     const cluster = startCluster(['A', 'B', 'D'])
-    cluster.press('B', 'ask')
+    cluster.press('B', 'acquire')
     cluster.press('A', 'grant')
     const lock = cluster.self('A')
-    const ask = lock.disk.grant!.ask + newerByMs
+    const acquireId = lock.disk.grant!.acquireId + newerByMs
     const isAllowed = (from: string): boolean => {
-      const message = { n: 9, from, body: { kind: 'ask', ask, askedMs: ask }, atMs: lock.clockMs, handled: false }
+      const message = {
+        n: 9,
+        from,
+        body: { kind: 'acquire', acquireId, sentAtMs: acquireId },
+        atMs: lock.clockMs,
+        handled: false,
+      }
       return mission.protocol.allows(
         { ...lock, inbox: [message] },
         { on: 'message', message },
-        { kind: 'grant', letter: 9 },
+        { kind: 'grant', message: 9 },
       )
     }
     expect([isAllowed('B'), isAllowed('D')]).toEqual([expected, false])
@@ -282,7 +288,7 @@ describe('the lock service', () => {
 
   test('skips a waiter that has stopped retrying', () => {
     const cluster = startWithPausedHolder()
-    cluster.press('D', 'ask')
+    cluster.press('D', 'acquire')
     cluster.wait(3_000)
     cluster.fault('partition', { side: ['D'] }, 60_000)
     cluster.wait(40_000)
@@ -293,25 +299,25 @@ describe('the lock service', () => {
 describe('allows', () => {
   test('requires a finished batch to be written when its timer fires, but not when another timer does', () => {
     const cluster = startCluster(['B', 'D'])
-    cluster.press('B', 'ask')
+    cluster.press('B', 'acquire')
     cluster.until(() => (cluster.self('B').memory.lease?.batch?.finishedAtMs ?? null) !== null)
     const worker = cluster.self('B')
     const mayIgnore = (name: string) =>
       mission.protocol.allows(worker, { on: 'timer', name, dueMs: worker.clockMs }, 'nothing')
-    expect([mayIgnore('done'), mayIgnore('again')]).toEqual([false, true])
+    expect([mayIgnore('work-done'), mayIgnore('retry')]).toEqual([false, true])
   })
 
   test('requires a free lock to be granted to a waiter on an ACQUIRE, but not on a stale RELEASE', () => {
     const cluster = startCluster(['A', 'B', 'D'])
-    cluster.press('B', 'ask')
-    cluster.press('A', 'queue')
+    cluster.press('B', 'acquire')
+    cluster.press('A', 'enqueue')
     const lock = cluster.self('A')
     const mayIgnore = (body: Message): boolean => {
       const message = { n: 9, from: 'B', body, atMs: lock.clockMs, handled: false }
       return mission.protocol.allows({ ...lock, inbox: [message] }, { on: 'message', message }, 'nothing')
     }
-    expect(mayIgnore({ kind: 'ask', ask: 0, askedMs: 0 })).toBe(false)
-    expect(mayIgnore({ kind: 'free', token: 1 })).toBe(true)
+    expect(mayIgnore({ kind: 'acquire', acquireId: 0, sentAtMs: 0 })).toBe(false)
+    expect(mayIgnore({ kind: 'release', token: 1 })).toBe(true)
   })
 })
 
@@ -330,7 +336,7 @@ test('each seat is the lock service once and the file server once per rotation, 
   expect(['A', 'B', 'C'].map(id => buildSliders(mission, cluster.self(id), null).map(({ name }) => name))).toEqual([
     ['leaseMs'],
     ['marginMs'],
-    ['slack'],
+    ['fenceTolerance'],
   ])
 })
 

@@ -16,20 +16,20 @@ import type { ActionSpec, Effects } from '#shared/sim/model/mission.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { InboxMessage, NodeEvent, PendingRequest } from '#shared/sim/model/types.ts'
 
-/** Builds a log entry. The name gives its origin and its sequence number. */
-export function entry(name: string, stamp: Timestamp, overrides: Partial<Entry> = {}): Entry {
+/** Builds a log entry. The id gives its origin and its sequence number. */
+export function entry(id: string, timestamp: Timestamp, overrides: Partial<Entry> = {}): Entry {
   return {
-    name,
-    node: name.charAt(0),
-    nth: Number(name.slice(1)),
+    id,
+    origin: id.charAt(0),
+    seq: Number(id.slice(1)),
     verb: 'create',
     order: 1,
-    stamp,
-    rests: stamp.slice(1).map(() => 0),
+    timestamp,
+    dependencies: timestamp.slice(1).map(() => 0),
     ...overrides,
   }
 }
-export const op = (
+export const operationMessage = (
   n: number,
   from: string,
   logEntry: Entry,
@@ -37,24 +37,24 @@ export const op = (
 ): InboxMessage<Message> => ({
   n,
   from,
-  body: { kind: 'op', entry: logEntry },
+  body: { kind: 'operation', entry: logEntry },
   atMs: 90_000,
   handled: false,
   ...overrides,
 })
-export const got = (n: number, from: string, name: string): InboxMessage<Message> => ({
+export const ackMessage = (n: number, from: string, id: string): InboxMessage<Message> => ({
   n,
   from,
-  body: { kind: 'got', name },
+  body: { kind: 'ack', id },
   atMs: 90_000,
   handled: false,
 })
 export const place = (
   n: number,
-  after: Extract<Operation, { kind: 'place' }>['after'] = null,
+  session: Extract<Operation, { kind: 'place' }>['session'] = null,
 ): PendingRequest<Operation> => ({
   n,
-  operation: { kind: 'place', verb: 'pay', order: 2, after },
+  operation: { kind: 'place', verb: 'pay', order: 2, session },
   atMs: 90_000,
   deadlineAtMs: 130_000,
 })
@@ -74,10 +74,10 @@ export function node({
   clockMs = 100_000,
   inbox = [],
   requests = [],
-  stamp = [0, 0, 0, 0],
+  timestamp = [0, 0, 0, 0],
   log = [],
   outbox = [],
-  repeatMs = 8_000,
+  retransmitIntervalMs = 8_000,
   retransmitTimerStartedAtMs = 99_000,
 }: NodeOverrides = {}): Self {
   return {
@@ -85,7 +85,7 @@ export function node({
     peers: NODE_IDS.slice(0, 3).filter(peer => peer !== id),
     clockMs,
     timings: logicalClocks.setup.timings('L2'),
-    disk: { stamp, log, outbox, repeatMs },
+    disk: { timestamp, log, outbox, retransmitIntervalMs },
     memory: { retransmitTimerStartedAtMs, lastHeard: Object.fromEntries(inbox.map(({ from, atMs }) => [from, atMs])) },
     inbox,
     requests,
@@ -145,4 +145,4 @@ export function runRule(
   if (found === undefined) throw new Error(`no rule ${rule}`)
   return found.when(self, event) ? found.act(self, event, MIN_RNG) : null
 }
-export const logNames = (self: Self): string[] => self.disk.log.map(({ name }) => name)
+export const logIds = (self: Self): string[] => self.disk.log.map(({ id }) => id)

@@ -15,8 +15,8 @@ import { entry } from './fixtures.ts'
 
 const mission = missions['logical-clocks'] as Mission
 const startRun = (id: string): InvariantHarness => createInvariantHarness(mission, id, 3)
-const creates = (run: InvariantHarness, atMs: number, node: string, request: number, stamp: Timestamp): FactNo =>
-  run.act(atMs, node, { kind: 'stamp', request, stamp } as { kind: 'stamp' })
+const creates = (run: InvariantHarness, atMs: number, node: string, request: number, timestamp: Timestamp): FactNo =>
+  run.act(atMs, node, { kind: 'create-operation', request, timestamp } as { kind: 'create-operation' })
 const replies = (
   run: InvariantHarness,
   atMs: number,
@@ -25,8 +25,8 @@ const replies = (
   second: string,
   relation: Relation,
 ): FactNo => run.reply(atMs, node, { kind: 'relation', first, second, relation } as { kind: 'relation' })
-const applies = (run: InvariantHarness, atMs: number, node: string, name: string, stamp: Timestamp): FactNo =>
-  run.act(atMs, node, { kind: 'apply', letter: 1, stamp } as { kind: 'apply' }, {
+const applies = (run: InvariantHarness, atMs: number, node: string, name: string, timestamp: Timestamp): FactNo =>
+  run.act(atMs, node, { kind: 'apply', message: 1, timestamp } as { kind: 'apply' }, {
     message: `${name.charAt(0)}>${node} op ${name} #1`,
   })
 
@@ -55,7 +55,7 @@ describe('clock-condition', () => {
     creates(run, 1_000, 'A', 1, [5, 1, 0, 0])
     creates(run, 1_000, 'B', 1, [5, 0, 1, 0])
     creates(run, 2_000, 'A', 2, [9, 2, 0, 0])
-    run.act(3_000, 'B', { kind: 'ack', letter: 1 } as { kind: 'ack' }, { message: 'A>B op A1 #1' })
+    run.act(3_000, 'B', { kind: 'ack', message: 1 } as { kind: 'ack' }, { message: 'A>B op A1 #1' })
     applies(run, 4_000, 'B', 'A1', [6, 1, 2, 0])
     expect(run.verdicts).toEqual([])
   })
@@ -122,7 +122,13 @@ describe('causal-delivery', () => {
 
 describe('same-outcome', () => {
   const stores = (run: InvariantHarness, atMs: number, node: string, log: object[]): FactNo =>
-    run.emit(atMs, { kind: 'stored', node, disk: { stamp: [9, 0, 0, 0], log, outbox: [] }, before: [], because: [] })
+    run.emit(atMs, {
+      kind: 'stored',
+      node,
+      disk: { timestamp: [9, 0, 0, 0], log, outbox: [] },
+      before: [],
+      because: [],
+    })
   const create = entry('A1', [1, 1, 0, 0])
   const cancel = entry('B1', [2, 0, 1, 0], { verb: 'cancel' })
 
@@ -234,7 +240,7 @@ describe('right-answer', () => {
       let violations = 0
       for (let seed = 1; seed <= 2; seed++) {
         const result = runMission(always, { seed, nodes: 5, durationMs: 240_000, rules: 'good', chaos: 'default' })
-        violations += result.facts.filter(fact => fact.kind === 'breached' && fact.claim === 'right-answer').length
+        violations += result.facts.filter(fact => fact.kind === 'violated' && fact.invariant === 'right-answer').length
         expect(contractErrors('right-answer', always.scoring.invariants['right-answer'] as Invariant, result)).toEqual(
           [],
         )
@@ -243,9 +249,9 @@ describe('right-answer', () => {
     },
   )
 
-  test('ignores a too-few reply', () => {
+  test('ignores a no-pair reply', () => {
     const run = startRun('right-answer')
-    run.reply(1_000, 'A', { kind: 'too-few' })
+    run.reply(1_000, 'A', { kind: 'no-pair' })
     expect(run.verdicts).toEqual([])
   })
 })

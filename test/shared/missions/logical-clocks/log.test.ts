@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { compareEntries, insertEntry, compareVectors, statusOf } from '#shared/missions/logical-clocks/protocol.ts'
 import { VERBS } from '#shared/missions/logical-clocks/state.ts'
 import type { Entry, OrderStatus, Verb } from '#shared/missions/logical-clocks/state.ts'
-import { entry, logNames, node } from './fixtures.ts'
+import { entry, logIds, node } from './fixtures.ts'
 
 const logOf = (...verbs: Verb[]): Entry[] => verbs.map((verb, i) => entry(`A${i + 1}`, [i + 1, i + 1, 0, 0], { verb }))
 
@@ -74,9 +74,9 @@ describe('insertEntry', () => {
     .map(all => {
       const counts = new Map<string, number>()
       return all.map(({ origin, clock, verb }) => {
-        const nth = (counts.get(origin) ?? 0) + 1
-        counts.set(origin, nth)
-        return entry(`${origin}${nth}`, [clock, 0, 0, 0], { verb })
+        const seq = (counts.get(origin) ?? 0) + 1
+        counts.set(origin, seq)
+        return entry(`${origin}${seq}`, [clock, 0, 0, 0], { verb })
       })
     })
 
@@ -106,7 +106,7 @@ describe('insertEntry', () => {
       entry('C2', [2, 0, 0, 2]),
     ])
       insertEntry(self, logEntry)
-    expect(logNames(self)).toEqual(['C2', 'B1', 'B2', 'C1', 'A1'])
+    expect(logIds(self)).toEqual(['C2', 'B1', 'B2', 'C1', 'A1'])
   })
 })
 

@@ -49,10 +49,10 @@ test.each<[string, Mission, RegExp]>([
       'clock-condition',
       clockCondition({
         acted: fact => {
-          const action = fact.action as { kind: string; stamp?: number[] }
-          return action.stamp === undefined
+          const action = fact.action as { kind: string; timestamp?: number[] }
+          return action.timestamp === undefined
             ? null
-            : { name: `e${fact.n}`, node: 'one', after: [], clock: action.stamp[0] ?? 0 }
+            : { name: `e${fact.n}`, node: 'one', after: [], clock: action.timestamp[0] ?? 0 }
         },
       }),
     ),

@@ -27,8 +27,8 @@ interface TimestampInputs {
 }
 const componentMax = (timestamp: readonly number[], other: readonly number[] | null): number[] =>
   timestamp.map((value, i) => Math.max(value, other?.[i] ?? 0))
-const plus = (stamp: readonly number[], by: number, ...indexes: number[]): number[] =>
-  stamp.map((value, i) => (indexes.includes(i) ? Math.max(0, value + by) : value))
+const plus = (timestamp: readonly number[], by: number, ...indexes: number[]): number[] =>
+  timestamp.map((value, i) => (indexes.includes(i) ? Math.max(0, value + by) : value))
 
 /** An independent implementation of the timestamp rule. */
 const correct = ({ current, received, seat }: TimestampInputs): number[] =>
@@ -65,26 +65,30 @@ const DURATION_MS = 180_000
 /** Returns a random action that the student can take now, or null if there is none. */
 function nextMove(
   self: Self,
-  ids: { letter(n: number): string | undefined; request(n: number): string | undefined },
+  ids: { message(n: number): string | undefined; request(n: number): string | undefined },
   ignoresWarnings: boolean,
   randomInt: RandomInt,
 ): { action: RecordedAction; received: Timestamp | null } | null {
   const found: { action: RecordedAction; received: Timestamp | null }[] = []
   for (const message of self.inbox) {
     for (const kind of offeredActions(self, message)) {
-      if (kind === 'apply' && !ignoresWarnings && warning(self, { kind, letter: message.n, stamp: [] }) !== null)
+      if (kind === 'apply' && !ignoresWarnings && warning(self, { kind, message: message.n, timestamp: [] }) !== null)
         continue
       found.push({
-        action: { kind, letter: ids.letter(message.n) ?? '' },
-        received: message.body.kind === 'op' ? message.body.entry.stamp : null,
+        action: { kind, message: ids.message(message.n) ?? '' },
+        received: message.body.kind === 'operation' ? message.body.entry.timestamp : null,
       })
     }
   }
   for (const { n, operation } of self.requests) {
-    if (operation.kind === 'place' && refusal(self, { kind: 'stamp', request: n, stamp: [] }) === null)
-      found.push({ action: { kind: 'stamp', request: ids.request(n) ?? '' }, received: operation.after?.stamp ?? null })
+    if (operation.kind === 'place' && refusal(self, { kind: 'create-operation', request: n, timestamp: [] }) === null)
+      found.push({
+        action: { kind: 'create-operation', request: ids.request(n) ?? '' },
+        received: operation.session?.timestamp ?? null,
+      })
   }
-  if (self.disk.outbox.length > 0 && randomInt(0, 9) === 0) found.push({ action: { kind: 'repeat' }, received: null })
+  if (self.disk.outbox.length > 0 && randomInt(0, 9) === 0)
+    found.push({ action: { kind: 'retransmit' }, received: null })
   return found[randomInt(0, Math.max(0, found.length - 1))] ?? null
 }
 
@@ -119,7 +123,7 @@ export function playManualRound(seed: Seed, mission = missions['logical-clocks']
     if (fact.node !== sim.ids[seat] || pending === null) return
     if (fact.kind === 'acted' && fact.rule === null) {
       if (pending === 'mistake') mistake = plannedMistake
-      if (fact.action.kind === 'stamp' || fact.action.kind === 'apply') typed++
+      if (fact.action.kind === 'create-operation' || fact.action.kind === 'apply') typed++
       pending = null
     } else if (fact.kind === 'refused' || fact.kind === 'crashed') {
       observer.expectWrongTimestamp(null)
@@ -150,27 +154,27 @@ export function playManualRound(seed: Seed, mission = missions['logical-clocks']
     const self = sim.self(seat) as unknown as Self
     const move = nextMove(
       self,
-      { letter: n => toGlobalMessageId(node, n), request: n => node.requestIds[n] },
+      { message: n => toGlobalMessageId(node, n), request: n => node.requestIds[n] },
       ignoresWarnings,
       randomInt,
     )
     if (move === null) continue
     const { action, received } = move
     pending = 'correct'
-    if (action.kind === 'stamp' || action.kind === 'apply') {
+    if (action.kind === 'create-operation' || action.kind === 'apply') {
       const inputs: TimestampInputs = {
         current:
-          observer.history.events[observer.history.lastOf(self.id)]?.stamp ??
+          observer.history.events[observer.history.lastOf(self.id)]?.timestamp ??
           Array.from({ length: nodes + 1 }, () => 0),
         received,
         seat,
       }
       const expected = correct(inputs)
-      action['stamp'] =
+      action['timestamp'] =
         plannedMistake !== null && mistake === null && typed + 1 >= mistakeAt
           ? (mistakes[plannedMistake]?.(inputs, randomInt) ?? expected)
           : expected
-      if (String(action['stamp']) !== String(expected)) {
+      if (String(action['timestamp']) !== String(expected)) {
         pending = 'mistake'
         observer.expectWrongTimestamp(self.id)
       }

@@ -28,14 +28,15 @@ const acted = (node: string, action: object, message: string | null = null): obj
   message,
   request: null,
 })
-const creates = (node: string, request: number): object => acted(node, { kind: 'stamp', request, stamp: [1, 1, 1, 1] })
-const applies = (node: string, name: string): object =>
-  acted(node, { kind: 'apply', letter: 1, stamp: [1, 1, 1, 1] }, `${name.charAt(0)}>${node} op ${name} #1`)
+const creates = (node: string, request: number): object =>
+  acted(node, { kind: 'create-operation', request, timestamp: [1, 1, 1, 1] })
+const applies = (node: string, id: string): object =>
+  acted(node, { kind: 'apply', message: 1, timestamp: [1, 1, 1, 1] }, `${id.charAt(0)}>${node} op ${id} #1`)
 const replied = (reply: object): object => ({
   kind: 'replied',
   node: 'A',
   request: 'c0/1',
-  customer: 0,
+  client: 0,
   local: 1,
   reply,
   tookMs: 0,
@@ -136,7 +137,7 @@ test('convergence time starts when the last overlapping fault ends, and is reset
 })
 
 test('messages per operation counts retransmissions but not acknowledgements', () => {
-  const operation = { kind: 'op', entry: entry('A1', [1, 1, 0, 0]) }
+  const operation = { kind: 'operation', entry: entry('A1', [1, 1, 0, 0]) }
   expect(valueOf(metrics.messages, [[1_000, sent(operation)]], 60_000)).toBeNull()
   expect(
     valueOf(
@@ -146,7 +147,7 @@ test('messages per operation counts retransmissions but not acknowledgements', (
         [1_000, sent(operation)],
         [2_000, replied({ kind: 'placed', entry: operation.entry })],
         [9_000, sent(operation)],
-        [9_500, sent({ kind: 'got', name: 'B1' })],
+        [9_500, sent({ kind: 'ack', id: 'B1' })],
         [10_000, replied({ kind: 'placed', entry: operation.entry })],
       ],
       60_000,
@@ -154,9 +155,9 @@ test('messages per operation counts retransmissions but not acknowledgements', (
   ).toBe(1.5)
 })
 
-test('the share of concurrent answers ignores too-few replies', () => {
+test('the share of concurrent answers ignores no-pair replies', () => {
   const answered = (relation: string): object => replied({ kind: 'relation', first: 'A1', second: 'B1', relation })
-  expect(valueOf(metrics.concurrent, [[1_000, replied({ kind: 'too-few' })]], 60_000)).toBeNull()
+  expect(valueOf(metrics.concurrent, [[1_000, replied({ kind: 'no-pair' })]], 60_000)).toBeNull()
   expect(
     valueOf(
       metrics.concurrent,
@@ -164,7 +165,7 @@ test('the share of concurrent answers ignores too-few replies', () => {
         [1_000, answered('concurrent')],
         [2_000, answered('before')],
         [3_000, answered('before')],
-        [4_000, replied({ kind: 'too-few' })],
+        [4_000, replied({ kind: 'no-pair' })],
       ],
       60_000,
     ),

@@ -40,7 +40,7 @@ export function compareWithOracle(nodes: readonly NodeId[]): OracleComparison {
   /** The newest event, until a fact other than a violation follows. */
   let newest: { index: number; reported: { [C in ClockInvariant]: number[] } } | null = null
 
-  const onViolation = (fact: FactOf<'breached'>, invariant: ClockInvariant): void => {
+  const onViolation = (fact: FactOf<'violated'>, invariant: ClockInvariant): void => {
     const { because } = fact
     const indexes = because.map((n: FactNo) => history.events.findIndex(item => item.fact === n))
     const [early, late] = indexes
@@ -82,17 +82,17 @@ export function compareWithOracle(nodes: readonly NodeId[]): OracleComparison {
       tainted.add(index)
     }
     if (event?.edges.some(i => tainted.has(i)) === true) tainted.add(index)
-    if (wrongIndex < 0 && String(history.trueTimestamp(index, depths)) !== String(event?.stamp))
+    if (wrongIndex < 0 && String(history.trueTimestamp(index, depths)) !== String(event?.timestamp))
       mismatches.push(
-        `The timestamp ${String(event?.stamp)} of fact ${event?.fact} follows the rules, but the oracle has ${String(history.trueTimestamp(index, depths))}.`,
+        `The timestamp ${String(event?.timestamp)} of fact ${event?.fact} follows the rules, but the oracle has ${String(history.trueTimestamp(index, depths))}.`,
       )
   }
 
   return {
     history,
     take(fact) {
-      if (fact.kind === 'breached') {
-        const invariant = INVARIANTS.find(item => item === fact.claim)
+      if (fact.kind === 'violated') {
+        const invariant = INVARIANTS.find(item => item === fact.invariant)
         if (invariant !== undefined) onViolation(fact, invariant)
         return
       }

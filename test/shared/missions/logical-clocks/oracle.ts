@@ -8,7 +8,7 @@ import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
  */
 export interface HistoryEvent {
   node: NodeId
-  stamp: readonly number[]
+  timestamp: readonly number[]
   fact: FactNo
   past: ReadonlySet<number>
   edges: readonly number[]
@@ -50,7 +50,7 @@ export class History {
         return null
       case 'replied': {
         const reply = fact.reply as Reply
-        if (reply.kind === 'placed') this.#keyByName.set(reply.entry.name, `${reply.entry.node} ${reply.entry.nth}`)
+        if (reply.kind === 'placed') this.#keyByName.set(reply.entry.id, `${reply.entry.origin} ${reply.entry.seq}`)
         return null
       }
       case 'acted':
@@ -63,22 +63,28 @@ export class History {
   #acted(fact: FactOf<'acted'>): number | null {
     const action = fact.action as Action
     const index = this.events.length
-    if (action.kind !== 'stamp' && action.kind !== 'apply') return null
+    if (action.kind !== 'create-operation' && action.kind !== 'apply') return null
     const edges = [this.lastOf(fact.node)]
     if (action.kind === 'apply') {
       const body = this.#bodies.get(fact.message ?? '')
-      if (body?.kind === 'op') edges.push(this.#creations.get(`${body.entry.node} ${body.entry.nth}`) ?? -1)
+      if (body?.kind === 'operation') edges.push(this.#creations.get(`${body.entry.origin} ${body.entry.seq}`) ?? -1)
     } else {
       const operation = this.#requests.get(fact.request ?? '')
-      if (operation?.kind === 'place' && operation.after !== null)
-        edges.push(this.#creations.get(this.#keyByName.get(operation.after.name) ?? '') ?? -1)
+      if (operation?.kind === 'place' && operation.session !== null)
+        edges.push(this.#creations.get(this.#keyByName.get(operation.session.id) ?? '') ?? -1)
       this.#creations.set(
         `${fact.node} ${[...this.#creations.keys()].filter(key => key.startsWith(fact.node)).length + 1}`,
         index,
       )
     }
     const known = edges.filter(i => i >= 0)
-    this.events.push({ node: fact.node, stamp: action.stamp, fact: fact.n, past: this.#ancestors(known), edges: known })
+    this.events.push({
+      node: fact.node,
+      timestamp: action.timestamp,
+      fact: fact.n,
+      past: this.#ancestors(known),
+      edges: known,
+    })
     return index
   }
 
@@ -118,8 +124,8 @@ export class History {
       const before = f.past.has(i)
       const isViolated =
         invariant === 'clock-condition'
-          ? before && (e.stamp[0] ?? 0) >= (f.stamp[0] ?? 0)
-          : isVectorLess(e.stamp, f.stamp) !== before || isVectorLess(f.stamp, e.stamp)
+          ? before && (e.timestamp[0] ?? 0) >= (f.timestamp[0] ?? 0)
+          : isVectorLess(e.timestamp, f.timestamp) !== before || isVectorLess(f.timestamp, e.timestamp)
       return isViolated ? [i] : []
     })
   }

@@ -22,7 +22,7 @@ const steps = Array.from({ length: 40 }, (_, n): PlanStep => ({
   params: { nodes: ['any'] },
   durationMs: 2_000,
 }))
-const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Power cuts', scenario: null, seed: null, steps }
+const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Power cuts', missionId: null, seed: null, steps }
 const refusal = { code: 'lost-writes' }
 const refusalText = 'In this mission writes cannot be lost: its nodes recover their counters from disk.'
 
@@ -30,7 +30,7 @@ test('refuses power failures, because they make correct bots violate clock-condi
   const violated = new Set<string>()
   for (let seed = 1; seed <= 2; seed++)
     playRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: plan }, fact => {
-      if (fact.kind === 'breached') violated.add(fact.claim)
+      if (fact.kind === 'violated') violated.add(fact.invariant)
     })
   expect(violated).toContain('clock-condition')
   expect(validateFaultStart(faults['power-cut'], all, 2_000, all.nodes, mission)).toEqual(refusal)

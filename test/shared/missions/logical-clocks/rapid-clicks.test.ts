@@ -45,7 +45,10 @@ test.each([0, 4_000])('pressing all buttons at once violates no invariant when e
         .flatMap(({ buttons }) => buttons)
         .filter(
           ({ action, openFields, refusal, warning }) =>
-            ['stamp', 'apply'].includes(action.kind) && openFields.length === 0 && refusal === null && warning === null,
+            ['create-operation', 'apply'].includes(action.kind) &&
+            openFields.length === 0 &&
+            refusal === null &&
+            warning === null,
         )
       const controller = createInputController({
         isPaused: () => false,
@@ -65,7 +68,7 @@ test.each([0, 4_000])('pressing all buttons at once violates no invariant when e
     }
     expect(
       facts
-        .filter(fact => fact.kind === 'breached' && fact.severity === 'severe')
+        .filter(fact => fact.kind === 'violated' && fact.severity === 'severe')
         .map(fact => `seed ${seed}: ${JSON.stringify(fact)}`),
     ).toEqual([])
   }

@@ -6,17 +6,17 @@ import type { Self } from '#shared/missions/logical-clocks/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { compare, entry, got, node, op, place } from './fixtures.ts'
+import { compare, entry, ackMessage, node, operationMessage, place } from './fixtures.ts'
 
 const A1 = entry('A1', [1, 1, 0, 0])
 const B1 = entry('B1', [4, 0, 4, 0], { verb: 'pay' })
-const C1 = entry('C1', [7, 0, 4, 3], { rests: [0, 1, 0] })
-const session = { name: 'B1', stamp: B1.stamp }
+const C1 = entry('C1', [7, 0, 4, 3], { dependencies: [0, 1, 0] })
+const session = { id: 'B1', timestamp: B1.timestamp }
 
 describe('the student view', () => {
   test('shows the clock, the orders and the outbox size, all as persisted state', () => {
     const { statePanel, role } = logicalClocks.view.student(
-      node({ stamp: [5, 2, 4, 0], log: [A1, B1], outbox: [{ name: 'A1', acks: ['B'] }] }),
+      node({ timestamp: [5, 2, 4, 0], log: [A1, B1], outbox: [{ id: 'A1', acks: ['B'] }] }),
     )
     expect(role).toBe('2 in the log')
     expect(statePanel.map(({ label, value }) => `${label}: ${value}`)).toEqual([
@@ -32,7 +32,7 @@ describe('the student view', () => {
   test("shows the vector in seat order, and marks the node's component", () => {
     const vectorPanel = (self: Self): unknown =>
       logicalClocks.view.student(self).panels?.find(({ kind }) => kind === 'vector')
-    expect(vectorPanel(node({ id: 'B', stamp: [9, 2, 5, 1] }))).toEqual({
+    expect(vectorPanel(node({ id: 'B', timestamp: [9, 2, 5, 1] }))).toEqual({
       kind: 'vector',
       title: 'Your vector clock',
       of: [
@@ -65,10 +65,10 @@ describe('the student view', () => {
       node({
         log: [A1],
         outbox: [
-          { name: 'A1', acks: ['B'] },
-          { name: 'A2', acks: [] },
+          { id: 'A1', acks: ['B'] },
+          { id: 'A2', acks: [] },
         ],
-        inbox: [got(1, 'B', 'A1')],
+        inbox: [ackMessage(1, 'B', 'A1')],
       }),
     )
     expect([peers['B'], peers['C']]).toMatchObject([
@@ -80,7 +80,11 @@ describe('the student view', () => {
   })
 
   test('counts deliverable operations, but not duplicates, handled messages or held-back operations', () => {
-    const inbox = [op(1, 'B', B1), op(2, 'C', C1), op(3, 'C', entry('C2', [9, 0, 4, 4]), { handled: true })]
+    const inbox = [
+      operationMessage(1, 'B', B1),
+      operationMessage(2, 'C', C1),
+      operationMessage(3, 'C', entry('C2', [9, 0, 4, 4]), { handled: true }),
+    ]
     expect(logicalClocks.view.student(node({ inbox })).prompt).toBe('1 operation waits to be applied.')
     expect(logicalClocks.view.student(node({ inbox, log: [B1] })).prompt).toBe('1 operation waits to be applied.')
     expect(logicalClocks.view.student(node({ inbox: inbox.slice(1) })).prompt).toMatch(/^You hold back 1 operation: /)
@@ -90,7 +94,7 @@ describe('the student view', () => {
 describe('a message card', () => {
   test("shows the origin's timestamp, and flags a missing dependency or a duplicate", () => {
     const textOf = (self: Self, logEntry = C1): string | null =>
-      logicalClocks.view.describeMessage(self, op(1, 'C', logEntry)).why
+      logicalClocks.view.describeMessage(self, operationMessage(1, 'C', logEntry)).why
     expect([textOf(node()), textOf(node({ log: [B1] })), textOf(node({ log: [B1, C1] }))]).toEqual([
       'Timestamp 7 [0 4 3]. A dependency is missing.',
       'Timestamp 7 [0 4 3].',
@@ -99,8 +103,8 @@ describe('a message card', () => {
   })
 
   test('marks an acknowledgement as stale once the operation has left the outbox', () => {
-    const textOf = (self: Self): object => logicalClocks.view.describeMessage(self, got(1, 'B', 'A1'))
-    expect([textOf(node({ outbox: [{ name: 'A1', acks: [] }] })), textOf(node())]).toMatchObject([
+    const textOf = (self: Self): object => logicalClocks.view.describeMessage(self, ackMessage(1, 'B', 'A1'))
+    expect([textOf(node({ outbox: [{ id: 'A1', acks: [] }] })), textOf(node())]).toMatchObject([
       { text: 'B has A1', stale: false },
       { stale: true },
     ])
@@ -150,45 +154,53 @@ describe('the buttons', () => {
     buttonsOf(self, level).find(({ action }) => action.kind === kind)
 
   test('ask for the timestamp at L0, and fill it in from L1 on', () => {
-    const self = node({ stamp: [5, 1, 4, 0], log: [B1], inbox: [op(1, 'C', C1)], requests: [place(2, session)] })
-    expect(['apply', 'stamp'].map(kind => buttonFor(self, 'L0', kind)?.openFields.map(({ name }) => name))).toEqual([
-      ['stamp'],
-      ['stamp'],
-    ])
+    const self = node({
+      timestamp: [5, 1, 4, 0],
+      log: [B1],
+      inbox: [operationMessage(1, 'C', C1)],
+      requests: [place(2, session)],
+    })
+    expect(
+      ['apply', 'create-operation'].map(kind => buttonFor(self, 'L0', kind)?.openFields.map(({ name }) => name)),
+    ).toEqual([['timestamp'], ['timestamp']])
     expect(buttonFor(self, 'L1', 'apply')).toMatchObject({
       openFields: [],
-      action: { kind: 'apply', letter: 1, stamp: [8, 2, 4, 3] },
+      action: { kind: 'apply', message: 1, timestamp: [8, 2, 4, 3] },
     })
-    expect(buttonFor(self, 'L1', 'stamp')).toMatchObject({
+    expect(buttonFor(self, 'L1', 'create-operation')).toMatchObject({
       openFields: [],
-      action: { kind: 'stamp', request: 2, stamp: [6, 2, 4, 0] },
+      action: { kind: 'create-operation', request: 2, timestamp: [6, 2, 4, 0] },
     })
   })
 
   test('warn of an early apply at L1 and L2 but not at L0, and never refuse it', () => {
-    const self = node({ inbox: [op(1, 'C', C1)] })
+    const self = node({ inbox: [operationMessage(1, 'C', C1)] })
     for (const level of ['L1', 'L2'] as const)
       expect(buttonFor(self, level, 'apply')).toMatchObject({
         refusal: null,
         warning: 'C1 depends on operations that you lack. Press again to apply it anyway.',
       })
     expect(buttonFor(self, 'L0', 'apply')).toMatchObject({ refusal: null, warning: null })
-    expect(buttonFor(node({ log: [B1], inbox: [op(1, 'C', C1)] }), 'L1', 'apply')?.warning).toBeNull()
+    expect(buttonFor(node({ log: [B1], inbox: [operationMessage(1, 'C', C1)] }), 'L1', 'apply')?.warning).toBeNull()
   })
 
   test('refuse a request whose dependency is missing', () => {
-    expect(buttonFor(node({ requests: [place(1, session)] }), 'L1', 'stamp')?.refusal).toBe(
+    expect(buttonFor(node({ requests: [place(1, session)] }), 'L1', 'create-operation')?.refusal).toBe(
       'It depends on B1, which is not in your log yet.',
     )
   })
 
   test('include the routines only at L0', () => {
-    const self = node({ log: [A1, B1], outbox: [{ name: 'A1', acks: [] }], inbox: [got(1, 'B', 'A1'), op(2, 'B', B1)] })
+    const self = node({
+      log: [A1, B1],
+      outbox: [{ id: 'A1', acks: [] }],
+      inbox: [ackMessage(1, 'B', 'A1'), operationMessage(2, 'B', B1)],
+    })
     expect(
       buttonsOf(self, 'L0')
         .map(({ action }) => action.kind)
         .toSorted(),
-    ).toEqual(['ack', 'note', 'repeat', 'set-repeat'])
-    expect(buttonsOf(self, 'L1').map(({ action }) => action.kind)).toEqual(['set-repeat'])
+    ).toEqual(['ack', 'record-ack', 'retransmit', 'set-retransmit-interval'])
+    expect(buttonsOf(self, 'L1').map(({ action }) => action.kind)).toEqual(['set-retransmit-interval'])
   })
 })

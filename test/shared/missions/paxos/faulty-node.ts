@@ -27,7 +27,7 @@ export const withFaultyA = {
         paxos.protocol.rules['accept']!,
         paxos.protocol.misconceptions['last-letter-wins']!.replaces['accept']!,
       ),
-      no: wrongAtA(paxos.protocol.rules['no']!, { ...paxos.protocol.rules['no']!, when: () => false }),
+      reject: wrongAtA(paxos.protocol.rules['reject']!, { ...paxos.protocol.rules['reject']!, when: () => false }),
     },
   },
 } as unknown as Mission

@@ -5,25 +5,31 @@ import { GATES } from '#shared/missions/paxos/state.ts'
 import type { Gate, Message, Report } from '#shared/missions/paxos/state.ts'
 import { createInvariantHarness } from '../invariant-harness.ts'
 
-const proposal = (number: number, gate: Gate): Report => ({ number, gate })
+const proposal = (ballot: number, value: Gate): Report => ({ ballot, value })
 
 /** Sets up an invariant for five nodes, with helpers that feed it facts. Writes at time 0 are a start position. */
-function setUp(invariant: string, atMs = 1) {
+function setup(invariant: string, atMs = 1) {
   const harness = createInvariantHarness(missions['paxos']!, invariant)
   const cause = { before: [], because: [] }
-  const writes = (nodes: string, promised: number, accepted: Report, flight = 7): void => {
+  const writes = (nodes: string, promisedBallot: number, accepted: Report, flight = 7): void => {
     for (const node of nodes)
-      harness.emit(atMs, { ...cause, kind: 'stored', node, disk: { slots: [{ flight, promised, accepted }] } })
+      harness.emit(atMs, {
+        ...cause,
+        kind: 'stored',
+        node,
+        disk: { acceptorStates: [{ flight, promisedBallot, accepted }] },
+      })
   }
   return {
     ...harness,
     writes,
-    accept: (nodes: string, number: number, gate: Gate) => writes(nodes, number, proposal(number, gate)),
+    accept: (nodes: string, ballot: number, value: Gate) => writes(nodes, ballot, proposal(ballot, value)),
     sends: (from: string, message: Message) => harness.send(atMs, from, 'E', message),
-    replies: (gate: Gate, flight = 7) => harness.reply(atMs, 'A', { kind: 'gate', flight, gate } as { kind: string }),
-    requests(wish: Gate, flight = 7) {
-      const operation = { kind: 'gate', flight, wish }
-      const request = { request: 'c0/1', customer: 0, local: 1, hop: 0, deadlineAtMs: 60_000 }
+    replies: (value: Gate, flight = 7) =>
+      harness.reply(atMs, 'A', { kind: 'gate-assigned', flight, value } as { kind: string }),
+    requests(requestedValue: Gate, flight = 7) {
+      const operation = { kind: 'assign-gate', flight, requestedValue }
+      const request = { request: 'c0/1', client: 0, local: 1, hop: 0, deadlineAtMs: 60_000 }
       harness.emit(atMs, { ...cause, ...request, kind: 'requested', node: 'B', operation })
     },
     violations: () => harness.verdicts.map(({ sentence }) => sentence),
@@ -32,7 +38,7 @@ function setUp(invariant: string, atMs = 1) {
 
 describe('agreement', () => {
   test('is violated by the write that completes a second majority, even if the first is overwritten', () => {
-    const { accept, violations } = setUp('agreement')
+    const { accept, violations } = setup('agreement')
     accept('ABC', 11, 'north')
     accept('CD', 25, 'south')
     expect(violations()).toEqual([])
@@ -43,7 +49,7 @@ describe('agreement', () => {
   })
 
   test('ignores a majority with mixed ballots, and allows the same value to be chosen twice', () => {
-    const { accept, violations } = setUp('agreement')
+    const { accept, violations } = setup('agreement')
     accept('AB', 11, 'north')
     accept('C', 23, 'north')
     accept('ADE', 35, 'south')
@@ -54,7 +60,7 @@ describe('agreement', () => {
 
 describe('chosen-before-said', () => {
   test('counts each acceptor once per ballot, and does not add up different ballots', () => {
-    const { accept, replies, violations } = setUp('chosen-before-said')
+    const { accept, replies, violations } = setup('chosen-before-said')
     accept('AB', 11, 'north')
     accept('BC', 22, 'north')
     accept('B', 11, 'north')
@@ -68,40 +74,40 @@ describe('chosen-before-said', () => {
     ['north', 8, 1],
   ] as const)(
     'with north chosen for flight 7, replying %s for flight %i causes %i violations',
-    (gate, flight, times) => {
-      const { accept, replies, violations } = setUp('chosen-before-said')
+    (value, flight, times) => {
+      const { accept, replies, violations } = setup('chosen-before-said')
       accept('CDE', 13, 'north')
-      replies(gate, flight)
+      replies(value, flight)
       expect(violations()).toHaveLength(times)
     },
   )
 })
 
 describe('promise-kept', () => {
-  const promise = (number: number): Message => ({ kind: 'promise', flight: 7, number, accepted: null })
-  const accepted = (number: number, flight = 7): Message => ({ kind: 'accepted', flight, number, gate: 'west' })
+  const promise = (ballot: number): Message => ({ kind: 'promise', flight: 7, ballot, accepted: null })
+  const accepted = (ballot: number, flight = 7): Message => ({ kind: 'accepted', flight, ballot, value: 'west' })
 
   test('binds a node to its promise after a crash and after a lower promise', () => {
-    const { sends, crash, violations } = setUp('promise-kept')
+    const { sends, crash, violations } = setup('promise-kept')
     sends('A', promise(23))
     crash(0, 'A')
     sends('A', promise(14))
     for (const allowed of [accepted(23), accepted(14, 8)]) sends('A', allowed)
     sends('B', accepted(14))
     expect(violations()).toEqual([])
-    for (const number of [14, 32]) sends('A', accepted(number))
+    for (const ballot of [14, 32]) sends('A', accepted(ballot))
     expect(violations()).toEqual(['A promised ballot 23 for flight 7, and then accepted ballot 14.'])
   })
 
   test('treats an acceptance as a promise, even without a Prepare', () => {
-    const { sends, violations } = setUp('promise-kept')
-    for (const number of [23, 23, 14]) sends('A', accepted(number))
+    const { sends, violations } = setup('promise-kept')
+    for (const ballot of [23, 23, 14]) sends('A', accepted(ballot))
     expect(violations()).toEqual(['A promised ballot 23 for flight 7, and then accepted ballot 14.'])
   })
 
   test('counts the promise and the acceptance that a proposer gives itself', () => {
-    const { sends, accept, violations } = setUp('promise-kept')
-    sends('B', { kind: 'prepare', flight: 7, number: 22 })
+    const { sends, accept, violations } = setup('promise-kept')
+    sends('B', { kind: 'prepare', flight: 7, ballot: 22 })
     sends('B', accepted(14))
     sends('A', promise(23))
     accept('A', 11, 'west')
@@ -114,12 +120,12 @@ describe('promise-kept', () => {
 
 describe('adopt-highest', () => {
   /** Returns the violations when A, which has accepted `local`, proposes with these promises for ballot 31. */
-  function proposes(gate: Gate, local: Report, ...promises: [from: string, Report, number?: number][]): string[] {
-    const { writes, deliver, sends, violations } = setUp('adopt-highest')
+  function proposes(value: Gate, local: Report, ...promises: [from: string, Report, ballot?: number][]): string[] {
+    const { writes, deliver, sends, violations } = setup('adopt-highest')
     writes('A', 31, local)
-    for (const [from, accepted, number = 31] of promises)
-      deliver(0, 'A', from, { kind: 'promise', flight: 7, number, accepted } as Message)
-    sends('A', { kind: 'accept', flight: 7, number: 31, gate })
+    for (const [from, accepted, ballot = 31] of promises)
+      deliver(0, 'A', from, { kind: 'promise', flight: 7, ballot, accepted } as Message)
+    sends('A', { kind: 'accept', flight: 7, ballot: 31, value })
     return violations()
   }
   const [south, west] = [proposal(14, 'south'), proposal(22, 'west')]
@@ -146,23 +152,24 @@ describe('adopt-highest', () => {
     const kinds = [null, south, west, proposal(25, 'south')]
     const lists = (length: number): Report[][] =>
       length === 0 ? [[]] : lists(length - 1).flatMap(rest => kinds.map(report => [report, ...rest]))
-    const bruteForce = (reports: Report[], gate: Gate): boolean =>
+    const bruteForce = (reports: Report[], value: Gate): boolean =>
       Array.from({ length: 1 << reports.length }, (_, bits) =>
         reports.filter((_report, index) => (bits >> index) & 1),
       ).some(
         subset =>
           subset.length >= 3 &&
-          (subset.filter(report => report !== null).toSorted((a, b) => b.number - a.number)[0]?.gate ?? gate) === gate,
+          (subset.filter(report => report !== null).toSorted((a, b) => b.ballot - a.ballot)[0]?.value ?? value) ===
+            value,
       )
     const mismatches = [2, 3, 4, 5]
       .flatMap(lists)
-      .filter(reports => GATES.some(gate => isSafeValue(reports, gate, 3) !== bruteForce(reports, gate)))
+      .filter(reports => GATES.some(value => isSafeValue(reports, value, 3) !== bruteForce(reports, value)))
     expect(mismatches).toEqual([])
   })
 })
 
 test('validity allows a value requested at any node, but only for the same flight', () => {
-  const { requests, accept, violations } = setUp('validity')
+  const { requests, accept, violations } = setup('validity')
   requests('north')
   requests('west', 8)
   accept('CDE', 13, 'north')
@@ -175,7 +182,7 @@ test('validity allows a value requested at any node, but only for the same fligh
 })
 
 test('validity blames the first proposer of a value, not one that had to adopt it', () => {
-  const { requests, accept, violations } = setUp('validity')
+  const { requests, accept, violations } = setup('validity')
   requests('north')
   accept('C', 11, 'west')
   accept('CDE', 24, 'west')
@@ -185,14 +192,14 @@ test('validity blames the first proposer of a value, not one that had to adopt i
 })
 
 test('validity includes only one write of the first proposal in its witness', () => {
-  const { accept, verdicts: violations } = setUp('validity')
+  const { accept, verdicts: violations } = setup('validity')
   accept('AB', 11, 'west')
   accept('CDE', 24, 'west')
   expect(violations.map(({ witness }) => witness)).toEqual([[0, 2, 3, 4]])
 })
 
 test('validity allows the values of a start position', () => {
-  const { accept, violations } = setUp('validity', 0)
+  const { accept, violations } = setup('validity', 0)
   accept('CDE', 15, 'west')
   expect(violations()).toEqual([])
 })

@@ -30,7 +30,9 @@ function proposer() {
     peers,
     clockMs: 0,
     inbox: [],
-    requests: [{ n: 1, operation: { kind: 'gate', flight, wish: 'north' }, atMs: 0, deadlineAtMs: 60_000 }],
+    requests: [
+      { n: 1, operation: { kind: 'assign-gate', flight, requestedValue: 'north' }, atMs: 0, deadlineAtMs: 60_000 },
+    ],
     timings,
   }
   const sent: Message[] = []
@@ -54,8 +56,8 @@ function proposer() {
 
 test('shows the reports without revealing which value to propose', () => {
   const { self, deliver } = proposer()
-  deliver('A', { kind: 'promise', flight, number: 13, accepted: { number: 11, gate: 'south' } })
-  deliver('E', { kind: 'promise', flight, number: 13, accepted: null })
+  deliver('A', { kind: 'promise', flight, ballot: 13, accepted: { ballot: 11, value: 'south' } })
+  deliver('E', { kind: 'promise', flight, ballot: 13, accepted: null })
   const { tickets, cards } = buildActionPanel(
     mission,
     self,
@@ -75,7 +77,7 @@ test('shows the reports without revealing which value to propose', () => {
   expect(paxos.view.drawing?.(self, CANVASES[0], null).marks).toContainEqual(
     expect.objectContaining({ text: 'A: in both majorities' }),
   )
-  expect(GATES.filter(gate => allowsAction(self, { kind: 'propose', request: 1, gate }))).toEqual(['south'])
+  expect(GATES.filter(value => allowsAction(self, { kind: 'propose', request: 1, value }))).toEqual(['south'])
 })
 
 test.each([
@@ -86,12 +88,12 @@ test.each([
   [[11], 'may have chosen a gate already'],
 ])('for reports with the ballots %j, the drawing says "%s"', (ballots, caption) => {
   const { self, deliver } = proposer()
-  for (const [index, number] of ballots.entries())
+  for (const [index, ballot] of ballots.entries())
     deliver(self.peers[index]!, {
       kind: 'promise',
       flight,
-      number: 13,
-      accepted: number === 0 ? null : { number, gate: 'west' },
+      ballot: 13,
+      accepted: ballot === 0 ? null : { ballot, value: 'west' },
     })
   expect(paxos.view.drawing?.(self, CANVASES[0], null).summary).toContain(caption)
 })
@@ -100,7 +102,8 @@ const requestCard = (self: Self) => paxos.view.describeRequest(self, self.reques
 
 test('the request card says to wait, then to back off once preempted, even past the client’s deadline', () => {
   const { self, deliver } = proposer()
-  const reject = (from: string) => deliver(from, { kind: 'no', to: 'prepare', flight, number: 13, promised: 25 })
+  const reject = (from: string) =>
+    deliver(from, { kind: 'nack', rejectedKind: 'prepare', flight, ballot: 13, promisedBallot: 25 })
   for (const from of 'AB') reject(from)
   expect(requestCard(self)).toMatchObject({ waitReason: expect.stringMatching(/Wait for 3.$/), isEarly: true })
   expect(paxos.view.student(self).countdown?.label).toBe('your attempt for flight 7 ends')
@@ -113,10 +116,10 @@ test('the request card says to wait, then to back off once preempted, even past 
 
 test('draws the flight of the selected message, unless a client’s request needs a decision', () => {
   const { self, deliver } = proposer()
-  for (const other of [3, 2]) deliver('D', { kind: 'accept', flight: other, number: 14, gate: 'west' })
+  for (const other of [3, 2]) deliver('D', { kind: 'accept', flight: other, ballot: 14, value: 'west' })
   const drawn = () => paxos.view.drawing?.(self, CANVASES[0], self.requests[0]!, self.inbox[0]).summary
   expect(drawn()).toMatch(/^Flight 3/)
-  for (const from of 'AB') deliver(from, { kind: 'promise', flight, number: 13, accepted: null })
+  for (const from of 'AB') deliver(from, { kind: 'promise', flight, ballot: 13, accepted: null })
   expect(drawn()).toMatch(/^Flight 7/)
 })
 
@@ -126,59 +129,70 @@ test.each([
   [[11, 11, 12], 'west', false],
 ] as const)(
   'after reports of west with the ballots %j, replying %s at once is allowed: %s',
-  (ballots, gate, isSafe) => {
+  (ballots, value, isSafe) => {
     const { self, deliver, perform } = proposer()
-    for (const [index, number] of ballots.entries())
-      deliver(self.peers[index]!, { kind: 'promise', flight, number: 13, accepted: { number, gate: 'west' } })
-    perform({ kind: 'propose', request: 1, gate })
-    expect(allowsAction(self, { kind: 'answer', request: 1 })).toBe(isSafe)
-    expect(paxos.view.drawing?.(self, CANVASES[0], null).summary.includes('did not allow')).toBe(gate === 'north')
+    for (const [index, ballot] of ballots.entries())
+      deliver(self.peers[index]!, { kind: 'promise', flight, ballot: 13, accepted: { ballot, value: 'west' } })
+    perform({ kind: 'propose', request: 1, value })
+    expect(allowsAction(self, { kind: 'reply', request: 1 })).toBe(isSafe)
+    expect(paxos.view.drawing?.(self, CANVASES[0], null).summary.includes('did not allow')).toBe(value === 'north')
   },
 )
 
 test('a proposer that has promised a higher ballot does not accept its own proposal', () => {
   const { self, deliver, perform } = proposer()
-  perform({ kind: 'promise', letter: deliver('D', { kind: 'prepare', flight, number: 14 }), durable: true })
-  perform({ kind: 'propose', request: 1, gate: 'north' })
-  for (const from of 'ABA') deliver(from, { kind: 'accepted', flight, number: 13, gate: 'north' })
-  expect([self.disk.slots, phaseOf(self, flight)]).toEqual([[{ flight, promised: 14, accepted: null }], 'proposed'])
+  perform({ kind: 'promise', message: deliver('D', { kind: 'prepare', flight, ballot: 14 }), durable: true })
+  perform({ kind: 'propose', request: 1, value: 'north' })
+  for (const from of 'ABA') deliver(from, { kind: 'accepted', flight, ballot: 13, value: 'north' })
+  expect([self.disk.acceptorStates, phaseOf(self, flight)]).toEqual([
+    [{ flight, promisedBallot: 14, accepted: null }],
+    'proposed',
+  ])
 })
 
 test('a retry uses a ballot above all those seen, and ignores late promises for the old ballot', () => {
   const { self, sent, deliver, perform } = proposer()
-  deliver('D', { kind: 'no', to: 'prepare', flight, number: 13, promised: 44 })
-  perform({ kind: 'again' })
-  for (const from of 'AB') deliver(from, { kind: 'promise', flight, number: 13, accepted: null })
-  expect([sent.at(-1), phaseOf(self, flight)]).toEqual([{ kind: 'prepare', flight, number: 53 }, 'preparing'])
+  deliver('D', { kind: 'nack', rejectedKind: 'prepare', flight, ballot: 13, promisedBallot: 44 })
+  perform({ kind: 'retry' })
+  for (const from of 'AB') deliver(from, { kind: 'promise', flight, ballot: 13, accepted: null })
+  expect([sent.at(-1), phaseOf(self, flight)]).toEqual([{ kind: 'prepare', flight, ballot: 53 }, 'preparing'])
 })
 
 test('accepting implies a promise, and an acceptor may ignore a lower ballot', () => {
   const { self, deliver, perform } = proposer()
-  perform({ kind: 'accept', letter: deliver('E', { kind: 'accept', flight, number: 25, gate: 'west' }), durable: true })
-  const mayIgnore = (number: number): boolean => {
-    deliver('A', { kind: 'accept', flight, number, gate: 'south' })
+  perform({
+    kind: 'accept',
+    message: deliver('E', { kind: 'accept', flight, ballot: 25, value: 'west' }),
+    durable: true,
+  })
+  const mayIgnore = (ballot: number): boolean => {
+    deliver('A', { kind: 'accept', flight, ballot, value: 'south' })
     return paxos.protocol.allows(self, { on: 'message', message: self.inbox.at(-1)! }, 'nothing')
   }
   expect([mayIgnore(21), mayIgnore(31)]).toEqual([true, false])
 })
 
 test.each([
-  ['promise', { kind: 'prepare', flight, number: 25 }],
-  ['accept', { kind: 'accept', flight, number: 25, gate: 'west' }],
+  ['promise', { kind: 'prepare', flight, ballot: 25 }],
+  ['accept', { kind: 'accept', flight, ballot: 25, value: 'west' }],
 ] as const)('allows an acceptor to %s only if it persists first', (kind, message) => {
   const { self, deliver } = proposer()
-  const letter = deliver('E', message)
-  expect([true, false].map(durable => allowsAction(self, { kind, letter, durable }))).toEqual([true, false])
+  const ref = deliver('E', message)
+  expect([true, false].map(durable => allowsAction(self, { kind, message: ref, durable }))).toEqual([true, false])
 })
 
 test('never reuses a ballot, despite repeated power failures at all nodes', () => {
   const oneFlight: Mission = {
     ...mission,
-    workload: { ...mission.workload, operation: () => ({ kind: 'gate', flight, wish: 'north' }), deadlineMs: 5_000 },
+    workload: {
+      ...mission.workload,
+      operation: () => ({ kind: 'assign-gate', flight, requestedValue: 'north' }),
+      deadlineMs: 5_000,
+    },
   }
   const ballots: number[] = []
   const sink = (fact: Fact): void => {
-    if (fact.kind === 'sent' && fact.body.kind === 'prepare') ballots.push((fact.body as Message).number)
+    if (fact.kind === 'sent' && fact.body.kind === 'prepare') ballots.push((fact.body as Message).ballot)
   }
   const sim = startSimulation({ mission: oneFlight, faults, sink }, 1, {
     ...createSettings(oneFlight, 1, 3, 200_000, 'L2', ['bot', 'bot', 'bot']),
@@ -204,7 +218,7 @@ test('duelling proposers with a short backoff serve fewer clients, but violate n
   const [good, hasty] = ['good', 'no-rest'].map(rules => {
     const kinds: string[] = []
     playRound(mission, { seed: 1, nodes: 5, durationMs: 200_000, rules, chaos: 'none' }, fact => kinds.push(fact.kind))
-    expect(kinds).not.toContain('breached')
+    expect(kinds).not.toContain('violated')
     return kinds.filter(kind => kind === 'replied').length
   })
   expect(hasty).toBeLessThan(good! * 0.7)
@@ -221,8 +235,8 @@ test('a student has to adopt a reported value, and to reject a ballot, several t
       onFact(fact, sim) {
         if (fact.kind !== 'acted' || fact.rule !== null) return
         const decision = decisionOf(sim.self(sim.ids.indexOf(fact.node)) as Self, fact.action as Action)
-        if (decision?.kind === 'no') counts.rejections++
-        if (decision?.kind === 'propose' && decision.gate !== decision.requestedGate) counts.adoptions++
+        if (decision?.kind === 'reject') counts.rejections++
+        if (decision?.kind === 'propose' && decision.value !== decision.requestedValue) counts.adoptions++
       },
     })
   expect(counts.adoptions / rounds / seats.length).toBeGreaterThan(2)
@@ -234,11 +248,11 @@ test('recovery does not count time in which no client waits', () => {
   const state = init({ nodes: [], timings: {}, majority: 3 })
   for (const fact of [
     { kind: 'fault-started', atMs: 0, fault: 'cut' },
-    { kind: 'requested', atMs: 1_000, customer: 0 },
+    { kind: 'requested', atMs: 1_000, client: 0 },
     { kind: 'fault-ended', atMs: 10_000, fault: 'cut' },
-    { kind: 'expired', atMs: 14_000, customer: 0 },
-    { kind: 'requested', atMs: 90_000, customer: 1 },
-    { kind: 'replied', atMs: 101_000, customer: 1 },
+    { kind: 'expired', atMs: 14_000, client: 0 },
+    { kind: 'requested', atMs: 90_000, client: 1 },
+    { kind: 'replied', atMs: 101_000, client: 1 },
   ])
     fold(state, fact as Fact)
   expect(value(state, 200_000)).toBe(15_000)

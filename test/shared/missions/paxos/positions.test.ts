@@ -21,7 +21,7 @@ describe.each(Object.entries(mission.setup.positions!))('%s', (id, position) => 
     const plan = {
       format: PLAN_FORMAT,
       title: id,
-      scenario: mission.id,
+      missionId: mission.id,
       seed: null,
       steps: position.faultPlan,
     } as const
@@ -52,22 +52,20 @@ test('late-letter: a restarted acceptor must reject a delayed Accept below its p
   for (const seed of SEEDS) {
     const { facts, outcome } = playFrom(mission, 'late-letter', seed)
     const restartIndex = facts.findIndex(({ kind }) => kind === 'restarted')
-    const rejection = facts.find(fact => fact.kind === 'sent' && fact.node === 'A' && fact.body.kind === 'no')
+    const rejection = facts.find(fact => fact.kind === 'sent' && fact.node === 'A' && fact.body.kind === 'nack')
     expect(outcome.verdict, `seed ${seed}`).toBe(verdicts.safe)
-    expect(rejection, `seed ${seed}`).toMatchObject({ body: { to: 'accept', number: 14 } })
+    expect(rejection, `seed ${seed}`).toMatchObject({ body: { rejectedKind: 'accept', ballot: 14 } })
     expect(facts.slice(0, restartIndex)).not.toContain(rejection)
     expect(restartIndex).toBeGreaterThan(0)
     expect(playFrom(withFaultyA, 'late-letter', seed).facts, `seed ${seed}`).toContainEqual(
-      expect.objectContaining({ claim: 'promise-kept' }),
+      expect.objectContaining({ invariant: 'promise-kept' }),
     )
   }
 })
 
 describe('a violation of agreement', () => {
   const { recording, facts } = playFrom(withFaultyA, 'two-gates', 1)
-  const violation = facts
-    .filter(fact => fact.kind === 'breached')
-    .find(({ claim: invariant }) => invariant === 'agreement')!
+  const violation = facts.filter(fact => fact.kind === 'violated').find(({ invariant }) => invariant === 'agreement')!
 
   test('appears in the debrief with both majorities, at the moment when the second value is chosen', () => {
     const debrief = runToCompletion(debriefSteps(mission, recording, 0))

@@ -5,8 +5,8 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 
 const SEEDS = 40
 export interface Latency {
-  read: number
-  write: number
+  readQuorum: number
+  writeQuorum: number
   readS: [median: number, p99: number]
   writeS: [median: number, p99: number]
 }
@@ -20,7 +20,7 @@ const percentileSeconds = (values: number[], percent: number): number =>
  * Measures the latency of reads and writes with the given R and W, in whole seconds. Five correct bots play forty
  * rounds of five minutes without faults.
  */
-export function measureLatency(read: number, write: number): Latency {
+export function measureLatency(readQuorum: number, writeQuorum: number): Latency {
   const {
     setup: { parameters },
   } = quorumStore
@@ -29,8 +29,8 @@ export function measureLatency(read: number, write: number): Latency {
     setup: {
       ...quorumStore.setup,
       parameters: {
-        read: { ...parameters?.['read'], defaultValue: () => read },
-        write: { ...parameters?.['write'], defaultValue: () => write },
+        readQuorum: { ...parameters?.['readQuorum'], defaultValue: () => readQuorum },
+        writeQuorum: { ...parameters?.['writeQuorum'], defaultValue: () => writeQuorum },
       },
     },
   } as unknown as Mission
@@ -43,15 +43,15 @@ export function measureLatency(read: number, write: number): Latency {
     })
   }
   return {
-    read,
-    write,
+    readQuorum,
+    writeQuorum,
     readS: [percentileSeconds(latenciesMs.read, 50), percentileSeconds(latenciesMs.read, 99)],
     writeS: [percentileSeconds(latenciesMs.write, 50), percentileSeconds(latenciesMs.write, 99)],
   }
 }
 
 /** Every R and W with R + W = N + 1, for five replicas. */
-export const MINIMAL_QUORUM_SIZES: readonly (readonly [read: number, write: number])[] = [
+export const MINIMAL_QUORUM_SIZES: readonly (readonly [readQuorum: number, writeQuorum: number])[] = [
   [1, 5],
   [2, 4],
   [3, 3],

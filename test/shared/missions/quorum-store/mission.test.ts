@@ -14,34 +14,34 @@ const store = missions['quorum-store'] as Mission
 const partition: HeadlessOptions['chaos'] = {
   format: PLAN_FORMAT,
   title: 'A partition',
-  scenario: null,
+  missionId: null,
   seed: null,
   steps: [{ do: 'fault', atMs: 30_000, type: 'partition', params: { side: ['A', 'B'] }, durationMs: 90_000 }],
 }
 
 /** Returns all violations in the rounds with the seeds 1 to `seeds`. */
-function violationsOf(rules: string, chaos: HeadlessOptions['chaos'], seeds: number): FactOf<'breached'>[] {
-  const found: FactOf<'breached'>[] = []
+function violationsOf(rules: string, chaos: HeadlessOptions['chaos'], seeds: number): FactOf<'violated'>[] {
+  const found: FactOf<'violated'>[] = []
   for (let seed = 1; seed <= seeds; seed++)
     playRound(store, { seed, nodes: 5, durationMs: 300_000, rules, chaos }, fact => {
-      if (fact.kind === 'breached') found.push(fact)
+      if (fact.kind === 'violated') found.push(fact)
     })
   return found
 }
 
 describe('quorums', () => {
   test('R + W <= N violates linearizability under a partition, and majority quorums do not', () => {
-    expect(violationsOf('no-overlap', partition, 20).map(({ claim: invariant }) => invariant)).toContain('linearizable')
+    expect(violationsOf('no-overlap', partition, 20).map(({ invariant }) => invariant)).toContain('linearizable')
     expect(violationsOf('good', partition, 20)).toEqual([])
   })
 
   test('reads without write-back cause a new-old inversion, even with R + W > N', () => {
     const inversions = violationsOf('no-write-back', 'random', 70).filter(
-      ({ claim: invariant, values }) => invariant === 'linearizable' && values['shape'] === 'new-old-inversion',
+      ({ invariant, values }) => invariant === 'linearizable' && values['shape'] === 'new-old-inversion',
     )
     expect(inversions.length).toBeGreaterThan(0)
     expect(store.scoring.invariants['linearizable']?.sentence(inversions[0]?.values ?? {})).toMatch(
-      /^Customer \d read "\d+" from ([xy]) .* and after that customer \d read "\d+" from \1/,
+      /^Client \d read "\d+" from ([xy]) .* and after that client \d read "\d+" from \1/,
     )
   })
 
@@ -55,7 +55,7 @@ describe('quorums', () => {
           'reply-ok': {
             ...store.protocol.rules['reply-ok'],
             when: () => true,
-            on: ['message value', 'message stored'],
+            on: ['message query-response', 'message store-ack'],
             act: (self: Self) =>
               Object.entries(self.memory.coordinations).flatMap(([n, coordination]) =>
                 coordination.phase === 'store' && self.requests.some(request => request.n === Number(n))
@@ -66,11 +66,11 @@ describe('quorums', () => {
         },
       },
     } as unknown as Mission
-    const found: FactOf<'breached'>[] = []
+    const found: FactOf<'violated'>[] = []
     playRound(early, { seed: 2, nodes: 5, durationMs: 120_000, rules: 'good', chaos: 'none' }, fact => {
-      if (fact.kind === 'breached') found.push(fact)
+      if (fact.kind === 'violated') found.push(fact)
     })
-    const violation = found.find(({ claim: invariant }) => invariant === 'quorum-before-ack')
+    const violation = found.find(({ invariant }) => invariant === 'quorum-before-ack')
     expect(store.scoring.invariants['quorum-before-ack']?.sentence(violation?.values ?? {})).toMatch(
       /^[A-E] acknowledged version \d+ of [xy] to a client when [012] of 5 replicas had persisted it\. W was 3\.$/,
     )
@@ -82,7 +82,7 @@ describe('no-lost-write', () => {
   const outages = (...types: ('crash' | 'power-cut')[]): HeadlessOptions['chaos'] => ({
     format: PLAN_FORMAT,
     title: 'Outages',
-    scenario: null,
+    missionId: null,
     seed: null,
     steps: types.map((type, n) => ({
       do: 'fault',
@@ -93,8 +93,7 @@ describe('no-lost-write', () => {
     })),
   })
   const lostWriteCount = (...types: ('crash' | 'power-cut')[]): number =>
-    violationsOf('ack-volatile', outages(...types), 5).filter(({ claim: invariant }) => invariant === 'no-lost-write')
-      .length
+    violationsOf('ack-volatile', outages(...types), 5).filter(({ invariant }) => invariant === 'no-lost-write').length
 
   test('reports no loss if unsynced writes survived a process crash before the power failure', () => {
     expect(lostWriteCount('power-cut')).toBeGreaterThan(0)
@@ -112,10 +111,15 @@ describe('a coordinator', () => {
     peers: ['B', 'C', 'D', 'E'],
     clockMs: 50_000,
     timings: { ...quorumStore.setup.timings('L2'), ...initialTimings(store, 'L2', 5) },
-    disk: { copies: {} },
+    disk: { registers: {} },
     inbox: [],
     requests: [
-      { n: 1, operation: { kind: 'write', key: 'x', value: '101', read: 3, write: 3 }, atMs: 0, deadlineAtMs: 60_000 },
+      {
+        n: 1,
+        operation: { kind: 'write', key: 'x', value: '101', readQuorum: 3, writeQuorum: 3 },
+        atMs: 0,
+        deadlineAtMs: 60_000,
+      },
     ],
     memory: {
       coordinations: {
@@ -155,36 +159,36 @@ describe('a coordinator', () => {
 
   test('acknowledges an outdated version without storing it', () => {
     const self = createCoordinator()
-    self.disk.copies['x'] = versioned(9, 'D1')
+    self.disk.registers['x'] = versioned(9, 'D1')
     self.inbox.push({
       n: 1,
       from: 'B',
-      body: { kind: 'store', op: 'B3', key: 'x', copy: versioned(8, 'B3') },
+      body: { kind: 'store', operationId: 'B3', key: 'x', versionedValue: versioned(8, 'B3') },
       atMs: 1,
       handled: false,
     })
     sent.length = 0
-    quorumStore.protocol.actions.ack.perform(self, { kind: 'ack', letter: 1, durable: true }, out)
+    quorumStore.protocol.actions.ack.perform(self, { kind: 'ack', message: 1, durable: true }, out)
     expect(localValue(self, 'x')).toEqual(versioned(9, 'D1'))
-    expect(sent).toEqual(['sync', ['B', { kind: 'stored', op: 'B3', key: 'x', version: [8, 'B3'] }]])
+    expect(sent).toEqual(['sync', ['B', { kind: 'store-ack', operationId: 'B3', key: 'x', version: [8, 'B3'] }]])
   })
 
   test('refuses an R or W above the number of replicas', () => {
     expect(
-      quorumStore.protocol.actions['set-quorum'].refusal?.(createCoordinator(), {
-        kind: 'set-quorum',
-        read: 6,
-        write: 1,
+      quorumStore.protocol.actions['set-quorum-sizes'].refusal?.(createCoordinator(), {
+        kind: 'set-quorum-sizes',
+        readQuorum: 6,
+        writeQuorum: 1,
       }),
     ).toEqual({
-      code: 'only-copies',
+      code: 'quorum-too-large',
       count: 5,
     })
     expect(
-      quorumStore.protocol.actions['set-quorum'].refusal?.(createCoordinator(), {
-        kind: 'set-quorum',
-        read: 5,
-        write: 1,
+      quorumStore.protocol.actions['set-quorum-sizes'].refusal?.(createCoordinator(), {
+        kind: 'set-quorum-sizes',
+        readQuorum: 5,
+        writeQuorum: 1,
       }),
     ).toBeNull()
   })

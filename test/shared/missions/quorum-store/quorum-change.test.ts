@@ -47,7 +47,7 @@ const click = ({ sim }: Round, action: { kind: string; [name: string]: string | 
   sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat: 0, action })
 
 /**
- * Plays the student's node until it coordinates a write that has `acks` acknowledgements, including its sizes.
+ * Plays the student's node until it coordinates a write that has `acks` acknowledgements, including its own.
  */
 function playUntilAcks(acks: number): { round: Round; request: string } {
   for (let seed = 1; seed <= 20; seed++) {
@@ -84,8 +84,8 @@ function playUntilAcks(acks: number): { round: Round; request: string } {
 
 const violationSentences = ({ facts }: Round): string[] =>
   facts.flatMap(fact =>
-    fact.kind === 'breached' && fact.claim === 'quorum-before-ack'
-      ? [store.scoring.invariants[fact.claim]?.sentence(fact.values) ?? '']
+    fact.kind === 'violated' && fact.invariant === 'quorum-before-ack'
+      ? [store.scoring.invariants[fact.invariant]?.sentence(fact.values) ?? '']
       : [],
   )
 
@@ -94,7 +94,7 @@ describe('quorum-before-ack', () => {
     const { round, request } = playUntilAcks(INITIAL_QUORUM)
     const { sim, facts } = round
     click(round, { kind: 'reply-ok', request })
-    click(round, { kind: 'set-quorum', read: INITIAL_QUORUM, write: RAISED_QUORUM })
+    click(round, { kind: 'set-quorum-sizes', readQuorum: INITIAL_QUORUM, writeQuorum: RAISED_QUORUM })
     sim.runUntil(sim.world.nowMs + 1_000)
     expect(facts.some(fact => fact.kind === 'replied' && fact.request === request)).toBe(true)
     expect(violationSentences(round)).toEqual([])
@@ -104,7 +104,7 @@ describe('quorum-before-ack', () => {
     const { round, request } = playUntilAcks(2)
     const { sim } = round
     click(round, { kind: 'reply-ok', request })
-    click(round, { kind: 'set-quorum', read: INITIAL_QUORUM, write: 1 })
+    click(round, { kind: 'set-quorum-sizes', readQuorum: INITIAL_QUORUM, writeQuorum: 1 })
     sim.runUntil(sim.world.nowMs + 1_000)
     expect(violationSentences(round).join()).toMatch(/W was 3\.$/)
   })
@@ -118,13 +118,21 @@ function runWithQuorumChange(seed: number, sizes: { first: [number, number]; the
     { seed, nodes: 5, durationMs: 240_000, rules: 'good', chaos: 'random', level: 'L3' },
     () => {},
   )
-  const settings: Settings = { ...sim.world.settings, chosen: { read: sizes.first[0], write: sizes.first[1] } }
+  const settings: Settings = {
+    ...sim.world.settings,
+    chosen: { readQuorum: sizes.first[0], writeQuorum: sizes.first[1] },
+  }
   const rerun = startSimulation({ mission: store, faults, sink: fact => facts.push(fact) }, seed, settings)
-  const [read, write] = sizes.then
+  const [readQuorum, writeQuorum] = sizes.then
   let isSet = false
   for (const input of inputs) {
     if (!isSet && input.atMs > 90_000) {
-      rerun.submit({ kind: 'act', atMs: 90_000, seat: 0, action: { kind: 'set-quorum', read, write } })
+      rerun.submit({
+        kind: 'act',
+        atMs: 90_000,
+        seat: 0,
+        action: { kind: 'set-quorum-sizes', readQuorum, writeQuorum },
+      })
       isSet = true
     }
     rerun.submit(input)
@@ -142,9 +150,9 @@ describe('changing R and W', () => {
       )
     expect(facts.filter(({ kind }) => kind === 'chosen').length).toBeGreaterThan(2)
     for (const operation of operationsIn(facts.slice(0, at)))
-      expect(operation).toMatch(/"key":"[xy]".*"read":3,"write":3/)
+      expect(operation).toMatch(/"key":"[xy]".*"readQuorum":3,"writeQuorum":3/)
     for (const operation of operationsIn(facts.slice(at)))
-      expect(operation).toMatch(/"key":"[xy]2".*"read":1,"write":5|"key":"[xy]"/)
+      expect(operation).toMatch(/"key":"[xy]2".*"readQuorum":1,"writeQuorum":5|"key":"[xy]"/)
   })
 
   test('causes no severe violation if the quorums overlap before and after', () => {
@@ -161,7 +169,7 @@ describe('changing R and W', () => {
       ] as const)
         expect(
           runWithQuorumChange(seed, { first: [...first], then: [...then] }).filter(
-            fact => fact.kind === 'breached' && fact.severity === 'severe',
+            fact => fact.kind === 'violated' && fact.severity === 'severe',
           ),
           `seed ${seed}`,
         ).toEqual([])

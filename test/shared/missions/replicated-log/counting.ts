@@ -23,7 +23,8 @@ export function countedInFigure8(): { recording: Recording; truncatedAtMs: SimMs
     seats: [0],
     position: 'figure-8',
     onFact(fact) {
-      if (fact.kind === 'acted' && fact.node === 'A' && fact.action.kind === 'cut') truncatedAtMs ||= fact.atMs
+      if (fact.kind === 'acted' && fact.node === 'A' && fact.action.kind === 'truncate-and-accept')
+        truncatedAtMs ||= fact.atMs
     },
   })
   return { recording, truncatedAtMs }

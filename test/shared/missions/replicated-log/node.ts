@@ -18,7 +18,7 @@ export const mission = missions['replicated-log']!
 
 /** Returns a log of no-ops with the given terms. */
 const logOf = (terms: readonly number[]): Entry[] =>
-  terms.map((term, offset) => ({ written: offset + 1, term, command: null }))
+  terms.map((term, offset) => ({ writeNumber: offset + 1, term, command: null }))
 
 /** Returns an AppendEntries with `count` no-ops of `entryTerm`. */
 export const appendEntries = (
@@ -28,12 +28,12 @@ export const appendEntries = (
   entryTerm = term,
   leaderCommit = 0,
 ): AppendEntries => ({
-  kind: 'append',
+  kind: 'append-entries',
   term,
-  prev: { index: prevLogIndex, term: prevLogTerm },
-  of: entryTerm,
+  prevLog: { index: prevLogIndex, term: prevLogTerm },
+  entriesTerm: entryTerm,
   commands: Array.from({ length: count }, () => null),
-  commit: leaderCommit,
+  leaderCommit,
 })
 
 /** Creates node A outside any simulation. No rule runs, and the messages that it sends are collected in `sent`. */
@@ -48,7 +48,7 @@ export function createNode(terms: readonly number[], term = terms.at(-1) ?? 0, n
     inbox: [],
     requests: [],
     memory: replicatedLog.protocol.initialState(id, peers, 0, timings, false, MIN_RNG).memory,
-    disk: { term, votedFor: null, log: logOf(terms), written: terms.length },
+    disk: { term, votedFor: null, log: logOf(terms), writeCount: terms.length },
   }
   const sent: [to: string, message: Message][] = []
   const ignore = (): void => undefined
@@ -60,7 +60,7 @@ export function createNode(terms: readonly number[], term = terms.at(-1) ?? 0, n
     sync: ignore,
   }
   function perform(action: Action): void {
-    const message = self.inbox.find(({ n }) => 'letter' in action && n === action.letter)
+    const message = self.inbox.find(({ n }) => 'message' in action && n === action.message)
     if (message !== undefined) message.handled = true
     ;(replicatedLog.protocol.actions[action.kind] as ActionSpec<ReplicatedLog, Action>).perform(self, action, out)
   }
@@ -77,9 +77,9 @@ export function createNode(terms: readonly number[], term = terms.at(-1) ?? 0, n
     terms: () => self.disk.log.map(entry => entry.term),
     /** Becomes the leader of the next term. */
     winElection(): void {
-      perform({ kind: 'stand' })
+      perform({ kind: 'start-election' })
       for (const peer of peers) deliver(peer, { kind: 'vote', term: self.disk.term, granted: true })
-      perform({ kind: 'lead' })
+      perform({ kind: 'become-leader' })
       sent.length = 0
     },
     /** Returns those of the actions that a correct node could take. */

@@ -34,7 +34,7 @@ function outcomeOf(position: string, play: (onFact: (fact: Fact) => void) => unk
   const violated = new Set<string>()
   play(fact => {
     watch.onFact(fact)
-    if (fact.kind === 'breached') violated.add(fact.claim)
+    if (fact.kind === 'violated') violated.add(fact.invariant)
   })
   return { ...watch.outcome(), violated: [...violated] }
 }
@@ -63,7 +63,7 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
     const plan = {
       format: PLAN_FORMAT,
       title: id,
-      scenario: mission.id,
+      missionId: mission.id,
       seed: null,
       steps: position.faultPlan,
     } as const

@@ -15,25 +15,31 @@ import { appendEntries, createNode, mission } from './node.ts'
 
 describe('a follower', () => {
   const responses = (message: number): Action[] => [
-    { kind: 'take', letter: message, durable: true },
-    { kind: 'refuse', letter: message },
+    { kind: 'accept', message, durable: true },
+    { kind: 'reject', message },
   ]
   test.each<[string, number[], AppendEntries, Action['kind'], number[]]>([
-    ['appends entries that follow its last one', [1, 1], appendEntries(2, [2, 1], 2), 'take', [1, 1, 2, 2]],
-    ['rejects entries that would leave a gap', [1], appendEntries(1, [2, 1], 1), 'refuse', [1]],
-    ['rejects entries if prevLogTerm does not match', [1, 2], appendEntries(3, [2, 3], 1), 'refuse', [1, 2]],
-    ['rejects entries from the leader of an earlier term', [1, 3], appendEntries(2, [1, 1], 1), 'refuse', [1, 3]],
-    ['truncates its log at the first conflict', [1, 1, 2, 2], appendEntries(3, [1, 1], 2, 1), 'cut', [1, 1, 1]],
-    ['does not truncate its log for a delayed message', [1, 1, 1], appendEntries(1, [0, 0], 2), 'take', [1, 1, 1]],
+    ['appends entries that follow its last one', [1, 1], appendEntries(2, [2, 1], 2), 'accept', [1, 1, 2, 2]],
+    ['rejects entries that would leave a gap', [1], appendEntries(1, [2, 1], 1), 'reject', [1]],
+    ['rejects entries if prevLogTerm does not match', [1, 2], appendEntries(3, [2, 3], 1), 'reject', [1, 2]],
+    ['rejects entries from the leader of an earlier term', [1, 3], appendEntries(2, [1, 1], 1), 'reject', [1, 3]],
+    [
+      'truncates its log at the first conflict',
+      [1, 1, 2, 2],
+      appendEntries(3, [1, 1], 2, 1),
+      'truncate-and-accept',
+      [1, 1, 1],
+    ],
+    ['does not truncate its log for a delayed message', [1, 1, 1], appendEntries(1, [0, 0], 2), 'accept', [1, 1, 1]],
   ])('%s', (_title, terms, message, kind, after) => {
     const a = createNode(terms)
     const n = a.deliver('B', message)
-    const allowed = a.allowed(...responses(n), { kind: 'cut', letter: n, durable: true })
+    const allowed = a.allowed(...responses(n), { kind: 'truncate-and-accept', message: n, durable: true })
     // A truncation that deletes nothing equals a plain accept, and has no button.
     expect(
       allowed
         .map(action => action.kind)
-        .filter(allowedKind => allowedKind !== 'cut' || terms.length > message.prev.index),
+        .filter(allowedKind => allowedKind !== 'truncate-and-accept' || terms.length > message.prevLog.index),
     ).toEqual([kind])
     a.perform(allowed[0]!)
     expect(a.terms()).toEqual(after)
@@ -41,35 +47,36 @@ describe('a follower', () => {
 
   test('advances commitIndex only over entries that are known to match the leader’s', () => {
     const a = createNode([1, 2, 2])
-    a.perform({ kind: 'take', letter: a.deliver('B', appendEntries(3, [1, 1], 0, 3, 3)), durable: true })
-    expect([a.self.memory.commitIndex, a.sent]).toEqual([1, [['B', { kind: 'ok', term: 3, match: 1 }]]])
+    a.perform({ kind: 'accept', message: a.deliver('B', appendEntries(3, [1, 1], 0, 3, 3)), durable: true })
+    expect([a.self.memory.commitIndex, a.sent]).toEqual([
+      1,
+      [['B', { kind: 'append-accepted', term: 3, matchIndex: 1 }]],
+    ])
   })
 
   test('hints at the index before the conflicting term, or at the end of a short log', () => {
     const a = createNode([1, 2, 2, 2])
-    for (const index of [4, 9]) a.perform({ kind: 'refuse', letter: a.deliver('B', appendEntries(3, [index, 3])) })
-    expect(a.sent.map(([, rejection]) => rejection)).toMatchObject([{ back: 1 }, { back: 4 }])
+    for (const index of [4, 9]) a.perform({ kind: 'reject', message: a.deliver('B', appendEntries(3, [index, 3])) })
+    expect(a.sent.map(([, rejection]) => rejection)).toMatchObject([{ retryAfterIndex: 1 }, { retryAfterIndex: 4 }])
   })
 
   test.each([
-    [{ index: 2, term: 3 }, 'grant'],
-    [{ index: 3, term: 2 }, 'grant'],
-    [{ index: 2, term: 2 }, 'deny'],
-    [{ index: 9, term: 1 }, 'deny'],
+    [{ index: 2, term: 3 }, 'grant-vote'],
+    [{ index: 3, term: 2 }, 'grant-vote'],
+    [{ index: 2, term: 2 }, 'deny-vote'],
+    [{ index: 9, term: 1 }, 'deny-vote'],
   ])('with last entry 3 of term 2 responds to a candidate with last entry %o: %s', (last, kind) => {
     const a = createNode([1, 2, 2])
-    const message = a.deliver('B', { kind: 'ask-vote', term: 4, last })
-    expect(a.allowed({ kind: 'grant', letter: message }, { kind: 'deny', letter: message })).toEqual([
-      { kind, letter: message },
-    ])
+    const message = a.deliver('B', { kind: 'request-vote', term: 4, lastLog: last })
+    expect(a.allowed({ kind: 'grant-vote', message }, { kind: 'deny-vote', message })).toEqual([{ kind, message }])
   })
 
   test('resets its election timer only for a candidate whose log is up to date', () => {
     const a = createNode([1, 1])
     a.self.clockMs = 9_000
-    a.deliver('B', { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
+    a.deliver('B', { kind: 'request-vote', term: 2, lastLog: { index: 1, term: 1 } })
     expect(a.self.memory.electionTimerStartedAtMs).toBe(0)
-    a.deliver('C', { kind: 'ask-vote', term: 2, last: { index: 2, term: 1 } })
+    a.deliver('C', { kind: 'request-vote', term: 2, lastLog: { index: 2, term: 1 } })
     expect(a.self.memory.electionTimerStartedAtMs).toBe(9_000)
   })
 })
@@ -80,11 +87,11 @@ describe('a leader', () => {
   test('counts only replicas of current-term entries, and ignores replies from earlier terms', () => {
     const a = createNode([1, 2], 3)
     a.winElection()
-    for (const peer of ['B', 'C']) a.deliver(peer, { kind: 'ok', term: 4, match: 2 })
-    a.deliver('B', { kind: 'ok', term: 4, match: 3 })
-    a.deliver('D', { kind: 'ok', term: 2, match: 3 })
+    for (const peer of ['B', 'C']) a.deliver(peer, { kind: 'append-accepted', term: 4, matchIndex: 2 })
+    a.deliver('B', { kind: 'append-accepted', term: 4, matchIndex: 3 })
+    a.deliver('D', { kind: 'append-accepted', term: 2, matchIndex: 3 })
     expect(a.allowed(...commits)).toEqual([])
-    a.deliver('C', { kind: 'ok', term: 4, match: 3 })
+    a.deliver('C', { kind: 'append-accepted', term: 4, matchIndex: 3 })
     // Entry 3 makes the earlier entries safe, so committing only those is slow but correct.
     expect(a.allowed(...commits)).toEqual(commits)
   })
@@ -92,20 +99,23 @@ describe('a leader', () => {
   test('repairs a follower’s log one term at a time, and defers a rejection that hints at no earlier index', () => {
     const a = createNode([1, 1, 2])
     a.winElection()
-    a.perform({ kind: 'catch-up', letter: a.deliver('B', { kind: 'no', term: 3, prev: 3, back: 0 }) })
-    a.perform({ kind: 'catch-up', letter: a.deliver('B', { kind: 'ok', term: 3, match: 2 }) })
+    a.perform({
+      kind: 'catch-up',
+      message: a.deliver('B', { kind: 'append-rejected', term: 3, prevLogIndex: 3, retryAfterIndex: 0 }),
+    })
+    a.perform({ kind: 'catch-up', message: a.deliver('B', { kind: 'append-accepted', term: 3, matchIndex: 2 }) })
     expect(a.sent.map(([, message]) => message)).toEqual([
       appendEntries(3, [0, 0], 2, 1),
       appendEntries(3, [2, 1], 1, 2),
     ])
-    const rejection = a.deliver('B', { kind: 'no', term: 3, prev: 2, back: 2 })
-    expect(needsCatchUp(a.self, messageOf<Message, 'no'>(a.self, rejection))).toBe(false)
+    const rejection = a.deliver('B', { kind: 'append-rejected', term: 3, prevLogIndex: 2, retryAfterIndex: 2 })
+    expect(needsCatchUp(a.self, messageOf<Message, 'append-rejected'>(a.self, rejection))).toBe(false)
   })
 
   test('finds an operation in its log by client id and sequence number', () => {
-    const read = (client: number, number: number): Operation => ({ kind: 'read', key: 'x', customer: client, number })
+    const read = (client: number, seq: number): Operation => ({ kind: 'read', key: 'x', client, seq })
     const log = [read(1, 1), null, read(1, 3), read(2, 1)].map((command, offset) => ({
-      written: offset + 1,
+      writeNumber: offset + 1,
       term: 1,
       command,
     }))
@@ -123,18 +133,19 @@ test('the default fault plan causes truncations, the metric counts them, and no 
   let truncatedCount = 0
   playRound(mission, { seed: 2, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }, fact => {
     metric.fold(state, fact)
-    if (fact.kind === 'acted' && (fact.action as ActionInFact).kind === 'cut') truncatingNodes.add(fact.node)
+    if (fact.kind === 'acted' && (fact.action as ActionInFact).kind === 'truncate-and-accept')
+      truncatingNodes.add(fact.node)
     if (fact.kind !== 'stored') return
     const { log } = fact.disk as Disk
     truncatedCount += (logs.get(fact.node) ?? []).filter(
-      ({ written }, offset) => log[offset]?.written !== written,
+      ({ writeNumber }, offset) => log[offset]?.writeNumber !== writeNumber,
     ).length
     logs.set(fact.node, log)
   })
   expect(truncatingNodes.size).toBeGreaterThanOrEqual(2)
   expect(metric.value(state, 300_000)).toBe(truncatedCount)
   for (const log of logs.values()) {
-    const ids = log.flatMap(({ command }) => (command === null ? [] : `${command.customer} ${command.number}`))
+    const ids = log.flatMap(({ command }) => (command === null ? [] : `${command.client} ${command.seq}`))
     expect(new Set(ids).size).toBe(ids.length)
   }
 })

@@ -19,9 +19,9 @@ describe('the action panel', () => {
     const selected = () => a.panel().cards.find(({ state }) => state === 'hot')?.message.n
     const [first, second] = [a.deliver('B', appendEntries(1, [1, 1], 1)), a.deliver('B', appendEntries(1, [2, 1], 1))]
     expect(selected()).toBe(first)
-    a.perform({ kind: 'take', letter: first, durable: true })
+    a.perform({ kind: 'accept', message: first, durable: true })
     expect(selected()).toBe(second)
-    a.perform({ kind: 'take', letter: second, durable: true })
+    a.perform({ kind: 'accept', message: second, durable: true })
     expect(selected()).toBeUndefined()
   })
 
@@ -41,7 +41,7 @@ describe('the action panel', () => {
     const a = createNode([1, 2], 3)
     a.winElection()
     a.self.memory.commitIndex = 1
-    for (const peer of ['B', 'C']) a.deliver(peer, { kind: 'ok', term: 4, match: 2 })
+    for (const peer of ['B', 'C']) a.deliver(peer, { kind: 'append-accepted', term: 4, matchIndex: 2 })
     expect(a.panel().view.hint).toContain('Wait until a majority has an entry of term 4')
     expect(a.panel().dock.map(({ action, consequence, warning }) => [action, consequence, warning !== null])).toEqual([
       [{ kind: 'commit', index: 2 }, 'term 2, on 3 of 5', false],
@@ -49,13 +49,13 @@ describe('the action panel', () => {
     ])
   })
 
-  test.each([1, 5, 9])('offers to commit entry %i of nine uncommitted ones once a majority has it', match => {
+  test.each([1, 5, 9])('offers to commit entry %i of nine uncommitted ones once a majority has it', matchIndex => {
     const a = createNode([1, 1, 1, 1, 1, 1, 1, 1])
     a.winElection()
-    for (const peer of ['B', 'C']) a.deliver(peer, { kind: 'ok', term: 2, match })
+    for (const peer of ['B', 'C']) a.deliver(peer, { kind: 'append-accepted', term: 2, matchIndex })
     const actions = a.panel().dock.map(({ action }) => action)
     expect(actions).toHaveLength(3)
-    expect(actions).toContainEqual({ kind: 'commit', index: match })
+    expect(actions).toContainEqual({ kind: 'commit', index: matchIndex })
   })
 
   test('keeps an entry’s shortcut while other entries are committed and appended', () => {
@@ -64,7 +64,7 @@ describe('the action panel', () => {
     a.winElection()
     const { id, shortcut } = commitButton(3)!
     a.perform({ kind: 'commit', index: 1 })
-    a.self.disk.log.push({ written: 4, term: 2, command: null })
+    a.self.disk.log.push({ writeNumber: 4, term: 2, command: null })
     expect(commitButton(3)).toMatchObject({ id, shortcut })
     expect(a.panel().dock.map(button => button.shortcut)).toEqual([5, 6, 7])
   })
@@ -74,26 +74,30 @@ describe('the action panel', () => {
     const pendingRule = (level: 'L0' | 'L2') => backlogOf(mission, level, a.self).rule
     const first = a.deliver('B', appendEntries(2, [4, 2]))
     a.deliver('B', appendEntries(2, [3, 2], 1))
-    a.perform({ kind: 'refuse', letter: first })
+    a.perform({ kind: 'reject', message: first })
     expect(a.panel().cards.filter(({ state }) => state === 'hot' || state === 'new')).toEqual([])
     expect(pendingRule('L0')).toBeNull()
     const again = a.deliver('B', appendEntries(2, [5, 2]))
-    expect([pendingRule('L0'), pendingRule('L2')]).toEqual(['refuse-again', null])
-    a.perform({ kind: 'refuse', letter: again })
-    a.perform({ kind: 'cut', letter: a.deliver('B', appendEntries(2, [1, 1], 4)), durable: true })
+    expect([pendingRule('L0'), pendingRule('L2')]).toEqual(['reject-again', null])
+    a.perform({ kind: 'reject', message: again })
+    a.perform({ kind: 'truncate-and-accept', message: a.deliver('B', appendEntries(2, [1, 1], 4)), durable: true })
     a.deliver('B', appendEntries(2, [7, 2]))
-    expect(pendingRule('L2')).toBe('refuse')
+    expect(pendingRule('L2')).toBe('reject')
   })
 
   test.each([2, 3])('flags a reply only if its entry is truncated (truncation at index %i)', truncateAt => {
     const a = createNode([1, 1, 1])
-    const operation = { kind: 'write', customer: 1, number: 1, key: 'x', value: 59 } as const
+    const operation = { kind: 'write', client: 1, seq: 1, key: 'x', value: 59 } as const
     a.self.disk.log[1]!.command = operation
     a.self.requests.push({ n: 1, operation, atMs: 0, deadlineAtMs: 9 })
     a.self.memory.commitIndex = 2
     a.perform({ kind: 'apply' })
-    a.perform({ kind: 'answer', request: 1 })
-    a.perform({ kind: 'cut', letter: a.deliver('B', appendEntries(2, [truncateAt - 1, 1], 1)), durable: true })
+    a.perform({ kind: 'reply', request: 1 })
+    a.perform({
+      kind: 'truncate-and-accept',
+      message: a.deliver('B', appendEntries(2, [truncateAt - 1, 1], 1)),
+      durable: true,
+    })
     expect(a.panel().view).toMatchObject(
       truncateAt === 2
         ? {
@@ -110,14 +114,14 @@ describe('the drawing', () => {
   test('shows only a candidate’s last entry, and marks the local entries that it lacks', () => {
     const a = createNode([1, 1, 3, 3, 3])
     a.self.memory.commitIndex = 2
-    a.deliver('D', { kind: 'ask-vote', term: 5, last: { index: 4, term: 4 } })
+    a.deliver('D', { kind: 'request-vote', term: 5, lastLog: { index: 4, term: 4 } })
     expect(['own', 'leaving', 'told'].map(tone => boxesOf(a.self, tone))).toEqual([2, 2, 1])
     expect(textsOf(a.self)).toEqual(expect.arrayContaining(['term 4', 'ends', 'not in the log of D']))
   })
 
   test('reports a truncation for a limited time', () => {
     const a = createNode([1, 1, 1])
-    a.perform({ kind: 'cut', letter: a.deliver('B', appendEntries(2, [1, 1], 1)), durable: true })
+    a.perform({ kind: 'truncate-and-accept', message: a.deliver('B', appendEntries(2, [1, 1], 1)), durable: true })
     expect(textsOf(a.self)).toContain('you truncated 2 entries here')
     a.self.clockMs += 13_000
     expect(textsOf(a.self).join()).not.toContain('truncated')
@@ -125,7 +129,7 @@ describe('the drawing', () => {
 
   test('compares the log with that of the candidate whose card is selected', () => {
     const a = createNode([1, 1, 1])
-    for (const from of ['E', 'B']) a.deliver(from, { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
+    for (const from of ['E', 'B']) a.deliver(from, { kind: 'request-vote', term: 2, lastLog: { index: 1, term: 1 } })
     expect(replicatedLog.view.drawing!(a.self, CANVASES[0], null, a.self.inbox[0]).marks).toContainEqual(
       expect.objectContaining({ text: 'not in the log of E' }),
     )
@@ -133,7 +137,7 @@ describe('the drawing', () => {
 
   test('keeps what earlier messages revealed, and marks no conflict if the consistency check fails', () => {
     const a = createNode([1, 1, 1, 1])
-    a.perform({ kind: 'refuse', letter: a.deliver('B', appendEntries(2, [3, 2], 1)) })
+    a.perform({ kind: 'reject', message: a.deliver('B', appendEntries(2, [3, 2], 1)) })
     a.deliver('B', appendEntries(2, [4, 2]))
     expect(['told', 'leaving'].map(tone => boxesOf(a.self, tone))).toEqual([2, 0])
   })
@@ -160,9 +164,9 @@ describe('the debrief', () => {
 
   test('names the committed entry that a candidate lacked', () => {
     const a = createNode([1, 1, 1])
-    const message = a.deliver('B', { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
+    const message = a.deliver('B', { kind: 'request-vote', term: 2, lastLog: { index: 1, term: 1 } })
     a.self.memory.commitIndex = 2
-    expect(review(a.self, { kind: 'grant', letter: message }, clusterOf(a.self, createNode([1]).self))).toMatchObject({
+    expect(review(a.self, { kind: 'grant-vote', message }, clusterOf(a.self, createNode([1]).self))).toMatchObject({
       actual: 'Your log was more up to date: 3 entries, last term 1. B lacked the committed entry 2.',
       suitedActual: false,
     })

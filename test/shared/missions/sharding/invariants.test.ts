@@ -17,13 +17,13 @@ function persist(
   epoch: number,
   status: 'held' | 'leaving' | 'gone',
 ): number {
-  const shard = { range: 3, epoch, values: {} }
+  const shard = { shardId: 3, epoch, values: {} }
   const disk: Disk = {
     map: { owners: [], epochs: [] },
-    held: status === 'held' ? [shard] : [],
-    taken: SHARD_IDS.map(shardId => (shardId === 3 ? epoch : 0)),
-    leaving: status === 'leaving' ? { shard, to: 'E', isServed: false } : null,
-    crowdedFrom: 2,
+    shards: status === 'held' ? [shard] : [],
+    highestEpochs: SHARD_IDS.map(shardId => (shardId === 3 ? epoch : 0)),
+    outgoingMove: status === 'leaving' ? { shard, to: 'E', isServed: false } : null,
+    overloadThreshold: 2,
   }
   return harness.emit(atMs, { kind: 'stored', node, disk, before: [], because: [] })
 }

@@ -9,7 +9,7 @@ import { B, E, sharding, startCluster } from './students.ts'
 import { withOverrides } from '../../sim/probe.ts'
 
 const violatedInvariants = (facts: readonly Fact[]): string[] =>
-  facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : []))
+  facts.flatMap(fact => (fact.kind === 'violated' ? fact.invariant : []))
 const repliersFor = (facts: readonly Fact[], shardId: number): string[] =>
   facts.flatMap(fact => (fact.kind === 'replied' && shardIdOf(fact.reply as Reply) === shardId ? fact.node : []))
 
@@ -18,24 +18,24 @@ describe('a draft', () => {
     const { buttons, act } = startCluster()
     const first = buttons(B)
     expect(first).toEqual(['1 Move 1', '2 Move 2', '3 Move 3', '4 Move 4', '5 Move 5', '6 Offer help'])
-    act(B, { kind: 'pick', range: '3' })
+    act(B, { kind: 'pick-shard', shardId: '3' })
     expect(buttons(B)).toEqual(['3 Back', '4 to A', '5 to C', '6 to D', '7 to E'])
-    act(B, { kind: 'put-back' })
+    act(B, { kind: 'cancel-draft' })
     expect(buttons(B)).toEqual(first)
   })
 
   test('can be started by a node without shards, and omits one of six peers to make room for Back', () => {
     const { buttons, act } = startCluster(7)
     expect(buttons(6)).toEqual(['6 Offer help'])
-    act(6, { kind: 'volunteer' })
+    act(6, { kind: 'start-offer' })
     expect(buttons(6)).toHaveLength(6)
     expect(buttons(6)).toEqual(expect.arrayContaining(['3 Back', '5 to B']))
   })
 
   test('of an offer is cancelled by an incoming shard, so that the MOVE card has buttons', () => {
-    const { buttons, act, give, wait } = startCluster()
-    act(E, { kind: 'volunteer' })
-    give(3)
+    const { buttons, act, moveShard, wait } = startCluster()
+    act(E, { kind: 'start-offer' })
+    moveShard(3)
     wait(7_000)
     expect(buttons(E)).toEqual(['6 Offer help', '8 Take over', '9 Acknowledge only'])
   })
@@ -43,33 +43,33 @@ describe('a draft', () => {
 
 describe('the shortcut of a shard', () => {
   test('stays the same when the load changes and when another shard moves away', () => {
-    const { buttons, give, wait, respondToMove } = startCluster()
+    const { buttons, moveShard, wait, respondToMove } = startCluster()
     const first = buttons(B)
     for (let step = 0; step < 10; step++) {
       wait(3_000)
       expect(buttons(B)).toEqual(first)
     }
-    give(3)
+    moveShard(3)
     wait(7_000)
-    respondToMove('take')
+    respondToMove('install-shard')
     wait(7_000)
     expect(buttons(B)).toEqual(first.filter(button => button !== '3 Move 3'))
   })
 
   test('is a free one if two shards would share it, and a sixth shard gets none until one is free', () => {
-    const { buttons, give, wait, respondToMove } = startCluster(4)
+    const { buttons, moveShard, wait, respondToMove } = startCluster(4)
     expect(buttons(B)).toEqual(['1 Move 6', '2 Move 2', '3 Move 3', '4 Move 4', '5 Move 5', '6 Offer help'])
-    give(4, 'D')
+    moveShard(4, 'D')
     wait(7_000)
-    respondToMove('take', 3)
+    respondToMove('install-shard', 3)
     wait(7_000)
     expect(buttons(B)).toEqual(['1 Move 6', '2 Move 2', '3 Move 3', '4 Move 7', '5 Move 5', '6 Offer help'])
   })
 
   test('leaves room for the map button at L0, and no shortcut has two meanings', () => {
-    const { buttons, give, wait } = startCluster(5, 3, 'student', 'L0')
+    const { buttons, moveShard, wait } = startCluster(5, 3, 'student', 'L0')
     expect(buttons(B)).toContain('9 Send your map')
-    give(3)
+    moveShard(3)
     wait(15_000)
     expect(buttons(E).filter(button => button.startsWith('9'))).toEqual(['9 Acknowledge only'])
   })
@@ -77,35 +77,35 @@ describe('the shortcut of a shard', () => {
 
 describe('a move', () => {
   test('makes the shard unavailable until the recipient takes it over', () => {
-    const { facts, give, wait, respondToMove, self } = startCluster()
-    give(3)
+    const { facts, moveShard, wait, respondToMove, self } = startCluster()
+    moveShard(3)
     wait(100)
     const from = facts.length
     wait(60_000)
     expect(repliersFor(facts.slice(from), 3)).toEqual([])
     expect(facts.slice(from).some(({ kind }) => kind === 'expired')).toBe(true)
-    respondToMove('take')
+    respondToMove('install-shard')
     wait(60_000)
     expect(new Set(repliersFor(facts.slice(from), 3))).toEqual(new Set(['E']))
-    expect([self(B).disk.leaving, self(0).disk.map.owners[3], violatedInvariants(facts)]).toEqual([null, 'E', []])
+    expect([self(B).disk.outgoingMove, self(0).disk.map.owners[3], violatedInvariants(facts)]).toEqual([null, 'E', []])
   })
 
   test('loses the shard if the recipient acknowledges without taking it over', () => {
-    const { facts, give, wait, respondToMove } = startCluster()
-    give(3)
+    const { facts, moveShard, wait, respondToMove } = startCluster()
+    moveShard(3)
     wait(7_000)
-    respondToMove('confirm')
+    respondToMove('ack-move')
     wait(40_000)
     expect(violatedInvariants(facts)).toEqual(['no-lost-range'])
   })
 
   test('is never sent if a power failure undoes it, and resumes after a crash', () => {
     const outcome = (type: 'power-cut' | 'crash'): boolean[] => {
-      const { give, injectFault, wait, self } = startCluster()
-      give(3)
+      const { moveShard, injectFault, wait, self } = startCluster()
+      moveShard(3)
       injectFault(type, 'B')
       wait(20_000)
-      return [self(B).disk.leaving !== null, self(E).inbox.some(({ body }) => body.kind === 'move')]
+      return [self(B).disk.outgoingMove !== null, self(E).inbox.some(({ body }) => body.kind === 'move')]
     }
     expect([outcome('power-cut'), outcome('crash')]).toEqual([
       [false, false],

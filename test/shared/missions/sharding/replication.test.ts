@@ -45,7 +45,7 @@ test('with replication, one node serves the writes of a shard, two serve its rea
     return Math.max(...SHARD_IDS.map(shardId => nodesFor(shardId).size))
   }
   expect([maxNodes('stored'), maxNodes('value')]).toEqual([1, 2])
-  expect(new Set(withReplicas.facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : [])))).toEqual(
+  expect(new Set(withReplicas.facts.flatMap(fact => (fact.kind === 'violated' ? fact.invariant : [])))).toEqual(
     new Set(['linearizable']),
   )
 })

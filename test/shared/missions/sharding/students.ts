@@ -38,14 +38,14 @@ export function startCluster(nodes = 5, seed = 3, others: PlayedBy = 'student', 
       const { dock, cards } = buildActionPanel(sharding, sim.self(seat), level, NO_SELECTION, null)
       return [...dock, ...cards.flatMap(card => card.buttons)].map(({ shortcut, label }) => `${shortcut} ${label}`)
     },
-    give(shardId: number, to = 'E'): void {
-      act(B, { kind: 'pick', range: String(shardId) })
-      act(B, { kind: 'give', to })
+    moveShard(shardId: number, to = 'E'): void {
+      act(B, { kind: 'pick-shard', shardId: String(shardId) })
+      act(B, { kind: 'move-shard', to })
     },
     /** Makes the node at `seat` respond to the latest MOVE that was delivered. */
-    respondToMove(kind: 'take' | 'confirm', seat = E): void {
+    respondToMove(kind: 'install-shard' | 'ack-move', seat = E): void {
       const move = facts.findLast(fact => fact.kind === 'delivered' && fact.body.kind === 'move')
-      act(seat, { kind, letter: move?.kind === 'delivered' ? move.message : '' })
+      act(seat, { kind, message: move?.kind === 'delivered' ? move.message : '' })
     },
     injectFault(type: 'power-cut' | 'crash', node: string): void {
       sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: type, type, params: { nodes: [node] }, durationMs: 2_000 })

@@ -42,12 +42,12 @@ test('the prompt, the hint and the debrief say that moving a single hot shard do
     'It needed a replica or a split.',
   )
 
-  act(A, { kind: 'pick', range: '0' })
+  act(A, { kind: 'pick-shard', shardId: '0' })
   expect(screenOf(cluster, A).hints).toEqual([expect.stringMatching(/^Go back/)])
   for (const to of self(A).peers) {
-    const give = { kind: 'give', to }
-    expect(sharding.protocol.allows(self(A), { on: 'timer', name: 'picked', dueMs: 0 }, give)).toBe(false)
-    expect(sharding.debrief.reviewer!.review(self(A), give, groundTruthOf(sim))).toMatchObject({
+    const moveShard = { kind: 'move-shard', to }
+    expect(sharding.protocol.allows(self(A), { on: 'timer', name: 'move-draft', dueMs: 0 }, moveShard)).toBe(false)
+    expect(sharding.debrief.reviewer!.review(self(A), moveShard, groundTruthOf(sim))).toMatchObject({
       actual: `It was your only shard: the queue only moved to ${to}.`,
       suitedActual: false,
     })
@@ -56,13 +56,13 @@ test('the prompt, the hint and the debrief say that moving a single hot shard do
 
 test('the screen confirms an offer, reports its outcome and counts the requests for the incoming shard', () => {
   const cluster = startCluster()
-  const { self, act, wait, give } = cluster
-  act(E, { kind: 'volunteer' })
-  act(E, { kind: 'offer', to: 'B' })
+  const { self, act, wait, moveShard } = cluster
+  act(E, { kind: 'start-offer' })
+  act(E, { kind: 'send-offer', to: 'B' })
   expect(screenOf(cluster, E).prompt).toBe('You offered help to B. It may send a shard.')
   wait(6_000)
   expect(screenOf(cluster, E).prompt).toBe('You offered help to B. No shard has arrived yet.')
-  give(3)
+  moveShard(3)
   waitUntil(cluster, () => self(E).requests.length > 0)
   expect(screenOf(cluster, E)).toMatchObject({
     prompt: 'Shard 3 is on its way to you.',
@@ -78,9 +78,9 @@ test('the prompt describes an overload as past once the queue has shrunk', () =>
 })
 
 test('a review gives both shard counts if the map of the node was stale', () => {
-  const { sim, self, give } = startCluster()
-  const offer = { kind: 'offer', to: 'B' }
-  give(3)
+  const { sim, self, moveShard } = startCluster()
+  const offer = { kind: 'send-offer', to: 'B' }
+  moveShard(3)
   expect(sharding.debrief.reviewer!.review(self(A), offer, groundTruthOf(sim))?.actual).toContain(
     'B owned 4 shards (your map said 5)',
   )
@@ -90,16 +90,16 @@ test('the prompt and the review state the effect of a move on the queue, and tha
   const cluster = startCluster()
   const { sim, self, act } = cluster
   const shardIds = [1, 2, 3, 4, 5]
-  const toE = { kind: 'give', to: 'E' }
+  const toE = { kind: 'move-shard', to: 'E' }
   waitUntil(cluster, () => queueOf(self(B)).length === 4)
   const coldShardId = shardIds.find(shardId => pendingCount(self(B), shardId) === 0)!
   const queuedShardId = shardIds.find(shardId => pendingCount(self(B), shardId) === 1)!
-  act(B, { kind: 'pick', range: String(queuedShardId) })
+  act(B, { kind: 'pick-shard', shardId: String(queuedShardId) })
   expect(screenOf(cluster, B).prompt).toBe(`Move shard ${queuedShardId} to whom? Queue drops to 3.`)
   const relief = sharding.debrief.reviewer!.review(self(B), toE, groundTruthOf(sim))!
 
-  act(B, { kind: 'put-back' })
-  act(B, { kind: 'pick', range: String(coldShardId) })
+  act(B, { kind: 'cancel-draft' })
+  act(B, { kind: 'pick-shard', shardId: String(coldShardId) })
   expect(screenOf(cluster, B)).toMatchObject({
     prompt: `Move shard ${coldShardId} to whom? Queue stays at 4.`,
     drawing: expect.stringContaining('helps only later'),
@@ -124,7 +124,7 @@ test('the student in solo practice starts with the most shards, in a cluster of 
       hidden: false,
     })
     const { self } = startCluster(nodes)
-    const counts = settings.playedBy.map((_, seat) => self(seat).disk.held.length)
+    const counts = settings.playedBy.map((_, seat) => self(seat).disk.shards.length)
     expect(counts[settings.playedBy.indexOf('student')]).toBe(Math.max(...counts))
   }
 })

@@ -45,10 +45,10 @@ describe('hashes', () => {
     const ids = ['A', 'B', 'C']
     const prefixes: MessageIdPrefixCache = ids.flatMap(() => ids.map(() => new Map()))
     for (const [from, to, kind, about, attempt] of [
-      [0, 1, 'beat', '3.17', 1],
-      [0, 1, 'beat', '3.18', 2],
-      [2, 0, 'ask-vote', '4', 12],
-      [0, 1, 'beat', '3.17', 1],
+      [0, 1, 'heartbeat', '3.17', 1],
+      [0, 1, 'heartbeat', '3.18', 2],
+      [2, 0, 'request-vote', '4', 12],
+      [0, 1, 'heartbeat', '3.17', 1],
     ] as const) {
       const message = buildMessageId(getIdPrefix(prefixes, ids, from, to, kind), about, attempt)
       expect(message).toBe(`${ids[from]}>${ids[to]} ${kind} ${about} #${attempt}`)
@@ -57,8 +57,13 @@ describe('hashes', () => {
     const key = (to: number, kind: string, about: string): number =>
       attemptKey(getIdPrefix(prefixes, ids, 0, to, kind), about)
     expect(
-      new Set([key(1, 'beat', '1'), key(2, 'beat', '1'), key(1, 'vote', '1'), key(1, 'beat', '2'), key(1, 'beat', '1')])
-        .size,
+      new Set([
+        key(1, 'heartbeat', '1'),
+        key(2, 'heartbeat', '1'),
+        key(1, 'vote', '1'),
+        key(1, 'heartbeat', '2'),
+        key(1, 'heartbeat', '1'),
+      ]).size,
     ).toBe(4)
   })
 
@@ -160,9 +165,9 @@ test('hasFired is true exactly for the recorded due times', () => {
       const node = createHarness().sim.world.nodes[0]
       if (node === undefined) throw new Error('the first node is gone')
       dues.forEach((dueMs, n) => {
-        recordFired(node, 'beat', dueMs)
-        for (let ms = -1; ms < 14; ms++) expect(hasFired(node, 'beat', ms)).toBe(dues.slice(0, n + 1).includes(ms))
-        expect(hasFired(node, 'stand', dueMs)).toBe(false)
+        recordFired(node, 'heartbeat', dueMs)
+        for (let ms = -1; ms < 14; ms++) expect(hasFired(node, 'heartbeat', ms)).toBe(dues.slice(0, n + 1).includes(ms))
+        expect(hasFired(node, 'election', dueMs)).toBe(false)
       })
     }),
     propertyRuns({ test: 30, soak: 300 }),

@@ -49,7 +49,7 @@ describe('a cluster', () => {
     const contactedNodes = (contactNodes?: Mission['workload']['contactNodes']) => {
       const workload = { stickyPercent: 0, ...(contactNodes === undefined ? {} : { contactNodes }) }
       const harness = createHarness({
-        customers: true,
+        hasClients: true,
         mission: { setup: { assignRoles: cast }, workload },
       })
       harness.sim.runUntil(60_000)

@@ -30,7 +30,7 @@ describe('time', () => {
   })
 
   test('time does not run back, and nothing happens after the end', () => {
-    const { sim, facts, act } = createHarness({ customers: true })
+    const { sim, facts, act } = createHarness({ hasClients: true })
     sim.runUntil(5_000)
     sim.runUntil(1_000)
     expect(sim.world.nowMs).toBe(5_000)
@@ -44,7 +44,7 @@ describe('time', () => {
   })
 
   test('nothing happens before the time that nextAtMs returns', () => {
-    const { sim, facts } = createHarness({ customers: true, player: 'bot' })
+    const { sim, facts } = createHarness({ hasClients: true, player: 'bot' })
     for (let n = 0; n < 50; n++) {
       const atMs = sim.nextAtMs()
       if (atMs === null) throw new Error('clients never stop')
@@ -60,7 +60,7 @@ describe('a student action', () => {
   test.each<[string, { [name: string]: Json }, string]>([
     ['of no action', { kind: 'fly' }, 'There is no such action.'],
     ['of the prototype', { kind: 'hasOwnProperty' }, 'There is no such action.'],
-    ['on a letter that is gone', { kind: 'answer', letter: 'B>A note x #1' }, 'That message is gone.'],
+    ['on a letter that is gone', { kind: 'answer', message: 'B>A note x #1' }, 'That message is gone.'],
     ['on a request that is gone', { kind: 'serve', request: 'c0/1' }, 'That request is gone.'],
     ['without its letter', { kind: 'answer' }, 'That message is gone.'],
     ['to itself', { kind: 'say', to: 'A', text: 'x' }, 'to must be one of B, C.'],
@@ -92,10 +92,10 @@ describe('a student action', () => {
     const { act, factsOfKind, sim } = createHarness()
     act(1_000, 1, { kind: 'say', to: 'A', text: 'x' })
     act(1_000, 2, { kind: 'say', to: 'A', text: 'y' })
-    act(2_000, 0, { kind: 'answer', letter: 'C>A note y #1' })
+    act(2_000, 0, { kind: 'answer', message: 'C>A note y #1' })
     expect(factsOfKind('acted').at(-1)).toMatchObject({
       message: 'C>A note y #1',
-      action: { kind: 'answer', letter: 2 },
+      action: { kind: 'answer', message: 2 },
     })
     expect(sim.self(0).inbox.map(message => message.handled)).toEqual([false, true])
   })
@@ -139,7 +139,7 @@ describe('settings', () => {
 
 describe('a fork', () => {
   test('has the same past and future until it receives other inputs', () => {
-    const { sim, act, facts } = createHarness({ customers: true, player: 'bot' })
+    const { sim, act, facts } = createHarness({ hasClients: true, player: 'bot' })
     act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
     sim.runUntil(10_000)
     const forkFacts: string[] = []
@@ -170,7 +170,7 @@ describe('a fork', () => {
   })
 
   test('the world is plain JSON at any time', () => {
-    const { sim, fault } = createHarness({ customers: true, player: 'bot' })
+    const { sim, fault } = createHarness({ hasClients: true, player: 'bot' })
     fault(2_000, 'p', 'pause', { nodes: ['A'] }, 3_000)
     for (let atMs = 2_000; atMs < 20_000; atMs += 500) {
       sim.runUntil(atMs)

@@ -54,12 +54,12 @@ describe('a start position', () => {
     expect(reachedMs).toBeGreaterThan(5_000)
     expect(Math.abs(healedMs - reachedMs)).toBeLessThanOrEqual(500)
     const { position: _none, ...plain } = plan
-    const file = { format: PLAN_FORMAT, title: 'Late', scenario: null, seed: null, steps: chaos } as const
+    const file = { format: PLAN_FORMAT, title: 'Late', missionId: null, seed: null, steps: chaos } as const
     expect(factsOf({ ...plain, chaos: file }).filter(({ kind }) => kind === 'fault-ended')).toEqual([])
   })
 
   test('lets a plan file name its milestones, and rejects unknown ones', () => {
-    const file = { format: PLAN_FORMAT, title: 'Late', scenario: null, seed: null, steps: chaos } as const
+    const file = { format: PLAN_FORMAT, title: 'Late', missionId: null, seed: null, steps: chaos } as const
     expect(parsePlan(encodePlan(file), { mission })).toEqual({ ok: true, plan: file })
     expect(parsePlan(encodePlan(file), { mission: election })).toMatchObject({
       ok: false,

@@ -37,7 +37,7 @@ function outcomesOf(
     if (fact.kind === 'fault-started' && (fact.type === 'burst-loss' || fact.type === 'latency'))
       timeDependent.add(fact.fault)
     if (fact.kind === 'fault-started' && fact.type === 'rate') loadDependent.add(fact.fault)
-    if (fact.kind === 'fault-started' || fact.kind === 'fault-turned')
+    if (fact.kind === 'fault-started' || fact.kind === 'fault-toggled')
       active.set(fact.fault, new Set(fact.links.map(([from, to]) => `${from}>${to}`)))
     else if (fact.kind === 'fault-ended') active.delete(fact.fault)
     else if (fact.kind === 'delivered') deliveries.set(`${fact.message} ${fact.copy} at ${fact.atMs}`, fact.atMs)

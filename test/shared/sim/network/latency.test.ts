@@ -3,16 +3,16 @@ import { draw } from '#shared/sim/engine/random.ts'
 import { LOG_NORMAL_QUANTILES, sampleLatencyMs } from '#shared/sim/network/latency.ts'
 import type { LatencyDistribution } from '#shared/sim/model/types.ts'
 
-const human: LatencyDistribution = { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 }
+const human: LatencyDistribution = { shape: 'log-normal', medianMs: 2_500, minMs: 1_500, maxMs: 6_000 }
 const shapes: Exclude<LatencyDistribution, { shape: 'tail' }>[] = [
   human,
-  { shape: 'uniform', leastMs: 200, mostMs: 600 },
+  { shape: 'uniform', minMs: 200, maxMs: 600 },
   { shape: 'constant', ms: 40 },
 ]
 
 describe.each(shapes)('$shape', shape => {
-  const max = shape.shape === 'constant' ? shape.ms : shape.mostMs
-  const min = shape.shape === 'constant' ? shape.ms : shape.leastMs
+  const max = shape.shape === 'constant' ? shape.ms : shape.maxMs
+  const min = shape.shape === 'constant' ? shape.ms : shape.minMs
 
   test('gives whole ms within its range, including for extreme draws', () => {
     for (const bits of [0, 1, 2 ** 31, 2 ** 32 - 2, 2 ** 32 - 1]) {

@@ -98,7 +98,7 @@ describe('loss, duplication and latency', () => {
   })
 
   test('copies have independent latencies, and there are at most four', () => {
-    const harness = createHarness({ latency: { shape: 'uniform', leastMs: 100, mostMs: 900 } })
+    const harness = createHarness({ latency: { shape: 'uniform', minMs: 100, maxMs: 900 } })
     for (let n = 0; n < 6; n++) harness.fault(0, `d${n}`, 'duplicate', { from: all, to: all, share: 100 }, null)
     sendMany(harness, 20)
     const sent = harness.factsOfKind('sent')
@@ -109,7 +109,7 @@ describe('loss, duplication and latency', () => {
 
   test('removing one duplication fault does not change the copies of another', () => {
     const latenciesWith = (...ids: string[]): number[][] => {
-      const harness = createHarness({ latency: { shape: 'uniform', leastMs: 100, mostMs: 900 } })
+      const harness = createHarness({ latency: { shape: 'uniform', minMs: 100, maxMs: 900 } })
       for (const id of ids) harness.fault(0, id, 'duplicate', { from: all, to: all, share: 100 }, null)
       sendMany(harness, 50)
       return harness.factsOfKind('sent').map(fact => [...fact.arrivals])
@@ -148,7 +148,7 @@ describe('loss, duplication and latency', () => {
       'B>A note x #1',
       'B>A note x #1 copy 1',
     ])
-    harness.act(3_000, 0, { kind: 'answer', letter: toGlobalMessageId(node, 2) ?? '' })
+    harness.act(3_000, 0, { kind: 'answer', message: toGlobalMessageId(node, 2) ?? '' })
     expect(harness.sim.self(0).inbox.map(message => message.handled)).toEqual([false, true])
     // The fact has the message id that both copies share.
     expect(harness.factsOfKind('acted').at(-1)?.message).toBe('B>A note x #1')
@@ -187,7 +187,7 @@ describe('loss, duplication and latency', () => {
   })
 
   test('a faster message overtakes a slower one: links are not FIFO', () => {
-    const harness = createHarness({ latency: { shape: 'uniform', leastMs: 100, mostMs: 5_000 } })
+    const harness = createHarness({ latency: { shape: 'uniform', minMs: 100, maxMs: 5_000 } })
     sendMany(harness, 50)
     const order = harness.factsOfKind('delivered').map(fact => Number(fact.message.split('#')[1]))
     expect(order).not.toEqual(order.toSorted((a, b) => a - b))

@@ -14,7 +14,7 @@ const lastRequest = (harness: Harness): string => {
 }
 
 test('an unanswered request expires exactly at its deadline and is removed from its node', () => {
-  const harness = createHarness({ customers: true })
+  const harness = createHarness({ hasClients: true })
   harness.sim.runUntil(6_500)
   const [request, expired] = [harness.factsOfKind('requested')[0], harness.factsOfKind('expired')[0]]
   expect(expired).toMatchObject({ request: 'c0/1', node: request?.node, atMs: request?.deadlineAtMs, local: 1 })
@@ -23,7 +23,7 @@ test('an unanswered request expires exactly at its deadline and is removed from 
 })
 
 test('a reply ends the request, and after trying every node the client stays with the last', () => {
-  const harness = createHarness({ customers: true, player: 'bot' })
+  const harness = createHarness({ hasClients: true, player: 'bot' })
   harness.sim.runUntil(60_000)
   const replied = harness.factsOfKind('replied')
   expect(replied.length).toBeGreaterThan(10)
@@ -37,7 +37,7 @@ test('a reply ends the request, and after trying every node the client stays wit
 test('the round-robin order does not depend on whether requests were answered', () => {
   const request = (player: 'bot' | 'student'): string[] => {
     const harness = createHarness({
-      customers: true,
+      hasClients: true,
       player,
       nodes: 5,
       mission: { workload: { stickyPercent: 50 } },
@@ -54,7 +54,7 @@ test('the round-robin order does not depend on whether requests were answered', 
 })
 
 test('a reply that waits for an fsync beyond the deadline is never delivered', () => {
-  const harness = createHarness({ customers: true, syncMs: 10_000 })
+  const harness = createHarness({ hasClients: true, syncMs: 10_000 })
   harness.sim.runUntil(2_000)
   const seat = harness.sim.ids.indexOf(harness.factsOfKind('requested')[0]?.node ?? '')
   harness.act(2_100, seat, { kind: 'write', value: 5, to: harness.sim.ids[(seat + 1) % 3] ?? '', durable: true })
@@ -67,7 +67,7 @@ test('a reply that waits for an fsync beyond the deadline is never delivered', (
 })
 
 test('a redirected request keeps its deadline and follows the redirect causally', () => {
-  const harness = createHarness({ customers: true })
+  const harness = createHarness({ hasClients: true })
   harness.sim.runUntil(2_000)
   const first = harness.factsOfKind('requested')[0]
   const seat = harness.sim.ids.indexOf(first?.node ?? '')
@@ -81,7 +81,7 @@ test('a redirected request keeps its deadline and follows the redirect causally'
 })
 
 test('a redirect loop ends with an `unreached` fact after the maximum number of hops', () => {
-  const harness = createHarness({ customers: true })
+  const harness = createHarness({ hasClients: true })
   harness.sim.runUntil(2_000)
   for (let n = 0; n <= REDIRECTS_MAX; n++) {
     const nodeId = harness.factsOfKind('requested').at(-1)?.node ?? ''
@@ -90,8 +90,8 @@ test('a redirect loop ends with an `unreached` fact after the maximum number of 
     harness.sim.runUntil(2_160 + 100 * n)
   }
   expect(harness.factsOfKind('redirected')).toHaveLength(REDIRECTS_MAX + 1)
-  expect(harness.factsOfKind('unreached')).toMatchObject([{ request: 'c0/1', node: null }])
-  expect(Object.keys(harness.factsOfKind('unreached')[0] ?? {}).toSorted()).toEqual([
+  expect(harness.factsOfKind('unreachable')).toMatchObject([{ request: 'c0/1', node: null }])
+  expect(Object.keys(harness.factsOfKind('unreachable')[0] ?? {}).toSorted()).toEqual([
     'atMs',
     'because',
     'before',
@@ -107,16 +107,16 @@ test('a redirect loop ends with an `unreached` fact after the maximum number of 
 })
 
 test('a request to a crashed node fails, blaming the crash, and the client tries again later', () => {
-  const harness = createHarness({ customers: true })
+  const harness = createHarness({ hasClients: true })
   harness.fault(0, 'c', 'crash', { nodes: ['A', 'B', 'C'] }, 4_500)
   harness.sim.runUntil(8_000)
-  expect(harness.factsOfKind('unreached').map(fact => fact.atMs)).toEqual([1_000, 2_000, 3_000, 4_000])
-  expect(harness.factsOfKind('unreached')[0]?.because).toEqual([harness.factsOfKind('fault-started')[0]?.n])
+  expect(harness.factsOfKind('unreachable').map(fact => fact.atMs)).toEqual([1_000, 2_000, 3_000, 4_000])
+  expect(harness.factsOfKind('unreachable')[0]?.because).toEqual([harness.factsOfKind('fault-started')[0]?.n])
   expect(harness.factsOfKind('requested')[0]).toMatchObject({ request: 'c0/5', atMs: 5_000 })
 })
 
 test('a request at a node that crashes expires without any node observing it', () => {
-  const harness = createHarness({ customers: true })
+  const harness = createHarness({ hasClients: true })
   harness.sim.runUntil(2_000)
   const node = harness.factsOfKind('requested')[0]?.node ?? ''
   harness.fault(2_000, 'c', 'crash', { nodes: [node] }, 1_000)
@@ -131,7 +131,7 @@ test('a request to a paused node is handled on resume, unless it has expired', (
     [3_000, true],
     [7_000, false],
   ] as const) {
-    const harness = createHarness({ customers: true })
+    const harness = createHarness({ hasClients: true })
     harness.fault(500, 'p', 'pause', { nodes: ['A', 'B', 'C'] }, pauseMs)
     harness.sim.runUntil(500 + pauseMs)
     expect(harness.factsOfKind('requested').some(fact => fact.request === 'c0/1')).toBe(handled)
@@ -140,7 +140,7 @@ test('a request to a paused node is handled on resume, unless it has expired', (
 })
 
 test('a request to a paused node has one fact for its start and one for its acceptance', () => {
-  const harness = createHarness({ customers: true })
+  const harness = createHarness({ hasClients: true })
   harness.fault(500, 'p', 'pause', { nodes: ['A', 'B', 'C'] }, 3_000)
   harness.sim.runUntil(3_500)
   const [request, requested] = [harness.factsOfKind('asked')[0], harness.factsOfKind('requested')[0]]
@@ -148,7 +148,7 @@ test('a request to a paused node has one fact for its start and one for its acce
     atMs: 1_000,
     node: null,
     request: 'c0/1',
-    customer: 0,
+    client: 0,
     to: requested?.node,
     operation: requested?.operation,
     deadlineAtMs: requested?.deadlineAtMs,
@@ -164,7 +164,7 @@ test('a request to a paused node has one fact for its start and one for its acce
 })
 
 test('the expiry of a request that was never accepted follows its start fact', () => {
-  const harness = createHarness({ customers: true })
+  const harness = createHarness({ hasClients: true })
   harness.fault(500, 'p', 'pause', { nodes: ['A', 'B', 'C'] }, 30_000)
   harness.sim.runUntil(10_000)
   expect(harness.factsOfKind('expired')[0]).toMatchObject({
@@ -175,14 +175,14 @@ test('the expiry of a request that was never accepted follows its start fact', (
 })
 
 test('a request to a healthy node has no separate start fact', () => {
-  const harness = createHarness({ customers: true })
+  const harness = createHarness({ hasClients: true })
   harness.sim.runUntil(60_000)
   expect(harness.factsOfKind('requested').length).toBeGreaterThan(5)
   expect(harness.factsOfKind('asked')).toEqual([])
 })
 
 test('a pending request that expires during a pause is removed on resume', () => {
-  const harness = createHarness({ customers: true })
+  const harness = createHarness({ hasClients: true })
   harness.sim.runUntil(2_000)
   const seat = harness.sim.ids.indexOf(harness.factsOfKind('requested')[0]?.node ?? '')
   harness.fault(2_000, 'p', 'pause', { nodes: [harness.sim.ids[seat] ?? ''] }, 10_000)
@@ -198,7 +198,7 @@ test('a deadline is in true time, so a clock jump during a pause does not move i
     [-20_000, 10_000, false],
     [20_000, 1_000, true],
   ] as const) {
-    const harness = createHarness({ customers: true })
+    const harness = createHarness({ hasClients: true })
     harness.sim.runUntil(2_000)
     const seat = harness.sim.ids.indexOf(harness.factsOfKind('requested')[0]?.node ?? '')
     const nodes = [harness.sim.ids[seat] ?? '']
@@ -217,7 +217,7 @@ test('a deadline is in true time, so a clock jump during a pause does not move i
 
 test('a timer that waits for no pending requests fires when the last one expires', () => {
   const { sim, factsOfKind } = createHarness({
-    customers: true,
+    hasClients: true,
     mission: { protocol: { timers: self => ({ ring: self.requests.length > 0 ? null : 13_000 }) } },
   })
   sim.runUntil(6_500)

@@ -86,7 +86,7 @@ test('rules enabled by a level change run once on fired timers and unhandled mes
 })
 
 test('a bot that takes over a seat handles pending messages, and stops when the student returns', () => {
-  const { sim, act, factsOfKind } = createHarness({ customers: true })
+  const { sim, act, factsOfKind } = createHarness({ hasClients: true })
   act(1_500, 1, { kind: 'say', to: 'A', text: 'x' })
   sim.submit({ kind: 'seat', atMs: 3_000, seat: 0, playedBy: 'bot' })
   sim.submit({ kind: 'seat', atMs: 3_000, seat: 0, playedBy: 'bot' })
@@ -114,7 +114,7 @@ test('rules that were already active do not run again on a level change', () => 
 })
 
 test('a bot that takes over a seat serves its pending requests', () => {
-  const { sim, factsOfKind } = createHarness({ customers: true })
+  const { sim, factsOfKind } = createHarness({ hasClients: true })
   sim.runUntil(2_000)
   const request = factsOfKind('requested')[0]
   sim.submit({ kind: 'seat', atMs: 2_000, seat: sim.ids.indexOf(request?.node ?? ''), playedBy: 'bot' })

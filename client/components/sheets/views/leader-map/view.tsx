@@ -57,9 +57,9 @@ function describeMoment(moment: LeaderMoment, t: LeaderMapText) {
     case 'expired':
       return {
         sentence: t.expired(moment.times),
-        picture: <PacketGlyph family="customer" glyph="P" sizePx={34} />,
+        picture: <PacketGlyph family="client" glyph="P" sizePx={34} />,
       }
-    case 'breached':
+    case 'violated':
       return { sentence: t.violated(moment.invariant), picture: <InvariantStatusIcon state="broken" sizePx={40} /> }
     default:
       return unreachable(moment)

@@ -34,7 +34,7 @@ export function currentAlerts({ session, lobby }: SessionProps): AttentionItem[]
 }
 
 /** Describes what is waiting at an idle student's node, and for how long. */
-export const describeIdleSeat = ({ idleMs, letters: messages, requests }: IdleSeat): string =>
+export const describeIdleSeat = ({ idleMs, messages, requests }: IdleSeat): string =>
   texts.idleFor(Math.round(idleMs / 1_000), messages, requests)
 
 /** Shows which clusters need the instructor's attention, why, and what to say to them. */
@@ -89,7 +89,7 @@ function formatHeadline(alert: AttentionItem): string {
 /** Returns what the instructor should say or do. */
 function formatAdvice(alert: AttentionItem, mission: Mission, { level, clusters }: SessionProps['lobby']): string {
   const { name, idle } = alert
-  const sum = (field: 'letters' | 'requests'): number => idle.reduce((total, item) => total + item[field], 0)
+  const sum = (field: 'messages' | 'requests'): number => idle.reduce((total, item) => total + item[field], 0)
   // Prefer student names, but use node ids when there are more than two, to save space.
   const idleNames = formatList(
     idle.map(({ cluster, seat }) => clusters[cluster]?.seats[seat]?.[idle.length > 2 ? 'node' : 'name'] ?? ''),
@@ -109,7 +109,7 @@ function formatAdvice(alert: AttentionItem, mission: Mission, { level, clusters 
     return mission.scoring.invariants[alert.violation.invariant]?.sentence(alert.violation.values) ?? ''
   const rule = mission.protocol.rules[idle.find(item => item.rule !== null)?.rule ?? '']
   const sentence = rule === undefined ? null : resolveText(rule.sentence, mission, level)
-  if (sum('letters') > 0) return texts.suggestion(texts.lookLeft(name, sum('letters')))
+  if (sum('messages') > 0) return texts.suggestion(texts.lookLeft(name, sum('messages')))
   if (sum('requests') > 0) return texts.suggestion(texts.lookRight(name, sum('requests')))
   // The rule's first sentence is enough to read aloud.
   return texts.suggestion(

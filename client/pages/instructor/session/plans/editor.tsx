@@ -84,7 +84,7 @@ export function PlanEditor({ initialPlan, onStart, onBack }: PlanEditorProps) {
             mission,
             // Start positions belong to a mission, so clear them when the mission changes.
             steps:
-              mission.scenario === plan.mission.scenario
+              mission.missionId === plan.mission.missionId
                 ? steps
                 : steps.map(item => ({ ...item, cues: item.cues.map(cue => withStartPosition(cue, undefined)) })),
           })
@@ -157,10 +157,10 @@ function MissionFields({ mission, onChange }: { mission: SessionMission; onChang
     <div class="plan-row">
       <SelectField
         label={t.mission}
-        value={mission.scenario}
+        value={mission.missionId}
         options={courseEntries.map(({ id }) => id)}
         nameOf={missionName}
-        onChange={missionId => change({ scenario: missionId, faults: 'mission' })}
+        onChange={missionId => change({ missionId, faults: 'mission' })}
       />
       <SelectField
         label={t.level}
@@ -179,10 +179,10 @@ function MissionFields({ mission, onChange }: { mission: SessionMission; onChang
       <label class="plan-check">
         <input
           type="checkbox"
-          checked={mission.sameLuck}
-          onChange={event => change({ sameLuck: event.currentTarget.checked })}
+          checked={mission.sameSeed}
+          onChange={event => change({ sameSeed: event.currentTarget.checked })}
         />
-        {t.sameLuck}
+        {t.sameSeed}
       </label>
     </div>
   )

@@ -8,8 +8,8 @@ function formatExpectation(expected: FieldConstraint): string {
   switch (expected.is) {
     case 'type':
       return Object.entries(t.type).find(([type]) => type === expected.type)?.[1] ?? t.type.number
-    case 'most':
-    case 'least':
+    case 'max':
+    case 'min':
       return t[expected.is][expected.of](expected.bound)
     case 'one-of':
       return t.oneOf(expected.values.join(', '))

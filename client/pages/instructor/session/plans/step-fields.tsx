@@ -64,7 +64,7 @@ export function StepFields({ plan, step, onChange }: StepProps) {
             <CueFields cue={cue} onChange={next => change({ cues: replaceItem(cues, index, next) })} />
             {cue.kind === 'round' && (
               <PositionField
-                mission={getMissionIfLoaded(plan.mission.scenario) ?? { setup: {} }}
+                mission={getMissionIfLoaded(plan.mission.missionId) ?? { setup: {} }}
                 value={cue.position}
                 labels={instructorTexts.setup.position}
                 onChange={id => change({ cues: replaceItem(cues, index, withStartPosition(cue, id)) })}

@@ -123,7 +123,7 @@ function paintClientFlags(
     context.lineTo(x(at), upper + FLAG_HEIGHT_PX)
     context.stroke()
     // A request is filled, a reply is outlined, and a violating reply is filled red.
-    context.fillStyle = isViolation ? palette.fault : isRequest ? palette.customer : palette.ground
+    context.fillStyle = isViolation ? palette.fault : isRequest ? palette.client : palette.ground
     context.fillRect(from, upper, flagWidth, FLAG_HEIGHT_PX - 2)
     context.strokeRect(from, upper, flagWidth, FLAG_HEIGHT_PX - 2)
     context.fillStyle = isViolation ? palette['on-fault'] : isRequest ? palette.stage : palette.ink

@@ -22,7 +22,7 @@ export const english = {
     sources: { 'lamport-1978': 'opening section' },
     summary:
       'Five nodes, each seeing only its own surroundings. C has crashed and E is paused. Two messages are in flight, and a client waits at A.',
-    labels: { buy: 'buy a book', customer: 'client', crashed: 'crashed', paused: 'paused' },
+    labels: { buy: 'buy a book', client: 'client', crashed: 'crashed', paused: 'paused' },
   },
   illusions: {
     idea: ['Fast memory, one clock, one order, no failure:', 'a network gives you none of them.'],

@@ -24,7 +24,7 @@ export const spanish: typeof english = {
     sources: { 'lamport-1978': 'sección inicial' },
     summary:
       'Cinco nodos; cada uno ve solo su entorno. C se ha caído y E está en pausa. Hay dos mensajes en tránsito, y un cliente espera en A.',
-    labels: { buy: 'un libro', customer: 'cliente', crashed: 'caído', paused: 'en pausa' },
+    labels: { buy: 'un libro', client: 'cliente', crashed: 'caído', paused: 'en pausa' },
   },
   illusions: {
     idea: ['Memoria rápida, un reloj, un orden, sin fallos:', 'una red no te da nada de eso.'],

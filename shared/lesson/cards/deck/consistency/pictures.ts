@@ -16,7 +16,7 @@ function requestAndReply(
   const x = 550 + side * 286
   return [
     node([550 + side * 130, y], nodeId, { radius: 38 }),
-    labelledPacket([x, y - 25], 176, 'customer', request),
+    labelledPacket([x, y - 25], 176, 'client', request),
     labelledPacket([x, y + 25], 176, 'answer', answer, nodeId === 'A' ? { ...style, pointsLeft: true } : style),
   ]
 }
@@ -46,7 +46,7 @@ export const pictures: CardPictures<typeof english> = {
       ...[labels.price, labels.cart, labels.pay].flatMap((request, row) => {
         const y = 104 + row * 82
         return [
-          labelledPacket([450, y], 210, 'customer', request, { height: 48 }),
+          labelledPacket([450, y], 210, 'client', request, { height: 48 }),
           ...columns.map(([x]) => box([x - 24, y - 24], 48, 48, 'empty')),
         ]
       }),

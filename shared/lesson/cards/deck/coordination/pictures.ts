@@ -119,7 +119,7 @@ export const pictures: CardPictures<typeof english> = {
     node([500, 268], 'D', { radius: 34 }),
     node([586, 170], 'E', { radius: 34 }),
     ...arrow([668, 170], [628, 170]),
-    labelledPacket([801, 170], 250, 'customer', labels.who),
+    labelledPacket([801, 170], 250, 'client', labels.who),
   ],
 
   fencing(labels) {
@@ -153,7 +153,7 @@ export const pictures: CardPictures<typeof english> = {
       note([LEFT + 26, till + 44], labels.till),
       ...lane(bank, 'B'),
       note([LEFT + 26, bank + 44], labels.bank),
-      labelledPacket([176, till], 124, 'customer', labels.pay),
+      labelledPacket([176, till], 124, 'client', labels.pay),
       ...order(270),
       event([380, bank]),
       event([450, bank]),
@@ -175,7 +175,7 @@ export const pictures: CardPictures<typeof english> = {
     const y = 262
     const client = (x: number, secondsLeft: number): CardShape[] => [
       box([x - 16, y - 30 - secondsLeft * 7], 32, secondsLeft * 7, 'quiet'),
-      labelledPacket([x, y], 72, 'customer', `${secondsLeft} s`),
+      labelledPacket([x, y], 72, 'client', `${secondsLeft} s`),
     ]
     return [
       heading([LEFT, 40], labels.left, { anchor: 'start' }),

@@ -118,7 +118,7 @@ export const pictures: CardPictures<typeof english> = {
   ],
 
   dynamo: labels => [
-    labelledPacket([LEFT + 95, 180], 190, 'customer', labels.cart, { height: 56 }),
+    labelledPacket([LEFT + 95, 180], 190, 'client', labels.cart, { height: 56 }),
     ...arrow([344, 108], [236, 160]),
     ...arrow([344, 252], [236, 200]),
     note([685, 30], labels.vector),

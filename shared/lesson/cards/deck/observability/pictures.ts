@@ -42,7 +42,7 @@ export const pictures: CardPictures<typeof english> = {
         [214, 170],
         TEN.flatMap(row => TEN.map(column => gridPoint(column, row))),
       ),
-      labelledPacket([LEFT + 90, 170], 180, 'customer', labels.page, { height: 52 }),
+      labelledPacket([LEFT + 90, 170], 180, 'client', labels.page, { height: 52 }),
       ...TEN.flatMap(row =>
         TEN.map(column =>
           node(

@@ -29,13 +29,13 @@ export const pictures: CardPictures<typeof english> = {
   clocks: labels => [
     ...lane(96, 'A'),
     ...lane(244, 'B'),
-    labelledPacket([220, 96], 180, 'customer', labels.red, { height: 46 }),
+    labelledPacket([220, 96], 180, 'client', labels.red, { height: 46 }),
     ...clockReading([182, 42], '12:05', labels.byA),
     event([360, 96]),
     ...arrow([360, 96], [490, 244], 11),
     event([490, 244]),
     note([442, 162], labels.tells, { anchor: 'start' }),
-    labelledPacket([650, 244], 180, 'customer', labels.blue, { height: 46 }),
+    labelledPacket([650, 244], 180, 'client', labels.blue, { height: 46 }),
     ...clockReading([612, 298], '12:03', labels.byB),
   ],
 

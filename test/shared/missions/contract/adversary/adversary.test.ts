@@ -25,8 +25,8 @@ const plantedBugs: [string, Mission<Election>][] = [
         ...election.protocol,
         rules: {
           ...election.protocol.rules,
-          grant: {
-            ...election.protocol.rules['grant']!,
+          'grant-vote': {
+            ...election.protocol.rules['grant-vote']!,
             when(self, event) {
               const requestedTerm = event.on === 'message' ? event.message.body.term : -1
               const { term, votedFor } = self.disk
@@ -48,10 +48,10 @@ const plantedBugs: [string, Mission<Election>][] = [
         ...election.protocol,
         actions: {
           ...election.protocol.actions,
-          'note-ack': {
-            ...election.protocol.actions['note-ack'],
+          'record-ack': {
+            ...election.protocol.actions['record-ack'],
             perform(self, action) {
-              const message = self.inbox.find(({ n }) => n === action.letter)
+              const message = self.inbox.find(({ n }) => n === action.message)
               if (message !== undefined) self.memory.acks[message.from] = self.clockMs
             },
           },
@@ -64,7 +64,7 @@ const plantedBugs: [string, Mission<Election>][] = [
 test.each(plantedBugs)('the adversary exposes a node that %s', (_bug, buggyMission) => {
   const found = new Set<string>()
   for (const seed of SEEDS) {
-    for (const violation of runAdversary(buggyMission as unknown as Mission, seed)) found.add(violation.claim)
+    for (const violation of runAdversary(buggyMission as unknown as Mission, seed)) found.add(violation.invariant)
     if (found.size > 0) break
   }
   expect([...found]).toContain('no-stale-serve')

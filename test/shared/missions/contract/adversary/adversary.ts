@@ -101,7 +101,7 @@ function isolateLeader(leader: NodeId, randomInt: RandomInt): FaultSpec {
  * Plays correct rules against the adversary and returns the violations. Even seeds force takeovers, and odd seeds
  * inject random faults at the leader.
  */
-export function runAdversary(mission: Mission, seed: Seed): FactOf<'breached'>[] {
+export function runAdversary(mission: Mission, seed: Seed): FactOf<'violated'>[] {
   // A leaderless mission has no stale leader, so extra clients would only slow the run down.
   const loadedMission: Mission =
     mission.faults.leaderTracker === undefined
@@ -111,7 +111,7 @@ export function runAdversary(mission: Mission, seed: Seed): FactOf<'breached'>[]
           workload: { ...mission.workload, clientCount: nodes => 2 * nodes, thinkTimeMs: () => [500, 2_000] },
         }
   const randomInt = createRandomInt(seed, 'hunt')
-  const violations: FactOf<'breached'>[] = []
+  const violations: FactOf<'violated'>[] = []
   const leaders = watchLeaders(mission)
   const sim = startSimulation(
     {
@@ -119,7 +119,7 @@ export function runAdversary(mission: Mission, seed: Seed): FactOf<'breached'>[]
       faults,
       sink: fact => {
         leaders.onFact(fact)
-        if (fact.kind === 'breached') violations.push(fact)
+        if (fact.kind === 'violated') violations.push(fact)
       },
     },
     seed,

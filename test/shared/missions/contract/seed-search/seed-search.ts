@@ -62,7 +62,7 @@ export interface SearchResult {
 }
 
 const firstSeed = (totals: Totals, { kind, id }: Failure): Seed | null =>
-  kind === 'claim' ? (totals.invariants.get(id)?.first?.seed ?? null) : (totals.expectedFailure?.seed ?? null)
+  kind === 'invariant' ? (totals.invariants.get(id)?.first?.seed ?? null) : (totals.expectedFailure?.seed ?? null)
 
 /**
  * Input count that is always accepted after shrinking. A failure can need up to six faults, plus the end of the round.
@@ -94,7 +94,7 @@ export async function searchMisconceptions(
       const seed = firstSeed(totals, failure)
       if (seed === null) return expect.fail(`no seed up to ${SEEDS_MAX} shows ${failure.id} with ${rules}`)
       const plan = { ...planOf(id, rules), seed }
-      const shrunk = await workerPool.run({ kind: 'shrink', scenario: id, plan, failure, runsMax: SHRINK_RUNS_MAX })
+      const shrunk = await workerPool.run({ kind: 'shrink', missionId: id, plan, failure, runsMax: SHRINK_RUNS_MAX })
       if (shrunk === null)
         return expect.fail(`${failure.id} does not show when it is shrunk: ${reproCommand(id, plan)}`)
       results.push({ rules, failure, seed, shrunk })
