@@ -44,7 +44,10 @@ function updateAttributes(names: ReadonlySet<string>): void {
   }
 }
 
-/** Starts keeping the attributes up to date, including for style sheets that load later. */
+/**
+ * Starts emulating `:has()` by keeping the `data-has` attributes up to date, including for style sheets that load
+ * later.
+ */
 export function emulateHas(): void {
   let names = findEmulatedSelectors()
   updateAttributes(names)

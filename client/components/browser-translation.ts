@@ -18,7 +18,7 @@ interface Props {
  */
 function allowTranslation({ type, props }: VNode<Props>): void {
   if (typeof type !== 'string' || !PROSE_TAGS.has(type)) return
-  // Do not translate codes and URLs.
+  // Do not translate monospaced text, such as class codes and URLs.
   if (props.translate !== undefined || props.class?.includes('mono') === true) return
   const parts = [props.children].flat()
   if (!parts.every(part => typeof part === 'string' || typeof part === 'number')) return

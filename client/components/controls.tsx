@@ -58,7 +58,7 @@ export interface ActionButtonProps {
 }
 
 /**
- * A button styled as a keyboard key. In state `warned` the next press confirms the action. In state `isDisabled` the
+ * A button styled as a keyboard key. In state `warned` the next press confirms the action. In state `refused` the
  * action is impossible and `reason` says why.
  */
 export function ShortcutButton({
@@ -182,8 +182,8 @@ export interface InlineSliderProps extends SliderProps {
   /** The state of the value, for example that a change is pending. */
   statusText: string | null
   /**
-   * Turns the value into a button that returns control to whatever set it before. `text` is the visible caption and
-   * `label` the full accessible name.
+   * Turns the displayed value into a reset button, which undoes the user's manual override. `text` is the visible
+   * caption and `label` the full accessible name.
    */
   reset?: { text: string; label: string; onPress: () => void } | null
   isDisabled: boolean
@@ -221,7 +221,7 @@ function InlineSliderValue({
 }
 
 /**
- * A slider that is always expanded and as tall as an `ActionButton`. Screen readers announce the value when the user
+ * A slider that is always expanded and as tall as a `ShortcutButton`. Screen readers announce the value when the user
  * moves it, but not when it changes automatically.
  */
 export function InlineSlider({

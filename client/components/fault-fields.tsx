@@ -93,7 +93,8 @@ interface NodesFieldProps {
 /** Selects a set of nodes: either a selector that is resolved when the fault starts, or an explicit list. */
 function NodesField({ label, isProperSubset, selected, nodes, resolved, isLeaderless, onChange }: NodesFieldProps) {
   const [first = ''] = selected
-  // In a leaderless mission 'leader' also means any node, and is the option that the list offers.
+  // In a leaderless mission the selectors 'leader' and 'any' mean the same. The dropdown offers only 'leader', so show
+  // 'any' as that option.
   const selector =
     selected.length !== 1 || !isNodeSelector(first)
       ? EXPLICIT_NODES

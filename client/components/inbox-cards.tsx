@@ -19,7 +19,7 @@ export interface InboxCardProps {
   children?: ComponentChildren
 }
 
-/** One card of the inbox. At most one card in a column is active (`isActive`). */
+/** One card of the inbox. At most one card in a column is active (`state` is 'hot'). */
 export function InboxCard({
   packet,
   sentence,
@@ -116,12 +116,12 @@ export interface ViolationItemProps {
   severity: string
   time: string
   sentence: string
-  /** Label of the button that shows the witness. */
+  /** Label of the button that shows the witness: the events that prove the violation. */
   witnessLabel?: string
   onWitness?: () => void
 }
 
-/** A violation in the feed: time, description and a link to its witness. */
+/** An entry in the list of invariant violations: time, description and a link to the events that prove it. */
 export function ViolationItem({ invariant, severity, time, sentence, witnessLabel, onWitness }: ViolationItemProps) {
   return (
     <article class="violation">

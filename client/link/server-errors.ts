@@ -1,5 +1,6 @@
-// Loads the text of the server's errors lazily, because it does not fit the download budget of the join page or the
-// game page. A connected page fetches it in the background, and an error that arrives earlier waits for it.
+// Lazily loads the localised messages for the server's error codes, because they do not fit the download budget of the
+// join page or the game page. A connected page fetches them in the background, and an error that arrives earlier waits
+// for them.
 
 import { texts } from '../texts/errors.ts'
 import { preload } from './page/updates.ts'

@@ -1,3 +1,5 @@
+// Builds the sentences of a debrief, the review after a round, in the page's language.
+
 import { texts } from '../texts/debrief.ts'
 import { describeViolation } from './fact-text.ts'
 import type { Moment } from '#shared/debrief/moments.ts'
@@ -7,8 +9,6 @@ import type { Debrief } from '#shared/debrief/debrief.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { isLinkBlocked } from '#shared/debrief/truth.ts'
-
-/** Builds the sentences of a debrief in the page's language. */
 
 /** Returns the headline's lines, which contrast what the node believed with what was true. */
 export function getDebriefHeadline({ error, peers }: BeliefSnapshot): readonly string[] {

@@ -1,9 +1,9 @@
+// Loads missions on demand, in the page's language.
+
 import { signal } from '@preact/signals'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { language } from '../texts/language.ts'
-
-/** Loads missions on demand, in the page's language. */
 
 const loaded = signal<{ readonly [id: string]: Mission }>({})
 const loading = new Map<string, Promise<Mission | null>>()
@@ -24,7 +24,10 @@ export function loadMission(id: string): Promise<Mission | null> {
   return pending
 }
 
-/** Returns a mission, or null while it starts loading. Components that call this re-render when it has loaded. */
+/**
+ * Returns a mission if it has loaded. Otherwise starts loading it and returns null. Components that call this re-render
+ * when it has loaded.
+ */
 export function getMissionIfLoaded(id: string): Mission | null {
   const cached = Object.hasOwn(loaded.value, id) ? (loaded.value[id] ?? null) : null
   if (cached === null)

@@ -1,9 +1,9 @@
+// Encodes the settings of a practice round in the page's URL, so that the same URL gives the same round.
+
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { SoloChoice } from './solo-game.ts'
 import { findPosition } from '#shared/sim/model/view/position.ts'
-
-/** Encodes the settings of a practice round in the page's URL, so that the same URL gives the same round. */
 
 const SEED_MAX = 999_999
 export const randomSeed = (): number => 1 + Math.floor(Math.random() * SEED_MAX)

@@ -1,3 +1,6 @@
+// Gives one bot peer a misconception (a deliberately wrong version of the protocol) for the player to find. The choice
+// must produce clues: entries in the bots' logs that reveal it. The player is at seat 0.
+
 import { faultRegistry as faults } from '#shared/faults/index.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -15,18 +18,13 @@ import { runPlanUntil } from '#shared/chaos/run-plan.ts'
 import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 
-/**
- * Chooses a peer and a misconception for the player to find. The choice must produce visible clues. The player is at
- * seat 0.
- */
-
 /** A peer and the id of its misconception. */
 export interface HiddenMisconception {
   node: NodeId
   misconception: string
 }
 
-/** With fewer single-node misconceptions than this, cluster-wide ones are candidates too. */
+/** If a mission has fewer single-node misconceptions than this, its cluster-wide ones are candidates too. */
 const CANDIDATES_MIN = 2
 
 /** Returns the ids of the misconceptions that a single peer may hold in this mission. */
@@ -49,7 +47,9 @@ export interface PracticeRound {
   steps: readonly PlanStep[]
 }
 
-/** Counts the clues in the first lap, with the player's seat played by a bot or by an idle student. */
+/**
+ * Counts the clues in the first `LAP_MS` of the round, with the player's seat played by a bot or by an idle student.
+ */
 function countClues(
   { mission, seed, settings, steps }: PracticeRound,
   { node, misconception }: HiddenMisconception,
@@ -77,9 +77,9 @@ function countClues(
 }
 
 /**
- * Tries misconceptions and peers in an order derived from the seed. The player affects the round, so clues must appear
- * both with correct play and with none. Prefers a choice with more than `CLUES_MIN` clues, and returns null if none
- * reaches it.
+ * Chooses a misconception and the peer that holds it, trying them in an order derived from the seed. The player affects
+ * the round, so clues must appear both when the player acts correctly and when the player does nothing. Prefers a
+ * choice with more than `CLUES_MIN` clues, and returns null if every choice has fewer than `CLUES_MIN`.
  */
 export function chooseHiddenMisconception(round: PracticeRound): HiddenMisconception | null {
   const sortKey = (name: string): number => drawBetween(round.seed, 'hidden idea', hashText(name), 0, 0, 1_000_000)

@@ -10,7 +10,10 @@ export interface LocalGame {
   link: LocalConnection
 }
 
-/** Starts a local game. `onFact` receives every fact, as the instructor would. */
+/**
+ * Starts a local game. `onFact` receives every fact (simulation event), including those that only an instructor would
+ * see.
+ */
 export function createLocalGame(round: LocalRound, onFact: (fact: Fact) => void = () => undefined): LocalGame {
   const created: { link?: LocalConnection } = {}
   const game = createStudentSession({

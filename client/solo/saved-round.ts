@@ -1,3 +1,6 @@
+// Lets a practice round survive a reload. Session storage holds a line with the query string, then the serialised
+// round.
+
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { setTabItem, getTabItem } from '../link/storage/tab-storage.ts'
@@ -5,11 +8,6 @@ import { parseSoloChoice, formatSoloChoice } from './choice-url.ts'
 import { startSolo } from './solo-game.ts'
 import type { SoloGame, SoloChoice } from './solo-game.ts'
 import { parseReplayable } from '#shared/recording/replay.ts'
-
-/**
- * Lets a practice round survive a reload. Session storage holds a line with the query string, then the serialised
- * round.
- */
 
 /**
  * Serialises a round in progress: a line with the simulated time and the previous attempt's score, then the recording.

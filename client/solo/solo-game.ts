@@ -1,3 +1,5 @@
+// Solo practice: any mission against bots, one of which may hold a misconception.
+
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { createHeader } from '#shared/recording/header.ts'
@@ -25,8 +27,10 @@ import { chooseHiddenMisconception } from './hidden-misconception.ts'
 import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
 import { findPosition } from '#shared/sim/model/view/position.ts'
 
-/** Solo practice: any mission against bots, one of which may hold a misconception. */
-
+/**
+ * The options that the player chose for a practice round. `chaos` enables the fault plan, and `hidden` gives one bot a
+ * misconception to find.
+ */
 export interface SoloChoice extends SoloRoundOptions {
   mission: Mission
   chaos: boolean
@@ -47,7 +51,10 @@ export interface SoloGame extends Readonly<LocalGame> {
   readonly violations: readonly FactOf<'violated'>[]
   /** Returns the student's decision quality. */
   quality(): QualitySummary | null
-  /** Returns the recording so far. It has no digests, so it needs no replay. */
+  /**
+   * Returns the inputs so far as a recording. It omits the digests (checksums of the simulation), which would need a
+   * replay to compute.
+   */
   partialRecording(): Recording
   recording(): Recording
 }
@@ -77,7 +84,7 @@ export function createPracticeRound(choice: SoloChoice): PracticeRound {
   }
 }
 
-/** Most seeds tried in search of a round in which a misconception produces clues. */
+/** The maximum number of seeds to try when looking for a round in which a misconception produces clues. */
 const SEED_ATTEMPTS_MAX = 20
 
 /**

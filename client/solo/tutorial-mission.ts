@@ -1,14 +1,12 @@
+// The tutorial's mission: three nodes exchange hellos. It uses the same screen and simulation as the other missions,
+// but the student performs every action by hand.
+
 import { messageField, peerField } from '#shared/sim/model/fields.ts'
 import { findInboxIndex } from '#shared/sim/engine/inbox.ts'
 import type { PeerView, StudentView } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClockMs, NodeId, Self as AnySelf } from '#shared/sim/model/types.ts'
 import { texts } from '../texts/solo.ts'
-
-/**
- * The tutorial's mission: three nodes exchange hellos. It uses the same screen and simulation as the other missions,
- * with no automation.
- */
 
 export interface Hello {
   disk: object

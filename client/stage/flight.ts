@@ -3,7 +3,10 @@ import type { NodePosition, StagePacket } from './scene.ts'
 /** Animation durations. They do not affect the simulation. */
 export const DEPART_ANIMATION_MS = 900
 export const ARRIVE_ANIMATION_MS = 420
-/** The fraction of the path at which a departing packet fades out, whatever its fate, and at which a lost one ends. */
+/**
+ * The fraction of the path at which an outgoing packet has faded out in a student's view, whether or not it is
+ * delivered. Also the default point at which a lost packet ends.
+ */
 export const FADE_FRACTION = 0.55
 const ARRIVE_START_FRACTION = 0.8
 

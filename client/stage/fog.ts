@@ -1,4 +1,7 @@
-/** A clear area in the fog, which is a halftone whose dots grow until they merge. Lengths are in CSS pixels. */
+/**
+ * A clear area in the fog. The fog marks what a node cannot know, and is drawn as dots that grow until they merge.
+ * Lengths are in CSS pixels.
+ */
 export interface Clearing {
   x: number
   y: number
@@ -39,7 +42,10 @@ export function fogDensityAt(clearings: readonly Clearing[], x: number, y: numbe
   return density
 }
 
-/** Rounds a peer's freshness to the fog's steps, so that the fog is repainted only when it would look different. */
+/**
+ * Rounds a peer's freshness (how recently it was heard from, 0 to 1) to one of `fogSteps` levels, so that the fog is
+ * repainted only when it would look different.
+ */
 export function quantizeFreshness(freshness: number): number {
   return Math.round(Math.min(1, Math.max(0, freshness)) * fogSteps) / fogSteps
 }

@@ -8,7 +8,10 @@ export function hasHardwareWebGl(): boolean {
   return isHardwareRenderer(String(name))
 }
 
-/** Classifies a WebGL renderer by name. A hidden name counts as hardware, and the benchmark decides. */
+/**
+ * Tests whether a WebGL renderer's name indicates a GPU. If the browser hides the name, assumes so and leaves the
+ * decision to the frame-rate benchmark in `renderer.ts`.
+ */
 export function isHardwareRenderer(name: string): boolean {
   return !/swiftshader|llvmpipe|softpipe|software|basic render/i.test(name)
 }

@@ -88,8 +88,8 @@ function layOutInRows(ids: readonly string[], r: number, width: number, height: 
 }
 
 /**
- * Below this height or width, a stage with a drawing uses smaller nodes with one label line. Below `unlabeled` it omits
- * the labels, to keep the drawing readable. See `drawing.css`.
+ * Below `height` or `width`, a stage with a mission's drawing uses smaller nodes with one label line. Below the height
+ * `unlabeled` it omits the labels, to keep the drawing readable. See `drawing.css`.
  */
 const FRAMED_BREAKPOINTS_PX = { height: 540, width: 680, unlabeled: 350 }
 
@@ -200,7 +200,10 @@ export function pointBetween(from: NodePosition, to: NodePosition, fraction: num
   return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }
 }
 
-/** Limits on half the length of a tear across one link: in px, and as a fraction of the link. */
+/**
+ * Upper limits on half the length of a tear (partition line) across one link: in px, and as a fraction of the link's
+ * length.
+ */
 const linkTearPx = 30
 const linkTearFraction = 0.16
 

@@ -1,6 +1,7 @@
+// Two sample scenes for the style guide: the same instant in node C's view and in the global view.
+
 import type { StageNode, StageScene } from './scene.ts'
 
-/** Two sample scenes for the style guide: the same instant in node C's view and in the global view. */
 const node = (id: string, rest: Partial<StageNode>): StageNode => ({
   id,
   shape: 'circle',

@@ -1,3 +1,6 @@
+// A worker that simulates what-if continuations of a round. A fork branches off the round at some instant, and each of
+// its futures is one numbered run from there. The worker receives the round once, then requests for batches of futures.
+
 import '../boot/polyfills.ts'
 import { createFutureRunner } from '#shared/fork/futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
@@ -5,8 +8,6 @@ import type { PlayedRound } from '#shared/fork/run.ts'
 import type { ForkPlan } from '#shared/fork/change.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-
-/** A worker that simulates the futures of forks. It receives a round once, then requests for batches of futures. */
 
 export type FuturesRequest =
   | { kind: 'round'; round: PlayedRound }

@@ -1,7 +1,8 @@
+// A worker that computes par (the reference result that a round is compared with) from a recording's text, which takes
+// about a second per cluster.
+
 import '../boot/polyfills.ts'
 import type { Par } from '#shared/report/par.ts'
-
-/** A worker that computes par from a recording's text, which takes about a second per cluster. */
 
 export interface ParRequest {
   id: string

@@ -1,9 +1,9 @@
+// A worker that analyses recordings, given as text, for the table of a class's results over the academic term.
+
 import '../boot/polyfills.ts'
 import { config } from 'zod'
 import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import type { ScoreRange } from '#shared/report/par.ts'
-
-/** A worker that analyses recordings, given as text, for the term's results table. */
 
 // The Content-Security-Policy forbids the code generation that Zod uses by default.
 config({ jitless: true })

@@ -39,7 +39,10 @@ import { Scores } from './scores.ts'
 import { Survey } from './survey.ts'
 import { Seats } from './attendance/seats.ts'
 
-/** Longest time a join waits for its round to load, in ms. After that the page joins and sees that it is loading. */
+/**
+ * Longest time a join waits for its round to load, in ms. After that the join completes, and the browser shows that the
+ * round is still loading.
+ */
 const JOIN_WAIT_MS_MAX = 1_000
 
 export interface ClassSessionOptions {
@@ -95,8 +98,8 @@ export class ClassSession implements CommandContext {
   readonly roundLoader: RoundLoader
   readonly quota: DiskQuota
   /**
-   * The network whose share of server resources the class uses: that of its creator or, after a restart, of the first
-   * page to join. Empty until known.
+   * The client network (derived from an IP address) to which this class's memory and disk usage is charged: that of the
+   * class's creator or, after a restart, of the first connection to join. Empty until known.
    */
   network = ''
   /** Whether the store has log records of this class that `log` has not yet read. */
@@ -212,8 +215,8 @@ export class ClassSession implements CommandContext {
   }
 
   /**
-   * Reads the log that a previous owner wrote, once. Rejects with `StoreError`; the next call resumes where this one
-   * failed.
+   * Reads the log records written before this server process took over the class. Does nothing once they are read.
+   * Rejects with `StoreError`; the next call resumes where this one failed.
    */
   async loadLog(): Promise<void> {
     if (!this.#isLogUnread) return

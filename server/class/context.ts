@@ -24,7 +24,9 @@ export interface ClassContext {
   readonly connectedIds: ReadonlySet<string>
   /** Ids of disconnected students whose node a bot plays. A latecomer may take their seats. */
   readonly absent: ReadonlySet<string>
-  /** False once the session has been disposed. No reconnect timers are started after that. */
+  /**
+   * False once the `ClassSession` has been disposed. No grace periods for disconnected students are started after that.
+   */
   readonly isServed: boolean
   /** Signals that the lobby state has changed. */
   changed(): void

@@ -11,7 +11,10 @@ import type { Cluster } from '../round/cluster/cluster.ts'
  */
 const UPDATE_INTERVAL_MS = 400
 
-/** The mission's metrics for one cluster, computed incrementally by folding new facts on each read. */
+/**
+ * The mission's metrics for one cluster. They are computed incrementally: each read first processes the facts
+ * (simulation events) added since the previous read.
+ */
 export class ClusterMetrics {
   readonly #cluster: Cluster
   readonly #watch: MetricsWatcher
@@ -29,7 +32,7 @@ export class ClusterMetrics {
     return this.#cluster.sim.world.nodes.every(({ level }) => level === 'L3')
   }
 
-  /** Folds the facts up to index `end`, exclusive. */
+  /** Updates the metrics with the unprocessed facts before index `end`. */
   foldTo(end = Infinity): void {
     const { facts } = this.#cluster
     for (let fact = facts[this.#nextFact]; fact !== undefined && this.#nextFact < end; fact = facts[++this.#nextFact])

@@ -107,7 +107,10 @@ export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = fals
   }
 }
 
-/** Returns the roles of a cluster's nodes in the upcoming round. Empty outside the briefing. */
+/**
+ * Returns the roles of a cluster's nodes in the upcoming round. Empty outside the briefing, the phase just before a
+ * round.
+ */
 function upcomingRoles(record: ClassRecord, seats: SeatedCluster['seats']): Roles {
   const { missionId: mission } = record.setup
   if (record.phase !== 'briefing') return {}

@@ -75,7 +75,7 @@ export class Questions {
     return refusal
   }
 
-  /** Closes the vote. `shows` sets how much of the result the class sees. */
+  /** Closes the vote. `nextDisclosure` sets how much of the result the class sees. */
   async close(commandId: CommandOrigin, nextDisclosure?: Disclosure): Promise<ServerError | null> {
     return this.#broadcastUnlessRefused(
       await applyChangeSilently(this.#context, commandId, record => closeQuestion(record, nextDisclosure)),

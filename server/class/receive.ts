@@ -19,8 +19,9 @@ import type { ServerError } from '#shared/wire/errors.ts'
 const betCounts = new WeakMap<Cluster, number[]>()
 
 /**
- * Appends a student's bet to the recording. Resolves to null once persisted, or to the reason for refusal. A seat is
- * limited to as many bets as an unmodified page could have offered, so that bets cannot fill the disk.
+ * Appends a student's bet (a prediction made during the round) to the recording. Resolves to null once persisted, or to
+ * the reason for refusal. A seat may place only as many bets as the unmodified browser client could have offered by
+ * now, so that bets cannot fill the disk.
  */
 export async function placeBet(
   { log, record, round }: Pick<ClassContext, 'log' | 'record' | 'round'>,

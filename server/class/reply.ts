@@ -6,19 +6,19 @@ import { NotStored } from '../round/class-log.ts'
 import { inputsCounter } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'
 
-/** Returns the author of a student's inputs in the log. It does not depend on the seat. */
+/** Returns the author id under which a student's inputs are logged. It does not depend on the seat. */
 export function studentAuthor(student: string): string {
   return `student:${student}`
 }
 
-/** Returns the author of the commands from one instructor device. */
+/** Returns the author id under which the commands from one instructor device are logged. */
 export function instructorAuthor(device: string): string {
   return device === '' ? DEFAULT_AUTHOR : `${DEFAULT_AUTHOR}:${device}`
 }
 
 /**
  * Runs `work` and replies with `ack` if it resolves to null, or with `nack` if it resolves to a reason or throws.
- * Rethrows every error except `NotStored`.
+ * Rethrows every error except `NotStoredError`.
  */
 export async function replyWith(
   page: Page,

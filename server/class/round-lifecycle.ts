@@ -128,7 +128,7 @@ export class RoundLifecycle {
     this.current = null
   }
 
-  /** Ends the round on the server's initiative and sends `reason`, the reason, to all pages. */
+  /** Ends the round on the server's initiative and sends `reason` to all instructors and students. */
   endEarly(reason: ServerReason): void {
     const round = this.current
     const { connections } = this.#class
@@ -150,7 +150,7 @@ export class RoundLifecycle {
     )
   }
 
-  /** Handles the errors of a write that is not awaited: ignores `NotStored` and reports all others. */
+  /** Handles the errors of a write that is not awaited: ignores `NotStoredError` and reports all others. */
   #inBackground(write: Promise<void>): void {
     write.catch(ignoreNotStored).catch((error: unknown) => this.#class.failures.reportBug('The round', error))
   }

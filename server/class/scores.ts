@@ -25,7 +25,7 @@ import type { Round } from '../round/round.ts'
 const UPDATE_INTERVAL_MS = 1_000
 /** Number of recent client requests that the projector view shows. */
 const RECENT_REQUESTS_MAX = 10
-/** Number of facts folded per step of `foldAhead`. */
+/** Number of facts that `foldAhead` processes before it yields. */
 const FACTS_PER_STEP = 200
 
 type ProjectorResults = Pick<ProjectorCluster, 'play' | 'score' | 'metrics' | 'violations'>
@@ -34,7 +34,7 @@ type RecentRequest = { request: RequestId; replied: number | null; outcome: Outc
 
 /**
  * The public results of one cluster: its score, its recent client requests and its violations. They are computed
- * incrementally, by folding new facts on each read.
+ * incrementally: each read first processes the facts (simulation events) added since the previous read.
  */
 class ClusterResults {
   readonly #cluster: Cluster
@@ -52,7 +52,7 @@ class ClusterResults {
     this.#coverage = watchCoverage(cluster.mission, cluster.header)
   }
 
-  /** Folds the facts up to index `end`, exclusive. */
+  /** Updates the results with the unprocessed facts before index `end`. */
   foldTo(end = Infinity): void {
     const { facts } = this.#cluster
     for (let fact = facts[this.#nextFact]; fact !== undefined && this.#nextFact < end; fact = facts[++this.#nextFact])
@@ -114,7 +114,7 @@ class ClusterResults {
 
 type Results = Pick<ClusterResults, 'score' | 'quality' | 'projectorView'>
 
-/** Returns a snapshot of a tally's final results that holds no reference to the cluster. */
+/** Returns a snapshot of a cluster's final results that holds no reference to the cluster. */
 function snapshotResults(tally: Results): Results {
   const score = tally.score()
   const open = tally.projectorView(true)
@@ -160,7 +160,10 @@ export class Scores {
     return folds
   }
 
-  /** Folds a round's facts in small steps, so that the first read does not block the event loop to fold them all. */
+  /**
+   * Computes a round's scores and metrics in advance, in small steps, so that the first read does not block the event
+   * loop by processing all facts at once.
+   */
   *foldAhead(round: Round): Generator<void, void, void> {
     for (const cluster of round.clusters) {
       const { tally, metrics } = this.#foldsOf(cluster)

@@ -14,7 +14,10 @@ import type { Page } from '../round/page.ts'
 import { applyChangeSilently } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 
-/** Length of a receipt in characters. 96 bits of a hash make a collision within a class negligible. */
+/**
+ * Length in characters of a receipt, the hash which records that a student has answered. With 96 bits, a collision
+ * within a class is negligible.
+ */
 const RECEIPT_LENGTH = 16
 
 type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'connections'>

@@ -11,7 +11,7 @@ const BUILT_IN_PLANS = ['default', 'none', 'random'] as const
 
 /**
  * Reads a fault plan from a file. Throws `UsageError`, with the path of the offending field, if the plan is invalid or
- * does not fit `use`.
+ * does not fit `target` (the mission, cluster size and start position it is meant for).
  */
 export function readPlanFile(file: string, use: PlanTarget = {}): FaultPlan {
   const result = parsePlan(readText(file), use)

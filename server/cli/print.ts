@@ -1,6 +1,6 @@
-import { formatPercent, formatSecondsWithUnit } from '#shared/i18n/format.ts'
+// Formatting for terminal output. It uses no colour, so piped output is identical.
 
-/** Formatting for terminal output. It uses no colour, so piped output is identical. */
+import { formatPercent, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** Formats rows as aligned columns, without trailing spaces. `right` lists the indices of right-aligned columns. */
 export function formatTable(rows: readonly (readonly string[])[], right: readonly number[] = []): string[] {

@@ -80,7 +80,10 @@ export function formatViolations(violations: readonly ViolationReport[]): string
   ])
 }
 
-/** Describes the objective that a misconception misses when it violates no invariant. */
+/**
+ * Describes a metric's objective that the correct rules meet but the rules under test (a misconception) miss. Used when
+ * those rules violate no invariant.
+ */
 export const describeMissedObjective = (metric: Metric): string =>
   `${metric.title}: the correct rules keep it ${formatObjective(metric)} at this seed; these rules do not.`
 

@@ -57,9 +57,12 @@ With --rules all: 0 the correct rules passed and every misconception was detecte
 /** The parsed options of `sim`. */
 export interface SimRequest {
   mission: Mission
-  /** The plan for the first seed and the first rule set. */
+  /** The options for running the first seed with the first rule set. */
   plan: HeadlessOptions
-  /** The names of all rule sets to run. */
+  /**
+   * The names of all rule sets to run: `good` (the correct protocol) or the names of misconceptions (deliberately wrong
+   * rules).
+   */
   rules: readonly string[]
   level: Level
   seeds: number
@@ -179,8 +182,8 @@ function parseSeeds(text: string, seedText: string | undefined): { seed: number;
 }
 
 /**
- * Returns the plan for the first seed of a rule set. With `--rules all`, a misconception gets the start position that
- * it needs.
+ * Returns the options for running the first seed of a rule set. With `--rules all`, a misconception gets the start
+ * position that it needs.
  */
 export function planForRules({ mission, plan, rules: all }: SimRequest, rules: string): HeadlessOptions {
   return all.length > 1 ? withStartPosition(mission, { ...plan, rules }) : { ...plan, rules }

@@ -32,7 +32,7 @@ import type { ServerError } from '#shared/wire/errors.ts'
 import { computeBuildId, pageRoutes } from './site/pages.ts'
 import { proxyWarnings } from './site/proxy-warnings.ts'
 
-/** Maximum size of a JSON request body. The work routes have their own limit. */
+/** Maximum size of a JSON request body. The routes for students' submitted work have their own limit. */
 const BODY_BYTES_MAX = 4_096
 /**
  * Maximum number of classes created from one network in five minutes. A school creates a few and a script thousands.
@@ -151,8 +151,8 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
   retentionRoutes(router, dependencies)
   workRoutes(router, dependencies)
 
-  // The `/preflight` page tests joining as a student does. Its reservation is stateless, so any server can accept the
-  // WebSocket connection that follows.
+  // The `/preflight` page tests connectivity by joining as a student does. Its Colyseus seat reservation is stateless,
+  // so any server can accept the WebSocket connection that follows.
   router.post(`/matchmake/joinById/${PREFLIGHT_RESERVATION.roomId}`, json, (request, response) => {
     const options = parseJoin(request.body)
     if (options.ok) response.setHeader('Cache-Control', 'no-store').json(PREFLIGHT_RESERVATION)

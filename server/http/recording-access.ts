@@ -61,7 +61,8 @@ export async function findRecording(
 
 /**
  * Returns whether a class is playing this round now. `record` is the live record on the owning server and the stored
- * one elsewhere. Call it only for an open class: one that was closed for its age retains its last phase.
+ * one elsewhere. Call it only for an open class: the record of a class that was closed automatically for being too old
+ * still shows its last phase.
  */
 export function isPlaying(record: ClassRecord | null, round: number): boolean {
   return record?.phase === 'round' && record.round === round

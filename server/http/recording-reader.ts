@@ -10,7 +10,7 @@ const PENDING_MAX = 1_000
 
 /**
  * Looks up recordings by id, one at a time, and merges concurrent lookups of the same id. Otherwise a flood of guessed
- * ids could starve running classes of store access. `Downloads` reads the contents of a recording.
+ * ids could starve running classes of store access. `RecordingDownloads` reads the contents of a recording.
  */
 export class RecordingReader {
   readonly #store: Store

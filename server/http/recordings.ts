@@ -92,7 +92,8 @@ export function recordingRoutes(router: Express, ports: RouteDependencies): void
     const lookup = await findRecording(ports, request.params.id, response)
     if (lookup === null) return
     const { stored, share, isErased } = lookup
-    // A typed question may name a student, so typed text goes only to class members and to links that include names.
+    // A question typed by the instructor may name a student, so typed text is sent only to class members and through
+    // share links that were created with student names enabled.
     const includesTypedText = share?.names ?? isClassMember(await store.readClass(stored.classId), request.headers)
     const text = await downloads.text(stored, { includesTypedText, isErased }, response)
     if (text !== null) sendCompressed(response.type('text/plain; charset=utf-8'), lookup, text.packed)

@@ -97,8 +97,9 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
   async function sendRetention(row: ClassRow, response: Response): Promise<void> {
     const retention = await store.readRetention(row.classId)
     const untilMs = retention?.keepUntilMs ?? null
-    // A date this near is reported as the default: it was set only for a share link or homework, or a chosen year has
-    // almost passed.
+    // A retention date no later than a share link or homework could require is reported as the default retention.
+    // Either it was set only for such a link or homework, or the instructor chose one year and that year has almost
+    // passed.
     const isDefault =
       untilMs === null ||
       untilMs <= Math.max(wallMs() + SHARE_DAYS_MAX * DAY_MS, homeworkEndMs(recordOf(row), wallMs()) ?? 0)

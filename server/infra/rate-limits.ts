@@ -1,4 +1,7 @@
-/** Default limit per address and window. It counts failed guesses, not requests, because a class shares one address. */
+/**
+ * Default limit per address and window. It counts failed guesses of class codes or keys, not requests, because a whole
+ * classroom may share one address.
+ */
 
 const FAILURES_MAX = 60
 const FAILURES_WINDOW_MS = 300_000

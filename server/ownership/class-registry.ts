@@ -221,13 +221,14 @@ export class ClassRegistry {
   }
 
   /**
-   * Closes old, empty classes, and deletes expired share links and classes. Nothing expires while the date is
-   * distrusted.
+   * Closes old, empty classes, and deletes expired share links and classes. Nothing expires while the system date is
+   * distrusted (see `WallClock`).
    *
-   * Closing is irreversible, and a date that is only a few days ahead is still trusted. A class's age is therefore
-   * measured against the confirmed date, the last run on an earlier day. One start with a wrong date advances that only
-   * to the previous run. The cost is that a class stays open up to a day longer, or a week longer on a server that runs
-   * weekly. A date that stays wrong for more than a day still closes it.
+   * Closing is irreversible, and a system date that is only a few days ahead is still trusted. A class's age is
+   * therefore measured against the confirmed date (`sureMs`): the last time that a server ran on an earlier day.
+   * Starting once with a wrong date moves the confirmed date only up to the previous run. The cost is that a class
+   * stays open up to a day longer, or a week longer on a server that runs weekly. A date that stays wrong for more than
+   * a day still closes it.
    */
   async #sweep(): Promise<void> {
     const { clock } = this

@@ -19,8 +19,8 @@ export interface EvictionCandidate {
  * `candidates` must be ordered by time in memory, longest first.
  *
  * An idle class without recent requests goes first, because nobody notices. Otherwise the victim comes from the network
- * with the most classes. If that network has at most one class more than the requester's, the victim must be idle, or
- * have no students and no rounds played.
+ * with the most classes. If that network has at most one class more than `network`, the victim must be idle, or have no
+ * students and no rounds played.
  */
 export function chooseClassToEvict<T extends EvictionCandidate>(candidates: readonly T[], network: string): T | null {
   const minUsedFirst = candidates.toSorted(

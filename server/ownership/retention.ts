@@ -27,8 +27,9 @@ export const workRetentionDays = (retentionDays: number): number =>
   retentionDays < DEFAULT_RETENTION_DAYS ? retentionDays : Math.max(retentionDays, WORK_RETENTION_DAYS)
 
 /**
- * Extra retention for an open class. Its owner closes it long before this ends, measuring against the same confirmed
- * date (`sureMs`). A class that is still open by then has no server that can restore it.
+ * Extra retention for a class that is still open. The server that owns it normally closes it long before this period
+ * ends, measuring against the same confirmed date (`WallClock.sureMs`). If it is still open by then, no server is able
+ * to restore it.
  */
 const OPEN_CLASS_EXTRA_MS = 3 * DAY_MS
 /** Days for which an expired class can be restored from the bin. */
@@ -60,9 +61,10 @@ export async function deleteExpiredClasses(store: Store, retentionDays: number, 
 }
 
 async function binOldClasses(store: Store, retentionDays: number, nowMs: number, sureMs: number): Promise<void> {
-  // Dates that an instructor chose (link expiry, retention) are never shortened. A clock that is years behind also
-  // becomes trusted after a few days, and clamping to it would lose them permanently. The cost is that a date chosen
-  // while the clock was ahead lasts too long, until the instructor changes it.
+  // Dates that an instructor chose (link expiry, retention) are never shortened, even if they seem too far in the
+  // future. A clock that is years behind also becomes trusted after a few days, and clamping the dates to it would lose
+  // them permanently. The cost is that a date chosen while the clock was ahead lasts too long, until the instructor
+  // changes it.
   for (const classId of await store.repairDates(nowMs + CLOCK_SKEW_MS_MAX))
     logger.info({ class: classId }, 'Restored a class that was deleted while the system clock was ahead.')
   const retentionMs = retentionDays * DAY_MS

@@ -85,7 +85,8 @@ export class ClassLog {
   }
 
   /**
-   * Appends the records atomically. Resolves once they are durable. Rejects with `NotStored` if they were not stored.
+   * Appends the records atomically. Resolves once they are durable. Rejects with `NotStoredError` if they were not
+   * stored.
    */
   append(records: readonly NewRecord[]): Promise<void> {
     if (this.#closed) return Promise.reject(new NotStored({ code: 'class-moved' }))

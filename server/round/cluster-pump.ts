@@ -24,7 +24,8 @@ export class ClusterPump {
   readonly #events: PumpEvents
   readonly #timers = new Map<Cluster, NodeJS.Timeout>()
   /**
-   * The target time of each unfinished single step. A step can be held up midway while a planned input is persisted.
+   * For each cluster, the target time of the instructor's single-step command, until the cluster reaches it. A step can
+   * be held up midway while an input from a fault plan is persisted.
    */
   readonly #stepTargets = new Map<Cluster, SimMs>()
 

@@ -6,7 +6,7 @@ import type { ClusterPump } from './cluster-pump.ts'
 import { ignoreNotStored } from './round-log.ts'
 import type { IdempotencyKey, RoundLog } from './round-log.ts'
 
-/** Delay before a planned input that could not be persisted is retried. */
+/** Delay before retrying a planned input (a fault plan step or the end of the round) that could not be persisted. */
 const RETRY_WALL_MS = 250
 
 /** Builds the input for one cluster, with the timestamp `atMs`. */
@@ -24,7 +24,7 @@ export class RoundInputs {
 
   /**
    * Atomically submits one input to each of the clusters that has not ended. Resolves once the inputs are durable.
-   * Rejects with `NotStored`.
+   * Rejects with `NotStoredError`.
    */
   async submit(
     clusters: readonly Cluster[],

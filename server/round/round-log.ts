@@ -25,7 +25,10 @@ export class RoundLog {
     this.#round = round
   }
 
-  /** Appends the entries atomically. Resolves once they are durable, or rejects with `NotStored` if none was stored. */
+  /**
+   * Appends the entries atomically. Resolves once they are durable, or rejects with `NotStoredError` if none was
+   * stored.
+   */
   append(entries: readonly ClusterEntry[], requestId: IdempotencyKey = null): Promise<void> {
     return this.#log.append(
       entries.map(({ cluster, entry }, index) => {

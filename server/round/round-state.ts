@@ -22,7 +22,7 @@ export function running(pausedState: RoundState): RoundState {
   return { is: 'running' }
 }
 
-/** Pauses a round with the reason `why`. A failed or disposed round stays failed or disposed. */
+/** Pauses a round with the reason `why`. A broken or disposed round stays broken or disposed. */
 export function pauseWithReason(state: RoundState, why: ServerReason | null): RoundState {
   if (state.is === 'disposed') return state
   return { is: state.is === 'broken' ? 'broken' : 'still', why }

@@ -165,7 +165,7 @@ export class Round {
 
   // Inputs.
 
-  /** Atomically submits one input to each cluster. Resolves once they are durable, or rejects with `NotStored`. */
+  /** Atomically submits one input to each cluster. Resolves once they are durable, or rejects with `NotStoredError`. */
   async submit(clusters: readonly Cluster[], createInput: InputFactory, requestId: IdempotencyKey): Promise<void> {
     await this.#inputs.submit(clusters, createInput, requestId, this.#ports.now())
   }
@@ -208,7 +208,7 @@ export class Round {
     await this.submit(clusters, atMs => ({ kind: 'halt', atMs }), requestId)
   }
 
-  /** Ends the round now. `RoundPorts.over` is called afterwards. */
+  /** Ends the round now. `RoundDependencies.over` is called afterwards. */
   async end(requestId: IdempotencyKey): Promise<void> {
     await this.submit(this.clusters, atMs => ({ kind: 'end', atMs }), requestId)
     if (this.#state.is === 'broken') this.#ports.over()

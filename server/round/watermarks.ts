@@ -8,7 +8,10 @@ const LEAD_WALL_MS_MIN = 300
 /** Watermarks are rounded up to a multiple of this, so that clusters in lockstep can share one record. */
 const QUANTUM_MS = 50
 
-/** Permission for simulated time to advance to `toMs`. A null `cluster` means every cluster of the round. */
+/**
+ * A log entry that permits simulated time to advance to `toMs`, so that a restore can reproduce everything that users
+ * saw. A null `cluster` means every cluster of the round.
+ */
 export interface Watermark {
   cluster: number | null
   toMs: SimMs

@@ -122,8 +122,8 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     this.#joined.delete(client.sessionId)
     if (joined === undefined) return
     this.#session?.leave(joined.who, joined.page)
-    // The replaced page echoed the close code, so it was still alive and the new page gets a warning. A laptop that
-    // wakes from sleep replaces only its own dead connection, and gets none.
+    // The replaced connection echoed the close code, so it was still alive, and the new connection is warned that it
+    // displaced another. A laptop that wakes from sleep replaces only its own dead connection, and gets no warning.
     if (code === CLOSE_CODES.replaced) this.#session?.connections.notifyOfReplacement(joined.who)
   }
 

@@ -75,8 +75,9 @@ export function isPageFrame(bytes: unknown): bytes is Uint8Array {
 }
 
 /**
- * Decodes the type and body of a message that passed `isPageFrame`, or returns null if decoding fails. It avoids
- * Colyseus's decoder, which compiles a reader for each record definition, of which one frame can hold hundreds.
+ * Decodes the type and body of a message that passed `isValidClientFrame`, or returns null if decoding fails. It avoids
+ * Colyseus's decoder, which compiles a reader for each msgpackr record definition, and one frame can hold hundreds of
+ * those.
  */
 export function decodeMessage(frame: Uint8Array): { type: string; body: unknown } | null {
   const bodyOffset = 2 + (frame[1] ?? 0) - FIXSTR_BASE

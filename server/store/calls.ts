@@ -47,7 +47,10 @@ interface ConvertedCalls {
   listShares(recordingId: string): ShareRow[]
 }
 
-/** Every other call of `Store` reaches the database unchanged, and takes its signature from there. */
+/**
+ * The names of all other `Store` methods. Their calls reach the database unchanged and keep the signatures that `Store`
+ * declares.
+ */
 export type PassThroughName = Exclude<keyof Store, keyof ConvertedCalls | 'close'>
 type PassThroughCalls = {
   [K in PassThroughName]: (...args: Parameters<Store[K]>) => Awaited<ReturnType<Store[K]>>

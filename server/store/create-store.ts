@@ -40,7 +40,8 @@ export function createStore(
   let closing: Promise<void> | null = null
   return {
     ...passThrough(groups),
-    // These two convert nothing, but their size counts towards the limit on pending bytes.
+    // `saveFacts` and `putWork` need no conversion. They are overridden so that their size counts towards the limit on
+    // pending bytes.
     saveFacts: async (recordingId, facts) =>
       groups.submit({ name: 'saveFacts', args: [recordingId, facts] }, facts.byteLength),
     putWork: async (...args) => groups.submit({ name: 'putWork', args }, args[2].bytes),

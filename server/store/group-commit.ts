@@ -15,7 +15,10 @@ export interface Engine {
   close(): Promise<void>
 }
 
-/** The numbers of groups and calls sent to the engine since the store was opened. */
+/**
+ * How many store calls, and how many groups of calls (transactions), were sent to the backend since the store was
+ * opened.
+ */
 export interface CommitCounts {
   readonly groups: number
   readonly calls: number
@@ -25,7 +28,7 @@ export interface GroupCommitter {
   /** Queues a call and resolves with its result. `bytes` counts towards the limit on pending bytes. */
   submit<K extends CallName>(call: Call & { name: K }, bytes?: number): Promise<ReturnType<Calls[K]>>
   counts(): CommitCounts
-  /** Finishes the pending calls, then closes the engine. */
+  /** Finishes the pending calls, then closes the backend. */
   close(): Promise<void>
 }
 
@@ -37,9 +40,9 @@ interface Pending {
 }
 
 /**
- * Implements group commit. One group is in flight at a time, and the calls that arrive meanwhile form the next group,
- * so that they share one fsync. If the engine rejects, all in-flight and queued calls reject with 'storage-failed', and
- * callers cannot tell whether they were stored.
+ * Implements group commit for store calls. One group of calls is in flight at a time, and the calls that arrive
+ * meanwhile form the next group, so that they share one fsync. If the backend rejects, all in-flight and queued calls
+ * reject with 'storage-failed', and callers cannot tell whether they were stored.
  */
 export function groupCommit(engine: Engine): GroupCommitter {
   let inFlight: readonly Pending[] = []
@@ -95,7 +98,7 @@ export function groupCommit(engine: Engine): GroupCommitter {
         const isFull = inFlight.length + queued.length >= PENDING_CALLS_MAX || bytesHeld + bytes > PENDING_BYTES_MAX
         if (isFull) return reject(storeErrors.overloaded())
         bytesHeld += bytes
-        // The cast is safe because the engine returns the result type that `Calls` declares for this call name.
+        // The cast is safe because the backend returns the result type that `StoreCalls` declares for this call name.
         queued.push({ call, bytes, resolve: resolve as (value: unknown) => void, reject })
         sendNext()
       }),

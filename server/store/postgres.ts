@@ -76,8 +76,8 @@ export async function openPostgresStore({ url }: PostgresOptions): Promise<Store
 }
 
 /**
- * Runs groups on a single connection. If the connection fails, every call of the group fails and the next group
- * reconnects, so a caller that polls the store notices when the database is back.
+ * Runs each group of store calls as one transaction on a single connection. If the connection fails, every call of the
+ * group fails and the next group reconnects, so a caller that polls the store notices when the database is back.
  */
 function connectionEngine(url: string): Engine {
   let open: Client | null = null

@@ -95,7 +95,7 @@ function runSteps<T>({ db, statements }: OpenDatabase, steps: Steps<T>): T {
   return step.value
 }
 
-/** Creates a connection that opens its database when the first group arrives. */
+/** Creates a connection that opens its database when the first group of store calls arrives. */
 export function sqliteConnection(options: WorkerOptions): SqliteConnection {
   let open: OpenDatabase | null = null
 

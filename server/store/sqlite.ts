@@ -55,7 +55,10 @@ export async function openSqliteStore({
   return createStore(groups, unlock)
 }
 
-/** Runs groups in a worker thread. If the worker dies, the current group fails and the next group starts a new one. */
+/**
+ * Runs each group of store calls as one transaction in a worker thread. If the worker dies, the current group fails and
+ * the next group starts a new worker.
+ */
 function workerEngine(options: WorkerOptions): Engine {
   let worker: Worker | null = null
   let pending: { onOutcomes(outcomes: readonly Outcome[]): void; onFailure(why: Error): void } | null = null

@@ -43,7 +43,10 @@ export interface RecordFilter {
   readonly limit?: number | undefined
 }
 
-/** Assigns an id to one cluster's part of one round, so that its replay can be linked to. */
+/**
+ * The stored row of a recording. It assigns an id to one cluster's part of one round, so that its replay can be linked
+ * to.
+ */
 export interface NewRecording {
   readonly recordingId: string
   readonly classId: string
@@ -256,7 +259,10 @@ export interface Store extends RetentionStore, WorkStore {
    * before `deleteClass`, so that one large deletion does not block the writes of other classes.
    */
   trimClass(classId: string, ownerEpoch: number): Promise<boolean>
-  /** Closes a class: later appends reject with 'class-closed', but reads still work. A repeat keeps the first time. */
+  /**
+   * Closes a class: later appends reject with 'class-closed', but reads still work. Closing it again keeps the original
+   * closing time.
+   */
   closeClass(classId: string, ownerEpoch: number, atMs: number): Promise<void>
   /** Permanently deletes the class with its work, log, recordings and share links. */
   deleteClass(classId: string, ownerEpoch: number): Promise<void>

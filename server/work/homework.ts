@@ -1,6 +1,6 @@
-// Anybody can type any name into a homework code. The server therefore gives each student a pass per exercise, an HMAC
-// keyed with the hash of their token, and the code includes it. Somebody who sees a student's code can still reuse its
-// pass, but only for that exercise.
+// A homework code is the text that a student submits to prove that they played an exercise. Anybody can type any name
+// into it. The server therefore gives each student a pass per exercise, an HMAC keyed with the hash of their token, and
+// the code includes it. Somebody who sees a student's code can still reuse its pass, but only for that exercise.
 
 import { createHmac, randomBytes } from 'node:crypto'
 import { rejectChange, acceptChange } from '#shared/classroom/class-record.ts'

@@ -46,7 +46,10 @@ export function findStudentByName({ students }: ClassRecord, rawName: string): S
   return same
 }
 
-/** Roster operations for the work routes, on a class that is served, dormant or closed. They throw `WorkRefused`. */
+/**
+ * Roster operations for the work routes, on a class that is in memory, dormant (open but only on disk) or closed. They
+ * throw `WorkRefused`.
+ */
 export class Roster {
   readonly #classes: ClassRegistry
   readonly #store: Store

@@ -56,8 +56,8 @@ type CheckResult = { ok: true; summary: Json } | { ok: false; reason: ServerErro
 export type SubmissionCheck = (submission: Submission) => CheckResult | Promise<CheckResult>
 
 /**
- * Returns whether a worksheet's occasion, a round or homework, exists in the class. Every submitted item becomes a
- * column of the gradebook, so arbitrary occasions are refused.
+ * Returns whether a worksheet's occasion (the round or homework exercise that it was filled in for) exists in the
+ * class. Every submitted item becomes a column of the gradebook, so arbitrary occasions are refused.
  */
 function isAssigned({ round, exercises = [] }: ClassRecord, { name, occasion }: WorkItem): boolean {
   const when = parseOccasion(occasion)

@@ -1,3 +1,8 @@
+// Computes the points that a cluster has earned, which reward neither refusing to answer nor guessing. Each client
+// served correctly and in time is worth one point, and each wrong answer costs a mission-defined penalty. A mission may
+// also penalise refusals or, if it has no clients, name a metric to score instead. If bots stood in for idle or absent
+// students for some share of the seats' total time, the cluster forfeits that share of its points.
+
 import { WRONG_COSTS } from '../sim/model/limits.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
@@ -7,14 +12,7 @@ import { isServed } from './score.ts'
 import { clusterInfoOf } from '../sim/create.ts'
 import type { EarnedSum } from './public-results.ts'
 
-/**
- * Computes a cluster's score, which rewards neither refusing to answer nor guessing. Each client served correctly and
- * in time is worth one point, and each wrong answer costs a mission-defined penalty. A mission may also penalise
- * refusals or, if it has no clients, name a metric to score instead. The cluster forfeits the share of seat time in
- * which bots stood in for idle or absent students.
- */
-
-/** Number of recent replies that a violation can identify as wrong. */
+/** Number of recent replies that are remembered, so that a later violation can mark one of them as wrong. */
 const RECENT_REPLIES_MAX = 64
 
 export interface Earned extends EarnedSum {

@@ -1,13 +1,11 @@
+// Tracks the outcome of each invariant in a round. A cluster that does nothing violates few invariants, so an invariant
+// counts as upheld only once it has been exercised, that is, once a situation that could have violated it has occurred.
+
 import type { FactHandlers, Checker, Coverage, CoverageState } from '../sim/model/invariant.ts'
 import { clusterInfoOf } from '../sim/create.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'
-
-/**
- * Tracks the outcome of each invariant in a round. A cluster that does nothing violates few invariants, so an invariant
- * counts as upheld only once something has exercised it.
- */
 
 /**
  * `kept` and `broken`: upheld or violated `times` times. `due`: a situation that may still violate it is in

@@ -1,14 +1,12 @@
+// Computes a cluster's current load from its facts, one fact at a time: queue depths, missed heartbeats, replication
+// lag and the causes of errors. The state is plain JSON. The instructor view's time series and the round report both
+// use this module, so their definitions agree.
+
 import type { Fact } from '../sim/model/facts.ts'
 import { INBOX_MAX } from '../sim/model/limits.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { NodeId, RequestId } from '../sim/model/types.ts'
 import { isServed } from './score.ts'
-
-/**
- * Folds a cluster's facts into its current load: queue depths, missed heartbeats, replication lag and the causes of
- * errors. The state is plain JSON. The instructor view's time series and the round report both use this fold, so their
- * definitions agree.
- */
 
 export const ERROR_CAUSES = ['timeout', 'unreachable', 'refused', 'wrong'] as const
 export type ErrorCause = (typeof ERROR_CAUSES)[number]
@@ -46,8 +44,8 @@ export function newLoad(nodes: readonly NodeId[]): LoadState {
 }
 
 /**
- * Folds in the next fact, and returns its error cause or null. `recentRepliesMax` is the number of recent replies that
- * a violation can identify as wrong.
+ * Updates `state` with the next fact. Returns the cause if the fact is an error that a client sees, and otherwise null.
+ * `recentRepliesMax` replies are remembered, so that a later violation can mark one of them as wrong.
  */
 export function foldLoad(
   state: LoadState,

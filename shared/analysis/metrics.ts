@@ -1,3 +1,7 @@
+// Aggregates a cluster's facts into time series: latency, errors by cause, queue depths, missed heartbeats and
+// replication lag. The state is plain JSON of bounded size, with counts in buckets of simulated time. The oldest
+// buckets are dropped.
+
 import { recordDuration, createHistogram, percentileMs } from '../missions/kit/histogram.ts'
 import type { Histogram } from '../missions/kit/histogram.ts'
 import { usesHeartbeats, replicationLag, ERROR_CAUSES, foldLoad, newLoad, PERCENTILES } from './load.ts'
@@ -5,18 +9,12 @@ import type { ErrorCause, LoadState, MeasuredMission } from './load.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 
-/**
- * Folds a cluster's facts into time series: latency, errors by cause, queue depths, missed heartbeats and replication
- * lag. The state is plain JSON of bounded size, with counts in buckets of simulated time. The oldest buckets are
- * dropped.
- */
-
 /** Length of a bucket. Together the retained buckets cover five minutes. */
 export const BUCKET_MS = 5_000
 export const BUCKETS_MAX = 60
 /** Percentiles use a one-minute sliding window, because a shorter one would hold too few requests. */
 export const WINDOW_BUCKETS = 12
-/** Number of recent replies that a violation can identify as wrong. */
+/** Number of recent replies that are remembered, so that a later violation can mark one of them as wrong. */
 const RECENT_REPLIES_MAX = 64
 
 interface Bucket {
@@ -56,7 +54,7 @@ function bucketAt(state: MetricsState, atMs: SimMs): Bucket {
   return last
 }
 
-/** Folds in the next fact. */
+/** Updates `state` with the next fact. */
 export function foldMetrics(state: MetricsState, fact: Fact, mission: MeasuredMission): void {
   const bucket = bucketAt(state, fact.atMs)
   const { load } = state

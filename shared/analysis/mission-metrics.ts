@@ -15,7 +15,7 @@ export function createMetricFold(mission: Mission, id: string, metric: Metric, r
   return { id, metric, state: metric.init(clusterInfoOf(mission, round)) }
 }
 
-/** Creates a fold for each metric of a mission. */
+/** Creates the initial running state of each of a mission's metrics. */
 export function createMetricFolds(mission: Mission, round: RoundStart): MetricFold[] {
   return Object.entries(mission.scoring.metrics).map(([id, metric]) => createMetricFold(mission, id, metric, round))
 }

@@ -1,7 +1,7 @@
+// The results of a round that its players may see.
+
 import type { SimMs } from '../sim/model/types.ts'
 import type { Decision } from './decisions/evaluate-decision.ts'
-
-/** The results of a round that its players may see. */
 
 /**
  * A cluster's public score: its points, safety out of 100, the percentage of requests served on time, and p99 latency.
@@ -18,7 +18,10 @@ export interface Score {
   hasFewSamples: boolean
 }
 
-/** A student's decisions: how many there were, how many a correct node could have made, and the first few others. */
+/**
+ * A student's decisions: how many there were, how many were sound (a correct node could have made them), and the first
+ * few unsound ones.
+ */
 export interface QualitySummary {
   decisionCount: number
   soundCount: number

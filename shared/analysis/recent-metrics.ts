@@ -5,8 +5,8 @@ import type { Json, RoundStart, SimMs } from '../sim/model/types.ts'
 import { createMetricFolds, metricValues, foldMissionMetrics } from './mission-metrics.ts'
 
 /**
- * The window of recent metrics in simulated ms: twelve wall-clock seconds at L3, and long enough for an election or a
- * crash.
+ * The window of recent metrics in simulated ms: twelve wall-clock seconds at help level L3, and long enough for an
+ * election or a crash.
  */
 export const RECENT_MS = 120_000
 /** The window's start advances in steps of this length. */
@@ -17,8 +17,8 @@ type Values = ReturnType<typeof metricValues>
 export interface MetricsWatcher {
   onFact(fact: Fact): void
   /**
-   * Returns the values over the whole round and over the last `RECENT_MS`, and any chart data. All facts before `nowMs`
-   * must have been passed to `onFact`.
+   * Returns the values over the whole round and over the last `RECENT_WINDOW_MS`, and any chart data. All facts before
+   * `nowMs` must have been passed to `onFact`.
    */
   valuesAt(nowMs: SimMs): { values: Values; recent: Values; chart?: Json }
 }

@@ -1,3 +1,7 @@
+// Computes a cluster's score from its facts, one fact at a time: safety, availability and latency. The state is plain
+// JSON and the cost per fact is bounded by the numbers of nodes and links, so the same code runs live, in replays and
+// in reports.
+
 import { recordDuration, createHistogram, percentileMs } from '../missions/kit/histogram.ts'
 import type { Histogram } from '../missions/kit/histogram.ts'
 import { blocksLink, linkEffectOf } from '../faults/effects.ts'
@@ -7,11 +11,9 @@ import type { NodeId, RequestId, SimMs } from '../sim/model/types.ts'
 import type { EarnedSum, Score as PublicScore } from './public-results.ts'
 
 /**
- * Folds a cluster's facts into its score: safety, availability and latency. The state is plain JSON and the cost per
- * fact is bounded by the numbers of nodes and links, so the same fold runs live, in replays and in reports.
+ * Points deducted from a safety score of 100 for each violation. An invariant reports one violation per witness, the
+ * set of facts that proves it.
  */
-
-/** Points deducted from a safety score of 100 for each violation. An invariant reports one violation per witness. */
 export const SAFETY_COST: { readonly [S in Severity]: number } = { severe: 12, liveness: 6, minor: 3 }
 /**
  * An unserved request counts against the cluster only if the contacted node could reach the nodes that it needed,
@@ -82,7 +84,7 @@ export function newScore(nodes: readonly NodeId[]): ScoreState {
 export const isServed = ({ workload: { outcome } }: Pick<Mission, 'workload'>, { reply }: FactOf<'replied'>): boolean =>
   outcome === undefined || outcome(reply) === 'served'
 
-/** Folds in the next fact. */
+/** Updates `state` with the next fact. */
 export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Mission, 'workload'>): void {
   switch (fact.kind) {
     case 'asked':

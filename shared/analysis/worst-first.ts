@@ -1,9 +1,9 @@
+// Ranks violations and clusters, to decide what a class sees first.
+
 import type { LeaderlessInterval } from '../chaos/leaderless.ts'
 import type { Fact, Severity } from '../sim/model/facts.ts'
 import type { FactNo, SimMs } from '../sim/model/types.ts'
 import { SAFETY_COST } from './score.ts'
-
-/** Ranks violations and clusters, to decide what a class sees first. */
 
 /**
  * Sorts violations for every screen and report: most severe first, then newest. A truncated list therefore still
@@ -18,8 +18,9 @@ export function sortWorstFirst<T extends { readonly severity: Severity; readonly
 }
 
 /**
- * Returns the first violation of a round that began at a start position, and the time of the first action in its
- * witness. Later violations are symptoms. Returns null if there is none. `factAt` returns null for an unavailable fact.
+ * For a round that began at a start position (a prepared situation), returns the first violation and the time of the
+ * first action among the facts that prove it. Later violations are only symptoms. Returns null if there is no
+ * violation. `factAt` returns null for an unavailable fact.
  */
 export function findFirstCause<T extends { readonly atMs: SimMs; readonly witness: readonly FactNo[] }>(
   [violation]: readonly T[],

@@ -2,8 +2,9 @@ import type { PlanStep } from '../sim/model/plan.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /**
- * Returns the start position's milestone that the plans are waiting for: the first unreached one that a due step
- * requires. Returns null if no step is blocked on a milestone. `fromMs` is a plan's start time.
+ * Returns the milestone that the fault plans are waiting for. A milestone is a named cluster state that a start
+ * position defines. The result is the first unreached one that a due step requires, or null if no step is blocked on a
+ * milestone. `fromMs` is a fault plan's start time.
  */
 export function awaitedMilestone(
   plans: readonly { fromMs: SimMs; steps: readonly PlanStep[] }[],

@@ -19,9 +19,9 @@ export interface LeaderWatcher {
 }
 
 /**
- * Tracks the leaders and the lock holder with the mission's own folds over the facts. Always use this to find the
- * leader: a node's on-screen label is display text and depends on the locale. A mission without `leaderTracker` never
- * has a leader.
+ * Tracks the leaders and the lock holder by passing each fact to the mission's `leaderTracker` and `lockTracker`.
+ * Always use this to find the leader: a node's on-screen label is display text and depends on the locale. A mission
+ * without `leaderTracker` never has a leader.
  */
 export function watchLeaders({ faults: { leaderTracker, lockTracker } }: Pick<Mission, 'faults'>): LeaderWatcher {
   const leaderState = leaderTracker?.init() ?? {}

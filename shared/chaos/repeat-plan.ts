@@ -25,8 +25,8 @@ function shiftToLap(step: MissionStep, index: number, lap: number): MissionStep 
 }
 
 /**
- * Concatenates the steps that `stepsOf` returns for each lap of the round, numbered from 0. The first lap's steps are
- * unchanged.
+ * Concatenates the steps that `stepsOf` returns for each lap (period of `LAP_MS`) of the round, numbered from 0. The
+ * first lap's steps are unchanged; those of later laps are shifted to their lap's start time.
  */
 export function repeatPerLap(durationMs: SimMs, stepsOf: (lap: number) => readonly MissionStep[]): MissionStep[] {
   return Array.from({ length: Math.max(1, Math.ceil(durationMs / LAP_MS)) }, (_, lap) =>

@@ -15,8 +15,9 @@ export const planContextOf = (sim: Simulation, leaders: LeaderWatcher): PlanCont
 })
 
 /**
- * Advances the simulation through all of the plan's steps and polls before `beforeMs`, or until the run ends. `submit`
- * must apply the input to the simulation and pass it to `plan.markApplied`.
+ * Advances the simulation to each time before `beforeMs` at which the fault plan has a step due or a condition to
+ * check, and submits the resulting inputs. Stops early if the run ends. `submit` must apply the input to the simulation
+ * and pass it to `plan.markApplied`.
  */
 export function runPlanUntil(
   sim: Simulation,

@@ -24,8 +24,8 @@ import { upgradeFaultPlan } from '../sim/model/stored-names.ts'
 
 export type ParsePlanResult = { ok: true; plan: FaultPlan } | { ok: false; error: PlanError }
 /**
- * The mission and cluster size in which a plan will run. If either is omitted, the plan only has to be valid for some
- * value of it.
+ * The mission and cluster size in which a fault plan will run. If the mission is omitted, the plan only has to be valid
+ * in at least one mission; likewise for the cluster size.
  */
 export interface PlanTarget {
   mission?: Mission

@@ -1,9 +1,7 @@
-import { CODE_ALPHABET, CODE_LENGTH } from './limits.ts'
+// Normalises class codes as people type or paste them: in any case or character width, with digits of any script, and
+// with separators.
 
-/**
- * Normalises class codes as people type or paste them: in any case or character width, with digits of any script, and
- * with separators.
- */
+import { CODE_ALPHABET, CODE_LENGTH } from './limits.ts'
 
 const DIGIT = /\p{Nd}/u
 /** Separators to ignore: whitespace, all kinds of dashes, and invisible format characters. */

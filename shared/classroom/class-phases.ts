@@ -1,3 +1,5 @@
+// Phase transitions of a class: lobby, briefing, round, debrief and closed.
+
 import type { FaultPlan } from '../chaos/plan.ts'
 import { missions } from '../missions/index.ts'
 import { parameterRange } from '../sim/create.ts'
@@ -9,8 +11,6 @@ import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, simulatedMs } from './round-len
 import { nextSoloRoleSeat, recordSeating } from './seatings.ts'
 import { moveToPreferredSeats, formClusters } from './seats.ts'
 import { findPosition } from '../sim/model/view/position.ts'
-
-/** Phase transitions of a class: lobby, briefing, round, debrief and closed. */
 
 /**
  * Sets the mission, help level and cluster size, between rounds. A class in a briefing returns to the lobby, because

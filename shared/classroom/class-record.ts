@@ -52,7 +52,10 @@ export interface ClassRecord {
    * Seconds of inactivity after which a bot stands in for a student. 0 means never. Defaults to `STAND_IN_S_DEFAULT`.
    */
   standInAfterS?: number
-  /** The slide shown between rounds. If absent, pages show the phase. Starting a briefing or a round clears it. */
+  /**
+   * The slide shown between rounds. If absent, pages show the usual screen for the class's phase. Starting a briefing
+   * or a round clears it.
+   */
   shown?: ActiveSlide
   /** The session plan that the class follows. */
   session?: RunningSession
@@ -69,7 +72,7 @@ export interface Student {
 
 /**
  * The settings for the next round. `minutes` is its wall-clock length at the initial speed and defaults to five.
- * `sameSeed` gives all clusters the same seed. `clusterParams` holds the cluster-wide parameters that differ from their
+ * `sameSeed` gives all clusters the same seed. `chosen` holds the cluster-wide parameters that differ from their
  * defaults. `position` is the start position and defaults to the mission's initial state.
  */
 export interface RoundSetup {
@@ -149,7 +152,7 @@ export interface CommandOrigin {
 /** The author of commands from an instructor page that has no device id. */
 export const DEFAULT_AUTHOR = 'host'
 
-/** Returns the id under which a command is listed in `appliedCommands`. */
+/** Returns the id under which a command is listed in `ClassRecord.applied`. */
 export const commandId = ({ author, seq }: CommandOrigin): number | string =>
   author === DEFAULT_AUTHOR ? seq : `${author} ${seq}`
 

@@ -1,11 +1,9 @@
+// Ensures that no two names in a class look alike. Only the server should import this module, because Unicode's table
+// of confusables is 100 KB.
+
 import unhomoglyph from 'unhomoglyph'
 import { splitCharacters } from './sanitize-text.ts'
 import { NAME_LENGTH_MAX } from './names.ts'
-
-/**
- * Ensures that no two names in a class look alike. Only the server should import this module, because Unicode's table
- * of confusables is 100 KB.
- */
 
 /** Returns the skeleton of a text (UTS #39, section 4), without repeated or hidden combining marks (section 5.4). */
 const skeletonOf = (text: string): string =>

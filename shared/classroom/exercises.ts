@@ -1,6 +1,6 @@
-import type { Level } from '../sim/model/types.ts'
+// The homework of a class, as stored in its record. Solutions are handled in `shared/lesson/homework`.
 
-/** The homework of a class, as stored in its record. Solutions are handled in `shared/lesson/homework`. */
+import type { Level } from '../sim/model/types.ts'
 
 /** Maximum number of exercises in a class: two a week for a long term. */
 export const EXERCISES_MAX = 32

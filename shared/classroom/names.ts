@@ -1,10 +1,8 @@
+// Names of students and clusters. A student's name is shown to the whole class, so it is sanitised, limited in length,
+// and always treated as text and never as markup.
+
 import { splitCharacters, sanitizeText } from './sanitize-text.ts'
 import type { ServerError } from './errors.ts'
-
-/**
- * Names of students and clusters. A student's name is shown to the whole class, so it is sanitised, limited in length,
- * and always treated as text and never as markup.
- */
 
 /** Maximum length of a student's name, in user-perceived characters. */
 export const NAME_LENGTH_MAX = 20

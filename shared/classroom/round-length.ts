@@ -1,11 +1,9 @@
+// Converts the length of a round from wall-clock minutes, which users choose, to simulated time, which may run slower
+// or faster.
+
 import type { Mission } from '../sim/model/mission.ts'
 import type { Level, SimMs } from '../sim/model/types.ts'
 import { ROUND_MINUTES_MAX } from './limits.ts'
-
-/**
- * Converts the length of a round from wall-clock minutes, which users choose, to simulated time, which may run slower
- * or faster.
- */
 
 /** Default length of a round, in wall-clock minutes. */
 export const ROUND_MINUTES_DEFAULT = 5

@@ -1,3 +1,5 @@
+// Assigns students to clusters and seats.
+
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, SeatedCluster } from './class-record.ts'
 import { CLUSTERS_MAX } from './limits.ts'
@@ -5,8 +7,6 @@ import { CLUSTER_NAMES } from './names.ts'
 import { recordSeating } from './seatings.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { NodeId } from '../sim/model/types.ts'
-
-/** Assigns students to clusters and seats. */
 
 export function seatOf(record: ClassRecord, student: string): SeatLocation | null {
   for (const [cluster, { seats }] of record.clusters.entries()) {

@@ -1,11 +1,11 @@
+// Updates to the roster of a class.
+
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord } from './class-record.ts'
 import { STUDENTS_MAX } from './limits.ts'
 import { distinctName } from './distinct-name.ts'
 import { cleanName } from './names.ts'
 import { seatOf, takeSeat, withSeat } from './seats.ts'
-
-/** Updates to the roster of a class. */
 
 /**
  * Adds a student to the roster, under a sanitised and distinct name. If clusters exist, the student immediately takes a

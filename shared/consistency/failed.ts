@@ -12,7 +12,10 @@ import { describeWithClient } from './describe.ts'
 import { StepMeter } from './verdict.ts'
 import type { Witness } from './verdict.ts'
 
-/** Limits on the failed operations considered (the latest), the steps per attempt, and the operations named. */
+/**
+ * Limits on the search for failed operations that explain a witness: how many of the latest ones are considered, the
+ * search steps for testing one subset of them, and how many the explanation names.
+ */
 const CANDIDATES_MAX = 50
 const STEPS_PER_ATTEMPT = 10_000
 const LISTED_MAX = 3
@@ -36,7 +39,8 @@ function findExplainingFailures(
   const failed = history.operations.filter(({ status, ret }) => status === 'fail' && ret! > since)
   const asIndeterminate = (op: Operation): Operation => {
     const written = writtenValue(op)
-    // A thin-air witness omits the value that a compare-and-set would have had to find, so treat it as a write.
+    // The witness of a thin-air read (a read of a value that was never written) omits the value that a compare-and-set
+    // would have had to find, so treat the compare-and-set as a plain write.
     return op.f === 'cas' &&
       THIN_AIR_ANOMALIES.includes(witness.anomaly) &&
       written !== undefined &&

@@ -44,7 +44,7 @@ export function hashOf(value: Json | undefined): number {
   return sum
 }
 
-/** The only key of an object that wraps an EDN literal. */
+/** The only key of an object that wraps a literal in EDN, the Clojure data notation that Jepsen histories use. */
 export const EDN_KEY = '#edn'
 
 /** Wraps the EDN text of a value that JSON cannot represent, such as `:a`, `42.0` or `#{1 2}`. */

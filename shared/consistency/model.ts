@@ -65,14 +65,19 @@ export interface Model<S extends Json = Json> {
    */
   readonly total?: boolean
   /**
-   * Takes all operations of a partition and returns, for each, the interval in which a response reveals its place in
-   * the order, or null. An operation must be linearized before another if its interval ends before the other's begins.
-   * For example, the item that left a FIFO queue first was enqueued first. `from` lists the possible initial states.
+   * Lets the search derive ordering constraints from later responses. Takes all operations of a partition and returns,
+   * for each, the interval of the operation that reveals its place in the order, or null. For an enqueue on a FIFO
+   * queue, that is the interval of its item's dequeue, since the item that left first was enqueued first. An operation
+   * must be linearized before another if its interval ends before the other's begins. `from` lists the possible initial
+   * states.
    */
   spans?(operations: readonly Operation[], from: readonly S[]): readonly (Span | null)[]
 }
 
-/** An entry of the model registry: creates the model and validates what a history file says about it. */
+/**
+ * An entry of the model registry: creates the model, and validates a history file's initial state and operations
+ * against it.
+ */
 export interface ModelKind {
   title: string
   /** The default `init` for a file that gives none. */

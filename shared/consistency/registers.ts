@@ -38,12 +38,12 @@ export interface RegisterHistory {
    */
   sources: readonly (readonly number[])[]
   /**
-   * Chains in program order: one for each client's completed operations, and one for each indeterminate write, since
-   * such a write precedes nothing.
+   * A lane is a chain of operations in program order. There is one for each client's completed operations, and one for
+   * each indeterminate write, since such a write precedes nothing.
    */
   lanes: readonly (readonly number[])[]
   /**
-   * For each chain, the operation that precedes it. For an indeterminate write this is its client's previous completed
+   * For each lane, the operation that precedes it. For an indeterminate write this is its client's previous completed
    * operation, if any. Otherwise -1.
    */
   lanePredecessors: readonly number[]

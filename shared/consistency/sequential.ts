@@ -19,11 +19,14 @@ import { describeByClient } from './describe.ts'
 import { createSharedBudget } from './verdict.ts'
 import type { Budget, Check, RunMetered, Verdict, Witness } from './verdict.ts'
 
-/** Step budget of a quick check. There can be one per partition, and a few more. */
+/** Step budget of each quick check that runs before the full search, such as checking one partition on its own. */
 const QUICK_CHECK_STEPS = 200_000
 /** Step budget for deriving constraints from the reads-from relation. */
 const CONSTRAINT_STEPS = 2_000_000
-/** Step budgets for minimising a witness: per candidate, and in total. Minimisation stops when the total is used up. */
+/**
+ * Step budgets for minimising a witness: for checking one candidate subset of the operations, and in total.
+ * Minimisation stops when the total is used up.
+ */
 const CANDIDATE_STEPS_MAX = 20_000
 const MINIMISE_STEPS_MAX = 2_000_000
 

@@ -10,10 +10,12 @@ export interface Budget {
   shouldStop?(): boolean
 }
 
-/** The default step budget. It suffices for any history from a class, and bounds the work on untrusted ones. */
+/**
+ * The default step budget. It suffices for any history from a classroom game, and bounds the work on untrusted ones.
+ */
 export const DEFAULT_STEPS = 20_000_000
 
-/** Counts down a budget. */
+/** Counts the steps that a search takes, and tells it when its `SearchBudget` is exhausted. */
 export class StepMeter {
   private remaining: number
   private readonly budget: Budget

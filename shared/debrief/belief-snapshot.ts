@@ -1,3 +1,5 @@
+// Compares a node's beliefs with the true state, at the end of a round and at the moment when they differed most.
+
 import type { NodeId, Self, SimMs } from '../sim/model/types.ts'
 import type { FactOf } from '../sim/model/facts.ts'
 import type { ReplayObserver } from './observed-replay.ts'
@@ -9,11 +11,12 @@ import { fail } from '../sim/model/assert.ts'
 import { clusterMapOf, groundTruthOf } from './truth.ts'
 import { nodesWhere } from '../missions/kit/debrief.ts'
 
-/** Compares a node's beliefs with the true state, at the end of a round and at the moment when they differed most. */
-
 /** A partition counts as a belief error once it has lasted this long. */
 const NOTICEABLE_SILENCE_MS = 10_000
-/** A surprise with less weight is not an error, because news normally takes a few seconds to arrive. */
+/**
+ * The minimum weight at which a surprise (something that the mission reports the node did not know) counts as a belief
+ * error. Lesser ones are normal, because news takes a few seconds to arrive.
+ */
 const ERROR_WEIGHT_MIN = 20
 
 /** Something that the node did not know: either mission-specific, or one of the generic kinds. */

@@ -1,21 +1,22 @@
+// Supports the exercise of finding the peer with a misconception. Most misconceptions never show in a message; for
+// example, a node does not announce whom it suspects. In this exercise only, the player can therefore read lines from
+// all peers' bot logs.
+
 import type { BotLogLine } from '../sim/model/view/screen.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Simulation } from '../sim/simulation.ts'
 
-/**
- * Supports the exercise of finding the peer with a misconception. Most misconceptions never show in a message; for
- * example, a node does not announce whom it suspects. In this exercise only, the player can therefore read lines from
- * all peers' bot logs.
- */
-
 export interface BotLogEntry extends BotLogLine {
   atMs: SimMs
   node: NodeId
 }
 
-/** Minimum simulated time from any line to an ordinary one, and between two clues. */
+/**
+ * Minimum gaps in simulated time: before an ordinary log line, and between two lines that are clues to the
+ * misconception.
+ */
 const LINE_GAP_MS = 6_000
 const CLUE_GAP_MS = 25_000
 

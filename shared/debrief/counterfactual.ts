@@ -1,3 +1,7 @@
+// Forks a round at its start into an alternative design of its mission (`Mission.counterfactual`). The seed and faults
+// are unchanged, so the clients send the same requests. Bots play the fork, because the students' actions do not apply
+// to the other design.
+
 import { watchEarned } from '../analysis/earned.ts'
 import { recordingEndMs, inputsOf } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
@@ -6,12 +10,6 @@ import type { ReplyCounts } from '../sim/model/view/counterfactual.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Settings } from '../sim/model/types.ts'
 import { replayWithObservers } from './observed-replay.ts'
-
-/**
- * Forks a round at its start into an alternative design of its mission (`Mission.counterfactual`). The seed and faults
- * are unchanged, so the clients send the same requests. Bots play the fork, because the students' actions do not apply
- * to the other design.
- */
 
 const isEnvironmentInput = ({ kind }: Input): boolean => kind !== 'act' && kind !== 'seat' && kind !== 'level'
 

@@ -1,3 +1,5 @@
+// Selects the one moment of a round that the whole class discusses. It identifies no cluster or student.
+
 import type { ClusterOutcome } from '../analysis/worst-first.ts'
 import { recordingEndMs } from '../recording/format.ts'
 import type { Fact, FactKind, FactOf } from '../sim/model/facts.ts'
@@ -13,8 +15,6 @@ import { replayWithObservers } from './observed-replay.ts'
 import { watchLeaderless } from '../chaos/leaderless.ts'
 import { watchBeliefs } from './belief-snapshot.ts'
 import { pickReplay } from '../analysis/worst-first.ts'
-
-/** Selects the one moment of a round that the whole class discusses. It identifies no cluster or student. */
 
 /** A message involved in the moment, and the time at which it mattered. */
 interface Arrow {
@@ -47,7 +47,10 @@ function* factsOf(mission: Mission, recording: Recording): Generator<void, Fact[
   return facts
 }
 
-/** Returns arrows for the messages that a witness refers to, with only the last for each pair of nodes. */
+/**
+ * Returns arrows for the messages in a witness (the facts that prove a violation), with only the last for each pair of
+ * nodes.
+ */
 function arrowsOf(witness: readonly Fact[], facts: readonly Fact[]): Arrow[] {
   const timesMs = new Map(witness.flatMap(fact => ('message' in fact ? [[fact.message, fact.atMs]] : [])))
   const arrows = facts.flatMap(fact =>

@@ -1,3 +1,7 @@
+// Finds the moments of a round that mattered for one seat. Each decision is evaluated twice: against what the node
+// knew, and against the true state. This separates a lucky risk from a good decision, and a sound decision with a bad
+// outcome from a mistake.
+
 import type { Decision } from '../analysis/decisions/evaluate-decision.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { FactNo, Level, RoundStart, Self, MissionTypes, SimMs } from '../sim/model/types.ts'
@@ -12,12 +16,6 @@ import { groundTruthOf } from './truth.ts'
 import { pendingActions } from '../analysis/decisions/pending-rules.ts'
 import { watchEarned } from '../analysis/earned.ts'
 import { watchQuality } from '../analysis/decisions/decision-quality.ts'
-
-/**
- * Finds the moments of a round that mattered for one seat. Each decision is evaluated twice: against what the node
- * knew, and against the true state. This separates a lucky risk from a good decision, and a sound decision with a bad
- * outcome from a mistake.
- */
 
 type Verdict = 'good' | 'unknowable' | 'luck' | 'mistake'
 
@@ -196,7 +194,7 @@ export function watchMoments(
     if (playedBy !== 'student') return
     const self = sim.self(seat)
     if (fact.kind === 'timer' && level !== 'L3') restraint.onTimer(fact.atMs, sim)
-    // At L3 the rules act with the student's parameters.
+    // At help level L3 the student only sets parameters, so the actions of the rules are reviewed too.
     if (fact.kind === 'acted' && (fact.rule === null || level === 'L3')) {
       const review = mission.debrief.reviewer?.review(self, fact.action, groundTruthOf(sim)) ?? null
       if (review !== null)

@@ -8,9 +8,9 @@ const WINDOW_STEPS = TIMELINE_STEPS / 5
 const POINTS_MIN = 4
 
 /**
- * Returns the window, if any, in which unserved clients put the cluster furthest behind the bots' reference score.
- * Returns none if the cluster finished within the range of correct bots. Skips windows with wrong answers, which are
- * reported as separate moments.
+ * Returns the slump, if any: the time window in which unserved clients put the cluster furthest behind the bots'
+ * reference score. The result has at most one element, and none if the cluster finished within the range of correct
+ * bots. Skips windows with wrong answers, which are reported as separate moments.
  */
 export function findSlumps(
   { earned, endMs, moments, unserved, node }: Debrief,

@@ -5,8 +5,8 @@ import type { Simulation } from '../sim/simulation.ts'
 import { blocksLink, linkEffectOf } from '../faults/effects.ts'
 
 /**
- * Returns the true current state of all nodes and links. It aliases the world, so read it before the simulation
- * advances.
+ * Returns the true current state of all nodes and links. It refers to the simulation's mutable state, so read it before
+ * the simulation advances.
  */
 export function groundTruthOf(sim: Simulation): GlobalState {
   const { world, ids } = sim

@@ -1,3 +1,6 @@
+// Describes facts as sentences, for views that may show the whole cluster: the replay, the instructor view and the
+// command line.
+
 import { faults } from '../faults/index.ts'
 import { clientName } from '../invariants/common/format.ts'
 import { unreachable } from '../sim/model/assert.ts'
@@ -10,11 +13,6 @@ import type { Json } from '../sim/model/types.ts'
 import { capitalize, formatSecondsWithUnit } from '../i18n/format.ts'
 import * as refusals from './refusals.ts'
 import type { RefusalDescriber } from './refusals.ts'
-
-/**
- * Describes facts as sentences, for views that may show the whole cluster: the replay, the instructor view and the
- * command line.
- */
 
 /** Formats a JSON body as its kind followed by field names and values, e.g. `request id 1004`. */
 export function formatBody(body: { readonly kind: string }): string {
@@ -129,7 +127,10 @@ export function createFactDescriber(
     mission.scoring.invariants[fact.invariant]?.sentence(fact.values) ?? t.broke(fact.invariant)
   const faultSentence = (type: string, params: Json): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.sentence(params as FaultParams) : undefined) ?? t.faultBegins(type)
-  /** A request with a cause arrived earlier, while the node was paused or busy, and is only being handled now. */
+  /**
+   * Describes a client request. If `because` is not empty, the request arrived earlier, while the node was paused or
+   * busy, and is only being handled now.
+   */
   const describeRequested = (
     { node, client, because, hop, operation }: FactOf<'requested'>,
     mission: Mission,

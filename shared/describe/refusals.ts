@@ -1,13 +1,11 @@
+// Formats refusals: the reasons why an action or a fault was rejected. The student page loads this module, so it
+// contains only the generic messages. Each mission and fault defines the text of its own refusals.
+
 import type { FaultRegistry } from '../sim/model/fault.ts'
 import type { ActionRefusal, ExpectedValue, FaultRefusal, Refusal, RefusalFormatters } from '../sim/model/refusals.ts'
 import type { Mission } from '../sim/model/mission.ts'
 
-/**
- * Formats the reasons why an action or a fault was rejected. The student page loads this module, so it contains only
- * the generic messages. Each mission and fault defines the text of its own rejections.
- */
-
-/** The text of rejections in one language. A missing code is a compile error. */
+/** The text of refusals in one language. A missing code is a compile error. */
 export interface RefusalText {
   /** Requirements on a value, as phrases that follow "must". */
   expected: RefusalFormatters<ExpectedValue>
@@ -56,14 +54,17 @@ export function formatByCode(catalogue: object, value: { readonly code: string }
   return (catalogue as { readonly [code: string]: (value: object) => string })[value.code]?.(value) ?? null
 }
 
-/** Formatters for rejections in one language. */
+/** Formatters for refusals in one language. */
 export interface RefusalDescriber {
   /**
    * Formats a rejected action. `mission` supplies mission-specific text in the same language; null uses only generic
    * text.
    */
   describeRefusal(refusal: Refusal, mission: Pick<Mission, 'protocol'> | null): string
-  /** Formats a rejected fault or a generic action rejection. `registry` must be in the same language. */
+  /**
+   * Formats the refusal of a fault, or an action's refusal that is not specific to a mission. `registry` must be in the
+   * same language.
+   */
   describeFaultRefusal(refusal: FaultRefusal | ActionRefusal, registry: FaultRegistry): string
 }
 

@@ -2,7 +2,10 @@ import { trackCall } from '../invariants/replication/calls.ts'
 import type { InvocationFact, CallEvent, PendingCalls } from '../invariants/replication/calls.ts'
 import type { Fact } from '../sim/model/facts.ts'
 
-/** Returns the start or end of a client operation that `fact` represents, or null. Updates `open`. */
+/**
+ * Returns the start or end of a client operation that `fact` represents, or null. Also updates `open`, the operations
+ * that have started but not yet ended.
+ */
 export function callEventOf(open: PendingCalls, fact: Fact): CallEvent | null {
   switch (fact.kind) {
     case 'asked':

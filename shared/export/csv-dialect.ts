@@ -4,8 +4,8 @@
 import { toSingleLine, toChunks } from './format.ts'
 
 /**
- * A `verbatim` cell is written without escaping or quotes. It is for tokens that an import format requires, never for
- * user input.
+ * The value of one CSV cell. A `verbatim` cell is written without escaping or quotes. It is for tokens that an import
+ * format requires, never for user input.
  */
 export type Cell = string | number | null | { verbatim: string }
 

@@ -14,7 +14,10 @@ export interface ExportRound {
   damage: string | null
 }
 
-/** Export options. `key` restricts the export to one object, which is written as if it were the only one. */
+/**
+ * Export options. `key` restricts the export to the operations on one key of the data store, such as one register,
+ * which is written as if it were the only one.
+ */
 export interface ExportOptions {
   key: string | null
   /** The BCP 47 locale of the spreadsheet that will open a CSV file. Defaults to English. */
@@ -27,7 +30,10 @@ export interface ExportOptions {
  */
 type ExportResult = { ok: true; chunks: Iterable<string> } | { ok: false; error: string }
 
-/** An export format. Each is registered in `formats`. Its output contains no control characters except line endings. */
+/**
+ * An export format. Each is registered in `exportFormats`. Its output contains no control characters except line
+ * endings.
+ */
 export interface ExportFormat {
   /** A short description for the command-line help. */
   title: string

@@ -84,8 +84,8 @@ function* formatEach<T>(items: readonly T[], format: (item: T) => string): Gener
 }
 
 /**
- * Exports all facts as one `netsplit-facts/1` JSON object, with one fact per line. It is separate from `json` so that
- * the facts of a mission with a history model can also be exported.
+ * Exports all facts as one `netsplit-facts/1` JSON object, with one fact per line. It is separate from `jsonFormat` so
+ * that the facts of a mission with a history model can also be exported.
  */
 export const facts: ExportFormat = {
   title: 'all facts in one JSON object, one per line (netsplit-facts/1)',

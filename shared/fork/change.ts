@@ -23,7 +23,10 @@ export type ForkChange =
   /** From the fork time on, a bot plays the seat with a misconception, or with the correct rules if that is null. */
   | { kind: 'play'; seat: number; misconception: string | null }
 
-/** The time of a fork and its changes. All inputs at or after `atMs` are re-evaluated. */
+/**
+ * The time of a fork (a "what if" re-run of a recorded round) and its changes. Recorded inputs before `atMs` are kept
+ * as they are; the later ones are submitted again where they still apply.
+ */
 export interface ForkPlan {
   atMs: SimMs
   changes: readonly ForkChange[]

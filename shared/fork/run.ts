@@ -82,7 +82,7 @@ export interface ForkOptions {
   sink?: (fact: Fact) => void
   forkSeed?: Seed
   skipDigest?: true
-  /** Retargets a fault at the moment when it starts. */
+  /** Rewrites a recorded fault just before it starts, so that it can hit other nodes, such as the fork's leader. */
   retarget?: (fault: FaultInput) => FaultInput
 }
 export type FaultInput = Extract<Input, { kind: 'fault' }>
@@ -137,7 +137,7 @@ export function* forkSteps(
   return { ...run.result, violated: violatedInvariants(run.world) }
 }
 
-/** Runs `forkSteps` to completion. */
+/** Runs `runForkIncrementally` to completion. */
 export function runFork(...args: Parameters<typeof forkSteps>): ForkResult {
   return runToCompletion(forkSteps(...args))
 }
@@ -189,8 +189,8 @@ class ForkRun {
   readonly #pending: PendingInput[]
   readonly #recorded: readonly Input[]
   /**
-   * The seats that a change gave to a bot. `#diverged` holds the seats that have diverged, and `#detectors` the
-   * students' seats that still match the original.
+   * `#replaced` holds the seats that a change gave to a bot, `#diverged` the seats whose history no longer matches the
+   * original, and `#detectors` the students' seats that still match it.
    */
   readonly #replaced = new Set<number>()
   readonly #diverged = new Set<number>()

@@ -66,7 +66,10 @@ function roundSeconds(ms: number, style: SecondsStyle): string {
   }
 }
 
-/** Formats a fraction from 0 to 1 as a percentage without the sign: `95.1`. With `down`, only 1 is shown as 100. */
+/**
+ * Formats a fraction from 0 to 1 as a percentage without the % sign: `95.1`. If `round` is `down`, a fraction just
+ * below 1 is never shown as 100.
+ */
 export function formatPercent(share: number, decimals = 1, round: 'nearest' | 'down' = 'nearest'): string {
   const unit = 10 ** decimals
   return (round === 'down' ? Math.floor(share * 100 * unit) / unit : share * 100).toFixed(decimals)

@@ -6,5 +6,5 @@ export const missions: { readonly [id: string]: Mission } = Object.fromEntries(
   await Promise.all(Object.entries(missionRegistry).map(async ([id, mission]) => [id, await mission.en()])),
 )
 
-/** The default mission of a new class: the first of the course. */
+/** The id of the course's first mission, which is the default for a new class. */
 export const FIRST_MISSION = courseEntries[0]?.id ?? ''

@@ -1,11 +1,9 @@
+// Removes free text from recordings. A recording has no student names, but the instructor's questions, their answers
+// and bookmark notes could mention one. This text produces no facts, so removing it changes neither the history nor the
+// digests.
+
 import { CRASH_QUESTIONS_FROM } from '../seat/prediction.ts'
 import type { Entry } from './format.ts'
-
-/**
- * Removes free text from recordings. A recording has no student names, but the instructor's questions, their answers
- * and bookmark notes could mention one. This text produces no facts, so removing it changes neither the history nor the
- * digests.
- */
 
 /**
  * Returns a function that anonymises one entry at a time. It empties bookmark notes and replaces questions and answers

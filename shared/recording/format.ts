@@ -36,8 +36,9 @@ export interface SimVersions {
 export const TEXT_LENGTH_MAX = 400
 
 /**
- * A `watermark` allows simulated time to advance to `toMs`. A `digest` is the running digest just after fact number
- * `fact`. `closed` is the last entry, with the final fact count and digest.
+ * One line of a recording after the header. A `watermark` allows simulated time to advance to `toMs`. A `digest` is the
+ * running hash of all facts up to and including fact number `fact`. `closed` is the last entry, with the final fact
+ * count and digest.
  */
 export type Entry =
   | { t: 'input'; input: Input }

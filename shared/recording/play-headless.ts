@@ -40,7 +40,7 @@ export interface HeadlessOptions {
   parameters?: Settings['chosen']
 }
 
-/** Returns the seed and settings that folds over the round's facts need for their initial state. */
+/** Returns the seed and settings from which the round's invariants and metrics compute their initial state. */
 export const roundStartOf = ({
   seed,
   nodes,
@@ -52,8 +52,8 @@ export const roundStartOf = ({
 })
 
 /**
- * Returns `plan` with a start position and that position's node count. The position is the plan's own, or else the one
- * that its misconception needs in order to show. Returns `plan` unchanged if there is neither.
+ * Returns `options` with a start position and that position's node count. The start position is `options.position`, or
+ * else the one in which the chosen misconception has a visible effect. Returns `options` unchanged if there is neither.
  */
 export function withStartPosition(mission: Mission, plan: HeadlessOptions): HeadlessOptions {
   const position = plan.position ?? mission.protocol.misconceptions[plan.rules]?.position

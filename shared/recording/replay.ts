@@ -25,7 +25,7 @@ const FACTS_PER_CHECKPOINT = 1_000
  * doubles. An hour-long round needs half of this, so only a crafted file exceeds it.
  */
 const CHECKPOINTS_CHARS_MAX = 256_000_000
-/** Simulated ms between the points at which `replaySteps` yields. Slicing does not affect the result. */
+/** Simulated ms between the points at which `replayIncrementally` yields. Slicing does not affect the result. */
 const SLICE_MS = 1_000
 
 /** The result of replaying a recording. */

@@ -22,7 +22,7 @@ export interface TimedPage extends SeatPage {
 /**
  * Everything that a student page needs to display one instant. `selfAt` maps each request still on screen to the node's
  * state when it arrived, because the request's text depends on that state. `clockMinMs` is a lower bound for the
- * displayed clock, which holds its value after the node's clock jumps back.
+ * displayed clock: after the node's clock jumps back, the display stands still until the clock catches up.
  */
 export interface PageState {
   snapshot: SelfSnapshot

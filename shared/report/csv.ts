@@ -1,3 +1,6 @@
+// Exports reports as CSV, one table per file, with a row for each cluster, node or violation. Values are plain numbers,
+// with their units in the headings. Text that a spreadsheet would run as a formula is escaped.
+
 import { csvChunks } from '../export/csv-dialect.ts'
 import type { Cell, CsvDialect } from '../export/csv-dialect.ts'
 import { escapeSpreadsheetText } from '../export/spreadsheet-text.ts'
@@ -8,11 +11,6 @@ import { isStudentViewer, visibleSeats } from './names.ts'
 import type { NamedReport } from './names.ts'
 import type { MissionMetric } from './report.ts'
 import type { ReportText } from './text.ts'
-
-/**
- * Exports reports as CSV, one table per file, with a row for each cluster, node or violation. Values are plain numbers,
- * with their units in the headings. Text that a spreadsheet would run as a formula is escaped.
- */
 
 type Row = readonly Cell[]
 

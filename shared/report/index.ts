@@ -18,15 +18,15 @@ import { watchRequests } from './requests.ts'
 import { watchSeats } from './seats.ts'
 import { watchSkew } from './skew.ts'
 
-/** Facts folded between yields, so that the page stays responsive. */
+/** Number of facts processed between yields, so that the page stays responsive. */
 const FACTS_PER_SLICE = 2_000
 
 /** Formats violations. The default is English. */
 type ViolationFormatter = Pick<FactDescriber, 'describeViolation'>
 
 /**
- * Builds the report of a replayed round incrementally. `missionMetrics` must be localised to the report's language. A
- * replay from cached facts (`fromCache`) yields everything except decision quality, which needs the nodes' state.
+ * Builds the report of a replayed round incrementally. `mission` must be localised to the report's language. A replay
+ * from cached facts (`fromCache`) yields everything except decision quality, which needs the nodes' state.
  */
 export function* reportSteps(
   replayed: ReplayResult,

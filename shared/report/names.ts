@@ -16,8 +16,8 @@ export interface NamedSeat {
 }
 
 /**
- * Returns a node's player if the viewer may see the name. Instructors and links with names see all names, a student
- * only their own, and others none. This applies even if the server sent more.
+ * Returns the name of a node's player if the viewer may see it. Instructors see all names, as do viewers of a share
+ * link that includes names. A student sees only their own, and others none. This applies even if the server sent more.
  */
 export function visibleNameOf(recordingInfo: RecordingInfo | null, node: NodeId): string | null {
   const seatInfo = recordingInfo?.seats.find(seat => seat.node === node)

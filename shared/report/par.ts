@@ -1,3 +1,7 @@
+// Computes par, the reference score: what correct bots score from the start of the round under the same faults at the
+// same times. A fault that hit the leader is redirected to the bots' leader. The round is simulated many times, and
+// these runs differ only in the random choices for messages and clients.
+
 import { missionOf, parseReplayable, replaySteps } from '../recording/replay.ts'
 import { runToCompletion } from '../recording/run-to-completion.ts'
 import { watchScoreTimeline } from '../analysis/earned.ts'
@@ -11,12 +15,6 @@ import { leaderOrLockHolder, watchLeaders } from '../chaos/leaders.ts'
 import { clusterInfoOf, createWorld } from '../sim/create.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Mission } from '../sim/model/mission.ts'
-
-/**
- * Computes the reference score: what correct bots score from the start of the round under the same faults at the same
- * times. A fault that hit the leader is redirected to the bots' leader. Runs differ only in the random choices for
- * messages and clients.
- */
 
 /** Number of runs for one reference score. */
 export const PAR_ROUNDS = 100

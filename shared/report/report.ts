@@ -154,6 +154,6 @@ export interface SeatReport {
   missedHeartbeats: number | null
   /** The largest offset of its clock from true time, with its sign. */
   offsetMs: number
-  /** Violations whose witness includes something that this node did, with those facts. */
+  /** Violations whose proof includes something that this node did. `ownFacts` lists those facts. */
   violations: readonly { fact: FactNo; ownFacts: readonly FactNo[] }[]
 }

@@ -3,7 +3,7 @@ import type { SimMs } from '../sim/model/types.ts'
 import type { Latencies, MaxAndMean } from './report.ts'
 import { PERCENTILES } from '../analysis/load.ts'
 
-/** A fold that computes one part of a report. It receives the facts in order, and then the round's end time. */
+/** Computes one part of a report. It receives the facts in order, and then the round's end time. */
 export interface ReportFold<R> {
   onFact(fact: Fact): void
   result(endMs: SimMs): R

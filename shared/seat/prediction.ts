@@ -30,7 +30,10 @@ export function crashQuestionOf(statePanel: readonly StatePanelValue[]): CrashQu
   return { target, options, answer: odd.label }
 }
 
-/** The first number for crash questions, of which each crash of each node has its own. Class questions are below it. */
+/**
+ * The lowest question number of a crash question. Every crash of every node gets its own number. The instructor's
+ * questions to the class have lower numbers.
+ */
 export const CRASH_QUESTIONS_FROM = 1_000
 
 /**

@@ -30,8 +30,9 @@ export interface SeatPage {
 export const RECENT_FACTS_MAX = 60
 
 /**
- * Decides what is sent to the student at one seat, and when. Updates follow only steps of the student's own node, so
- * their timing reveals nothing about other nodes. Each has the facts that `visibleTo` passes and a patch of `self`.
+ * Decides what is sent to the student at one seat, and when. An update is sent only after a step of the student's own
+ * node, so its timing reveals nothing about other nodes. Each update has the facts that `visibleTo` allows and a patch
+ * of `self`, the node's local state.
  */
 export class SeatView {
   readonly #cluster: LiveCluster

@@ -52,7 +52,7 @@ export interface Simulation {
    */
   self(seat: number): Self
   digest(): string
-  /** Returns whether the cluster is now at this milestone of its start position. */
+  /** Returns whether the cluster is now at this milestone, a named state that its start position defines. */
   hasReached(milestone: string): boolean
   /**
    * Returns why a student's action would be refused now. Returns null if it would be performed, or if the node is

@@ -1,5 +1,6 @@
-// How the server's errors and notices travel. The catalogue of codes is one layer down, because the rules of a class
-// return them too. The game page loads this module, so it must contain no text.
+// How the server's errors and notices are encoded for transmission. Their codes are listed in
+// `shared/classroom/errors.ts`, because the functions that update a class return them too. The game page loads this
+// module, so it must contain no text.
 
 import type { ServerError, ServerReason } from '../classroom/errors.ts'
 

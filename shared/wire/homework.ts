@@ -1,11 +1,9 @@
+// HTTP types and helpers for homework. An exercise is submitted as several pieces of work: one for its round and one
+// for each worksheet.
+
 import type { Exercise } from '../classroom/exercises.ts'
 import { formatOccasion } from './work.ts'
 import type { WorkItem } from './work.ts'
-
-/**
- * HTTP types and helpers for homework. An exercise is submitted as several pieces of work: one for its round and one
- * for each worksheet.
- */
 
 /**
  * Returns the item for an exercise's round. Its content is a homework code (`shared/lesson/homework/code`) without

@@ -1,3 +1,8 @@
+// The messages between a page and its room, and some HTTP responses. The public lobby state is synchronised separately,
+// as a Colyseus schema (`lobby.ts`). Every request that changes something carries a `seq`, which the sender increments
+// from 1 for the lifetime of its token. The reply (`ack` or `nack`) echoes that number, and resending a request is
+// safe.
+
 import type { QualitySummary, Score } from '../analysis/public-results.ts'
 import type { Phase, RoundLoadState } from '../classroom/phase.ts'
 import type { PackedFact } from '../recording/compact-facts.ts'
@@ -16,13 +21,6 @@ import type { SessionCommand, SessionUpdate } from './session/messages.ts'
 import type { Rejection } from './rejection.ts'
 import type { ServerError, ServerReason } from './errors.ts'
 import type { SimVersions } from '../recording/format.ts'
-
-/**
- * The messages between a page and its room, and some HTTP responses. The public lobby state is synchronised separately,
- * as a Colyseus schema (`lobby.ts`). Every request that changes something carries a `seq`, which the sender increments
- * from 1 for the lifetime of its token. The reply (`ack` or `nack`) echoes that number, and resending a request is
- * safe.
- */
 
 /** The options of `joinById(code, options)`. A student without a token is issued one; a token restores its seat. */
 export type JoinOptions =
@@ -48,14 +46,20 @@ export interface ToServer {
   answer: { seq: number; question: number | null; option: number; confidence: number }
   /** A student's answers to the pre- or post-course survey, one option each. Only the first submission counts. */
   survey: { seq: number; time: SurveyTime; choices: readonly number[] }
-  /** A student's bet. It does not affect the simulation and is settled after the round. */
+  /**
+   * A student's bet, a prediction about the true state. It does not affect the simulation and is settled after the
+   * round.
+   */
   bet: { seq: number } & PlacedBet
   command: { seq: number; command: InstructorCommand }
   /** A student takes their node back from the stand-in bot. An `act` has the same effect. */
   play: { seq: number }
   /** An instructor requests a node's current view. The reply is `looked`. */
   look: { cluster: number; seat: number }
-  /** An instructor asks how many students `remove` with `alike` would remove. The reply is `alike`. */
+  /**
+   * An instructor asks how many students the `remove` command would remove with its `alike` option. The reply is
+   * `alike`.
+   */
   alike: { student: string }
   /** Measures the latency of the real connection. The reply is `pong`. */
   ping: { n: number }
@@ -124,7 +128,8 @@ export type InstructorCommand =
   /** Shows one line of text on a student's screen, or on all screens if `student` is null. */
   | { kind: 'message'; student: string | null; text: string }
   /**
-   * Asks the class a question, in any phase. A round pauses until `resume`. Only instructors receive `correctAnswer`.
+   * Asks the class a question, in any phase. A round pauses until `resume`. `right` is the correct answer, which only
+   * instructors receive until it is disclosed.
    */
   | { kind: 'ask'; text: string; options: readonly string[]; right?: CorrectAnswer }
   /**
@@ -149,7 +154,7 @@ export type InstructorCommand =
 /** Maximum number of bookmarks in a round. */
 export const BOOKMARKS_MAX = 100
 
-/** Allowed simulation speeds. The fastest is available only at L3, where no student has to keep up. */
+/** Allowed simulation speeds. The fastest is available only at help level L3, where no student has to keep up. */
 export const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 10]
 export const allowedSpeeds = (level: Level): readonly number[] => (level === 'L3' ? SPEEDS : SPEEDS.slice(0, -1))
 
@@ -261,7 +266,7 @@ export const NOTICE_LENGTH_MAX = 160
 export interface MetricsUpdate {
   /** Values over the whole round so far. */
   values: { readonly [metric: string]: number | null }
-  /** Values over the last `RECENT_MS`. */
+  /** Values over the last `RECENT_WINDOW_MS`. */
   recent: MetricsUpdate['values']
   /** Data for the mission's chart, if it has one. */
   chart?: Json

@@ -1,3 +1,6 @@
+// Validates WebSocket messages, join options and HTTP bodies from browsers. They are parsed once, here, and later code
+// trusts the types. Unknown fields are rejected.
+
 import { z } from 'zod'
 import { formatPlanError } from '../describe/plan-errors.ts'
 import { boundedKeyCount, FIELDS_MAX } from '../chaos/bounded-schemas.ts'
@@ -21,11 +24,6 @@ import { LEVELS } from '../sim/model/types.ts'
 import type { Json } from '../sim/model/types.ts'
 import { betFields } from '../seat/bet-schema.ts'
 import type { ServerError } from './errors.ts'
-
-/**
- * Validates WebSocket messages, join options and HTTP bodies from browsers. They are parsed once, here, and later code
- * trusts the types. Unknown fields are rejected.
- */
 
 export type ParseResult<T> = { ok: true; value: T } | { ok: false; reason: ServerError }
 

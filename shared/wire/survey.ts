@@ -3,7 +3,7 @@ import type { SurveyState, SurveyTime } from '../classroom/questions/surveys.ts'
 /** A student's view of the pre- or post-course survey, whichever was opened last. */
 export type StudentSurveyView =
   | { stage: 'open'; time: SurveyTime; hasAnswered: boolean }
-  /** The post-course survey is closed. `correctOptions` has one entry for each question. */
+  /** The post-course survey is closed. `right` holds the correct option of each question. */
   | { stage: 'solved'; right: readonly number[] }
 
 /** An instructor's view of one survey. `counts` is null while it is open, or if too few students answered. */

@@ -1,10 +1,8 @@
+// HTTP types for submitted work and its grades. A piece of work ("piece") is one student's answer to one assigned item,
+// a worksheet or a homework round. Only `shared/lesson` interprets its content; here it is JSON of bounded size.
+
 import type { Exercise } from '../classroom/exercises.ts'
 import type { Json } from '../sim/model/types.ts'
-
-/**
- * HTTP types for submitted work and its grades. A piece of work belongs to one student and one item of a class. Only
- * `shared/lesson` interprets its content; here it is JSON of bounded size.
- */
 
 /** A worksheet, or a round played as homework. */
 const ITEM_KINDS = ['sheet', 'round'] as const
@@ -60,8 +58,8 @@ export const GRADE_LEVELS = ['not-yet', 'minimum', 'target', 'excellent'] as con
 export type GradeLevel = (typeof GRADE_LEVELS)[number]
 
 /**
- * A grade. `submissionNumber` is the `n` of the graded submission. `feedback` may be empty. All times in this file are
- * Unix ms.
+ * A grade. `of` is the `n` of the graded submission. `line` is the instructor's feedback and may be empty. All times in
+ * this file are Unix ms.
  */
 export interface Grade {
   level: GradeLevel
@@ -145,7 +143,7 @@ export interface OwnWork {
 
 /**
  * A student's write, with optimistic concurrency control. `baseRevision` is the latest revision that the page has seen.
- * `writer` identifies the page and `writeSeq` numbers its writes, so that a retry is applied only once and a page that
+ * `writer` identifies the page and `count` numbers its writes, so that a retry is applied only once and a page that
  * missed a response does not conflict with itself.
  */
 export interface PieceWrite {
@@ -163,7 +161,7 @@ export interface PieceWrite {
  */
 export type PieceWriteResult = { outcome: 'kept'; piece: OwnPieceSummary } | { outcome: 'newer'; piece: OwnPiece }
 
-/** A request to grade a submission. A null `level` removes the grade. */
+/** A request to grade the submission whose number is `of`. `line` is the feedback. A null `level` removes the grade. */
 export interface GradeRequest {
   of: number
   level: GradeLevel | null

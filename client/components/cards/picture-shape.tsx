@@ -11,10 +11,13 @@ const DOT_STEP = 9
 /** Dot widths, by increasing distance from the fog's edge. */
 const DOT_WIDTHS = [1.6, 2.8, 4] as const
 const HATCH_STEP = 9
-/** Scale of a tear's teeth relative to those on a round's map. */
+/** Scale of the zigzag of a tear (the jagged line that marks a partition), relative to the tears on a cluster map. */
 const TEAR_SCALE = 1.5
 
-/** Draws the unknown as a halftone that thins out towards its edges and clearings. Vector dots stay sharp in a PDF. */
+/**
+ * Draws fog, which stands for what a node cannot know, as a dot pattern that thins out towards its edges and around its
+ * clear areas. Vector dots stay sharp in a PDF.
+ */
 export function Fog({ at: [left, top], width, height, clearings }: Extract<CardShape, { kind: 'fog' }>) {
   const paths = DOT_WIDTHS.map(() => '')
   for (let row = 0, y = top + 2; y < top + height; row++, y += DOT_STEP * 0.75)
@@ -126,7 +129,7 @@ const SMALL_GLYPH_SIZE = 22
 
 function NodeShape({ at, glyph: message, radius = GLYPH.radius, state, isLeader, ring }: ShapeOfKind<'node'>) {
   if (message === '') {
-    // The small form of the instructor view's rows, where the ring fills the glyph.
+    // A node without a letter uses the small glyph from the instructor view, whose outline fills the whole drawing.
     const size = radius * 2.2
     return (
       <g transform={`translate(${at[0] - size / 2} ${at[1] - size / 2}) scale(${size / SMALL_GLYPH_SIZE})`}>
@@ -172,7 +175,8 @@ function stretchOutline(outline: string, size: number, offset: number): string {
 }
 
 function LabeledPacket({ at, family, caption, width, height, hollow, pointsLeft }: ShapeOfKind<'slip'>) {
-  // At equal size a hexagon is taller than a tag or a ticket. A tag's flat end is nearer its centre than its point is.
+  // The packet families have different outlines. At equal size the hexagon of `order` is taller than the others. The
+  // tag shape of `answer` is off-centre: its flat end is nearer the origin than its point is.
   const size = height / (family === 'order' ? 1.2 : 0.92)
   const shift = family === 'answer' ? size * 0.07 : 0
   return (

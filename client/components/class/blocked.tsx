@@ -1,7 +1,10 @@
 import { texts } from '../../texts/common.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
-/** Replaces the class when the network blocks the connection. Includes a request to forward to an administrator. */
+/**
+ * Shown instead of the class page when the school's network blocks the connection to the server. Includes a message
+ * that the user can forward to a network administrator.
+ */
 export function BlockedNotice({ audience }: { audience: 'student' | 'instructor' }) {
   const { title, why, ask, request, waits, test } = texts.blocked
   return (

@@ -17,7 +17,10 @@ export interface CodeBoxesProps {
   describedBy?: string
 }
 
-/** A single text field drawn as six boxes, so that paste, autofill and on-screen keyboards work normally. */
+/**
+ * The input for a class code: a single text field drawn as six boxes, so that paste, autofill and on-screen keyboards
+ * work normally.
+ */
 export function CodeBoxes({
   value,
   onChange,

@@ -2,7 +2,10 @@ import { pathTo } from '../../link/page/paths.ts'
 import { findSavedClass } from '../../link/storage/saved-classes.ts'
 import { texts } from '../../texts/instructor.ts'
 
-/** Returns the URL of the grading page. The key goes in the fragment unless this browser has saved it. */
+/**
+ * Returns the URL of the grading page. The instructor key (`secret`) goes in the URL fragment unless this browser has
+ * saved it.
+ */
 export const gradesPath = (code: string, secret: string): string =>
   pathTo(`/grades?class=${code}${findSavedClass(code) === undefined ? `#${secret}` : ''}`)
 

@@ -24,7 +24,7 @@ export interface CourseMapProps {
   progress: CourseProgress
   /** The id of the selected mission. */
   selectedId: string
-  /** Returns a mission's duration on this page. */
+  /** Returns the duration, in minutes, to display for a mission. */
   minutesOf: (entry: CourseEntry) => number
   onChoose: (entry: CourseEntry) => void
 }

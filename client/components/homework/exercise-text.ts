@@ -1,9 +1,9 @@
+// Formats homework exercises for all pages, without loading their missions.
+
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { findCourseEntry, getCourseEntryText } from '../../localized/course.ts'
 import { language } from '../../texts/language.ts'
-
-/** Formats homework exercises for all pages, without loading their missions. */
 
 const dateTimeFormat = new Intl.DateTimeFormat(language, {
   weekday: 'short',

@@ -12,7 +12,7 @@ import { texts as sheetTexts } from '../../texts/sheet.ts'
 import { exerciseTitle, formatDateTime } from './exercise-text.ts'
 import './open-homework.css'
 
-/** Most grades listed here. The list of all worksheets shows the rest. */
+/** The maximum number of grades listed here. The list of all worksheets shows the rest. */
 const GRADES_MAX = 2
 
 interface Seat {
@@ -62,8 +62,9 @@ export function OpenHomework({ ownWork, ...seat }: Seat & { ownWork: OwnWork }) 
 }
 
 /**
- * Links for the top bar after a round of `mission`: the round's worksheet and the next homework until they are
- * submitted, and the latest grade. The grade itself is not displayed, because neighbours can see the screen.
+ * Links for the top bar after a round of `mission`. The round's worksheet and the next homework are linked until they
+ * are submitted. A third link leads to the latest grade, which is not displayed here because neighbours can see the
+ * screen.
  */
 export function WorkLinks({ ownWork, mission, ...seat }: Seat & { ownWork: OwnWork; mission: string }) {
   const sheet = sheetToDo(ownWork, mission)

@@ -4,7 +4,10 @@ import type { ParRequest, ParResponse } from '../../workers/par-worker.ts'
 import { fetchRecordingText } from '../../link/api/recording-text.ts'
 import { watchWorker } from '../../link/page/updates.ts'
 
-/** Computes the par of each recording in a worker, one at a time. Returns the results so far, by recording id. */
+/**
+ * Computes the par (the reference result that a round is compared with) of each recording in a worker, one at a time.
+ * Returns the results so far, by recording id.
+ */
 export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
   const [pars, setPars] = useState<ReadonlyMap<string, Par>>(new Map())
   const idsKey = ids.join()

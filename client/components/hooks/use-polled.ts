@@ -4,7 +4,10 @@ import type { ApiResult } from '../../link/api/http.ts'
 import { poll } from '../../link/api/polling.ts'
 import type { PollState, Poller } from '../../link/api/polling.ts'
 
-/** Polls `fetchValue` for a class, as described at `poll`. Sends no request if the key is empty. */
+/**
+ * Calls `fetchValue` every `intervalMs` and returns the latest value or error. See `poll` for details. Sends no request
+ * if the access key is empty.
+ */
 export function usePolled<T>(
   fetchValue: (access: ClassAccess) => Promise<ApiResult<T>>,
   { code, key }: ClassAccess,

@@ -1,3 +1,6 @@
+// The summary shown after a round that began at a start position (a prepared cluster state): a picture of that state, a
+// closing question and its answer.
+
 import type { Recording } from '#shared/recording/format.ts'
 import { endingSteps, countVerdicts } from '#shared/debrief/ending.ts'
 import type { ClosingQuestion, PositionOutcome, StartPosition } from '#shared/sim/model/view/position.ts'
@@ -7,8 +10,6 @@ import { texts } from '../../texts/debrief.ts'
 import { useRecordings } from '../hooks/use-recordings.ts'
 import { useSteps } from '../hooks/use-steps.ts'
 import './closing.css'
-
-/** The summary of a round that began at a start position: its picture, its question and the answer. */
 
 /** Replays the recordings and returns how each ended. Returns null until the replays finish. */
 export const useEndings = (

@@ -2,7 +2,10 @@ import { fetchRounds } from '../../link/api/rounds.ts'
 import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 
-/** Returns the mission of a seat's latest round, or null if there is none or the request fails. */
+/**
+ * Returns the mission of the latest round played by the student with this seat token, or null if there is none or the
+ * request fails.
+ */
 async function fetchLastMission(code: string, token: string | null): Promise<string | null> {
   const rounds = token === null ? [] : await fetchRounds(code, token)
   return typeof rounds === 'string' ? null : (rounds[0]?.mission ?? null)

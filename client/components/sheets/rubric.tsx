@@ -22,7 +22,10 @@ export function Rubric({ sheet }: { sheet: SheetId }) {
   )
 }
 
-/** Lists a worksheet's countable criteria and whether each is met. `isGrading` adds counts of correct answers. */
+/**
+ * Lists the rubric criteria that can be checked automatically, and whether each is met. `isGrading` adds counts of
+ * correct answers.
+ */
 export function RubricCounts({ work, isGrading = false }: { work: SheetWork; isGrading?: boolean }) {
   const { criteria } = getSheetText(work.sheet)
   return (

@@ -13,8 +13,8 @@ import './cluster-map.css'
 type NodePositions = Record<NodeId, NodePosition>
 
 /**
- * Returns the tears that separate a node from its peers: a ring if it is isolated, one line for a full partition,
- * otherwise one per link.
+ * Returns the SVG paths of the tears (jagged partition lines) that separate a node from its peers: a ring if it is
+ * isolated, one line for a full partition, otherwise one per blocked link.
  */
 function tearPathsFor(map: ClusterMap, id: NodeId, positions: NodePositions, width: number, height: number): string[] {
   const ids = map.nodes.map(node => node.id)

@@ -201,7 +201,7 @@ export function NodeGlyph(props: NodeGlyphProps) {
 
 export interface MiniTopologyProps {
   nodes: readonly Pick<StageNode, 'id' | 'shape' | 'fill' | 'isLeader' | 'state'>[]
-  /** The number of nodes before the partition. */
+  /** The number of nodes to the left of the partition mark. Null if there is no partition. */
   partitionIndex?: number | null
 }
 

@@ -4,13 +4,13 @@ import { heldColumns } from '../../model/cluster/held-columns.ts'
 import { texts } from '../../texts/instructor-view.ts'
 import './replica-table.css'
 
-/** Most numeric columns that fit the narrow layout. */
+/** The maximum number of numeric columns that fit the narrow layout. */
 const NARROW_COLUMNS_MAX = 6
 
 interface Props {
   missionId: string
   nodes: readonly NodeId[]
-  /** Indexed by seat. */
+  /** The status summary of each node, in the same order as `nodes`. */
   badges: readonly Badge[]
 }
 

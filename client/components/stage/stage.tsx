@@ -116,7 +116,7 @@ export function Stage({
     }
   }, [theme])
 
-  // A layout effect, so that drawing works by the time the page offers it.
+  // A layout effect, so that the canvas accepts a drawn partition as soon as the page shows that mode.
   useLayoutEffect(() => {
     handle.current?.setDrawingPartition(isDrawingPartition)
   }, [isDrawingPartition])

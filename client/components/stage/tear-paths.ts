@@ -3,7 +3,7 @@ interface Point {
   y: number
 }
 
-/** Returns the offset of a tear's n-th tooth, in px. */
+/** Returns the sideways offset, in px, of the n-th corner of a tear, the jagged line that marks a partition. */
 const toothOffset = (n: number): number => (n % 2 === 0 ? 1 : -1) * (3 + ((n * 7) % 5))
 
 /** Returns the SVG path of a jagged line between two points. */

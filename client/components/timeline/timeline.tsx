@@ -30,7 +30,7 @@ export interface TimelineProps {
    */
   onViolation?: (key: string) => void
   label?: string
-  /** Most rows of bands. Further overlapping bands share the last row. */
+  /** The maximum number of rows of bands. Further overlapping bands share the last row. */
   rowsMax?: number
   children?: ComponentChildren
 }
@@ -58,7 +58,8 @@ function thinTicks<T extends { atMs: number }>(ticks: readonly T[], msPerPx: num
 }
 
 /**
- * A round's timeline. Hatched bands are faults that ran, dashed bands are planned faults, and cracks are violations.
+ * A round's timeline. Hatched bands are faults that ran, dashed bands are planned faults, and cracked-ring icons mark
+ * invariant violations.
  */
 export function Timeline({
   durationMs,

@@ -1,12 +1,11 @@
+// HTTP requests of the pages that have not joined a room yet. Do not import the Colyseus SDK here: the join page must
+// stay small.
+
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
 import { fetchJson } from './http.ts'
 import { texts } from '../../texts/common.ts'
 import { PHASES } from '#shared/classroom/phase.ts'
 
-/**
- * HTTP requests of the pages that have not joined a room yet. Do not import the Colyseus SDK here: the join page must
- * stay small.
- */
 const timeoutMs = 10_000
 
 /** Creates a class. Throws an error whose message can be shown to the user. */

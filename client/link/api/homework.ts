@@ -1,16 +1,16 @@
+// The HTTP API for a class's homework. Submissions go through `work.ts`. No function here rejects.
+
 import type { Exercise, ExerciseSpec } from '#shared/classroom/exercises.ts'
 import type { ExerciseChange, PublicExercise, OwnPass, HomeworkPasses } from '#shared/wire/homework.ts'
 import type { ApiResult } from './http.ts'
 import { fetchWorkJson } from './work.ts'
 import type { ClassAccess } from './access.ts'
 
-/** The HTTP API for a class's homework. Submissions go through `work.ts`. No function here rejects. */
-
 const exerciseApiPath = (id: string): string => `/homework/${encodeURIComponent(id)}`
 
 /**
- * Fetches an exercise. `key` may be empty, but a seat token exempts the request from the network's limit on wrong
- * guesses.
+ * Fetches an exercise. `access.key` may be empty, but a seat token exempts the request from the rate limit on wrong
+ * guesses, which applies per network address.
  */
 export const fetchExercise = (access: ClassAccess, id: string): Promise<ApiResult<PublicExercise>> =>
   fetchWorkJson(access, exerciseApiPath(id))

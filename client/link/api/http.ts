@@ -24,7 +24,8 @@ export interface RequestOptions {
 
 function describeFailure(reason: ServerError | undefined): string | Promise<string> {
   if (reason === undefined) return texts.link.noAnswerTry
-  // A mistyped class code is common, and should not make the join page load the text of all errors.
+  // A mistyped class code is common, so it has its own message here. `describeReason` would make the join page download
+  // all error messages.
   return reason.code === 'class-not-found' ? texts.link.noClass : describeReason(reason)
 }
 

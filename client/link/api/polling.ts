@@ -2,7 +2,8 @@ import type { ApiResult } from './http.ts'
 
 /**
  * `value` is the latest response, and stays the same object while it is unchanged. It is null before the first response
- * and after a refusal. `errorText` says why the latest request failed, or is null.
+ * and after a refusal (a permanent error, such as a wrong key). `errorText` says why the latest request failed, or is
+ * null.
  */
 export interface PollState<T> {
   value: T | null
@@ -18,7 +19,7 @@ export interface Poller {
 
 /**
  * Polls immediately, every `intervalMs` while the page is visible, and when it becomes visible again. Calls `onChange`
- * when the state changes. Pauses after a refusal, because the server counts wrong keys.
+ * when the state changes. Pauses after a refusal, because the server rate-limits requests with a wrong key.
  */
 export function poll<T>(
   fetchValue: () => Promise<ApiResult<T>>,

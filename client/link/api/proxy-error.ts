@@ -2,8 +2,8 @@ import { BUILD_HEADER, RECEIVED_HOST_HEADER } from '#shared/wire/headers.ts'
 import { texts } from '../../texts/common.ts'
 
 /**
- * Gateways and login proxies also send JSON errors. The server's own errors repeat the status in `code` and have an
- * `error` string.
+ * Tests whether a response appears to come from our server, as opposed to a gateway or login proxy, which also send
+ * JSON errors. The server's own errors repeat the status in `code` and have an `error` string.
  */
 async function looksLikeServerResponse(response: Response): Promise<boolean> {
   if (response.headers.get('content-type')?.includes('json') !== true) return false

@@ -13,8 +13,9 @@ const TOO_MANY_REQUESTS = 429
 const hasKeyBatch = (batch: number): boolean => getKeyHeaders(batch)[KEYS_HEADER] !== undefined
 
 /**
- * Fetches a recording's metadata by its id or a share id. Returns null on failure. If the server refuses the keys,
- * because of too many wrong guesses from this network, retries without them.
+ * Fetches a recording's metadata by its id or a share id. Sends this browser's saved instructor keys and seat tokens in
+ * batches, until one is recognised. If the server refuses them, because of too many wrong guesses from this network,
+ * retries without them. Returns null on failure.
  */
 export async function fetchRecordingInfo(id: string): Promise<RecordingInfo | null> {
   const request = (headers: { [KEYS_HEADER]?: string }): Promise<Response> =>
@@ -33,7 +34,7 @@ export async function fetchRecordingInfo(id: string): Promise<RecordingInfo | nu
       // The response comes from our own server, so its type is trusted.
       const info = (await response.json()) as RecordingInfo
       const savedClass = findSavedClass(info.classCode ?? '')
-      // Move an old class to the front, so that later requests send its key in the first batch.
+      // Move the class to the front of the saved classes, so that later requests send its key in the first batch.
       if (batch > 0 && savedClass !== undefined) saveClass(savedClass)
       if (info.viewer !== 'anyone' || batch + 1 === batches.length) return info
     }

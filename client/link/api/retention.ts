@@ -1,9 +1,10 @@
+// Requests that read and set how long a class is retained, and that delete or restore the class. `key` is the primary
+// instructor's key.
+
 import type { ClassRetention, RetentionOption, RetentionPolicy } from '#shared/wire/retention.ts'
 import { fetchClassJson } from './access.ts'
 import { fetchJson } from './http.ts'
 import type { ApiResult } from './http.ts'
-
-/** Requests that read and set a class's retention, and delete it. `key` is the primary instructor's key. */
 
 const timeoutMs = 20_000
 

@@ -1,9 +1,9 @@
+// Requests with which an instructor lists, creates and revokes a recording's share links.
+
 import type { RecordingShare, ShareRequest } from '#shared/wire/share.ts'
 import { fetchJson } from './http.ts'
 import type { ApiResult, RequestOptions } from './http.ts'
 import { getKeyHeaders } from '../storage/key-headers.ts'
-
-/** Requests with which an instructor lists, creates and revokes a recording's share links. */
 
 const timeoutMs = 8_000
 

@@ -1,3 +1,6 @@
+// The HTTP API for student work and grades, in open and closed classes. A piece is one student's work on one item, such
+// as a worksheet or a homework exercise. No function here rejects.
+
 import type { Json } from '#shared/sim/model/types.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type {
@@ -16,8 +19,6 @@ import type {
 import { fetchClassJson } from './access.ts'
 import type { ClassAccess } from './access.ts'
 import type { ApiResult, RequestOptions } from './http.ts'
-
-/** The HTTP API for student work and grades, in open and closed classes. No function here rejects. */
 
 /** How long a write is retried. By then a crashed server has restarted, or another has taken over its classes. */
 const RETRY_WINDOW_MS = 60_000

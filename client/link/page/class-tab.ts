@@ -1,5 +1,6 @@
 /**
- * Publishes the state of a class from the tab that holds a student's seat to worksheet tabs, over a `BroadcastChannel`.
+ * Tells a student's worksheet tabs what is happening in class. The tab in which the student plays publishes the status
+ * over a `BroadcastChannel`.
  */
 
 export interface ClassStatus {

@@ -8,7 +8,10 @@ export interface SheetAddress {
   code?: string | undefined
   /** Without it the page lists all worksheets. */
   sheet?: SheetId | undefined
-  /** Defaults to the occasion that the student has started, otherwise the current one. */
+  /**
+   * The round or homework that the worksheet belongs to. Defaults to the one for which the student has started it,
+   * otherwise the current one.
+   */
   occasion?: Occasion | undefined
   /** Whether to use the recording that this tab stored with `handOverRecording`. */
   isHandedOver?: boolean

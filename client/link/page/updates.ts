@@ -1,9 +1,10 @@
+// Reloads a page that was open while a new version of the server was deployed. The page's URL leads back to its seat or
+// class.
+
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
 import { detectProxyError } from '../api/proxy-error.ts'
 import { getHistoryState, updateHistoryState } from './history-entry.ts'
 import { pathTo } from './paths.ts'
-
-/** Reloads a page that was open while the server was updated. The page's URL leads back to its seat or class. */
 
 /** Prevents a reload loop when servers of different versions answer in turn, or a file stays missing. */
 const RELOAD_INTERVAL_MS_MIN = 30_000

@@ -48,7 +48,10 @@ const CAUSE_BY_CODE: { readonly [code: number]: RefusalCause } = {
   [JOIN_ERROR_CODES.malformed]: 'malformed',
 }
 
-/** The page's own texts, so that a refusal reads the same whether it came from a join or a closed socket. */
+/**
+ * Texts that replace the server's, so that a refusal reads the same whether it came from a failed join or a closed
+ * socket.
+ */
 const { noClass, replaced, removed, ended, badToken } = texts.link
 const REFUSAL_TEXTS: { readonly [By in RefusalCause]?: string } = { noClass, replaced, removed, ended, badToken }
 
@@ -91,7 +94,10 @@ export interface RoomConnection {
    * Requests a node's state for an instructor. The room responds with `looked`. Not resent, because the caller polls.
    */
   inspectNode(cluster: number, seat: number): void
-  /** Asks, for an instructor, how many names resemble a student's. The room responds with `alike`. */
+  /**
+   * Asks, for an instructor, how many other names in the class resemble this student's. The room responds with an
+   * `alike` message.
+   */
   requestSimilarNames(student: string): void
   close(): void
 }
@@ -112,12 +118,18 @@ const WAKE_JITTER_MS = 250
 const WAKE_PROBE_TIMEOUT_MS = 1_500
 /** Wake-ups within this time count as one. Opening a lid fires several events. */
 const WAKE_DEBOUNCE_MS = 1_000
-/** A join this old at a wake-up may be waiting for a response that went to the previous network. */
+/**
+ * When the computer wakes up, a pending join older than this is restarted: its response may have gone to the network
+ * that the computer was on before.
+ */
 const staleJoinMs = 1_000
 const pingIntervalMs = 2_000
 /** A socket can look open for minutes after the network is gone. This many unanswered pings detect that sooner. */
 const pingsUnansweredMax = 3
-/** Error text is loaded from this pong on: by then the game has loaded, and a pong shows that the network works. */
+/**
+ * Error server's is preloaded once this many pings have been sent and the latest is answered. By then the
+ * game has loaded, and the pong shows that the network works.
+ */
 const ERROR_TEXT_AFTER_PINGS = 5
 /** A restarting server briefly has no classes. After this many attempts the class is considered gone. */
 const NO_CLASS_ATTEMPTS_MAX = 6
@@ -150,7 +162,7 @@ export function connect(
   let socketFailures = 0
   /** The join in progress. Two concurrent joins would displace each other from the seat. */
   let joining: { startedAtMs: number; isNew: boolean; controller: AbortController } | null = null
-  /** Wall-clock time, which keeps running while a laptop sleeps. */
+  /** When the socket was last probed after a wake-up. Wall-clock time, which keeps running while a laptop sleeps. */
   let lastProbeAtMs = -Infinity
   /** Identifies this page load, so that the room can recognise a stale connection as this page's own. */
   const pageLoadId = Math.random().toString(36).slice(2, 10)

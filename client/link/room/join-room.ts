@@ -92,8 +92,8 @@ const SOCKET_STALL_MS = 3_000
 export const endpoint = (): string => location.origin + (import.meta.env.DEV ? '/colyseus' : basePath)
 
 /**
- * Creates a function that joins a class's room at `endpoint`. It loads the SDK on first use, and throws a `DialError`
- * or a `ProxyError`.
+ * Creates a function that joins a class's room at the URL that its argument returns. That function loads the Colyseus
+ * SDK on first use, and throws a `DialError` or a `ProxyError`.
  */
 export const createDialer =
   (endpoint: () => string): Dial =>
@@ -136,7 +136,7 @@ export const createDialer =
         // Remember the error, because the SDK passes on only its message.
         if (proxyErrorText !== null) throw (proxyError = new ProxyError(proxyErrorText))
         if (reloadIfOutdated(response)) throw new Error(texts.link.noAnswer)
-        // The SDK would pass on only the English sentence.
+        // Keep the structured reason, which can be localised. The SDK would pass on only the English sentence.
         if (!response.ok)
           httpReason = (
             (await response

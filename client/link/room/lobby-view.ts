@@ -38,7 +38,7 @@ export interface LobbyView {
   sharedLaptops: boolean
   scoresLive: boolean
   standInAfterS: number
-  /** What the class is being shown. If absent, the phase decides. */
+  /** The slide that the class is being shown. If absent, the screen depends on `phase`. */
   shown?: ActiveSlide
   clusters: LobbyCluster[]
   readAtMs: number

@@ -65,7 +65,7 @@ const METRICS_INTERVAL_MS = 500
 
 /**
  * Starts a round in the page and sends one seat exactly the messages that a room would send. `onFact` receives every
- * fact, as the instructor would.
+ * fact (simulation event), including those that only an instructor would see.
  */
 export function createLocalConnection(
   round: LocalRound,
@@ -182,7 +182,7 @@ export function createLocalConnection(
     if (closed) return
     run()
     view.flush(page)
-    // As in a class, metrics are live at L3 and are sent at the end at every level.
+    // As in a class, metrics are sent continuously at help level L3, and at the end of the round at every level.
     if (
       sim.world.ended ||
       (settings.level === 'L3' && (now() - metricsSentAtMs >= METRICS_INTERVAL_MS || !clock.running))
@@ -242,7 +242,8 @@ export function createLocalConnection(
   }
 
   /**
-   * Replays recorded inputs. The plan re-creates its own inputs, so that it knows how long it has waited for a leader.
+   * Replays recorded inputs, except faults and halts. The fault plan generates those again, which also restores how
+   * long it has been waiting for a leader.
    */
   function replayProgress({ inputs: recordedInputs, untilMs }: RoundProgress): void {
     for (const input of recordedInputs) {

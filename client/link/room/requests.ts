@@ -22,12 +22,12 @@ export interface RequestQueue {
   /** Queues a request until it gets a response, and sends it now if connected. */
   add(type: RequestType, body: RequestBodies[RequestType]): Promise<RequestResult>
   /**
-   * Takes the room's next free sequence number and resends all pending requests, in order and with their original
-   * numbers.
+   * Handles the room's welcome message after each connect. Adopts its next free sequence number and resends all pending
+   * requests, in order and with their original numbers.
    */
   onWelcome(nextSeq: number): void
   onResponse(seq: number, result: RequestResult): void
-  /** Holds back new requests until the next welcome. */
+  /** Holds back new requests until the next `onWelcome`. */
   onDisconnect(): void
   /** Fails all pending and future requests. */
   failAll(reason: string): void

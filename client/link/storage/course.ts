@@ -1,6 +1,6 @@
-import { tryOr } from './safe-storage.ts'
+// Stores the selected course and the missions that were practised in this browser.
 
-/** Stores the selected course and the missions that were practised in this browser. */
+import { tryOr } from './safe-storage.ts'
 
 const courseKey = 'netsplit-course'
 const practisedKey = 'netsplit-played'

@@ -1,6 +1,7 @@
-import { tryOr } from './safe-storage.ts'
+// Stores worksheet drafts in the browser: worksheets that belong to no class, and changes that the server does not have
+// yet.
 
-/** Stores worksheets in the browser: those without a class, and changes that the server does not have yet. */
+import { tryOr } from './safe-storage.ts'
 
 const KEY_PREFIX = 'netsplit-draft-'
 

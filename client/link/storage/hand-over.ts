@@ -1,7 +1,8 @@
+// Passes a recording from one page to the replay page through session storage.
+
 import { setTabItem, getTabItem } from './tab-storage.ts'
 
-/** Passes a recording from one page to the replay page through session storage. */
-
+/** The query string that tells the replay page to read its recording from session storage. */
 export const HAND_OVER_QUERY = '?handed'
 
 /** Stores a recording's text. Returns false if storage is blocked or the text is too large. */

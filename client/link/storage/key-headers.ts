@@ -4,9 +4,10 @@ import { listSavedSeatCodes, loadSeat } from './seats.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
 /**
- * Returns a header with this browser's keys, instructor keys first, or no header if it has none. A recording's id does
- * not identify its class, so all keys are sent, each with its class code, and the server does not count another class's
- * key as a wrong guess. The server checks a limited number per request: `batch` selects the next group.
+ * Returns an HTTP header with this browser's saved credentials (instructor keys, then seat tokens), or no header if it
+ * has none. A recording's id does not identify its class, so all of them are sent. Each carries its class code, so that
+ * the server does not count another class's key as a wrong guess. The server checks at most `KEYS_PER_REQUEST_MAX` per
+ * request, and `batch` is the index of the group to send.
  */
 export function getKeyHeaders(batch = 0): { [KEYS_HEADER]?: string } {
   const seats = listSavedSeatCodes().flatMap(code => {

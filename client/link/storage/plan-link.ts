@@ -1,9 +1,9 @@
+// Encodes a fault plan in a URL: `/instructor#plan=...`.
+
 import type { PlanError } from '#shared/chaos/plan-errors.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { encodePlan } from '#shared/chaos/plan.ts'
 import { encodeFragment, decodeFragment } from './packed-fragment.ts'
-
-/** Encodes a fault plan in a URL: `/instructor#plan=...`. */
 
 const PREFIX = '#plan='
 

@@ -1,6 +1,6 @@
-import { tryOr } from './safe-storage.ts'
+// Stores the instructor keys of the classes that this browser can run.
 
-/** Stores the instructor keys of the classes that this browser can run. */
+import { tryOr } from './safe-storage.ts'
 
 const storageKey = 'netsplit-host-classes'
 
@@ -38,7 +38,10 @@ const classesExcept = (code: string): SavedClass[] => loadSavedClasses().filter(
  */
 export const saveClass = (saved: SavedClass): boolean => writeClasses([saved, ...classesExcept(saved.code)])
 
-/** Returns the storage key of a class's term table data, which is deleted with the saved class. */
+/**
+ * Returns the storage key of the data for a class's table of results over the academic term. That data is deleted with
+ * the saved class.
+ */
 export const termStorageKey = (code: string): string => `netsplit-term-${code}`
 
 export function deleteTermData(code: string): void {

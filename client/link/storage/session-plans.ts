@@ -1,13 +1,11 @@
+// Stores an instructor's session plans in the browser, one per line, and encodes them in URLs:
+// `/instructor#session=...`.
+
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
 import { parseSession, SESSION_TEXT_MAX } from '#shared/lesson/sessions/plan-file.ts'
 import type { SessionParseResult } from '#shared/lesson/sessions/plan-file.ts'
 import { tryOr } from './safe-storage.ts'
 import { encodeFragment, decodeFragment } from './packed-fragment.ts'
-
-/**
- * Stores an instructor's session plans in the browser, one per line, and encodes them in URLs:
- * `/instructor#session=...`.
- */
 
 const storageKey = 'netsplit-session-plans'
 const PREFIX = '#session='

@@ -20,7 +20,10 @@ export type AttentionItem = {
   idle: readonly IdleSeat[]
 } & (
   | { kind: 'stuck'; forMs: SimMs }
-  /** The start position's plan is waiting for a milestone. `held-up`: students are idle as well. */
+  /**
+   * The fault plan is waiting for a milestone: a cluster state, defined by the round's start position, that the
+   * students must reach first. `held-up`: students are idle as well.
+   */
   | { kind: 'awaits' | 'held-up'; milestone: string }
   | { kind: 'idle' | 'stood-in' }
   | { kind: 'away'; count: number }

@@ -37,7 +37,7 @@ export interface FaultStats {
 export interface FaultStatsTracker {
   started(fault: ObservedFault): void
   ended(fault: ObservedFault): void
-  /** Processes any other fact. Cheap, because few faults are active at a time. */
+  /** Processes any fact other than the start or end of a fault. Cheap, because few faults are active at a time. */
   add(fact: Fact): void
   get(fault: ObservedFault): FaultStats | null
 }

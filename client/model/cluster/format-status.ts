@@ -2,7 +2,10 @@ import type { InvariantOutcome } from '#shared/analysis/invariant-coverage.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { texts } from '../../texts/common.ts'
 
-/** Formats a safety score out of 100. Null means that safety was not exercised. */
+/**
+ * Formats a safety score out of 100. Null means that no safety invariant was exercised, that is, nothing happened that
+ * could have violated one.
+ */
 export const formatSafety = (safety: number | null): string =>
   safety === null ? texts.invariantStatus.untried : String(safety)
 

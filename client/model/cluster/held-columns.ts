@@ -1,9 +1,9 @@
 import type { Badge } from '#shared/sim/model/view/screen.ts'
 
 /**
- * Returns the positions to show as columns when comparing what the nodes hold: the highest ones that any node has, as
- * many as the longest row. A cell is therefore empty only if its node lacks the entry. Empty if the mission has no
- * `recentItems`.
+ * Returns the columns of the table that compares the nodes' most recent items, such as log entries. The columns are the
+ * highest item positions that any node has, as many as the longest row has items. A cell is therefore empty only if its
+ * node lacks that item. Returns no columns if the mission's badges have no `recentItems`.
  */
 export function heldColumns(badges: readonly Badge[]): number[] {
   const rows = badges.map(({ recentItems = [] }) => recentItems)

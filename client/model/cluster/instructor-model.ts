@@ -31,7 +31,10 @@ import type { Earned } from '#shared/analysis/earned.ts'
 
 /** How long packets are retained. The instructor view shows only the present. */
 const PACKET_RETENTION_MS = 60_000
-/** Facts retained per cluster for stepping through witnesses: about 15 minutes of a busy cluster. */
+/**
+ * Facts retained per cluster, about 15 minutes of a busy one, so that the instructor can step through a violation's
+ * witness (the facts that demonstrate it).
+ */
 const RECENT_FACTS_MAX = 4_096
 /** Minimum interval between panel updates while facts stream in. A violation must appear within a second. */
 export const PANEL_REFRESH_MS = 100
@@ -80,7 +83,10 @@ export interface ObservedCluster {
   lastActionMs(node: NodeId): SimMs | null
   /** The fault plans that were started and not cancelled. */
   readonly plans: readonly ActivePlan[]
-  /** Returns the start position's milestone that the plans are waiting for, or null. */
+  /**
+   * Returns the milestone that the fault plans are waiting for, or null. A milestone is a cluster state that the start
+   * position defines.
+   */
   awaitedMilestone(position: StartPosition, nowMs: SimMs): string | null
   /** Times that instructors bookmarked. */
   readonly bookmarks: readonly SimMs[]

@@ -17,13 +17,19 @@ const CORRUPTED_END_SHARE = 0.97
  */
 export interface PacketTracker {
   sent(fact: FactOf<'sent'>): void
-  /** The copy waits: at the receiver for a hold or reordering, at the sender for a rate limit. */
+  /**
+   * Records that a message copy is held back: at the receiver by a hold or reordering fault, at the sender by a rate
+   * limit.
+   */
   held(fact: FactOf<'held'>): void
-  /** The waiting copy continues. */
+  /** Records that a message copy that was held back continues on its way. */
   released(fact: FactOf<'released'>): void
-  /** The copy was intercepted by hand and is held, hurried, dropped or duplicated. */
+  /** Records that a message copy was intercepted by hand to be held, hurried, dropped or duplicated. */
   caught(fact: FactOf<'caught'>): void
-  /** The copy never arrives. This is known at its arrival time, or at once if it was dropped on sending. */
+  /**
+   * Records that a message copy never arrives. The fact comes at its arrival time, or at once if it was dropped on
+   * sending.
+   */
   lost(fact: FactOf<'lost'>): void
   /** Returns the packets in flight, and possibly a few that have arrived. The array is reused until they change. */
   at(nowMs: SimMs): StagePacket[]

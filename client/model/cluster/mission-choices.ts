@@ -2,8 +2,8 @@ import { WRONG_COSTS } from '#shared/sim/model/limits.ts'
 import type { ClusterParameter, Mission } from '#shared/sim/model/mission.ts'
 
 /**
- * Returns the numeric settings that are specific to this mission. The cost of a wrong answer is excluded: it applies to
- * every mission, even if one lists it among its choices.
+ * Returns the numeric parameters that are specific to this mission. The cost of a wrong answer is excluded: it applies
+ * to every mission, even if one lists it among its own parameters.
  */
 export const missionChoices = ({
   setup: { parameters = {} },

@@ -36,13 +36,17 @@ export interface SceneOptions {
   idleText?: (seat: number) => string | null
   /** Returns when the seat's student last acted, in simulated ms, or null for a bot. */
   lastActionMs?: (seat: number) => SimMs | null
-  /** Limits labels to one line, for a low stage: the node's problem if it has one, otherwise its name. */
+  /**
+   * Limits each node's label to one line, for a stage with little height. The line shows the node's problem if it has
+   * one, otherwise the student's name.
+   */
   isCompact?: boolean
 }
 
 /**
  * The true state of a cluster, built from its facts and queryable at any time that they cover. Produces stage scenes of
- * nodes, packets and partitions. Badges cannot be derived from facts, so the caller passes them in.
+ * nodes, packets and partitions. Badges (the mission's summaries of each node's state) cannot be derived from facts, so
+ * the caller passes them in.
  */
 export interface ClusterObserver {
   readonly violations: readonly ObservedViolation[]
@@ -61,7 +65,7 @@ export interface ClusterObserver {
   packetsBetween(fromMs: SimMs, toMs: SimMs): StagePacket[]
   /** Returns how far a node's clock is ahead of true time. */
   offsetMs(node: NodeId, nowMs: SimMs): number
-  /** Returns the part of that offset that faults caused. */
+  /** Returns the part of `offsetMs` that faults caused. */
   skewMs(node: NodeId, nowMs: SimMs): number
   /** Returns a fault's effects as of the latest fact (not the replay cursor), or null for an unknown fault. */
   statsOf(fault: ObservedFault): FaultStats | null

@@ -1,5 +1,5 @@
-// Lays out the course map on a grid. Each part of the course gets a band of rows, and each stop is placed to the right
-// of its prerequisites. Lengths are in cells, measured from the top left corner.
+// Lays out the course map on a grid. Each part of the course gets a band of rows, and each stop (a mission's box on the
+// map) is placed to the right of its prerequisites. Lengths are in cells, measured from the top left corner.
 
 import { LESSON_PARTS } from '#shared/missions/meta.ts'
 import type { LessonPart, CourseEntry } from '#shared/missions/meta.ts'

@@ -19,7 +19,7 @@ export interface MessageLine {
   /** The fact of its delivery or loss; null if it was still in flight when the round ended. */
   ended: FactNo | null
   fate: Fate
-  /** Any copy after the first. */
+  /** Whether this is a duplicate, that is, any copy of the message after the first. */
   again: boolean
   /** On the logical axis, the first leg represents the whole transmission. */
   isFirstLeg: boolean

@@ -7,9 +7,14 @@ export interface AxisRange {
   to: number
 }
 
-/** Padding on each side of a witness: about the latency of a slow message. */
+/**
+ * Padding on each side of a violation's witness (the facts that demonstrate it): about the latency of a slow message.
+ */
 const PAD_MS = 6_000
-/** A longer witness is shown only by its end, because minutes of messages are unreadable. */
+/**
+ * Widest range that is chosen to show a witness. Of a longer witness only the end is shown, because minutes of messages
+ * are unreadable.
+ */
 export const RANGE_MS_MAX = 60_000
 const PAGE_MS = 24_000
 /** Page width in Lamport clock steps. The next two constants are also for the logical axis. */

@@ -55,7 +55,7 @@ export function defaultFormValues(fault: Fault): FormValues {
   )
 }
 
-/** Excludes role selectors: the instructor picks a role's node directly on the stage. */
+/** All node selectors except those for mission roles: the instructor picks a role's node directly on the stage. */
 const allTargetSelectors = selectorsForRoles([])
 const LEADER_ONLY_SELECTORS: readonly NodeSelector[] = ['any', 'leaders-minority', 'leaders-majority']
 /**

@@ -46,7 +46,10 @@ export const pendingSteps = (
 
 const qualifyId = (plan: string, id: string): string => (plan === '' ? id : `${plan}.${id}`)
 
-/** Drops steps that have started since `sinceMs`, in their own plan or in a replacement. */
+/**
+ * Drops steps whose fault has started since `sinceMs`, whether the original fault plan started it or an edited plan
+ * that replaced it.
+ */
 export const dropStarted = (
   pending: readonly PendingStep[],
   faults: readonly ObservedFault[],

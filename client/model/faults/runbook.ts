@@ -1,4 +1,5 @@
-// Matches the instructor's runbook against the fault plans, so that nobody injects by hand a fault that a plan injects.
+// Matches the runbook (the lesson's timed list of notes and faults for the instructor) against the fault plans, so that
+// nobody injects by hand a fault that a plan already injects.
 
 import type { Lesson } from '#shared/sim/model/view/screen.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
@@ -44,8 +45,8 @@ export function runbookEntryStatus(
     ({ step, atMs }) => step.do === 'fault' && step.type === entry.faultType && isInWindow(atMs),
   )
   const planned = candidates.find(({ atMs }) => atMs >= entry.atMs) ?? candidates.at(-1)
-  // A plan may have several faults of one type. The entry matches the first from its time on, however late, up to the
-  // next entry for that type.
+  // A fault plan may have several faults of one type. The entry matches the first one that starts at or after the
+  // entry's time, however late, provided that it starts before the next entry for that type.
   const nextSameTypeMs =
     runbook.find(({ atMs, faultType }) => atMs > entry.atMs && faultType === entry.faultType)?.atMs ?? Infinity
   const started =
@@ -104,7 +105,10 @@ export function scheduleRunbook(
 
 export const firstSentence = (text: string): string => /^.*?[.?!](?= |$)/.exec(text)?.[0] ?? text
 
-/** Drops each entry whose fault fails `isCaused`, together with the notes that follow it. */
+/**
+ * Drops each entry with a fault for which `isCaused` returns false, together with the notes (entries without a fault)
+ * that follow it.
+ */
 export function dropUncausedEntries(
   entries: readonly ScheduledEntry[],
   isCaused: (entry: RunbookEntry) => boolean,

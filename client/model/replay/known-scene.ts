@@ -8,7 +8,10 @@ import type { ReplayRound } from './replay.ts'
 /** Returns a comparable key for how the stage draws a node, ignoring its labels. */
 const appearanceOf = ({ fill, isLeader, badge, state }: StageNode): string => [fill, isLeader, badge, state].join()
 
-/** Most cached node appearances. The horizon moves with every delivered message. */
+/**
+ * Most cached node appearances. The cache needs a limit because every delivered message changes what a node knows, and
+ * so adds entries.
+ */
 const CACHE_SIZE_MAX = 500
 
 /**

@@ -25,7 +25,7 @@ export interface ViolationWalkthrough {
   severity: Severity
   sentence: string
   prevention: string
-  /** The witness, in causal order. */
+  /** The violation's witness: the facts that suffice to demonstrate it, in causal order. */
   steps: readonly { fact: Fact; description: string }[]
 }
 
@@ -159,7 +159,9 @@ export function factIndexAt(facts: readonly Fact[], ms: SimMs): number {
   return low - 1
 }
 
-/** Returns the index of the next or previous fact at `node` (anywhere if null), or null if there is none. */
+/**
+ * Returns the index of the next or previous fact at `node` (at any node if `node` is null), or null if there is none.
+ */
 export function adjacentFact(facts: readonly Fact[], from: number, step: 1 | -1, node: NodeId | null): number | null {
   for (let position = from + step; position >= 0 && position < facts.length; position += step)
     if (node === null || facts[position]?.node === node) return position

@@ -19,7 +19,7 @@ export interface StudentScreenReplay {
   seek(ms: SimMs): void
 }
 
-/** The student id of the replayed seat in the synthetic lobby. */
+/** The student id of the replayed seat in the lobby that is made up for the replay. */
 const OWN_STUDENT_ID = 'own'
 
 /** Creates the page of a node's student, positioned at the start of a replayed round. It shows no names. */
@@ -111,7 +111,7 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
   }
 }
 
-/** Returns a link that sends nothing and refuses every request. */
+/** Returns a connection that sends nothing and refuses every request. */
 function createNullLink(lobby: RoomConnection['lobby']): RoomConnection {
   return {
     state: signal('live' as const),
@@ -130,7 +130,7 @@ function createNullLink(lobby: RoomConnection['lobby']): RoomConnection {
   }
 }
 
-/** Replays the mission metrics that a student at L3 watched. */
+/** Replays the mission metrics that a student at help level L3 watched. */
 class MetricsReplay {
   readonly #facts: readonly Fact[]
   readonly #make: () => MetricsWatcher

@@ -14,8 +14,8 @@ export interface Draft {
   /** The server revision that the draft is based on. */
   baseRevision: number
   /**
-   * Fingerprints of writes that were sent since and may have arrived. Server content that matches one is not a
-   * conflict.
+   * Fingerprints of writes that were sent after `baseRevision` and may have reached the server. Server content that
+   * matches one is not a conflict.
    */
   unacknowledged: string[]
 }

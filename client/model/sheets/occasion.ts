@@ -4,7 +4,10 @@ import type { PlayedRound } from '#shared/wire/rounds.ts'
 import { parseOccasion } from '#shared/wire/work.ts'
 import type { OwnPieceSummary, OwnWork } from '#shared/wire/work.ts'
 
-/** Returns a student's saved work on one worksheet, for all occasions. */
+/**
+ * Returns a student's saved work on one worksheet: one piece for each occasion, such as a round, for which it was
+ * filled in.
+ */
 export const piecesForSheet = ({ pieces }: Pick<OwnWork, 'pieces'>, sheet: SheetId): OwnPieceSummary[] =>
   pieces.filter(({ item }) => item.kind === 'sheet' && item.name === sheet)
 

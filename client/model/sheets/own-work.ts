@@ -23,7 +23,10 @@ export function listHomework(
     .filter(({ isDone, lateMs }) => lateMs <= (isDone ? 0 : OVERDUE_LISTED_MS))
 }
 
-/** Returns the worksheet for the latest round, whose mission is given, or null if there is none or it was submitted. */
+/**
+ * Returns the worksheet for the latest round, or null if there is none or it was submitted. `mission` is that round's
+ * mission.
+ */
 export function sheetToDo(own: Pick<OwnWork, 'pieces' | 'round'>, mission: string): SheetId | null {
   const [name] = sheetsForMission(mission)
   const occasion = formatOccasion({ round: own.round })

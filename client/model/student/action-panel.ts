@@ -30,7 +30,10 @@ export interface Slider {
   restoreActions: readonly Action[] | null
 }
 
-/** The student's input state: the selection, a button awaiting confirmation, and the open form. Times are page ms. */
+/**
+ * The student's input state: the selection, a button awaiting confirmation, and the open form. Times are in ms on the
+ * page's clock.
+ */
 export interface InputController {
   readonly selection: ReadonlySignal<PanelSelection>
   readonly target: ReadonlySignal<NodeId | null>
@@ -59,11 +62,13 @@ export interface InputController {
   /** Updates the queue when the node performs or refuses an action. */
   handleOutcome(outcome: ActionOutcome): void
   /**
-   * Records the panel as rendered, so that active items stay active. `question` identifies an open question whose
-   * answers use the number keys.
+   * Records the panel as rendered, so that the active card and ticket stay active. `question` identifies an open
+   * question whose answers use the number keys.
    */
   observe(panel: ActionPanel, question?: string | null): void
-  /** Returns whether a number key's meaning has not just changed. If it has, warns the student. */
+  /**
+   * Returns false, and warns the student, if the meaning of this number key has just changed. Otherwise returns true.
+   */
   isShortcutStable(number: number): boolean
 }
 
@@ -134,9 +139,9 @@ export interface ActionPanel {
   cards: MessageCard[]
   tickets: RequestTicket[]
   dock: ActionButton[]
-  /** Dock buttons for manual routines that are due. */
+  /** Buttons for routine actions that the student must perform by hand and that are now due. */
   due: ActionButton[]
-  /** The tunable parameters at L3; empty at other levels. */
+  /** The tunable parameters at help level L3; empty at other levels. */
   sliders: Slider[]
   selection: PanelSelection
 }

@@ -137,9 +137,9 @@ function buildButtons(
 }
 
 /**
- * Builds the inbox cards, request tickets and dock from the mission's action specs. Routines that are automated at this
- * help level get no button. At most one card and one ticket are active, with at most six buttons in all. L3 has sliders
- * instead of buttons.
+ * Builds the inbox cards, request tickets and dock (the buttons that belong to no message or request) from the
+ * mission's action specs. Routines that are automated at this help level get no button. At most one card and one ticket
+ * are active, with at most six buttons in all. Help level L3 has sliders instead of buttons.
  */
 export function buildActionPanel(
   mission: Mission,
@@ -252,7 +252,10 @@ export function buildActionPanel(
   }
 }
 
-/** Returns the manual routines whose timer has fired, such as the next heartbeat at L0. */
+/**
+ * Returns the ids of the routine rules that the student must perform by hand and whose timer has fired, such as the
+ * next heartbeat at help level L0.
+ */
 const dueRoutines = (mission: Mission, level: Level, self: Self): string[] =>
   dueTimers(mission, self)
     .flatMap(timer => pendingRules(mission, level, self, timer))

@@ -1,12 +1,16 @@
-// Decides when to ask a student for a bet. It uses only what is on the student's screen, so the question leaks nothing.
-// Times are the round's simulated ms, because a node's own clock may jump.
+// Decides when to ask a student for a bet: a guess about something that their node cannot see. It uses only what is on
+// the student's screen, so the question leaks nothing. Times are the round's simulated ms, because a node's own clock
+// may jump.
 
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
 import { QUIET_MS } from '#shared/seat/bet.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 
-/** A student with this many prompts in the last minute, or with an action pending, gets the longer quiet period. */
+/**
+ * A student counts as busy after this many prompts in the last minute, or while an action is pending. A busy student is
+ * asked for a bet only after `BUSY_QUIET_MS` without a prompt.
+ */
 const BUSY_PROMPT_COUNT = 6
 const BUSY_QUIET_MS = 25_000
 /** No bet is asked for this long after a crash or pause. */

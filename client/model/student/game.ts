@@ -49,7 +49,7 @@ export interface StudentSession {
   resumeControl(): void
   /** Whether this is solo practice, without a class or a server. */
   readonly isSolo: boolean
-  /** Returns the page time in ms. */
+  /** Returns the page time in ms: `performance.now()`, unless the session was given another clock. */
   now(): number
   /** Disposes of all effects and closes the connection. */
   close(): void
@@ -162,7 +162,10 @@ export function applyTheme({ theme }: Pick<StudentSession, 'theme'>): void {
   })
 }
 
-/** An ended class sends no `welcome` but still accepts work, so save the seat once the server confirms its token. */
+/**
+ * Saves the seat of a class that has ended, once the server confirms its token. Such a class still accepts work, but
+ * does not send the `welcome` message that normally saves the seat.
+ */
 async function saveSeatOfEndedClass(code: string, seat: SavedSeat): Promise<void> {
   if (seat.token === null) return
   replaceUrl(seatUrl(code, seat))

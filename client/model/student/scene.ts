@@ -16,7 +16,7 @@ export interface StudentSceneState {
   selectedPeer: NodeId | null
   timers: readonly RunningTimer[]
   isBot(id: NodeId): boolean
-  /** Whether the mission's own drawing occupies the centre. */
+  /** Whether the mission's own drawing occupies the centre of the stage, which leaves less room for labels. */
   isFramed?: boolean
 }
 
@@ -67,7 +67,8 @@ function peerNode(id: NodeId, view: StudentView, sceneState: StudentSceneState):
           ...(silentMs > (peer.aliveMs ?? Infinity) ? [] : [texts.alive]),
           texts.lastHeard(formatSecondsWithUnit(silentMs, 'running')),
         ]
-  // A low frame fits only the first line. For a responsive peer, its note is more useful than "alive".
+  // Around the mission's drawing, a stage with little height fits only a label's first line. For a responsive peer, its
+  // note is more useful there than "alive".
   const framedLines = (note: string): string[] =>
     silentMs > peer.suspectAfterMs ? [...statusLines.slice(0, 1), note] : [note, ...statusLines.slice(0, 1)]
   return {

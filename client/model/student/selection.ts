@@ -160,7 +160,7 @@ export function createInputController({ now, isLive, isPaused, act, warn }: Inpu
                 action['message'] === outcome.message &&
                 action['request'] === outcome.request,
             )
-      // An action that met a full queue is dropped silently, so also remove everything before the completed one.
+      // The node silently drops an action if its queue is full, so also remove every action before the completed one.
       if (index >= 0) setQueue(queue.slice(index + 1))
     },
     observe(panel, question = null) {
@@ -172,7 +172,8 @@ export function createInputController({ now, isLive, isPaused, act, warn }: Inpu
         selection.value = { ...previous, message, request }
       for (let number = 1; number <= SHORTCUT_MAX; number++) {
         const button = buttonForShortcut(panel, number)
-        // A button released on resume counts as changed, or a student still pressing it would act twice.
+        // When a paused node resumes and releases a held-down button, its key counts as changed. Otherwise a student
+        // who is still pressing the key would act twice.
         const meaning = question ?? (button === null ? null : isHeldDown(button) ? 'down' : meaningOf(button))
         const known = shortcuts.get(number) ?? { meaning: null, changedAtMs: -Infinity }
         const hasEnded = known.meaning !== null && known.meaning !== meaning

@@ -10,7 +10,7 @@ import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** A value is sent once its slider has not moved for this long. */
 export const DEBOUNCE_MS = 300
-/** The same limit as for buttons. */
+/** Most sliders on screen at once; the same limit as for buttons. */
 const SLIDERS_MAX = 6
 
 type Spec = ActionSpec<MissionTypes, MissionTypes['action']>
@@ -45,8 +45,8 @@ function maxAllowedValue(spec: Spec, self: Self, action: Action, name: string, {
 }
 
 /**
- * Returns the node's sliders. They do not depend on what the node is doing, which changes too fast at L3, but only on
- * its assigned role. Per-peer sliders appear once `target` is selected.
+ * Returns the node's sliders. They do not depend on what the node is doing, which changes too fast at help level L3,
+ * but only on its assigned role. Per-peer sliders appear once `target` is selected.
  */
 export function buildSliders(mission: Mission, self: Self, target: NodeId | null): Slider[] {
   return settersOf(mission)
@@ -97,7 +97,7 @@ export interface SliderController {
   valueOf(slider: Slider): number
   state(slider: Slider): 'still' | 'moving' | 'sending' | 'under way'
   move(slider: Slider, value: number): void
-  /** Returns control of the value to its rule. */
+  /** Returns control of the value to the protocol rule that sets it automatically. */
   restoreRule(slider: Slider): void
   /** The metrics when a value was last sent, for comparison with the current ones. */
   readonly metricsBeforeChange: ReadonlySignal<MetricsUpdate['values'] | null>

@@ -65,9 +65,9 @@ export interface StudentModel {
   readonly score: ReadonlySignal<Score | null>
   /** The cluster's mission metrics over the whole round, shown when it ends. */
   readonly metrics: ReadonlySignal<MetricsUpdate['values'] | null>
-  /** The same metrics over the last few minutes, shown at L3. */
+  /** The same metrics over the last few minutes, shown at help level L3. */
   readonly recentMetrics: ReadonlySignal<MetricsUpdate['recent'] | null>
-  /** Data for the mission's chart at L3. */
+  /** Data for the mission's chart at help level L3. */
   readonly chart: ReadonlySignal<MetricsUpdate['chart']>
   /** The student's decision quality, after a round. */
   readonly quality: ReadonlySignal<QualitySummary | null>

@@ -14,7 +14,9 @@ import type { ReplayRound } from '../replay/replay.ts'
 
 const texts = all.whatIf
 
-/** A change to a round from some time on. Equal changes have equal keys. */
+/**
+ * A what-if change to a recorded round, which applies from some time (the fork time) on. Equal changes have equal keys.
+ */
 export interface Alternative {
   key: string
   label: string

@@ -66,7 +66,7 @@ export function combineAlternatives(parts: readonly Alternative[]): Alternative 
   }
 }
 
-/** Adds a part, removing those that conflict with it. */
+/** Adds `part` to the alternatives that are to be combined, and removes those that conflict with it. */
 export function withPart(parts: readonly Alternative[], part: Alternative): Alternative[] {
   const targets = new Set(part.changes.map(changeTarget))
   return [...parts.filter(({ changes }) => !changes.some(change => targets.has(changeTarget(change)))), part]

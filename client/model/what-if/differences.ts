@@ -1,4 +1,5 @@
-// Compares the futures of an alternative with those of the round as played.
+// Compares the futures of an alternative with those of the round as played. A future is one simulated continuation of
+// the round from the fork time, with its own random seed.
 
 import type { FutureCounts } from '#shared/fork/futures.ts'
 import { futureSeed } from '#shared/fork/futures.ts'

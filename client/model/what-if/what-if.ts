@@ -9,16 +9,21 @@ import type { Alternative } from './alternatives.ts'
 import type { WorkerPool } from './worker-pool.ts'
 import type { ReplayRound } from '../replay/replay.ts'
 
-/** Futures simulated per alternative and fork time. */
+/**
+ * Futures simulated per alternative and fork time. A future is one continuation of the round, with its own random seed.
+ */
 export const FUTURE_COUNT = 100
 export const CURVE_POINT_COUNT = 60
-/** The curve is computed in passes, so that its shape appears early. Each entry is the last future of a pass. */
+/**
+ * The curve of violation rate over fork time is computed in passes, so that its shape appears early. Each entry is the
+ * number of futures per point after that pass.
+ */
 const PASSES: readonly number[] = [5, 30, FUTURE_COUNT]
 /** Futures of the chosen alternative that are simulated before the curve, for a quick estimate. */
 export const FIRST_FUTURES = 30
 /**
- * Lower runs first: an estimate at the cursor, the curve's first pass, the rest of the chosen alternative, the other
- * alternatives, and the curve's later passes.
+ * Job priorities, of which lower values run first: an estimate at the cursor, the curve's first pass, the rest of the
+ * chosen alternative, the other alternatives, and the curve's later passes.
  */
 const PRIORITY = { chosen: 0, shape: 1, exact: 2, other: 3, finer: 4 }
 

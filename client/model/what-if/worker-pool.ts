@@ -22,7 +22,9 @@ interface Job {
   reject: (error: Error) => void
 }
 
-/** Simulates futures on several workers, in priority order. Aborted jobs are dropped. */
+/**
+ * Simulates futures (random continuations of a round) on several workers, in priority order. Aborted jobs are dropped.
+ */
 export class WorkerPool {
   readonly #handles: readonly WorkerHandle[]
   readonly #idle: WorkerHandle[]

@@ -21,7 +21,8 @@ const allTabs: Readonly<Record<string, Tab>> = tabs
 const tabIds = Object.keys(allTabs)
 
 /**
- * Returns the class in the URL with its stored secret. A browser without storage has the secret in the URL fragment.
+ * Returns the class code from the URL, with the instructor's secret from browser storage. If none is stored, the secret
+ * is taken from the URL fragment.
  */
 function readAccessFromUrl(): ClassAccess | null {
   const code = parseClassCode(new URLSearchParams(location.search).get('class') ?? '')

@@ -2,7 +2,10 @@ import { itemKey } from '#shared/wire/work.ts'
 import type { SubmittedPiece } from '#shared/wire/work.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
 
-/** Identifies a piece of work in the page's URL, so that its tab opens at that piece. */
+/**
+ * Identifies a piece of work (one student's submitted round or worksheet) in the page's URL, so that the grades tab
+ * that lists it opens with it selected.
+ */
 
 type PieceRef = Pick<SubmittedPiece, 'student' | 'item'>
 

@@ -35,8 +35,8 @@ export interface Homework extends Omit<LoadedExercise, 'seat'> {
   /** Stores a finished round as an attempt and returns its code. */
   saveAttempt(solo: SoloGame): string
   /**
-   * Returns the student's seat, enrolling under the typed name if there is none. Never takes over another student's
-   * seat, even one with the same name.
+   * Returns the student's seat (their entry on the class roster), enrolling under the typed name if there is none.
+   * Never takes over another student's seat, even one with the same name.
    */
   ensureSeat(): Promise<ApiResult<OwnSeat>>
 }

@@ -1,3 +1,5 @@
+// Loads everything the homework page needs before it renders, so that the page then works offline.
+
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import type { OwnPass } from '#shared/wire/homework.ts'
@@ -6,12 +8,13 @@ import { loadSeat } from '../../link/storage/seats.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { texts } from '../../texts/homework.ts'
 
-/** Loads everything the homework page needs before it renders, so that the page then works offline. */
-
 /** A student's entry on the class roster, with its access token. */
 export type OwnSeat = OwnPass & { token: string }
 
-/** `code` and `title` belong to the class. `seat` is the seat that this browser holds in it. */
+/**
+ * An exercise with its class's `code` and `title`. `seat` is the roster entry of the student who uses this browser, or
+ * null if they have not enrolled.
+ */
 export interface LoadedExercise {
   code: string
   title: string

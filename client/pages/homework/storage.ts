@@ -8,7 +8,10 @@ const storedHomeworkSchema = z.object({
   name: z.string(),
   /** The round in progress, serialised. */
   round: z.string().nullable(),
-  /** Finished attempts, as codes without name or worksheets. `chosen` is the one to submit. */
+  /**
+   * Finished attempts at the round, each encoded as a homework code without the student's name or worksheets. `chosen`
+   * is the one to submit.
+   */
   attempts: z.array(z.string()),
   chosen: z.string().nullable(),
   /** Worksheet answers, keyed by `formKey`. */

@@ -8,8 +8,9 @@ import { useSteps } from '../../components/hooks/use-steps.ts'
 import type { Homework, Attempt } from './homework.ts'
 
 /**
- * Returns a key that identifies a worksheet's set of fields. Attempts whose worksheets have the same fields share their
- * answers; others have their own, so a new attempt never loses answers.
+ * Returns the key under which a worksheet's answers are stored, derived from its set of fields. The fields depend on
+ * the played round: attempts that produce the same fields share their answers, and other attempts get their own, so
+ * playing again never loses answers.
  */
 const formKey = ({ sheet, given: sheetData }: SheetWork): string =>
   `${sheet} ${checksumHex(JSON.stringify(sheetOf(sheet).blank(sheetData)))}`

@@ -119,7 +119,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   )
 }
 
-/** Renders the open modal sheet, in any phase. */
+/** Renders whichever modal dialog (`session.sheet`) is open, in any phase. */
 function Sheets({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   switch (session.sheet.value) {
     case 'ask':

@@ -2,13 +2,13 @@ import { expectedSuspicionRate, measureTimeouts, labStrips, LESSON_SETTINGS } fr
 import type { LabPoint, LabSettings, LabStrip } from '#shared/lab/heartbeat.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 
-/** Number and duration of the runs behind the charts. Small enough to recompute while a slider is dragged. */
+/** Bounds on the number of simulated runs behind the charts. Small enough to recompute while a slider is dragged. */
 const RUNS_MAX = 200
 const RUNS_MIN = 30
 export const RUN_S = 30
-/** Duration covered by the strip chart. */
+/** Duration covered by the heartbeat timeline chart, in seconds. */
 export const STRIP_S = 20
-/** Number of timeout intervals along a chart's x axis. */
+/** Number of equal steps into which a chart's x axis (the timeout) is divided. */
 const TIMEOUT_STEPS = 40
 
 export interface LabResults {

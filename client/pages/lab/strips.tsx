@@ -10,7 +10,9 @@ const left = 30
 const right = 24
 const tickS = 5
 
-/** Strip chart of one run: a row per node, a tick per heartbeat and a bar per suspicion. */
+/**
+ * Timeline of one run: a row per node, a tick per heartbeat and a bar for each period in which the node was suspected.
+ */
 export function Strips({ strips, seconds }: { strips: readonly LabStrip[]; seconds: number }) {
   const ids = nodeIds(strips.length)
   const x = (atS: number): number => left + (atS / seconds) * (width - left - right)

@@ -1,3 +1,5 @@
+// The "not found" page, with a link to the start page.
+
 import '../../style/index.css'
 import './missing.css'
 import { Wordmark } from '../../components/stage/brand.tsx'
@@ -9,7 +11,6 @@ import { pathTo } from '../../link/page/paths.ts'
 
 const texts = all.missing
 
-/** The "not found" page, with a link to the start page. */
 document.documentElement.dataset['theme'] = loadTheme()
 document.title = `Netsplit: ${texts.title}`
 mount(

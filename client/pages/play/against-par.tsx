@@ -3,7 +3,10 @@ import { texts } from '../../texts/play.ts'
 import type { Score } from '#shared/analysis/public-results.ts'
 import { sumText } from '../../model/cluster/format-metric.ts'
 
-/** Once par is computed, shows how the score adds up and whether it differs from par by more than chance. */
+/**
+ * Shows how the score adds up and whether it differs from par (the bots' reference score) by more than chance. Empty
+ * until par has been computed.
+ */
 export function AgainstPar({ score: { earned, sum }, par }: { score: Score; par: ScoreRange | null }) {
   const t = texts.againstPar
   return (

@@ -17,8 +17,8 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 const POLL_INTERVAL_MS = 500
 
 /**
- * Offers a bet while the node has little to do. The answers use letter shortcuts because the digits belong to the
- * node's actions.
+ * Offers a bet (a question that the student answers with a guess, settled after the round) while the node has little to
+ * do. The answers use letter shortcuts because the digits belong to the node's actions.
  */
 export function BetCard({ game, lobby, seat }: { game: StudentSession; lobby: LobbyView; seat: SeatState }) {
   // Nothing else re-renders a node that receives no messages, which is exactly when a bet is due.

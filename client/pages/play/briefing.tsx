@@ -17,7 +17,10 @@ import { texts as common } from '../../texts/common.ts'
 import { wrongCostsIn } from '#shared/analysis/earned.ts'
 import { findPosition } from '#shared/sim/model/view/position.ts'
 
-/** Shows the class's settings, for a mission that prices its responses. */
+/**
+ * For a mission in which the points for a response depend on the round's parameters, shows those parameters and the
+ * resulting points.
+ */
 function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Mission; lobby: LobbyView }) {
   if (mission.scoring.pay.priceOf === undefined) return null
   const round = initialTimings(mission, level, clusterSize, chosen)

@@ -13,7 +13,8 @@ interface Props {
 }
 
 /**
- * Asks before taking a seat from a URL that this browser does not hold, since the URL may have been shared in a chat.
+ * Asks for confirmation when the URL names a seat (a student's place in the class) that this browser does not hold,
+ * since the URL may have been shared in a chat.
  */
 export function ConfirmSeat({ urlSeat, ownSeat, onTake, onDecline }: Props) {
   const t = texts.whoseSeat

@@ -16,7 +16,10 @@ import { texts } from '../../texts/play.ts'
 import type { StudentSession } from '../../model/student/game.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
-/** Returns the seat's token. The URL takes precedence, which also works without browser storage. */
+/**
+ * Returns the access token of the student's seat in the class. A token in the URL takes precedence over the stored one,
+ * so this also works without browser storage.
+ */
 const findSeatToken = (code: string): string | null =>
   parseSeatHash(location.hash)?.token ?? loadSeat(code)?.token ?? null
 

@@ -18,7 +18,10 @@ type Guess = (typeof GUESSES)[number]
 const storedGuess = (): Guess | undefined => GUESSES.find(option => option === getTabItem('guess'))
 export const GUESS_SHORTCUTS = 'XYZ'
 
-/** Answers the visible pause question or bet if `key` is one of its shortcuts. */
+/**
+ * If `key` is one of `GUESS_SHORTCUTS`, clicks the matching answer of the paused overlay's question or of the bet card,
+ * whichever is visible.
+ */
 export function pressGuessShortcut(key: string): void {
   document
     .querySelectorAll<HTMLElement>('.asleep .key, .bet .key')

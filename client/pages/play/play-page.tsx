@@ -65,7 +65,7 @@ function JoinRefused({ game }: { game: StudentSession }) {
 
 const noClearings = [] as const
 
-/** Placeholder screen, fully fogged, until the first facts arrive. */
+/** Placeholder screen, covered in fog, while the page is connecting or the round is loading. */
 function Waiting({ game, text }: { game: StudentSession; text: string }) {
   const blocked = game.link.blocked.value
   return (

@@ -18,7 +18,7 @@ const mission = tutorialMission as unknown as Mission
 const SEED = 7
 const NODES = 3
 const DURATION_MS = 20 * 60_000
-/** A pause lasts at most 45 s, so the slow node's pause is renewed before it ends. */
+/** The tutorial simulates a slow node by pausing it. A pause lasts at most 45 s, so it is renewed before it ends. */
 const PAUSE_MS = 45_000
 const PAUSE_RENEWAL_MS = 40_000
 

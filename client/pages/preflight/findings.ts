@@ -1,12 +1,10 @@
+// Turns the measurements of the preflight test into verdicts and advice. The functions are pure, so that every case can
+// be tested without a real network.
+
 import { texts } from '../../texts/preflight.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 import { texts as boot } from '../../texts/boot.ts'
 import { BROWSER_VERSIONS_MIN } from '../../boot/browser-versions.ts'
-
-/**
- * Turns the measurements of the preflight test into verdicts and advice. The functions are pure, so that every case can
- * be tested without a real network.
- */
 
 /**
  * State of the test WebSocket. `silent`: the server does not even answer HTTP. `shut`: HTTP works, but the WebSocket
@@ -35,7 +33,10 @@ export interface ClockMeasurement {
   /** Whether the page was hidden at some point, in which case browsers throttle it. */
   readonly wasHidden: boolean
 }
-/** `unreached`: the seat reservation or the connection failed. `failed`: the page's own code threw. */
+/**
+ * Result of the test join. `proxy`: a proxy interfered. `unreachable`: the seat reservation or the connection failed.
+ * `failed`: the page's own code threw.
+ */
 export interface JoinMeasurement {
   readonly state: 'joining' | 'joined' | 'proxy' | 'unreachable' | 'failed'
   readonly errorText: string

@@ -21,7 +21,8 @@ async function join(signal: AbortSignal): Promise<void> {
   await new Promise<void>((resolve, reject) => {
     const closed = (code: number | null): void => reject(new DialError(common.link.noAnswer, code, true))
     signal.addEventListener('abort', () => closed(null))
-    // The room's message follows its state, so a browser that cannot decode the state has thrown by then.
+    // The room sends its state before its first message, so a browser that cannot decode the state has thrown by the
+    // time the message arrives.
     let hasLobby = false
     wire = dial(
       PREFLIGHT_RESERVATION.roomId,

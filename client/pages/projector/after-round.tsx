@@ -22,7 +22,10 @@ import type { ClosingQuestion } from '#shared/sim/model/view/position.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { PositionPicture, useEndings, Verdicts } from '../../components/position/closing.tsx'
 
-/** Shows the closing of a start position: first the picture alone, then with the answer and the class's outcomes. */
+/**
+ * Illustrates the closing question of a start position (a prepared situation that the round begins in): first the
+ * picture alone, then with the answer and the clusters' outcomes.
+ */
 export function PositionClosing({
   mission,
   closing,

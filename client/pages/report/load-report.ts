@@ -15,7 +15,10 @@ import { MISSED_DECISIONS_MAX } from '../play/decisions.tsx'
 import { loadRecordingFile, loadRecordingById } from '../replay/load.ts'
 import type { LoadState } from '../replay/load.ts'
 
-/** A report ready to be shown. It does not hold on to the round, because a class has many. */
+/**
+ * A report ready to be shown. It keeps no reference to the replayed round, to save memory when the reports of a whole
+ * class are loaded.
+ */
 export interface LoadedReport extends NamedReport {
   /** The recording's id on the server; null for a local file. */
   id: string | null
@@ -36,7 +39,7 @@ export type ReportLoadState =
 
 /**
  * Loads a recording by id or from a file, replays it and builds its report. Reports each state to `onState` and never
- * rejects. `withPar` simulates the round another hundred times with bots.
+ * rejects. `withPar` also computes par, the score of correct bots, by simulating the round another hundred times.
  */
 export async function loadReport(
   source: string | File,

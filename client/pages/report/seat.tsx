@@ -9,7 +9,7 @@ import { MetricList } from './metrics.tsx'
 import type { LoadedReport } from './load-report.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
-/** As many as fit on a printed page. */
+/** Most violations listed: as many as fit on a printed page. */
 const VIOLATIONS_MAX = 8
 
 /** The report for one seat, to hand to its student. */

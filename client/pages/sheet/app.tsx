@@ -22,7 +22,8 @@ async function loadPage(
   if (user.kind === 'unanswered') return user
   const sheet = address.sheet === undefined ? null : await openSheet(address.sheet, address, user)
   if (sheet?.kind === 'unanswered') return sheet
-  // Pin the occasion in the URL, so that a reload opens the same submission even after further rounds.
+  // Pin the occasion (the round or homework that the worksheet belongs to) in the URL, so that a reload opens the same
+  // submission even after further rounds.
   if (sheet?.occasion) replaceUrl(sheetPath({ ...address, occasion: sheet.occasion }) + location.hash)
   return { kind: 'ready', user, sheet }
 }

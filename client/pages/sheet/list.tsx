@@ -28,7 +28,10 @@ const t = texts.list
 const submissionPath = (code: string, sheet: SheetId, occasion: Occasion): string =>
   'round' in occasion ? sheetPath({ code, sheet, occasion }) : pathTo(exercisePath(code, { id: occasion.homework }))
 
-/** Shows the user's progress on a sheet. In a class, there is one line for each occasion. */
+/**
+ * Shows the user's progress on a worksheet. In a class, there is one line for each round or homework in which the
+ * student worked on it.
+ */
 function Progress({ sheet, user }: { sheet: SheetId; user: SheetUser }) {
   if (user.kind === 'alone') {
     const draft = parseDraft(draftSlot('', sheet).read(), sheet)

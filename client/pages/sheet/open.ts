@@ -47,8 +47,8 @@ async function replayRecording(source: { id: string } | { text: string }): Promi
 }
 
 /**
- * Creates a blank sheet from the student's latest suitable round, or from the example if there is none. `rounds` is
- * sorted newest first. Returns null if a round cannot be fetched or replayed.
+ * Creates an unanswered worksheet with data from the student's latest suitable round, or from the built-in example if
+ * there is none. `rounds` is sorted newest first. Returns null if a round cannot be fetched or replayed.
  */
 export async function createSheetFromClassRound(
   sheet: SheetId,
@@ -115,7 +115,7 @@ export interface OpenSheet {
   blankWork: SheetWork
   /** True if the student's round could not be fetched. */
   isRoundUnavailable: boolean
-  /** Null without a class. */
+  /** The round or homework that the worksheet belongs to. Null when working outside a class. */
   occasion: Occasion | null
 }
 

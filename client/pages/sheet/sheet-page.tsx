@@ -61,7 +61,7 @@ export function BackToClass({ code, classState: { status, hasMovedOn, untilMs },
       ? Promise.race([saved, new Promise(resolve => setTimeout(resolve, SAVE_WAIT_MS_MAX))])
       : saved)
     if (status !== null) window.close()
-    // If the browser refuses to close the tab, the seat moves to this tab.
+    // If the browser refuses to close the tab, rejoin the class in this tab instead.
     if (!window.closed) location.assign(pathTo(`/play?code=${code}`) + location.hash)
   }
   return (

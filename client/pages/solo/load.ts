@@ -1,3 +1,5 @@
+// Staged loading for the solo page: one mission before the first render, and everything else during setup.
+
 import { signal } from '@preact/signals'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { selectedCourse } from '../../components/course/selected-course.ts'
@@ -10,9 +12,7 @@ import type { CourseProgress } from '../../model/course/built-in-courses.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type * as Rounds from './round-module.ts'
 
-/** Staged loading for the solo page: one mission before the first render, and everything else during setup. */
-
-/** Null until loaded. Components that read it re-render when it arrives. */
+/** The lazily loaded code for playing a round. Null until loaded. Components that read it re-render when it arrives. */
 export const roundModule = signal<typeof Rounds | null>(null)
 
 export async function loadRoundModule(): Promise<void> {

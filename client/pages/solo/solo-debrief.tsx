@@ -31,7 +31,7 @@ export interface SoloDebriefProps {
   onAgain: (choice: SoloChoice) => void
   /** Buttons that lead away from this round. */
   navButtons: ComponentChildren
-  /** False where the round has worksheets of its own. */
+  /** Whether to link to worksheets. False for homework, which has worksheets of its own. */
   offersSheets?: boolean
 }
 

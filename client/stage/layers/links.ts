@@ -9,8 +9,8 @@ const pitchPx = 9
 const nodeGapPx = 12
 
 /**
- * Draws a dotted line between each pair of nodes. A student's view shows only that node's links, and none if it has a
- * drawing.
+ * Draws a dotted line between each pair of nodes. A student's view shows only the links of the student's node, and none
+ * if the mission's drawing fills the middle of the stage.
  */
 export function drawLinks(
   dots: Phaser.GameObjects.Graphics,

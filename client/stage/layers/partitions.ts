@@ -6,7 +6,9 @@ import type { SceneLayout } from './scene-layout.ts'
 import { hideOverlay, showOverlay, unknownAlpha } from './surface.ts'
 import type { Surface } from './surface.ts'
 
-/** A drawn tear, at which lost packets stop, and whether its partition is one-way. */
+/**
+ * A tear (the jagged line that marks a partition), at which lost packets stop, and whether its partition is one-way.
+ */
 export type PartitionTear = Tear & Pick<StagePartition, 'oneWay'>
 
 /** Quantises a tear's opening animation to steps from 0 to 9, where 9 is fully open. */

@@ -32,7 +32,7 @@ export function drawRings(
     const fraction = Math.min(1, node.ring.fraction)
     rings.lineStyle(1, colourNumber(palette.line), 1).strokeCircle(x, y, r)
     if (fraction <= 0) continue
-    // Only some themes outline highlighted shapes.
+    // Only some themes outline highlighted shapes. In those, `packet-edge` is a hex colour.
     if (node.own && palette['packet-edge'].startsWith('#'))
       drawArc(x, y, r, fraction, widthPx + 3, palette['packet-edge'])
     drawArc(x, y, r, fraction, widthPx, node.own ? palette.accent : palette['ink-2'])

@@ -9,8 +9,8 @@ import type { ServerError } from '#shared/wire/errors.ts'
 import { matchesHash, studentIdOf } from '../../infra/secrets.ts'
 
 /**
- * The identity of a page that has joined. `device` distinguishes an instructor's pages and is '' if the page gave no
- * name. A co-instructor (rank `co`) may send every command except the one that closes the class.
+ * The identity behind a connection that has joined. `device` distinguishes an instructor's connections and is '' if the
+ * browser gave no device name. A co-instructor (rank `co`) may send every command except the one that closes the class.
  */
 export type Identity = { role: 'instructor'; device: string; rank: 'primary' | 'co' } | { role: 'student'; id: string }
 export type Admission =
@@ -30,8 +30,8 @@ export class JoinRefused extends Error {
 }
 
 /**
- * Prefix of a co-instructor's device names. Pages cannot choose a name with a dash, so neither rank can replace the
- * other's pages or consume its sequence numbers.
+ * Prefix of a co-instructor's device names. A browser cannot choose a name with a dash, so a co-instructor and the
+ * primary instructor can never replace each other's connections or use up each other's command sequence numbers.
  */
 const CO_PREFIX = 'co-'
 
@@ -64,7 +64,10 @@ export interface AdmissionState {
   devices: readonly string[]
   /** Returns whether a student could be evicted from a full class. */
   canEvict(): boolean
-  /** Returns whether the student is connected from a page load other than `load`. */
+  /**
+   * Returns whether the student is connected from another tab, or from before a reload. `load` is the id that the
+   * joining browser tab generated when it loaded.
+   */
   isConnectedElsewhere(student: string, load: string | undefined): boolean
 }
 

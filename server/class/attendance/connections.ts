@@ -12,7 +12,10 @@ export const REMOVAL_REASONS = {
   evicted: { code: 'evicted' },
 } as const
 
-/** The connected pages of a class: one per student and one per instructor device. A newer tab replaces an older one. */
+/**
+ * The open connections (`Page` objects) of a class: one per student and one per instructor device. A newer connection
+ * replaces an older one.
+ */
 export class Connections {
   readonly #students = new Map<string, Page>()
   readonly #graceTimers = new Map<string, NodeJS.Timeout>()
@@ -31,8 +34,8 @@ export class Connections {
   }
 
   /**
-   * Returns whether the student is connected from a page load other than `load`. A half-open earlier connection of the
-   * same page load does not count.
+   * Returns whether the student has a connection whose page load id differs from `load`, which means that it comes from
+   * another tab or from before a reload. A half-open earlier connection with the same id does not count.
    */
   isConnectedElsewhere(student: string, load: string | undefined): boolean {
     const page = this.#students.get(student)

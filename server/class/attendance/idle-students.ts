@@ -19,8 +19,9 @@ const REPORT_AFTER_MS = 10_000
 const REPORT_STEP_MS = 5_000
 
 /**
- * Maximum idle time before a bot takes over while a start position's fault plan waits for a milestone, in wall-clock
- * ms. Such a plan involves one seat after another, so the delays caused by idle students add up.
+ * Maximum idle time before a bot takes over, in wall-clock ms, while the fault plan of a start position is waiting for
+ * a milestone (a named point in the protocol's progress). Reaching it takes actions from one seat after another, so the
+ * delays caused by idle students add up.
  */
 const MILESTONE_IDLE_MS_MAX = 15_000
 
@@ -29,8 +30,8 @@ const STAY_LISTED_MS = 20_000
 
 /**
  * The idle state of one student, with times in wall-clock ms. `forMs` is the total time during which work was pending
- * since the student last acted; a client that times out does not reduce it. `waits` is the work pending now, and
- * `nothingPendingMs` is how long there has been none.
+ * since the student last acted; it is not reduced when a pending client request times out. `waits` is the work pending
+ * now, and `nothingPendingMs` is how long there has been none.
  */
 interface IdleState {
   forMs: number

@@ -21,7 +21,10 @@ import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassContext } from '../context.ts'
 import { hashSecret, newSeatToken } from '../../infra/secrets.ts'
 
-/** Total connected time below which a visit counts as brief. Longer than it takes to detect a dead connection. */
+/**
+ * A student whose total connected time is below this counts as only briefly connected, and can be evicted as soon as
+ * they disconnect. It is longer than it takes to detect a dead connection.
+ */
 const BRIEF_VISIT_MS = 20_000
 /** How long a disconnected student who stayed longer is safe from eviction. Covers a network outage or a reload. */
 const EVICTION_GRACE_MS = 60_000

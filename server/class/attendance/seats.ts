@@ -7,7 +7,10 @@ import { NODE_IDS } from '#shared/sim/model/types.ts'
 
 type Dependencies = Pick<ClassContext, 'record' | 'round' | 'connections' | 'isServed'>
 
-/** Assigns each seat of a round to its student, or to a bot if the student is absent or has a stand-in. */
+/**
+ * Decides who plays each seat of a round: its student, or a bot if the student is absent or has a stand-in (a bot that
+ * plays for a student who is still connected).
+ */
 export class Seats {
   /**
    * Connected students whose node a bot plays, either on the instructor's request (`wished`) or because they were idle.
@@ -55,7 +58,10 @@ export class Seats {
     return absent
   }
 
-  /** Returns the seat from the bot to a student who has connected. `isNew` means that the seat was just assigned. */
+  /**
+   * Hands a seat back from the bot to its student, who has just connected. `isNew` means that the seat was just
+   * assigned.
+   */
   handleConnect(student: string, isNew: boolean): void {
     if (isNew) this.standIns.delete(student)
     if (this.#playedBy(student) !== 'bot' || this.standIns.has(student)) return
@@ -130,7 +136,7 @@ export class Seats {
   }
 
   /**
-   * Returns control of a node to its student. The handover is queued immediately, so it precedes the student's next
+   * Hands control of a node back to its student. The handover is queued immediately, so it precedes the student's next
    * action in the log. If the write is refused, the student's next action retries it.
    */
   returnToStudent(student: string): void {

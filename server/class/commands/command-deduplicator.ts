@@ -5,8 +5,8 @@ import type { Rejection } from '#shared/wire/rejection.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 
 /**
- * Returns a unique name for the fault or fault plan that a command starts. It includes the device, because each device
- * has its own sequence numbers.
+ * Returns the unique part of the id of the fault or fault plan that a command starts. It includes the instructor's
+ * device name, because each device has its own sequence numbers.
  */
 export const commandName = ({ author, seq }: CommandOrigin): string =>
   author === DEFAULT_AUTHOR ? String(seq) : `${seq}-${author.slice(DEFAULT_AUTHOR.length + 1)}`

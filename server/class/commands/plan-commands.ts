@@ -14,8 +14,8 @@ import type { ServerError } from '#shared/wire/errors.ts'
 import { commandName } from './command-deduplicator.ts'
 
 /**
- * Prefix of the ids of faults from a class's custom plan. Faults from the mission's plan have no prefix, and manually
- * injected faults have `h`.
+ * Prefix of the ids of faults from a class's custom fault plan. Faults from the mission's own fault plan have no
+ * prefix, and manually injected faults have the prefix `h`.
  */
 const CUSTOM_PLAN_PREFIX = 'own'
 

@@ -114,7 +114,8 @@ export async function setStandIn(
   const place = seatOf(context.record, student)
   if (place === null || context.round === null || context.record.phase !== 'round')
     return { code: 'student-not-playing' }
-  // This only records the command as applied.
+  // The record is otherwise unchanged: this call only marks the command as applied, so that a resent duplicate is
+  // ignored.
   const refusal = await applyChange(context, commandId, record => ({ ok: true, record }))
   if (refusal !== null) return refusal
   if (on) context.seats.standIns.set(student, 'wished')

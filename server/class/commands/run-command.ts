@@ -34,8 +34,8 @@ type SessionCommandContext = Pick<
 }
 
 /**
- * Runs a command that changes the session plan's position or contents, or the slide shown. Resolves to null once
- * persisted, or to the reason for refusal.
+ * Runs a command that starts, edits or moves through the session plan (the agenda of a lesson), or changes the slide
+ * shown. Resolves to null once persisted, or to the reason for refusal.
  */
 export async function runSessionCommand(
   context: SessionCommandContext,

@@ -18,7 +18,10 @@ const NETWORK_PLANS_MB_MAX = 50
 const HOUR_MS = 3_600_000
 /** Storage overhead of a log record: its other columns and its entries in three indexes. */
 const ROW_BYTES = 100
-/** Storage that a finished cluster needs outside the log: its header here, and each compressed fact below. */
+/**
+ * Storage that a cluster's finished round needs outside the log: `HEADER_BYTES` for its recording header, plus
+ * `STORED_FACT_BYTES` for each compressed fact.
+ */
 const HEADER_BYTES = 1_000
 const STORED_FACT_BYTES = 16
 
@@ -35,7 +38,7 @@ export const createDiskLimits = (classBytesMax = CLASS_BYTES_MAX): DiskLimits =>
 })
 
 export interface QuotaEvents {
-  /** Called once when the quota is nearly used up. `text` is a warning for the instructor. */
+  /** Called once when the quota is nearly used up. `reason` is a warning for the instructor. */
   low(reason: ServerReason): void
   /** Called for every write over the quota. The write is still allowed, because ending the round takes a few more. */
   exceeded(reason: ServerReason): void

@@ -170,7 +170,7 @@ export class RoundLoader implements Tenant {
 
   /**
    * Ends a round in progress that does not fit in memory. Resolves to null, or to the reason for refusal. Rejects with
-   * `NotStored`.
+   * `NotStoredError`.
    */
   async end(): Promise<ServerError | null> {
     const before = this.#state

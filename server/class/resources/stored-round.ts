@@ -43,7 +43,7 @@ export function entriesOf(stored: readonly StoredRecord[], round: number, cluste
 
 /**
  * Ends a round where its log ends, without replaying it, and returns that simulated time. Rejects with `StoreError` or
- * `NotStored`.
+ * `NotStoredError`.
  */
 export async function endStoredRound(
   context: OwnedClass & Pick<ClassContext, 'log' | 'recordStore'>,

@@ -3,7 +3,10 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 import type { RunSummary } from './tally.ts'
 
-/** A job for a worker: run `seeds` consecutive seeds starting at the plan's, or shrink the plan's round. */
+/**
+ * A job for a worker thread: run `seeds` consecutive seeds starting at `plan.seed`, or shrink the failing round that
+ * `plan` describes to a minimal one. `plan` holds the options of a run; it is not a fault plan.
+ */
 export type Job =
   | { kind: 'play'; missionId: string; plan: HeadlessOptions; seeds: number }
   | { kind: 'shrink'; missionId: string; plan: HeadlessOptions; failure: Failure; runsMax: number }

@@ -62,8 +62,8 @@ export interface PlayOptions {
 }
 
 /**
- * Runs `seeds` consecutive seeds, starting at the plan's, on all workers of the pool. The totals do not depend on the
- * number of workers. After a stop, they cover a contiguous prefix of the seeds.
+ * Runs `seeds` consecutive seeds, starting at `options.seed`, on all workers of the pool. The totals do not depend on
+ * the number of workers. After a stop, they cover a contiguous prefix of the seeds.
  */
 export async function playSeeds(
   pool: WorkerPool,
@@ -119,7 +119,7 @@ async function playBatch(
   }
 }
 
-/** Maximum number of runs for shrinking after Ctrl-C. They take a second or two. */
+/** Maximum number of simulation runs spent on shrinking a failure after Ctrl-C. Together they take a second or two. */
 const SHRINK_RUNS_AFTER_STOP = 60
 
 export type SwarmStatus = 0 | 1 | typeof INTERRUPTED_STATUS

@@ -15,7 +15,10 @@ export interface RunSummary {
   violated: { first: FactOf<'violated'>; violations: number }[]
   /** The final values of the mission's metrics, in the order of their declaration. */
   values: (number | null)[]
-  /** Whether the misconception missed its objective although the correct rules meet it. */
+  /**
+   * Whether the misconception (the deliberately wrong rule set under test) missed a metric's objective that the correct
+   * rules meet with the same seed.
+   */
   exposed: boolean
   /** The error that the simulation threw, if any. The other fields are then meaningless. */
   error: string | null
@@ -58,8 +61,8 @@ function summarizeRun(mission: Mission, plan: HeadlessOptions): RunSummary {
 }
 
 /**
- * Returns the metric that the misconception `rules` is known to miss, if this run misses its objective and the correct
- * rules meet it. Otherwise returns null.
+ * Returns the metric whose objective the misconception named by `rules` is expected to miss, provided that this run
+ * misses it and the correct rules meet it. Otherwise returns null.
  */
 export function findExposingMetric(
   mission: Mission,

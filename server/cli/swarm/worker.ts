@@ -1,11 +1,11 @@
+// The entry point of a worker thread, which runs or shrinks rounds for the pool.
+
 import { parentPort, workerData } from 'node:worker_threads'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { missionOf } from '#shared/recording/replay.ts'
 import { shrink } from '#shared/shrink/shrink.ts'
 import type { JobResults, PoolWorkerData, WorkerReply, Job } from './jobs.ts'
 import { runAndSummarize } from './tally.ts'
-
-/** The entry point of a worker thread, which runs or shrinks rounds for the pool. */
 
 const { interrupts } = workerData as PoolWorkerData // set by worker-pool.ts, which alone starts this file
 

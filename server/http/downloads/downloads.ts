@@ -48,8 +48,8 @@ export async function encodeOffThread(
 }
 
 /**
- * Limit on the compressed bytes held for responses in progress. Above it, further reads are refused for any class that
- * holds some of those bytes. A typical recording is about 20 KB.
+ * Limit on the total compressed bytes held in memory for responses in progress. Above it, a further read is refused
+ * unless its class holds none of those bytes. A typical recording is about 20 KB.
  */
 const HELD_BYTES_MAX = 128_000_000
 /** Number of classes whose recordings are read concurrently. */

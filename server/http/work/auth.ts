@@ -15,7 +15,10 @@ import { sendError, TOO_MANY_ATTEMPTS } from '../errors.ts'
 import { authenticate, sendUnauthorized } from '../recording-access.ts'
 import type { RouteDependencies } from '../recording-access.ts'
 
-/** Maximum requests per user and window. A page that autosaves makes about 10, a fast grader about 100. */
+/**
+ * Maximum requests per user in each window of `WINDOW_MS`. A page that autosaves makes about 10, an instructor who
+ * grades quickly about 100.
+ */
 const REQUESTS_MAX = { student: 50, instructor: 400, anyone: 200 } as const satisfies Record<Requester['role'], number>
 const WINDOW_MS = 10_000
 /** The largest allowed content plus room for the other fields of the body. */

@@ -22,7 +22,7 @@ interface Delay {
  * Keeps messages from appearing faster than their simulated latency. If a busy server shows a send late, an arrival on
  * schedule would look early. The arrival is therefore delayed by the same amount, and so is the whole simulation, which
  * has a single clock. Events due meanwhile are a few ms late, and then the simulation catches up. Lateness does not
- * accumulate, as it would if the pace were shifted.
+ * accumulate, as it would if the mapping from wall time to simulated time were shifted instead.
  */
 export class ArrivalDelays {
   /** Sorted by `atMs`. */

@@ -47,7 +47,10 @@ export interface ClusterEvents {
   fact(fact: Fact, cluster: Cluster): void
   /** Requests that an entry be appended to the log. Best effort is enough, because the entry can be recomputed. */
   entry(entry: Entry): void
-  /** Called when a planned input is due. It must be submitted with exactly the timestamp that it has. */
+  /**
+   * Called when a planned input (a fault plan step or the end of the round) is due. It must be submitted with its
+   * timestamp unchanged.
+   */
   due(input: Input): void
 }
 
@@ -73,7 +76,10 @@ export class Cluster {
   readonly pace: SimClock
   readonly facts: Fact[] = []
   readonly footprint = new Footprint()
-  /** The durable watermark. The simulation may advance to this time, and a restore runs to it. */
+  /**
+   * The durable watermark: a simulated time, persisted in the log, up to which the simulation may advance. A restore
+   * runs up to it.
+   */
   durableMs: SimMs = 0
   #queued: QueuedInput[] = []
   readonly #planned: PlannedInputs

@@ -21,7 +21,8 @@ export interface FactUsage {
 }
 
 /**
- * Returns whether a seat has used up its share. This can be temporary, because quiet periods free reserved capacity.
+ * Returns whether a seat has used up its share of the facts that a replay can hold. This can be temporary, because
+ * quiet periods free capacity that was reserved for them.
  */
 export function hasUsedShare({ facts, actionCounts, leftMs }: FactUsage, seat: number): boolean {
   const own = actionCounts[seat] ?? 0

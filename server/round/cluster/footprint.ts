@@ -1,7 +1,9 @@
 import type { Disk } from '#shared/sim/engine/disk.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 
-/** Heap size of a fact and the state derived from it. Measured in V8: 300 to 320 bytes with seven bots at L3. */
+/**
+ * Heap size of a fact and the state derived from it. Measured in V8: 300 to 320 bytes with seven bots at help level L3.
+ */
 const FACT_BYTES = 350
 const POINTER_BYTES = 8
 

@@ -264,7 +264,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
   },
 }
 
-/** Returns the generator that executes a call. */
+/** Returns the SQL program (a generator of statements) that executes a store call. */
 export function stepsOf({
   name,
   args,

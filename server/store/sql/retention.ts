@@ -15,7 +15,7 @@ const UNUSED = `binned_at_ms IS NULL AND used_at_ms > 0 AND (keep_until_ms IS NU
 /** SQL condition: the class is due for permanent deletion, or its deletion has already begun (`used_at_ms` is 0). */
 const BINNED = `used_at_ms = 0 OR binned_at_ms <= ?`
 
-/** The calls for retention, the bin (soft deletion) and the clock history. */
+/** The store calls for retention, the bin (soft deletion) and the clock history. */
 export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
   readRetention: classId =>
     queryOne<RetentionState>(

@@ -12,7 +12,10 @@ interface Statement {
   readonly text: string
   readonly runs: readonly (readonly Value[])[]
 }
-/** A store call in progress. It yields a statement and resumes with the rows of each execution. */
+/**
+ * The SQL implementation of one store call: a generator that yields a statement and resumes with the rows of each
+ * execution.
+ */
 export type Steps<T> = Generator<Statement, T, readonly (readonly unknown[])[]>
 /** The generator implementations of the calls named by `K`. */
 export type SqlCallsOf<K extends CallName> = {
@@ -27,7 +30,7 @@ export function* queryAll<T>(text: string, ...values: Value[]): Steps<T[]> {
 export function* queryOne<T>(text: string, ...values: Value[]): Steps<T | null> {
   return (yield* queryAll<T>(text, ...values))[0] ?? null
 }
-/** Runs a statement with a RETURNING clause, and returns whether it changed any row. */
+/** Runs an INSERT, UPDATE or DELETE with a RETURNING clause, and returns whether it changed any row. */
 export function* changesRows(text: string, ...values: Value[]): Steps<boolean> {
   return (yield* queryAll(text, ...values)).length > 0
 }

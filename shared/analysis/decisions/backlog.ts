@@ -18,8 +18,8 @@ export const dueTimers = (mission: Mission, self: Self): NodeEvent[] =>
   )
 
 /**
- * Returns a node's backlog. It counts only routines and events that it would be wrong to ignore, so a student who is
- * right to wait is not reported as idle.
+ * Returns a node's backlog. An event counts only if a rule of the `routine` category would act on it, or if ignoring it
+ * would be wrong. A student who is right to wait is therefore not reported as idle.
  */
 export function backlogOf(mission: Mission, level: Level, self: Self): Backlog {
   const backlog: Backlog = { messages: 0, requests: 0, rule: null }

@@ -1,3 +1,12 @@
+// Measures decision quality: the share of a student's decisions, including doing nothing, that a correct node with the
+// same knowledge could have made, regardless of the outcome. The mission's `allows` defines which those are, and they
+// are called sound. An event is an offer (a chance to decide) if a rule that is not automated at this help level would
+// act on it, and some response would be wrong. The decision is the student's first action on it. After ten seconds of
+// the node's running time, if a rule would still act, the decision is to do nothing. An unprompted action is also a
+// decision, about the latest event of the kind that triggers its rule. Changes to one parameter within ten seconds
+// count once, as the last. Actions taken while a pause or a slow machine hid messages never count against the student.
+// `offers.ts` finds the offers, `evaluate-decision.ts` evaluates one decision, and this module aggregates them.
+
 import { faults } from '../../faults/index.ts'
 import { recordingEndMs } from '../../recording/format.ts'
 import type { Recording } from '../../recording/format.ts'
@@ -15,17 +24,6 @@ import { findAnsweredOffer, DECIDE_MS, nodeEventOf, offerOf, answersOffer } from
 import type { ObservedEvent, Offer } from './offers.ts'
 import { MISTAKES_LISTED_MAX } from '../public-results.ts'
 import type { QualitySummary } from '../public-results.ts'
-
-/**
- * Measures decision quality: the share of a student's decisions, including doing nothing, that a correct node with the
- * same knowledge could have made, regardless of the outcome. The mission's `allows` defines which those are.  An event
- * offers a decision if a rule that is not automated at this help level would act on it, and some response would be
- * wrong. The decision is the student's first action on it. After ten seconds of the node's running time, if a rule
- * would still act, the decision is to do nothing. An unprompted action is also a decision, about the latest event of
- * the kind that triggers its rule. Changes to one parameter within ten seconds count once, as the last. Actions taken
- * while a pause or a slow machine hid messages never count against the student.  `offers.ts` finds the offers,
- * `evaluate-decision.ts` evaluates one decision, and this module aggregates them.
- */
 
 export interface SeatQuality {
   seat: number
@@ -86,8 +84,8 @@ function openOffers(mission: Mission, seat: SeatState, node: NodeWorld): void {
 }
 
 /**
- * Advances the seat to `nowMs`, and records offers open for `DECIDE_MS` as decisions to do nothing. `clockMs` reads the
- * node's clock.
+ * Advances the seat to `nowMs`, and records offers open for `DECISION_TIMEOUT_MS` as decisions to do nothing. `clockMs`
+ * reads the node's clock.
  */
 function advanceTime(mission: Mission, seat: SeatState, node: NodeWorld, nowMs: SimMs, clockMs: () => ClockMs): void {
   if (seat.newEvents.length > 0 && nowMs > seat.lastMs) openOffers(mission, seat, node)

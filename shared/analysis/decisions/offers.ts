@@ -1,3 +1,6 @@
+// Finds offers, which are events that give a student a chance to decide something, and matches the student's actions to
+// those offers.
+
 import { MIN_RNG } from '../../sim/engine/rng.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { ActionSpec, Mission } from '../../sim/model/mission.ts'
@@ -14,8 +17,6 @@ import type {
 import type { NodeWorld } from '../../sim/model/world.ts'
 import { pendingRules } from './pending-rules.ts'
 
-/** Finds the events that offer a student a decision, and matches the student's actions to those offers. */
-
 /** Node running time after which an unanswered offer counts as a decision to do nothing. */
 export const DECIDE_MS = 10_000
 
@@ -27,7 +28,7 @@ export interface ObservedEvent {
   fact: FactNo
 }
 
-/** An event on which a rule would act if it were automated at this help level. */
+/** An event that is left to the student: a rule would act on it, but that rule is not automated at this help level. */
 export interface Offer extends ObservedEvent {
   /** Identifies the offer. Repetitions of the event have the same key. */
   key: string

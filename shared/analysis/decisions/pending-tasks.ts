@@ -11,7 +11,7 @@ export interface PendingTask {
   key: string
   /** What a correct rule would do. Null for a client request that it would leave waiting. */
   action: MissionTypes['action'] | null
-  /** True if there is only one correct action, as for a routine or message handling. */
+  /** True if there is only one correct action, because the rule's category is not `decision`. */
   isMechanical: boolean
 }
 

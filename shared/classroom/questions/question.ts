@@ -29,7 +29,7 @@ export interface Answers {
   readonly [who: string]: Answer
 }
 
-/** `option` is an index into the options. `explanation` is the instructor's and may be empty. */
+/** `option` is an index into the options. `why` is the instructor's explanation and may be empty. */
 export interface CorrectAnswer {
   option: number
   why: string

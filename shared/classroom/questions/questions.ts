@@ -1,12 +1,10 @@
+// Updates to the class record for questions to the class and for the visibility of scores. The sequence of vote,
+// discussion, second vote and answer follows peer instruction (Crouch and Mazur 2001).
+
 import { rejectChange, acceptChange } from '../class-record.ts'
 import type { ClassChange, ClassRecord } from '../class-record.ts'
 import { disclosureOf, DISCLOSURES } from './question.ts'
 import type { Answer, Answers, Disclosure, Question, CorrectAnswer } from './question.ts'
-
-/**
- * Updates to the class record for questions to the class and for the visibility of scores. The sequence of vote,
- * discussion, second vote and answer follows peer instruction (Crouch and Mazur 2001).
- */
 
 /** Opens a question, in any phase until the class ends. `n` is the number of the new vote. */
 export function openQuestion(

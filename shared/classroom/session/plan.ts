@@ -46,7 +46,7 @@ export type StepKind = (typeof STEP_KINDS)[number]
 
 /**
  * One step of a session. `script` is the id of built-in text that says what students do and what the instructor says.
- * `studentActivity` and `instructorNotes` override it with the instructor's own text.
+ * The fields `students` and `say` override those two parts with the instructor's own text.
  */
 export interface SessionStep {
   kind: StepKind
@@ -57,14 +57,17 @@ export interface SessionStep {
   say?: string
 }
 
-/** What happens to a cue when its step is shortened. */
+/** What happens to a cue when the lesson is running late and its step is shortened. */
 export const WHEN_LATE = ['skip', 'short'] as const
 export type WhenLate = (typeof WHEN_LATE)[number]
 
-/** One press of the space bar. For a cue that is not a slide, the projector view shows the class's phase. */
+/**
+ * One item of a step, such as a slide or a round, to which the instructor advances by pressing the space bar. For a cue
+ * that is not a slide, the projector view shows the usual screen for the class's phase.
+ */
 export type Cue = { late?: WhenLate } & (
   | Exclude<Slide, { kind: 'card' | 'demo' | 'sentences' }>
-  /** With `hasVote`, the next press asks the card's question on all screens. */
+  /** With `isVoted`, the next press asks the card's question on all screens. */
   | { kind: 'card'; card: string; isVoted?: boolean }
   | { kind: 'demo' | 'sentences' }
   /** Sets up the mission and starts its briefing. */

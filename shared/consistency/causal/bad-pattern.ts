@@ -13,8 +13,10 @@ export interface InferredEdge {
 }
 
 /**
- * A bad pattern (Bouajjani et al., POPL 2017) and the accesses involved. Its path consists of edges from `order` and
- * `inferred`. Each inferred edge depends only on edges inferred before it.
+ * A bad pattern is a combination of ordering edges that proves a violation of causal consistency (Bouajjani et al.,
+ * POPL 2017). The numbers identify accesses (reads and writes) by their index in the history. The path that
+ * demonstrates the pattern consists of edges from `order` and `inferred`. Each inferred edge depends only on edges
+ * inferred before it.
  */
 export type BadPattern =
   /** The causal order has a cycle. */

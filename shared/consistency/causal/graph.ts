@@ -49,7 +49,7 @@ export function buildAccessIndex(registers: RegisterHistory): AccessIndex {
   }
 }
 
-/** Returns the budget cost, in steps, of processing one vector clock. */
+/** Returns how many steps of the search budget (see `StepMeter`) it costs to process one vector clock. */
 export const clockStepCost = ({ registers: { lanes } }: AccessIndex): number => 1 + (lanes.length >> 2)
 
 /** Returns the last of the ascending `positions` that is less than `end`, or -1. */
@@ -122,8 +122,8 @@ export const comesBefore = (
 ): boolean => clocks[b * accessIndex.registers.lanes.length + accessIndex.laneOf[a]!]! > accessIndex.positionOf[a]!
 
 /**
- * Returns, for each lane, the last write to the object of `read` that precedes `read`. Earlier writes in the lane
- * precede that one by transitivity. `read` may be any access.
+ * Returns, for each lane, the last write that precedes `read` and is to the same object. Earlier writes in the lane
+ * precede that one by transitivity. Despite its name, `read` may also be a write.
  */
 export function latestPrecedingWrites(
   { accessIndex, clocks }: Pick<CausalOrder, 'accessIndex' | 'clocks'>,

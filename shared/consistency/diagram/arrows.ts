@@ -20,7 +20,7 @@ export interface Arrows {
 
 /**
  * Draws the edges of a witness's cycle as lettered arrows between bars, and returns their explanations. Only the first
- * 26 edges are drawn. See `Router` for the geometry parameters.
+ * 26 edges are drawn. See `ArrowRouter` for the geometry parameters.
  */
 export function drawArrows(
   { edges }: Witness,

@@ -15,7 +15,7 @@ import { truncate, escapeXml, estimateWidth, wrapText } from './text.ts'
 export interface DiagramCaptions {
   /** The heading, e.g. `Linearizability: violated`. */
   title: string
-  /** The origin of the history. */
+  /** Where the history came from, shown at the top right. */
   source: string
   client?(client: number): string
 }

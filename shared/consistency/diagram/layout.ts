@@ -42,7 +42,10 @@ export interface Bar {
   /** The key to show above the label, if the witness spans several keys. */
   key: string | null
   label: string
-  /** The position of the response in the original history, even if the witness relaxed it. Null if there was none. */
+  /**
+   * The position of the response in the original history, even if the witness treats the operation as unanswered. Null
+   * if there was no response.
+   */
   ret: number | null
   /** True if the operation completed, but the violation remains even if it took effect later or never. */
   relaxed: boolean

@@ -157,8 +157,8 @@ export class Router {
 
 /**
  * Returns the preferred x at which arrow `nth` of `total` attaches to `bar`: where the two bars overlap in time, or
- * else at the end nearest to `other`. Arrows run in parallel, or nested if they `sameRow` between bars at the same
- * height.
+ * else at the end nearest to `other`. Arrows between the same two bars run in parallel, or are nested if the bars are
+ * at the same height (`sameRow`).
  */
 function preferredAnchorX(bar: Bar, other: Bar, nth: number, total: number, sameRow = false): number {
   const from = Math.max(bar.fromX, other.fromX)

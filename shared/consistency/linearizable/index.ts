@@ -17,8 +17,9 @@ const FIRST_PASS_STEPS = 20_000
 const PASS_GROWTH = 8
 
 /**
- * Step budgets for minimising a witness: per candidate (plus two per operation in it), and in total. Preparing a
- * candidate costs one step per operation. Minimisation stops when the total is used up.
+ * Step budgets for minimising a witness: for checking one candidate subset of the operations (plus two steps per
+ * operation in it), and in total. Preparing a subset costs one step per operation. Minimisation stops when the total is
+ * used up.
  */
 const CANDIDATE_STEPS_MAX = 10_000
 const MINIMISE_STEPS_MAX = 500_000

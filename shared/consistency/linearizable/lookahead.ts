@@ -8,7 +8,10 @@ import type { StateTable } from './states.ts'
 /** The number of reads beyond the current candidates that are checked for reachability. */
 const LOOKAHEAD_READS = 4
 
-/** The number of reads examined to prove a state dead. If more would be needed, the state counts as live. */
+/**
+ * The maximum number of reads examined to prove that a state is dead (no read will observe it). If more would be
+ * needed, the state counts as live.
+ */
 const DEAD_STATE_READS_MAX = 32
 
 /**
@@ -46,7 +49,7 @@ export class Lookahead {
   private readonly readers: Int32Array
   /**
    * For each completed operation, the position by which it has certainly set the state: its return, or infinity. Null
-   * if dead states cannot be used with this model or history.
+   * if pruning by dead states (see `isDead`) is not valid for this model or history.
    */
   private readonly setBy: Float64Array | null
   /** The suffix minima of `setBy`. */
@@ -166,8 +169,9 @@ export class Lookahead {
 
   /**
    * Returns whether the state is dead: it cannot satisfy any remaining read that may occur before the state is
-   * certainly overwritten. In a total model, two dead states with the same remaining operations are equivalent, because
-   * the operations before the next overwrite include no read with a result and so are possible in both.
+   * certainly overwritten. If every update is possible in every state (`Model.total`), two dead states with the same
+   * remaining operations are equivalent, because the operations before the next overwrite include no read with a result
+   * and so are possible in both.
    */
   isDead(state: number, choices: Int32Array, start: number, end: number, next: number): boolean {
     const {

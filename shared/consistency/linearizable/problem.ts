@@ -20,7 +20,10 @@ export interface SearchProblem {
    * The interval from `Model.spans` for each operation, unbounded where there is none. Null if no operation has one.
    */
   spans: { begin: Float64Array; end: Float64Array } | null
-  /** A random word for each completed operation. Their XOR is the hash of a set of operations (Zobrist, 1970). */
+  /**
+   * A pseudo-random 32-bit key for each completed operation. The hash of a set of operations is the XOR of their keys
+   * (Zobrist, 1970).
+   */
   word: Int32Array
   /** One representative operation of each kind. */
   kinds: readonly Operation[]

@@ -16,7 +16,10 @@ export interface RelaxationRules {
   dropUseless(operations: readonly Operation[]): readonly Operation[]
 }
 
-/** Whether operations violate a check. `unknown`: too expensive to decide. `stopped`: so is every later query. */
+/**
+ * Whether operations violate a check. `unknown`: this query is too expensive to decide. `stopped`: the budget is used
+ * up, so no later query can be decided either.
+ */
 export type ViolationOutcome = boolean | 'unknown' | 'stopped'
 
 /** A deterministic test of whether the operations violate the check. */

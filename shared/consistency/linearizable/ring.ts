@@ -9,7 +9,7 @@ export class Ring {
   readonly isRemoved: Uint8Array
   /** The number of removed entries. */
   removedCount = 0
-  /** The XOR of the hash words of the removed entries. */
+  /** The XOR of the Zobrist keys of the removed entries. */
   hash = 0
   private readonly next: Int32Array
   private readonly previous: Int32Array
@@ -17,7 +17,7 @@ export class Ring {
   readonly trail: Int32Array
   private readonly word: Int32Array
 
-  /** `zobristKeys` holds one hash word per operation. */
+  /** `zobristKeys` holds one pseudo-random 32-bit key per operation, from which `hash` is computed. */
   constructor(zobristKeys: Int32Array) {
     const count = zobristKeys.length
     this.word = zobristKeys

@@ -37,7 +37,7 @@ export interface Linearization {
   order: () => readonly Operation[]
 }
 
-/** Like `isLinearizable`, but also returns the linearization if the outcome is `fine`. */
+/** Like `checkLinearizability`, but also returns the linearization if the outcome is `fine`. */
 export function findLinearization(
   model: Model,
   operations: readonly Operation[],

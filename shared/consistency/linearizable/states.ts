@@ -3,7 +3,7 @@ import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 import { PairTable, UNSET } from './pair-table.ts'
 
-/** The result of `after` for an operation that is not possible in the state. */
+/** The result of `StateTable.after` for an operation that is not possible in the state. */
 export const IMPOSSIBLE = -1
 
 /** Approximate memory limit for stored states (256 MB). Beyond it, the search returns `unknown`. */

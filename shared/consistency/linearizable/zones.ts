@@ -4,8 +4,8 @@ import { Numbering } from './numbering.ts'
 import { toIndeterminate } from './relax.ts'
 
 /**
- * A verdict. A violation has at most six operations in call order, relaxed as in a witness, that violate the check on
- * their own.
+ * The result of `decideByZones`. A violation lists at most six operations, in call order, that violate the check on
+ * their own. A write whose response is not needed for that is listed as indeterminate.
  */
 export type ZoneVerdict = { verdict: 'fine' } | { verdict: 'violated'; operations: readonly Operation[] }
 

@@ -53,7 +53,7 @@ const create: ModelKind['create'] = (init): Model<readonly Json[]> => ({
   partition: ({ key }) => key ?? '',
   isReadOnly: () => false,
   isReadOnlyGivenResult: ({ f, result }) => f === 'dequeue' && result === null,
-  // Treat a lost item as dequeued.
+  // If a dequeue skipped the item at the head of the queue, explain that by an unobserved dequeue of the item.
   synthesize: (items, { f, result }) =>
     f === 'dequeue' && items.some(entry => sameJson(entry, result ?? null)) ? { f: 'dequeue', arg: null } : null,
   spans,

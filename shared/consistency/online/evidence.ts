@@ -23,10 +23,10 @@ export interface Evidence {
 const SEARCH_STEPS_MAX = 5_000
 
 /**
- * Returns the evidence for the violation caused by `response`: the retained history without synthetic operations
- * (`Model.synthesize`). Responses that only a synthetic operation explains belong to an earlier violation, so they are
- * discarded if the new violation holds without them. Each is found once, with O(log n) searches, and recorded in
- * `excused`.
+ * Returns the evidence for the violation caused by `response`: the retained history without synthetic operations, which
+ * the checker invents after a violation so that it can continue (`Model.synthesize`). Responses that only a synthetic
+ * operation explains belong to an earlier violation, so they are discarded if the new violation holds without them.
+ * Each such response is found once, with O(log n) searches, and recorded in `retained.excused`.
  */
 export function collectEvidence(object: ObjectState, model: Model, response: Operation): Evidence {
   const { partition, retained } = object

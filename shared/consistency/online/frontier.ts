@@ -1,7 +1,8 @@
 // Maintains all possible configurations of an object, response by response (just-in-time linearization: Lowe, "Testing
-// for linearizability", 2017). A response is *retired*, that is, folded into the configurations, only when no operation
-// called before it is still pending. The configurations therefore never guess a result, and never include an operation
-// that later fails.
+// for linearizability", 2017). A configuration is a state of the object together with the overlapping operations that
+// have already taken effect. To *retire* a response is to update the configurations with it and remove it from the
+// waiting list. That happens only when no operation called before the response is still pending, so the configurations
+// never guess a result, and never include an operation that later fails.
 
 import type { Json } from '../../sim/model/json.ts'
 import { assert } from '../../sim/model/assert.ts'
@@ -17,7 +18,7 @@ import type { EquivalenceClass, Configuration, ObjectState, OnlineLimits, Waitin
  */
 const RETIRED_PER_EVENT_MAX = 4
 
-/** Retires the oldest responses that are ready. */
+/** Retires the oldest responses for which no operation called before them is still pending. */
 export function retireReady(object: ObjectState, model: Model, limits: OnlineLimits): void {
   for (let done = 0; done < RETIRED_PER_EVENT_MAX && object.toRetire.length > 0 && !object.stuck; done++) {
     const id = object.toRetire[0] as number
@@ -212,8 +213,8 @@ function applyReads(candidate: Candidate, reads: readonly Operation[], model: Mo
 }
 
 /**
- * Adds a configuration unless an existing one with the same state dominates it. Removes those that it dominates, unless
- * `from` is given, which means that the caller is iterating over the list.
+ * Adds a configuration unless an existing one with the same state dominates it. Also removes the configurations that
+ * the new one dominates, except while the caller is iterating over the list, which it signals by passing `from`.
  */
 function addUndominated<C extends Configuration>(all: C[], item: C, model: Model, from?: number): void {
   for (let index = 0; index < all.length; index++) {

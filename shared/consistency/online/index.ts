@@ -23,9 +23,9 @@ import { ONLINE_LIMITS } from './state.ts'
 import type { ObjectState, OnlineLimits, OnlineState, WaitingOperation } from './state.ts'
 
 /**
- * The result of one event. `synthetic` is the synthetic operation, if any, that may take effect from now on so that the
- * same fault is not reported again. `unknown` means that a limit was exceeded. It is permanent for that object, because
- * its state cannot be recovered.
+ * The result of one event. After a violation, the checker may invent an operation that would have made the response
+ * correct, so that the same fault is not reported again. `synthetic` is that operation, or null. `unknown` means that a
+ * limit was exceeded. It is permanent for that object, because its state cannot be recovered.
  */
 export type EventOutcome =
   | { verdict: 'fine' }

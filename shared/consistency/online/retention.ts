@@ -12,10 +12,10 @@ export const isKnownReadOnly = (model: Model, operation: Operation): boolean =>
     : model.isReadOnly(operation)
 
 /**
- * Retains an operation that is about to be retired. When the window is full, drops the oldest operations up to a point
- * just before an update, so that a register's later reads keep the write that they depend on. If there has been no such
- * point for a long time, drops the oldest read, which a witness can always omit, or restarts the window if it has no
- * reads.
+ * Adds an operation to the retained window just before it is retired (see `frontier.ts`). When the window is full,
+ * drops the oldest operations up to a point just before an update, so that a register's later reads keep the write that
+ * they depend on. If the window reaches twice `retainedMax` without such a point, drops the oldest read, which a
+ * witness can always omit, or restarts the window if it has no reads.
  */
 export function retain(object: ObjectState, model: Model, operation: Operation, retainedMax: number): void {
   const { retained } = object

@@ -7,7 +7,10 @@ import { retainedHistory, isRetentionExact } from './retention.ts'
 import { stateBefore } from './order.ts'
 import type { Configuration, ObjectState, OrderEntry } from './state.ts'
 
-/** Divisors of the step budget: for the local repair of the current order, and for each of the two full searches. */
+/**
+ * The step budget is divided by these: for the local repair of the current order, and for each of the two full
+ * searches.
+ */
 const REPAIR_DIVISOR = 64
 const FULL_SEARCH_DIVISOR = 2
 

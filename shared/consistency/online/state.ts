@@ -19,8 +19,8 @@ export interface OnlineLimits {
 }
 
 /**
- * Default limits, sized for a class. A round with a few hundred operations per object is retained in full, and a third
- * of them may be indeterminate.
+ * Default limits, sized for a game in one classroom. A round with a few hundred operations per object is retained in
+ * full, and a third of them may be indeterminate.
  */
 export const ONLINE_LIMITS: OnlineLimits = {
   waiting: 512,
@@ -46,11 +46,17 @@ export interface Configuration {
   maybeApplied: number[]
   /** Read-only operations that have taken effect. */
   satisfiedReads: number[]
-  /** The number of operations applied from each class of indeterminate ones. Missing trailing entries are 0. */
+  /**
+   * The number of operations applied from each equivalence class of indeterminate ones (`ObjectState.classes`). Missing
+   * trailing entries are 0.
+   */
   consumed: number[]
 }
 
-/** An operation that is not yet retired. */
+/**
+ * An operation that is not yet retired: it is pending, or the configurations have not been updated with its response
+ * (see `frontier.ts`).
+ */
 export interface WaitingOperation {
   operation: Operation
   /** Whether it is pending: a response may still arrive. */
@@ -96,7 +102,10 @@ interface RetainedWindow {
   next: { start: WindowStart; after: number } | null
   /** Whether read-only operations have been dropped from `retired`. */
   thinned: boolean
-  /** The ids of operations whose responses are explained only by a synthetic operation added after a violation. */
+  /**
+   * The ids of operations whose responses are explained only by a synthetic operation, which the checker invented to
+   * continue after a violation.
+   */
   excused: number[]
 }
 

@@ -4,7 +4,7 @@ import { EDN_KEY, isObject, ednLiteral, sameJson } from '../json.ts'
 /**
  * A value in EDN, Clojure's data notation (github.com/edn-format/edn). Strings and safe integers are JavaScript
  * primitives. The kind `number` holds all other numbers: floats, ratios, decimals with `M`, and integers beyond 2^53.
- * `offset` is the character offset at which the value begins.
+ * `at` is the character offset at which the value begins.
  */
 export type Edn =
   | null

@@ -31,10 +31,9 @@ export interface ParsedJson {
 
 /**
  * Parses JSON (RFC 8259) more strictly than `JSON.parse`. Rejects duplicate member names, and numbers that would lose
- * digits, since two different values could then compare equal. Takes linear time. Throws `HistoryParseError`.
- *
- * @param long names of members whose numbers may exceed a double's precision; such numbers are kept as an `ednLiteral`
- * @param beginsRow given the first value, returns whether more objects may follow, as in JSON Lines
+ * digits, since two different values could then compare equal. Numbers in the members that `longMembers` names may
+ * exceed a double's precision, and are then kept as an `ednLiteral`. `allowsMoreValues` gets the first value and
+ * returns whether more objects may follow, as in JSON Lines. Takes linear time. Throws `HistoryParseError`.
  */
 export function parseJsonStrict(
   text: string,

@@ -73,7 +73,7 @@ export class Scanner {
     return true
   }
 
-  /** Throws `HistoryParseError`, naming what was expected and the token found at offset `offset`. */
+  /** Throws `HistoryParseError`, naming what was expected and the token found at `offset`. */
   failExpected(what: string, offset = this.offset): never {
     this.offset = offset
     const match = this.take(/[^\s,;"()[\]{}]+|[^]/uy)
@@ -110,7 +110,7 @@ export class LineIndex {
     for (let offset = text.indexOf('\n'); offset >= 0; offset = text.indexOf('\n', offset + 1))
       this.starts.push(offset + 1)
   }
-  /** Returns the 1-based number of the line that contains offset `offset`. */
+  /** Returns the 1-based number of the line that contains the character at `offset`. */
   lineAt(offset: number): number {
     let low = 0
     let high = this.starts.length

@@ -33,9 +33,7 @@ export type LookaheadTables = readonly (readonly { client: number; reads: readon
 const READS: readonly string[] = ['read', 'get']
 const SUPPORTED: readonly string[] = [...READS, 'write', 'put', 'append', 'cas']
 
-/**
- * Returns whether the state `state` equals `result` or, if the partition has appends (`hasAppends`), is a prefix of it.
- */
+/** Returns whether `state` equals `result` or, if the partition has appends (`hasAppends`), is a prefix of it. */
 export const mayBecome = (state: Json, result: Json, hasAppends: boolean): boolean =>
   hasAppends
     ? typeof state === 'string' && typeof result === 'string' && result.startsWith(state)
@@ -59,8 +57,8 @@ export const partitionsWithAppends = ({ clients, groups, kinds, partitions }: Se
 }
 
 /**
- * Limit on distinct values read times writes in one partition. Above it no table is built, because the table only saves
- * time if it is cheap to compute.
+ * Limit on the product (distinct values read × writes) in one partition. Above it no table is built, because the table
+ * only saves time if it is cheap to compute.
  */
 const PAIRS_MAX = 1_000_000
 

@@ -27,7 +27,10 @@ export interface PlannedOperation {
   operation: Operation
 }
 
-/** `after` has one entry per operation: its client, and how many operations that client had completed before it. */
+/**
+ * A group of interchangeable indeterminate operations. `after` has one entry per operation: its client, and how many
+ * operations that client had completed before it.
+ */
 interface Group {
   kind: number
   partition: number

@@ -152,7 +152,10 @@ export function sparseEdges(
   return edges
 }
 
-/** Removes the auxiliary gate vertices from a cycle, merging each path through gates into one edge between versions. */
+/**
+ * Removes the gates (the auxiliary vertices that `sparseEdges` adds) from a cycle, merging each path through gates into
+ * one edge between versions.
+ */
 export function withoutGates({ registers: { operations } }: Sessions, cycle: readonly VersionEdge[]): VersionEdge[] {
   const start = cycle.findIndex(({ from }) => from < operations.length)
   const edges: VersionEdge[] = []

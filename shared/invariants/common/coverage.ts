@@ -3,7 +3,10 @@ import type { MissionTypes, SimMs } from '../../sim/model/types.ts'
 import { foldEvents } from './extractors.ts'
 import type { Extractor } from './extractors.ts'
 
-/** Builds a counter of how often an invariant is exercised. Its handlers get a state `T` in addition to the count. */
+/**
+ * Builds a counter of how often a run exercises an invariant, that is, reaches a situation in which it could be
+ * violated. The fact handlers (`folds`) get a state `T` in addition to `exercisedCount`.
+ */
 export const defineCoverage = <T extends object, S extends MissionTypes = MissionTypes>(definition: {
   init(cluster: ClusterInfo<S>): T
   folds: FactHandlers<T & CoverageState, S>

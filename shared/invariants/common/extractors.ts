@@ -3,9 +3,9 @@ import type { Fact, FactKind, FactOf } from '../../sim/model/facts.ts'
 import type { MissionTypes } from '../../sim/model/types.ts'
 
 /**
- * An extractor of one type of event, such as "a node acts as leader", from a mission's facts. It has one function per
- * relevant kind of fact, which returns the event or null. Shared invariants are built from extractors, so they do not
- * depend on any mission's message types.
+ * An extractor of one type of event, such as "a node acts as leader", from facts, the records of what happened in a
+ * run. It has one function per relevant kind of fact, which returns the event or null. Shared invariants are built from
+ * extractors, so they do not depend on any mission's message types.
  */
 export type Extractor<E, S extends MissionTypes = MissionTypes> = {
   // Method syntax makes the parameter bivariant, so a shared invariant accepts a mission's typed extractor.

@@ -6,9 +6,9 @@ import { defineCoverage } from '../common/coverage.ts'
 import type { LeaderEvent, VoteCast } from './terms.ts'
 
 /**
- * Counts an invariant as exercised once for each node that is a candidate in a term, or that acts as its leader without
- * having been one. The first `ignoredCount` such nodes of each term do not count. O(1) per fact for a fixed cluster
- * size.
+ * Counts an invariant as exercised once for each node that is a candidate in a term, or that acts as the term's leader
+ * without having been a candidate. The first `ignoredCount` such nodes of each term do not count. O(1) per fact for a
+ * fixed cluster size.
  */
 export function candidateCoverage(
   votes: Extractor<VoteCast>,

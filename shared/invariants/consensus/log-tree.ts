@@ -1,8 +1,8 @@
 /**
  * Every log observed so far, stored as one tree in plain JSON. A tree node represents an entry together with all
  * preceding entries, so a log is identified by a number and a snapshot of it is free. Jump pointers find any entry in
- * logarithmic time (Myers, "An applicative random-access stack", 1983). The arrays are indexed by tree node, `parent`
- * is the parent, and every persisted entry adds one tree node.
+ * logarithmic time (Myers, "An applicative random-access stack", 1983). The arrays are indexed by tree node, and every
+ * persisted entry adds one tree node.
  */
 export interface LogTree {
   term: number[]

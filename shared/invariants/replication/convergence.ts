@@ -31,7 +31,10 @@ interface State {
   firstBySet: Table<FirstReplica>
 }
 
-/** Two hashes of an update's name, and the number of the set in which it was last counted. */
+/**
+ * Two hashes of an update's name. `set` numbers the `keyOf` call that last counted the name, so that a duplicate within
+ * one set of updates is skipped.
+ */
 interface NameHashes {
   hash1: number
   hash2: number

@@ -48,7 +48,10 @@ const CANDIDATE_STEPS_MAX = 5_000
 const MINIMISE_STEPS_MAX = 100_000
 /** Maximum number of times that a witness is rechecked and minimized again to reach a fixed point. */
 const RECHECKS_MAX = 4
-/** Numbers of most recent responses to search for a witness first. Most violations involve nearby operations. */
+/**
+ * The window sizes tried when searching for a witness, as numbers of most recent responses. Small windows come first,
+ * because most violations involve nearby operations.
+ */
 const RECENT_WINDOW_SIZES: readonly number[] = [4, 8, 16, 32, 64, 128, 256]
 /** Maximum number of operations to explain directly. A larger history takes too long, so it is reduced first. */
 const EXPLAIN_OPS_MAX = 32
@@ -58,7 +61,10 @@ const EXPLAIN_OPS_MAX = 32
  */
 const FROM_START_MAX = 6
 
-/** The `shape` of a violation for which only the offending response can be reported. */
+/**
+ * The `shape` (anomaly name) of a violation whose cause lies too far back, so that only the offending response can be
+ * reported.
+ */
 const TOO_FAR = 'too-far'
 
 const naming: ClientNaming = { client: clientName }

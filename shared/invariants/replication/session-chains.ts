@@ -24,8 +24,9 @@ export interface Chain {
 }
 
 /**
- * Appends `step` to `recent`, and returns the chains that it completes whose cause has the kind `first`. The write may
- * be the completing step, because a version can be read before its writer gets a reply.
+ * Appends `step` to `recent`, and returns the chains that `step` completes. `first` selects whether their `cause` is a
+ * read or a write. The completing step may be the chain's write, because a version can be read before its writer gets a
+ * reply.
  */
 export function chainsEndingWith(recent: RecordedStep[], step: RecordedStep, first: SessionStep['kind']): Chain[] {
   recent.push(step)

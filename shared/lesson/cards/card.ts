@@ -3,7 +3,10 @@ import type { CardId } from './ids.ts'
 import type { CardShape } from './picture.ts'
 import type { CardTable } from './table.ts'
 
-/** Maximum characters in a line of the idea, and in the question, so that the back row can read them when projected. */
+/**
+ * Maximum characters in a line of a card's main idea, and in its question, so that the back row can read them when
+ * projected.
+ */
 export const IDEA_LENGTH_MAX = 48
 export const CARD_QUESTION_LENGTH_MAX = 72
 

@@ -1,16 +1,15 @@
+// A card's picture is plain data: the shapes of mission drawings plus the game's symbols for nodes, messages and
+// faults. Lengths are canvas px, which a 1920x1080 projector shows at twice the size. The x axis points right and the y
+// axis down.
+
 // Card pictures are data instead of image files, so that one definition serves both languages and both themes and uses
 // the game's current symbols. Positions are set by hand and labels do not wrap: check both languages after a change.
 
 import { line, text } from '../../missions/kit/drawing.ts'
 import type { LineStyle, PlainMark, Point, TextStyle } from '../../sim/model/view/drawing.ts'
 
-/**
- * A card's picture is plain data: the shapes of mission drawings plus the glyphs of the stage. Lengths are canvas px,
- * which a 1920x1080 projector shows at twice the size. The x axis points right and the y axis down.
- */
-
 export const CANVAS = { width: 960, height: 340 } as const
-/** The margins, aligned with the idea above the picture and the question below it. */
+/** The x positions of the left and right margins, aligned with the card's text above and below the picture. */
 export const LEFT = 34
 export const RIGHT = CANVAS.width - LEFT
 

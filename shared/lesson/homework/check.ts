@@ -1,11 +1,12 @@
+// Verifies a homework code (a student's solution, encoded as text) by replaying it. The result stated in the code is
+// only compared, never trusted.
+
 import { AssertionFailed } from '../../sim/model/assert.ts'
 import { reportedResultOf, decodeSolution } from './code/solution.ts'
 import type { Solution, HomeworkTask, SolutionDecodeFailure } from './code/solution.ts'
 import { playSteps } from './play.ts'
 import type { ImpossibleMove, AttemptOutcome } from './play.ts'
 import type { VerifiedResult } from './result.ts'
-
-/** Verifies a homework code by replaying it. The result stated in the code is only compared, never trusted. */
 
 /** Why a code is rejected. `runaway` means that its moves produce more facts than a round allows. */
 export type CodeRejection =
@@ -23,7 +24,7 @@ export interface AcceptedCode {
 /** In a rejection, `name` is the author stated in the code, or null if that is unreadable. */
 export type CodeCheckResult = AcceptedCode | { ok: false; refusal: CodeRejection; name: string | null }
 
-/** Verifies a code for one of `tasks`. Yields as often as `playSteps`. */
+/** Verifies a code for one of `tasks`. Yields as often as `replayAttemptInSteps`. */
 export function* checkCodeSteps(code: string, tasks: readonly HomeworkTask[]): Generator<void, CodeCheckResult, void> {
   const parsed = decodeSolution(code, tasks)
   if (!parsed.ok) return { ...parsed, name: null }

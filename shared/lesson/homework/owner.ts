@@ -1,11 +1,9 @@
+// Determines who wrote a homework code. Anyone can type any name, so a name alone never attributes a code to a student
+// on the roster.
+
 import { distinctName } from '../../classroom/distinct-name.ts'
 import type { HomeworkPasses } from '../../wire/homework.ts'
 import type { Solution } from './code/solution.ts'
-
-/**
- * Determines who wrote a homework code. Anyone can type any name, so a name alone never attributes a code to a student
- * on the roster.
- */
 
 export interface RosterEntry {
   id: string
@@ -13,8 +11,8 @@ export interface RosterEntry {
 }
 
 /**
- * `seat`: the code has this student's pass. `namesake`: it only has their name or a look-alike, and `freeName` is a
- * distinct variant. `new`: nobody has that name.
+ * `seat`: the code contains this student's pass, the number that identifies them. `namesake`: it only has their name or
+ * a look-alike, and `freeName` is a distinct variant. `new`: nobody has that name.
  */
 export type CodeOwner =
   | { is: 'seat'; student: RosterEntry }

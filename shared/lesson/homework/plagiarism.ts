@@ -1,9 +1,7 @@
-import type { HomeworkMove } from './play.ts'
+// Detects copied homework rounds. Two people do not repeatedly act in the same millisecond, so a copy is detected even
+// if some moves were changed. A copy with all its times shifted is not.
 
-/**
- * Detects copied homework rounds. Two people do not repeatedly act in the same millisecond, so a copy is detected even
- * if some moves were changed. A copy with all its times shifted is not.
- */
+import type { HomeworkMove } from './play.ts'
 
 /** Fewer equal times may be coincidence, and two attempts without moves are trivially alike. */
 const SHARED_TIMES_MIN = 2

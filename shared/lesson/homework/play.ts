@@ -1,3 +1,5 @@
+// Replays a homework round, which is fully determined by the exercise and the student's moves.
+
 import { qualitySummaryAt, watchQuality } from '../../analysis/decisions/decision-quality.ts'
 import { watchEarned } from '../../analysis/earned.ts'
 import { watchLeaders } from '../../chaos/leaders.ts'
@@ -21,8 +23,6 @@ import { toLocalAction } from '../../sim/node/student-action.ts'
 import { startSimulation } from '../../sim/simulation.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 
-/** Replays a homework round, which is fully determined by the exercise and the student's moves. */
-
 /** A student's action as their page sent it. It refers to messages and requests by the node's local numbers. */
 export interface HomeworkMove {
   atMs: SimMs
@@ -36,7 +36,10 @@ const FACTS_MAX = 400_000
 /** Simulated time between yields. */
 const SLICE_MS = 1_000
 
-/** The result of an attempt. `recording` has no digests. The counts are as in `SeatQuality`. */
+/**
+ * The result of one attempt at a homework round. `recording` has no digests. The counts are the student's decisions,
+ * and those of them that a correct node could have made.
+ */
 export interface AttemptOutcome {
   recording: Recording
   digest: string

@@ -1,12 +1,16 @@
+// The result of a homework round, for instructors. This module does not import the simulation.
+
 import type { Exercise } from '../../classroom/exercises.ts'
 import type { Submission } from '../../wire/work.ts'
 
-/** The result of a homework round, for instructors. This module does not import the simulation. */
-
-/** The result of replaying a submission. The server stores it with the piece, so that it survives software updates. */
+/**
+ * The result of replaying a submission. The server stores it with the submission, so that it survives software updates.
+ */
 export type VerifiedResult = {
   earned: number
-  /** Decision quality, as in `SeatQuality`. */
+  /**
+   * The number of the student's decisions (`offered`), and how many of them a correct node could have made (`agreed`).
+   */
   offered: number
   agreed: number
   /** The creation time stated in the code, in Unix ms. This is the only unverified field. */
@@ -35,7 +39,7 @@ export function homeworkResultOf(
   { dueAtMs, par }: Exercise,
   handed: Pick<Submission, 'by' | 'atMs' | 'found'>,
 ): HomeworkResult {
-  // The server computes `checkResult` for every stored round, so the cast is safe.
+  // The server stores a `VerifiedResult` in `found` for every submitted round, so the cast is safe.
   const verified = handed.found as VerifiedResult
   return { ...verified, par, lateness: latenessOf(dueAtMs, handed, verified.madeAtMs) }
 }

@@ -1,3 +1,6 @@
+// The worksheets of an exercise. A homework code contains only the answers, because the prefilled data follows from the
+// round.
+
 import { replaySteps } from '../../recording/replay.ts'
 import { isSheetId } from '../sheets/ids.ts'
 import { createSheetWork, isBlank, parseSheetWork } from '../sheets/sheet-work.ts'
@@ -6,10 +9,6 @@ import type { HomeworkTask } from './code/solution.ts'
 import { studentSeatOf } from './play.ts'
 import type { AttemptOutcome } from './play.ts'
 import { upgradeSheetWork } from '../../sim/model/stored-names.ts'
-
-/**
- * The worksheets of an exercise. A code contains only the answers, because the prefilled data follows from the round.
- */
 
 /** Returns the exercise's unanswered worksheets in order, prefilled from an attempt's round. */
 export function* blankSheetSteps(

@@ -1,8 +1,8 @@
+// Timekeeping for a session. `nowMs` is always Unix ms on the server's clock.
+
 import type { RunningSession, SessionPlan, SessionStep } from '../../classroom/session/plan.ts'
 import { canShorten, shortMinutes } from './cues.ts'
 import type { EffectivePlan } from './cues.ts'
-
-/** Timekeeping for a session. `nowMs` is always Unix ms on the server's clock. */
 
 /** A session is late once it is this far behind its plan. */
 export const LATE_THRESHOLD_MS = 60_000
@@ -13,8 +13,8 @@ export const plannedMinutes = ({ steps }: Pick<SessionPlan, 'steps'>): number =>
   sum(steps.map(({ minutes }) => minutes))
 
 /**
- * Returns the length of a shortened step in whole minutes. Rounds and worksheets have their own lengths. The other cues
- * share the remainder evenly, and a short one takes half of its share.
+ * Returns the length of a shortened step in whole minutes. The cues (items of the step) for rounds and worksheets have
+ * their own lengths. The other cues share the remaining time evenly, and one that is shortened takes half of its share.
  */
 function shortenedMinutes({ minutes, cues }: SessionStep): number {
   const timed = cues.flatMap(cue => ('minutes' in cue ? [cue.minutes] : []))

@@ -1,6 +1,7 @@
-import type { Cue, CuePosition, RunningSession, SessionPlan, SessionStep } from '../../classroom/session/plan.ts'
+// Navigates a session plan: finds the next cue, and applies the shortening of steps. A cue is one item of a step, such
+// as a slide or a round.
 
-/** Navigates a session plan: finds the next cue, and applies the shortening of steps. */
+import type { Cue, CuePosition, RunningSession, SessionPlan, SessionStep } from '../../classroom/session/plan.ts'
 
 /** A plan and the indices of its shortened steps. */
 export type EffectivePlan = Pick<RunningSession, 'plan' | 'shortened'>

@@ -1,3 +1,5 @@
+// Serialises and validates session plan files.
+
 import { z } from 'zod'
 import { CUE_KINDS, SESSION_BYTES_MAX, SESSION_FORMAT } from '../../classroom/session/plan.ts'
 import type { SessionPlan } from '../../classroom/session/plan.ts'
@@ -5,8 +7,6 @@ import { sessionPlanSchema } from '../../wire/session/schemas.ts'
 import { findUnknownIdInPlan } from './unknown-ids.ts'
 import type { UnknownId } from './unknown-ids.ts'
 import { upgradeSessionPlan } from '../../sim/model/stored-names.ts'
-
-/** Serialises and validates session plan files. */
 
 // Pages are not allowed to evaluate generated code.
 z.config({ jitless: true })

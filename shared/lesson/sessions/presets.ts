@@ -1,3 +1,5 @@
+// The built-in session plans: an introductory lesson, a game session, and one class for each mission of the course.
+
 import { SESSION_FORMAT } from '../../classroom/session/plan.ts'
 import type { Cue, SessionMission, SessionPlan, SessionStep, WhenLate } from '../../classroom/session/plan.ts'
 import type { ResultPart } from '../../classroom/session/slides.ts'
@@ -5,8 +7,6 @@ import type { CourseEntry } from '../../missions/meta.ts'
 import { courseEntries } from '../../missions/registry.ts'
 import type { CardId } from '../cards/ids.ts'
 import type { SheetId } from '../sheets/ids.ts'
-
-/** The built-in session plans: an introductory lesson, a game session, and one class for each mission of the course. */
 
 /** The id of a step's built-in text, which says what students do and what the instructor says. */
 export type ScriptId =

@@ -1,8 +1,9 @@
+// Decides at which of a step's cues (its slides, rounds and other items) the step's script is shown. The script says
+// what students do and what the instructor says.
+
 import type { Cue, SessionStep } from '../../classroom/session/plan.ts'
 import type { CardId } from '../cards/ids.ts'
 import type { ScriptId } from './presets.ts'
-
-/** Decides at which of a step's cues its script text is shown. */
 
 type ScriptField = 'students' | 'say'
 

@@ -1,7 +1,7 @@
+// Bounded field schemas from which worksheets build theirs.
+
 import { z } from 'zod'
 import { NODE_IDS } from '../../sim/model/types.ts'
-
-/** Bounded field schemas from which worksheets build theirs. */
 
 /** Returns a schema for possibly empty text of at most `charsMax` UTF-16 code units, as `maxlength` counts them. */
 export const boundedText = (charsMax: number): z.ZodString => z.string().max(charsMax)

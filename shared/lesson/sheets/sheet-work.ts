@@ -25,8 +25,8 @@ const originSchema = z.strictObject({
 export type SheetOrigin = z.infer<typeof originSchema>
 
 /**
- * A worksheet as it is saved and submitted. It includes the prefill, so later rounds do not change it and the
- * instructor sees what the student saw. `origin` is null if the prefill is example data.
+ * A worksheet as it is saved and submitted. It includes the data prefilled from a round (`given`), so later rounds do
+ * not change it and the instructor sees what the student saw. `from` is null if that is example data.
  */
 export interface SheetWork {
   sheet: SheetId

@@ -1,3 +1,5 @@
+// Opens, answers and closes the pre- and post-course surveys, and decides what students and instructors see of them.
+
 import type { SurveyState, SurveyTime } from '../../classroom/questions/surveys.ts'
 import { rejectChange, acceptChange } from '../../classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '../../classroom/class-record.ts'
@@ -6,10 +8,9 @@ import { CORRECT_OPTIONS } from './answer-key.ts'
 import { DO_NOT_KNOW, SURVEY_QUESTIONS, SURVEY_STUDENTS_MIN } from './questions.ts'
 
 /**
- * Opens, answers and closes the pre- and post-course surveys, and decides what students and instructors see of them.
+ * Maximum receipts per survey. A receipt is an anonymous proof that a student has answered. Receipts remain when
+ * students leave, so the roster's limit does not bound them.
  */
-
-/** Maximum receipts per survey. They remain when students leave, so the roster's limit does not bound them. */
 export const RECEIPTS_MAX = 500
 
 const withSurveyState = (record: ClassRecord, time: SurveyTime, state: SurveyState): ClassChange =>

@@ -1,11 +1,11 @@
+// Compares the pre- and post-course surveys. Different students may have answered each, so it compares shares.
+
 import type { SurveySummaries, SurveySummary } from '../../wire/survey.ts'
 import type { CardId } from '../cards/ids.ts'
 import { CORRECT_OPTIONS, surveyAnswerKey } from './answer-key.ts'
 import type { SurveyMisconception } from './answer-key.ts'
 import { DO_NOT_KNOW, SURVEY_QUESTIONS } from './questions.ts'
 import type { SurveyQuestion } from './questions.ts'
-
-/** Compares the pre- and post-course surveys. Different students may have answered each, so it compares shares. */
 
 export interface Share {
   count: number

@@ -1,3 +1,6 @@
+// Exports the results of the school term as CSV, one table per file. A column holds either numbers or text. Missing
+// data is an empty cell, so a column's mean excludes absent students.
+
 import { csvChunks } from '../../export/csv-dialect.ts'
 import type { Cell, CsvDialect } from '../../export/csv-dialect.ts'
 import { escapeSpreadsheetText } from '../../export/spreadsheet-text.ts'
@@ -9,11 +12,6 @@ import { pointsFor } from './points.ts'
 import type { PointScale } from './points.ts'
 import { qualityPercentOf, summaryOf } from './table.ts'
 import type { Participation, StudentSummary, TermTableData } from './table.ts'
-
-/**
- * Exports the term as CSV, one table per file. A column holds either numbers or text. Missing data is an empty cell, so
- * a column's mean excludes absent students.
- */
 
 /** `students` has a row per student, `rounds` per student and round, and `work` per student and item. */
 export const TERM_TABLES = ['students', 'rounds', 'work'] as const

@@ -1,3 +1,6 @@
+// Titles of assigned items (worksheets and homework rounds) and details of their submissions, for the table of results
+// over the school term.
+
 import type { Exercise } from '../../classroom/exercises.ts'
 import { courseEntries } from '../../missions/registry.ts'
 import { parseOccasion } from '../../wire/work.ts'
@@ -6,8 +9,6 @@ import { homeworkResultOf } from '../homework/result.ts'
 import type { HomeworkResult, Lateness } from '../homework/result.ts'
 import { isSheetId, sheetTitle } from '../sheets/ids.ts'
 import type { TermText } from './text.ts'
-
-/** Titles of items and details of submissions, for the term table. */
 
 /** The viewer's language and text, and the class's homework, oldest first. */
 export interface LabelContext {
@@ -50,8 +51,9 @@ export function homeworkResult({ item, submission }: SubmittedPiece, context: La
 }
 
 /**
- * Returns null if there is no due date, or for a worksheet imported from a code after the due date. That code's round
- * has better information.
+ * Returns whether a submission was on time. Returns null if there is no due date, or for a worksheet that an instructor
+ * imported from a homework code after the due date. In that case only the round from the same code records when the
+ * work was done.
  */
 export function latenessOf(piece: SubmittedPiece, context: LabelContext): Lateness['is'] | null {
   const { item, submission } = piece

@@ -9,7 +9,7 @@ import { parSteps } from '../../report/par.ts'
 import type { ScoreRange } from '../../report/par.ts'
 import type { Level, NodeId, SimMs } from '../../sim/model/types.ts'
 
-/** What the term table needs from one recording: about 300 bytes, with no names. */
+/** What the table of results over the school term needs from one recording: about 300 bytes, with no names. */
 export interface RoundMetrics {
   level: Level
   /** The cluster's points, as in its report. */
@@ -22,7 +22,10 @@ interface SeatMetrics {
   node: NodeId
   /** The percentage of the round that the student played. Rounded up, so 0 means never. */
   played: number
-  /** As in `SeatQuality`. Null if no student played the seat, or if only cached facts are available. */
+  /**
+   * The number of decisions (`offered`), and how many of them a correct node could have made (`agreed`). Null if no
+   * student played the seat, or if only cached facts are available.
+   */
   decisions: DecisionCounts | null
 }
 
@@ -96,7 +99,8 @@ export function computeRoundMetrics(text: string, cachedFacts?: string): RoundMe
 }
 
 /**
- * Computes the cluster's reference score, which takes 100 runs. Returns null if this version cannot replay the round.
+ * Computes the cluster's reference score by simulating the round 100 times with bots. Returns null if this version
+ * cannot replay the round.
  */
 export function clusterPar(text: string): ScoreRange | null {
   const round = replayFromText(text)

@@ -1,3 +1,6 @@
+// The term table: each student's results over all rounds, worksheets and homework of the school term. Missing data is
+// never shown as zero.
+
 import type { ScoreRange } from '../../report/par.ts'
 import type { Level, NodeId } from '../../sim/model/types.ts'
 import type { SeatedRound } from '../../wire/rounds.ts'
@@ -7,17 +10,16 @@ import type { DecisionCounts, RoundMetrics } from './round-metrics.ts'
 import { pointsFor } from './points.ts'
 import type { PointScale } from './points.ts'
 
-/**
- * The term table: each student's results over all rounds, worksheets and homework. Missing data is never shown as zero.
- */
-
 /** Results by recording id. An entry is absent until it is computed, and null if it cannot be. */
 export interface ComputedRounds {
   metrics: ReadonlyMap<string, RoundMetrics | null>
   pars: ReadonlyMap<string, ScoreRange | null>
 }
 
-/** `playedPercent` and `decisions` are as in `SeatMetrics`. `earned` and `par` are the whole cluster's. */
+/**
+ * `played` is the percentage of the round that the student played, and `decisions` counts their decisions. `earned` and
+ * `par` are the whole cluster's.
+ */
 export interface PlayedParticipation {
   status: 'played'
   recording: string
@@ -36,7 +38,10 @@ export interface PlayedParticipation {
  */
 export type Participation = PlayedParticipation | { status: 'absent' | 'pending' | 'unknown' }
 
-/** `participations` and `pieces` follow the order of the term's rounds and items. A null piece was not submitted. */
+/**
+ * `participations` and `pieces` (pieces of work) follow the order of the term's rounds and items. A null piece was not
+ * submitted.
+ */
 export interface StudentRow {
   id: string
   name: string

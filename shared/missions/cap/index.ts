@@ -17,7 +17,7 @@ import type { Cap, Prices } from './state.ts'
 import { createView } from './view.ts'
 import { workload } from './workload.ts'
 
-/** The highest price that a class can set for a refusal or a marked balance. */
+/** The highest price that the students can set for a refusal or for a balance marked as possibly stale. */
 const PRICE_MAX = 10
 
 /**

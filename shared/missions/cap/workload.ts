@@ -11,7 +11,10 @@ const THREAD_LENGTH = 4
 
 type LastRead = Pick<Post, 'id' | 'thread' | 'topic' | 'depth'>
 
-/** A bank client's session is the cash that it holds. A chat client's is the last post that it read, as a tuple. */
+/**
+ * Returns what a client remembers from a reply for its next request (its session): the cash that a bank client holds,
+ * or the last post that a chat client read, as a tuple.
+ */
 function sessionFrom(reply: Reply): Json | null {
   switch (reply.kind) {
     case 'paid':

@@ -1,7 +1,7 @@
-// Folds that the invariants and metrics share. They see only facts, never a node's state, so they reconstruct three
-// things, each from the one before: who leads, who holds a lease, and how long recovery takes after the last heal.
-// All state is plain JSON. There is one function per kind of fact, which runs several times faster than a single
-// function that sees facts of every shape.
+// State tracking that the invariants and metrics share. They see only facts (the events that the simulator records),
+// never a node's state, so they reconstruct three things, each from the one before: who leads, who holds a lease, and
+// how long recovery takes after the last fault has ended. All state is plain JSON. There is one update function (a
+// fold) per kind of fact, which runs several times faster than a single function that sees facts of every shape.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { ClusterInfo } from '../../sim/model/invariant.ts'
@@ -178,7 +178,7 @@ const leaseFolds = {
     applyLeaderChange(leases, leadershipFolds.crashed(leases.leadership, fact), fact.atMs),
 }
 
-/** Folds a fact of any kind, and returns whether it started, renewed or ended a lease. */
+/** Updates `leases` with a fact of any kind, and returns whether the fact started, renewed or ended a lease. */
 export function foldLeases(leases: Leases, fact: Fact<Election>, cluster: ClusterInfo<Election>): boolean {
   switch (fact.kind) {
     case 'sent':
@@ -209,7 +209,7 @@ export interface Recovery {
   lastArrivalFact: FactNo | null
   /** May be in the future. Null while a fault is active. */
   stableAtMs: SimMs | null
-  /** The facts that determine `stableAtMs`, for use as a witness. Empty at the start of a round. */
+  /** The facts that determine `stableAtMs`, to cite as evidence of a violation. Empty at the start of a round. */
   stabilityWitness: FactNo[]
   recoveredAtMs: SimMs | null
 }

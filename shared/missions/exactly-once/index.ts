@@ -26,7 +26,10 @@ function chooseItem(client: number, purchaseNumber: number, rng: Rng): Item {
   return ITEMS[index] ?? fail(`there is no item ${index}`)
 }
 
-/** A client's session is the number of its latest answered purchase, so it repeats a purchase until it gets a reply. */
+/**
+ * Each client remembers (as its session) the number of its latest answered purchase, so it repeats a purchase until it
+ * gets a reply.
+ */
 const workload: Workload<ExactlyOnce> = {
   // More than six clients would overload the bank.
   clientCount: (nodes, level) => (handlesMessagesManually(level) ? Math.min(nodes, 5) : Math.min(nodes + 1, 6)),
@@ -48,7 +51,7 @@ const workload: Workload<ExactlyOnce> = {
   outcome: ({ kind }) => (kind === 'paid' ? 'served' : 'refused'),
 }
 
-/** Produces each cause of a timeout in turn. */
+/** The faults produce, one after another, each reason for which a till can time out. */
 const plan: readonly MissionStep[] = [
   // Some first charges are duplicated, and the first responses are lost, so nearly every till soon has a timeout.
   {
@@ -126,8 +129,8 @@ export const createMission = (t: ExactlyOnceText): Mission<ExactlyOnce> =>
     scoring: {
       invariants,
       metrics,
-      // No misconception serves more clients than correct play, so any penalty works. At 3, a guess must be right three
-      // times in four to break even.
+      // No misconception serves more clients than correct play, so any penalty makes correct play score best. With a
+      // penalty of 3, a guess must be right three times in four to break even.
       pay: { wrongCosts: 3, payer: ({ values }) => String(values['atFault']), partners: ['bank'] },
     },
     buttons: createButtons(t.buttons),

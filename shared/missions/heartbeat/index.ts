@@ -92,7 +92,10 @@ const plan: readonly MissionStep[] = [
 
 const { 'slow-node': _slowNode, ...otherLimits } = DEFAULT_FAULT_LIMITS
 
-/** Excludes slow nodes: their timers fire late, so the invariants would exempt them for the whole fault. */
+/**
+ * The limits for random faults. They exclude the `slow-node` fault: a slow node's timers fire late, so the invariants
+ * would exempt it for the whole fault.
+ */
 const randomLimits: RandomFaultLimits = {
   ...otherLimits,
   latency: { ...DEFAULT_FAULT_LIMITS.latency, ...lastsUpTo(90_000) },

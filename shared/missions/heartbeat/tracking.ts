@@ -1,6 +1,6 @@
-// Reconstructs the state of every node's failure detector from the facts, for the invariants, the metrics and the
-// worksheet. An observer is the node that receives heartbeats and suspects. The state is plain JSON, and each fact
-// takes constant time for a cluster of fixed size.
+// Reconstructs the state of every node's failure detector from the facts (the events that the simulator records), for
+// the invariants, the metrics and the worksheet. An observer is a node that receives a peer's heartbeats and may
+// suspect that peer. The state is plain JSON, and each fact takes constant time for a cluster of fixed size.
 
 import type { FactOf } from '../../sim/model/facts.ts'
 import { INBOX_MAX } from '../../sim/model/limits.ts'

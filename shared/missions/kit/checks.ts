@@ -1,5 +1,5 @@
-// Invariants and metrics as a mission declares them: typed folds over its facts, without text. Also the metrics that
-// several missions share.
+// Helpers with which a mission declares its invariants and metrics. Each is a fold: a state that is updated with every
+// fact of the run. They contain no text. This module also has the metrics that several missions share.
 
 import type { Fact } from '../../sim/model/facts.ts'
 import type { ClusterInfo, InvariantCheck } from '../../sim/model/invariant.ts'
@@ -9,8 +9,8 @@ import { createHistogram, percentileMs, recordDuration } from './histogram.ts'
 import type { Histogram } from './histogram.ts'
 
 /**
- * Declares an invariant with the state `T` over the facts of the mission `S`. The result hides both types, so that one
- * table can hold all invariants of a mission.
+ * Declares an invariant. `T` is the type of its state, and `S` holds the types of the mission whose facts it reads. The
+ * result hides both types, so that one table can hold all invariants of a mission.
  */
 export function defineInvariant<T, S extends MissionTypes>(check: InvariantCheck<T, S>): InvariantCheck {
   // The engine passes an invariant only its own state and the facts of its own mission.
@@ -20,7 +20,10 @@ export function defineInvariant<T, S extends MissionTypes>(check: InvariantCheck
 /** A metric without its title. */
 export type MetricDefinition = Omit<Metric, 'title'>
 
-/** Declares a metric with the state `T` over the facts of the mission `S`. `Metric` documents the members. */
+/**
+ * Declares a metric. `T` is the type of its state, and `S` holds the types of the mission whose facts it reads.
+ * `Metric` documents the members.
+ */
 export const defineMetric = <T extends object, S extends MissionTypes = MissionTypes>(
   metric: Pick<Metric, 'unit' | 'objective' | 'percentileBounds'> & {
     init(cluster: ClusterInfo<S>): T

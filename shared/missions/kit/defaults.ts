@@ -4,7 +4,10 @@ import type { RandomFaultLimits } from '../../sim/model/mission.ts'
 import type { MissionStep, PlannedFault } from '../../sim/model/plan.ts'
 import type { LatencyDistribution, Level } from '../../sim/model/types.ts'
 
-/** Half speed at L0, where students do everything, and ten times the speed at L3, where they only tune parameters. */
+/**
+ * Returns the simulation speed for a help level: half speed at L0, where students do everything, ten times the speed at
+ * L3, where they only tune parameters, and normal speed otherwise.
+ */
 export const defaultSpeed = (level: Level): number => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1)
 
 /** Messages take seconds, so that a person can follow them. */
@@ -46,8 +49,8 @@ export const DEFAULT_FAULT_LIMITS = {
 const { 'slow-node': slowNode, ...otherLimits } = DEFAULT_FAULT_LIMITS
 
 /**
- * Also allows clock jumps, for protocols that do not depend on clocks. Random plans draw faults by position, so the
- * order of the keys affects every seeded run.
+ * The default limits plus clock jumps, for protocols that do not depend on clocks. Random fault plans pick a fault by
+ * its index among these keys, so their order affects every seeded run.
  */
 export const FAULT_LIMITS_WITH_CLOCKS = {
   ...otherLimits,

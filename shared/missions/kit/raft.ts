@@ -51,7 +51,7 @@ export const conflictingVote = (
   request: InboxMessage<{ term: number }>,
 ): NodeId | null => (request.body.term === disk.term && disk.votedFor !== request.from ? disk.votedFor : null)
 
-/** The extractors below ignore a mission's other messages. */
+/** The mission types that the extractors below need. They ignore a mission's other messages. */
 interface Voting extends MissionTypes {
   message: RequestVote | Vote
 }

@@ -10,11 +10,14 @@ import type { LatencyBudget, Part, Policy } from './state.ts'
 /** The range of latencies that one column of the histogram covers. */
 export const COLUMN_MS = 2_000
 export const COLUMN_COUNT = DEADLINE_MS / COLUMN_MS
-/** Only this many of the latest pages count, which leaves five beyond the p99. */
+/** The number of latest pages that are kept as latency samples. Five of them are then slower than the p99. */
 export const SAMPLES_MAX = 500
 /** With fewer pages than this, the p99 is simply the maximum. */
 export const P99_SAMPLES_MIN = 100
-/** A policy with fewer pages than this was only a step on the way to another, and is left out of the history. */
+/**
+ * A policy under which fewer pages than this were measured was only a step on the way to another, and is left out of
+ * the history.
+ */
 const HISTORY_SAMPLES_MIN = 30
 const HISTORY_LENGTH_MAX = 6
 

@@ -66,7 +66,8 @@ const plan: readonly MissionStep[] = [
     { atMs: 175_000, jitterMs: 4_000, type: 'partition', params: { side: ['any-other'] }, durationMs: 40_000 },
     10_000,
   ),
-  // An election takes students about a minute, so the power fails before that one ends and both faults share it.
+  // An election takes students about a minute, so the power fails before the election caused by the previous fault has
+  // ended. One election then recovers from both faults.
   { do: 'fault', atMs: 234_000, jitterMs: 4_000, type: 'power-cut', params: { nodes: ['all'] }, durationMs: 4_000 },
 ]
 

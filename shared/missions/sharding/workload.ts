@@ -39,6 +39,7 @@ export const workload: Workload<Sharding> = {
       : { kind: 'read', key }
   },
   history,
-  // A request that fails because its owner is down is not excused: that is the cost of having no replicas.
+  // A request that fails because its shard's owner is down still counts against the cluster: that is the cost of having
+  // no replicas.
   dependencies: () => 'itself',
 }

@@ -11,7 +11,7 @@ import type { NodeWorld, ScheduledEvent } from '../model/world.ts'
 
 /**
  * Assigns a fact its number and time, then passes it to the digest, the sink and the invariants. Returns the number.
- * For a `stored` fact, `previousDisk` is the disk as of the node's previous one.
+ * For a `stored` fact, `previousDisk` is the disk in the node's previous `stored` fact.
  */
 export function emit(run: Run, fact: Fact, previousDisk?: Disk): FactNo {
   const world = run.world

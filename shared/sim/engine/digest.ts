@@ -174,9 +174,9 @@ function mixFact(fact: Fact, previousDisk: Disk): number {
 }
 
 /**
- * Mixes a fact into a two-word running digest, in place. Two runs that differ in one fact collide with a probability of
- * about 2^-32, which detects divergence but not forgery. For a `stored` fact, `previousDisk` is the disk as of the
- * node's previous one, or empty for the first.
+ * Mixes a fact into a running digest of two 32-bit words, in place. Two runs that differ in one fact collide with a
+ * probability of about 2^-32, which detects divergence but not forgery. For a `stored` fact, `previousDisk` is the disk
+ * in the node's previous `stored` fact, or empty if there is none.
  */
 export function digestFact(digest: [number, number], fact: Fact, previousDisk: Disk = {}): void {
   const h = mixFact(fact, previousDisk)

@@ -6,8 +6,8 @@ export type Disk = { readonly [part: string]: Json | undefined }
 
 /**
  * The difference between two disks. `set` holds the parts that were added or replaced. `lists` holds one splice per
- * changed list: at index `at`, the entries in `now` replace `gone` entries, so an append to a log records only
- * the new entries. Parts that are not mentioned are unchanged.
+ * changed list: at index `start`, `items` replace `deleteCount` entries, so an append to a log records only the new
+ * entries. Parts that are not mentioned are unchanged.
  */
 export interface DiskChange {
   readonly set: { readonly [part: string]: Json }

@@ -39,8 +39,8 @@ export function hashOnce(text: string): number {
 }
 
 /**
- * Computes `hashOnce(whole)` from the three parts that were just concatenated to form `whole`. Reading the parts spares
- * the JavaScript engine from flattening the string.
+ * Computes `hashOneOffText(whole)` from the three parts that were just concatenated to form `whole`. Reading the parts
+ * spares the JavaScript engine from flattening the string.
  */
 export function hashParts(whole: string, first: string, second: string, third: string): number {
   lastHash = finalizeHash(mixText(mixText(mixText(whole.length, first), second), third))

@@ -51,9 +51,7 @@ export type Fact<S extends MissionTypes = MissionTypes> =
       operation: S['operation']
       deadlineAtMs: SimMs
     })
-  /**
-   * A client's request reached a node. `localNumber` is its number at that node, `hop` the number of redirects so far.
-   */
+  /** A client's request reached a node. `local` is its number at that node, `hop` the number of redirects so far. */
   | (FactBase & {
       kind: 'requested'
       node: NodeId
@@ -66,7 +64,10 @@ export type Fact<S extends MissionTypes = MissionTypes> =
     })
   /** A request failed because the node was down or full, or because it was redirected too often. */
   | (FactBase & { kind: 'unreachable'; node: null; request: RequestId; client: number; to: NodeId })
-  /** `latenciesMs` is the planned latency of each copy, or empty if the message is lost at once. Hidden from nodes. */
+  /**
+   * `arrivals` holds the planned latency of each copy in ms, or is empty if the message is lost at once. Hidden from
+   * nodes.
+   */
   | (FactBase & {
       kind: 'sent'
       node: NodeId

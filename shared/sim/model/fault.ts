@@ -26,7 +26,9 @@ export interface LinkEffect {
   latency?: LatencyDistribution
   /** The share of messages that get the extra latency, in ppm. Default: all. */
   latencyPpm?: number
-  /** The probability that a second keeps the previous second's extra latency, in ppm. Default: uncorrelated. */
+  /**
+   * The probability that the extra latency stays the same from one second to the next, in ppm. Default: uncorrelated.
+   */
   correlationPpm?: number
   /** Holds arriving messages until no hold affects the link, then delivers them all at once, in order. */
   hold?: boolean

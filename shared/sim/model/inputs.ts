@@ -20,9 +20,9 @@ export type Input =
   /** Resets all clocks, undoing the effects of faults that have ended. Active faults still apply. */
   | { kind: 'set-clocks'; atMs: SimMs }
   /**
-   * Changes a seat's player. `misconception` sets the misconception that its rules follow: null clears it, and absent
-   * leaves it unchanged. `reservedIds` lists the messages and requests that the bot must leave to future inputs, along
-   * with the timers that have already fired. This is how a fork preserves a student's decisions.
+   * Changes a seat's player. `belief` sets the misconception that its rules follow: null clears it, and absent leaves
+   * it unchanged. `leaves` lists the messages and requests that the bot must leave to future inputs, along with the
+   * timers that have already fired. This is how a fork preserves a student's decisions.
    */
   | {
       kind: 'seat'
@@ -39,8 +39,8 @@ export type Input =
   /** Switches to another seed, which gives the same past a different future. Messages in flight are unaffected. */
   | { kind: 'luck'; atMs: SimMs; seed: Seed }
   /**
-   * Marks the start of a fault plan. Its steps follow as separate inputs, whose ids begin with `id`. If
-   * `replacesRunning` is set, it replaces all running plans.
+   * Marks the start of a fault plan. Its steps follow as separate inputs, whose ids begin with `id`. If `instead` is
+   * set, it replaces all running fault plans.
    */
   | { kind: 'plan'; atMs: SimMs; id: string; steps: readonly PlanStep[]; seed: Seed | null; instead?: true }
   | { kind: 'bookmark'; atMs: SimMs; text: string }

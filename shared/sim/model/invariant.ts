@@ -34,8 +34,8 @@ export type FactHandlers<T, S extends MissionTypes = MissionTypes> = {
 
 /**
  * Counts how often an invariant was exercised, to distinguish one that held from one that was never tested. It is
- * exercised by an event after which a wrong rule would violate it, never by the mere passing of time. The code that
- * displays invariants runs this fold. The simulation does not, so no fact or digest depends on it.
+ * exercised by an event after which a wrong rule would violate it, never by the mere passing of time. Only the code
+ * that displays invariants does this counting. The simulation does not, so no fact or digest depends on it.
  */
 export interface Coverage {
   init(cluster: ClusterInfo): CoverageState
@@ -44,7 +44,7 @@ export interface Coverage {
   /** Returns the completion time of each test still in progress, or `Infinity` if it depends on future events. */
   pendingUntilMs?(state: CoverageState, cluster: ClusterInfo): readonly SimMs[]
 }
-/** The part of the state that all these folds share: the number of completed tests. */
+/** The state that every `InvariantCoverage` has: the number of times that the invariant was exercised. */
 export interface CoverageState {
   exercisedCount: number
 }
@@ -60,8 +60,9 @@ export interface InvariantText {
 }
 
 /**
- * An invariant, checked online as a fold over the facts of a run. Its state `T` is plain JSON, so checkpoints and forks
- * include it. The default for `T` lets one registry hold invariants with different state types.
+ * An invariant, checked during the run by handlers that update its state with each fact. Its state `T` is plain JSON,
+ * so checkpoints and forks include it. The default for `T` lets one registry hold invariants with different state
+ * types.
  */
 export interface InvariantCheck<T = unknown, S extends MissionTypes = MissionTypes> {
   severity: Severity

@@ -9,7 +9,10 @@ export const INBOX_MAX = 24
 export const PENDING_REQUESTS_MAX = 24
 /** Backlog capacity of a paused or slow node, like a receive buffer. Further arrivals are dropped. */
 export const BACKLOG_MAX = 512
-/** Number of fired due times remembered per timer: more than a student can switch between within one timeout. */
+/**
+ * For each timer, how many due times a node remembers as having already fired. This is more than a student can switch
+ * between within one timeout.
+ */
 export const TIMER_HISTORY_MAX = 32
 /** Timer firings allowed per node within one millisecond. More indicates a livelock in the rules. */
 export const TIMERS_PER_MS_MAX = 64
@@ -29,7 +32,10 @@ export const CLOCK_START_MS = 10_000
 export const DRIFT_PPM_MAX = 900_000
 /** Maximum number of redirects of a request. After one more, the client gives up. */
 export const REDIRECTS_MAX = 6
-/** Number of distinct messages whose attempts a node counts. Beyond it, the oldest counters are evicted. */
+/**
+ * Number of distinct messages for which a node counts how often it has sent them. Beyond it, the oldest counters are
+ * evicted.
+ */
 export const ATTEMPT_COUNTERS_MAX = 4_096
 /** Maximum latency that a fault can draw. Heavy tails are clamped to it. */
 export const LATENCY_MS_MAX = 120_000

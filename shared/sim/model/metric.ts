@@ -9,7 +9,7 @@ export type MetricTotals = { readonly [name: string]: number }
 export interface Metric {
   title: string
   unit: 'ms' | 'count' | 'percent'
-  /** Returns the initial state of the fold, as plain JSON. */
+  /** Returns the initial state, as plain JSON. `fold` then updates it in place with each fact. */
   init(cluster: ClusterInfo): object
   fold(state: object, fact: Fact): void
   /** Returns the current value, or null while there is no data. */

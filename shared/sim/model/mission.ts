@@ -71,9 +71,10 @@ export interface Effects<S extends MissionTypes> {
 /** One kind of action: its parameters, its button and its effect. */
 export interface ActionSpec<S extends MissionTypes, A extends S['action']> {
   /**
-   * The keyboard shortcut, 1 to 9, fixed for the whole mission. A row of options also takes the following numbers. Two
-   * actions may share a shortcut only if they are never offered together, or if one is in the dock and the other on a
-   * card; the card's action then takes precedence. Absent if students are never offered the action.
+   * The keyboard shortcut, 1 to 9, fixed for the whole mission. An action shown as a row of options also uses the
+   * numbers that follow. Two actions may share a shortcut only if they are never offered together, or if one is in the
+   * dock (the bar of general actions) and the other on a message or request card; the card's action then takes
+   * precedence. Absent if students are never offered the action.
    */
   shortcut?: number
   /** The only role that has this action. Default: all roles. */
@@ -90,7 +91,10 @@ export interface ActionSpec<S extends MissionTypes, A extends S['action']> {
     subject: InboxMessage<S['message']> | PendingRequest<S['operation']> | null,
     to?: NodeId | null,
   ): string
-  /** Returns the field values that are filled in automatically from L1 on. At L0 the student enters them. */
+  /**
+   * Returns the field values that are filled in automatically at help level L1 and above. At L0 the student enters
+   * them.
+   */
   autofill?(
     self: Self<S>,
     subject: InboxMessage<S['message']> | PendingRequest<S['operation']> | null,
@@ -125,7 +129,10 @@ export interface ActionSpec<S extends MissionTypes, A extends S['action']> {
    * mission's `refusals` has the text for each code.
    */
   refusal?(self: Self<S>, action: A): S['refusal'] | null
-  /** Returns a warning if the action would violate the protocol. Shown from L1 on; a second press overrides it. */
+  /**
+   * Returns a warning if the action would violate the protocol. Shown at help level L1 and above; pressing the button
+   * again performs the action anyway.
+   */
   warning?(self: Self<S>, action: A): string | null
   /**
    * Returns extra fields for the `acted` fact, computed from the state just before the action, e.g. the term of the
@@ -161,7 +168,8 @@ export interface Misconception<S extends MissionTypes> {
   missesObjective?: string
   heldBy: 'one' | 'all'
   /**
-   * Set if a single node that holds it leaves clues in its bot log, although a violation needs all nodes to hold it.
+   * Set if the misconception shows in the bot log even when only one node holds it, although a violation needs all
+   * nodes to hold it.
    */
   hasCluesInOneNode?: true
   /** The start position that exposes it, if a run from the initial state hardly ever does. */
@@ -268,8 +276,8 @@ export interface HistorySpec<S extends MissionTypes> {
 export type Dependency = 'majority' | 'itself' | { nodes: readonly NodeId[] }
 
 /**
- * A fold over the facts that tracks which nodes act as leader. A node leads until it steps down or crashes, so a
- * partitioned or paused node may still count. Use it through `watchLeaders` in `shared/chaos/leaders.ts`.
+ * Tracks which nodes act as leader: `fold` updates its state with each fact. A node leads until it steps down or
+ * crashes, so a partitioned or paused node may still count. Use it through `watchLeaders` in `shared/chaos/leaders.ts`.
  */
 export interface LeaderTracker {
   /** Returns the initial state, as plain JSON. */
@@ -280,13 +288,13 @@ export interface LeaderTracker {
   /** Returns all current leaders. The first is "the leader": the one with the highest term, if there are terms. */
   leaders(state: object): readonly NodeId[]
   /**
-   * The id of the mission's own metric for the time without a leader. Reports then use its sum `withoutMs`. If absent,
-   * they count the time during which no running node was leader.
+   * The id of the mission's own metric for the time without a leader. Reports then use that metric's running total
+   * `withoutMs`. If absent, they count the time during which no running node was leader.
    */
   leaderlessMetric?: string
 }
 
-/** A fold over the facts that tracks the lock holder, for fault plans that target it. */
+/** Tracks the lock holder, for fault plans that target it: `fold` updates its state with each fact. */
 export interface LockTracker {
   /** Returns the initial state, as plain JSON. */
   init(): object
@@ -452,7 +460,10 @@ export interface MissionView<S extends MissionTypes = MissionTypes> {
 /** What students predict during a round and review after it. */
 export interface MissionDebrief<S extends MissionTypes = MissionTypes> {
   reviewer?: DebriefSpec<S>
-  /** Prediction questions for idle periods, the most instructive first. At any time, at least one must apply. */
+  /**
+   * Questions about the true state of the cluster that an idle student can bet on, the most instructive first. At any
+   * time, at least one must apply.
+   */
   bets?: { readonly [id: string]: Bet<S> }
   counterfactual?: Counterfactual<Mission>
   /**

@@ -18,7 +18,7 @@ export interface PlannedFault {
   when?: PlanCondition
 }
 
-/** A step of a mission's default plan. It starts after a random delay of up to `jitterMs` from `atMs`. */
+/** A step of a mission's default fault plan. It starts after a random delay of up to `jitterMs` from `atMs`. */
 export type MissionStep = PlanStep & { jitterMs?: number }
 
 /**
@@ -36,5 +36,8 @@ export type PlanCondition =
   | { kind: 'after'; fault: string; ms: number }
   /** The given invariant was violated, or any invariant if `invariant` is null. */
   | { kind: 'violation'; invariant: string | null }
-  /** The cluster is at a milestone of its start position. Never true in a round without that position. */
+  /**
+   * The cluster is at a milestone, a named state that its start position defines. Never true in a round without that
+   * start position.
+   */
   | { kind: 'reached'; milestone: string }

@@ -6,8 +6,8 @@ import type { BurstLoss, RateLimit, FaultRegistry } from './fault.ts'
 import type { Seed, SimMs, FactNo, LatencyDistribution, NodeId, MissionTypes } from './types.ts'
 
 /**
- * The inputs of a link's per-second random process: the run's seed, a hashed purpose that identifies the fault, the
- * link's index, and the fault's start time.
+ * The parameters of the random draws that a fault makes once a second on one link, for burst loss or correlated
+ * latency: the run's seed, a hashed purpose that identifies the fault, the link's index, and the fault's start time.
  */
 export interface Channel {
   seed: Seed

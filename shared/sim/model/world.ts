@@ -135,8 +135,8 @@ export interface Reordering {
 
 /**
  * A message that is held on a link, and why. `hold` lasts while a hold fault affects the link, `rate` until the rate
- * limit admits the message, and `overtaken` until `gap` messages have passed it. `overtakenBy` lists their `sentFact`
- * facts.
+ * limit admits the message, and `overtaken` until `gap` messages have passed it. `overtakenBy` lists the `sentFact` of
+ * each message that has passed it so far.
  */
 export type HeldMessage = { packet: Packet } & (
   | { why: 'hold' }
@@ -230,8 +230,9 @@ export interface Clock {
 }
 
 /**
- * Send counts by hash of the message's link, kind and subject: buckets of flattened (hash, count) pairs, in order of
- * first use. Arrays of numbers avoid string keys, which the JavaScript engine would have to intern on every send.
+ * How often a node has sent each message, as a hash table keyed by the hash of the message's link, kind and subject.
+ * Each bucket is a flat list of (hash, count) pairs, in order of first use. Arrays of numbers avoid string keys, which
+ * the JavaScript engine would have to intern on every send.
  */
 export type AttemptCounters = number[][]
 

@@ -10,7 +10,10 @@ export function createAttemptCounters(): AttemptCounters {
   return attempts
 }
 
-/** Increments and returns the attempt count for the 32-bit `hash`. A full bucket evicts its older half. */
+/**
+ * Counts one more attempt to send the message with this 32-bit `hash`, and returns the new count. A full bucket evicts
+ * its older half.
+ */
 export function countAttempt(attempts: AttemptCounters, hash: number): number {
   const bucket = attempts[hash & (BUCKETS - 1)] as number[]
   // Search backwards, because a retransmission usually repeats a recent message.

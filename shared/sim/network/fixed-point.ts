@@ -105,8 +105,8 @@ export function fixedLog2(value: number): number {
 }
 
 /**
- * Returns `scale` * 2^(power / ONE), rounded down. `scale` must be below 2^20, so the result is at most 2^52. An
- * exponent above 32 counts as 32, and one below -32 gives 0.
+ * Returns `scale` * 2^(power / FIXED_POINT_ONE), rounded down. `scale` must be below 2^20, so the result is at most
+ * 2^52. An exponent above 32 counts as 32, and one below -32 gives 0.
  */
 export function timesExp2(scale: number, power: number): number {
   const exponent = Math.floor(power / ONE)

@@ -31,7 +31,7 @@ export function dropPacket(
   })
 }
 
-/** Holds a message on its link and emits `backlog`. */
+/** Holds a message on its link and emits a `held` fact. */
 export function holdMessage(run: Run, held: HeldMessage, because: FactNo): void {
   const { packet, why } = held
   run.world.heldMessages.push(held)

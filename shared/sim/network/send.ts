@@ -37,7 +37,7 @@ export function attemptKey(prefix: MessageIdPrefix, subject: string): number {
 
 const FIRST_ATTEMPT_SUFFIX = ' #1'
 
-/** Builds a message id, and primes the cache so that an immediate `hashOnce` of the id is free. */
+/** Builds a message id, and primes the cache so that an immediate `hashOneOffText` of the id is free. */
 export function buildMessageId(prefix: MessageIdPrefix, subject: string, attempt: number): MessageId {
   const suffix = attempt === 1 ? FIRST_ATTEMPT_SUFFIX : ` #${attempt}`
   const messageId = prefix.text + subject + suffix

@@ -80,7 +80,7 @@ export function restart(run: Run, seat: number, because: FactNo, paused: boolean
   dispatchToNode(run, seat, { kind: 'start', restarted: true })
 }
 
-/** Pauses a node. Everything that arrives is queued until `resume`. */
+/** Pauses a node. Everything that arrives is queued until `resumeNode`. */
 export function pause(run: Run, seat: number, because: FactNo): void {
   const node = nodeAt(run, seat)
   updateClockReading(run, node)

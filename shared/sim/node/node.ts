@@ -1,5 +1,5 @@
 // The steps of a running node: receiving a message, firing a timer, completing an fsync, and running the rules that
-// these events trigger. Actions of rules and of students both go through `perform`.
+// these events trigger. Actions of rules and of students both go through `performAction`.
 
 import { assert, fail, unreachable } from '../model/assert.ts'
 import { INBOX_MAX } from '../model/limits.ts'
@@ -294,8 +294,8 @@ export function runRulesOnPending(run: Run, seat: number, newRules: ReadonlySet<
 }
 
 /**
- * Runs newly enabled rules on timers that have fired and are still due. Skipped for a bot that leaves earlier decisions
- * to recorded inputs.
+ * Runs newly enabled rules on timers that have fired and are still due. Skipped if the node has `reservedIds`: in a
+ * fork, its bot leaves those timers to the student's recorded decisions.
  */
 export function runRulesOnFiredTimers(run: Run, seat: number, newRules: ReadonlySet<string>): void {
   const node = nodeAt(run, seat)

@@ -3,11 +3,17 @@ import type { Slide } from '../../classroom/session/slides.ts'
 
 /** Instructor commands that control the session plan and the slides. */
 export type SessionCommand =
-  /** Shows a slide in the projector view and on student pages, between rounds. Null returns to the class's phase. */
+  /**
+   * Shows a slide in the projector view and on student pages, between rounds. Null returns to the usual screen for the
+   * class's phase.
+   */
   | { kind: 'show'; slide: Slide | null }
   /** Blanks or restores the projector view, between rounds. */
   | { kind: 'blank'; on: boolean }
-  /** Starts a session at its first cue and starts its clock. Null ends the session. */
+  /**
+   * Starts a session plan at its first cue (a slide, round or other item of a step) and starts its clock. Null ends the
+   * session.
+   */
   | { kind: 'session'; plan: SessionPlan | null }
   /** Moves to a cue and performs it, between rounds. */
   | ({ kind: 'session-go' } & CuePosition)

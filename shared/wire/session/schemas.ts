@@ -1,3 +1,5 @@
+// Schemas for slides and session plans. `shared/lesson` checks that the ids in them exist.
+
 import { z } from 'zod'
 import { ROUND_MINUTES_MAX, TITLE_LENGTH_MAX } from '../../classroom/limits.ts'
 import {
@@ -15,8 +17,6 @@ import { RESULT_PARTS, SUMMARY_SENTENCE_COUNT } from '../../classroom/session/sl
 import type { Slide } from '../../classroom/session/slides.ts'
 import { LEVELS } from '../../sim/model/types.ts'
 import { singleLineText } from '../single-line-text.ts'
-
-/** Schemas for slides and session plans. `shared/lesson` checks that the ids in them exist. */
 
 const HOME_SHEETS_MAX = 8
 const QUESTIONS_MAX = 5

@@ -73,7 +73,10 @@ export function useSheetSync(store: SheetSync): void {
   }, [store])
 }
 
-/** Shows where the answers are saved and whether they were submitted. Only submission and errors are announced. */
+/**
+ * Shows where the answers are saved and whether they were submitted. Screen readers announce only submission and
+ * errors.
+ */
 function SaveStatus({ store }: { store: SheetSync }) {
   const { saveState, summary, errorText, submitState, isDirty } = store
   const submissionText = summary.value === null ? '' : describeSubmission(summary.value, isDirty.value)
@@ -94,7 +97,10 @@ export interface SheetEditorProps {
   children?: ComponentChildren
 }
 
-/** The worksheet editor: task, form, rubric, counts, example, saving, submission and grade. */
+/**
+ * The worksheet editor. Shows the task, the form, the rubric and which of its criteria are met, the save status, the
+ * grade, and buttons to view an example and to submit.
+ */
 export function SheetEditor({ store, initialWork, children }: SheetEditorProps) {
   useSheetSync(store)
   const [isConfirming, setConfirming] = useState(false)

@@ -8,10 +8,13 @@ import { texts } from '../../../texts/sheet.ts'
 /** The round that the enclosing worksheet is about. Null for example data. */
 export const OriginContext = createContext<SheetOrigin | null>(null)
 
-/** Returns the student's node in that round, or null for example data. */
+/**
+ * Returns the node that the student played in the round that the enclosing worksheet is about, or null for example
+ * data.
+ */
 export const useOwnNode = (): string | null => useContext(OriginContext)?.node ?? null
 
-/** Links to an instant in the round's replay. Renders nothing if the server has no recording. */
+/** Links to an instant in the replay of the worksheet's round. Renders nothing if the server has no recording. */
 export function ReplayLink({ atMs }: { atMs: number }) {
   const recording = useContext(OriginContext)?.recording ?? null
   if (recording === null) return null

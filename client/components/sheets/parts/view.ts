@@ -14,9 +14,9 @@ export interface FormProps<Problem, Answers, Text> extends PaperProps<Problem, A
 }
 
 /**
- * The two renderings of a worksheet's body. `Form` is editable. `Paper` is read-only: for grading, as the example, and
- * on A4 (680 px wide), where blank answers leave lines to write on. The editor provides the title, task, rubric, counts
- * and saving.
+ * The two renderings of a worksheet's body. `Form` is editable. `Paper` is read-only, and is used for grading, for the
+ * example, and for printing on A4 (680 px wide), where blank answers leave lines to write on. The surrounding editor
+ * adds the title, task and rubric, and saves the answers.
  */
 interface SheetComponents<Problem, Answers, Text> {
   Form: ComponentType<FormProps<Problem, Answers, Text>>

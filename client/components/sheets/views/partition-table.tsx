@@ -26,7 +26,7 @@ const isDone = ({ verdict, explanation }: Row): boolean => verdict !== null && h
 const rowSelector = (index: number, part: string): string => `[data-row="${index}"]${part}`
 const FIELD_SELECTOR = ' .pt-answer textarea'
 
-/** Returns the row in which a reload interrupted typing, or null. */
+/** Returns the index of the row that the student was typing in before the page reloaded, or null. */
 function findInterruptedRow(rows: readonly Row[]): number | null {
   const index = Number(getTabItem('typing-row') ?? -1)
   return hasContent(rows[index]?.explanation ?? '') ? index : null

@@ -22,7 +22,10 @@ const icons: Record<ImportResult['is'], IconName> = {
   failed: 'plug',
 }
 
-/** Form for pasting or dropping homework codes, with the result of importing each. */
+/**
+ * Form for pasting or dropping homework codes (submissions that students encoded as text to hand in offline), with the
+ * result of importing each.
+ */
 export function CodeImport({ queue }: { queue: ImportQueue }) {
   const [text, setText] = useState('')
   const count = (...kinds: (ImportResult['is'] | undefined)[]): number =>

@@ -1,3 +1,6 @@
+// Imports a homework code (a student's submission, encoded as text) into the class's submissions. Existing work is
+// replaced only if the instructor confirms.
+
 import { cleanName } from '#shared/classroom/names.ts'
 import { checkCodeSteps } from '#shared/lesson/homework/check.ts'
 import type { CodeRejection } from '#shared/lesson/homework/check.ts'
@@ -14,14 +17,17 @@ import { fetchPasses } from '../../../link/api/homework.ts'
 import { fetchClassWork, fetchSubmission, retryWithBackoff, importSubmission } from '../../../link/api/work.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 
-/** Imports a homework code into the class's submissions. Existing work is replaced only if the instructor confirms. */
+/** One part of a submission: the played round or one worksheet. */
 
 interface Piece {
   item: WorkItem
   content: Json
 }
 
-/** A code that has been verified by replay, as pieces of work. The round comes first. */
+/**
+ * A homework code that has been verified by replaying its round. `pieces` holds the round first, then the worksheets
+ * that were filled in.
+ */
 export interface VerifiedCode {
   task: HomeworkTask
   name: string
@@ -31,9 +37,9 @@ export interface VerifiedCode {
 }
 
 /**
- * Result of importing a code. `known`: everything was already stored. `asks`: the instructor must decide; `pieces` are
- * the new or changed ones, and `replaces` is true if any would overwrite existing work. `failed`: a request to the
- * server failed.
+ * Result of importing a code. `refused`: the code is invalid. `filed`: it was saved. `known`: everything was already
+ * stored. `asks`: the instructor must decide; `pieces` are the new or changed ones, and `replaces` is true if any would
+ * overwrite existing work. `failed`: a request to the server failed.
  */
 export type ImportResult =
   | { is: 'refused'; refusal: CodeRejection; name: string | null }
@@ -109,7 +115,10 @@ async function findChangedPieces(
 const itemKeysOf = ({ pieces }: ClassWork, { id }: RosterEntry): Set<string> =>
   new Set(pieces.filter(({ student }) => student === id).map(({ item }) => itemKey(item)))
 
-/** Saves pieces for a student on the roster, or for a new name. */
+/**
+ * Saves the round and worksheets of a verified code. `to` is a student on the roster, or the name of a student to add
+ * to it.
+ */
 export async function savePieces(
   access: ClassAccess,
   verified: VerifiedCode,

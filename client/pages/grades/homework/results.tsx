@@ -28,8 +28,8 @@ const RETRY_DELAY_MS = 3_000
 const submissionKey = ({ student, submission }: SubmittedPiece): string => `${student} ${submission.n}`
 
 /**
- * Fetches and replays the submitted rounds one at a time. The returned lookup gives undefined for a round that is not
- * finished yet.
+ * Fetches and replays the submitted rounds one at a time. Returns a function that looks up a submission's result, which
+ * is undefined until its replay has finished.
  */
 export function useReplayed(
   access: ClassAccess,

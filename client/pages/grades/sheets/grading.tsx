@@ -30,8 +30,8 @@ const keyOf = (piece: SubmittedPiece | null): string =>
   piece === null ? '' : `${submissionKey(piece)} ${piece.submission.n}`
 
 /**
- * Fetches the open piece and prefetches the next. `sheet` is null until it has loaded, and `errorText` is set if the
- * request failed.
+ * Fetches the submitted worksheet that is open, and prefetches the next one. `sheet` is null until it has loaded. If
+ * the request failed, `errorText` is set and `again` retries it.
  */
 export function useSheet(
   access: ClassAccess,

@@ -13,7 +13,10 @@ import { pieceUrl } from '../piece-url.ts'
 
 const { text: t } = texts
 
-/** A column of the term table. `value` returns a row's sort key, or null if it has none. */
+/**
+ * A column of the term table, which lists each student's results over the whole school term. `value` returns a row's
+ * sort key, or null if it has none.
+ */
 export interface Column {
   key: string
   kind: 'summary' | 'work' | 'round'
@@ -23,7 +26,10 @@ export interface Column {
   cell: (row: StudentRow) => ComponentChildren
 }
 
-/** The measures that a round's cell can show. */
+/**
+ * What a round's cell can show: the student's decision quality, the cluster's score relative to par (the bots'
+ * reference score), or the percentage of the round that the student played.
+ */
 export const MEASURES = ['quality', 'par', 'played'] as const
 export type Measure = (typeof MEASURES)[number]
 

@@ -2,7 +2,7 @@ import type { StudentRow } from '#shared/lesson/term/table.ts'
 import { texts } from '../../../texts/term.ts'
 import type { Column } from './columns.tsx'
 
-/** `key` is a column key or `BY_NAME`. */
+/** `key` is the key of the column to sort by, or `NAME_COLUMN_KEY` to sort by student name. */
 export interface SortOrder {
   key: string
   descending: boolean

@@ -18,8 +18,9 @@ export interface GradingScale {
 }
 
 /**
- * What this browser stores about a class's term. It contains no names or addresses. A finished round never changes, so
- * its metrics are computed once and remain valid when an update changes the mission.
+ * What this browser stores about a class's results for the school term. It contains no names or addresses. A finished
+ * round never changes, so its metrics are computed once and remain valid when a new version of the game changes the
+ * mission.
  */
 export interface StoredTerm extends GradingScale {
   metrics: { readonly [recording: string]: RoundMetrics }

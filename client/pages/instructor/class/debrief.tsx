@@ -32,7 +32,7 @@ const VIOLATIONS_MAX = 60
 
 /** The debrief page: violations, metrics, replay links, discussion questions, and the setup of the next round. */
 export function Debrief({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
-  // While the server is reloading the round, the facts that this page holds may be incomplete.
+  // While the server is reloading the round, this page's copy of the round's facts (its event log) may be incomplete.
   const classView = lobby.loadState === '' ? session.classView.value : null
   subscribeToFacts(session)
   const recordingIdOf = (cluster: number): string | null =>
@@ -149,15 +149,18 @@ function LazyProjectorCaption({
   return module && part && <module.ProjectorCaption {...props} part={part} />
 }
 
-/** Shows the mission's counterfactual for the whole class. Loaded on demand because it needs the simulation. */
+/**
+ * Shows the mission's counterfactual (what would have happened under other conditions) for the whole class. Loaded on
+ * demand because it needs the simulation.
+ */
 function LazyCounterfactual(props: { mission: Mission; ids: readonly string[] }) {
   const module = useLoaded(() => import('../../../components/class/counterfactual.tsx'), [])
   return module && <module.CounterfactualOfRounds {...props} />
 }
 
 /**
- * Shows the question of a start position and how the clusters answered it. Loaded on demand because it needs the
- * simulation.
+ * Shows the question posed by the round's start position (a prepared situation that the round begins in) and how the
+ * clusters answered it. Loaded on demand because it needs the simulation.
  */
 function LazyPositionSummary(props: { mission: Mission; position: StartPosition; ids: readonly string[] }) {
   const module = useLoaded(() => import('../../../components/position/closing.tsx'), [])
@@ -225,7 +228,8 @@ function SuggestedReplay({ session, recordingIdOf, pars }: ResultProps) {
       return {
         cluster: candidate.cluster,
         violations: candidate.observer.violations,
-        // A start position can begin with a leader whose election appears in no fact.
+        // At a start position, a leader may already be in office although no fact records its election, so ignore a
+        // leaderless period that begins at time 0.
         leaderless: isAtPosition && leaderless?.fromMs === 0 ? null : leaderless,
         overPar: par === undefined ? null : candidate.earned(nowMs(candidate)).total - par.total,
       }

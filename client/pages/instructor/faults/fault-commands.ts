@@ -14,7 +14,10 @@ export { faults }
 export const selectedFaultType = signal<string | null>(null)
 /** Whether faults apply to all clusters or only to the selected one. */
 export const targetsAllClusters = signal(false)
-/** The nodes and links to highlight on the stage, such as the targets of a previewed fault. */
+/**
+ * The nodes and links to highlight on the stage (the animated drawing of the cluster), such as the targets of a
+ * previewed fault.
+ */
 export const stageHighlight = signal<FaultPreview | null>(null)
 const durations = signal<{ readonly [type: string]: number | null }>({})
 const forms = signal<{ readonly [type: string]: FormValues }>({})

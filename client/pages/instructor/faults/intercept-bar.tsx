@@ -11,7 +11,7 @@ import type { InstructorSession } from '../state/session.ts'
 
 const texts = all.caught
 
-/** A message that the instructor is holding in flight. `fact` is its `sent` fact. */
+/** A message that the instructor is holding in flight. `fact` is the log entry that recorded its sending. */
 export interface InterceptedMessage {
   fact: FactOf<'sent'>
   duplicateIndex: number

@@ -1,3 +1,5 @@
+// Edits to the fault plan of the running round. They appear immediately and are sent to the server after a debounce.
+
 import { signal } from '@preact/signals'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
@@ -17,10 +19,6 @@ import { texts } from '../../../texts/instructor.ts'
 import { targetsAllClusters } from './fault-commands.ts'
 import type { InstructorSession } from '../state/session.ts'
 
-/**
- * Edits to the fault plan of the running round. They appear immediately and are sent to the server after a debounce.
- */
-
 /** Edits within this wall-clock interval are sent as one change. */
 const DEBOUNCE_MS = 450
 const UNDO_DEPTH_MAX = 20
@@ -30,7 +28,10 @@ interface Draft {
   upcoming: readonly PendingStep[]
   /** Round time of the change. */
   atMs: number
-  /** The server's plans when the draft was made or acknowledged. A settled draft is ignored once they change. */
+  /**
+   * The server's fault plans when the draft was made or acknowledged. Once the server has acknowledged the draft, it is
+   * ignored as soon as these plans change.
+   */
   basePlans: readonly ActivePlan[]
   /** Whether the draft is unsent or unacknowledged. Updates caused by earlier edits do not replace a pending draft. */
   isPending: boolean

@@ -1,3 +1,5 @@
+// Client-side state and file handling for fault plans. The server holds the plan that the next rounds will run.
+
 import { signal } from '@preact/signals'
 import { randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
 import type { PlanTarget } from '#shared/chaos/validate-plan.ts'
@@ -10,8 +12,6 @@ import { describePlanError } from '../../../localized/plan-errors.ts'
 import { decodePlanFragment } from '../../../link/storage/plan-link.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { replaceUrl } from '../../../link/page/history-entry.ts'
-
-/** Client-side state and file handling for fault plans. The server holds the plan that the next rounds will run. */
 
 const STORAGE_KEY = 'netsplit-host-plan'
 const SEED_MAX = 100_000

@@ -24,7 +24,7 @@ import { formatClock, formatSeconds, formatDuration } from '#shared/i18n/format.
 
 /** Returns the spacing of the axis ticks: one minute, or ten in a long round. */
 const tickIntervalMs = (durationMs: number): number => (durationMs > 1_200_000 ? 600_000 : 60_000)
-/** Window height up to which only one row of bands fits. */
+/** Window height up to which only one row of bands (the bars that represent faults on the timeline) fits. */
 const SHORT_WINDOW_PX = 690
 const ROWS_MAX = 3
 /** Maximum number of bands for faults that have started. Older ones are in the replay. */

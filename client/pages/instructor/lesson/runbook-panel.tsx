@@ -22,7 +22,7 @@ import type { InstructorSession } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { findPosition } from '#shared/sim/model/view/position.ts'
 
-/** Renders the table that accompanies a runbook entry. */
+/** Renders the table that accompanies an entry of the runbook (the instructor's timed notes for a round). */
 export function RunbookTable({ table: { head, rows } }: { table: SmallTable }) {
   return (
     <table class="runbook-table">
@@ -60,7 +60,10 @@ function filterForSessionFaults(
   return hasOwnFaults ? dropUncausedEntries(due, entry => findCause(entry) !== null) : due
 }
 
-/** Returns the runbook of the round's start position, or else that of the mission. */
+/**
+ * Returns the runbook of the round's start position (a prepared situation that the round begins in), or else that of
+ * the mission.
+ */
 function runbookOf(session: InstructorSession): readonly RunbookEntry[] {
   const mission = session.mission()
   return (findPosition(mission, session.link.lobby.value?.position) ?? mission?.lesson)?.runbook ?? []
@@ -85,7 +88,7 @@ export function currentRunbookState(session: InstructorSession, lobby: LobbyView
     nowMs,
     entry: current?.entry ?? null,
     next,
-    /** Returns the past or planned fault that carries out an entry, if any. */
+    /** Returns the status of the past or planned fault that an entry is about, or null if there is no such fault. */
     findCause,
   }
 }

@@ -19,8 +19,8 @@ const texts = all.checker
 const FEED_ITEMS_MAX = 8
 
 /**
- * Side panel with the invariant statuses of the selected cluster, the violations of all clusters with their witnesses,
- * and the current runbook entry.
+ * Side panel with the invariant statuses of the selected cluster, the violations of all clusters with their witnesses
+ * (the logged events that demonstrate them), and the current entry of the instructor's runbook.
  */
 export function InvariantsPanel({ session, lobby, cluster }: SessionProps & { cluster: ObservedCluster | null }) {
   const classView = session.classView.value

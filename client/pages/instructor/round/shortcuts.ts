@@ -21,7 +21,7 @@ export interface ShortcutHandlers {
  * Returns true if a key event belongs to a dialog, a focused control or the browser, and must not trigger a shortcut.
  */
 export function isHandledElsewhere(event: KeyboardEvent): boolean {
-  // An open modal sheet receives all keys.
+  // An open modal dialog receives all keys.
   if (document.querySelector('dialog[open]') !== null) return true
   if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return true
   const { target } = event

@@ -11,8 +11,8 @@ import { formatClock } from '#shared/i18n/format.ts'
 const texts = all.checker
 
 /**
- * Steps through the facts that demonstrate a violation, highlighting each on the stage, and names the rule that would
- * have prevented it.
+ * Steps through a violation's witness: the facts (logged events) that demonstrate it. Highlights each on the stage, and
+ * names the rule that would have prevented the violation.
  */
 export function WitnessPanel({
   session,

@@ -6,7 +6,10 @@ import { latinKey } from '../../../model/student/digit-key.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { markVoted } from './votes.ts'
 
-/** Polls the class with a concept card's question. A card without a vote is marked as done, so that Space advances. */
+/**
+ * Polls the class with a concept card's question. If the card has no options to vote on, only marks its poll as done,
+ * so that Space advances.
+ */
 export function startCardPoll(session: InstructorSession, id: string): void {
   const running = session.runningPlan.peek()
   if (!isCardId(id)) return

@@ -115,7 +115,10 @@ export function RoundGuide({ session }: { session: InstructorSession }) {
   )
 }
 
-/** Links to the page that the current cue needs: the lab, or the replay of the cluster with the worst violation. */
+/**
+ * Links to the page that the current cue (the item of the session plan being shown) needs: the lab, or the replay of
+ * the cluster with the worst violation.
+ */
 function CueLink({
   session,
   running: { plan, at: position },

@@ -26,8 +26,8 @@ function shortcutAction(key: string, props: SessionProps): (() => void) | undefi
 
 /**
  * Installs the shortcuts that apply while a session plan runs or a slide is shown. Space and arrows: next and previous.
- * L: shorten. B: blank the projector. W: show the projector view on this screen. Listens in the capture phase because
- * the projector view has its own shortcuts.
+ * L: shorten a step of the plan when running late. B: blank the projector. W: show the projector view on this screen.
+ * Listens in the capture phase because the projector view has its own shortcuts.
  */
 export function useSessionShortcuts(props: SessionProps): void {
   const latest = useRef(props)

@@ -1,3 +1,6 @@
+// Localised names and guidance for the parts of a session plan. A plan consists of steps, and each step of cues: single
+// items to show or run, such as a card, a worksheet or a round.
+
 import type { Cue, RunningSession, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
 import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { cardRegistry } from '#shared/lesson/cards/registry.ts'
@@ -12,8 +15,6 @@ import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/session.ts'
 
-/** Localised names for the parts of a session plan. */
-
 export const cardName = (id: string): string => (isCardId(id) ? cardRegistry[id][language].title : id)
 export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id, language) : id)
 
@@ -22,7 +23,10 @@ export function missionName(missionId: string): string {
   return stop === undefined ? missionId : getCourseEntryText(stop).name
 }
 
-/** Uses the id of a start position until its mission has loaded. */
+/**
+ * Returns the title of the round's start position, or the mission's name if it has none. The position's id stands in
+ * for its title until the mission has loaded.
+ */
 const roundName = (missionId: string, position: string | undefined): string =>
   position === undefined
     ? missionName(missionId)

@@ -1,3 +1,5 @@
+// Determines what "next" and "back" do between rounds while a session plan runs or a slide is shown.
+
 import { signal } from '@preact/signals'
 import type { CuePosition, RunningSession } from '#shared/classroom/session/plan.ts'
 import { cueAt, cuePositionsFrom, wasPlayed } from '#shared/lesson/sessions/cues.ts'
@@ -11,8 +13,6 @@ import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { cueName } from './names.ts'
 import { cardToVoteOn } from './votes.ts'
-
-/** Determines what "next" and "back" do between rounds while a session plan runs or a slide is shown. */
 
 /** A navigation action and the label of its button. */
 export interface NavAction {
@@ -39,7 +39,10 @@ const commandAction = (session: InstructorSession, label: string, command: Instr
   run: () => void session.command(command),
 })
 
-/** Goes to a cue, first dismissing any poll that would cover it. */
+/**
+ * Goes to a cue (one item of the session plan, such as a card or a round), first dismissing any poll that would cover
+ * it on the projector.
+ */
 export async function goToCue(session: InstructorSession, position: CuePosition): Promise<void> {
   if (session.question.peek() !== null) await session.command({ kind: 'dismiss' })
   await session.command({ kind: 'session-go', ...position })

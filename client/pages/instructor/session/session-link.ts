@@ -5,7 +5,7 @@ import { setTabItem, getTabItem } from '../../../link/storage/tab-storage.ts'
 /** URL fragment of the session plan that this tab was opened with. Stored until a class is open. */
 export const linkedSession = signal(getTabItem('session-link'))
 
-/** Moves a session plan fragment, if there is one, from the URL into `linkedSession`. */
+/** Moves a session plan fragment, if there is one, from the URL into `linkedSessionFragment`. */
 export function takeSessionLink(): void {
   if (!location.hash.startsWith('#session=')) return
   linkedSession.value = location.hash

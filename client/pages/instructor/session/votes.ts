@@ -3,7 +3,7 @@ import type { RunningSession } from '#shared/classroom/session/plan.ts'
 import { cueAt } from '#shared/lesson/sessions/cues.ts'
 import type { SessionProps } from '../state/session.ts'
 
-/** Keys of the cues whose poll has already run on this page. */
+/** Keys of the cues (items of the session plan) whose poll has already run on this page. */
 const votedCues = signal<readonly string[]>([])
 const cueKey = ({ beganMs, at }: RunningSession): string => `${beganMs} ${at.step} ${at.cue}`
 

@@ -304,7 +304,7 @@ export function describeFaultPlan(session: InstructorSession, lobby: LobbyView):
         : expandChosenPlan(plan, mission, lobby.clusterSize, durationMs)
   const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
   const faultsText = t.faults(count)
-  // The fault plan of a session plan has an id as its title.
+  // A fault plan that comes from a session plan has an id in place of a title, so look up the localised name.
   const title = Object.entries(sessionTexts.faults).find(([id]) => id === plan?.title)?.[1] ?? plan?.title ?? ''
   switch (faultSourceOf(session)) {
     case 'none':

@@ -1,9 +1,9 @@
+// Moves the secret of a class from the URL into browser storage.
+
 import type { SavedClass } from '../../../link/storage/saved-classes.ts'
 import { findSavedClass, saveClass } from '../../../link/storage/saved-classes.ts'
 import { parseInstructorHash } from '../../../link/room/instructor-connection.ts'
 import { replaceUrl } from '../../../link/page/history-entry.ts'
-
-/** Moves the secret of a class from the URL into browser storage. */
 
 /** Stores a class's secret and, only if that succeeds, removes it from the URL, which may be visible on a projector. */
 export function storeSecret(stored: SavedClass): void {

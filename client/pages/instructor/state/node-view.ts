@@ -22,8 +22,8 @@ export interface Viewpoint {
 export const activeViewpoint = signal<Viewpoint | null>(null)
 
 /**
- * The server's latest snapshot of a node. It cannot be derived from the facts: what a student dismissed or set by hand
- * is only in the node's `self`.
+ * The server's latest snapshot of a node. It cannot be derived from the facts (the event log): what a student dismissed
+ * or set by hand is only in the node's own state, `self`.
  */
 const latestNodeState = signal<ToClient['looked'] | null>(null)
 export const receiveNodeState = (message: ToClient['looked']): void => {

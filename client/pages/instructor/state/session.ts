@@ -21,7 +21,9 @@ import { texts } from '../../../texts/instructor.ts'
 import { formatReason } from '../../../texts/server-errors.ts'
 import { storeSecret } from './class-secret.ts'
 
-/** Minimum interval between full resyncs, which a gap in the facts triggers. */
+/**
+ * Minimum interval between full resyncs. A resync is triggered by a gap in the received facts (the round's event log).
+ */
 const RESYNC_INTERVAL_MS = 1_000
 /** Refresh interval of countdowns and tiles. */
 const TICK_MS = 500
@@ -42,7 +44,7 @@ export interface InstructorSession {
   readonly surveys: ReadonlySignal<ToClient['sittings']>
   /** Secrets of the projector and co-instructor links. Null for a co-instructor, and until the server has sent them. */
   readonly links: ReadonlySignal<ToClient['instructorWelcome']['links']>
-  /** How many names joined from the same address as the student last queried. */
+  /** For the student last queried, how many names joined from the same IP address. */
   readonly sameAddressCounts: Signal<ToClient['alike'] | null>
   /** Students who are leaving messages or requests unhandled. */
   readonly idle: ReadonlySignal<readonly IdleSeat[]>

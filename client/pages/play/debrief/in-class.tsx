@@ -1,3 +1,6 @@
+// The debrief components of the class page. They are loaded lazily during the round, so that the debrief appears
+// without delay.
+
 import { useEffect, useState } from 'preact/hooks'
 import { texts } from '../../../texts/debrief.ts'
 
@@ -21,11 +24,6 @@ import { debriefSteps } from '#shared/debrief/debrief.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { findPosition } from '#shared/sim/model/view/position.ts'
-
-/**
- * The debrief components of the class page. They are loaded lazily during the round, so that the debrief appears
- * without delay.
- */
 
 /**
  * Shows a seat's debrief from the recording `id`. Calls `onDone('failed')` if the recording cannot be replayed here.
@@ -85,8 +83,8 @@ export function ClassDebrief({
 }
 
 /**
- * Plays the same network again with bots. It stays within the class page, so the student returns when the class moves
- * on.
+ * Replays the round's seed and faults as a solo game with bots. It stays within the class page, so the student returns
+ * when the class moves on.
  */
 export function RetryWithBots({ choice, onBack }: { choice: SoloChoice; onBack: () => void }) {
   const [solo, setSolo] = useState(() => startSolo(choice))
@@ -99,7 +97,7 @@ export function RetryWithBots({ choice, onBack }: { choice: SoloChoice; onBack: 
   )
 }
 
-/** Simulated duration of the round that `warmUp` plays. */
+/** Simulated duration of the round that `warmUpDebrief` plays. */
 const WARM_UP_MS = 200_000
 
 /** Computes and discards the debrief of a dummy round to warm up the JIT. Cold code is several times slower. */

@@ -9,7 +9,10 @@ import { describeMoment } from '../../../localized/debrief-text.ts'
 const LEAD_IN_MS = 3_000
 export const replayStartMs = (atMs: SimMs): SimMs => Math.max(0, atMs - LEAD_IN_MS)
 
-/** Lists moments with their explanations. Each one opens the replay at that time. */
+/**
+ * Lists notable moments of the round, such as decisions and violations, with their explanations. Each one opens the
+ * replay at that time.
+ */
 export function MomentList({
   moments,
   mission,

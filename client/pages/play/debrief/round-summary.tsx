@@ -86,7 +86,10 @@ const FOG_ANIMATION_MS = 2_400
 /** Time slices can be long because the page is not interactive until the debrief is computed. */
 const DEBRIEF_SLICE_MS = 250
 
-/** Counts the futures forked at `atMs` that violate an invariant, in the same way as the replay's "what if". */
+/**
+ * Counts how many futures (simulated continuations of the round from `atMs`, played by bots) violate an invariant, in
+ * the same way as the replay's "what if".
+ */
 function* countViolatingFutures(mission: Mission, recording: Recording, atMs: SimMs): Generator<unknown, number, void> {
   const runFuture = createFutureRunner(forkOriginOf(mission, yield* replaySteps(recording), atMs), {
     atMs,
@@ -129,7 +132,7 @@ interface Props {
   debrief: Debrief
   par: Par | null
   metrics: MetricsUpdate['values'] | null
-  /** Score of the previous attempt on the same network. */
+  /** Score of the previous attempt with the same seed and faults. */
   previousScore?: number | undefined
   onAgain: () => void
   /** Opens the replay at the URL fragment `hash`. */

@@ -14,7 +14,10 @@ import { texts } from '../../../texts/play.ts'
 import type { StudentSession } from '../../../model/student/game.ts'
 import { RuleCard } from './rule-card.tsx'
 
-/** Returns the student's task at L3, as lines to display and as text for screen readers. */
+/**
+ * Returns the student's task at help level L3, where the rules run automatically and the student tunes their
+ * parameters. The result has lines to display and text for screen readers.
+ */
 export function policyPrompt({ mission }: SeatState): { visible: string[]; spoken: string } {
   const settableKind = tunableScope(mission)
   const lines =
@@ -23,7 +26,7 @@ export function policyPrompt({ mission }: SeatState): { visible: string[]; spoke
   return { visible: lines, spoken: lines.join(' ') }
 }
 
-/** The L3 controls: sliders for the parameters, and the resulting metrics. */
+/** The controls at help level L3: sliders for the parameters, and the resulting metrics. */
 export function PolicyPanel({
   game,
   controls,

@@ -40,8 +40,8 @@ import { BetCard } from '../bet.tsx'
 const DEADLINE_WARNING_MS = 5_000
 
 /**
- * Plays sounds for a new message, an answered request, an approaching deadline and a new question. At L3 only questions
- * play a sound, since nothing else needs the student.
+ * Plays sounds for a new message, an answered request, an approaching deadline and a new question. At help level L3
+ * only questions play a sound, since the node handles everything else automatically.
  */
 export function useSounds(
   game: StudentSession,
@@ -144,7 +144,8 @@ function OwnClock({ game }: { game: StudentSession }) {
 }
 
 /**
- * Handles keyboard shortcuts: digits trigger actions, letters answer guesses, Escape cancels and `?` opens the rules.
+ * Handles keyboard shortcuts: digits trigger actions, letters answer a bet or the paused overlay's question, Escape
+ * cancels and `?` opens the rules.
  */
 function handleShortcut(
   event: KeyboardEvent,

@@ -40,7 +40,7 @@ export function HowTo({ level, hasClients }: { level: Level; hasClients: boolean
   )
 }
 
-/** The rule card below the inbox. A short screen shows only its title, which opens the full rule sheet. */
+/** The rule card below the inbox. A short screen shows only its title, which opens the help dialog (`RuleSheet`). */
 export function RuleCard({ mission, level, onOpen }: { mission: Mission; level: Level; onOpen: () => void }) {
   return (
     <section class="rules">

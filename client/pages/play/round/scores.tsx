@@ -18,7 +18,7 @@ export function Scores({
   score: Score
   hasClients: boolean
   isFinal?: boolean
-  /** Null until the round is over and par has been computed. */
+  /** The bots' reference score. Null until the round is over and it has been computed. */
   par?: ScoreRange | null
 }) {
   const emptyText = isFinal ? texts.noneAtAll : texts.none

@@ -1,3 +1,6 @@
+// The pre- and post-course survey form. Unsent answers are stored only in this tab, not on the server. They survive a
+// round and a reload.
+
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { SurveyTime } from '#shared/classroom/questions/surveys.ts'
 import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
@@ -10,8 +13,6 @@ import { texts as all } from '../../../texts/survey.ts'
 import { OptionButtons } from '../round/question.tsx'
 import { getTabItem, setTabItem } from '../../../link/storage/tab-storage.ts'
 
-/** Unsent answers are stored only in this tab, not on the server. They survive a round and a reload. */
-
 /** Fallback for when browser storage is unavailable. */
 let draftInMemory: string | null = null
 
@@ -21,7 +22,10 @@ export function saveDraft(occasion: string, choices: readonly number[]): void {
   setTabItem('survey-draft', draftInMemory)
 }
 
-/** Returns an empty list if the draft is malformed or belongs to another occasion. */
+/**
+ * Returns the stored choices, or an empty list if the draft is malformed or was saved for another `occasion` (a key
+ * that identifies the student and the survey).
+ */
 export function loadDraft(occasion: string): number[] {
   const stored = draftInMemory ?? getTabItem('survey-draft') ?? ''
   const choices = stored.startsWith(`${occasion} `) ? Array.from(stored.slice(occasion.length + 1), Number) : []

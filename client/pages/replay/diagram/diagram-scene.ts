@@ -65,7 +65,10 @@ function isEventShown(
   )
 }
 
-/** Returns whether an event lies in the causal cones if they are shown, or else within the horizon. */
+/**
+ * Returns whether an event lies in the causal cones if they are shown, or else within the selected node's knowledge
+ * horizon.
+ */
 export function isEventHighlighted(
   { cones, horizon }: Pick<DiagramScene, 'cones' | 'horizon'>,
   seat: number,

@@ -49,7 +49,7 @@ const HEIGHT_PX_MIN = 150
 export interface DiagramProps {
   round: ReplayRound
   knowledge: CausalHistory
-  /** The violation whose witness is marked, or null. */
+  /** The violation whose witness (the facts that demonstrate it) is marked, or null. */
   walkthrough: ViolationWalkthrough | null
   index: FactNo
   nowMs: SimMs
@@ -58,7 +58,7 @@ export interface DiagramProps {
   horizon: KnowledgeHorizon | null
   /** The causal path from the fact at the cursor to that node; empty if there is none. */
   path: readonly FactNo[]
-  /** Whether the view switch covers the diagram's corner. */
+  /** Whether the control that switches between the replay's views covers the diagram's corner. */
   hasSwitch: boolean
   /** The page's theme. A change triggers a redraw. */
   theme: 'dark' | 'light'

@@ -25,7 +25,10 @@ export function useChart(round: ReplayRound, kind: AxisKind, lines: readonly Mes
   return chart
 }
 
-/** Holds the visible range. It resets for a new violation or axis, and pages to follow the cursor. */
+/**
+ * Holds the visible range of the axis. The range resets for a new violation or axis, and moves by whole pages to follow
+ * the cursor.
+ */
 export function useView(
   chart: Chart,
   walkthrough: ViolationWalkthrough | null,

@@ -12,7 +12,7 @@ const texts = all.moments
 export interface MomentsSheetProps {
   bookmarks: readonly Bookmark[]
   questions: readonly RecordedQuestion[]
-  /** Called only once, because it seeks through the round. */
+  /** Returns the students' crash predictions. Called only once, because it has to seek through the round. */
   getCrashPredictions: () => readonly CrashPrediction[]
   nowMs: SimMs
   errorText: string

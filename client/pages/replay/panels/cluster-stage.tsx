@@ -13,7 +13,7 @@ import { texts } from '../../../texts/replay.ts'
 import { WitnessOverlay } from './witness.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 
-/** A lower stage has no room for labels below its nodes. */
+/** A stage with less height than this has no room for labels below its nodes. */
 const LABELLED_HEIGHT_PX_MIN = 300
 
 export interface ClusterStageProps {
@@ -32,7 +32,10 @@ export interface ClusterStageProps {
   onPick: (node: NodeId) => void
 }
 
-/** Shows the true state of the cluster at the cursor, with the selected violation's witness. */
+/**
+ * Shows the true state of the cluster at the cursor, with the selected violation's witness (the facts that demonstrate
+ * it).
+ */
 export function ClusterStage({
   round,
   theme,

@@ -18,7 +18,7 @@ export interface WalkthroughPanelProps {
   children?: ComponentChildren
 }
 
-/** Lists the round's violations, and steps through the witness of the selected one. */
+/** Lists the round's violations, and steps through the witness of the selected one: the facts that demonstrate it. */
 export function WalkthroughPanel({
   round,
   selectedIndex,

@@ -13,7 +13,8 @@ const RING_PX_MAX = 21
 const RING_PER_RADIUS = 0.8
 
 /**
- * Draws a violation's witness over the stage: numbered markers at nodes, rings around packets, and the current link.
+ * Draws a violation's witness (the facts that demonstrate it) over the stage: numbered markers at nodes, rings around
+ * packets, and the current link.
  */
 export function WitnessOverlay({
   round,

@@ -79,7 +79,8 @@ export function useReplayKeys(keys: ReplayKeys): void {
   latest.current = keys
   // A layout effect, so that the first key press is not lost on a slow laptop.
   useLayoutEffect(() => {
-    // Checked on focus, because a later key press makes any focus `:focus-visible`.
+    // Determined when a control receives focus, because a later key press makes any focused control match
+    // `:focus-visible`.
     let wasClicked = false
     const onFocusIn = (event: FocusEvent): void => {
       wasClicked = event.target instanceof HTMLElement && !event.target.matches(':focus-visible')

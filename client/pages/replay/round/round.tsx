@@ -37,7 +37,8 @@ export function RoundPage({
   const scenes = useScenes(page)
   const info = useRecordingInfo(id)
   const [sheet, setSheet] = useState<SheetName | null>(null)
-  // The panels get their own state cursor. The stage's runs ahead, and sharing it would force constant rewinds.
+  // The panels get their own replay cursor. The stage's cursor runs ahead of the panels' time, so sharing it would
+  // force constant rewinds.
   const panelCursor = useMemo(() => createCursor(round.replayed), [round])
   const { cursor, branches, selectedNode, view, isProjector } = page
   const { nowMs, index, seek, goTo } = cursor

@@ -4,7 +4,7 @@ import { texts as all } from '../../../texts/replay.ts'
 
 const texts = all.views
 
-/** The views that can fill the main area. */
+/** The views that can fill the main area. `eyes` is the screen of one node's student. */
 export const VIEWS = ['diagram', 'stage', 'eyes'] as const
 export type MainViewKind = (typeof VIEWS)[number]
 

@@ -20,7 +20,10 @@ export interface FutureCurveProps {
   onSeek: (ms: SimMs) => void
 }
 
-/** Plots the percentage of violating futures against the fork time. Clicking seeks to that time. */
+/**
+ * Plots the percentage of futures (simulated continuations of the round) that have a violation, against the time at
+ * which they fork from the round. Clicking seeks to that time.
+ */
 export function FutureCurve({ points, endMs, nowMs, noReturnMs, onSeek }: FutureCurveProps) {
   const container = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(container)

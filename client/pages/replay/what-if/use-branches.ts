@@ -35,7 +35,10 @@ export interface Branches {
   selfAt: SelfAt
 }
 
-/** `isEnabled`: the what-if panel is open and the round can be forked. */
+/**
+ * Holds the what-if alternatives at the cursor and the history that is open beside the round. `isEnabled` means that
+ * the what-if panel is open and the round can be forked.
+ */
 export function useBranches(
   round: ReplayRound,
   { player, playing, nowMs, toggle }: PageCursor,
@@ -47,7 +50,7 @@ export function useBranches(
   const [custom, setCustom] = useState<readonly Alternative[]>([])
   const [composingAtMs, setComposingAtMs] = useState<SimMs | null>(null)
   const [selectRequest, setSelectRequest] = useState<{ key: string } | null>(null)
-  // A separate cursor, so that inspecting a decision does not move the others.
+  // A separate replay cursor, so that inspecting a decision does not move the cursors of the stage and the panels.
   const decisionCursor = useMemo(() => createCursor(round.replayed), [round])
   const selfAt: SelfAt = (ms, seat) => decisionCursor.at(ms).selves[seat] ?? null
   // The alternatives are frozen during playback.

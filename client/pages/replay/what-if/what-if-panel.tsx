@@ -36,7 +36,10 @@ export interface WhatIfProps {
   onCompose: () => void
 }
 
-/** Shows alternatives at the cursor, how often each leads to a violation, and the point of no return. */
+/**
+ * Shows alternatives at the cursor, how often each leads to a violation, and the point of no return: the time from
+ * which a violation was almost inevitable.
+ */
 export function WhatIfPanel({
   round,
   nowMs,

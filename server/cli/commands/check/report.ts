@@ -11,7 +11,7 @@ import { formatCount, indented, formatTable } from '../../print.ts'
 import type { HistorySource } from './source.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
-/** An operation of a witness, prepared for printing. */
+/** An operation of a witness (the small set of operations that demonstrates a violation), prepared for printing. */
 interface WitnessOperation {
   id: number
   client: number
@@ -20,7 +20,7 @@ interface WitnessOperation {
   arg: Json
   result: Json
   description: string
-  /** The status within the witness, which is `info` for a relaxed operation. */
+  /** The operation's status within the witness. It is `info` (indeterminate) if `relaxed` is true. */
   status: Status
   call: number
   ret: number | null

@@ -47,7 +47,7 @@ export function validateMission({ workload: { history: spec }, id }: Mission, op
     : `the clients of the mission ${id} use an object of the model ${spec.model}, not ${options.model}.`
 }
 
-/** Builds the history of a round's client operations. The mission must have passed `validateMission`. */
+/** Builds the history of a round's client operations. The mission must have passed `validateMissionHistory`. */
 export function buildClientHistory(
   round: Pick<ReplayResult, 'facts' | 'divergedAtFact' | 'damage'>,
   { workload: { history: spec }, id }: Mission,

@@ -21,8 +21,9 @@ interface Decision {
 const FINE: Decision = { outcome: 'fine', violating: [] }
 
 /**
- * Decides whether one partition is linearizable from the state `init`. Uses a specialised algorithm if one applies,
- * which does not consume the meter, and the general search otherwise. `type` is the model's registry name.
+ * Decides whether one partition (the operations on one independent object) is linearizable from the state `init`. Uses
+ * a specialised algorithm if one applies, which consumes no steps from `meter`, and the general search otherwise.
+ * `type` is the model's registry name.
  */
 export function decidePartition(
   type: string,

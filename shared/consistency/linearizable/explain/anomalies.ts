@@ -136,7 +136,8 @@ export function findAnomaly(anomaly: string, type: string, history: Subhistory):
 
 /**
  * The maximum number of operations that are searched for a named anomaly. Detection is cubic at worst, or quadratic for
- * strings and counters. For a set, only completed operations count, because the others take linear time.
+ * strings and counters. For the set model, only completed operations count towards the limit, because indeterminate
+ * ones add only linear time.
  */
 const DETECTION_OPS_MAX = 100
 const DETECTION_OPS_MAX_BY_MODEL: { readonly [type: string]: number } = { kv: 1_000, counter: 1_000 }

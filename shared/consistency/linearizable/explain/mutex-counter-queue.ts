@@ -53,7 +53,8 @@ export const doubleAcquire = createDoubleDetector('acquire', 'acquired', 'releas
 export const doubleRelease = createDoubleDetector('release', 'released', 'acquired')
 
 /**
- * An acquire of an initially held lock, or a release of an initially free one, that no opposite operation can precede.
+ * Detects an acquire of an initially held lock that no release can precede, or a release of an initially free lock that
+ * no acquire can precede.
  */
 export const heldFromStart: AnomalyDetector = {
   find(history) {
@@ -76,9 +77,9 @@ export const heldFromStart: AnomalyDetector = {
 }
 
 /**
- * Too many acquires, or releases, in some interval (`excess`), and all opposite operations that can lie between them
- * (`opposites`). If the violation depends on the initial state (`fromStart`), `opposites` has all that can precede the
- * last one.
+ * Evidence that acquires and releases cannot alternate. `excess` is a group of acquires (or of releases), and
+ * `opposites` lists the too few releases (or acquires) that can lie between them. If the violation depends on the
+ * initial state (`fromStart`), `opposites` lists all those that can precede the last operation in `excess`.
  */
 interface ExcessGroup {
   excess: readonly Operation[]

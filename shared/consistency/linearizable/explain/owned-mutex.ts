@@ -10,7 +10,10 @@ import type { ClientNaming } from './format.ts'
 const ownerName = ({ arg, client }: Operation, naming: ClientNaming): string =>
   arg === client ? naming.client(client) : formatValue(arg)
 
-/** Returns whether the opposite operation for the owner of `first` can lie between `first` and `last`. */
+/**
+ * Returns whether an operation that reverses `first` (a release for an acquire, or vice versa, for the same owner) can
+ * lie between `first` and `last`.
+ */
 const canUndo = ({ operations, before }: Subhistory, first: Operation, last: Operation): boolean =>
   operations.some(op => op.f !== first.f && op.arg === first.arg && !before(op, first) && !before(last, op))
 

@@ -172,7 +172,7 @@ export const textsDisagree: AnomalyDetector = {
 const appendsBetween = ({ operations, before }: Subhistory, first: Operation, last: Operation): readonly Operation[] =>
   operations.filter(op => op.f === 'append' && !before(op, first) && !before(last, op))
 
-/** Restricts a register anomaly to histories without appends. */
+/** Wraps a detector of register anomalies so that it finds nothing in a history that contains an append. */
 export const withoutAppends = (detector: AnomalyDetector): AnomalyDetector => ({
   find: history => (history.operations.some(({ f }) => f === 'append') ? null : detector.find(history)),
 })

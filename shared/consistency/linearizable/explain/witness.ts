@@ -84,7 +84,8 @@ export function findWitness(request: WitnessRequest): Witness {
     operations.filter(({ status }) => status !== 'fail'),
     from,
   )
-  // Strings and sets reveal their own past, so try them before the slower search for the first violation.
+  // A string or set that was read shows which updates produced it, so an anomaly is often visible directly. Look for
+  // one before the slower search for the first violation.
   const direct = type === 'kv' || type === 'set' ? toNamedWitness(all) : null
   const prefix =
     direct !== null || before !== realTimeOrder

@@ -160,7 +160,7 @@ function parseWithDialect(
 /**
  * Builds a history from Jepsen events, using the first model that matches their names and values. For example, `:add`
  * belongs to a counter if reads return numbers, and to a set if they return collections. If no model matches, throws
- * the `HistoryParseError` error that occurred furthest into the file.
+ * the `HistoryParseError` that occurred furthest into the file.
  */
 export function parseJepsenHistory({ entries, notation, notes }: RawEvents, options: ReadOptions): ParsedHistory {
   const pairs = pairEvents(entries.flatMap(entry => parseEvent(entry) ?? []))

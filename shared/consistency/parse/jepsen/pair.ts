@@ -2,7 +2,7 @@ import { stripTags } from '../edn-json.ts'
 import type { Edn } from '../edn-json.ts'
 import type { ParseNote } from '../validate.ts'
 
-/** One event of a Jepsen history. `key` and `value` are undefined if absent. `offset` is its character offset. */
+/** One event of a Jepsen history. `key` and `value` are undefined if absent. `at` is its character offset. */
 export interface JepsenEvent {
   type: 'invoke' | 'ok' | 'fail' | 'info'
   process: number

@@ -1,10 +1,8 @@
-import type { Bit } from './bits.ts'
+// Encodes bits as text that survives chat, e-mail and dictation: Crockford's Base32 (crockford.com/base32.html) with a
+// checksum, between two markers. Only letters and digits are significant, in either case, so the text may be wrapped or
+// quoted.
 
-/**
- * Encodes bits as text that survives chat, e-mail and dictation: Crockford's Base32 (crockford.com/base32.html) with a
- * checksum, between two markers. Only letters and digits are significant, in either case, so the text may be wrapped or
- * quoted.
- */
+import type { Bit } from './bits.ts'
 
 /** Omits U, and also I, L and O, which are read as 1, 1 and 0. */
 export const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'

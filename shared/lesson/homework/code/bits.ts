@@ -1,10 +1,8 @@
-import { assert } from '../../../sim/model/assert.ts'
+// Encodes numbers and text as bits, most significant first. Numbers use the exponential Golomb code (Teuhola 1978;
+// ITU-T H.264, 9.1), so small ones are short. With order k, the first 2^k numbers take k + 1 bits, the next 2^(k+1)
+// take two more, and so on.
 
-/**
- * Encodes numbers and text as bits, most significant first. Numbers use the exponential Golomb code (Teuhola 1978;
- * ITU-T H.264, 9.1), so small ones are short. With order k, the first 2^k numbers take k + 1 bits, the next 2^(k+1)
- * take two more, and so on.
- */
+import { assert } from '../../../sim/model/assert.ts'
 
 export type Bit = 0 | 1
 

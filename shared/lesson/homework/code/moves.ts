@@ -1,3 +1,7 @@
+// Encodes a student's moves as bits. The mission's field definitions determine the layout of each action, so no names
+// are written and a new mission needs no change here. The format cannot express faults, seat changes or other nodes'
+// actions.
+
 import type { SentAction } from '../../../seat/action.ts'
 import { assert, unreachable } from '../../../sim/model/assert.ts'
 import type { Field } from '../../../sim/model/fields.ts'
@@ -7,13 +11,7 @@ import { MOVES_MAX } from '../play.ts'
 import type { HomeworkMove } from '../play.ts'
 import type { BitReader, BitWriter } from './bits.ts'
 
-/**
- * Encodes a student's moves as bits. The mission's field definitions determine the layout of each action, so no names
- * are written and a new mission needs no change here. The format cannot express faults, seat changes or other nodes'
- * actions.
- */
-
-/** Moves are typically seconds apart, about 2^11 ms. */
+/** The Golomb order (see `bits.ts`) for the time between moves, which is typically a few seconds, about 2^11 ms. */
 const GAP_ORDER = 11
 const COUNT_ORDER = 4
 /** A parameter is typically set a few steps from its default. */

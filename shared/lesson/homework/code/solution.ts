@@ -1,3 +1,6 @@
+// Converts between a solved exercise and its homework code. Decoding does not verify the solution; `check.ts` does that
+// by replaying it.
+
 import { NAME_UNITS_MAX } from '../../../classroom/names.ts'
 import { nodeIds } from '../../../sim/create.ts'
 import { hashOnce } from '../../../sim/engine/hash.ts'
@@ -11,11 +14,6 @@ import { CODE_CHARS_MAX, unwrapCode, wrapCode } from './base32.ts'
 import type { CodeDamage } from './base32.ts'
 import { readMoves, writeMoves } from './moves.ts'
 import type { SimVersions } from '../../../recording/format.ts'
-
-/**
- * Converts between a solved exercise and its homework code. Decoding does not verify the solution; `check.ts` does that
- * by replaying it.
- */
 
 /** Increment whenever the encoding changes. */
 const FORMAT = 1
@@ -35,11 +33,11 @@ export interface Solution {
   moves: readonly HomeworkMove[]
   /** The name that the student typed, or their name on the roster. */
   name: string
-  /** Null if the student is not on the roster. */
+  /** The number that identifies the author as a student on the roster. Null if they are not on it. */
   pass: HomeworkPass | null
   /** When the code was created, in Unix ms rounded down to the minute. The student's clock is untrusted. */
   createdAtMs: number
-  /** The result according to the student's page. `fingerprint` is a hash of the digest. */
+  /** The result according to the student's page. `fingerprint` is a hash of the simulation's final digest. */
   reported: { earned: number; fingerprint: number }
   /** The answers to each of the exercise's worksheets, in order, or '' for none. */
   sheets: readonly string[]

@@ -6,7 +6,7 @@ import { LANE_COUNT, PAIRS, REQUEST_COUNT } from './history.ts'
 export const COUNTER_MAX = 99
 export const NOTE_CHARS_MAX = 160
 
-/** A `History`, with the number of the shop order and the time at which each request was timestamped. */
+/** A `RequestHistory`, with the number of the shop order and the time at which each request was timestamped. */
 export const prefillSchema = z
   .strictObject({
     nodes: z.array(nodeId).length(LANE_COUNT),

@@ -1,9 +1,7 @@
-import type { Person } from './roster.ts'
+// Matches the students of a class to the people on a learning platform's roster. A wrong match would give someone
+// another student's grades, so guesses need confirmation.
 
-/**
- * Matches the students of a class to the people on a platform's roster. A wrong match would give someone another
- * student's grades, so guesses need confirmation.
- */
+import type { Person } from './roster.ts'
 
 /**
  * `same`: the only person with this full name. `chosen`: picked by the instructor, where a null `person` deliberately

@@ -1,4 +1,5 @@
-// The closing question of both start positions. Each is about one flight and one decision of node A.
+// The question that the class discusses after playing a start position (a scripted initial state). In both Paxos start
+// positions, it is about one flight and one decision of node A.
 
 import { formatClock } from '../../../i18n/format.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
@@ -13,10 +14,13 @@ export const FLIGHT = 1
 export type PositionText = PaxosText['positions']
 export type AcceptorStates = { readonly [node: NodeId]: Omit<AcceptorState, 'flight'> }
 
-/** The index of the accepted proposal in a row of the picture, after the promise. */
+/** The index of the accepted proposal in a row of the closing question's picture. The promised ballot comes first. */
 const ACCEPTED_COLUMN = 1
 
-/** Builds a closing question that pictures `acceptors`. `isDecision` selects the message that shows what A decided. */
+/**
+ * Builds a closing question whose picture shows the states in `acceptors`. `isDecision` selects the message that shows
+ * what A decided.
+ */
 export function createClosing(
   acceptors: AcceptorStates,
   isDecision: (message: Message) => boolean,

@@ -29,7 +29,10 @@ const SHORT_PARTITION_MS = 12_000
 /** The minimum election timeout of E. That of B, C and D is twice as long. */
 const E_TIMEOUT_MS = 30_000
 
-/** B, C and D can reach only E, which votes for none of them. So only E can win, however long the students take. */
+/**
+ * The faults for Figure 8 (d). B, C and D can reach only E, which votes for none of them. So only E can win, however
+ * long the students take.
+ */
 const planD: readonly PlanStep[] = [
   { do: 'fault', id: 'a-is-gone', atMs: 0, type: 'partition', params: { side: ['A'] }, durationMs: null },
   { do: 'fault', id: 'e-is-away', atMs: 0, type: 'partition', params: { side: ['E'] }, durationMs: SHORT_PARTITION_MS },
@@ -45,7 +48,7 @@ const planD: readonly PlanStep[] = [
   { do: 'halt', atMs: SHORT_PARTITION_MS, when: { kind: 'reached', milestone: 'new-term-on-majority' } },
 ]
 
-/** A returns first. E returns only once a majority has entry 3, and so cannot win. */
+/** The faults for Figure 8 (e). A returns first. E returns only once a majority has entry 3, and so cannot win. */
 const planE: readonly PlanStep[] = [
   { do: 'fault', id: 'a-is-away', atMs: 0, type: 'partition', params: { side: ['A'] }, durationMs: SHORT_PARTITION_MS },
   { do: 'fault', id: 'e-is-gone', atMs: 0, type: 'partition', params: { side: ['E'] }, durationMs: null },
@@ -82,7 +85,8 @@ const initialState: Position['initialState'] = (id, { memory: defaults, clockMs,
         lastMessage: { B: ack, C: ack, D: ack },
         matchIndex: { B: 2, C: 2, D: 1 },
         nextIndex: { B: 3, C: 3, D: 2, E: 2 },
-        // Delays the commit decision, so that a fork at time 0 can change the rules before it is made.
+        // Delays the commit decision, so that a copy of the round that branches off at time 0 can change the rules
+        // before the decision is made.
         majorityMatchAdvancedAtMs: clockMs + 2_000,
       },
     }

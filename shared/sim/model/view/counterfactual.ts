@@ -9,6 +9,6 @@ export interface Counterfactual<M> {
   question: string
   /** Lazily loads the mission with the alternative design. */
   load(): Promise<M>
-  /** Compares the two results in a sentence or two. */
+  /** Compares the played round with its replay under the alternative design (`fork`), in a sentence or two. */
   answer(round: ReplyCounts, fork: ReplyCounts): string
 }

@@ -12,7 +12,10 @@ export interface PositionOutcome {
   verdict: string
   /** An account of which node did what, and when. */
   story: string
-  /** For each node, the zero-based index in its row of the picture from which its initial entries were lost. */
+  /**
+   * For each node, the zero-based index of the first initial entry that it lost, within its row of
+   * `ClosingQuestion.picture`.
+   */
   lostFrom: { readonly [node: NodeId]: number }
 }
 
@@ -22,7 +25,8 @@ export interface ClosingQuestion {
   /** An answer that holds however the round went. */
   answer: string
   /**
-   * The global view of the position, one row per node. `legend` explains the cells, and `lost` what losing one means.
+   * The global view of the start position, one row per node. `legend` explains the cells, and `lost` explains what it
+   * means that a node has lost a cell's entry.
    */
   picture: { legend: string; lost: string; rows: { readonly [node: NodeId]: readonly (string | number)[] } }
   /**
@@ -64,7 +68,7 @@ export interface HasPositions {
   setup: { positions?: { readonly [id: string]: StartPosition } }
 }
 
-/** Returns the position with this id, or undefined if the id is missing or unknown. */
+/** Returns the start position with this id, or undefined if the id is missing or unknown. */
 export const findPosition = (
   mission: HasPositions | null | undefined,
   id: string | undefined,

@@ -40,7 +40,7 @@ export interface PeerView {
 
 /** A panel beside the stage that shows part of a node's state. */
 export type Panel =
-  /** One of the cells of a highlighted row should give the reason. */
+  /** A table. If a row is highlighted, one of its cells should say why. */
   | {
       kind: 'table'
       title: string
@@ -156,12 +156,12 @@ export interface Lesson {
   brief: string
   /** In a mission with roles, the card for the projector and instructor views. Students see their role's card. */
   ruleCard: RuleCard
-  /** The roles that `cast` assigns, the most common first. */
+  /** The roles that `setup.assignRoles` assigns, the most common first. */
   roles?: { readonly [role: string]: RoleText }
   /**
-   * The instructor's timed cues. `faultType` is the fault that `cue` calls for, if the default plan has one at about
-   * that time. `answers` has two to five options for a question to the whole class. `table` holds a few numbers that
-   * support the cue.
+   * The instructor's timed cues: what to say or do, and when. `faultType` is the fault that `cue` calls for, if the
+   * default fault plan has one at about that time. `answers` has two to five options for a question to the whole class.
+   * `table` holds a few numbers that support the cue.
    */
   runbook: readonly {
     atMs: number
@@ -190,8 +190,9 @@ export interface GlobalState<S extends MissionTypes = MissionTypes> {
 }
 
 /**
- * A prediction question for an idle period. It is built from the node's own state, so it leaks nothing. `values` come
- * back from the browser untrusted, so every function must accept any list of integers.
+ * A question about the true state of the cluster, which a student can bet on while idle. It is built from the node's
+ * own state, so it leaks nothing. `values` come back from the browser untrusted, so every function must accept any list
+ * of integers.
  */
 export interface Bet<S extends MissionTypes = MissionTypes> {
   /** Returns the question's current parameters, at most three, or null if the question does not apply now. */

@@ -1,12 +1,10 @@
+// Lays out a student's state machine, in px, with x = 0 at the centre. States form one column in the order they were
+// entered, so that nothing jumps while typing. Downward arrows pass on the right and upward arrows on the left, each in
+// its own vertical lane. Labels go outside the lanes.
+
 import { namedStates, completeArrows } from '#shared/lesson/sheets/detector/state-machine.ts'
 import type { CompleteArrow } from '#shared/lesson/sheets/detector/state-machine.ts'
 import type { Answers } from '#shared/lesson/sheets/detector/schema.ts'
-
-/**
- * Lays out a student's state machine, in px, with x = 0 at the centre. States form one column in the order they were
- * entered, so that nothing jumps while typing. Downward arrows pass on the right and upward arrows on the left, each in
- * its own lane. Labels go outside the lanes.
- */
 
 export const STATE_WIDTH = 150
 export const STATE_HEIGHT = 32

@@ -46,7 +46,10 @@ export function RequestBar({ problem: { node, atMs, steps }, t }: { problem: Pre
   )
 }
 
-/** Draws the student's timeouts end to end against the objective. The part that exceeds the objective is hatched. */
+/**
+ * Draws the student's per-step timeouts end to end, compared with the latency objective. The part that exceeds the
+ * objective is hatched.
+ */
 export function BudgetBar({ answers: { objectiveMs, steps }, t }: { answers: Answers; t: TimeBudgetText }) {
   const limits = steps.map(step => (isStepUsed(step) ? (step.limitMs ?? 0) : 0))
   const sumMs = sum(limits)

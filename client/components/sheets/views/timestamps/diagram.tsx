@@ -6,8 +6,8 @@ import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { ReplayLink, useOwnNode } from '../../parts/origin.tsx'
 
 /**
- * Lengths in px. Each event has its own column, in time order. Columns by causal depth would give away the clock
- * values.
+ * This and the following lengths are in px. Each event has its own column, in time order, because arranging the columns
+ * by causal depth would reveal the clock values that the student has to work out.
  */
 const LANES_LEFT = 44
 const LANES_TOP = 44

@@ -86,7 +86,8 @@ function summarizeCluster(
   const { violations } = cluster.score()
   if (violations > 0) return { text: texts.tiles.violations(violations), isBad: true }
   if (idleCount > 0 && cluster.leaders().length < 2) return { text: texts.tiles.idle(idleCount), isBad: false }
-  // The leader of a start position was elected before the first fact.
+  // In a round that begins at a start position, no fact records the initial leader's election, so fall back to the
+  // nodes' badges.
   const hasNoLeaderFact = cluster.leadersSinceMs === 0 && cluster.leaders().length === 0
   const leaderLabels = (
     hasNoLeaderFact ? cluster.nodes.filter((_, seat) => cluster.badges[seat]?.isLeader) : cluster.leaders()
@@ -102,8 +103,8 @@ function summarizeCluster(
 }
 
 /**
- * Returns the index of the first node after a full two-way partition, or null unless both sides are contiguous in the
- * row.
+ * Returns where a tile draws the partition in its row of nodes: the index of the first node on the second side. Null
+ * unless a two-way partition covers all nodes and each side is contiguous in the row.
  */
 function partitionIndex(cluster: ObservedCluster, nowMs: number): number | null {
   const partition = cluster.observer

@@ -28,7 +28,10 @@ interface PlanEditorProps {
   onBack(): void
 }
 
-/** The plan being edited and the JSON of its original. Outlives the sheet, so that Escape loses nothing. */
+/**
+ * The plan being edited and the JSON of its original. Kept at module level, so that closing the dialog with Escape
+ * loses no edits.
+ */
 let unsavedDraft: { initialPlan: string; plan: SessionPlan } | null = null
 
 /**

@@ -1,7 +1,7 @@
+// Immutable edits to the lists of a session plan.
+
 import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
 import type { Cue } from '#shared/classroom/session/plan.ts'
-
-/** Immutable edits to the lists of a session plan. */
 
 export const SHEET_MINUTES_DEFAULT = 7
 
@@ -17,7 +17,7 @@ export const replaceItem = <T>(list: readonly T[], index: number, entry: T): rea
 
 export const removeItem = <T>(list: readonly T[], index: number): readonly T[] => list.filter((_, i) => i !== index)
 
-/** Returns a cue of this kind with default values. */
+/** Returns a cue (one item of a step, such as a card or a round) of this kind, with default values. */
 export function newCue(kind: Cue['kind']): Cue {
   switch (kind) {
     case 'card':

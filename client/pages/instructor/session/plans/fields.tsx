@@ -1,8 +1,8 @@
+// Form fields of the session plan editor.
+
 import { Button } from '../../../../components/index.ts'
 import { texts } from '../../../../texts/session.ts'
 import { moveItem, removeItem } from './edits.ts'
-
-/** Form fields of the session plan editor. */
 
 interface SelectFieldProps<T extends string> {
   label: string

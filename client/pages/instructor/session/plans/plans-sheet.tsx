@@ -24,7 +24,7 @@ import './plans.css'
 
 const t = texts.choose
 
-/** Modal sheet for choosing, importing and editing session plans. It can also project any card or worksheet. */
+/** Modal dialog for choosing, importing and editing session plans. It can also project any card or worksheet. */
 export function PlansSheet({ session, lobby }: SessionProps) {
   const [edited, setEdited] = useState<SessionPlan | null>(null)
   const [imported, setImported] = useState<SessionPlan | null>(null)
@@ -36,7 +36,7 @@ export function PlansSheet({ session, lobby }: SessionProps) {
   }
   const command = async (...args: Parameters<typeof session.command>): Promise<void> => {
     await session.command(...args)
-    // Close even on failure: the sheet would cover the error notice.
+    // Close even on failure: the dialog would cover the error notice.
     close()
   }
   const start = (plan: SessionPlan | null): void => void command({ kind: 'session', plan })
